@@ -106,6 +106,7 @@ groups:
             affected. Check which processes are up and connected: finality needs more than two thirds of the stake.
           measures: new checkpoints
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheFinalityStalled.md"
+          depends_on_speed: throughput
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
           drill: avalanche/drills/withholding
 
@@ -121,6 +122,7 @@ groups:
             The p95 time from submission to finality is {{ $value | humanizeDuration }}. Each offline leader costs up to one view, so
             check the view and the peers, then CPU usage.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheFinalitySlow.md"
+          depends_on_speed: latency
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
           drill: avalanche/drills/slow
 
@@ -136,6 +138,7 @@ groups:
             The p95 time from submission to acceptance is {{ $value | humanizeDuration }}. Nodes that reject or ignore polls cause extra
             rounds. Check for poll timeouts and offline nodes.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheAcceptanceSlow.md"
+          depends_on_speed: latency
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
           drill: avalanche/drills/slow
 
@@ -151,6 +154,7 @@ groups:
             The p95 time from submission to confirmation is {{ $value | humanizeDuration }}. If more than 3 % of the stake is offline,
             slow or rejecting, clients have to wait for the checkpoint. Check for offline nodes.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheConfirmationSlow.md"
+          depends_on_speed: latency
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
           drill: avalanche/drills/slow
           optional: not every network has clients that wait for it
@@ -168,6 +172,7 @@ groups:
             missing from polls and checkpoints, and finality stalls once a third of the stake is offline. See /peers.
           measures: missing peers
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalanchePeersAway.md"
+          depends_on_speed: timeouts
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
           drill: avalanche/drills/process-killed
 
@@ -202,6 +207,7 @@ groups:
             effectively offline. Its CPU or disk is too slow, or it is not catching up after a restart.
           measures: checkpoints behind
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheLagging.md"
+          depends_on_speed: throughput
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
           drill: avalanche/drills/lagging
           # Processes are scraped at different moments, so a process is compared with what the others had before its scrape.
@@ -219,6 +225,7 @@ groups:
             avalanche_hosted_nodes has been missing on all processes for at least 10 s, so no other QR-Avalanche alert can fire. All
             processes are down or unreachable. Check `up{job="avalanche"}`.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheMetricsMissing.md"
+          depends_on_speed: timeouts
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
           drill: avalanche/drills/all-paused
 
@@ -264,6 +271,7 @@ groups:
             or add CPUs.
           measures: refused requests
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheOverloaded.md"
+          depends_on_speed: throughput
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
           drill: avalanche/drills/overload
 
@@ -283,6 +291,7 @@ groups:
           description: >-
             Goodput is {{ $value | humanizePercentage }} of the peak rate, although clients send more. Check what else is using the CPU.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheGoodputLow.md"
+          depends_on_speed: throughput
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
           drill: avalanche/drills/overload
 
@@ -300,6 +309,7 @@ groups:
           description: >-
             The p95 latency of rejected requests is {{ $value | humanizeDuration }}. Check the event loop lag.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheRefusalSlow.md"
+          depends_on_speed: latency
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
           drill: avalanche/drills/overload
 
@@ -313,6 +323,7 @@ groups:
           description: >-
             CPU usage is {{ $value | humanizePercentage }}. More load will add latency but little throughput.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheProcessorsBusy.md"
+          depends_on_speed: throughput
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
           drill: avalanche/drills/growth
           stays: it fires until the use is within the objective, and that of the drill allows almost none
@@ -342,6 +353,7 @@ groups:
           description: >-
             At this rate it reaches its limit in {{ $value | humanizeDuration }}. See the soak dashboard.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheResourceGrowing.md"
+          depends_on_speed: throughput
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
           drill: avalanche/drills/growth
           stays: it fires until the use is within the objective, and that of the drill allows almost none

@@ -13,6 +13,7 @@ groups:
             NATS is unreachable, JetStream is disabled, or the stream is gone. Reads still work. Check `reason` in /ready on any node,
             and the NATS server logs.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/CounterNatsAway.md"
+          depends_on_speed: timeouts
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-counter"
           drill: counter/drills/nats-silent
 
@@ -26,6 +27,7 @@ groups:
             Node {{ $labels.node }} ({{ $labels.instance }}) has had no publish acknowledged for {{ $value | humanizeDuration }}. Its
             clients are waiting, or its journal is filling up. Check counter_buffered_operations and the node's connection to NATS.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/CounterOperationsWaiting.md"
+          depends_on_speed: latency
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-counter"
           drill: counter/drills/nats-silent
 
@@ -41,6 +43,7 @@ groups:
             The p95 publish latency is {{ $value | humanizeDuration }}. It includes an fsync on the server and, in a cluster,
             replication to a majority.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/CounterPublishSlow.md"
+          depends_on_speed: latency
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-counter"
           drill: counter/drills/slow-links
 
@@ -56,6 +59,7 @@ groups:
             The p99 delay from the stream to the other nodes is {{ $value | humanizeDuration }}. Find the slow node, and check its event
             loop lag, CPU usage and connection to NATS.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/CounterConvergenceSlow.md"
+          depends_on_speed: latency
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-counter"
           drill: counter/drills/slow-links
 
@@ -73,6 +77,7 @@ groups:
             Check its connection to NATS (counter_nats_connected) and its CPU usage.
           measures: messages behind
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/CounterLagging.md"
+          depends_on_speed: throughput
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-counter"
           drill: counter/drills/node-cut
           # Nodes are scraped at different moments, so a node is compared with what the others had before its scrape.
@@ -95,6 +100,7 @@ groups:
             State hashes differ at the same sequence number. Compare state_hash and applied_sequence in /status on every node. Restart
             the one that differs: it then copies the state of the others.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/CounterDiverged.md"
+          depends_on_speed: never
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-counter"
           drill: counter/drills/misbehaviour
           stays: what a node has counted wrongly stays in its state until it starts anew
@@ -133,6 +139,7 @@ groups:
             The startup benchmark of 100,000 increments ran at {{ $value | humanize }} per second. It depends only on the CPU, so check
             what else is running on that machine.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/CounterCoreSlow.md"
+          depends_on_speed: throughput
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-counter"
           drill: counter/drills/slow-core
           stays: it is measured once, when the node starts
@@ -147,5 +154,6 @@ groups:
             counter_applied_sequence has been missing on all nodes for at least 10 s, so no other counter alert can fire. All nodes are
             down or unreachable. Check `up{job="counter"}`.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/CounterMetricsMissing.md"
+          depends_on_speed: timeouts
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-counter"
           drill: counter/drills/all-paused

@@ -22,6 +22,7 @@ groups:
             In the last 15 s, {{ $value | humanizePercentage }} of the operations succeeded within their deadline, retries included.
             Check k6_attempts_total by node and outcome.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvailabilityBelowObjective.md"
+          depends_on_speed: throughput
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
           drill: kv/drills/no-majority
 
@@ -36,6 +37,7 @@ groups:
             Recovery took {{ $value | humanizeDuration }}. That is the length of the outage, or the time from the heal until
             clients were served and every node was ready. Check which node was not ready, and read its log from the heal on.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/RecoveryTooSlow.md"
+          depends_on_speed: latency
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-faults"
           drill: kv/drills/no-majority
 
@@ -49,6 +51,7 @@ groups:
             Nodes up: {{ $value | printf "%.0f" }}. Check `up == 0`. If a node has no `up` series at all, check the target file.
           measures: nodes that answer
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/TargetMissing.md"
+          depends_on_speed: timeouts
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
           drill: kv/drills/no-majority
 
@@ -64,6 +67,7 @@ groups:
             gameday_role_leader shows which nodes; check why the old leader has not stepped down.
           measures: leaders
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/TwoLeaders.md"
+          depends_on_speed: never
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-faults"
           drill: messages/drills/two-leaders
 
@@ -80,6 +84,7 @@ groups:
             hide failures. Compare k6_vus with k6_vus_max, and check this machine's CPU usage.
           measures: operations not started
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/LoadIterationsDropped.md"
+          depends_on_speed: throughput
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
           drill: kv/drills/load-silent
           stays: what was not started is not made up for; the count is kept for the rest of the run
@@ -111,6 +116,7 @@ groups:
             script does not call `check()`, or something other than the system is answering.
           measures: unchecked reads
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ClientChecksMissing.md"
+          depends_on_speed: timeouts
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
           drill: kv/drills/careless-load
           watches: the test, not the system
@@ -153,6 +159,7 @@ groups:
             Clients see a p99 write latency of {{ $value | humanizeDuration }}, retries included. Check whether one node is slow or all
             are, then check their disks.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/WriteLatencyHigh.md"
+          depends_on_speed: latency
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
           drill: kv/drills/no-majority
 
@@ -168,6 +175,7 @@ groups:
             Clients see a p99 read latency of {{ $value | humanizeDuration }}, retries included. Check whether one node is slow or all
             are, then check their CPU usage.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ReadLatencyHigh.md"
+          depends_on_speed: latency
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
           drill: kv/drills/no-majority
 

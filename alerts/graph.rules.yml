@@ -13,6 +13,7 @@ groups:
             Nodes still serve reads and accept writes, and will sync once a relay is back. Check /health on the relays, and `reason` in
             /ready on any node.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/GraphRelayAway.md"
+          depends_on_speed: timeouts
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-graph"
           drill: graph/drills/relay-silent
 
@@ -26,6 +27,7 @@ groups:
             Node {{ $labels.node }} ({{ $labels.instance }}) no longer receives changes from other nodes. `reason` in its /ready says
             whether the connection or the token is at fault.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/GraphNodeIsolated.md"
+          depends_on_speed: timeouts
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-graph"
           drill: graph/drills/node-cut
 
@@ -41,6 +43,7 @@ groups:
             The median sync delay between nodes is {{ $value | humanizeDuration }}. Find the slow node, and check its event loop lag,
             CPU usage and connection to the relay.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/GraphSyncMedianSlow.md"
+          depends_on_speed: latency
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-graph"
           drill: graph/drills/slow-links
 
@@ -56,6 +59,7 @@ groups:
             The p95 sync delay between nodes is {{ $value | humanizeDuration }}. Find the slow node, and check its event loop lag, CPU
             usage and connection to the relay.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/GraphSyncSlow.md"
+          depends_on_speed: latency
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-graph"
           drill: graph/drills/slow-links
 
@@ -71,6 +75,7 @@ groups:
             The p99 sync delay between nodes is {{ $value | humanizeDuration }}. Find the slow node, and check its event loop lag, CPU
             usage and connection to the relay.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/GraphSyncTailSlow.md"
+          depends_on_speed: latency
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-graph"
           drill: graph/drills/slow-links
 
@@ -87,6 +92,7 @@ groups:
             The cluster makes {{ $value | humanize }} changes per second. Either the load is low or the nodes are slow. Check their CPU
             usage and disk latency.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/GraphThroughputLow.md"
+          depends_on_speed: throughput
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-graph"
           drill: graph/drills/little-load
 
@@ -100,6 +106,7 @@ groups:
             Node {{ $labels.node }} ({{ $labels.instance }}) has been waiting {{ $value | humanizeDuration }} for changes that another
             node has, so their clients see different graphs. Check graph_missing_operations and the logs of both nodes.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/GraphOperationsMissing.md"
+          depends_on_speed: latency
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-graph"
           drill: graph/drills/misbehaviour
 
@@ -127,6 +134,7 @@ groups:
             The last change came from a clock that is {{ $value | humanizeDuration }} ahead of all others, so that node wins concurrent
             updates. Find it under `by` in /history, and fix its clock.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/GraphClockAhead.md"
+          depends_on_speed: never
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-graph"
           drill: graph/drills/clock-ahead
           stays: what was written is ahead until the other clocks are there
@@ -141,5 +149,6 @@ groups:
             graph_operations has been missing on all nodes for at least 10 s, so no other graph alert can fire. All nodes are down or
             unreachable. Check `up{job="graph"}`.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/GraphMetricsMissing.md"
+          depends_on_speed: timeouts
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-graph"
           drill: graph/drills/all-paused

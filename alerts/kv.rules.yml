@@ -15,6 +15,7 @@ groups:
             up, whether they reach each other on the peer ports, and raft_elections_started_total.
           measures: nodes that know a leader
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvNoLeader.md"
+          depends_on_speed: timeouts
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
           drill: kv/drills/no-majority
 
@@ -29,6 +30,7 @@ groups:
             raft_step_downs_total by reason, the leader's event loop lag, and fsync latency.
           measures: changes of leader
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvLeaderFlapping.md"
+          depends_on_speed: throughput
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
           drill: kv/drills/leader-flapping
 
@@ -46,6 +48,7 @@ groups:
             /_raft/sync-status shows the follower's state and the time since the last contact.
           measures: entries behind
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvFollowerLagging.md"
+          depends_on_speed: throughput
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
           drill: kv/drills/follower-paused
 
@@ -76,6 +79,7 @@ groups:
             unnoticed. Check kv_state_checkpoint_index on each node, and whether peers reach each other.
           measures: acknowledged writes
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvDivergenceUnchecked.md"
+          depends_on_speed: timeouts
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
           drill: kv/drills/misbehaviour
 
@@ -94,6 +98,7 @@ groups:
             The p99 fsync latency is {{ $value | humanizeDuration }}, and a write waits for up to two fsyncs. Check what else is writing
             to that disk.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvFsyncSlow.md"
+          depends_on_speed: latency
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
           drill: kv/drills/disk
 
@@ -111,6 +116,7 @@ groups:
             A power failure would lose them. Check kv_wal_fsync_duration_seconds_count and kv_wal_bytes_written_total on each node.
           measures: acknowledged writes
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvFsyncMissing.md"
+          depends_on_speed: never
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
           drill: kv/drills/lying-fsync
 
@@ -148,6 +154,7 @@ groups:
             faster than a system call, so the node is not syncing, and a power failure would lose acknowledged writes. Confirm it with
             strace.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvFsyncImplausible.md"
+          depends_on_speed: never
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
           drill: kv/drills/lying-fsync
 
@@ -181,6 +188,7 @@ groups:
             entry is applied.
           measures: unaudited writes
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvAcknowledgedUnaudited.md"
+          depends_on_speed: never
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
           drill: kv/drills/misbehaviour
           stays: the difference is kept until the node restarts
@@ -208,5 +216,6 @@ groups:
             raft_term has been missing on all nodes for at least 10 s, so no other kv alert can fire. All nodes are down or unreachable.
             Check `up{job="kv"}`.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvMetricsMissing.md"
+          depends_on_speed: timeouts
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
           drill: kv/drills/all-paused

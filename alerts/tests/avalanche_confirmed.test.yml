@@ -59,6 +59,7 @@ tests:
               drill: avalanche/drills/slow
               optional: not every network has clients that wait for it
               runbook_url: docs/runbooks/AvalancheConfirmationSlow.md
+              depends_on_speed: latency
               summary: Time to confirmation is above the objective.
   - name: AvalancheConfirmationSlow, everything takes less than 3 s
     interval: 1s

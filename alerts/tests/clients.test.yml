@@ -32,6 +32,7 @@ tests:
               summary: Writes take longer than the objective allows.
               description: Clients see a p99 write latency of 71.17ms, retries included. Check whether one node is slow or all are, then check their disks.
               runbook_url: docs/runbooks/WriteLatencyHigh.md
+              depends_on_speed: latency
               dashboard_url: d/gameday-overview
               drill: kv/drills/no-majority
       - { alertname: WriteLatencyHigh, eval_time: 70s, exp_alerts: [] }
@@ -90,6 +91,7 @@ tests:
               summary: Linearizable reads take longer than the objective allows.
               description: Clients see a p99 read latency of 71.17ms, retries included. Check whether one node is slow or all are, then check their CPU usage.
               runbook_url: docs/runbooks/ReadLatencyHigh.md
+              depends_on_speed: latency
               dashboard_url: d/gameday-overview
               drill: kv/drills/no-majority
       - { alertname: ReadLatencyHigh, eval_time: 70s, exp_alerts: [] }

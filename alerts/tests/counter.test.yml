@@ -30,6 +30,7 @@ tests:
               description: NATS is unreachable, JetStream is disabled, or the stream is gone. Reads still work. Check `reason` in /ready on any node, and the NATS server logs.
               drill: counter/drills/nats-silent
               runbook_url: docs/runbooks/CounterNatsAway.md
+              depends_on_speed: timeouts
               summary: No counter node can reach the stream, so counters cannot be updated.
       - alertname: CounterNatsAway
         eval_time: 42s
@@ -72,6 +73,7 @@ tests:
               description: Node 0 (a:1) has had no publish acknowledged for 6s. Its clients are waiting, or its journal is filling up. Check counter_buffered_operations and the node's connection to NATS.
               drill: counter/drills/nats-silent
               runbook_url: docs/runbooks/CounterOperationsWaiting.md
+              depends_on_speed: latency
               summary: Operations on node 0 are stuck waiting for the stream.
       - alertname: CounterOperationsWaiting
         eval_time: 25s
@@ -104,6 +106,7 @@ tests:
               description: The p95 publish latency is 97.5ms. It includes an fsync on the server and, in a cluster, replication to a majority.
               drill: counter/drills/slow-links
               runbook_url: docs/runbooks/CounterPublishSlow.md
+              depends_on_speed: latency
               summary: JetStream publish latency is above the objective.
   - name: CounterPublishSlow, everything takes less than 50 ms
     interval: 1s
@@ -146,6 +149,7 @@ tests:
               description: The p99 delay from the stream to the other nodes is 4.97s. Find the slow node, and check its event loop lag, CPU usage and connection to NATS.
               drill: counter/drills/slow-links
               runbook_url: docs/runbooks/CounterConvergenceSlow.md
+              depends_on_speed: latency
               summary: Counter updates reach the other nodes later than the objective allows.
   - name: CounterConvergenceSlow, everything takes less than 2 s
     interval: 1s
@@ -194,6 +198,7 @@ tests:
               drill: counter/drills/node-cut
               measures: messages behind
               runbook_url: docs/runbooks/CounterLagging.md
+              depends_on_speed: throughput
               export_expr: |
                 (max by (job) (counter_stream_last_sequence{job="counter"} offset 1s) - on (job) group_right () counter_applied_sequence{job="counter"})
                   > on (job) group_left () clamp_min(5 * max by (job) (rate(counter_applied_sequence{job="counter"}[10s])), 50)
@@ -232,6 +237,7 @@ tests:
               description: "State hashes differ at the same sequence number. Compare state_hash and applied_sequence in /status on every node. Restart the one that differs: it then copies the state of the others."
               drill: counter/drills/misbehaviour
               runbook_url: docs/runbooks/CounterDiverged.md
+              depends_on_speed: never
               export_expr: |
                 (max by (job) (counter_checkpoint_hash{job="counter"}) - min by (job) (counter_checkpoint_hash{job="counter"})) != 0
                   and on (job) max by (job) (counter_checkpoint_sequence{job="counter"}) == min by (job) (counter_checkpoint_sequence{job="counter"})
@@ -300,6 +306,7 @@ tests:
               description: The startup benchmark of 100,000 increments ran at 9k per second. It depends only on the CPU, so check what else is running on that machine.
               drill: counter/drills/slow-core
               runbook_url: docs/runbooks/CounterCoreSlow.md
+              depends_on_speed: throughput
               stays: it is measured once, when the node starts
               summary: A node's in-memory increment rate is below the objective.
   - name: CounterMetricsMissing, nothing from 20 s on
@@ -327,6 +334,7 @@ tests:
               description: counter_applied_sequence has been missing on all nodes for at least 10 s, so no other counter alert can fire. All nodes are down or unreachable. Check `up{job="counter"}`.
               drill: counter/drills/all-paused
               runbook_url: docs/runbooks/CounterMetricsMissing.md
+              depends_on_speed: timeouts
               summary: No counter node is exporting metrics.
       - alertname: CounterMetricsMissing
         eval_time: 60s

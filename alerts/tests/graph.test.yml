@@ -29,6 +29,7 @@ tests:
               summary: No graph node can reach a relay, so replication has stopped.
               description: Nodes still serve reads and accept writes, and will sync once a relay is back. Check /health on the relays, and `reason` in /ready on any node.
               runbook_url: docs/runbooks/GraphRelayAway.md
+              depends_on_speed: timeouts
               dashboard_url: d/gameday-graph
               drill: graph/drills/relay-silent
       - alertname: GraphRelayAway
@@ -62,6 +63,7 @@ tests:
               summary: Node 1 cannot reach a relay, although other nodes can.
               description: Node 1 (b:1) no longer receives changes from other nodes. `reason` in its /ready says whether the connection or the token is at fault.
               runbook_url: docs/runbooks/GraphNodeIsolated.md
+              depends_on_speed: timeouts
               dashboard_url: d/gameday-graph
               drill: graph/drills/node-cut
       - alertname: GraphRelayAway
@@ -97,6 +99,7 @@ tests:
               summary: Changes reach the other nodes later than the p50 objective allows.
               description: The median sync delay between nodes is 505ms. Find the slow node, and check its event loop lag, CPU usage and connection to the relay.
               runbook_url: docs/runbooks/GraphSyncMedianSlow.md
+              depends_on_speed: latency
               dashboard_url: d/gameday-graph
               drill: graph/drills/slow-links
   - name: GraphSyncSlow, from 30 s on changes take up to a second
@@ -126,6 +129,7 @@ tests:
               summary: Changes reach the other nodes later than the p95 objective allows.
               description: The p95 sync delay between nodes is 950.5ms. Find the slow node, and check its event loop lag, CPU usage and connection to the relay.
               runbook_url: docs/runbooks/GraphSyncSlow.md
+              depends_on_speed: latency
               dashboard_url: d/gameday-graph
               drill: graph/drills/slow-links
   - name: GraphSyncTailSlow, from 30 s on changes take up to a second
@@ -155,6 +159,7 @@ tests:
               summary: Changes reach the other nodes later than the p99 objective allows.
               description: The p99 sync delay between nodes is 990.1ms. Find the slow node, and check its event loop lag, CPU usage and connection to the relay.
               runbook_url: docs/runbooks/GraphSyncTailSlow.md
+              depends_on_speed: latency
               dashboard_url: d/gameday-graph
               drill: graph/drills/slow-links
   - name: GraphThroughputLow, from 100 changes a second to 10, until the load is over
@@ -182,6 +187,7 @@ tests:
               summary: Write throughput is below the objective.
               description: The cluster makes 10 changes per second. Either the load is low or the nodes are slow. Check their CPU usage and disk latency.
               runbook_url: docs/runbooks/GraphThroughputLow.md
+              depends_on_speed: throughput
               dashboard_url: d/gameday-graph
               drill: graph/drills/little-load
       - alertname: GraphThroughputLow
@@ -213,6 +219,7 @@ tests:
               summary: Node 0 is missing changes that other nodes have.
               description: Node 0 (a:1) has been waiting 10s for changes that another node has, so their clients see different graphs. Check graph_missing_operations and the logs of both nodes.
               runbook_url: docs/runbooks/GraphOperationsMissing.md
+              depends_on_speed: latency
               dashboard_url: d/gameday-graph
               drill: graph/drills/misbehaviour
       - alertname: GraphOperationsMissing
@@ -271,6 +278,7 @@ tests:
               summary: A node's clock is ahead, so its changes override later ones.
               description: The last change came from a clock that is 1h 0m 0s ahead of all others, so that node wins concurrent updates. Find it under `by` in /history, and fix its clock.
               runbook_url: docs/runbooks/GraphClockAhead.md
+              depends_on_speed: never
               dashboard_url: d/gameday-graph
               drill: graph/drills/clock-ahead
               stays: what was written is ahead until the other clocks are there
@@ -301,5 +309,6 @@ tests:
               summary: No graph node is exporting metrics.
               description: graph_operations has been missing on all nodes for at least 10 s, so no other graph alert can fire. All nodes are down or unreachable. Check `up{job="graph"}`.
               runbook_url: docs/runbooks/GraphMetricsMissing.md
+              depends_on_speed: timeouts
               dashboard_url: d/gameday-graph
               drill: graph/drills/all-paused

@@ -48,6 +48,7 @@ tests:
               summary: The disk of node 1 is slow to sync.
               description: The p99 fsync latency is 49.75ms, and a write waits for up to two fsyncs. Check what else is writing to that disk.
               runbook_url: docs/runbooks/KvFsyncSlow.md
+              depends_on_speed: latency
               dashboard_url: d/gameday-kv
               drill: kv/drills/disk
       - { alertname: KvFsyncSlow, eval_time: 80s, exp_alerts: [] }
@@ -75,6 +76,7 @@ tests:
               description: 100.0 writes per second are acknowledged, but fewer than a majority of the nodes complete any fsync. A power failure would lose them. Check kv_wal_fsync_duration_seconds_count and kv_wal_bytes_written_total on each node.
               measures: acknowledged writes
               runbook_url: docs/runbooks/KvFsyncMissing.md
+              depends_on_speed: never
               dashboard_url: d/gameday-kv
               drill: kv/drills/lying-fsync
       - { alertname: KvFsyncMissing, eval_time: 55s, exp_alerts: [] }
@@ -149,6 +151,7 @@ tests:
               summary: A node's fsyncs are too fast to be real.
               description: An fsync on node 1 (b) takes 200ns on average. That is faster than a system call, so the node is not syncing, and a power failure would lose acknowledged writes. Confirm it with strace.
               runbook_url: docs/runbooks/KvFsyncImplausible.md
+              depends_on_speed: never
               dashboard_url: d/gameday-kv
               drill: kv/drills/lying-fsync
       - { alertname: KvFsyncImplausible, eval_time: 55s, exp_alerts: [] }
@@ -254,6 +257,7 @@ tests:
               description: "Writes that node 1 (b) acknowledged without counting them as committed: 5. KvAcknowledgedBeforeSync does not cover them. Look for a code path that responds before the entry is applied."
               measures: unaudited writes
               runbook_url: docs/runbooks/KvAcknowledgedUnaudited.md
+              depends_on_speed: never
               dashboard_url: d/gameday-kv
               drill: kv/drills/misbehaviour
               stays: the difference is kept until the node restarts
@@ -297,6 +301,7 @@ tests:
               summary: No kv node is exporting metrics.
               description: raft_term has been missing on all nodes for at least 10 s, so no other kv alert can fire. All nodes are down or unreachable. Check `up{job="kv"}`.
               runbook_url: https://git.example.org/gameday/docs/runbooks/KvMetricsMissing.md
+              depends_on_speed: timeouts
               dashboard_url: https://grafana.example.org/d/gameday-kv
               drill: kv/drills/all-paused
       - { alertname: KvMetricsMissing, eval_time: 52s, exp_alerts: [] }

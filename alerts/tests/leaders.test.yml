@@ -21,6 +21,7 @@ tests:
               description: 2 nodes claim to be the leader. Each may acknowledge writes that the others never receive. gameday_role_leader shows which nodes; check why the old leader has not stepped down.
               measures: leaders
               runbook_url: docs/runbooks/TwoLeaders.md
+              depends_on_speed: never
               dashboard_url: d/gameday-faults
               drill: messages/drills/two-leaders
       - { alertname: TwoLeaders, eval_time: 20s, exp_alerts: [] }
@@ -59,5 +60,6 @@ tests:
               description: 2 nodes claim to be the leader of shard b. Each may acknowledge writes that the others never receive. gameday_role_leader shows which nodes; check why the old leader has not stepped down.
               measures: leaders
               runbook_url: docs/runbooks/TwoLeaders.md
+              depends_on_speed: never
               dashboard_url: d/gameday-faults
               drill: messages/drills/two-leaders

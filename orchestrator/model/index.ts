@@ -257,6 +257,13 @@ export { sidecarName } from './sidecar_name.ts';
 export type { Resource, Second, SimulationFigures } from './simulation.ts';
 export { firstWhere, Overlaps } from './span_overlaps.ts';
 export { intersect, lengthOf, longest, spansOfSamples, subtract, union } from './spans.ts';
+export {
+  isNeverExcused,
+  SPEED_DEPENDENCES,
+  type SpeedDependence,
+  speedDependence,
+  withSpeedDependence,
+} from './speed.ts';
 export { mean } from './statistics.ts';
 export { REMAINS_GRACE_MS, stopTimeoutMs } from './stop_timeout.ts';
 export {

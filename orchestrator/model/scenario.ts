@@ -2,11 +2,13 @@
  * A scenario as the rest of the orchestrator sees it: parsed, checked, the `ci` overlay and the time scale applied.
  * Every duration is in milliseconds from the start of the load, every share is a ratio in [0, 1].
  */
+
 import type { ParameterValues } from '../../api/system.ts';
 import { describePoint, type PointParameters } from './crash_points.ts';
 import type { FaultEvent } from './fault_events.ts';
 import type { FaultKind } from './fault_kinds.ts';
 import { describeValues } from './parameters.ts';
+import type { SpeedDependence } from './speed.ts';
 
 export interface Scenario {
   /** The version of the scenario file's format. */
@@ -295,6 +297,8 @@ export interface Criterion {
   readonly withinMs?: number;
   /** The factor by which the run's time is stretched for this criterion. With `auto` the judge continues what was measured. */
   readonly stretch?: number | 'auto';
+  /** Takes the place of the rule's annotation `depends_on_speed`. */
+  readonly dependsOnSpeed?: SpeedDependence;
   /** Set if the file does not name the alert. If its rule cannot fire in the run, the run may still pass. */
   readonly byDefault?: true;
 }

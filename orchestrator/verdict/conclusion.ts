@@ -1,15 +1,15 @@
 /** The verdict of a run from its criteria and its evidence. Pure. */
 
 import type { AlertLeftOut, CriterionResult, Verdict } from '../model/index.ts';
-import { lackOfCores, sentenceOf } from '../model/index.ts';
+import { lackOfCores, sentenceOf, speedDependence } from '../model/index.ts';
 import { bridgedCriterion, bridgedThreshold } from './bridge.ts';
 import { cutShortCriterion, cutShortEvidence, isFinal, withCaveat } from './cut_short.ts';
 import { exitFindings } from './evidence/exits.ts';
 import { type EvidenceInput, isLeftOpen } from './evidence/inputs.ts';
 import { watchesTest } from './evidence/judged.ts';
 import { gatherEvidence } from './evidence/list.ts';
-import { EXIT_CODE_CALLED_FAILED, EXIT_CODE_THRESHOLDS, faultWindows, runReasons } from './facts.ts';
-import { isAboutSpeed } from './machine.ts';
+import { starvedClients } from './evidence/starved_clients.ts';
+import { EXIT_CODE_CALLED_FAILED, EXIT_CODE_THRESHOLDS, runReasons } from './facts.ts';
 import { type CrossedThreshold, countsWrongAnswers, thresholdReasons, withMachine } from './thresholds.ts';
 import { unattendedCriterion, unattendedThreshold } from './unattended.ts';
 
@@ -58,7 +58,7 @@ export function concludeRun(given: EvidenceInput): Verdict {
 }
 
 function isBroken(result: CriterionResult): boolean {
-  return result.expect === 'silent' && result.labels.severity === 'critical' && !isAboutSpeed(result);
+  return result.expect === 'silent' && result.labels.severity === 'critical' && speedDependence(result) === 'never';
 }
 
 function excuseMonitoringGap(result: CriterionResult): CriterionResult {
@@ -70,10 +70,12 @@ function excuseMonitoringGap(result: CriterionResult): CriterionResult {
  * if the system did not cause it. `broken` are the failures that slowness does not explain. There are none where only
  * safety is judged.
  */
-function foundByK6({ record, load, machine }: EvidenceInput, criteria: readonly CriterionResult[]) {
+function foundByK6(input: EvidenceInput, criteria: readonly CriterionResult[]) {
+  const { record, load, machine } = input;
   if (record.scenario.judge === 'safety') return { failed: [], broken: [], open: [] };
   const { from = 0, to = from, exitCode, logPath } = record.load ?? {};
-  const crossed = withMachine(load?.crossed ?? [], machine, { from, to }, faultWindows(record, to)).map((threshold) =>
+  const starved = (metric: string) => starvedClients(input, metric);
+  const crossed = withMachine(load?.crossed ?? [], machine, { from, to }, starved).map((threshold) =>
     bridgedThreshold(record, unattendedThreshold(record, threshold)),
   );
   const reasons = (some: readonly CrossedThreshold[]) => thresholdReasons(some, criteria, record.scenario.notJudged);

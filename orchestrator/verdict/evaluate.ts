@@ -4,11 +4,20 @@
  */
 
 import type { Criterion, CriterionResult, Interval, Result, Span } from '../model/index.ts';
-import { formatDuration, intersect, lengthOf, longest, subtract, union } from '../model/index.ts';
+import {
+  formatDuration,
+  intersect,
+  lengthOf,
+  longest,
+  speedDependence,
+  subtract,
+  union,
+  withSpeedDependence,
+} from '../model/index.ts';
 import { describeFirings, type Firing } from './firing_text.ts';
 import { Firings } from './firings.ts';
 import type { NoRuleData, RuleData, RuleFacts, RunFacts } from './inputs.ts';
-import { commonStall, gapCause, machineReason } from './machine.ts';
+import { commonStall, gapCause, machineReason, starvationOf } from './machine.ts';
 import { permanenceNote, seenBy } from './permanent_faults.ts';
 import { Scope } from './scope.ts';
 import { activeFaults, at, describeMissing } from './sentence.ts';
@@ -45,8 +54,9 @@ export function judgeCriterion(
 }
 
 /** Judges all rules of one name as one alert, which fires when any of them does and is silent when all are. */
-export function judgeAlert(criterion: Criterion, rules: readonly QueriedRule[]): CriterionResult {
-  const { alert, expect, during, outside, withinMs, byDefault } = criterion;
+export function judgeAlert(criterion: Criterion, queried: readonly QueriedRule[]): CriterionResult {
+  const { alert, expect, during, outside, withinMs, byDefault, dependsOnSpeed } = criterion;
+  const rules = queried.map((each) => ({ ...each, rule: each.rule && withSpeedDependence(each.rule, dependsOnSpeed) }));
   const { window, faults } = rules[0]!.run;
   const judgements = rules.flatMap(({ rule, data, run }) =>
     rule === null || 'because' in data ? [] : [new Judgement(criterion, rule, ...seenBy(criterion, rule, data, run))],
@@ -212,7 +222,8 @@ class Judgement {
   #firedElsewhere(): Conclusion | null {
     const elsewhere = this.#firings.in(this.#scope.forbidden());
     const expectation = `must fire only during the fault "${this.#criterion.during}", but `;
-    return elsewhere[0] === undefined ? null : this.#blamed(elsewhere[0], elsewhere, expectation);
+    const blamed = elsewhere.find((each) => this.#machineReason(each) === null) ?? elsewhere[0];
+    return blamed === undefined ? null : this.#blamed(blamed, elsewhere, expectation);
   }
 
   /**
@@ -237,10 +248,10 @@ class Judgement {
     const deadline = this.#criterion.withinMs;
     if (fired !== null && (deadline === undefined || fired.from <= target.from + deadline)) return null;
     if (fired !== null && deadline !== undefined && target.from + deadline < (this.#run.loadStoppedAt ?? fired.from)) {
-      return {
-        result: 'fail',
-        reason: `fired ${formatDuration(fired.from - target.from)} after ${at(target.from, this.#run.loading)}, later than the ${formatDuration(deadline)} allowed`,
-      };
+      return this.#missed(
+        target,
+        `fired ${formatDuration(fired.from - target.from)} after ${at(target.from, this.#run.loading)}, later than the ${formatDuration(deadline)} allowed`,
+      );
     }
     const objection =
       this.#missing() ??
@@ -260,7 +271,15 @@ class Judgement {
       pending.length === 0
         ? 'its condition was never true'
         : `its condition was true for at most ${formatDuration(lengthOf(longest(pending)))} of the ${formatDuration(this.#rule.forMs)} that \`for\` requires`;
-    return { result: 'fail', reason: `must fire${this.#scopeText()} but stayed silent: ${close}` };
+    return this.#missed(target, `must fire${this.#scopeText()} but stayed silent: ${close}`);
+  }
+
+  /** Returns the failure of an alert that fired late or not at all. Only its criterion can say that speed matters. */
+  #missed(target: Span, reason: string): Conclusion {
+    const { machine, faults } = this.#run;
+    const dependence = this.#criterion.dependsOnSpeed === undefined ? 'never' : speedDependence(this.#rule);
+    const excuse = machine && starvationOf(dependence, machine, target, faults);
+    return excuse ? inconclusive(`${reason}; but ${excuse}: repeat it on a quiet machine`) : { result: 'fail', reason };
   }
 
   #scopeText(): string {

@@ -92,6 +92,8 @@ export type Point = readonly [timeMs: number, value: number];
 
 /** The machine's load during a run. The points of each series are in time order. */
 export interface MachineSeries {
+  /** Set if the nodes are not processes of the run, so that their CPU time may be part of `others`. */
+  readonly mayIncludeNodes?: boolean;
   /** The share of a second in which a process of the run waited for a processor. */
   readonly waiting: readonly Point[];
   /** The share of the processors that other programs and the hypervisor's other machines used. */

@@ -25,6 +25,7 @@ import {
   objectivesAt,
   RUN_FILES,
   type RunRecord,
+  speedDependence,
   wasLoadStopped,
   withOthers,
 } from '../model/index.ts';
@@ -130,7 +131,9 @@ function alertFacts(rules: RuleSet): Promise<AlertFacts[]> {
     [...rules.alerts].map(async ([name, named]) => {
       const read = await tolerated(() => named.flatMap((rule) => needs(rule, rules).selectors));
       const selectors = 'value' in read ? read.value.map(({ text }) => text) : [];
-      return { name, selectors, isOwn: named.some(isOwnRule) };
+      const { expression, annotations } = named[0]!;
+      const dependsOnSpeed = speedDependence({ expr: expression.text, annotations });
+      return { name, selectors, isOwn: named.some(isOwnRule), dependsOnSpeed };
     }),
   );
 }

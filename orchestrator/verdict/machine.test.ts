@@ -1,6 +1,9 @@
 import { expect, test } from '@jest/globals';
+import type { SpeedDependence } from '../model/index.ts';
+import { starvedClients } from './evidence/starved_clients.ts';
 import type { MachineSeries } from './inputs.ts';
 import { machineReason } from './machine.ts';
+import { inputOf } from './testing/evidence.ts';
 import { type Case, conclude, gap, SILENT } from './testing/judgement.ts';
 
 const LATENCY = { description: 'took {{ $value | humanizeDuration }}' };
@@ -101,4 +104,67 @@ test('a gap names a stall of the disk or of the whole machine, and stays inconcl
   expect(reasonOf(evaluations, { timerDelay: [[20_000, 2]] })).not.toContain('quiet machine');
   // An orchestrator that stood still alone may have blocked itself.
   expect(reasonOf(scrapes, { timerDelay: [[50_000, 4]] })).not.toContain('quiet machine');
+});
+
+const STARVED = series({ waiting: points(0.95), others: points(0.8) });
+const OUTAGE = [{ name: 'outage', from: 52_000, to: 53_000 }];
+const declaring = (depends_on_speed: string, more = {}) => ({ ...rule, annotations: { depends_on_speed, ...more } });
+
+test.each([
+  ['latency', { busy: true, starved: true, starvedInFault: true }],
+  ['throughput', { busy: false, starved: true, starvedInFault: true }],
+  ['timeouts', { busy: false, starved: true, starvedInFault: false }],
+  ['never', { busy: false, starved: false, starvedInFault: false }],
+  ['misspelt', { busy: false, starved: false, starvedInFault: false }],
+])('a rule that declares %s is excused when %j, whatever its text says', (declared, expected) => {
+  const isExcused = (machine: MachineSeries, faults: typeof OUTAGE = []) =>
+    machineReason(machine, declaring(declared, LATENCY), fired, faults) !== null;
+  expect({ busy: isExcused(BUSY), starved: isExcused(STARVED), starvedInFault: isExcused(STARVED, OUTAGE) }).toEqual(
+    expected,
+  );
+  expect(isExcused({ ...STARVED, others: points(0.02) })).toBe(false);
+});
+
+test('during a fault, containers that keep the machine busy do not excuse themselves', () => {
+  expect(machineReason({ ...STARVED, mayIncludeNodes: true }, declaring('throughput'), fired, OUTAGE)).toBeNull();
+});
+
+test('an alert on a total is excused by the time before it fired, and not by the time after', () => {
+  const total = declaring('throughput', { stays: 'a count' });
+  expect(machineReason(STARVED, total, { ...fired, from: 59_000 }, [])).not.toBeNull();
+  expect(machineReason(STARVED, total, { ...fired, from: 30_000 }, [])).toBeNull();
+});
+
+test.each([
+  [{}, 'throughput', 'inconclusive'],
+  [{ depends_on_speed: 'throughput' }, 'never', 'fail'],
+  [{ depends_on_speed: 'never' }, 'throughput', 'fail'],
+  [{ stays: 'a write is lost' }, 'throughput', 'fail'],
+] as const)(
+  'on a starved machine, a rule with %j and a criterion with %s give %s',
+  (annotations, dependsOnSpeed, result) => {
+    const given = { firing: [fired], rule: { annotations }, run: { faults: [], machine: STARVED } };
+    expect(conclude({ ...SILENT, dependsOnSpeed }, given).result).toBe(result);
+  },
+);
+
+test('an alert that fails to fire on a starved machine is excused only by its criterion', () => {
+  const mustFire = { ...SILENT, expect: 'firing' } as const;
+  const given = { rule: declaring('throughput'), run: { faults: [], machine: STARVED } };
+  expect(conclude(mustFire, given).result).toBe('fail');
+  expect(conclude({ ...mustFire, dependsOnSpeed: 'throughput' }, given).result).toBe('inconclusive');
+});
+
+test("k6's count of dropped iterations is excused on the terms of its alert", () => {
+  const resultWith = (dependsOnSpeed: SpeedDependence, machine: MachineSeries) => {
+    const input = inputOf({
+      load: { from: 40_000, to: 60_000 },
+      faults: [{ name: 'outage', kind: 'kill', target: 'any', injectedAt: 52_000, healedAt: 53_000 }],
+      alerts: [{ alert: 'LoadIterationsDropped', dependsOnSpeed }],
+    });
+    return starvedClients({ ...input, machine }, 'dropped_iterations');
+  };
+  expect(resultWith('throughput', STARVED)).toMatch(/^other programs used 80 %/);
+  expect(resultWith('throughput', BUSY)).toBeNull();
+  expect(resultWith('timeouts', STARVED)).toBeNull();
 });

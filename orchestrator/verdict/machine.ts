@@ -3,8 +3,8 @@
  * recorded.
  */
 
-import type { Interval, Span } from '../model/index.ts';
-import { firstWhere, formatDuration } from '../model/index.ts';
+import type { Interval, Span, SpeedDependence } from '../model/index.ts';
+import { firstWhere, formatDuration, speedDependence } from '../model/index.ts';
 import type { PromApi } from '../programs/index.ts';
 import type { FaultWindow, MachineSeries, Point, RuleFacts } from './inputs.ts';
 
@@ -20,8 +20,8 @@ const OTHERS_MIN = 0.1;
  * of the time.
  */
 const STARVED_MIN = 0.5;
-/** Matches alerts on missed deadlines: operations that failed, or were not started because all clients were busy. */
-const ON_DEADLINES = /k6_operations_total|k6_dropped_iterations_total|:operations:/;
+/** An operation is counted as failed or dropped some seconds after the machine held it up. */
+const COUNTED_LATE_MS = 10_000;
 /** A delay of the machine explains a measured time if it is at least this share of it. */
 const SHARE_MAX = 0.5;
 /** A smaller share of the processors is not worth naming. */
@@ -49,28 +49,42 @@ export async function machineSeries(api: PromApi, window: Span, isElsewhere: boo
   ]);
   // Both series come from the same scrapes, so their points line up.
   const all = others.map(([at, share], i) => [at, share + (hypervisor[i]?.[1] ?? 0)] as const);
-  return { waiting, others: all, hypervisor, fsync, timerDelay };
+  return { waiting, others: all, hypervisor, fsync, timerDelay, mayIncludeNodes: isElsewhere };
 }
 
-/**
- * Describes how the machine explains a firing. Null if it does not, or if the alert is about neither a duration nor
- * missed deadlines.
- */
+/** Describes how the machine explains a firing. Null if it does not, or if the alert does not depend on speed. */
 export function machineReason(
   machine: MachineSeries | undefined,
-  { expr, annotations, forMs, spanMs }: Pick<RuleFacts, 'expr' | 'annotations' | 'forMs' | 'spanMs'>,
-  { from, to, peak }: Interval,
+  rule: Pick<RuleFacts, 'expr' | 'annotations' | 'forMs' | 'spanMs'>,
+  firing: Interval,
   faults: readonly FaultWindow[],
 ): string | null {
-  if (machine === undefined || peak === null) return null;
-  const span = { from: from - forMs - spanMs, to };
-  if (isDuration(annotations)) return machineCause(machine, span, peak);
-  return ON_DEADLINES.test(expr) ? starvation(machine, span, faults) : null;
+  if (machine === undefined || firing.peak === null) return null;
+  const reactionMs = rule.forMs + rule.spanMs;
+  const span = { from: firing.from - reactionMs, to: firing.to };
+  const dependence = speedDependence(rule);
+  if (dependence === 'latency') return machineCause(machine, span, firing.peak);
+  // An alert on a total fires to the end of the run, whatever the machine does after its cause.
+  const isTotal = dependence === 'throughput' && rule.annotations.stays !== undefined;
+  return starvationOf(dependence, machine, isTotal ? onsetOf(firing, reactionMs) : span, faults);
 }
 
-/** Whether a rule is about a duration or about missed deadlines. */
-export function isAboutSpeed({ expr, annotations }: Pick<RuleFacts, 'expr' | 'annotations'>): boolean {
-  return isDuration(annotations) || ON_DEADLINES.test(expr);
+/** Returns the time before a firing in which its cause lies. */
+export function onsetOf({ from }: Span, reactionMs: number): Span {
+  return { from: from - Math.max(reactionMs, COUNTED_LATE_MS), to: from };
+}
+
+/** Describes a lack of CPU that excuses an alert with this dependence on speed; null if there was none. */
+export function starvationOf(
+  dependence: SpeedDependence,
+  machine: MachineSeries,
+  span: Span,
+  faults: readonly FaultWindow[],
+): string | null {
+  if (dependence === 'never') return null;
+  // Containers count as other programs, and it may be the fault that keeps them busy.
+  const blamesFaults = dependence === 'timeouts' || machine.mayIncludeNodes;
+  return starvation(machine, span, blamesFaults ? faults : []);
 }
 
 /** Describes a lack of CPU that explains missed deadlines. Null if there was none, or a fault may be the cause. */
@@ -149,10 +163,4 @@ function valuesIn(points: readonly Point[], { from, to }: Span): number[] {
   const first = firstWhere(points, ([at]) => at >= from);
   const end = firstWhere(points, ([at]) => at > to);
   return points.slice(first, end).map(([, value]) => value);
-}
-
-/** Returns whether the rule's description calls its value a duration, such as a latency. */
-function isDuration({ description = '' }: Readonly<Record<string, string>>): boolean {
-  const stated = /\{\{\s*\$value\s*\|\s*(humanizeDuration|humanizePercentage|printf "%\.\df")\s*\}\}/;
-  return stated.exec(description)?.[1] === 'humanizeDuration';
 }

@@ -53,18 +53,10 @@ describe('reasons', () => {
   test('say what the machine did, where that explains a time', () => {
     const fsync = [2, 3, 4].map((second) => [second * 1000, 0.05] as const);
     const machine = { waiting: [], others: [], fsync, timerDelay: [] };
-    const crossed = withMachine(crossedThresholds(SUMMARY), machine, { from: 0, to: 5000 }, []);
+    const crossed = withMachine(crossedThresholds(SUMMARY), machine, { from: 0, to: 5000 }, () => null);
     const because = 'the disk was slow: an fsync of 4 KB took 50 ms';
     expect(thresholdReasons(crossed, [])).toEqual([failed, `${write}; but ${because}: repeat it on a quiet machine`]);
-    expect(withMachine(crossed, undefined, { from: 0, to: 5000 }, [])).toEqual(crossed);
-  });
-  test('nor do deadlines count that a starved run has missed, unless a fault may be the cause', () => {
-    const half = [2, 3, 4].map((second) => [second * 1000, 0.6] as const);
-    const machine = { waiting: half, others: half, fsync: [], timerDelay: [] };
-    const excused = (faults: { name: string; from: number; to: number }[]) =>
-      withMachine(crossedThresholds(SUMMARY), machine, { from: 0, to: 5000 }, faults)[0]!.because;
-    expect(excused([])).toMatch(/^other programs used 60 % of the processors/);
-    expect(excused([{ name: 'outage', from: 1000, to: 2000 }])).toBeUndefined();
+    expect(withMachine(crossed, undefined, { from: 0, to: 5000 }, () => null)).toEqual(crossed);
   });
   test("a threshold of the script's own comes from no objective", () => {
     const crossed = [{ metric: 'http_req_duration', expression: 'p(95)<200', value: 250 }];

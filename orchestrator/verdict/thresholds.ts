@@ -6,8 +6,8 @@
 import type { AlertNotJudged, Criterion, Span } from '../model/index.ts';
 import { OTHERS, tagsOfMetric } from '../model/index.ts';
 import { type LoadMetric, type LoadSummary, type LoadThreshold, parseLoadSummary } from '../programs/index.ts';
-import type { FaultWindow, MachineSeries } from './inputs.ts';
-import { machineCause, starvation } from './machine.ts';
+import type { MachineSeries } from './inputs.ts';
+import { machineCause } from './machine.ts';
 
 export interface CrossedThreshold {
   /** The metric with its tags, such as `operations{outcome:failed}`. */
@@ -58,16 +58,19 @@ export function countsWrongAnswers({ metric }: CrossedThreshold): boolean {
   return /^(stale_reads|duplicate_writes)$/.test(metric);
 }
 
-/** Sets `because` on the thresholds that the machine's load explains. */
+/**
+ * Sets `because` on the thresholds that the machine's load explains.
+ * @param starved describes the lack of CPU that explains a count of failed or dropped operations
+ */
 export function withMachine(
   crossed: readonly CrossedThreshold[],
   machine: MachineSeries | undefined,
   load: Span,
-  faults: readonly FaultWindow[],
+  starved: (metric: string) => string | null,
 ): CrossedThreshold[] {
   if (machine === undefined) return [...crossed];
   const causeOf = ({ metric, value }: CrossedThreshold) => {
-    if (ON_DEADLINES.test(metric)) return starvation(machine, load, faults);
+    if (ON_DEADLINES.test(metric)) return starved(metric);
     return value !== null && TIME.test(metric) ? machineCause(machine, load, value / 1000) : null;
   };
   return crossed.map((each) => {

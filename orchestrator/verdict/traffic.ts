@@ -41,6 +41,8 @@ export interface Requests extends Count {
 export interface Period {
   /** The name of the injection; absent for the time in which the scenario's own objective holds. */
   readonly fault?: string;
+  /** The time in which the fault's objective holds. */
+  readonly span?: Span;
   /** The availability objective for this period. */
   readonly wanted: number;
   readonly all: number;
@@ -130,8 +132,8 @@ async function periods(api: PromApi, record: RunRecord): Promise<Period[] | unde
   const failed: Cumulative = (range) => `last_over_time(k6_operations_total{outcome="failed"}${range})`;
   const allIn = await counter.totalsIn(all, spans);
   const failedIn = await counter.totalsIn(failed, spans);
-  const ofFaults = spans.flatMap(({ fault, objective }, place) =>
-    objective === null ? [] : [{ fault, wanted: objective.value, all: allIn[place]!, failed: failedIn[place]! }],
+  const ofFaults = spans.flatMap(({ fault, objective, ...span }, place) =>
+    objective === null ? [] : [{ fault, span, wanted: objective.value, all: allIn[place]!, failed: failedIn[place]! }],
   );
   const rest = { all: (await counter.total(all)).calm, failed: (await counter.total(failed)).calm };
   return [...ofFaults, { wanted: record.scenario.objectives.availability!.value, ...rest }];

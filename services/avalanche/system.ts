@@ -61,6 +61,8 @@ export default {
   start,
   share,
   paths: { health: '/health', ready: '/ready', probe: '/ready' },
+  // A process takes about two seconds of CPU time to start and warm up, and a dozen may share two cores.
+  readyWithinSeconds: 90,
   // ML-DSA and X25519MLKEM768 are in Node from version 26.
   tools: ['node', 'rocksdb'],
   // All nodes are alike.
@@ -85,6 +87,7 @@ export default {
     rules: ['alerts/avalanche.rules.yml', 'prometheus/recording/avalanche.rules.yml'],
     ruleTests: [
       'alerts/tests/avalanche.test.yml',
+      'alerts/tests/avalanche_processes.test.yml',
       'alerts/tests/avalanche_capacity.test.yml',
       'alerts/tests/avalanche_slow_growth.test.yml',
       'alerts/tests/avalanche_confirmed.test.yml',

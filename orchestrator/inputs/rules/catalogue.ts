@@ -1,7 +1,7 @@
 /** Summarises a system's alert rules for the checks of a scenario. */
 
 import { resolve } from 'node:path';
-import { GamedayError, isOwnRule } from '../../model/index.ts';
+import { GamedayError, isNeverExcused, isOwnRule } from '../../model/index.ts';
 import type { AlertShape } from '../scenario/check.ts';
 import type { RuleSource } from './file.ts';
 import {
@@ -39,7 +39,17 @@ export function alertShapes(rules: RuleSet): AlertShape[] {
     const [quickest] = shapes.toSorted((a, b) => a.forMs + a.rangeMs - b.forMs - b.rangeMs);
     const [unjudged] = shapes.flatMap((shape) => shape.unjudged ?? []);
     const metrics = [...new Set(shapes.flatMap((shape) => shape.metrics))];
-    const shape = { name, ...quickest!, metrics, unjudged, isOwn: named.some(isOwnRule) };
+    const shape = {
+      name,
+      ...quickest!,
+      metrics,
+      unjudged,
+      isOwn: named.some(isOwnRule),
+      declaredSpeeds: named.flatMap(({ annotations }) => annotations.depends_on_speed ?? []),
+      isNeverExcused: named.some(({ expression, annotations }) =>
+        isNeverExcused({ expr: expression.text, annotations }),
+      ),
+    };
     const stretchObstacle = () => named.flatMap((rule) => findTraits(rule, rules).obstacle ?? [])[0];
     return unjudged === undefined ? { ...shape, stretchObstacle } : shape;
   });

@@ -60,7 +60,16 @@ const UNREAD = 'no rule that is exported reads it';
 /** Matches the metrics of the orchestrator and k6. */
 const RUN_METRIC = /^(?:gameday_|k6_)/;
 /** Annotations that only Gameday reads. */
-const OWN_ANNOTATIONS = new Set(['drill', 'stays', 'watches', 'judged_range', 'measures', 'export_expr', 'optional']);
+const OWN_ANNOTATIONS = new Set([
+  'drill',
+  'stays',
+  'watches',
+  'judged_range',
+  'measures',
+  'export_expr',
+  'optional',
+  'depends_on_speed',
+]);
 
 interface Group extends Omit<FileGroup, 'rules'> {
   readonly rules: readonly Candidate[];

@@ -21,6 +21,7 @@ import {
 import { stretchObstacle, unstretchableOthers } from './check_criteria_stretch.ts';
 import { faultPath } from './check_faults.ts';
 import type { AlertShape, Check, CheckInput } from './check_input.ts';
+import { speedDeclarations } from './check_speed.ts';
 import { isJudgedByName } from './criteria.ts';
 import type { Path } from './document.ts';
 import { neverJudged } from './limits.ts';
@@ -38,6 +39,7 @@ export const CRITERION_CHECKS: readonly Check[] = [
   unstretchableOthers,
   ownAlerts,
   judgedObjectives,
+  speedDeclarations,
 ];
 
 /** Returns the criteria that are judged, each with its path in the file. */

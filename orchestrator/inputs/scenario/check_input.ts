@@ -10,6 +10,10 @@ export interface AlertShape {
   readonly metrics: readonly string[];
   /** True for a rule of the system, false for one that all systems share. */
   readonly isOwn: boolean;
+  /** The annotations `depends_on_speed` of its rules, as written. */
+  readonly declaredSpeeds?: readonly string[];
+  /** True for an alert on safety, which no criterion can make depend on speed. */
+  readonly isNeverExcused?: boolean;
   readonly forMs: number;
   /** How far into the past the expression looks, recording rules included. */
   readonly rangeMs: number;

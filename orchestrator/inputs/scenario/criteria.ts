@@ -31,7 +31,7 @@ function readOthers(criteria: readonly CriterionSource[]): OtherAlerts {
   return { expect: 'silent', outside, ...(stretch === 'auto' && { stretch }) };
 }
 
-function criterion({ alert, expect, during, outside, within, stretch }: CriterionSource): Criterion {
+function criterion({ alert, expect, during, outside, within, stretch, depends_on_speed }: CriterionSource): Criterion {
   return {
     alert,
     expect: expect!,
@@ -39,5 +39,6 @@ function criterion({ alert, expect, during, outside, within, stretch }: Criterio
     outside,
     withinMs: within === undefined ? undefined : parseDuration(within)!,
     stretch,
+    dependsOnSpeed: depends_on_speed,
   };
 }

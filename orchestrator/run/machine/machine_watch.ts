@@ -6,6 +6,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { type FileHandle, open, rm } from 'node:fs/promises';
 import type { Metrics } from '../../../basics/metrics.ts';
+import { textOrEmpty } from '../../files/index.ts';
 import { processStat } from '../../programs/index.ts';
 import { watchBusyShare } from './processors.ts';
 
@@ -138,7 +139,7 @@ export class MachineWatch {
         total: ticks.slice(0, 8).reduce((sum, each) => sum + each, 0),
         idle: idle + iowait,
         stolen,
-        used: new Map(pids.flatMap((pid) => usedTicks(proc, pid))),
+        used: new Map(pids.flatMap((pid) => withChildren(proc, pid)).flatMap((pid) => usedTicks(proc, pid))),
         waitedNs: new Map(pids.slice(0, PROCESSES_WITH_THREADS_MAX).flatMap((pid) => waits(proc, pid))),
       };
     } catch {
@@ -150,6 +151,13 @@ export class MachineWatch {
 /** Returns the increase of each counter. Processes and threads that started between the two readings are skipped. */
 function growth(before: ReadonlyMap<number, number>, now: ReadonlyMap<number, number>): number[] {
   return [...now].flatMap(([id, value]) => (before.has(id) ? [value - before.get(id)!] : []));
+}
+
+/** A server's workers belong to the run. Of the orchestrator's children, only those that `pids` lists do. */
+function withChildren(proc: string, pid: number): number[] {
+  if (pid === process.pid) return [pid];
+  const children = textOrEmpty(`${proc}/${pid}/task/${pid}/children`).match(/\d+/g) ?? [];
+  return [pid, ...children.flatMap((child) => withChildren(proc, Number(child)))];
 }
 
 /** Returns the process's CPU ticks as a map entry, or an empty result if the process has exited. */

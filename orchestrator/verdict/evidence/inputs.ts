@@ -1,5 +1,5 @@
 /** The input of the evidence checks, and predicates that several of them share. */
-import type { CriterionResult, Finding, RunRecord } from '../../model/index.ts';
+import type { CriterionResult, Finding, RunRecord, SpeedDependence } from '../../model/index.ts';
 import { OTHERS, objectiveMetricName } from '../../model/index.ts';
 import type { MachineSeries } from '../inputs.ts';
 import type { K6Output } from '../k6_output.ts';
@@ -11,6 +11,7 @@ export interface AlertFacts {
   readonly selectors: readonly string[];
   /** Whether the rule belongs to the system rather than to Gameday's shared rules. */
   readonly isOwn: boolean;
+  readonly dependsOnSpeed?: SpeedDependence;
 }
 
 /** Everything that k6 reported about a completed load. */

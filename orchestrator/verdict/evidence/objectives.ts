@@ -14,12 +14,12 @@ import {
   slowestRecovery,
 } from '../../model/index.ts';
 import { operationsOf, totalOf, usesLibrary } from '../../programs/index.ts';
-import { faultWindows } from '../facts.ts';
-import { machineCause, starvation } from '../machine.ts';
+import { machineCause } from '../machine.ts';
 import type { Period } from '../traffic.ts';
 import { unattendedCause } from '../unattended.ts';
 import { alertsOnObjective, type EvidenceInput, isWaived, type Load, missing, shown, wasJudged } from './inputs.ts';
 import { nodeResponses, served, sum } from './requests.ts';
+import { starvedClients } from './starved_clients.ts';
 
 export function objectiveFindings(input: EvidenceInput): Finding[] {
   const objectives = Object.entries(input.record.scenario.objectives);
@@ -75,7 +75,7 @@ function recovery(limitMs: number, { record }: EvidenceInput): Finding | undefin
 
 /** Judges `availability` over the whole load, faults included. */
 function availability(wanted: number, input: EvidenceInput, load: Load): Finding | undefined {
-  const { record, machine } = input;
+  const { record } = input;
   const hasLibrary = usesLibrary(load.summary);
   const { all, failed } = hasLibrary ? operationsOf(load.summary) : requestTotals(input, load);
   if (all === 0) return undefined;
@@ -83,11 +83,7 @@ function availability(wanted: number, input: EvidenceInput, load: Load): Finding
   const share = servedShare(all, failed);
   const counts = `${grouped(failed)} of ${counted(all, hasLibrary ? 'operation' : 'request')} failed`;
   if (failed > budget) {
-    const { from, to = from } = record.load!;
-    const cause =
-      record.bridge?.bottleneck ??
-      unattendedCause(record) ??
-      (machine && starvation(machine, { from, to }, faultWindows(record, to)));
+    const cause = record.bridge?.bottleneck ?? unattendedCause(record) ?? starvedClients(input, 'operations');
     return missed(`the availability was ${share}, and the objective is ${percent(wanted)}: ${counts}`, cause);
   }
   const dropped = totalOf(load.summary, 'dropped_iterations');
@@ -103,7 +99,7 @@ function servedShare(all: number, failed: number): string {
   return percent(Math.floor((1e4 * (all - failed)) / all) / 1e4);
 }
 
-function availabilityIn({ fault, wanted, all, failed }: Period, { record }: EvidenceInput): Finding {
+function availabilityIn({ fault, span, wanted, all, failed }: Period, input: EvidenceInput): Finding {
   const when = fault === undefined ? 'outside the faults that state it' : `during "${fault}"`;
   if (all === 0)
     return missing(
@@ -114,7 +110,7 @@ function availabilityIn({ fault, wanted, all, failed }: Period, { record }: Evid
   return failed > (1 - wanted) * all + 1e-9
     ? missed(
         `the availability ${when} was ${share}, and the objective is ${percent(wanted)}: ${counts}`,
-        record.bridge?.bottleneck,
+        input.record.bridge?.bottleneck ?? starvedClients(input, 'operations', span),
       )
     : shown(`availability ${when} measured by k6: ${share} (${counts})`);
 }

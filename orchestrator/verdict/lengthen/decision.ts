@@ -2,7 +2,7 @@
 
 import { SCRAPES_MIN, type Situation } from '../../inputs/index.ts';
 import type { AlertIfFaultLasted, Criterion, CriterionResult, Interval, Result } from '../../model/index.ts';
-import { formatDuration, lengthOf, SCRAPE_MS } from '../../model/index.ts';
+import { formatDuration, lengthOf, SCRAPE_MS, withSpeedDependence } from '../../model/index.ts';
 import { describeValue } from '../firing_text.ts';
 import type { RuleFacts, RunFacts } from '../inputs.ts';
 import { machineReason } from '../machine.ts';
@@ -60,7 +60,7 @@ function casesOf(answers: readonly Answer[]): Case[] {
 }
 
 function mustBeSilent(
-  { during }: Criterion,
+  { during, dependsOnSpeed }: Criterion,
   answers: readonly Answer[],
   cases: readonly Case[],
   run: RunFacts,
@@ -68,7 +68,7 @@ function mustBeSilent(
   const seen = certainly('fail', answers);
   const fires = earliest(cases);
   if (seen !== undefined) return seen;
-  if (fires !== undefined) return blamed(fires, run, '');
+  if (fires !== undefined) return blamed(fires, run, '', dependsOnSpeed);
   const late = answers.find((answer) => answer.late !== undefined);
   const needed = cases.filter(({ situation }) => situation.fault === during);
   const objection = doubt(cases) ?? (late && { rule: late.rule, result: 'inconclusive' as const, reason: late.late! });
@@ -79,7 +79,12 @@ function mustBeSilent(
   return objection ?? inability(needed, run) ?? { rule: last.answer.rule, result: 'pass', reason, caveat };
 }
 
-function mustFire({ during }: Criterion, answers: readonly Answer[], cases: readonly Case[], run: RunFacts): Decision {
+function mustFire(
+  { during, dependsOnSpeed }: Criterion,
+  answers: readonly Answer[],
+  cases: readonly Case[],
+  run: RunFacts,
+): Decision {
   const isTarget = ({ situation }: Case) => during === undefined || situation.fault === during;
   // A rule that reports lasting damage may go on firing after its fault.
   const isAftermath = ({ answer, situation }: Case) =>
@@ -87,7 +92,8 @@ function mustFire({ during }: Criterion, answers: readonly Answer[], cases: read
     run.faults.some(({ name, from }) => name === during && from < situation.played.from);
   const elsewhere = cases.filter((each) => !isTarget(each) && !isAftermath(each));
   const forbidden = earliest(elsewhere);
-  if (forbidden !== undefined) return blamed(forbidden, run, `must fire only during the fault "${during}", but `);
+  if (forbidden !== undefined)
+    return blamed(forbidden, run, `must fire only during the fault "${during}", but `, dependsOnSpeed);
   const targets = cases.filter(isTarget);
   const starts = [...new Set(targets.map(({ situation }) => (during === undefined ? 0 : situation.played.from)))];
   const injections = starts.map((from) => targets.filter(({ situation }) => !from || situation.played.from === from));
@@ -171,10 +177,16 @@ function tooShort({ fault, played }: Situation, scrapeMs: number): string {
 }
 
 /** Returns a failure, or inconclusive if the machine, not the system, explains the slowness that would go on. */
-function blamed(fires: Case<Fires>, run: RunFacts, expectation: string): Decision {
+function blamed(
+  fires: Case<Fires>,
+  run: RunFacts,
+  expectation: string,
+  declared: Criterion['dependsOnSpeed'],
+): Decision {
   const decision = fired(fires, 'fail', run);
   const measured = { ...decision.firing![0]!, ...(fires.situation.measured ?? fires.situation.played) };
-  const excuse = machineReason(run.machine, { ...fires.answer.rule, forMs: 0, spanMs: 0 }, measured, run.faults);
+  const rule = withSpeedDependence(fires.answer.rule, declared);
+  const excuse = machineReason(run.machine, { ...rule, forMs: 0, spanMs: 0 }, measured, run.faults);
   if (excuse === null) return { ...decision, reason: expectation + decision.reason };
   return {
     ...decision,

@@ -62,7 +62,12 @@ export function inputOf(given: Given = {}): EvidenceInput {
   return {
     record: record as unknown as RunRecord,
     results: alerts.map((alert) => ({ result: 'pass', byDefault: true, annotations: {}, ...alert }) as CriterionResult),
-    alerts: alerts.map(({ alert, selectors = [], isOwn = true }) => ({ name: alert, selectors, isOwn })),
+    alerts: alerts.map(({ alert, selectors = [], isOwn = true, dependsOnSpeed }) => ({
+      name: alert,
+      selectors,
+      isOwn,
+      dependsOnSpeed,
+    })),
     load: {
       summary,
       traffic,

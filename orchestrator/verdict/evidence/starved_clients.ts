@@ -1,0 +1,22 @@
+/** Decides whether a starved machine explains the operations that k6 counted as failed or dropped. */
+import { type Span, speedDependence } from '../../model/index.ts';
+import { faultWindows } from '../facts.ts';
+import { onsetOf, starvationOf } from '../machine.ts';
+import { isTwin } from '../thresholds.ts';
+import type { EvidenceInput } from './inputs.ts';
+
+/**
+ * Describes the lack of CPU, or returns null. A count of k6 is excused on the same terms as the alert on that count.
+ * @param metric k6's name of the count
+ * @param span the time that the count covers; by default the whole load
+ */
+export function starvedClients(input: EvidenceInput, metric: string, span?: Span): string | null {
+  const { record, machine, alerts, results } = input;
+  if (machine === undefined) return null;
+  const { from = 0, to = from } = record.load ?? {};
+  const twin = results.find(({ alert, annotations }) => isTwin(metric, alert) && annotations.depends_on_speed);
+  const dependence = twin ? speedDependence(twin) : alerts.find(({ name }) => isTwin(metric, name))?.dependsOnSpeed;
+  const [firing] = twin?.firing ?? [];
+  const judged = span ?? (firing ? onsetOf(firing, 0) : { from, to });
+  return starvationOf(dependence ?? 'timeouts', machine, judged, faultWindows(record, to));
+}
