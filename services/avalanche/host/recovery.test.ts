@@ -1,13 +1,17 @@
 import { expect, test } from '@jest/globals';
 import { Prng } from '../../../basics/prng.ts';
 import { temporaryFolder } from '../../../basics/testing/folders.ts';
+import { Account } from '../client/account.ts';
 import { Consensus } from '../core/consensus.ts';
-import { digest, transaction, vertex } from '../core/testing/content.ts';
+import { digest, lockOn, transaction, vertex } from '../core/testing/content.ts';
 import { Network } from '../core/testing/network.ts';
 import { Archive } from '../storage/archive.ts';
+import { memoryKey, placeOf } from '../storage/keys.ts';
 import { History, STAKES } from '../storage/testing/history.ts';
+import { digest as realDigest } from '../wire/digest.ts';
 import { parametersFor } from './parameters.ts';
 import { recover } from './recovery.ts';
+import { readTransaction } from './submission.ts';
 
 const root = temporaryFolder();
 
@@ -45,4 +49,30 @@ test('a vertex with a parent from before the snapshot does not wait for it after
   const config = new Network(4).config(1);
   const core = new Consensus(config, digest, new Prng(1), await recover({ archive, config, logger: { info() {} } }));
   expect([core.isPreferred('first'), core.isPreferred('rival')]).toEqual([true, false]);
+});
+
+test.each(['1', '2'])('an archive of format %s gets the locks that it implies, once', async (format) => {
+  const archive = await Archive.open(`${root}/format-${format}`, { datasync: async () => {} });
+  const account = new Account();
+  const spend = async (byte: number) => {
+    const spending = readTransaction(await account.transaction([0], Uint8Array.of(byte)));
+    const content = { issuer: 1, height: 0, parents: [], transactions: [spending] };
+    return { ...content, id: realDigest.vertex(content), signature: spending.signature };
+  };
+  const [first, preferred] = [await spend(1), await spend(2)];
+  await archive.putVertices([first, preferred]);
+  const preference = Buffer.from(`040001${preferred.transactions[0]!.id}`, 'hex');
+  await archive.database.write([
+    { type: 'put', key: memoryKey('format'), value: Buffer.from(format) },
+    { type: 'put', key: placeOf('statements', 1, 1000), value: preference },
+  ]);
+  const config = new Network(4).config(0);
+  for (let start = 1; start <= 2; start++) {
+    const recovered = await recover({ archive, config, logger: { info() {} } });
+    expect(recovered!.statements).toMatchObject([lockOn(preferred)]);
+    const core = new Consensus(config, digest, new Prng(1), recovered);
+    expect([core.votesOn(first.id), core.votesOn(preferred.id)]).toEqual([0, 1]);
+  }
+  expect(await archive.database.get([memoryKey('format')])).toEqual([Buffer.from('3')]);
+  await archive.close();
 });
