@@ -21,6 +21,8 @@ export interface Setup extends Size {
   readonly drainSeconds: number;
   readonly hardware?: Hardware;
   readonly costs?: CostTable;
+  /** The nodes' `--direct-max`. */
+  readonly directMax?: number;
 }
 
 export async function simulate(setup: Setup, signal: AbortSignal) {
@@ -29,6 +31,7 @@ export async function simulate(setup: Setup, signal: AbortSignal) {
   const system = createSystem(
     { machines, mode, hostNodes, script: 'avalanche/overload.ts', deadlineUs: 30e6, misbehaviours: [] },
     setup.costs,
+    setup.directMax,
   );
   const { links, resources } = machines;
   const load = new SteadyLoad(machines, system);

@@ -1,6 +1,7 @@
 import type { ConfigurationSchema } from '../kit/configuration.ts';
 import { FAULT_SETTINGS, PORT, PROGRAM_SETTINGS, REQUESTS_MAX, TRACE_SETTINGS } from '../kit/node_settings.ts';
 import { UNFINISHED_MAX } from './host/parameters.ts';
+import { DIRECT_MAX } from './relay/groups.ts';
 import { TRANSPORTS } from './transport/choice.ts';
 import { MESH_MAX_PER_NODE } from './transport/tls/grid.ts';
 import { HOST_NODES_MAX } from './wire/codec.ts';
@@ -54,6 +55,13 @@ export const NODE_SCHEMA = {
       minimum: 1,
       placeholder: 'N',
       description: `With more processes, tls connects each only to its row and column of a grid, the same for all (default: ${MESH_MAX_PER_NODE} × --host-nodes)`,
+    },
+    directMax: {
+      type: 'integer',
+      minimum: 1,
+      default: DIRECT_MAX,
+      placeholder: 'N',
+      description: 'With more processes, vertices and their votes go through relays, the same for all',
     },
     natsUrl: {
       type: 'string',

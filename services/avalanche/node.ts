@@ -148,6 +148,7 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
       validators,
       parameters,
       isGrid: config.isGrid,
+      directMax: config.directMax,
       recovered,
       archive,
       tolerantArchive: this.#tolerantArchive,

@@ -4,6 +4,7 @@ import { VERTEX_HEIGHTS_MAX } from '../core/types.ts';
 import { attacksIn, isAmong, MISBEHAVIOURS } from '../faults/fault_set.ts';
 import { parametersFor } from '../host/parameters.ts';
 import { createAvalancheMetrics } from '../metrics.ts';
+import { DIRECT_MAX } from '../relay/groups.ts';
 import { Clients, SCRIPTS } from './clients.ts';
 import { COSTS, Costs, PARTS } from './costs.ts';
 import { exactProcesses } from './exact/process.ts';
@@ -30,7 +31,7 @@ export const avalancheCluster: ClusterModel = {
   create: createSystem,
 };
 
-export function createSystem(options: ModelOptions, costs = COSTS): ModelSystem {
+export function createSystem(options: ModelOptions, costs = COSTS, directMax = DIRECT_MAX): ModelSystem {
   const { machines, mode, hostNodes, script } = options;
   const stakes = Array.from({ length: machines.count * hostNodes }, () => 1);
   const grid = gridOf({ nodes: stakes.length, processes: machines.count });
@@ -43,6 +44,7 @@ export function createSystem(options: ModelOptions, costs = COSTS): ModelSystem 
   const network: Network = {
     machines,
     hostNodes,
+    directMax,
     stakes,
     hasRivals: script === 'avalanche/double_spends.ts',
     parameters: parametersFor({ stakes, own: { length: hostNodes } }),

@@ -15,6 +15,8 @@ export type { Answer, Client } from './client.ts';
 export interface Network {
   readonly machines: Machines;
   readonly hostNodes: number;
+  /** The most processes that do without relays. */
+  readonly directMax: number;
   readonly stakes: readonly number[];
   readonly parameters: Parameters;
   readonly costs: Costs;

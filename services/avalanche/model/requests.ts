@@ -5,7 +5,6 @@ import { Crowd } from '../host/crowd.ts';
 import { UNFINISHED_MAX } from '../host/parameters.ts';
 import { ofAThird } from '../host/third.ts';
 import type { AvalancheMetrics } from '../metrics.ts';
-import { DIRECT_MAX } from '../relay/groups.ts';
 import type { Client } from './client.ts';
 import type { Latencies } from './latencies.ts';
 
@@ -75,8 +74,8 @@ export class Requests {
 
   /** Returns the backlog that a third of the processes have. It is 0 with relays, since only directly sent vertices are timed. */
   #elsewhereUs(): Micros {
-    const { machines } = this.#network;
-    if (machines.count > DIRECT_MAX) return 0;
+    const { machines, directMax } = this.#network;
+    if (machines.count > directMax) return 0;
     const stakes = Array<number>(machines.count).fill(1);
     const others = [...stakes.keys()].filter((each) => each !== this.#process && machines.reaches(this.#process, each));
     const backlogs = others.map((each) => [each, machines.resources.backlogOf(each)] as const);

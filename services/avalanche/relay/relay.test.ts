@@ -204,3 +204,9 @@ test('a seal holds only for its votes, and only with the key of its process', ()
   expect(issuer.isSealedBy(2, vertex, { ...sealed, preferred: 1 })).toBe(false);
   expect(issuer.isSealedBy(3, vertex, sealed)).toBe(false);
 });
+
+test('a lower limit gives few processes relays', () => {
+  const relaysWith = (directMax: number) =>
+    new Groups(0, 9, false, directMax).routes('vertex', 0, () => true).filter(({ relay }) => relay !== null);
+  expect([relaysWith(9).length, relaysWith(8).length]).toEqual([0, 3]);
+});

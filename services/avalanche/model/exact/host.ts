@@ -78,6 +78,7 @@ export class Host {
       process: index,
       processes: machines.count,
       isGrid: machines.forwarding !== null,
+      directMax: network.directMax,
       hostNodes,
       pollTimeoutTicks: parameters.pollTimeoutTicks,
       standing: this.nodes.core,

@@ -137,7 +137,12 @@ export class Relays {
 
   #emptyMemory(index: number): Memory {
     return {
-      groups: new Groups(index, this.#machines.count, this.#machines.forwarding !== null),
+      groups: new Groups(
+        index,
+        this.#machines.count,
+        this.#machines.forwarding !== null,
+        this.#network.shared.directMax,
+      ),
       unchecked: new Queue(),
     };
   }
