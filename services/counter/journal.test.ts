@@ -55,6 +55,15 @@ test('damage before the end is said, and nothing is lost quietly', async () => {
   );
 });
 
+test('a damaged length is not taken for a torn end', async () => {
+  await (await write(5)).close();
+  await (await write(6)).close();
+  const bytes = readFileSync(path);
+  bytes[1]! ^= 1;
+  writeFileSync(path, bytes);
+  await expect(Journal.open(path)).rejects.toThrow('is damaged at byte 0');
+});
+
 test('a large journal is begun anew with what is not counted, and numbers go on', async () => {
   const { journal } = await Journal.open(path);
   const name = 'x'.repeat(128);

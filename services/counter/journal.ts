@@ -31,6 +31,8 @@ interface Waiting {
 
 /** Length and checksum stand before each record. */
 const HEADER_BYTES = 8;
+/** The content of a record begins with this byte: the length of a UUID. */
+const ID_LENGTH = 36;
 /** A journal of this size is rewritten without the operations that are counted. */
 const LARGE_BYTES = 4 * 1024 * 1024;
 
@@ -247,7 +249,11 @@ function readRecord(bytes: Buffer, at: number): { operations: JournaledOperation
   }
 }
 
-/** Whether nothing follows the record that cannot be read: a length that leads beyond the end, or to it. */
+/** Whether nothing follows the record that cannot be read. Its length may be what is damaged, so that alone does not tell. */
 function isTorn(bytes: Buffer, at: number): boolean {
-  return bytes.length < at + HEADER_BYTES || at + HEADER_BYTES + bytes.readUInt32BE(at) >= bytes.length;
+  if (bytes.length < at + HEADER_BYTES) return true;
+  if (at + HEADER_BYTES + bytes.readUInt32BE(at) < bytes.length) return false;
+  for (let later = at + HEADER_BYTES; later < bytes.length; later++)
+    if (bytes[later + HEADER_BYTES] === ID_LENGTH && readRecord(bytes, later) !== null) return false;
+  return true;
 }

@@ -139,9 +139,8 @@ export class CounterNode implements CounterNodeApi {
 
   #add(operation: Operation, options: RequestOptions): CounterAnswer | Promise<CounterAnswer> {
     const { name, key } = operation;
-    const { replica } = this.#reader;
     this.#refuse(name);
-    const known = key === undefined ? 'unknown' : replica.keys.look(key);
+    const known = key === undefined ? 'unknown' : this.#author.look(key);
     if (known === 'other') throw keyReused();
     if (known === 'same') return { name, value: this.#valueOf(name), repeated: true };
     if (this.#config.durability === 'local') return this.#addToJournal(operation);
@@ -160,8 +159,11 @@ export class CounterNode implements CounterNodeApi {
   }
 
   async #addToJournal(operation: Operation): Promise<CounterAnswer> {
-    this.#submit(await this.#journal.append(operation));
-    return { name: operation.name, value: this.#valueOf(operation.name), repeated: false };
+    const journaled = await this.#journal.append(operation);
+    // The same request may have come twice during one sync.
+    const repeated = operation.key !== undefined && this.#author.look(operation.key) === 'same';
+    this.#submit(journaled);
+    return { name: operation.name, value: this.#valueOf(operation.name), repeated };
   }
 
   get(name: string): CounterValue {

@@ -49,10 +49,13 @@ export class Clients extends StarClients<Request, SimulatedNode, SimulatedOperat
   }
 
   /** The last word of a key says what was asked for. */
-  #keyFor({ type, digit }: CounterOperation): KeyWords {
+  #keyFor({ type }: CounterOperation): KeyWords {
     if (type === 'reuse') return [this.#counted![0], this.#counted![1], 0, this.#counted![3] + 1];
-    const { hi, lo } = hash64(`key ${++this.#count}`);
-    return [hi, lo, 0, digit];
+    this.#count += 1;
+    // With a journal, different operations share keys in pairs. The nodes acknowledge both, so both must count.
+    const number = this.#setup.durability === 'journal' ? this.#count >> 1 : this.#count;
+    const { hi, lo } = hash64(`key ${number}`);
+    return [hi, lo, 0, this.#count];
   }
 
   protected unanswered(request: Request): void {

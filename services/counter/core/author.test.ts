@@ -3,6 +3,7 @@ import { Author, type Operation, type Publication } from './author.ts';
 import type { KeyWords } from './key_table.ts';
 import { decodeMessage, type Message } from './messages.ts';
 import { Replica } from './replica.ts';
+import { decodeSnapshot, encodeSnapshot } from './snapshot.ts';
 
 let replica: Replica;
 let author: Author<Operation>;
@@ -115,4 +116,50 @@ test('a request with the key of another one is refused, also if the node learns 
   replica.apply(replica.sequence + 1, decodeMessage(author.next()!.bytes));
   author.rebase(replica);
   expect(settled).toEqual(['1 counted', '2 reused', '3 counted']);
+});
+
+describe('operations from a journal that share a key', () => {
+  const keyOf = (amount: number): KeyWords => [7, 7, 7, amount];
+  const value = () => (replica.counters.get('c')?.value() ?? 0n) + (author.promised('c') ?? 0n);
+
+  function acknowledge(...amounts: number[]): void {
+    for (const [place, amount] of amounts.entries())
+      author.submit({ name: 'c', amount, key: keyOf(amount), journal: { id: 'own', number: place + 1 } });
+  }
+
+  /** A node of release 0.5.0 publishes 1 and 10 under the one key. */
+  function storeOfOlderNode(): void {
+    const actor = store({ kind: 'join', node: 1, life: 'b' });
+    const changes = [{ name: 'c', added: { high: 0, low: 11 }, subtracted: { high: 0, low: 0 } }];
+    const keyed = [1, 10].map((amount) => ({ key: keyOf(amount), change: 0, amount }));
+    store({ kind: 'delta', node: 1, actor, batch: 1, journal: { id: 'other', number: 2 }, changes, keyed });
+  }
+
+  test('count once each, and are known in the journal, in the stream and in a snapshot', () => {
+    const keys = [1, 10, 100].map(keyOf);
+    const uses = ['same', 'same', 'other'];
+    acknowledge(1, 10, 10, 1);
+    expect(keys.map((key) => author.look(key))).toEqual(uses);
+    store(decodeMessage(author.next()!.bytes));
+    expect(settled).toEqual(['1 counted', '10 counted', '10 repeated', '1 repeated']);
+    expect(value()).toBe(11n);
+    const restored = decodeSnapshot(encodeSnapshot(replica));
+    expect(keys.map((key) => restored.keys.look(key))).toEqual(uses);
+    expect(restored.hash()).toBe(replica.hash());
+  });
+
+  test('stay in reads when another node is first with the key', () => {
+    acknowledge(10);
+    storeOfOlderNode();
+    expect(value()).toBe(11n);
+    author.rebase(replica);
+    expect(value()).toBe(11n);
+    store(decodeMessage(author.next()!.bytes));
+    expect(value()).toBe(11n);
+  });
+
+  test('give the state that they gave before, if an older release has published them', () => {
+    storeOfOlderNode();
+    expect(value()).toBe(1n);
+  });
 });

@@ -6,8 +6,8 @@
  * acknowledgement was lost may be sent again without harm, and whether it was stored is known for certain as soon as the stream was read
  * up to whatever stands in its place.
  */
-import { idOfKey, type KeyWords } from './key_table.ts';
-import { type Delta, encodeMessage, type JournalPlace, type KeyedOperation, type Message } from './messages.ts';
+import { idOfKey, type KeyUse, type KeyWords } from './key_table.ts';
+import { type Delta, encodeMessage, type JournalPlace, KEEPS_ACKNOWLEDGED, type KeyedOperation, type Message } from './messages.ts';
 import type { Operation } from './operation.ts';
 import { PnCounter } from './pn_counter.ts';
 import { Promises } from './promises.ts';
@@ -92,7 +92,7 @@ export class Author<O extends Operation> {
   #isDeposed = false;
 
   constructor(options: AuthorOptions<O>) {
-    this.#options = options;
+    this.#options = { ...options, life: KEEPS_ACKNOWLEDGED + options.life };
     this.#replica = options.replica;
   }
 
@@ -120,9 +120,16 @@ export class Author<O extends Operation> {
     return this.#flight?.operations ?? [];
   }
 
+  /** Looks a key up in the stream, and among the operations that are only in the journal. */
+  look(key: KeyWords): KeyUse {
+    const stored = this.#replica.keys.look(key);
+    const promised = this.#promises.look(key);
+    return stored === 'same' || promised === 'unknown' ? stored : promised;
+  }
+
   submit(operation: O): void {
     const { key, journal } = operation;
-    const isKnown = key !== undefined && this.#replica.keys.look(key) !== 'unknown';
+    const isKnown = key !== undefined && this.#replica.keys.look(key) === 'same';
     if (journal !== undefined && !isKnown) this.#promises.make(operation);
     this.#queue.push(operation);
   }
@@ -187,7 +194,7 @@ export class Author<O extends Operation> {
   applied(sequence: number, message: Message, applied: Applied): void {
     if (message.kind === 'delta') {
       this.#promises.endCounted((place) => this.#replica.hasCounted(place));
-      this.#promises.endKeys(message.keyed);
+      this.#promises.endKeys(message.keyed, (key) => this.#replica.keys.look(key) === 'same');
     }
     if (message.node === this.#options.node) this.#appliedOwn(sequence, message, applied);
   }
@@ -200,7 +207,7 @@ export class Author<O extends Operation> {
     this.#replica = replica;
     const { node, life } = this.#options;
     this.#promises.endCounted((place) => replica.hasCounted(place));
-    this.#promises.endKnown((key) => replica.keys.look(key) !== 'unknown');
+    this.#promises.endKnown((key) => replica.keys.look(key) === 'same');
     const member = replica.members.get(node);
     if (member === undefined) return;
     if (this.#flight !== null && member.actor === this.#actor && member.batch === this.#flight.batch)

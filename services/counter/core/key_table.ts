@@ -4,6 +4,9 @@ import { HashSum } from '../../../basics/hash.ts';
 /** Four 32-bit words: 96 bits of the hash of an idempotency key, and 32 of what was asked for with it. */
 export type KeyWords = readonly [number, number, number, number];
 
+/** Whether a key was used before, and if so, with which request. */
+export type KeyUse = 'unknown' | 'same' | 'other';
+
 const WORDS = 4;
 const EMPTY = -1;
 
@@ -39,14 +42,19 @@ export class KeyTable {
     return this.#hash.toString();
   }
 
-  /** Looks up a key. `other` means that the key is known, but was used with a different request. */
-  look(key: KeyWords): 'unknown' | 'same' | 'other' {
-    const row = this.#rows[this.#slotOf(key)]!;
-    if (row === EMPTY) return 'unknown';
-    return this.#words[row * WORDS + 3] === key[3] ? 'same' : 'other';
+  /** Looks up a key. `other` means that the key is known, but only with different requests. */
+  look(key: KeyWords): KeyUse {
+    const mask = this.#rows.length - 1;
+    let use: KeyUse = 'unknown';
+    for (let slot = key[0] & mask; this.#rows[slot] !== EMPTY; slot = (slot + 1) & mask) {
+      const found = this.#compare(this.#rows[slot]!, key);
+      if (found === 'same') return found;
+      if (found === 'other') use = found;
+    }
+    return use;
   }
 
-  /** The key must be unknown. */
+  /** The table must not have the key with this request. It may have it with others. */
   add(key: KeyWords): void {
     if (this.#size === this.#capacity) this.#removeOldest();
     else if ((this.#size + 1) * WORDS > this.#words.length) this.#grow();
@@ -68,16 +76,21 @@ export class KeyTable {
     return [a!, b!, c!, d!];
   }
 
-  /** The slot that holds the key, or the empty slot where it would go. */
+  /** The slot that holds the key with its request, or the empty slot where it would go. */
   #slotOf(key: KeyWords): number {
     const mask = this.#rows.length - 1;
     let slot = key[0] & mask;
     for (; ; slot = (slot + 1) & mask) {
       const row = this.#rows[slot]!;
-      if (row === EMPTY) return slot;
-      const at = row * WORDS;
-      if (this.#words[at] === key[0] && this.#words[at + 1] === key[1] && this.#words[at + 2] === key[2]) return slot;
+      if (row === EMPTY || this.#compare(row, key) === 'same') return slot;
     }
+  }
+
+  #compare(row: number, key: KeyWords): KeyUse {
+    const words = this.#words;
+    const at = row * WORDS;
+    if (words[at] !== key[0] || words[at + 1] !== key[1] || words[at + 2] !== key[2]) return 'unknown';
+    return words[at + 3] === key[3] ? 'same' : 'other';
   }
 
   #removeOldest(): void {

@@ -21,6 +21,12 @@ export interface Join {
   readonly life: string;
 }
 
+/**
+ * Begins the `life` of a process whose journaled operations count even if another request has their key. Releases before 0.6.0
+ * took those back, and their messages must give the same state whenever they are read again.
+ */
+export const KEEPS_ACKNOWLEDGED = 'keeps:';
+
 /** Place of an operation in a node's journal. */
 export interface JournalPlace {
   /** A new id each time that a journal is opened, so that copies of one directory are two journals. */

@@ -29,7 +29,7 @@ describe('what is acknowledged and not counted yet', () => {
     const promises = new Promises();
     for (const each of [operation(1, 5, 1), operation(2, 5, 1), operation(3, 7, 2)]) promises.make(each);
     expect(promises.of('c')).toBe(12n);
-    promises.endKeys([{ key: key(1) }, { key: key(9) }]);
+    promises.endKeys([{ key: key(1) }, { key: key(9) }], () => true);
     expect(promises.of('c')).toBe(7n);
     promises.endKnown(([first]) => first === 2);
     expect(promises.of('c')).toBeUndefined();

@@ -5,7 +5,7 @@
  */
 import { type Hash64, HashSum, hash64, hashToHex } from '../../../basics/hash.ts';
 import { KeyTable } from './key_table.ts';
-import type { Delta, Join, JournalPlace, KeyedOperation, Message } from './messages.ts';
+import { type Delta, type Join, type JournalPlace, KEEPS_ACKNOWLEDGED, type KeyedOperation, type Message } from './messages.ts';
 import { PnCounter } from './pn_counter.ts';
 
 /** A node, and the actor that it is or was last. */
@@ -101,7 +101,8 @@ export class Replica {
     const { batch, journal } = message;
     this.#members.set(message.node, { ...member, batch, last: sequence });
     if (journal !== null && !this.hasCounted(journal)) this.#journals.set(journal.id, journal.number);
-    return { result: 'counted', repeated: this.#count(message, member.index) };
+    const isAcknowledged = journal !== null && member.life.startsWith(KEEPS_ACKNOWLEDGED);
+    return { result: 'counted', repeated: this.#count(message, member.index, isAcknowledged) };
   }
 
   /** A message that nobody can read: every replica leaves it out. The actor's next delta makes up for it. */
@@ -149,7 +150,8 @@ export class Replica {
     this.#free.push(index);
   }
 
-  #count({ changes, keyed }: Delta, actor: number): ReadonlySet<number> {
+  /** @param isAcknowledged the clients have their answers, so it is too late to refuse a key that another request has */
+  #count({ changes, keyed }: Delta, actor: number, isAcknowledged: boolean): ReadonlySet<number> {
     const counters = changes.map(({ name, added, subtracted }) => {
       const counter = this.#counters.get(name) ?? new PnCounter();
       this.#counters.set(name, counter);
@@ -159,7 +161,8 @@ export class Replica {
     });
     let repeated: Set<number> | undefined;
     for (const [place, operation] of keyed.entries()) {
-      if (this.keys.look(operation.key) === 'unknown') this.keys.add(operation.key);
+      const use = this.keys.look(operation.key);
+      if (use === 'unknown' || (use === 'other' && isAcknowledged)) this.keys.add(operation.key);
       else {
         takeBack(counters[operation.change]!, operation);
         repeated ??= new Set();
