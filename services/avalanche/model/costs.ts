@@ -52,9 +52,10 @@ export const COSTS = {
   intake: 3.49,
   final: 5.13,
   report: 23.5,
-  /** A seal was timed on its own, since networks that fit on one machine have no relays. */
-  seal: 5,
-  /** Encrypting or decrypting a frame of a tunnel was also timed on its own. */
+  /** A seal, and the other work of `relay/` on each envelope that it takes. Both are from a CPU profile of six real processes. */
+  seal: 8,
+  relay: 30,
+  /** Encrypting or decrypting a frame of a tunnel was timed on its own. */
   tunnel: 14,
 };
 
@@ -179,6 +180,11 @@ export class Costs {
   /** Charges for one step in which the core sends a query, answers one, or counts an answer. */
   step(index: number): void {
     this.#resources.work(index, POLLS, this.#us.step);
+  }
+
+  /** Charges for a vertex or for votes that come to or from a relay. */
+  relay(index: number): void {
+    this.#resources.work(index, POLLS, this.#us.relay);
   }
 
   /** Charges for making or checking `count` seals. */

@@ -11,6 +11,7 @@ import type { Latencies } from './latencies.ts';
 /** The parts of the simulated network that requests use. */
 interface NetworkView {
   readonly machines: Machines;
+  readonly directMax: number;
   readonly metrics: AvalancheMetrics;
   readonly latencies: Latencies;
 }

@@ -59,10 +59,12 @@ export class Incoming {
         this.#vote(envelope.vertex, from);
         break;
       case 'vote':
+        costs.relay(index);
         if (this.#speaksFor(from, envelope.votes[0]!.voters))
           delivery.relay.gather(from, envelope.vertex, envelope.votes);
         break;
       case 'votes':
+        costs.relay(index);
         costs.seals(index, envelope.votes.length);
         delivery.spreader.count(from, envelope.vertex, envelope.votes);
         break;
@@ -123,6 +125,7 @@ export class Incoming {
   #vote(vertex: Vertex, relay: number): void {
     const { index, costs, delivery, turn } = this.#parts;
     this.#whenArrived([vertex.id], () => {
+      costs.relay(index);
       costs.seals(index, 1);
       turn(delivery.relay.queryAbout(vertex, relay));
     });

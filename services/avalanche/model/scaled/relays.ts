@@ -90,13 +90,17 @@ export class Relays {
       return;
     }
     this.#costs.step(index);
+    this.#costs.relay(index);
     this.#costs.seals(index, 1);
     this.#machines.transmit(index, visit.relay, this.#voteBytes, GATHERED, index, visit);
   }
 
   /** The relay collects the votes of one member. */
   gather(index: number, visit: Visit, from: number): void {
-    if (from !== index) this.#machines.received(index, this.#voteBytes);
+    if (from !== index) {
+      this.#machines.received(index, this.#voteBytes);
+      this.#costs.relay(index);
+    }
     visit.silent -= 1;
     const isListed = visit.end > visit.begin;
     visit.voters[visit.end++] = from;
@@ -114,6 +118,7 @@ export class Relays {
     const { machines, costs, polls } = this.#network.processes[index]!;
     const { links } = machines;
     machines.received(index, BYTES.sealed(this.#hostNodes, end - begin));
+    costs.relay(index);
     costs.seals(index, end - begin);
     costs.step(index);
     const roundTripsUs = poll.isOpen ? links.roundTripUs(index, relay) + links.roundTripUs(relay, voters[end - 1]!) : 0;
