@@ -7,7 +7,14 @@
  * up to whatever stands in its place.
  */
 import { idOfKey, type KeyUse, type KeyWords } from './key_table.ts';
-import { type Delta, encodeMessage, type JournalPlace, KEEPS_ACKNOWLEDGED, type KeyedOperation, type Message } from './messages.ts';
+import {
+  type Delta,
+  encodeMessage,
+  type JournalPlace,
+  KEEPS_ACKNOWLEDGED,
+  type KeyedOperation,
+  type Message,
+} from './messages.ts';
 import type { Operation } from './operation.ts';
 import { PnCounter } from './pn_counter.ts';
 import { Promises } from './promises.ts';

@@ -30,9 +30,9 @@ export class Promises {
     if (!this.#open.delete(operation)) return;
     const { name, amount, key } = operation;
     if (key !== undefined) {
- this.#byKey.delete(idOfKey(key));
- this.#countUses(key, -1);
-}
+      this.#byKey.delete(idOfKey(key));
+      this.#countUses(key, -1);
+    }
     const { operations, amount: before } = this.#sums.get(name)!;
     if (operations === 1) this.#sums.delete(name);
     else this.#sums.set(name, { operations: operations - 1, amount: before - BigInt(amount) });

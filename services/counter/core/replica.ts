@@ -5,7 +5,14 @@
  */
 import { type Hash64, HashSum, hash64, hashToHex } from '../../../basics/hash.ts';
 import { KeyTable } from './key_table.ts';
-import { type Delta, type Join, type JournalPlace, KEEPS_ACKNOWLEDGED, type KeyedOperation, type Message } from './messages.ts';
+import {
+  type Delta,
+  type Join,
+  type JournalPlace,
+  KEEPS_ACKNOWLEDGED,
+  type KeyedOperation,
+  type Message,
+} from './messages.ts';
 import { PnCounter } from './pn_counter.ts';
 
 /** A node, and the actor that it is or was last. */
