@@ -13,7 +13,7 @@ const SMALL: SmallLimits<Limits> = {
   transactions: [1, 2],
   verticesOfIssuer: [1, 2, 4],
   verticesVoted: [1, 2, 4, 8],
-  record: [16, 64],
+  record: [32, 128],
   orphans: [1, 2],
   crowd: [1, 2, 8],
   verticesInQuery: [1, 2],

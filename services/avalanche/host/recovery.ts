@@ -39,7 +39,11 @@ export async function recover({ archive, config, logger }: RecoveryParts): Promi
   }
   const { height } = observer;
   if (choices !== undefined) {
-    const locks = impliedLocks({ chain: observer.snapshot(), vertices }, choices, config.limits);
+    const locks = impliedLocks(
+      { chain: observer.snapshot(), vertices, snapshotHeight: begin.height },
+      choices,
+      config.limits,
+    );
     await archive.upgrade(locks);
     for (const lock of locks) statements.push(lock);
     logger.info({ locks: locks.length }, 'upgraded the archive');

@@ -51,7 +51,7 @@ export const SCOPES: readonly Scope[] = [
     name: 'left-out',
     vertices: [vertex([R, U], 0), vertex([R, U], 1), vertex([T], 2)],
     checkpoints: 2,
-    limits: { ...SHORT, record: 5 },
+    limits: { ...SHORT, record: 10 },
   },
   {
     name: 'parents',

@@ -58,7 +58,7 @@ export class VoterSpace implements Space<State, Move> {
     this.#scope = scope;
     this.#Voter = voter;
     this.#parts = Object.freeze<VoterParts>({
-      config: { index: 0, stakes: STAKES, limits: Object.freeze(limits) },
+      config: Object.freeze({ index: 0, stakes: STAKES, limits: Object.freeze(limits) }),
       digest: simulatedDigest,
       electorate: new Electorate(STAKES, consensusRules),
       resolver: { resolve: (_, ...rest) => resolve(...rest) },

@@ -127,7 +127,7 @@ test.each<Statement>([lockOn(ofU, 2), { type: 'report', report: report(0, [], []
 );
 
 test('a full record says no, and forgets nothing', () => {
-  const voter = startVoter({ limits: { record: 4 } });
+  const voter = startVoter({ limits: { record: 8 } });
   const pair = vertex('pair', [free('a'), free('b')]);
   expect([vote(voter, ofR), vote(voter, pair), voter.offer(ofU)]).toEqual([1, 0b01, false]);
   advance(voter);
@@ -136,6 +136,12 @@ test('a full record says no, and forgets nothing', () => {
   expect(vote(voter, pair)).toBe(0b11);
   const restored = startVoter({ limits: { record: 1, verticesVoted: 1 }, statements: [lockOn(ofR), lockOn(pair)] });
   expect([restored.votesOn('r'), restored.votesOn('pair')]).toEqual([1, 0b11]);
+});
+
+test('a process that fills the record leaves the others their share', () => {
+  const voter = startVoter({ limits: { record: 8 } });
+  const votes = [0, 1, 1, 2, 3].map((issuer, i) => vote(voter, { ...vertex(`${i}`, [free(`${i}`)]), issuer }));
+  expect(votes).toEqual([1, 1, 0, 1, 0]);
 });
 
 test('one issuer cannot fill the record, and its further vertices get no vote even for what is locked', () => {

@@ -2,6 +2,7 @@ import { assert, fail } from '../../../../basics/assert.ts';
 import type { Electorate } from '../agreement.ts';
 import { Chain, type ChainView, type Resolution } from '../chain.ts';
 import type { Resolver } from '../resolve.ts';
+import { Room } from '../room.ts';
 import { heightOf, nodesOf, reportBy, signersOf, without } from '../statements.ts';
 import type {
   Certificate,
@@ -55,9 +56,7 @@ export class Voter {
   /** The nodes that have not reported for `#height`. */
   #unreported!: readonly NodeIndex[];
   #inputs!: InputLocks;
-  /** The entries and locks in the record, and the entries of each issuer. */
-  #size!: number;
-  readonly #counts = new Map<NodeIndex, number>();
+  #room!: Room;
   /** Recent vertices in and below which everything is locked or decided, and those of them without such a child. */
   readonly #virtuous = new Set<Id>();
   readonly #tips = new Set<Id>();
@@ -89,10 +88,10 @@ export class Voter {
     for (const [index, transaction] of transactions.entries()) {
       const state = chain.stateOf(transaction);
       if (state === 'spent' || entry.locked.has(index)) continue;
-      if (state === 'open' && !this.#isBehind && !this.#isFull && this.#inputs.take(transaction)) {
+      if (state === 'open' && !this.#isBehind && this.#room.has(issuer) && this.#inputs.take(transaction)) {
         entry.locked.set(index, transaction);
         entry.unstored.add(index);
-        this.#size += 1;
+        this.#room.use(issuer, 0, 1);
         places.push({ index, transaction });
       } else isVirtuous = false;
     }
@@ -190,32 +189,21 @@ export class Voter {
     return this.#chain.height + 1 < this.#height;
   }
 
-  get #isFull(): boolean {
-    return this.#size >= this.#parts.config.limits.record;
-  }
-
   #isOver(id: Id, vertex: Pick<Vertex, 'height'>): boolean {
     return this.#chain.isVoid(vertex) || this.#chain.isSettled(id);
   }
 
   #admit(vertex: Vertex, isExempt: boolean): Entry | null {
-    const isCrowding = (this.#counts.get(vertex.issuer) ?? 0) >= this.#parts.config.limits.verticesVoted;
-    if (this.#isFull || (isCrowding && !isExempt)) return null;
+    if (!this.#room.has(vertex.issuer) || (this.#room.isCrowdedBy(vertex.issuer) && !isExempt)) return null;
     if (vertex.height > this.#chain.height || this.#isOver(vertex.id, vertex)) return null;
-    const entry = this.#add(vertex);
-    this.#count(entry);
-    return entry;
+    this.#room.use(vertex.issuer, 1, 0);
+    return this.#add(vertex);
   }
 
   #add({ id, issuer, height }: Lock['vertex']): Entry {
     const entry: Entry = { issuer, height, locked: new Map(), unstored: new Set() };
     this.#record.set(id, entry);
     return entry;
-  }
-
-  #count({ issuer, locked }: Entry): void {
-    this.#counts.set(issuer, (this.#counts.get(issuer) ?? 0) + 1);
-    this.#size += 1 + locked.size;
   }
 
   /** No limit applies here: what was stored binds. */
@@ -239,8 +227,7 @@ export class Voter {
   #release(): void {
     const chain = this.#chain;
     this.#raise(chain.height + 1);
-    this.#size = 0;
-    this.#counts.clear();
+    this.#room = new Room(this.#parts.config);
     this.#virtuous.clear();
     this.#tips.clear();
     for (const [id, entry] of this.#record) {
@@ -250,7 +237,7 @@ export class Voter {
       }
       for (const [index, transaction] of entry.locked)
         if (chain.stateOf(transaction) === 'spent') entry.locked.delete(index);
-      this.#count(entry);
+      this.#room.use(entry.issuer, 1, entry.locked.size);
     }
     const locked = [...this.#record.values()].flatMap((entry) => [...entry.locked.values()]);
     this.#inputs = new InputLocks(locked, chain.contested);
