@@ -63,6 +63,8 @@ const UNLISTED = [
   'record.files',
   'record.faults.parameters',
   'record.peak',
+  'record.capacity',
+  'record.scenario.healthyMeasures',
   'record.observed',
   'record.paging',
   'record.checkers.history.clockSteps',

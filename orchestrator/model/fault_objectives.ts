@@ -1,5 +1,5 @@
 /** Computes when the objectives that a fault states replace those of the scenario. */
-import { type FaultRecord, injectionName } from './record.ts';
+import { type FaultRecord, injectionName, type RunRecord } from './record.ts';
 import type { Objective, Scenario } from './scenario.ts';
 import type { Span } from './verdict.ts';
 
@@ -33,11 +33,23 @@ export function objectiveSpans(scenario: Scenario, records: readonly FaultRecord
 }
 
 /** The objectives that hold at a time. */
-export function objectivesAt(scenario: Scenario, records: readonly FaultRecord[], at: number): Scenario['objectives'] {
+export function objectivesAt(
+  scenario: Scenario,
+  records: readonly FaultRecord[],
+  at: number,
+  healthy: RunRecord['healthy'] = {},
+): Scenario['objectives'] {
   const entries = Object.entries(scenario.objectives).flatMap(([name, usual]) => {
     const span = objectiveSpans(scenario, records, name).findLast(({ from, to }) => from <= at && at < to);
-    const objective = span === undefined ? usual : span.objective;
+    const objective = span === undefined ? usual : span.objective && absoluteObjective(span.objective, healthy[name]);
     return objective === null ? [] : [[name, objective] as const];
   });
   return Object.fromEntries(entries);
+}
+
+/** Turns a multiple of the healthy value into a number. Null if that value is unknown. */
+export function absoluteObjective(objective: Objective, healthy: number | undefined): Objective | null {
+  const { unit, value, timesHealthy } = objective;
+  if (timesHealthy === undefined) return objective;
+  return healthy === undefined ? null : { unit, value: timesHealthy * healthy + value };
 }

@@ -96,7 +96,7 @@ export {
   type ParameterName,
   POINT_PARAMETERS,
 } from './fault_kinds.ts';
-export { objectiveSpans, objectivesAt } from './fault_objectives.ts';
+export { absoluteObjective, objectiveSpans, objectivesAt } from './fault_objectives.ts';
 export { commaSeparated, duration, integerFrom, share } from './flag_values.ts';
 export { formatClock, formatInstant, formatOffset, formatSeconds, formatValue } from './format.ts';
 export { fillGroups, isDrawnPick, isRolePick, picksOf, REST, separatesAny } from './group_picks.ts';
@@ -144,7 +144,7 @@ export { type Asked, isAutomatic, isOwnRule, NODE_ALERT, OTHERS, withOthers } fr
 export { changesNode, type DiskFault, whyNotDuring, whyUnstrikable } from './overlap.ts';
 export type { Notification, PagingRecord, RoutedAlert, Routing } from './paging.ts';
 export { changedParameters, describeValues, parameterValues, setWords, unknownParameter } from './parameters.ts';
-export { fastestPeak, type PeakRecord, type PeakStep, speedRatio } from './peak.ts';
+export { capacityText, fastestPeak, type PeakRecord, type PeakStep, speedRatio } from './peak.ts';
 export { losesNodes, lostBy, lostNodes, recoveryStart, remainingNodes, stopsNodes } from './permanent_faults.ts';
 export { formatProblem, type Problem } from './problems.ts';
 export { processesIn, roundingOf, shareOf } from './process_share.ts';
@@ -211,6 +211,7 @@ export {
   type FaultGroup,
   type FaultParameters,
   type FaultPlan,
+  type HealthyMeasure,
   isExcused,
   LATENCY_OBJECTIVE,
   type LoadPlan,
@@ -284,7 +285,15 @@ export type { SlowTraces, TraceSpan, Waterfall } from './traces.ts';
 export { ADDRESS_TAG, IS_SERVED, OUTSIDE_LOAD, PATH_TAG, type Tags } from './traffic.ts';
 export type { KeptData, LogPattern, Objection, RoleChange, Timings, TrialInjection, TrialResult } from './trial.ts';
 export { TRIAL_FAULTS } from './trial_faults.ts';
-export { durationLiteral, parseDataRate, parseObjective, parseOffset, parsePercent, parseRate } from './units.ts';
+export {
+  durationLiteral,
+  parseDataRate,
+  parseObjective,
+  parseOffset,
+  parsePercent,
+  parseRate,
+  parseRelativeObjective,
+} from './units.ts';
 export {
   hasValues,
   type NodeVersion,

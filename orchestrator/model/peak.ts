@@ -34,3 +34,18 @@ export function fastestPeak({ perSecond, speed, steps }: PeakRecord): number {
 export function speedRatio(speed: number | undefined, usual: number | undefined): number {
   return speed === undefined || usual === undefined ? 1 : speed / usual;
 }
+
+/** What a run measures before a load with `of_peak_max`. */
+export interface CapacityRecord {
+  readonly step: PeakStep;
+  /** The scenario's rate before it was fitted. */
+  readonly writtenPerSecond: number;
+}
+
+/** Says what was measured, and which rate the load got. */
+export function capacityText({ step, writtenPerSecond }: CapacityRecord, ratePerSecond: number): string {
+  const rate = (perSecond: number) => `${Number(perSecond.toPrecision(3))}/s`;
+  const served = `${rate(step.succeeded / step.seconds)} of ${rate(step.ratePerSecond)} were served before the load`;
+  if (ratePerSecond === writtenPerSecond) return `${served}, so it keeps its rate of ${rate(ratePerSecond)}`;
+  return `${served}, so its rate is ${rate(ratePerSecond)} instead of ${rate(writtenPerSecond)}`;
+}

@@ -16,7 +16,7 @@ import type { Hold, Impact } from './impact.ts';
 import type { InterruptionSignal } from './interruption.ts';
 import type { MemberRecord } from './members.ts';
 import type { PagingRecord } from './paging.ts';
-import type { PeakRecord } from './peak.ts';
+import type { CapacityRecord, PeakRecord } from './peak.ts';
 import type { RoutesRecord } from './routes.ts';
 import type { FaultParameters, FaultPlan, Scenario } from './scenario.ts';
 import { describeParameters } from './scenario.ts';
@@ -210,6 +210,10 @@ export interface RunRecord {
   readonly faults: readonly FaultRecord[];
   /** The processes and containers that ended without a fault; absent if there are none, and in older records. */
   readonly exits?: readonly ExitRecord[];
+  /** What was served before a load with `of_peak_max`. `scenario.load` then has the rate derived from it. */
+  readonly capacity?: CapacityRecord;
+  /** For each objective that a fault states as a multiple: its value before the first fault, in seconds. */
+  readonly healthy?: Readonly<Record<string, number>>;
   /** The measured peak, for a load with `of_peak`. `scenario.load` then has the rate derived from the peak. */
   readonly peak?: PeakRecord;
   /** Null until the load starts, and for a run without a load. */

@@ -43,6 +43,8 @@ export interface Scenario {
    * fault.
    */
   readonly lookBackMs?: Readonly<Record<string, number>>;
+  /** How to measure each objective that a fault states as a multiple of its healthy value. */
+  readonly healthyMeasures?: Readonly<Record<string, HealthyMeasure>>;
   readonly faults: readonly FaultPlan[];
   /** The services, nodes and sidecars that may end without a fault. */
   readonly mayExit?: readonly string[];
@@ -133,6 +135,8 @@ export interface LoadPlan {
    * at `ratePerSecond`.
    */
   readonly ofPeak?: number;
+  /** The rate is lowered if the profile's highest rate would be more than this share of what the system serves. */
+  readonly ofPeakMax?: number;
   /** Whether k6 runs on the last core, and the run's other processes on the remaining cores. */
   readonly hasOwnCore?: boolean;
   /**
@@ -177,6 +181,14 @@ export interface ClosedLoad {
 export interface Objective {
   readonly unit: 'seconds' | 'ratio' | 'per_second';
   readonly value: number;
+  /** Only in a fault's objective: the limit is this multiple of the value before the first fault, plus `value`. */
+  readonly timesHealthy?: number;
+}
+
+/** The PromQL that an alert compares with an objective, and how far it looks back. */
+export interface HealthyMeasure {
+  readonly expr: string;
+  readonly rangeMs: number;
 }
 
 /** Matches the name of a latency objective, such as `write_p99`. */

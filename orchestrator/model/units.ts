@@ -45,6 +45,16 @@ export function parseObjective(text: string): Objective | undefined {
   return undefined;
 }
 
+const RELATIVE = new RegExp(`^${NUMBER}x(?:\\s*\\+\\s*(.+))?$`);
+
+/** Parses a multiple of the healthy value, with an optional margin: `3x`, or `2x + 100ms`. */
+export function parseRelativeObjective(text: string): Objective | undefined {
+  const [, factor, margin = '0s'] = RELATIVE.exec(text) ?? [];
+  const marginMs = milliseconds(margin);
+  if (factor === undefined || marginMs === undefined) return undefined;
+  return { unit: 'seconds', value: marginMs / 1000, timesHealthy: Number(factor) };
+}
+
 /** Formats a duration as in a scenario: 90000 → `1m30s`, 1500 → `1.5s`, 250 → `250ms`. */
 export function durationLiteral(milliseconds: number): string {
   const ms = Math.round(milliseconds);

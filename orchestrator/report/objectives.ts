@@ -5,8 +5,10 @@ import { formatValue } from '../model/index.ts';
 
 const UNITS = { seconds: 's', ratio: 'percentunit', per_second: 'ops' } as const;
 
-export function formatObjective({ value, unit }: Objective): string {
-  return formatValue(value, UNITS[unit]);
+export function formatObjective({ value, unit, timesHealthy }: Objective): string {
+  const text = formatValue(value, UNITS[unit]);
+  if (timesHealthy === undefined) return text;
+  return value === 0 ? `${timesHealthy} × healthy` : `${timesHealthy} × healthy + ${text}`;
 }
 
 function listText(objectives: Readonly<Record<string, Objective | null>>): string {

@@ -39,6 +39,7 @@ import { MemberWatch } from './cluster/member_watch.ts';
 import { releaseOf } from './cluster/releases.ts';
 import { Experiment, runEveryStep, type Watcher } from './experiment.ts';
 import { systemClock, untilOrSkipped } from './faults/clock.ts';
+import { measureHealthy } from './healthy_values.ts';
 import type { Journal } from './journal.ts';
 import { measureIntakes } from './load/intake.ts';
 import { MachineWatch } from './machine/machine_watch.ts';
@@ -115,6 +116,7 @@ class LiveRun {
   #team: TeamScrapes | undefined;
   /** The number of nodes that answered the first scrapes of that file. NaN keeps TargetMissing from being judged. */
   #teamNodes = Number.NaN;
+  #measuringHealthy: Promise<void> | undefined;
   #spans: SpanReceiver | undefined;
 
   constructor(context: RunContext, driver: ClusterDriver) {
@@ -149,6 +151,7 @@ class LiveRun {
       checkers: expectedCheckers(options.loaded.manifest),
       probed: isProbed(options.loaded.manifest),
       now: systemClock.now,
+      healthy: () => journal.record.healthy,
       peak: () => journal.record.peak,
       speed: (seconds) => this.experiment.meter?.recent(seconds),
     });
@@ -175,6 +178,7 @@ class LiveRun {
       fault: (outcome) => {
         this.#logClock.mark();
         this.#metrics.fault(outcome);
+        if (outcome.injectedAt !== undefined) this.#measuringHealthy ??= this.#noteHealthy(outcome.injectedAt);
         if (changesMembers(outcome)) this.#writeTargets();
       },
       members: () => this.#writeTargets(),
@@ -354,6 +358,20 @@ class LiveRun {
     if (changes.length > 0) this.#journal.update({ changes });
   }
 
+  /** Without the values the run is inconclusive, so an error is only a warning here. */
+  async #noteHealthy(injectedAt: number): Promise<void> {
+    const { scenario, load, faults, healthy } = this.#journal.record;
+    if (scenario.healthyMeasures === undefined || healthy !== undefined) return;
+    // A resumed run may have had earlier faults.
+    const to = Math.min(injectedAt, ...faults.flatMap((fault) => fault.injectedAt ?? []));
+    try {
+      const measured = await measureHealthy(this.#prometheus!.api, scenario.healthyMeasures, { from: load!.from, to });
+      this.#journal.update({ healthy: measured });
+    } catch (error) {
+      this.#options.emit({ type: 'warning', message: `the healthy phase was not measured: ${messageOf(error)}` });
+    }
+  }
+
   async #noteIntakes(): Promise<void> {
     const { record } = this.#journal;
     const reception = this.experiment.cluster.front?.reception;
@@ -379,6 +397,7 @@ class LiveRun {
       () => this.#logClock.stop(),
       () => this.#members?.stop(),
       () => this.experiment.heal(),
+      () => this.#measuringHealthy,
       () => drainCopy(this.#copy, this.#prometheus, this.#journal, this.#options),
       () => this.#noteChanges(),
       () => this.#team?.freeze(),

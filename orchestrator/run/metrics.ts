@@ -48,6 +48,8 @@ export interface RunMetricsOptions extends RecoveryMetricsOptions {
   readonly scrapeIntervalMs?: number;
   /** The checkers that will run. */
   readonly checkers: readonly CheckerName[];
+  /** Returns the values before the first fault, or undefined until they are measured. */
+  readonly healthy?: () => Readonly<Record<string, number>> | undefined;
   /** Returns the peak, or undefined until it is measured. */
   readonly peak?: () => PeakRecord | undefined;
   /** Returns the machine's mean speed over the last `seconds`. */
@@ -102,7 +104,9 @@ export function createRunMetrics(options: RunMetricsOptions): RunMetrics {
       help: `The scenario's objective "${name}".`,
       // NaN suspends the objective, because no `<` or `>` comparison with it is true.
       collect: () =>
-        gauge.set(objectivesAt(scenario, [...outcomes.values()], options.now())[name]?.value ?? Number.NaN),
+        gauge.set(
+          objectivesAt(scenario, [...outcomes.values()], options.now(), options.healthy?.())[name]?.value ?? Number.NaN,
+        ),
     });
   }
   if (scenario.load.ofPeak !== undefined) {

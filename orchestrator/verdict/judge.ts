@@ -242,7 +242,7 @@ async function realTimeOptions(
     faults: faultWindows(record, window.to),
     pauses: record.pauses,
     objectives: record.scenario.objectives,
-    objectivesAt: (time) => objectivesAt(record.scenario, record.faults, time),
+    objectivesAt: (time) => objectivesAt(record.scenario, record.faults, time, record.healthy),
     scrapeGaps:
       live === null
         ? []

@@ -59,13 +59,15 @@ criteria:
   - { alert: AvalancheFinalityStalled, expect: silent }
 
 # Twelve processes, of which 1, 2, 3, 3 and 4 are hostile: the last is a third. 30 and 33 % are the same here, and run together.
+# Latency is compared with the time before the first attack.
 ci:
   nodes: 12
-  cores: 4
-  load: { rate: 5/s, duration: 130s }
+  cores: 2
+  load: { rate: 3/s, of_peak_max: 50%, duration: 116s }
+  objectives: { finality_p95: 7.5s }
   faults:
-    - { name: polls-10-nodes, at: 6s, heal_after: 25s }
-    - { name: polls-20-nodes, at: 33s, heal_after: 25s }
-    - { name: polls-30-nodes, at: 60s, heal_after: 25s }
-    - { name: polls-33-nodes, at: 60s, heal_after: 25s }
-    - { name: polls-34-nodes, at: 92s, heal_after: 28s }
+    - { name: polls-10-nodes, at: 16s, heal_after: 23s, objectives: { finality_p95: 2x + 1s } }
+    - { name: polls-20-nodes, at: 40s, heal_after: 23s, objectives: { finality_p95: 2x + 1s } }
+    - { name: polls-30-nodes, at: 64s, heal_after: 23s, objectives: { finality_p95: 2x + 1s } }
+    - { name: polls-33-nodes, at: 64s, heal_after: 23s, objectives: { finality_p95: 2x + 1s } }
+    - { name: polls-34-nodes, at: 88s, heal_after: 23s, objectives: { finality_p95: 2x + 1s } }

@@ -62,13 +62,15 @@ criteria:
   - { alert: AvalancheMessageRefused, expect: firing, during: polls-10-nodes }
 
 # Twelve processes, of which 1, 2, 3, 3 and 4 are hostile: the last is a third. 30 and 33 % are the same here, and run together.
+# Latency is compared with the time before the first attack. Beyond 18 %, clients are answered when a transaction is final.
 ci:
   nodes: 12
-  cores: 4
-  load: { rate: 5/s, duration: 130s }
+  cores: 2
+  load: { rate: 5/s, of_peak_max: 50%, duration: 116s }
+  objectives: { acceptance_p95: 2s, finality_p95: 7.5s }
   faults:
-    - { name: polls-10-nodes, at: 6s, heal_after: 25s }
-    - { name: polls-20-nodes, at: 33s, heal_after: 25s }
-    - { name: polls-30-nodes, at: 60s, heal_after: 25s }
-    - { name: polls-33-nodes, at: 60s, heal_after: 25s }
-    - { name: polls-34-nodes, at: 92s, heal_after: 28s }
+    - { name: polls-10-nodes, at: 16s, heal_after: 23s, objectives: { acceptance_p95: 2x + 250ms, finality_p95: 2x + 1s } }
+    - { name: polls-20-nodes, at: 40s, heal_after: 23s, objectives: { acceptance_p95: 3x + 500ms, finality_p95: 2x + 1s } }
+    - { name: polls-30-nodes, at: 64s, heal_after: 23s, objectives: { acceptance_p95: none, finality_p95: 2x + 1s } }
+    - { name: polls-33-nodes, at: 64s, heal_after: 23s, objectives: { acceptance_p95: none, finality_p95: 2x + 1s } }
+    - { name: polls-34-nodes, at: 88s, heal_after: 23s, objectives: { acceptance_p95: none, finality_p95: 2x + 1s } }

@@ -12,7 +12,9 @@ settle: 10s
 
 objectives: { availability: 99.9%, acceptance_p95: 100ms, finality_p95: 10s }
 
+# The rate has to be sustained without refusals. A process refuses when work has waited for 500 ms.
 ci:
   nodes: 100
   cores: 2
-  load: { rate: 35/s, duration: 40s }
+  load: { of_peak_max: 33%, duration: 30s }
+  objectives: { acceptance_p95: 500ms }

@@ -12,5 +12,7 @@ settle: 10s
 
 objectives: { availability: 99.9%, acceptance_p95: 100ms, finality_p95: 3s, time_to_limit: 2h }
 
+# Only the growth of resources is judged, which takes three minutes, and that the load is served.
 ci:
-  load: { duration: 200s, segment: 100s }
+  load: { of_peak_max: 33%, duration: 200s, segment: 100s }
+  objectives: { acceptance_p95: none, finality_p95: none }

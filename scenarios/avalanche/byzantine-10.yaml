@@ -22,3 +22,13 @@ faults:
 
 criteria:
   - { alert: AvalancheEquivocation, expect: firing, during: equivocates }
+
+# Latency is compared with the time before the attack.
+ci:
+  cores: 2
+  load: { rate: 5/s, of_peak_max: 50%, duration: 44s }
+  settle: 10s
+  objectives: { finality_p95: 7.5s }
+  faults:
+    - { name: rejects, at: 16s, heal_after: 23s, objectives: { finality_p95: 2x + 1s } }
+    - { name: equivocates, at: 16s, heal_after: 23s }

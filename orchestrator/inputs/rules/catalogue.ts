@@ -4,6 +4,7 @@ import { resolve } from 'node:path';
 import { GamedayError, isNeverExcused, isOwnRule } from '../../model/index.ts';
 import type { AlertShape } from '../scenario/check.ts';
 import type { RuleSource } from './file.ts';
+import { comparisonOf } from './limit.ts';
 import {
   type AlertingRule,
   checkJudgeable,
@@ -51,7 +52,11 @@ export function alertShapes(rules: RuleSet): AlertShape[] {
       ),
     };
     const stretchObstacle = () => named.flatMap((rule) => findTraits(rule, rules).obstacle ?? [])[0];
-    return unjudged === undefined ? { ...shape, stretchObstacle } : shape;
+    const valueAbove = (metric: string) =>
+      named
+        .flatMap(({ expression }) => comparisonOf(expression) ?? [])
+        .find(({ limit, operator }) => limit === metric && operator.startsWith('>'))?.value;
+    return unjudged === undefined ? { ...shape, stretchObstacle, valueAbove } : shape;
   });
 }
 

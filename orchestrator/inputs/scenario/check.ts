@@ -25,6 +25,7 @@ import { allowedExits } from './check_services.ts';
 import type { Path } from './document.ts';
 import { FAULT_OBJECTIVE_CHECKS } from './fault_objectives.ts';
 import { scriptFolder } from './folders.ts';
+import { objectivePath } from './overlay_objectives.ts';
 import { recoveryProblems } from './recovery.ts';
 import { safetyProblems } from './safety.ts';
 import { loopOperationsMax, workloadProblems } from './workload.ts';
@@ -129,6 +130,12 @@ function* loadSize({ scenario, source, at }: CheckInput): Iterable<Problem> {
       `fault "${restarting.name}" starts a node again, which would then share the core of k6: leave out one of the two`,
     );
   if (scenario.load.ofPeak === 0) yield at.problem(['load', 'of_peak'], '`of_peak` is 0%: expected more, such as 200%');
+  const share = source.ci?.load?.of_peak_max ?? source.load.of_peak_max;
+  if (share !== undefined) {
+    const place = [...(source.ci?.load?.of_peak_max === undefined ? [] : ['ci']), 'load', 'of_peak_max'];
+    if (source.load.rate === undefined || (source.load.of_peak ?? source.load.concurrency) !== undefined)
+      yield at.problem(place, '`of_peak_max` needs a load with `rate`, and without `of_peak` and `concurrency`');
+  }
   if (!paced && scenario.faults.length > 0)
     yield at.problem(['load'], 'the load needs a `duration`, since it has to last as long as the faults');
 }
@@ -161,10 +168,11 @@ function* historySize({ scenario, manifest, at }: CheckInput): Iterable<Problem>
 }
 
 /** Refuses objectives that would always or never be met. */
-function* objectiveValues({ scenario, at }: CheckInput): Iterable<Problem> {
+function* objectiveValues({ source, scenario, at }: CheckInput): Iterable<Problem> {
   for (const [name, { unit, value }] of Object.entries(scenario.objectives)) {
-    if (value <= 0) yield at.problem(['objectives', name], `objective "${name}" is 0: expected more than 0`);
-    if (unit === 'ratio' && value > 1) yield at.problem(['objectives', name], `objective "${name}" is more than 100%`);
+    const path = objectivePath(source, scenario.overlay, name);
+    if (value <= 0) yield at.problem(path, `objective "${name}" is 0: expected more than 0`);
+    if (unit === 'ratio' && value > 1) yield at.problem(path, `objective "${name}" is more than 100%`);
   }
 }
 
@@ -186,6 +194,11 @@ function* overlay({ source, at }: CheckInput): Iterable<Problem> {
       ['ci', 'faults', index, 'name'],
       `the scenario has no fault "${fault.name}"${suggestion(fault.name, names)}`,
     );
+  }
+  const stated = Object.keys(source.objectives ?? {});
+  for (const [name, text] of Object.entries(ci.objectives ?? {})) {
+    if (text !== 'none' || stated.includes(name)) continue;
+    yield at.problem(['ci', 'objectives', name], `the scenario has no objective "${name}"${suggestion(name, stated)}`);
   }
   const sizes: readonly Size[] = [
     [['ci', 'nodes'], ci.nodes, source.nodes, source.nodes],

@@ -25,6 +25,7 @@ import { speedDeclarations } from './check_speed.ts';
 import { isJudgedByName } from './criteria.ts';
 import type { Path } from './document.ts';
 import { neverJudged } from './limits.ts';
+import { objectivePath } from './overlay_objectives.ts';
 import { excusingWindows } from './planned_faults.ts';
 
 export const CRITERION_CHECKS: readonly Check[] = [
@@ -166,14 +167,11 @@ function* objectiveNames({ source, scenario, alerts, at }: CheckInput): Iterable
   for (const [name, { unit }] of Object.entries(scenario.objectives)) {
     const expected = known.get(name);
     if (expected === unit) continue;
-    const text = source.objectives?.[name];
+    const path = objectivePath(source, scenario.overlay, name);
+    const text = (path[0] === 'ci' ? source.ci : source)?.objectives?.[name];
     yield expected === undefined
-      ? at.problem(
-          ['objectives', name],
-          `no alert compares with the objective "${name}"${suggestion(name, known.keys())}`,
-          severity,
-        )
-      : at.problem(['objectives', name], `the objective "${name}" is ${text}: expected ${UNITS[expected]}`, severity);
+      ? at.problem(path, `no alert compares with the objective "${name}"${suggestion(name, known.keys())}`, severity)
+      : at.problem(path, `the objective "${name}" is ${text}: expected ${UNITS[expected]}`, severity);
   }
 }
 

@@ -19,6 +19,8 @@ export interface AlertShape {
   readonly rangeMs: number;
   /** The reason why the rule cannot be judged after a run, although Prometheus accepts it. */
   readonly unjudged?: string;
+  /** Returns the PromQL on the left of `… > metric`, if a rule of the alert has that form. */
+  readonly valueAbove?: (metric: string) => string | undefined;
   /** Says why `stretch: auto` cannot judge a rule of the alert in any run. Absent if it cannot be judged at all. */
   readonly stretchObstacle?: () => string | undefined;
 }

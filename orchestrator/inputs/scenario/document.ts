@@ -67,6 +67,7 @@ export interface LoadSource {
   /** The arrival rate of an open load, or the cap of a closed loop. Absent with the profile `count`. */
   readonly rate?: string;
   readonly of_peak?: string;
+  readonly of_peak_max?: string;
   readonly own_core?: boolean;
   /** It may be absent only with the profile `count`. The load is then not paced. */
   readonly duration?: string;
@@ -142,12 +143,14 @@ export interface OverlaySource {
   readonly cores?: number;
   readonly load?: {
     readonly rate?: string;
+    readonly of_peak_max?: string;
     readonly duration?: string;
     readonly segment?: string;
     readonly count?: number;
     readonly bursts?: number;
   };
   readonly settle?: string;
+  readonly objectives?: Readonly<Record<string, string>>;
   readonly faults?: readonly FaultChange[];
 }
 
@@ -158,6 +161,7 @@ export interface FaultChange {
   readonly heal_after?: string;
   readonly every?: string;
   readonly count?: number;
+  readonly objectives?: Readonly<Record<string, string>>;
 }
 
 export type Path = readonly (string | number)[];

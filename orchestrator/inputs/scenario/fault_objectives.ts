@@ -5,6 +5,7 @@ import {
   type Criterion,
   durationLiteral,
   type FaultPlan,
+  type HealthyMeasure,
   noticeMs,
   objectiveMetricName,
   type Scenario,
@@ -16,7 +17,7 @@ import { plannedWindows } from './planned_faults.ts';
 
 type Alerts = CheckInput['alerts'];
 
-export const FAULT_OBJECTIVE_CHECKS: readonly Check[] = [values, overlaps, lengths, errorBudget];
+export const FAULT_OBJECTIVE_CHECKS: readonly Check[] = [values, overlaps, lengths, errorBudget, healthyPhase];
 
 /** Adds a criterion for each fault and each alert that reads one of its objectives, so that every fault is judged separately. */
 export function withFaultObjectives(scenario: Scenario, alerts: Alerts): Scenario {
@@ -32,7 +33,47 @@ export function withFaultObjectives(scenario: Scenario, alerts: Alerts): Scenari
     // An operation may fail as late as its deadline.
     return [name, Math.max(0, ...reactions) + (name === 'availability' ? scenario.load.deadlineMs : 0)];
   });
-  return { ...scenario, criteria: [...scenario.criteria, ...added], lookBackMs: Object.fromEntries(lookBackMs) };
+  const measures = relativeNames(scenario).flatMap((name) => {
+    const measure = healthyMeasure(scenario, name, alerts);
+    return measure === undefined ? [] : [[name, measure] as const];
+  });
+  return {
+    ...scenario,
+    criteria: [...scenario.criteria, ...added],
+    lookBackMs: Object.fromEntries(lookBackMs),
+    ...(measures.length > 0 && { healthyMeasures: Object.fromEntries(measures) }),
+  };
+}
+
+/** Returns the objectives that a fault states as a multiple of the healthy value. */
+function relativeNames({ objectives, faults }: Scenario): string[] {
+  return Object.keys(objectives).filter((name) =>
+    faults.some((fault) => fault.objectives?.[name]?.timesHealthy !== undefined),
+  );
+}
+
+function healthyMeasure(scenario: Scenario, name: string, alerts: Alerts): HealthyMeasure | undefined {
+  for (const { valueAbove, rangeMs } of alertsReading(scenario, name, alerts)) {
+    const expr = valueAbove?.(objectiveMetricName(name, scenario.objectives[name]!));
+    if (expr !== undefined) return { expr, rangeMs };
+  }
+  return undefined;
+}
+
+function* healthyPhase({ scenario, source, alerts, at }: CheckInput): Iterable<Problem> {
+  const starts = scenario.faults.map(({ atMs }) => atMs);
+  const firstMs = Math.min(...starts);
+  for (const name of relativeNames(scenario)) {
+    const measure = healthyMeasure(scenario, name, alerts);
+    const metric = objectiveMetricName(name, scenario.objectives[name]!);
+    if (measure === undefined)
+      yield at.problem(['objectives', name], `a multiple of "${name}" needs an alert of the form \`… > ${metric}\``);
+    else if (firstMs < measure.rangeMs)
+      yield at.problem(
+        faultPath(source, scenario, starts.indexOf(firstMs), 'at'),
+        `measuring the healthy "${name}" takes ${durationLiteral(measure.rangeMs)}: inject the first fault later`,
+      );
+  }
 }
 
 function alertsReading({ objectives }: Scenario, name: string, alerts: Alerts): AlertShape[] {
@@ -66,7 +107,8 @@ function* values({ scenario, alerts, at }: CheckInput): Iterable<Problem> {
       else if (objective === null) continue;
       else if (objective.unit !== usual.unit)
         yield at.problem(path, `objective "${name}" has another unit than the scenario's`);
-      else if (objective.value <= 0) yield at.problem(path, `objective "${name}" is 0: expected more than 0, or none`);
+      else if (objective.value <= 0 && !objective.timesHealthy)
+        yield at.problem(path, `objective "${name}" is 0: expected more than 0, or none`);
       else if (objective.unit === 'ratio' && objective.value > 1)
         yield at.problem(path, `objective "${name}" is more than 100%`);
       else if (
@@ -83,7 +125,8 @@ function* overlaps({ scenario: { faults }, at }: CheckInput): Iterable<Problem> 
     for (const [name, objective] of Object.entries(fault.objectives ?? {})) {
       const other = faults.slice(0, index).find((each) => {
         const stated = each.objectives?.[name];
-        return stated !== undefined && stated?.value !== objective?.value && overlap(each, fault);
+        const isSame = stated?.value === objective?.value && stated?.timesHealthy === objective?.timesHealthy;
+        return stated !== undefined && !isSame && overlap(each, fault);
       });
       if (other !== undefined)
         yield at.problem(

@@ -295,7 +295,7 @@ describe('a mistake is reported with its place, what was expected, and the neare
       'a rule in ci',
       'ci: { nodes: 3',
       'ci: { criteria: [], nodes: 3',
-      'unknown field "criteria" in `ci`; expected nodes, cores, load, settle or faults: `ci` may shrink size and schedule, never a criterion or an objective',
+      'unknown field "criteria" in `ci`; expected nodes, cores, load, settle, objectives or faults: `ci` never changes a criterion',
     ],
     [
       'a longer ci',

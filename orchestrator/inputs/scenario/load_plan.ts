@@ -49,7 +49,9 @@ export function loadPlan(
     return { ...shared, profile: 'script', ratePerSecond: 0, own: { limitMs: durationMs } };
   if (profile !== 'count') {
     const ofPeak = source.of_peak === undefined ? {} : { ofPeak: parsed(source.of_peak, parsePercent) };
-    return { ...shared, ...ofPeak, ratePerSecond: parsed(overlay?.rate ?? source.rate ?? '', parseRate) };
+    const share = overlay?.of_peak_max ?? source.of_peak_max;
+    const ofPeakMax = share === undefined ? {} : { ofPeakMax: parsed(share, parsePercent) };
+    return { ...shared, ...ofPeak, ...ofPeakMax, ratePerSecond: parsed(overlay?.rate ?? source.rate ?? '', parseRate) };
   }
   const closed = closedLoad(source, overlay, durationText === undefined ? 1 : timeScale);
   return { ...shared, ratePerSecond: durationMs === 0 ? 0 : closed.count / (durationMs / 1000), closed };

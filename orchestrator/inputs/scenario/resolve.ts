@@ -20,6 +20,7 @@ import {
   parseObjective,
   parseOffset,
   parsePercent,
+  parseRelativeObjective,
   positionsNamed,
   processesOf,
   sizeOfScenario,
@@ -30,6 +31,7 @@ import { readCriteria } from './criteria.ts';
 import type { FaultSource, GroupsSource, OverlaySource, ScenarioSource } from './document.ts';
 import { assertTakesRate, fitFaults } from './load_flags.ts';
 import { loadPlan } from './load_plan.ts';
+import { withOverlayObjectives } from './overlay_objectives.ts';
 import { parsed } from './parsed.ts';
 import { onLoadClock } from './planned_faults.ts';
 import { forSafety } from './safety.ts';
@@ -67,7 +69,7 @@ export interface ScenarioOptions {
  * `ownTargets`
  */
 export function resolveScenario(
-  source: ScenarioSource,
+  written: ScenarioSource,
   options: ScenarioOptions,
   defaults: Pick<Scenario, 'nodes' | 'hostNodes' | 'parameters'> & {
     readonly ownTargets?: readonly string[];
@@ -77,7 +79,10 @@ export function resolveScenario(
     readonly containersNamed?: (target: string) => number[] | undefined;
   },
 ): Scenario {
-  const overlay: OverlaySource = (options.ci ? source.ci : undefined) ?? {};
+  const overlay: OverlaySource = (options.ci ? written.ci : undefined) ?? {};
+  // Virtual time does not depend on the machine, so there the full objectives hold.
+  const isSimulated = options.simulator !== false && (options.simulator ?? written.simulator) !== undefined;
+  const source = isSimulated ? written : withOverlayObjectives(written, overlay);
   const first = options.nodes ?? overlay.nodes ?? source.nodes ?? defaults.nodes;
   const hostNodes = options.hostNodes ?? source.host_nodes ?? defaults.hostNodes;
   const listMembers = (size: Size) =>
@@ -130,7 +135,8 @@ export function resolveScenario(
     ...(groups && { groups }),
     parameters: defaults.parameters,
     startFrom: source.start_from,
-    load,
+    // A rate from the command line is meant as it is.
+    load: options.rate === undefined ? load : { ...load, ofPeakMax: undefined },
     objectives: objectives(source),
     faults: onLoadClock(fitted, load.durationMs),
     ...(source.may_exit && { mayExit: source.may_exit }),
@@ -142,8 +148,7 @@ export function resolveScenario(
     overlay: options.ci && source.ci !== undefined ? 'ci' : 'none',
     timeScale: options.timeScale,
   };
-  if (options.simulator === false) return scenario;
-  if (source.simulator === undefined && options.simulator === undefined) return scenario;
+  if (options.simulator === false || !isSimulated) return scenario;
   const { sample, ...own } = source.simulator ?? {};
   const share = sample === undefined || scenario.overlay === 'ci' ? undefined : parsed(sample, parsePercent);
   return inVirtualTime(scenario, {
@@ -262,7 +267,10 @@ function objectives(source: ScenarioSource): Record<string, Objective> {
 function faultObjectives(texts: Readonly<Record<string, string>>): FaultPlan['objectives'] {
   const entries = Object.entries(texts);
   return Object.fromEntries(
-    entries.map(([name, text]) => [name, text === 'none' ? null : parsed(text, parseObjective)]),
+    entries.map(([name, text]) => [
+      name,
+      text === 'none' ? null : (parseRelativeObjective(text) ?? parsed(text, parseObjective)),
+    ]),
   );
 }
 

@@ -12,6 +12,7 @@ import { systemClock, untilOrSkipped } from '../faults/clock.ts';
 import type { KilledRun } from '../resume/killed_run.ts';
 import { WARM_UP_MS } from '../resume/pause.ts';
 import { addressing } from './addressing.ts';
+import { fitToCapacity } from './capacity.ts';
 import { connectedNodes } from './connected_nodes.ts';
 import type { LoadContext } from './context.ts';
 import { nextStartMs } from './head_start.ts';
@@ -61,7 +62,7 @@ export class LoadChain {
   }
 
   /**
-   * Sets the rate of a load with `of_peak`, chooses the nodes to which a workload sends, and warns of addresses that are replaced.
+   * Sets the rate of a load that depends on the peak, chooses the nodes to which a workload sends, and warns of addresses that are replaced.
    * Call it before the first k6 process starts. Throws LOAD_FAILED.
    */
   async calibrate(): Promise<void> {
@@ -77,7 +78,8 @@ export class LoadChain {
 
   async #measurePeak(): Promise<void> {
     const { options, journal, registry } = this.#context;
-    const { ofPeak } = options.loaded.scenario.load;
+    const { ofPeak, ofPeakMax } = options.loaded.scenario.load;
+    if (ofPeakMax !== undefined) return fitToCapacity(this.#context, ofPeakMax);
     if (ofPeak === undefined) return;
     this.#meter = await SpeedMeter.start(join(journal.directory.path, RUN_FILES.logs), registry);
     await measurePeak(this.#context, ofPeak, this.#meter);

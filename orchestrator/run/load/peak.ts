@@ -5,7 +5,7 @@
 import { GamedayError, type PeakRecord, type PeakStep, speedRatio } from '../../model/index.ts';
 
 /** A step is beyond the peak if less than this share of its operations succeeds. */
-const SERVED_MIN = 0.95;
+export const SERVED_MIN = 0.95;
 const DOUBLINGS_MAX = 8;
 /** Two bisections leave a gap of 19 % between the rate that was served and the one that was not. */
 const BISECTIONS = 2;

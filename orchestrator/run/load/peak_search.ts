@@ -15,7 +15,7 @@ import type { SpeedMeter } from './speed_meter.ts';
 /** The duration of a step. It is long enough that a system cannot absorb the step in its queues. */
 const STEP_SECONDS = 8;
 /** The segment number of the first step. It is higher than that of any segment of the real load. */
-const FIRST_SEGMENT = 1_000_000;
+export const FIRST_SEGMENT = 1_000_000;
 
 /** Writes the peak into the record, and the rate that follows from it into the record's scenario. Throws LOAD_FAILED. */
 export async function measurePeak(context: LoadContext, ofPeak: number, meter: SpeedMeter): Promise<void> {
@@ -40,7 +40,8 @@ export async function measurePeak(context: LoadContext, ofPeak: number, meter: S
   });
 }
 
-async function runStep(context: LoadContext, ratePerSecond: number, segment: number): Promise<PeakStep> {
+/** Offers a steady load for a few seconds, and counts what was served. */
+export async function runStep(context: LoadContext, ratePerSecond: number, segment: number): Promise<PeakStep> {
   const { journal, options, targets, prometheusUrl } = context;
   const directory = join(journal.directory.path, RUN_FILES.load, 'peak');
   const input: LoadInput = {
@@ -63,7 +64,7 @@ async function runStep(context: LoadContext, ratePerSecond: number, segment: num
     if (totalOf(summary, 'operations') === 0)
       throw new GamedayError(
         'LOAD_FAILED',
-        "no peak was found: `of_peak` needs a script that counts its operations with Gameday's k6 library",
+        "no peak was found: measuring it needs a script that counts its operations with Gameday's k6 library",
       );
     const { all, failed } = operationsOf(summary);
     const seconds = Math.max(STEP_SECONDS, all / totalOf(summary, 'operations', 'rate'));

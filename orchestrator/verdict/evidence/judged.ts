@@ -9,7 +9,7 @@ import { sentenceOf } from '../../model/index.ts';
 import { runReasons } from '../facts.ts';
 import { canFail } from '../thresholds.ts';
 import { type EvidenceInput, isLeftOpen, isUndecided, missing, shown, wasJudged } from './inputs.ts';
-import { objectiveFindings } from './objectives.ts';
+import { objectiveFindings, relativeFindings } from './objectives.ts';
 import { safetyFindings } from './safety.ts';
 
 const ALERTS_SHOWN = 3;
@@ -26,6 +26,7 @@ export function judgedFindings(input: EvidenceInput): Finding[] {
     ...writtenCriteria(results),
     ...ownAlerts(input),
     ...objectiveFindings(input),
+    ...relativeFindings(input),
   ];
 }
 

@@ -6,6 +6,7 @@ import { counted, grouped } from '../../../basics/counted.ts';
 import { listText } from '../../../basics/list_text.ts';
 import type { Finding } from '../../model/index.ts';
 import {
+  absoluteObjective,
   formatDuration,
   injectionName,
   LATENCY_OBJECTIVE,
@@ -41,6 +42,22 @@ export function objectiveFindings(input: EvidenceInput): Finding[] {
     if (waived.length > 0)
       return shown(`${name} is left out: the scenario marks ${listText(waived)} as \`not_judged\``);
     return byCounts(name, objective, input) ?? missing(`the objective "${name}" was not judged: ${why(names, input)}`);
+  });
+}
+
+/** Names the limits of the objectives that faults state as multiples. Without a healthy value there was no limit. */
+export function relativeFindings({ record: { scenario, healthy } }: EvidenceInput): Finding[] {
+  return Object.keys(scenario.healthyMeasures ?? {}).map((name) => {
+    const seconds = healthy?.[name];
+    if (seconds === undefined)
+      return missing(
+        `the objective "${name}" was not judged during faults: its value before the first fault is unknown; run on real nodes, and let the load run longer before that fault`,
+      );
+    const limits = scenario.faults
+      .flatMap(({ objectives }) => objectives?.[name] ?? [])
+      .map((objective) => formatDuration(1000 * absoluteObjective(objective, seconds)!.value));
+    const before = `${name} was ${formatDuration(1000 * seconds)} before the first fault`;
+    return shown(`${before}, and faults were allowed ${listText([...new Set(limits)])}`);
   });
 }
 

@@ -1,7 +1,7 @@
 /** Evidence that a load with `of_peak` reached the multiple of the measured peak that the scenario asks for. */
 import { counted } from '../../../basics/counted.ts';
 import type { Finding, RunRecord } from '../../model/index.ts';
-import { fastestPeak, percent, speedRatio } from '../../model/index.ts';
+import { capacityText, fastestPeak, percent, speedRatio } from '../../model/index.ts';
 import { totalOf } from '../../programs/index.ts';
 import { type Load, missing, shown } from './inputs.ts';
 
@@ -15,8 +15,9 @@ const REACHED_MIN = 0.9;
  */
 const SPEED_MIN = 0.6;
 
-export function peakFindings({ scenario, peak, load }: RunRecord, { summary }: Load): Finding[] {
+export function peakFindings({ scenario, peak, capacity, load }: RunRecord, { summary }: Load): Finding[] {
   const { ofPeak, durationMs, hasOwnCore } = scenario.load;
+  if (capacity !== undefined) return [shown(capacityText(capacity, scenario.load.ratePerSecond))];
   if (ofPeak === undefined) return [];
   if (peak === undefined)
     return [

@@ -13,5 +13,8 @@ settle: 10s
 
 objectives: { availability: 99.9%, acceptance_p95: 100ms, finality_p95: 10s }
 
+# The rate is fixed, so that the sizes can be compared.
 ci:
+  cores: 2
   load: { rate: 20/s, duration: 25s }
+  objectives: { acceptance_p95: 500ms }
