@@ -106,7 +106,7 @@ groups:
             affected. Check which processes are up and connected: finality needs more than two thirds of the stake.
           measures: new checkpoints
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheFinalityStalled.md"
-          depends_on_speed: throughput
+          depends_on_speed: progress
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
           drill: avalanche/drills/withholding
 
@@ -172,7 +172,7 @@ groups:
             missing from polls and checkpoints, and finality stalls once a third of the stake is offline. See /peers.
           measures: missing peers
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalanchePeersAway.md"
-          depends_on_speed: timeouts
+          depends_on_speed: progress
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
           drill: avalanche/drills/process-killed
 
@@ -207,7 +207,7 @@ groups:
             effectively offline. Its CPU or disk is too slow, or it is not catching up after a restart.
           measures: checkpoints behind
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheLagging.md"
-          depends_on_speed: throughput
+          depends_on_speed: progress
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
           drill: avalanche/drills/lagging
           # Processes are scraped at different moments, so a process is compared with what the others had before its scrape.
@@ -225,7 +225,7 @@ groups:
             avalanche_hosted_nodes has been missing on all processes for at least 10 s, so no other QR-Avalanche alert can fire. All
             processes are down or unreachable. Check `up{job="avalanche"}`.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheMetricsMissing.md"
-          depends_on_speed: timeouts
+          depends_on_speed: progress
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
           drill: avalanche/drills/all-paused
 
@@ -271,7 +271,7 @@ groups:
             or add CPUs.
           measures: refused requests
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheOverloaded.md"
-          depends_on_speed: throughput
+          depends_on_speed: progress
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
           drill: avalanche/drills/overload
 
@@ -291,7 +291,7 @@ groups:
           description: >-
             Goodput is {{ $value | humanizePercentage }} of the peak rate, although clients send more. Check what else is using the CPU.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheGoodputLow.md"
-          depends_on_speed: throughput
+          depends_on_speed: progress
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
           drill: avalanche/drills/overload
 
@@ -323,7 +323,7 @@ groups:
           description: >-
             CPU usage is {{ $value | humanizePercentage }}. More load will add latency but little throughput.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheProcessorsBusy.md"
-          depends_on_speed: throughput
+          depends_on_speed: progress
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
           drill: avalanche/drills/growth
           stays: it fires until the use is within the objective, and that of the drill allows almost none
@@ -353,7 +353,7 @@ groups:
           description: >-
             At this rate it reaches its limit in {{ $value | humanizeDuration }}. See the soak dashboard.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheResourceGrowing.md"
-          depends_on_speed: throughput
+          depends_on_speed: progress
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
           drill: avalanche/drills/growth
           stays: it fires until the use is within the objective, and that of the drill allows almost none

@@ -13,7 +13,7 @@ groups:
             NATS is unreachable, JetStream is disabled, or the stream is gone. Reads still work. Check `reason` in /ready on any node,
             and the NATS server logs.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/CounterNatsAway.md"
-          depends_on_speed: timeouts
+          depends_on_speed: progress
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-counter"
           drill: counter/drills/nats-silent
 
@@ -77,7 +77,7 @@ groups:
             Check its connection to NATS (counter_nats_connected) and its CPU usage.
           measures: messages behind
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/CounterLagging.md"
-          depends_on_speed: throughput
+          depends_on_speed: progress
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-counter"
           drill: counter/drills/node-cut
           # Nodes are scraped at different moments, so a node is compared with what the others had before its scrape.
@@ -139,7 +139,7 @@ groups:
             The startup benchmark of 100,000 increments ran at {{ $value | humanize }} per second. It depends only on the CPU, so check
             what else is running on that machine.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/CounterCoreSlow.md"
-          depends_on_speed: throughput
+          depends_on_speed: progress
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-counter"
           drill: counter/drills/slow-core
           stays: it is measured once, when the node starts
@@ -154,6 +154,6 @@ groups:
             counter_applied_sequence has been missing on all nodes for at least 10 s, so no other counter alert can fire. All nodes are
             down or unreachable. Check `up{job="counter"}`.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/CounterMetricsMissing.md"
-          depends_on_speed: timeouts
+          depends_on_speed: progress
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-counter"
           drill: counter/drills/all-paused

@@ -22,7 +22,7 @@ groups:
             In the last 15 s, {{ $value | humanizePercentage }} of the operations succeeded within their deadline, retries included.
             Check k6_attempts_total by node and outcome.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvailabilityBelowObjective.md"
-          depends_on_speed: throughput
+          depends_on_speed: progress
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
           drill: kv/drills/no-majority
 
@@ -51,7 +51,7 @@ groups:
             Nodes up: {{ $value | printf "%.0f" }}. Check `up == 0`. If a node has no `up` series at all, check the target file.
           measures: nodes that answer
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/TargetMissing.md"
-          depends_on_speed: timeouts
+          depends_on_speed: progress
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
           drill: kv/drills/no-majority
 
@@ -84,7 +84,7 @@ groups:
             hide failures. Compare k6_vus with k6_vus_max, and check this machine's CPU usage.
           measures: operations not started
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/LoadIterationsDropped.md"
-          depends_on_speed: throughput
+          depends_on_speed: progress
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
           drill: kv/drills/load-silent
           stays: what was not started is not made up for; the count is kept for the rest of the run
@@ -116,7 +116,7 @@ groups:
             script does not call `check()`, or something other than the system is answering.
           measures: unchecked reads
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ClientChecksMissing.md"
-          depends_on_speed: timeouts
+          depends_on_speed: progress
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
           drill: kv/drills/careless-load
           watches: the test, not the system

@@ -13,7 +13,7 @@ groups:
             Nodes still serve reads and accept writes, and will sync once a relay is back. Check /health on the relays, and `reason` in
             /ready on any node.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/GraphRelayAway.md"
-          depends_on_speed: timeouts
+          depends_on_speed: progress
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-graph"
           drill: graph/drills/relay-silent
 
@@ -27,7 +27,7 @@ groups:
             Node {{ $labels.node }} ({{ $labels.instance }}) no longer receives changes from other nodes. `reason` in its /ready says
             whether the connection or the token is at fault.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/GraphNodeIsolated.md"
-          depends_on_speed: timeouts
+          depends_on_speed: progress
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-graph"
           drill: graph/drills/node-cut
 
@@ -92,7 +92,7 @@ groups:
             The cluster makes {{ $value | humanize }} changes per second. Either the load is low or the nodes are slow. Check their CPU
             usage and disk latency.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/GraphThroughputLow.md"
-          depends_on_speed: throughput
+          depends_on_speed: progress
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-graph"
           drill: graph/drills/little-load
 
@@ -149,6 +149,6 @@ groups:
             graph_operations has been missing on all nodes for at least 10 s, so no other graph alert can fire. All nodes are down or
             unreachable. Check `up{job="graph"}`.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/GraphMetricsMissing.md"
-          depends_on_speed: timeouts
+          depends_on_speed: progress
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-graph"
           drill: graph/drills/all-paused

@@ -15,7 +15,7 @@ groups:
             up, whether they reach each other on the peer ports, and raft_elections_started_total.
           measures: nodes that know a leader
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvNoLeader.md"
-          depends_on_speed: timeouts
+          depends_on_speed: progress
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
           drill: kv/drills/no-majority
 
@@ -30,7 +30,7 @@ groups:
             raft_step_downs_total by reason, the leader's event loop lag, and fsync latency.
           measures: changes of leader
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvLeaderFlapping.md"
-          depends_on_speed: throughput
+          depends_on_speed: progress
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
           drill: kv/drills/leader-flapping
 
@@ -48,7 +48,7 @@ groups:
             /_raft/sync-status shows the follower's state and the time since the last contact.
           measures: entries behind
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvFollowerLagging.md"
-          depends_on_speed: throughput
+          depends_on_speed: progress
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
           drill: kv/drills/follower-paused
 
@@ -79,7 +79,7 @@ groups:
             unnoticed. Check kv_state_checkpoint_index on each node, and whether peers reach each other.
           measures: acknowledged writes
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvDivergenceUnchecked.md"
-          depends_on_speed: timeouts
+          depends_on_speed: progress
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
           drill: kv/drills/misbehaviour
 
@@ -216,6 +216,6 @@ groups:
             raft_term has been missing on all nodes for at least 10 s, so no other kv alert can fire. All nodes are down or unreachable.
             Check `up{job="kv"}`.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvMetricsMissing.md"
-          depends_on_speed: timeouts
+          depends_on_speed: progress
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
           drill: kv/drills/all-paused

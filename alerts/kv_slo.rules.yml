@@ -83,7 +83,7 @@ groups:
           summary: "{{ $labels.slo }} is burning its error budget 14.4 times too fast."
           description: "{{ $value | humanizePercentage }} of the requests failed in the last 1h, and the error rate of the last 5m is still too high. At this rate, 1h uses at least 2 % of the 30-day budget. Check when it began and what changed then."
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ErrorBudgetBurn1h.md"
-          depends_on_speed: throughput
+          depends_on_speed: progress
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-cluster"
           drill: kv/drills/no-majority
       - alert: ErrorBudgetBurn6h
@@ -96,7 +96,7 @@ groups:
           summary: "{{ $labels.slo }} is burning its error budget 6 times too fast."
           description: "{{ $value | humanizePercentage }} of the requests failed in the last 6h, and the error rate of the last 30m is still too high. At this rate, 6h uses at least 5 % of the 30-day budget. Check when it began and what changed then."
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ErrorBudgetBurn6h.md"
-          depends_on_speed: throughput
+          depends_on_speed: progress
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-cluster"
           drill: kv/drills/no-majority
       - alert: ErrorBudgetBurn1d
@@ -109,7 +109,7 @@ groups:
           summary: "{{ $labels.slo }} is burning its error budget 3 times too fast."
           description: "{{ $value | humanizePercentage }} of the requests failed in the last 1d, and the error rate of the last 2h is still too high. At this rate, 1d uses at least 10 % of the 30-day budget. Check when it began and what changed then."
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ErrorBudgetBurn1d.md"
-          depends_on_speed: throughput
+          depends_on_speed: progress
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-cluster"
           drill: kv/drills/no-majority
       - alert: ErrorBudgetBurn3d
@@ -122,6 +122,6 @@ groups:
           summary: "{{ $labels.slo }} is burning its error budget too fast."
           description: "{{ $value | humanizePercentage }} of the requests failed in the last 3d, and the error rate of the last 6h is still too high. At this rate, 3d uses at least 10 % of the 30-day budget. Check when it began and what changed then."
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ErrorBudgetBurn3d.md"
-          depends_on_speed: throughput
+          depends_on_speed: progress
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-cluster"
           drill: kv/drills/no-majority

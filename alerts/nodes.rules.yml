@@ -24,7 +24,7 @@ groups:
             Prometheus has had no metrics from it for 5 s. It is dead, paused or cut off, so the cluster has less redundancy. Check
             whether its process is running, and read the end of its log.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ClusterNodeDown.md"
-          depends_on_speed: timeouts
+          depends_on_speed: progress
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-cluster"
           drill: kv/drills/node-killed
 
@@ -41,7 +41,7 @@ groups:
             Nodes missing from Prometheus' targets: {{ $value | printf "%.0f" }}. A pod was deleted or cannot be scheduled, or a target
             was removed. Check which `up` series have ended.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ClusterNodeDown.md"
-          depends_on_speed: timeouts
+          depends_on_speed: progress
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-cluster"
           drill: kv/drills/node-killed
           measures: missing targets

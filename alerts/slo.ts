@@ -97,7 +97,7 @@ const BURN_RATES: readonly BurnRate[] = [
 
 const annotationsOf = (alert: string, dashboard: string) => ({
   runbook_url: `{{ $externalLabels.runbook_base }}docs/runbooks/${alert}.md`,
-  depends_on_speed: 'throughput',
+  depends_on_speed: 'progress',
   dashboard_url: `{{ $externalLabels.dashboard_base }}d/gameday-${dashboard}`,
   drill: 'kv/drills/no-majority',
 });

@@ -201,7 +201,7 @@ tests:
               drill: avalanche/drills/withholding
               measures: new checkpoints
               runbook_url: docs/runbooks/AvalancheFinalityStalled.md
-              depends_on_speed: throughput
+              depends_on_speed: progress
               summary: Finality has stalled while transactions are pending.
       - alertname: AvalancheFinalityStalled
         eval_time: 62s

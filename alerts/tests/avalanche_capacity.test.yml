@@ -22,7 +22,7 @@ tests:
               drill: avalanche/drills/overload
               measures: refused requests
               runbook_url: docs/runbooks/AvalancheOverloaded.md
-              depends_on_speed: throughput
+              depends_on_speed: progress
               summary: Processes are overloaded and reject transactions.
   - name: AvalancheGoodputLow, half of the peak succeeds
     interval: 1s
@@ -47,7 +47,7 @@ tests:
               description: Goodput is 50% of the peak rate, although clients send more. Check what else is using the CPU.
               drill: avalanche/drills/overload
               runbook_url: docs/runbooks/AvalancheGoodputLow.md
-              depends_on_speed: throughput
+              depends_on_speed: progress
               summary: Goodput under overload is below the objective.
   - name: AvalancheGoodputLow, the load itself falls
     interval: 1s
@@ -84,7 +84,7 @@ tests:
               description: Goodput is 70% of the peak rate, although clients send more. Check what else is using the CPU.
               drill: avalanche/drills/overload
               runbook_url: docs/runbooks/AvalancheGoodputLow.md
-              depends_on_speed: throughput
+              depends_on_speed: progress
               summary: Goodput under overload is below the objective.
   - name: AvalancheGoodputLow, twice the measured peak is offered, and 85 % of it succeeds
     interval: 1s
@@ -146,7 +146,7 @@ tests:
               description: Goodput is 75% of the peak rate, although clients send more. Check what else is using the CPU.
               drill: avalanche/drills/overload
               runbook_url: docs/runbooks/AvalancheGoodputLow.md
-              depends_on_speed: throughput
+              depends_on_speed: progress
               summary: Goodput under overload is below the objective.
   - name: AvalancheGoodputLow, half the peak succeeds in a burst of 6 s
     interval: 1s
@@ -171,7 +171,7 @@ tests:
               description: Goodput is 61.4% of the peak rate, although clients send more. Check what else is using the CPU.
               drill: avalanche/drills/overload
               runbook_url: docs/runbooks/AvalancheGoodputLow.md
-              depends_on_speed: throughput
+              depends_on_speed: progress
               summary: Goodput under overload is below the objective.
   - name: AvalancheGoodputLow, 90 % of the peak succeeds in a burst of 6 s
     interval: 1s
@@ -215,7 +215,7 @@ tests:
               description: Goodput is 70% of the peak rate, although clients send more. Check what else is using the CPU.
               drill: avalanche/drills/overload
               runbook_url: docs/runbooks/AvalancheGoodputLow.md
-              depends_on_speed: throughput
+              depends_on_speed: progress
               summary: Goodput under overload is below the objective.
   - name: AvalancheRefusalSlow, refusals take 1 to 2 s
     interval: 1s
@@ -296,7 +296,7 @@ tests:
               drill: avalanche/drills/growth
               stays: it fires until the use is within the objective, and that of the drill allows almost none
               runbook_url: docs/runbooks/AvalancheProcessorsBusy.md
-              depends_on_speed: throughput
+              depends_on_speed: progress
               summary: CPU usage is above the objective.
   - name: AvalancheResourceGrowing, memory
     interval: 1s
@@ -321,7 +321,7 @@ tests:
               stays: it fires until the use is within the objective, and that of the drill allows almost none
               judged_range: 2m
               runbook_url: docs/runbooks/AvalancheResourceGrowing.md
-              depends_on_speed: throughput
+              depends_on_speed: progress
               summary: The use of memory grows faster than the objective allows.
   - name: AvalancheResourceGrowing, descriptors
     interval: 1s
@@ -346,7 +346,7 @@ tests:
               stays: it fires until the use is within the objective, and that of the drill allows almost none
               judged_range: 2m
               runbook_url: docs/runbooks/AvalancheResourceGrowing.md
-              depends_on_speed: throughput
+              depends_on_speed: progress
               summary: The use of descriptors grows faster than the objective allows.
   - name: AvalancheResourceGrowing, clients connect once
     interval: 1s
@@ -381,7 +381,7 @@ tests:
               stays: it fires until the use is within the objective, and that of the drill allows almost none
               judged_range: 2m
               runbook_url: docs/runbooks/AvalancheResourceGrowing.md
-              depends_on_speed: throughput
+              depends_on_speed: progress
               summary: The use of disk grows faster than the objective allows.
   - name: AvalancheResourceGrowing, event loop lag
     interval: 1s
@@ -404,5 +404,5 @@ tests:
               stays: it fires until the use is within the objective, and that of the drill allows almost none
               judged_range: 2m
               runbook_url: docs/runbooks/AvalancheResourceGrowing.md
-              depends_on_speed: throughput
+              depends_on_speed: progress
               summary: The use of event loop lag grows faster than the objective allows.

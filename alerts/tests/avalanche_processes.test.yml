@@ -34,7 +34,7 @@ tests:
               drill: avalanche/drills/process-killed
               measures: missing peers
               runbook_url: docs/runbooks/AvalanchePeersAway.md
-              depends_on_speed: timeouts
+              depends_on_speed: progress
               summary: Process 0 is not connected to all of its peers.
       - alertname: AvalanchePeersAway
         eval_time: 31s
@@ -107,7 +107,7 @@ tests:
               drill: avalanche/drills/lagging
               measures: checkpoints behind
               runbook_url: docs/runbooks/AvalancheLagging.md
-              depends_on_speed: throughput
+              depends_on_speed: progress
               export_expr: |
                 max by (job) (avalanche_checkpoint_height{job="avalanche"} offset 1s)
                   - on (job) group_right () avalanche_checkpoint_height{job="avalanche"} > 5
@@ -153,7 +153,7 @@ tests:
               description: avalanche_hosted_nodes has been missing on all processes for at least 10 s, so no other QR-Avalanche alert can fire. All processes are down or unreachable. Check `up{job="avalanche"}`.
               drill: avalanche/drills/all-paused
               runbook_url: docs/runbooks/AvalancheMetricsMissing.md
-              depends_on_speed: timeouts
+              depends_on_speed: progress
               summary: No QR-Avalanche process is exporting metrics.
   - name: AvalancheMetricsMissing, one process is gone
     interval: 1s

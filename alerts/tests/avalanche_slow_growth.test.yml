@@ -27,7 +27,7 @@ tests:
               stays: it fires until the use is within the objective, and that of the drill allows almost none
               judged_range: 2m
               runbook_url: docs/runbooks/AvalancheResourceGrowing.md
-              depends_on_speed: throughput
+              depends_on_speed: progress
               summary: The use of descriptors grows faster than the objective allows.
   - name: AvalancheResourceGrowing, 2,000 clients connect once, and stay
     interval: 10s

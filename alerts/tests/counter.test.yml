@@ -30,7 +30,7 @@ tests:
               description: NATS is unreachable, JetStream is disabled, or the stream is gone. Reads still work. Check `reason` in /ready on any node, and the NATS server logs.
               drill: counter/drills/nats-silent
               runbook_url: docs/runbooks/CounterNatsAway.md
-              depends_on_speed: timeouts
+              depends_on_speed: progress
               summary: No counter node can reach the stream, so counters cannot be updated.
       - alertname: CounterNatsAway
         eval_time: 42s
@@ -198,7 +198,7 @@ tests:
               drill: counter/drills/node-cut
               measures: messages behind
               runbook_url: docs/runbooks/CounterLagging.md
-              depends_on_speed: throughput
+              depends_on_speed: progress
               export_expr: |
                 (max by (job) (counter_stream_last_sequence{job="counter"} offset 1s) - on (job) group_right () counter_applied_sequence{job="counter"})
                   > on (job) group_left () clamp_min(5 * max by (job) (rate(counter_applied_sequence{job="counter"}[10s])), 50)
@@ -306,7 +306,7 @@ tests:
               description: The startup benchmark of 100,000 increments ran at 9k per second. It depends only on the CPU, so check what else is running on that machine.
               drill: counter/drills/slow-core
               runbook_url: docs/runbooks/CounterCoreSlow.md
-              depends_on_speed: throughput
+              depends_on_speed: progress
               stays: it is measured once, when the node starts
               summary: A node's in-memory increment rate is below the objective.
   - name: CounterMetricsMissing, nothing from 20 s on
@@ -334,7 +334,7 @@ tests:
               description: counter_applied_sequence has been missing on all nodes for at least 10 s, so no other counter alert can fire. All nodes are down or unreachable. Check `up{job="counter"}`.
               drill: counter/drills/all-paused
               runbook_url: docs/runbooks/CounterMetricsMissing.md
-              depends_on_speed: timeouts
+              depends_on_speed: progress
               summary: No counter node is exporting metrics.
       - alertname: CounterMetricsMissing
         eval_time: 60s

@@ -32,7 +32,7 @@ tests:
               summary: Availability is below the objective.
               description: In the last 15 s, 99.54% of the operations succeeded within their deadline, retries included. Check k6_attempts_total by node and outcome.
               runbook_url: docs/runbooks/AvailabilityBelowObjective.md
-              depends_on_speed: throughput
+              depends_on_speed: progress
               dashboard_url: d/gameday-overview
               drill: kv/drills/no-majority
       - { alertname: AvailabilityBelowObjective, eval_time: 70s, exp_alerts: [] }
@@ -100,7 +100,7 @@ tests:
               description: "Nodes up: 2. Check `up == 0`. If a node has no `up` series at all, check the target file."
               measures: nodes that answer
               runbook_url: docs/runbooks/TargetMissing.md
-              depends_on_speed: timeouts
+              depends_on_speed: progress
               dashboard_url: d/gameday-overview
               drill: kv/drills/no-majority
       - { alertname: TargetMissing, eval_time: 36s, exp_alerts: [] }
@@ -142,7 +142,7 @@ tests:
               description: "Operations that k6 did not start: 13. That is more than are allowed to fail, so the lower load may hide failures. Compare k6_vus with k6_vus_max, and check this machine's CPU usage."
               measures: operations not started
               runbook_url: docs/runbooks/LoadIterationsDropped.md
-              depends_on_speed: throughput
+              depends_on_speed: progress
               dashboard_url: d/gameday-overview
               drill: kv/drills/load-silent
               stays: what was not started is not made up for; the count is kept for the rest of the run
@@ -193,7 +193,7 @@ tests:
               description: 50.0 reads per second succeed and none is checked, so stale reads would go unnoticed. The load script does not call `check()`, or something other than the system is answering.
               measures: unchecked reads
               runbook_url: docs/runbooks/ClientChecksMissing.md
-              depends_on_speed: timeouts
+              depends_on_speed: progress
               dashboard_url: d/gameday-overview
               drill: kv/drills/careless-load
               watches: the test, not the system

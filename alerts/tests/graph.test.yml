@@ -29,7 +29,7 @@ tests:
               summary: No graph node can reach a relay, so replication has stopped.
               description: Nodes still serve reads and accept writes, and will sync once a relay is back. Check /health on the relays, and `reason` in /ready on any node.
               runbook_url: docs/runbooks/GraphRelayAway.md
-              depends_on_speed: timeouts
+              depends_on_speed: progress
               dashboard_url: d/gameday-graph
               drill: graph/drills/relay-silent
       - alertname: GraphRelayAway
@@ -63,7 +63,7 @@ tests:
               summary: Node 1 cannot reach a relay, although other nodes can.
               description: Node 1 (b:1) no longer receives changes from other nodes. `reason` in its /ready says whether the connection or the token is at fault.
               runbook_url: docs/runbooks/GraphNodeIsolated.md
-              depends_on_speed: timeouts
+              depends_on_speed: progress
               dashboard_url: d/gameday-graph
               drill: graph/drills/node-cut
       - alertname: GraphRelayAway
@@ -187,7 +187,7 @@ tests:
               summary: Write throughput is below the objective.
               description: The cluster makes 10 changes per second. Either the load is low or the nodes are slow. Check their CPU usage and disk latency.
               runbook_url: docs/runbooks/GraphThroughputLow.md
-              depends_on_speed: throughput
+              depends_on_speed: progress
               dashboard_url: d/gameday-graph
               drill: graph/drills/little-load
       - alertname: GraphThroughputLow
@@ -309,6 +309,6 @@ tests:
               summary: No graph node is exporting metrics.
               description: graph_operations has been missing on all nodes for at least 10 s, so no other graph alert can fire. All nodes are down or unreachable. Check `up{job="graph"}`.
               runbook_url: docs/runbooks/GraphMetricsMissing.md
-              depends_on_speed: timeouts
+              depends_on_speed: progress
               dashboard_url: d/gameday-graph
               drill: graph/drills/all-paused

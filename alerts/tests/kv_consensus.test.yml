@@ -27,7 +27,7 @@ tests:
               description: "Nodes that know a leader: 0. An election normally takes about a second. Check how many nodes are up, whether they reach each other on the peer ports, and raft_elections_started_total."
               measures: nodes that know a leader
               runbook_url: docs/runbooks/KvNoLeader.md
-              depends_on_speed: timeouts
+              depends_on_speed: progress
               dashboard_url: d/gameday-kv
               drill: kv/drills/no-majority
       - { alertname: KvNoLeader, eval_time: 70s, exp_alerts: [] }
@@ -82,7 +82,7 @@ tests:
               description: The leader changed about 3 times in 20 s, and each change blocks writes for about a second. Check raft_step_downs_total by reason, the leader's event loop lag, and fsync latency.
               measures: changes of leader
               runbook_url: docs/runbooks/KvLeaderFlapping.md
-              depends_on_speed: throughput
+              depends_on_speed: progress
               dashboard_url: d/gameday-kv
               drill: kv/drills/leader-flapping
       - { alertname: KvLeaderFlapping, eval_time: 60s, exp_alerts: [] }
@@ -117,7 +117,7 @@ tests:
               description: It is 1002 entries behind. If another node fails, the cluster may lose its majority. /_raft/sync-status shows the follower's state and the time since the last contact.
               measures: entries behind
               runbook_url: docs/runbooks/KvFollowerLagging.md
-              depends_on_speed: throughput
+              depends_on_speed: progress
               dashboard_url: d/gameday-kv
               drill: kv/drills/follower-paused
       - { alertname: KvFollowerLagging, eval_time: 55s, exp_alerts: [] }
@@ -178,7 +178,7 @@ tests:
               description: The cluster takes 100.0 writes per second and compares no checkpoints, so divergence would go unnoticed. Check kv_state_checkpoint_index on each node, and whether peers reach each other.
               measures: acknowledged writes
               runbook_url: docs/runbooks/KvDivergenceUnchecked.md
-              depends_on_speed: timeouts
+              depends_on_speed: progress
               dashboard_url: d/gameday-kv
               drill: kv/drills/misbehaviour
       - { alertname: KvDivergenceUnchecked, eval_time: 53s, exp_alerts: [] }

@@ -25,7 +25,7 @@ tests:
               summary: kv-client is burning its error budget 3 times too fast.
               description: 0.3167% of the requests failed in the last 1d, and the error rate of the last 2h is still too high. At this rate, 1d uses at least 10 % of the 30-day budget. Check when it began and what changed then.
               runbook_url: docs/runbooks/ErrorBudgetBurn1d.md
-              depends_on_speed: throughput
+              depends_on_speed: progress
               dashboard_url: d/gameday-cluster
               drill: kv/drills/no-majority
       - { alertname: ErrorBudgetBurn1d, eval_time: 45h, exp_alerts: [] }
@@ -52,7 +52,7 @@ tests:
               summary: kv-client is burning its error budget too fast.
               description: 0.1063% of the requests failed in the last 3d, and the error rate of the last 6h is still too high. At this rate, 3d uses at least 10 % of the 30-day budget. Check when it began and what changed then.
               runbook_url: docs/runbooks/ErrorBudgetBurn3d.md
-              depends_on_speed: throughput
+              depends_on_speed: progress
               dashboard_url: d/gameday-cluster
               drill: kv/drills/no-majority
       - { alertname: ErrorBudgetBurn3d, eval_time: 127h, exp_alerts: [] }

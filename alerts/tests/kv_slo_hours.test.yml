@@ -25,7 +25,7 @@ tests:
               summary: kv-client is burning its error budget 14.4 times too fast.
               description: 1.534% of the requests failed in the last 1h, and the error rate of the last 5m is still too high. At this rate, 1h uses at least 2 % of the 30-day budget. Check when it began and what changed then.
               runbook_url: docs/runbooks/ErrorBudgetBurn1h.md
-              depends_on_speed: throughput
+              depends_on_speed: progress
               dashboard_url: d/gameday-cluster
               drill: kv/drills/no-majority
       - { alertname: ErrorBudgetBurn1h, eval_time: 140m, exp_alerts: [] }
@@ -56,7 +56,7 @@ tests:
               summary: kv-server is burning its error budget 6 times too fast.
               description: 0.6386% of the requests failed in the last 6h, and the error rate of the last 30m is still too high. At this rate, 6h uses at least 5 % of the 30-day budget. Check when it began and what changed then.
               runbook_url: docs/runbooks/ErrorBudgetBurn6h.md
-              depends_on_speed: throughput
+              depends_on_speed: progress
               dashboard_url: d/gameday-cluster
               drill: kv/drills/no-majority
       - { alertname: ErrorBudgetBurn6h, eval_time: 270m, exp_alerts: [] }

@@ -301,7 +301,7 @@ tests:
               summary: No kv node is exporting metrics.
               description: raft_term has been missing on all nodes for at least 10 s, so no other kv alert can fire. All nodes are down or unreachable. Check `up{job="kv"}`.
               runbook_url: https://git.example.org/gameday/docs/runbooks/KvMetricsMissing.md
-              depends_on_speed: timeouts
+              depends_on_speed: progress
               dashboard_url: https://grafana.example.org/d/gameday-kv
               drill: kv/drills/all-paused
       - { alertname: KvMetricsMissing, eval_time: 52s, exp_alerts: [] }

@@ -19,7 +19,7 @@ tests:
               summary: A node of kv does not answer at b.
               description: Prometheus has had no metrics from it for 5 s. It is dead, paused or cut off, so the cluster has less redundancy. Check whether its process is running, and read the end of its log.
               runbook_url: docs/runbooks/ClusterNodeDown.md
-              depends_on_speed: timeouts
+              depends_on_speed: progress
               dashboard_url: d/gameday-cluster
               drill: kv/drills/node-killed
       - { alertname: ClusterNodeDown, eval_time: 35s, exp_alerts: [] }
@@ -44,7 +44,7 @@ tests:
               summary: A node of kv has vanished from service discovery.
               description: "Nodes missing from Prometheus' targets: 1. A pod was deleted or cannot be scheduled, or a target was removed. Check which `up` series have ended."
               runbook_url: docs/runbooks/ClusterNodeDown.md
-              depends_on_speed: timeouts
+              depends_on_speed: progress
               dashboard_url: d/gameday-cluster
               drill: kv/drills/node-killed
               measures: missing targets

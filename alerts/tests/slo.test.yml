@@ -33,7 +33,7 @@ tests:
               description: 13 operations failed or missed their deadline, retries included, so the run can no longer meet its objective. Check when they failed and which fault was active.
               measures: failed operations
               runbook_url: docs/runbooks/ErrorBudgetSpent.md
-              depends_on_speed: throughput
+              depends_on_speed: progress
               dashboard_url: d/gameday-overview
               drill: kv/drills/no-majority
               stays: what has failed is not made up for; the count is kept for the rest of the run

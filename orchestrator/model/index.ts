@@ -259,6 +259,7 @@ export type { Resource, Second, SimulationFigures } from './simulation.ts';
 export { firstWhere, Overlaps } from './span_overlaps.ts';
 export { intersect, lengthOf, longest, spansOfSamples, subtract, union } from './spans.ts';
 export {
+  type DeclaredDependence,
   isNeverExcused,
   SPEED_DEPENDENCES,
   type SpeedDependence,

@@ -8,7 +8,7 @@ import { describePoint, type PointParameters } from './crash_points.ts';
 import type { FaultEvent } from './fault_events.ts';
 import type { FaultKind } from './fault_kinds.ts';
 import { describeValues } from './parameters.ts';
-import type { SpeedDependence } from './speed.ts';
+import type { DeclaredDependence } from './speed.ts';
 
 export interface Scenario {
   /** The version of the scenario file's format. */
@@ -310,7 +310,7 @@ export interface Criterion {
   /** The factor by which the run's time is stretched for this criterion. With `auto` the judge continues what was measured. */
   readonly stretch?: number | 'auto';
   /** Takes the place of the rule's annotation `depends_on_speed`. */
-  readonly dependsOnSpeed?: SpeedDependence;
+  readonly dependsOnSpeed?: DeclaredDependence;
   /** Set if the file does not name the alert. If its rule cannot fire in the run, the run may still pass. */
   readonly byDefault?: true;
 }

@@ -3,12 +3,14 @@
 /**
  * The values of the annotation `depends_on_speed`, and of a criterion's field of that name.
  * - `latency`: the value is a duration in seconds. A busy machine or a slow disk explains it.
- * - `throughput`: work is refused, dropped or left behind. A starved machine explains it, also during a fault.
- * - `timeouts`: something seems to be down. A starved machine explains it, unless a fault does.
+ * - `progress`: work is refused, dropped or left behind, or a node does not answer. A starved machine explains it.
  * - `never`: no machine explains it.
  */
-export const SPEED_DEPENDENCES = ['latency', 'throughput', 'timeouts', 'never'] as const;
-export type SpeedDependence = (typeof SPEED_DEPENDENCES)[number];
+export const SPEED_DEPENDENCES = ['latency', 'progress', 'never'] as const;
+export type DeclaredDependence = (typeof SPEED_DEPENDENCES)[number];
+
+/** Only a rule without the annotation can have the last one. */
+export type SpeedDependence = DeclaredDependence | 'progress_outside_faults';
 
 interface Rule {
   readonly expr: string;
@@ -29,7 +31,7 @@ export function isNeverExcused(rule: Rule): boolean {
 }
 
 /** Returns the rule with a criterion's declaration in place of its own. A rule on safety stays as it is. */
-export function withSpeedDependence<Given extends Rule>(rule: Given, declared: SpeedDependence | undefined): Given {
+export function withSpeedDependence<Given extends Rule>(rule: Given, declared: DeclaredDependence | undefined): Given {
   if (declared === undefined || isNeverExcused(rule)) return rule;
   return { ...rule, annotations: { ...rule.annotations, depends_on_speed: declared } };
 }
@@ -38,5 +40,7 @@ export function withSpeedDependence<Given extends Rule>(rule: Given, declared: S
 function undeclaredDependence({ expr, annotations: { description = '' } }: Rule): SpeedDependence {
   const format = /\{\{\s*\$value\s*\|\s*(humanizeDuration|humanizePercentage|printf "%\.\df")\s*\}\}/;
   if (format.exec(description)?.[1] === 'humanizeDuration') return 'latency';
-  return /k6_operations_total|k6_dropped_iterations_total|:operations:/.test(expr) ? 'timeouts' : 'never';
+  return /k6_operations_total|k6_dropped_iterations_total|:operations:/.test(expr)
+    ? 'progress_outside_faults'
+    : 'never';
 }

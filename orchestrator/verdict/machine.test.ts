@@ -112,8 +112,7 @@ const declaring = (depends_on_speed: string, more = {}) => ({ ...rule, annotatio
 
 test.each([
   ['latency', { busy: true, starved: true, starvedInFault: true }],
-  ['throughput', { busy: false, starved: true, starvedInFault: true }],
-  ['timeouts', { busy: false, starved: true, starvedInFault: false }],
+  ['progress', { busy: false, starved: true, starvedInFault: true }],
   ['never', { busy: false, starved: false, starvedInFault: false }],
   ['misspelt', { busy: false, starved: false, starvedInFault: false }],
 ])('a rule that declares %s is excused when %j, whatever its text says', (declared, expected) => {
@@ -126,20 +125,20 @@ test.each([
 });
 
 test('during a fault, containers that keep the machine busy do not excuse themselves', () => {
-  expect(machineReason({ ...STARVED, mayIncludeNodes: true }, declaring('throughput'), fired, OUTAGE)).toBeNull();
+  expect(machineReason({ ...STARVED, mayIncludeNodes: true }, declaring('progress'), fired, OUTAGE)).toBeNull();
 });
 
 test('an alert on a total is excused by the time before it fired, and not by the time after', () => {
-  const total = declaring('throughput', { stays: 'a count' });
+  const total = declaring('progress', { stays: 'a count' });
   expect(machineReason(STARVED, total, { ...fired, from: 59_000 }, [])).not.toBeNull();
   expect(machineReason(STARVED, total, { ...fired, from: 30_000 }, [])).toBeNull();
 });
 
 test.each([
-  [{}, 'throughput', 'inconclusive'],
-  [{ depends_on_speed: 'throughput' }, 'never', 'fail'],
-  [{ depends_on_speed: 'never' }, 'throughput', 'fail'],
-  [{ stays: 'a write is lost' }, 'throughput', 'fail'],
+  [{}, 'progress', 'inconclusive'],
+  [{ depends_on_speed: 'progress' }, 'never', 'fail'],
+  [{ depends_on_speed: 'never' }, 'progress', 'fail'],
+  [{ stays: 'a write is lost' }, 'progress', 'fail'],
 ] as const)(
   'on a starved machine, a rule with %j and a criterion with %s give %s',
   (annotations, dependsOnSpeed, result) => {
@@ -150,9 +149,9 @@ test.each([
 
 test('an alert that fails to fire on a starved machine is excused only by its criterion', () => {
   const mustFire = { ...SILENT, expect: 'firing' } as const;
-  const given = { rule: declaring('throughput'), run: { faults: [], machine: STARVED } };
+  const given = { rule: declaring('progress'), run: { faults: [], machine: STARVED } };
   expect(conclude(mustFire, given).result).toBe('fail');
-  expect(conclude({ ...mustFire, dependsOnSpeed: 'throughput' }, given).result).toBe('inconclusive');
+  expect(conclude({ ...mustFire, dependsOnSpeed: 'progress' }, given).result).toBe('inconclusive');
 });
 
 test("k6's count of dropped iterations is excused on the terms of its alert", () => {
@@ -164,7 +163,15 @@ test("k6's count of dropped iterations is excused on the terms of its alert", ()
     });
     return starvedClients({ ...input, machine }, 'dropped_iterations');
   };
-  expect(resultWith('throughput', STARVED)).toMatch(/^other programs used 80 %/);
-  expect(resultWith('throughput', BUSY)).toBeNull();
-  expect(resultWith('timeouts', STARVED)).toBeNull();
+  expect(resultWith('progress', STARVED)).toMatch(/^other programs used 80 %/);
+  expect(resultWith('progress', BUSY)).toBeNull();
+  expect(resultWith('progress_outside_faults', STARVED)).toBeNull();
+});
+
+test.each([
+  [0.94, 0.4],
+  [0.35, 0.8],
+])('a machine is starved if others use %d of it and the run waits %d of the time', (others, waiting) => {
+  const machine = series({ others: points(others), waiting: points(waiting) });
+  expect(machineReason(machine, declaring('progress'), fired, [])).not.toBeNull();
 });

@@ -20,8 +20,8 @@ const OTHERS_MIN = 0.1;
  * of the time.
  */
 const STARVED_MIN = 0.5;
-/** An operation is counted as failed or dropped some seconds after the machine held it up. */
-const COUNTED_LATE_MS = 10_000;
+/** Deadlines pass and queues overflow some seconds after the machine held the work up. */
+const EFFECT_DELAY_MS = 10_000;
 /** A delay of the machine explains a measured time if it is at least this share of it. */
 const SHARE_MAX = 0.5;
 /** A smaller share of the processors is not worth naming. */
@@ -64,14 +64,16 @@ export function machineReason(
   const span = { from: firing.from - reactionMs, to: firing.to };
   const dependence = speedDependence(rule);
   if (dependence === 'latency') return machineCause(machine, span, firing.peak);
+  if (dependence !== 'progress') return starvationOf(dependence, machine, span, faults);
+  const onset = onsetOf(firing, reactionMs);
   // An alert on a total fires to the end of the run, whatever the machine does after its cause.
-  const isTotal = dependence === 'throughput' && rule.annotations.stays !== undefined;
-  return starvationOf(dependence, machine, isTotal ? onsetOf(firing, reactionMs) : span, faults);
+  const to = rule.annotations.stays === undefined ? firing.to : onset.to;
+  return starvationOf(dependence, machine, { from: onset.from, to }, faults);
 }
 
 /** Returns the time before a firing in which its cause lies. */
 export function onsetOf({ from }: Span, reactionMs: number): Span {
-  return { from: from - Math.max(reactionMs, COUNTED_LATE_MS), to: from };
+  return { from: from - reactionMs - EFFECT_DELAY_MS, to: from };
 }
 
 /** Describes a lack of CPU that excuses an alert with this dependence on speed; null if there was none. */
@@ -83,8 +85,10 @@ export function starvationOf(
 ): string | null {
   if (dependence === 'never') return null;
   // Containers count as other programs, and it may be the fault that keeps them busy.
-  const blamesFaults = dependence === 'timeouts' || machine.mayIncludeNodes;
-  return starvation(machine, span, blamesFaults ? faults : []);
+  if (dependence === 'progress_outside_faults' || machine.mayIncludeNodes) return starvation(machine, span, faults);
+  // A light run waits little even if others take nearly everything, and a heavy one leaves little to others.
+  const pressure = median(machine.others, span) * median(machine.waiting, span);
+  return pressure >= STARVED_MIN ** 2 ? busy(machine, span, { waiting: 0, others: 0 }) : null;
 }
 
 /** Describes a lack of CPU that explains missed deadlines. Null if there was none, or a fault may be the cause. */

@@ -12,7 +12,7 @@ import { type Document, isAlias, isCollection, isMap, isNode, isPair, isScalar, 
 import type { ParameterValues } from '../../../api/system.ts';
 import { PROJECT_ROOT } from '../../../basics/installation.ts';
 import { nearest, suggestion } from '../../../basics/suggestion.ts';
-import type { Call, FaultKind, Problem, SpeedDependence } from '../../model/index.ts';
+import type { Call, DeclaredDependence, FaultKind, Problem } from '../../model/index.ts';
 import { Mender } from './mend.ts';
 import { ALL_ALIASES, parseYamlText, type YamlText } from './yaml_text.ts';
 
@@ -135,7 +135,7 @@ export interface CriterionSource {
   readonly outside?: string;
   readonly within?: string;
   readonly stretch?: number | 'auto';
-  readonly depends_on_speed?: SpeedDependence;
+  readonly depends_on_speed?: DeclaredDependence;
 }
 
 export interface OverlaySource {

@@ -56,3 +56,37 @@ test.each([
   const { warnings } = await load(TEXT.replace(right, wrong));
   expect(warnings).toMatchObject([{ message: expect.stringContaining(message) }]);
 });
+
+const WITH_CI = `${TEXT}ci:
+  load: { of_peak_max: 50% }
+  objectives: { write_p99: 2s }
+  faults: [{ name: one, objectives: { write_p99: 3x + 250ms } }]
+`;
+
+test('with --ci, a fault may be judged beside the healthy phase, and the full size keeps its figures', async () => {
+  const limits = async (ci: boolean, healthy?: Record<string, number>) => {
+    const { scenario } = await load(WITH_CI, { ci });
+    const records = [{ ...plannedInjections(scenario.faults[0]!)[0]!, injectedAt: 20_000 }];
+    return [19_000, 20_000].map((at) => objectivesAt(scenario, records, at, healthy).write_p99?.value);
+  };
+  expect(await limits(true, { write_p99: 0.5 })).toEqual([2, 1.75]);
+  expect(await limits(true)).toEqual([2, undefined]);
+  expect(await limits(false, { write_p99: 0.5 })).toEqual([0.05, 1]);
+});
+
+test('`none` under ci removes an objective from the faults too, and --rate is not fitted', async () => {
+  const { scenario } = await load(WITH_CI.replace('2s', 'none'), { ci: true });
+  expect([scenario.objectives, scenario.faults[0]!.objectives, scenario.load.ofPeakMax]).toEqual([{}, {}, 0.5]);
+  expect((await load(WITH_CI, { ci: true, rate: '9/s' })).scenario.load.ofPeakMax).toBeUndefined();
+});
+
+test.each([
+  ['at: 20s', 'at: 4s', 'measuring the healthy "write_p99" takes 5s'],
+  ['3x + 250ms', '0x', 'expected more than 0'],
+  ['write_p99: 2s', 'write_p99: 2x', 'expected a duration'],
+  ['write_p99: 2s', 'write_p9: none', 'the scenario has no objective "write_p9"'],
+  ['of_peak_max: 50%', 'of_peak_max: 0%', 'a share from 1% to 100%'],
+  ['150/s', '150/s, of_peak: 50%', 'without `of_peak`'],
+])('with --ci, instead of %s, %s is refused', async (right, wrong, message) => {
+  expect(await mistakes(WITH_CI.replace(right, wrong), { ci: true })).toContain(message);
+});

@@ -107,3 +107,15 @@ test('without rules, a script with its own executors is judged by a threshold th
   expect(reasons({ alerts, scenario, metrics: limited('rate>=0') })).toEqual(none);
   expect(reasons({ alerts, scenario })).toEqual(none);
 });
+
+test('an objective that is a multiple of the healthy value was not judged without that value', () => {
+  const faults = [{ objectives: { write_p99: { unit: 'seconds', value: 0.1, timesHealthy: 2 } } }];
+  const scenario = { faults, healthyMeasures: { write_p99: {} } };
+  expect(objections(judgedFindings(inputOf({ scenario })))).toEqual([
+    expect.stringContaining('not judged during faults'),
+  ]);
+  expect(judgedFindings(inputOf({ scenario, record: { healthy: { write_p99: 0.2 } } }))).toContainEqual({
+    result: 'pass',
+    text: 'write_p99 was 200 ms before the first fault, and faults were allowed 500 ms',
+  });
+});

@@ -18,5 +18,5 @@ export function starvedClients(input: EvidenceInput, metric: string, span?: Span
   const dependence = twin ? speedDependence(twin) : alerts.find(({ name }) => isTwin(metric, name))?.dependsOnSpeed;
   const [firing] = twin?.firing ?? [];
   const judged = span ?? (firing ? onsetOf(firing, 0) : { from, to });
-  return starvationOf(dependence ?? 'timeouts', machine, judged, faultWindows(record, to));
+  return starvationOf(dependence ?? 'progress_outside_faults', machine, judged, faultWindows(record, to));
 }

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { afterAll, expect } from '@jest/globals';
 import { parse } from 'yaml';
 import { testWith } from '../../../basics/testing/needs.ts';
@@ -9,6 +9,8 @@ import { systems } from '../../../services/index.ts';
 
 /** An objective that says how fast clients are served, such as `write_p99`. */
 const SPEED = /_p\d+$|^(throughput|core)$/;
+/** A scenario of a system, or one size of a scenario such as `LT-003/100.yaml`. */
+const SCENARIO_FILE = /^([A-Z]+-\d+\/)?[^/]+\.yaml$/;
 /** So many on one machine keep up with the load only if it is fast enough. */
 const MANY_NODES = 50;
 /** A load with `of_peak` first measures the peak, and signs up to 150,000 transactions in all. */
@@ -42,13 +44,13 @@ export function testScenarios({ judgeSpeed }: { judgeSpeed: boolean }): void {
 /** The scenarios of the four systems, each with the cores that it needs at CI size. */
 function shippedScenarios(): { name: string; isOfSpeed: boolean; cores: number }[] {
   return Object.keys(systems).flatMap((system) =>
-    readdirSync(join(root, 'scenarios', system))
-      .filter((file) => file.endsWith('.yaml'))
+    readdirSync(join(root, 'scenarios', system), { recursive: true, encoding: 'utf8' })
+      .filter((file) => SCENARIO_FILE.test(file))
       .map((file) => {
         const source = readFileSync(join(root, 'scenarios', system, file), 'utf8');
         const { objectives = {}, nodes = 0, cores = 1, ci } = parse(source);
         return {
-          name: `${system}/${basename(file, '.yaml')}`,
+          name: `${system}/${file.replace(/\.yaml$/, '')}`,
           isOfSpeed: nodes >= MANY_NODES || Object.keys(objectives).some((objective) => SPEED.test(objective)),
           cores: ci?.cores ?? cores,
         };

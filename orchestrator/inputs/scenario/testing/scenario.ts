@@ -33,6 +33,7 @@ export const alert = (name: string, rangeMs: number, forMs: number, metrics: str
   forMs,
   metrics,
   isOwn: false,
+  valueAbove: () => 'latency',
 });
 
 export const surroundings: ScenarioSurroundings = {

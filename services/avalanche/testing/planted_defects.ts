@@ -1,0 +1,87 @@
+/**
+ * Plants the defect that `PLANTED_DEFECT` names in each process of QR-Avalanche. A test loads this file with
+ * `NODE_OPTIONS=--import`, so that it can run a scenario unchanged. Other programs are not affected.
+ */
+import { existsSync, writeFileSync } from 'node:fs';
+import { totalmem } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import type { AvalancheNode } from '../node.ts';
+
+const DELAY_MS = Number(process.env.PLANTED_DELAY_MS);
+/** The leak would fill the memory in this time. The scenarios ask for two hours. */
+const LEAK_SECONDS = 5400;
+
+const DEFECTS = {
+  /** Every transaction is late. */
+  slow(node: AvalancheNode) {
+    delaySubmissions(node, () => true);
+  },
+
+  /** Every transaction is late once any process has turned hostile. */
+  slow_under_attack(node: AvalancheNode) {
+    const marker = join(process.argv[process.argv.indexOf('--shared-dir') + 1]!, 'attacked');
+    const misbehave = node.misbehave.bind(node);
+    node.misbehave = (...order) => {
+      misbehave(...order);
+      if (node.status().nodes.byzantine > 0) writeFileSync(marker, '');
+    };
+    delaySubmissions(node, () => existsSync(marker));
+  },
+
+  /** After one refusal a process refuses everything, until its clients pause for a second. */
+  collapse(node: AvalancheNode) {
+    const admit = node.admit.bind(node);
+    let last: { readonly refusal: unknown; readonly atMs: number } | undefined;
+    node.admit = (isNewConnection) => {
+      try {
+        if (last !== undefined && performance.now() < last.atMs + 1000) throw last.refusal;
+        admit(isNewConnection);
+      } catch (refusal) {
+        last = { refusal, atMs: performance.now() };
+        throw refusal;
+      }
+    };
+  },
+
+  leak() {
+    const kept: Buffer[] = [];
+    setInterval(() => kept.push(Buffer.alloc(Math.round(totalmem() / LEAK_SECONDS), 1)), 1000).unref();
+  },
+
+  /** A process that was restarted lacks every tenth transaction of its ledger. */
+  forgetful(node: AvalancheNode) {
+    if (node.status().height === 0) return;
+    const ledger = node.ledger.bind(node);
+    node.ledger = async (from) => {
+      const page = await ledger(from);
+      return { ...page, spends: page.spends.filter((_, place) => place % 10 !== 0) };
+    };
+  },
+};
+
+export type Defect = keyof typeof DEFECTS;
+
+/** The answer to a submission is held back once for each transaction. The node counts that time as latency. */
+function delaySubmissions(node: AvalancheNode, isActive: () => boolean): void {
+  const submit = node.submit.bind(node);
+  const seen = new Set<string>();
+  node.submit = async (body, trace, ageMs = 0) => {
+    const lateMs = isActive() && !seen.has(body.signature) ? DELAY_MS : 0;
+    seen.add(body.signature);
+    await delay(lateMs);
+    return submit(body, trace, ageMs + lateMs);
+  };
+}
+
+if (process.argv[1] === join(import.meta.dirname, '../main.ts')) {
+  const { AvalancheNode } = await import('../node.ts');
+  const { open } = AvalancheNode;
+  AvalancheNode.open = async (config, parts) => {
+    // The nodes that are opened later are those of the warm-up.
+    AvalancheNode.open = open;
+    const node = await open(config, parts);
+    DEFECTS[process.env.PLANTED_DEFECT as Defect](node);
+    return node;
+  };
+}
