@@ -130,7 +130,7 @@ test('during a fault, containers that keep the machine busy do not excuse themse
 
 test('an alert on a total is excused by the time before it fired, and not by the time after', () => {
   const total = declaring('progress', { stays: 'a count' });
-  expect(machineReason(STARVED, total, { ...fired, from: 59_000 }, [])).not.toBeNull();
+  expect(machineReason(STARVED, total, { ...fired, from: 62_000, to: 99_000 }, [])).not.toBeNull();
   expect(machineReason(STARVED, total, { ...fired, from: 30_000 }, [])).toBeNull();
 });
 

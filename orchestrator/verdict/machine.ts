@@ -60,20 +60,12 @@ export function machineReason(
   faults: readonly FaultWindow[],
 ): string | null {
   if (machine === undefined || firing.peak === null) return null;
-  const reactionMs = rule.forMs + rule.spanMs;
-  const span = { from: firing.from - reactionMs, to: firing.to };
   const dependence = speedDependence(rule);
-  if (dependence === 'latency') return machineCause(machine, span, firing.peak);
-  if (dependence !== 'progress') return starvationOf(dependence, machine, span, faults);
-  const onset = onsetOf(firing, reactionMs);
   // An alert on a total fires to the end of the run, whatever the machine does after its cause.
-  const to = rule.annotations.stays === undefined ? firing.to : onset.to;
-  return starvationOf(dependence, machine, { from: onset.from, to }, faults);
-}
-
-/** Returns the time before a firing in which its cause lies. */
-export function onsetOf({ from }: Span, reactionMs: number): Span {
-  return { from: from - reactionMs - EFFECT_DELAY_MS, to: from };
+  const isTotal = dependence === 'progress' && rule.annotations.stays !== undefined;
+  const span = { from: firing.from - rule.forMs - rule.spanMs, to: isTotal ? firing.from : firing.to };
+  if (dependence === 'latency') return machineCause(machine, span, firing.peak);
+  return starvationOf(dependence, machine, span, faults);
 }
 
 /** Describes a lack of CPU that excuses an alert with this dependence on speed; null if there was none. */
@@ -87,8 +79,9 @@ export function starvationOf(
   // Containers count as other programs, and it may be the fault that keeps them busy.
   if (dependence === 'progress_outside_faults' || machine.mayIncludeNodes) return starvation(machine, span, faults);
   // A light run waits little even if others take nearly everything, and a heavy one leaves little to others.
-  const pressure = median(machine.others, span) * median(machine.waiting, span);
-  return pressure >= STARVED_MIN ** 2 ? busy(machine, span, { waiting: 0, others: 0 }) : null;
+  const isStarved = (time: Span) => median(machine.others, time) * median(machine.waiting, time) >= STARVED_MIN ** 2;
+  const starved = [span, { from: span.from - EFFECT_DELAY_MS, to: span.to }].find(isStarved);
+  return starved === undefined ? null : busy(machine, starved, { waiting: 0, others: 0 });
 }
 
 /** Describes a lack of CPU that explains missed deadlines. Null if there was none, or a fault may be the cause. */

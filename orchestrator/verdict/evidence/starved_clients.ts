@@ -1,9 +1,12 @@
 /** Decides whether a starved machine explains the operations that k6 counted as failed or dropped. */
 import { type Span, speedDependence } from '../../model/index.ts';
 import { faultWindows } from '../facts.ts';
-import { onsetOf, starvationOf } from '../machine.ts';
+import { starvationOf } from '../machine.ts';
 import { isTwin } from '../thresholds.ts';
 import type { EvidenceInput } from './inputs.ts';
+
+/** The range of the alerts on k6's totals. */
+const RANGE_MS = 4000;
 
 /**
  * Describes the lack of CPU, or returns null. A count of k6 is excused on the same terms as the alert on that count.
@@ -17,6 +20,6 @@ export function starvedClients(input: EvidenceInput, metric: string, span?: Span
   const twin = results.find(({ alert, annotations }) => isTwin(metric, alert) && annotations.depends_on_speed);
   const dependence = twin ? speedDependence(twin) : alerts.find(({ name }) => isTwin(metric, name))?.dependsOnSpeed;
   const [firing] = twin?.firing ?? [];
-  const judged = span ?? (firing ? onsetOf(firing, 0) : { from, to });
+  const judged = span ?? (firing ? { from: firing.from - RANGE_MS, to: firing.from } : { from, to });
   return starvationOf(dependence ?? 'progress_outside_faults', machine, judged, faultWindows(record, to));
 }
