@@ -22,6 +22,6 @@ criteria:
   - { alert: AvalancheOverloaded, expect: silent, outside: faults }
 
 ci:
-  load: { rate: 10/s, of_peak_max: 25%, duration: 55s }
+  load: { rate: 10/s, of_peak_max: 25%, duration: 60s }
   faults:
     - { name: kills, at: 10s, every: 12s, count: 3, heal_after: 4s }

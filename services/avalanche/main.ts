@@ -44,7 +44,9 @@ async function open(config: AvalancheConfig, running: Running): Promise<void> {
   });
   lifecycle.opened('node', () => node.close());
   faults?.rule(node);
-  await warmUp(config).then(
+  // A process that returns runs the same code while it catches up, and the network is waiting for it.
+  const isReturning = node.status().height > 0;
+  await warmUp(isReturning ? { ...config, warmUp: 0 } : config).then(
     (transactions) => logger.info({ transactions }, 'warmed up'),
     (err) => logger.warn({ err }, 'could not warm up, so the first transactions will be slower'),
   );
