@@ -41,14 +41,20 @@ test.each(CASES)(
       PLANTED_DEFECT: defect,
       PLANTED_DELAY_MS: String(delayMs),
     });
-    const run = playground.start('run', `avalanche/${scenario}`, '--ci', ...(delayMs > 0 ? ['--fail-fast'] : []));
-    const { code } = await run.ended;
-    const criteria = playground.record().verdict!.criteria.filter((each) => each.alert === alert);
-    if (criteria.some(({ result }) => result === 'fail')) return expect(code).toBe(1);
+    const run = playground.start('run', `avalanche/${scenario}`, '--ci');
+    if (delayMs > 0) {
+      // Ctrl-C judges the run so far. `--fail-fast` would also stop at another alert of a busy machine.
+      await run.says(`${alert} fires, FORBIDDEN`, RUN_MS_MAX);
+      run.signal('SIGINT');
+    }
+    await run.ended;
+    const verdict = playground.record().verdict!;
+    const criteria = verdict.criteria.filter((each) => each.alert === alert);
+    if (criteria.some(({ result }) => result === 'fail')) return expect(verdict.result).toBe('fail');
     // Beside other tests the machine may be busy. That leaves an alert on speed inconclusive, and no other.
     expect(criteria.map(({ reason }) => reason)).toContainEqual(expect.stringMatching(/^fired .*on a quiet machine$/));
     expect(criteria[0]!.annotations.depends_on_speed).toBeDefined();
-    expect(code).not.toBe(0);
+    expect(verdict.result).not.toBe('pass');
   },
   RUN_MS_MAX,
 );

@@ -24,7 +24,7 @@ const DEFECTS = {
     const misbehave = node.misbehave.bind(node);
     node.misbehave = (...order) => {
       misbehave(...order);
-      if (node.status().nodes.byzantine > 0) writeFileSync(marker, '');
+      if (node.status().nodes.byzantine.length > 0) writeFileSync(marker, '');
     };
     delaySubmissions(node, () => existsSync(marker));
   },
@@ -62,7 +62,7 @@ const DEFECTS = {
 
 export type Defect = keyof typeof DEFECTS;
 
-/** The answer to a submission is held back once for each transaction. The node counts that time as latency. */
+/** Holds back the first submission of each transaction. The node counts that time as latency. */
 function delaySubmissions(node: AvalancheNode, isActive: () => boolean): void {
   const submit = node.submit.bind(node);
   const seen = new Set<string>();
