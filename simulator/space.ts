@@ -8,6 +8,8 @@ export interface Space<State extends object = object, Move = unknown> {
   /** Names of fields that only say whether a cache is fresh. States that differ in nothing else count as one. */
   readonly cacheFields: readonly string[];
   start(): State;
+  /** States with the same key count as one. Without it, states are compared field by field. */
+  keyOf?(state: State): string;
   /** They must lead to a finite number of states. */
   moves(state: State): readonly Move[];
   /**

@@ -1,6 +1,7 @@
 import type { Prng } from '../../basics/prng.ts';
 import { StakeSampler } from '../../services/avalanche/core/sampler.ts';
 import type { PlantedBug } from '../planted.ts';
+import { plantedBallotBugs } from './agreement/planted.ts';
 import {
   AppliesLimitAtStart,
   IgnoresParentsAfterStart,
@@ -52,6 +53,7 @@ export const thresholdTooLow: Bug = {
 
 export const plantedAvalancheBugs: readonly Bug[] = [
   quorumOfTwoThirds,
+  ...plantedBallotBugs,
   {
     name: 'finalized-after-skip',
     mistake: 'a node that has skipped a view still finalizes what it sees notarized there',

@@ -78,7 +78,7 @@ export const avalancheSystem: SimulatedSystem = {
   plan: generateAvalanchePlan,
   run: (plan, { bug, ...options }) => runAvalanche(plan as AvalanchePlan, options, variationOf(bug)),
   spaces: (bug) => avalancheSpaces(variationOf(bug)),
-  notSearched: 'the agreement on a checkpoint',
+  notSearched: 'progress',
   describer: {
     operation: (operation: Scheduled) => {
       const { account, sequences, payload, nth, watchers } = operation as AvalancheOperation;

@@ -11,6 +11,7 @@ import type {
   Statement,
   Vertex,
 } from '../../services/avalanche/core/types.ts';
+import type { Ballots } from '../../services/avalanche/core/voter/ballots.ts';
 import type { Voter } from '../../services/avalanche/core/voter/voter.ts';
 import type { Micros, Plan, Scheduled } from '../types.ts';
 
@@ -103,6 +104,8 @@ export type Letter =
 /** The changes that plant a bug in a run. */
 export interface AvalancheVariation {
   readonly rules?: Partial<Rules> & { readonly Voter?: typeof Voter };
+  /** Replaces the voter of the agreement in its exhaustive search. */
+  readonly ballots?: typeof Ballots;
   /** Whether a node that starts again is told what it had signed. */
   readonly remembers?: boolean;
   /** Units of stake that both thresholds of polls are too low. */

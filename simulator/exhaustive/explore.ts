@@ -14,19 +14,20 @@ export function explore<State extends object, Move>(
   onProgress: (sofar: Explored) => void,
 ): Explored {
   const fingerprints = new Fingerprints(space.cacheFields);
-  const visited = new Set<number>();
+  const fingerprintOf = (state: State) => space.keyOf?.(state) ?? fingerprints.of(state);
+  const visited = new Set<number | string>();
   const path: Move[] = [];
   let moves = 0;
   const sofar = () => ({ name: space.name, bounds: space.bounds, states: visited.size, moves });
 
   const visit = (state: State): void => {
-    const fingerprint = fingerprints.of(state);
+    const fingerprint = fingerprintOf(state);
     if (visited.has(fingerprint)) return;
     visited.add(fingerprint);
     if (visited.size % STATES_BETWEEN_CHECKS === 0) {
       const replayed = space.start();
       for (const move of path) space.apply(replayed, move);
-      assert(fingerprints.of(replayed) === fingerprint, `${space.name}: a copied state differs from its replay`);
+      assert(fingerprintOf(replayed) === fingerprint, `${space.name}: a copied state differs from its replay`);
       onProgress({ ...sofar(), isComplete: false, counterexample: null });
     }
     const offered = space.moves(state);

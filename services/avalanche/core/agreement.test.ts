@@ -68,3 +68,83 @@ test('a hostile node that has used up its variants here is still counted in a qu
   for (const voter of [1, 2, 0]) made.record(ballot(voter, 'notarize', 0, 'a'), 0);
   expect(made.notarized(0)).toBe('a');
 });
+
+/** Six nodes, of which two are exactly a third, and five are a quorum. */
+const ofSix = (limits = {}) =>
+  new Agreement({ ...LIMITS, ...limits }, new Electorate(Array(6).fill(1), consensusRules));
+
+test('the least quorum is known for any total', () => {
+  const quorums = [1, 2, 3, 4, 6, 99, 100].map((total) => new Electorate([total], consensusRules).quorum);
+  expect(quorums).toEqual([1, 2, 3, 3, 5, 67, 67]);
+});
+
+test.each<[string, Partial<Ballot>]>([
+  ['kind', { kind: 'notarize' }],
+  ['height', { height: 2 }],
+  ['view', { view: 1 }],
+  ['checkpoint', { checkpoint: 'b' }],
+  ['voter, which has voted already', { voter: 0 }],
+  ['voter, which is no validator', { voter: 4 }],
+])('a certificate fails by one ballot with another %s', (_, change) => {
+  const checkpoint = { id: 'a', height: 1, previous: '', reports: [] };
+  const valid = [0, 1, 2].map((voter) => ballot(voter, 'finalize', 0, 'a'));
+  const lists = [valid, valid.with(2, { ...valid[2]!, ...change }), []];
+  expect(lists.map((ballots) => electorate.isCertified({ checkpoint, ballots }))).toEqual([true, false, false]);
+});
+
+test('ballots count only with those of their kind and checkpoint', () => {
+  const made = agreement();
+  const mixed = [ballot(0, 'notarize', 0, 'a'), ballot(1, 'finalize', 0, 'a'), ballot(2, 'finalize', 0, 'b')];
+  for (const each of [...mixed, ...mixed]) made.record(each, 0);
+  expect(mixed.map(({ kind, checkpoint }) => made.ballots(kind, 0, checkpoint))).toEqual(mixed.map((each) => [each]));
+  expect([made.ballots('skip', 1, ''), made.quorum('skip', 1, ''), made.quorum('skip', 0, '')]).toEqual([[], [], []]);
+});
+
+test('a leader repeats the latest checkpoint that was notarized before its view', () => {
+  const made = agreement(['notarize', 0, 'a'], ['notarize', 1, 'b']);
+  expect([0, 1, 2, 3].map((view) => made.toRepeat(view))).toEqual([null, 'a', 'b', 'b']);
+});
+
+test('of two kinds of ballots, only skip and finalize contradict each other', () => {
+  const each = [ballot(0, 'notarize', 0, 'a'), ballot(0, 'skip', 0), ballot(0, 'finalize', 0, 'b')];
+  const found = each.flatMap((first) =>
+    each.flatMap((second) => agreement([first.kind, 0, first.checkpoint]).record(second, 0) ?? []),
+  );
+  expect(found.map(({ pair }) => pair)).toEqual([
+    [each[1], each[2]],
+    [each[2], each[1]],
+  ]);
+});
+
+test('a ballot is kept up to a number of views ahead', () => {
+  const made = ofSix({ viewsAhead: 2 });
+  for (const view of [3, 4]) made.record(ballot(0, 'skip', view), 1);
+  expect([3, 4].map((view) => made.ballots('skip', view, '').length)).toEqual([1, 0]);
+});
+
+test('a node counts once for each variant, and for a further one only after more than a third', () => {
+  const made = ofSix({ variants: 3 });
+  const counted = (checkpoint: string, ...voters: NodeIndex[]) => {
+    for (const voter of voters) made.record(ballot(voter, 'notarize', 0, checkpoint), 0);
+    return made.ballots('notarize', 0, checkpoint).map(({ voter }) => voter);
+  };
+  made.record(ballot(0, 'skip', 0), 0);
+  expect(['a', 'b', 'a', 'c'].map((checkpoint) => counted(checkpoint, 0))).toEqual([[0], [0], [0], [0]]);
+  expect(counted('d', 1, 2, 0, 3, 0, 0)).toEqual([1, 2, 3, 0]);
+});
+
+test('a node that is behind gets a quorum of each decision in the views between, and nothing else', () => {
+  const made = agreement(['skip', 0], ['notarize', 1, 'a'], ['skip', 2], ['skip', 3]);
+  for (const view of [1, 2]) made.record(ballot(3, 'skip', view), 0);
+  expect(made.admission(1, 3)).toEqual([
+    ...[0, 1, 2].map((voter) => ballot(voter, 'notarize', 1, 'a')),
+    ...[0, 1, 2].map((voter) => ballot(voter, 'skip', 2)),
+  ]);
+});
+
+test('the stake that a new quorum lacks is that of the fullest tally without one', () => {
+  const made = agreement(['skip', 0]);
+  expect(made.lacking).toBe(3);
+  for (const each of [ballot(0, 'skip', 2), ballot(1, 'skip', 2), ballot(0, 'skip', 3)]) made.record(each, 0);
+  expect([made.lacking, made.isSplit(0), made.isSplit(1)]).toEqual([1, false, false]);
+});

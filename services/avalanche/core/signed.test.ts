@@ -2,6 +2,7 @@ import { expect, test } from '@jest/globals';
 import { Agreement, Electorate } from './agreement.ts';
 import { LIMITS } from './limits.ts';
 import { consensusRules } from './rules.ts';
+import { Signed } from './signed.ts';
 import { UNSIGNED } from './statements.ts';
 import type { Ballot } from './types.ts';
 
@@ -38,4 +39,19 @@ test('a view is split when no proposal can be notarized any more, which less tha
   };
   expect(isSplitBy([[0], 'a'], [[5, 6], 'b'], [[5, 6], 'c'])).toBe(false);
   expect(isSplitBy([[0, 1, 2], 'a'], [[4, 5, 6], 'b'])).toBe(true);
+});
+
+test('signers with the same past are examined once, and an item counts only for those that pass', () => {
+  const signed = new Signed<Ballot>([1, 2, 4, 8, 16]);
+  const examined: string[] = [];
+  const add = (signers: number[], checkpoint: string, counts: boolean) =>
+    signed.add(ballot(signers, checkpoint), (earlier, signer) => {
+      examined.push(`${signer} after ${earlier.map((each) => each.checkpoint)}`);
+      return counts;
+    });
+  const stakes = [add([0, 1], 'a', false), add([0, 1, 2], 'b', false), add([1, 3], 'c', true), add([0, 1], 'd', true)];
+  expect(stakes).toEqual([3, 4, 10, 3]);
+  expect(examined).toEqual(['0 after a', '1 after a', '0 after a', '1 after a,c']);
+  expect([signed.stake, signed.has(2), signed.has(4)]).toEqual([15, true, false]);
+  expect(() => add([5], 'a', true)).toThrow('5 is no validator');
 });

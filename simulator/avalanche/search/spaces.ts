@@ -1,4 +1,5 @@
 import type { Space } from '../../space.ts';
+import { agreementSpaces } from '../agreement/spaces.ts';
 import type { AvalancheVariation } from '../types.ts';
 import { CountSpace } from './count_space.ts';
 import { SCOPES } from './scopes.ts';
@@ -9,5 +10,6 @@ export function avalancheSpaces(variation: AvalancheVariation): Space[] {
   return [
     new CountSpace(variation.votesMissing),
     ...SCOPES.map((scope) => new VoterSpace(scope, variation.rules?.Voter)),
+    ...agreementSpaces(variation),
   ];
 }
