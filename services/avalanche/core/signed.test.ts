@@ -38,6 +38,7 @@ test('a view is split when no proposal can be notarized any more, which less tha
     return agreement.isSplit(0);
   };
   expect(isSplitBy([[0], 'a'], [[5, 6], 'b'], [[5, 6], 'c'])).toBe(false);
+  expect(isSplitBy([[0, 1, 2], 'a'], [[5, 6], 'b'])).toBe(false);
   expect(isSplitBy([[0, 1, 2], 'a'], [[4, 5, 6], 'b'])).toBe(true);
 });
 

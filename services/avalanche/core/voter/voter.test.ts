@@ -126,6 +126,12 @@ test.each<Statement>([lockOn(ofU, 2), { type: 'report', report: report(0, [], []
   },
 );
 
+test('a stored proposal for a later checkpoint, which any node can send, does not silence the voter', () => {
+  const checkpoint = { id: 'later', height: 2, previous: '', reports: [] };
+  const proposal = { id: 'early', leader: 3, view: 0, checkpoint, signature: ofR.signature };
+  expect(vote(startVoter({ statements: [{ type: 'proposal', proposal }] }), ofR)).toBe(1);
+});
+
 test('a full record says no, and forgets nothing', () => {
   const voter = startVoter({ limits: { record: 8 } });
   const pair = vertex('pair', [free('a'), free('b')]);
