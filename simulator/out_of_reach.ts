@@ -24,6 +24,13 @@ export const OUT_OF_REACH: readonly OutOfReach[] = [
     },
   },
   {
+    reason: 'it guards against a faulty caller or a forged checkpoint, which the exhaustive search and unit tests have',
+    lines: {
+      'avalanche/core/voter/ballots.ts': ['record(ballot, view) : null', 'leader === undefined ||', 'config) : []'],
+      'avalanche/core/voter/proposals.ts': ['report?.id !== id', 'place > 0 &&'],
+    },
+  },
+  {
     reason: 'a node does not start on such a disk',
     lines: {
       'graph/core/operation.ts': ['return isOperation(operation) ? {', 'if (!isRecord(it)) return false'],
