@@ -1,10 +1,10 @@
 import { BEGINNING, Chain } from '../../../services/avalanche/core/chain.ts';
-import { inputsOf } from '../../../services/avalanche/core/inputs.ts';
 import { resolve } from '../../../services/avalanche/core/resolve.ts';
 import { consensusRules } from '../../../services/avalanche/core/rules.ts';
 import type { ChainSnapshot, Limits, Report, Transaction, Vertex } from '../../../services/avalanche/core/types.ts';
 import type { Space } from '../../space.ts';
 import { violated } from '../../types.ts';
+import { shareInput } from '../duties.ts';
 import { LEAST_LIMITS } from '../limits.ts';
 import { SIGNATURE } from '../node.ts';
 import { CHAINED } from './scopes.ts';
@@ -24,16 +24,18 @@ interface State {
   nodes: number;
   /** Whether the ids of the transactions are in reverse order. Ids break ties. */
   isReversed: boolean;
+  /** The transaction that has the votes: R with one rival, or T with two. */
+  strong: Shown;
   chain: ChainSnapshot;
 }
 
 type Move =
-  | { readonly type: 'network'; readonly nodes: number; readonly isReversed: boolean }
-  /** `isBeforeVotes`: the voters of R vote only after this checkpoint, so their reports may show anything. */
+  | { readonly type: 'network'; readonly nodes: number; readonly isReversed: boolean; readonly strong: Shown }
+  /** `isBeforeVotes`: the voters vote only after this checkpoint, so their reports may show anything. */
   | { readonly type: 'checkpoint'; readonly reports: readonly Shown[]; readonly isBeforeVotes: boolean };
 
 /**
- * The counting part of the argument, on the real `resolve`. The least number of nodes that make R strong have voted for
+ * The counting part of the argument, on the real `resolve`. The least number of nodes that make a transaction strong have voted for
  * it in a vertex of height 0, and keep their duties. All other nodes report anything, and the leader takes any quorum.
  */
 export class CountSpace implements Space<State, Move> {
@@ -49,21 +51,25 @@ export class CountSpace implements Space<State, Move> {
   }
 
   start(): State {
-    return { nodes: 0, isReversed: false, chain: BEGINNING };
+    return { nodes: 0, isReversed: false, strong: R, chain: BEGINNING };
   }
 
   moves(state: State): Move[] {
     const { nodes, chain } = state;
     if (nodes === 0)
       return NODES.flatMap((count) =>
-        [false, true].map((isReversed) => ({ type: 'network', nodes: count, isReversed })),
+        [false, true].flatMap((isReversed) =>
+          [R, T].map((strong): Move => ({ type: 'network', nodes: count, isReversed, strong })),
+        ),
       );
-    const [strong] = transactionsOf(state);
+    const strong = strongOf(state);
     if (new Chain(LIMITS, chain).stateOf(strong) === 'spent') return [];
     const voters = Math.floor((2 * nodes) / 3) + 1 - this.#votersMissing;
-    const isContested = chain.contested.some((each) => inputsOf(each).includes(inputsOf(strong)[0]!));
-    // A voter that votes after its report shows no rival. It shows R if that is contested, or if it cannot vote any more.
-    const ofVoters = isContested || chain.height >= LIMITS.votingHeights ? [R, R | U] : [0, U, R, R | U];
+    const isContested = chain.contested.some((each) => shareInput(each, strong));
+    // A voter that votes after its report shows no rival. It shows its choice if that is contested, or if it cannot vote any more.
+    const mustShow = isContested || chain.height >= LIMITS.votingHeights;
+    const withoutRivals = state.strong === R ? [0, U, R, R | U] : [0, T];
+    const ofVoters = withoutRivals.filter((shown) => !mustShow || (shown & state.strong) !== 0);
     const isQuorum = (reports: readonly Shown[]) => consensusRules.isQuorum(reports.length, nodes);
     const others = multisets(ANYTHING, nodes - voters);
     const dutiful = multisets(ofVoters, voters).flatMap((some) => others.map((more) => [...some, ...more]));
@@ -78,10 +84,11 @@ export class CountSpace implements Space<State, Move> {
     if (move.type === 'network') {
       state.nodes = move.nodes;
       state.isReversed = move.isReversed;
+      state.strong = move.strong;
       return true;
     }
     const transactions = transactionsOf(state);
-    const [strong] = transactions;
+    const strong = strongOf(state);
     const chain = new Chain(LIMITS, state.chain);
     const height = chain.height + 1;
     // A report counts by its transactions alone, so one vertex can stand for all that hold them.
@@ -97,14 +104,15 @@ export class CountSpace implements Space<State, Move> {
     const isRejected = chain.stateOf(strong) === 'spent';
     // Nobody votes for what is rejected.
     if (move.isBeforeVotes) return !isRejected;
-    if (isRejected) violated('strong', 'R has enough votes, and its rival T is final');
+    if (isRejected) violated('strong', 'a transaction has enough votes, and its rival is final');
     if (height > LIMITS.votingHeights)
-      violated('strong', `R has enough votes, and is not final at checkpoint ${height}`);
+      violated('strong', `a transaction has enough votes, and is not final at checkpoint ${height}`);
     return true;
   }
 
   describe(move: Move): string {
-    if (move.type === 'network') return `${move.nodes} nodes; ${move.isReversed ? 'U' : 'R'} has the least id`;
+    if (move.type === 'network')
+      return `${move.nodes} nodes; ${move.isReversed ? 'U' : 'R'} has the least id; ${move.strong === R ? 'R' : 'T'} gets the votes`;
     const names = (shown: Shown) => CHAINED.filter((_, index) => (shown >> index) & 1).map(({ id }) => id);
     const reports = move.reports.map((shown) => names(shown).join('+') || 'nothing');
     return `a checkpoint${move.isBeforeVotes ? ' before the votes' : ''} whose reports show ${reports.join(', ')}`;
@@ -115,6 +123,10 @@ const REVERSED = CHAINED.map((each, index) => ({ ...each, id: CHAINED[2 - index]
 
 function transactionsOf({ isReversed }: State): readonly [Transaction, ...Transaction[]] {
   return isReversed ? [REVERSED[0]!, ...REVERSED.slice(1)] : CHAINED;
+}
+
+function strongOf(state: State): Transaction {
+  return transactionsOf(state)[Math.log2(state.strong)]!;
 }
 
 /** Every way to take up to `sizeMax` of the items, with repetition and without regard to order. */

@@ -60,6 +60,12 @@ export const SCOPES: readonly Scope[] = [
     limits: { ...SHORT, votingHeights: 2, vertexHeights: 4 },
   },
   {
+    name: 'old-parents',
+    vertices: [vertex([R], 0), vertex([U], 1, ['R@0']), vertex([T], 2, ['U@1'])],
+    checkpoints: 2,
+    limits: SHORT,
+  },
+  {
     name: 'inputs',
     vertices: [vertex([R], 0), vertex([T], 0), vertex([U], 1)],
     checkpoints: 2,

@@ -32,7 +32,7 @@ type Move =
   | { readonly type: 'chain'; readonly certified: readonly Certified[] }
   | { readonly type: 'offer'; readonly vertex: number }
   | { readonly type: 'crash'; readonly height: Height }
-  | { readonly type: 'report' | 'store' | 'advance' };
+  | { readonly type: 'report' | 'store' | 'advance' | 'mislead' };
 
 /**
  * The real voter with a caller that does anything, in any order and any number of times. It may crash after every
@@ -49,6 +49,7 @@ export class VoterSpace implements Space<State, Move> {
   readonly #possible: readonly Given[];
   /** Equal statements are one frozen object, which states share. */
   readonly #statements = new Map<string, Statement>();
+  readonly #vertexOf = (id: Id) => this.#scope.vertices.find((vertex) => vertex.id === id);
 
   constructor(scope: Scope, voter = Voter) {
     const { vertices, checkpoints, limits } = scope;
@@ -78,7 +79,7 @@ export class VoterSpace implements Space<State, Move> {
       return chainsOf(this.#scope).map((chain) => ({ type: 'chain', certified: Object.freeze(chain) }));
     const moves = this.#scope.vertices.map((_, vertex): Move => ({ type: 'offer', vertex }));
     if (writing.length > 0) moves.push({ type: 'store' });
-    if (voter.chain.height < certified.length) moves.push({ type: 'advance' });
+    if (voter.chain.height < certified.length) moves.push({ type: 'advance' }, { type: 'mislead' });
     return [...moves, { type: 'report' }, ...this.#heights.map((height): Move => ({ type: 'crash', height }))];
   }
 
@@ -88,12 +89,13 @@ export class VoterSpace implements Space<State, Move> {
     else if (move.type === 'offer') voter.offer(this.#scope.vertices[move.vertex]!);
     else if (move.type === 'report') this.#write(state, voter.report());
     else if (move.type === 'store') this.#store(state);
+    else if (move.type === 'mislead') this.#mislead(state);
     else if (move.type === 'crash') {
       state.writing = [];
       state.voter = new this.#Voter(this.#parts, { chain: snapshotAt(state, move.height), statements: state.disk });
     } else {
       const { certificate, reports } = state.certified![voter.chain.height]!;
-      voter.advance(certificate, reports, (id: Id) => this.#scope.vertices.find((vertex) => vertex.id === id));
+      voter.advance(certificate, reports, this.#vertexOf);
     }
     this.#write(state, state.voter.takeWrites());
     this.#ask(state);
@@ -114,11 +116,33 @@ export class VoterSpace implements Space<State, Move> {
         return 'its oldest write becomes durable';
       case 'advance':
         return 'it gets the next checkpoint';
+      case 'mislead':
+        return 'it gets checkpoints that are out of turn, not certified or not complete';
     }
   }
 
   get #heights(): Height[] {
     return [...Array(this.#scope.checkpoints + 1).keys()];
+  }
+
+  #mislead({ voter, certified }: State): void {
+    const next = certified![voter.chain.height]!;
+    const { certificate, reports } = next;
+    const calls: Parameters<Voter['advance']>[] = [
+      [{ ...certificate, ballots: certificate.ballots.slice(1) }, reports, this.#vertexOf],
+      [certificate, reports.slice(1), this.#vertexOf],
+    ];
+    for (const other of certified!) if (other !== next) calls.push([other.certificate, other.reports, this.#vertexOf]);
+    if (reports.some(({ tips }) => tips.some((id) => !voter.chain.isSettled(id))))
+      calls.push([certificate, reports, () => undefined]);
+    for (const call of calls) {
+      try {
+        voter.advance(...call);
+      } catch {
+        continue;
+      }
+      violated('votes', 'the voter takes a checkpoint that it must refuse');
+    }
   }
 
   #write(state: State, statements: readonly Statement[]): void {
