@@ -48,6 +48,8 @@ export class Duties {
   readonly #onBreach: OnBreach;
   /** The votes that still bind, by vertex and transaction. */
   readonly #votes = new Map<string, Vote>();
+  /** A report may show vertices that are still on their way to the archive. */
+  readonly #storing = new Map<Id, Vertex>();
   #reports: readonly Reported[] = [];
 
   constructor(config: Config, onBreach: OnBreach) {
@@ -63,12 +65,14 @@ export class Duties {
   /** The process has started. Reports that it never sent do not bind it. @returns its new votes */
   started(voter: Voter): Vote[] {
     this.#reports = this.#reports.filter(({ id }) => voter.archive.find([id]).reports.length > 0);
+    this.#storing.clear();
     this.#checkPreferences(voter, 'after its start');
     return this.#findVotes(voter);
   }
 
   /** @param output without the lies of hostile nodes in the same process @returns its new votes */
   stepped(voter: Voter, input: Input, output: Pick<Output, 'statements' | 'certificates'>): Vote[] {
+    if (input.type === 'storing') this.#storing.set(input.vertex.id, input.vertex);
     for (const { statement } of output.statements)
       if (statement.type === 'report' && statement.report.signature.length === 0)
         this.#checkReport(voter, statement.report);
@@ -103,8 +107,10 @@ export class Duties {
     // The checkpoint became final in the step that made the report.
     if (report.height <= core.height) return;
     const chain = new Chain(this.#config.limits, { ...core.snapshot(), contested: [] });
-    const vertexOf = (id: Id) =>
-      archive.find([id]).vertices.find((vertex) => !chain.isVoid(vertex) && !chain.isSettled(id));
+    const vertexOf = (id: Id) => {
+      const vertex = this.#storing.get(id) ?? archive.find([id]).vertices[0];
+      return vertex === undefined || chain.isVoid(vertex) || chain.isSettled(id) ? undefined : vertex;
+    };
     // A checkpoint of this report alone makes final exactly what the report shows.
     const shown = resolve([report], chain, this.#config.stakes, vertexOf).final;
     this.#reports = [...this.#reports, { id: report.id, height: report.height, shown }];

@@ -197,6 +197,9 @@ export class Consensus implements ConsensusNode {
       case 'statement':
         this.#onStatement(input.statement, outbox);
         break;
+      case 'storing':
+        this.#graph.expect(input.vertex);
+        break;
       case 'found':
         for (const vertex of input.vertices) this.#onVertex(vertex, outbox);
         for (const report of input.reports) if (this.#requests.take(report.id) !== null) this.#round.found(report);

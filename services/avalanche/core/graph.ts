@@ -85,6 +85,13 @@ export class Graph {
     return [...this.#children.keys()].filter((id) => !this.#waiting.has(id));
   }
 
+  /** Offers a vertex to the voter ahead of `add`, if it will be attached at once. */
+  expect(vertex: Vertex): void {
+    const isWelcome = this.countOf(vertex.issuer) < this.#limits.verticesOfIssuer && this.#chain.isRecent(vertex);
+    const hasParents = vertex.parents.every((id) => this.isKnown(id) || this.#voter.isStoring(id));
+    if (isWelcome && hasParents && !this.#chain.isPremature(vertex)) this.#voter.offer(vertex);
+  }
+
   /**
    * Takes a vertex that is not here yet.
    * @returns those that are attached by it, parents first; none while it waits

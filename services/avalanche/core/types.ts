@@ -176,6 +176,8 @@ export type Input =
    * durable before any ballot that it leads to.
    */
   | { readonly type: 'statement'; readonly statement: Statement }
+  /** A valid vertex is being written, and will come as a statement. This hint lets its locks share that write. */
+  | { readonly type: 'storing'; readonly vertex: Vertex }
   /** An answer to `Output.wanted`, valid as above, in any order. */
   | { readonly type: 'found'; readonly vertices: readonly Vertex[]; readonly reports: readonly Report[] }
   /** Answers to `Output.behind`: ascending, signatures valid. */

@@ -1,7 +1,6 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { BinaryWriter } from '../../../basics/binary.ts';
+import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
 import { deferred } from '../../../basics/deferred.ts';
 import { Prng } from '../../../basics/prng.ts';
 import { until } from '../../../basics/until.ts';
@@ -10,7 +9,7 @@ import type { TransactionEvent } from '../core/types.ts';
 import { SigningKeys } from '../signatures/keys.ts';
 import { Verifier } from '../signatures/verifier.ts';
 import { Archive } from '../storage/archive.ts';
-import { decodeEnvelope, encodeEnvelope } from '../wire/envelope.ts';
+import { decodeEnvelope } from '../wire/envelope.ts';
 import { Host } from './host.ts';
 import { envelopesIn, Outbox } from './outbox.ts';
 import { parametersFor } from './parameters.ts';
@@ -22,10 +21,8 @@ let archive: Archive;
 let host: Host;
 let isDiskBroken: boolean;
 let syncing: Promise<void> | undefined;
-/** Answers that were sent to another process. */
-let votes: number;
+let syncs = 0;
 let onCheckpoint: () => void;
-let onVertex: (id: string) => void;
 const events: TransactionEvent[] = [];
 const failures: string[] = [];
 /** Statements that were sent to another process. */
@@ -36,14 +33,13 @@ beforeEach(async () => {
   root = mkdtempSync(`${tmpdir()}/avalanche-host-`);
   isDiskBroken = false;
   syncing = undefined;
-  votes = 0;
   onCheckpoint = () => {};
-  onVertex = () => {};
   events.length = 0;
   failures.length = 0;
   archive = await Archive.open(root, {
     datasync: async () => {
       if (isDiskBroken) throw new Error('input/output error');
+      syncs += 1;
       await syncing;
     },
   });
@@ -65,10 +61,7 @@ beforeEach(async () => {
     tolerantArchive: new TolerantArchive(archive, nothing),
     verifier: new Verifier(),
     outbox: new Outbox({ send: (_, frame) => show(frame) }, [1]),
-    onEvents: (happened) => {
-      events.push(...happened);
-      for (const event of happened) if (event.type === 'processing') onVertex(event.vertex);
-    },
+    onEvents: (happened) => events.push(...happened),
     onCheckpoint: () => onCheckpoint(),
     onReport: nothing,
     onEvidence: nothing,
@@ -78,6 +71,7 @@ beforeEach(async () => {
     onFailure: ({ message }) => failures.push(message),
   });
   host.onPeer(1, true);
+  syncs = 0;
 });
 afterEach(async () => {
   host.close();
@@ -89,7 +83,6 @@ function show(frame: Uint8Array): boolean {
   for (const bytes of envelopesIn(frame)) {
     const envelope = decodeEnvelope(bytes);
     if (envelope.type === 'statement') shown.push(envelope.statement.type);
-    if (envelope.type === 'messages' && envelope.message.type === 'votes') votes += 1;
   }
   return true;
 }
@@ -117,22 +110,23 @@ test('a transaction whose input was spent while it waited for its turn is reject
   expect(new Set(shown)).toEqual(new Set(['vertex', 'report', 'proposal', 'ballot']));
 });
 
-test('a vote waits until its lock is durable', async () => {
+test('a vote waits for its lock, which shares the sync of its vertex', async () => {
   const first = await transaction(new Account(), 'first');
-  const disk = deferred<void>();
-  onVertex = (id) => {
-    syncing = disk.promise;
-    const writer = new BinaryWriter();
-    writer.bytes(encodeEnvelope({ type: 'messages', from: [4], message: { type: 'query', poll: 1, vertices: [id] } }));
-    host.incoming.receive(1, writer.view());
-  };
-  host.submit(first);
-  await until(() => host.nodes.core.isPreferred(first.id));
-  for (let i = 0; i < 5; i++) await new Promise(setImmediate);
-  const early = votes;
-  disk.resolve();
-  expect(early).toBe(0);
-  await until(() => votes === 1);
+  const [firstSync, laterSyncs] = [deferred<void>(), deferred<void>()];
+  syncing = firstSync.promise;
+  const putVertices = jest.spyOn(archive, 'putVertices');
+  try {
+    host.submit(first);
+    await until(() => syncs > 0);
+    syncing = laterSyncs.promise;
+    expect(host.nodes.core.isPreferred(first.id)).toBe(true);
+    expect(host.nodes.core.votesOn(putVertices.mock.calls[0]![0][0]!.id)).toBe(0);
+    firstSync.resolve();
+    await until(() => events.some(({ type }) => type === 'confirmed'));
+  } finally {
+    firstSync.resolve();
+    laterSyncs.resolve();
+  }
 });
 
 test('once the disk has failed, statements that were not written are not sent', async () => {

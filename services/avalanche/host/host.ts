@@ -181,7 +181,7 @@ export class Host {
       if (reason === 'signature') this.incoming.ignore(from);
     };
     const vertices = new Vertices(
-      { archive, cache, checks, peerRequests, onDurable, onRefused },
+      { archive: { putVertices: (all) => this.#putVertices(all) }, cache, checks, peerRequests, onDurable, onRefused },
       core.height,
       environment,
     );
@@ -305,8 +305,16 @@ export class Host {
     this.#scheduler.deliver({ type: 'issue' });
   }
 
+  /** The core hears of them at once, so that a vote waits for one sync and not for two. */
+  #putVertices(vertices: readonly Vertex[]): Promise<void> {
+    const written = this.#parts.archive.putVertices(vertices);
+    for (const vertex of vertices) this.#step({ type: 'storing', vertex });
+    return written;
+  }
+
   #step(input: Input): void {
-    this.#parts.hinder?.(this.nodes.all.length);
+    const isOfDisk = input.type === 'storing' || (input.type === 'statement' && input.statement.type === 'lock');
+    if (!isOfDisk) this.#parts.hinder?.(this.nodes.all.length);
     if (input.type === 'tick') this.#delivery.tick(this.#now());
     // A rival became final while it waited. The core does not report that.
     if (input.type === 'submit' && this.nodes.core.stateOf(input.transaction) === 'spent') {

@@ -150,12 +150,6 @@ export class Costs {
     return this.write(index, this.#resources.freeAt(index), 0);
   }
 
-  /** Charges for the voter's locks on the inputs of a vertex. Returns when they are durable. */
-  lock(index: number): Micros {
-    this.step(index);
-    return this.sync(index);
-  }
-
   /** Returns the time at which this many statements of other processes are verified. */
   check(index: number, statements: number): Micros {
     this.#resources.work(index, AGREEMENT, statements * (this.#us.statement + this.#us.job));

@@ -213,7 +213,10 @@ export class Host {
   /** Signs a statement, makes it durable, and only then sends it. */
   #publish({ statement, to, basis = [], isLie }: Spoken['statements'][number]): void {
     if (statement.type === 'lock') {
-      this.#write([{ kind: 'binding', statement }], () => this.#turn({ type: 'statement', statement }));
+      // It shares the sync of its vertex or of a certificate.
+      this.#disk.write([{ kind: 'binding', statement }], this.#network.machines.now, () =>
+        this.#turn({ type: 'statement', statement }),
+      );
       return;
     }
     const signed = withSignature(statement, SIGNATURE);

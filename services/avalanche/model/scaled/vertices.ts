@@ -57,7 +57,6 @@ export class Vertices {
       batches.stored(transactions, machines.linkBacklogUs(index) / 1000);
       this.#take(index, vertex);
       for (const { id } of transactions) requests.happened({ type: 'processing', transaction: id, vertex: vertex.id });
-      costs.lock(index);
       network.relays.spread(index, vertex, polls.first(vertex));
     });
   }
@@ -92,12 +91,9 @@ export class Vertices {
     machines.post(index, durableUs, STORED, 0, visit);
   }
 
-  /** Called when the vertex is durable, and again when the voter's locks on its inputs are. Votes wait for both. */
   stored(index: number, visit: Visit): void {
-    if (!this.has(index, visit.vertex)) {
-      this.#take(index, visit.vertex);
-      this.#machines.post(index, this.#costs.lock(index), STORED, 0, visit);
-    } else if (this.#isStoring[index] === 1 || visit.vertex.issuedAt > this.#network.heights[index]!)
+    this.#take(index, visit.vertex);
+    if (this.#isStoring[index] === 1 || visit.vertex.issuedAt > this.#network.heights[index]!)
       this.#early[index]!.push(visit);
     else this.#network.relays.vote(index, visit);
   }
