@@ -30,7 +30,7 @@ interface View {
 export class Electorate {
   readonly stakes: readonly number[];
   readonly total: number;
-  /** The least stake that is a quorum. */
+  /** The least stake that is more than two thirds. */
   readonly quorum: number;
   readonly #rules: Rules;
 
@@ -38,13 +38,7 @@ export class Electorate {
     this.stakes = stakes;
     this.total = stakes.reduce((sum, stake) => sum + stake, 0);
     this.#rules = rules;
-    let [low, high] = [0, this.total];
-    while (low < high) {
-      const middle = Math.floor((low + high) / 2);
-      if (this.isQuorum(middle)) high = middle;
-      else low = middle + 1;
-    }
-    this.quorum = low;
+    this.quorum = Math.floor((2 * this.total) / 3) + 1;
   }
 
   /** @param nodes distinct */

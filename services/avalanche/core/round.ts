@@ -155,7 +155,7 @@ export class Round {
     // Before a restart some nodes of this core may have reported, and others not.
     outbox.write(this.#parts.voter.report());
     if (!this.#parts.electorate.isQuorum(this.#reported.stake)) this.#waitingTick = tick;
-    if (tick < this.#viewEndTick && !this.#isLeaderAbsent(tick) && !this.#agreement.isSplit(this.#view)) return;
+    if (tick < this.#skipTick() && !this.#agreement.isSplit(this.#view)) return;
     outbox.cast(this.#ballots.skip(this.#view));
     this.advance(tick, outbox);
   }
@@ -208,10 +208,9 @@ export class Round {
       return { tick, transactions: this.#limits.crowd, reportStake, reports: [], ballotStake };
     }
     const free = this.#ballots.viewAt(this.#view);
-    const absentTick = this.#isLeaderSilent() ? this.#waitingTick + this.#absentTicks : never;
     const waiting = free.notarize.length > 0 ? (this.#proposals[this.#view] ?? NONE) : NONE;
     return {
-      tick: isDue ? 0 : Math.min(this.#viewEndTick, absentTick),
+      tick: isDue ? 0 : this.#skipTick(),
       transactions: never,
       reportStake: stake < quorum || free.propose.length > 0 ? quorum - stake : never,
       reports: waiting.flatMap(({ checkpoint }) => this.#reports.firstLacking(checkpoint) ?? []),
@@ -290,13 +289,11 @@ export class Round {
     this.#absentTicks = Math.max(ABSENT.share * ticks, Math.min(ticks / 2, ABSENT.ticksMin));
   }
 
-  /** Enough others have reported, and nothing has come from the leader. To skip a view is always safe. */
-  #isLeaderAbsent(tick: number): boolean {
-    return tick >= this.#waitingTick + this.#absentTicks && this.#isLeaderSilent();
-  }
-
-  #isLeaderSilent(): boolean {
-    return this.#proposals[this.#view] === undefined && !this.#reported.has(this.#ballots.viewAt(this.#view).leader);
+  /** A view is skipped at its end, or sooner if enough others have reported and nothing has come from the leader. */
+  #skipTick(): number {
+    const { leader } = this.#ballots.viewAt(this.#view);
+    if (this.#proposals[this.#view] !== undefined || this.#reported.has(leader)) return this.#viewEndTick;
+    return Math.min(this.#viewEndTick, this.#waitingTick + this.#absentTicks);
   }
 
   /** A node stays in a notarized view for as long as it can hope for the certificate. */
