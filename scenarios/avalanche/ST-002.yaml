@@ -14,5 +14,5 @@ objectives: { availability: 99.9%, acceptance_p95: 100ms, finality_p95: 3s, time
 
 # Only the growth of resources is judged, which takes three minutes, and that the load is served.
 ci:
-  load: { of_peak_max: 33%, duration: 200s, segment: 100s }
+  load: { rate: 30/s, of_peak_max: 50%, duration: 200s, segment: 100s }
   objectives: { acceptance_p95: none, finality_p95: none }

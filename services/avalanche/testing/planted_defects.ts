@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { AvalancheNode } from '../node.ts';
 
+const SHARED_DIRECTORY = process.argv[process.argv.indexOf('--shared-dir') + 1]!;
 const DELAY_MS = Number(process.env.PLANTED_DELAY_MS);
 /** The leak would fill the memory in this time. The scenarios ask for two hours. */
 const LEAK_SECONDS = 5400;
@@ -20,7 +21,7 @@ const DEFECTS = {
 
   /** Every transaction is late once any process has turned hostile. */
   slow_under_attack(node: AvalancheNode) {
-    const marker = join(process.argv[process.argv.indexOf('--shared-dir') + 1]!, 'attacked');
+    const marker = join(SHARED_DIRECTORY, 'attacked');
     const misbehave = node.misbehave.bind(node);
     node.misbehave = (...order) => {
       misbehave(...order);
@@ -29,16 +30,20 @@ const DEFECTS = {
     delaySubmissions(node, () => existsSync(marker));
   },
 
-  /** After one refusal a process refuses everything, until its clients pause for a second. */
+  /**
+   * After one refusal a process refuses everything. The search for the peak is spared: the defect would lower the peak,
+   * and with it the goodput that the scenario asks for.
+   */
   collapse(node: AvalancheNode) {
+    const logOfLoad = join(SHARED_DIRECTORY, '../logs/k6.log');
     const admit = node.admit.bind(node);
-    let last: { readonly refusal: unknown; readonly atMs: number } | undefined;
+    let lasting: unknown;
     node.admit = (isNewConnection) => {
+      if (lasting !== undefined) throw lasting;
       try {
-        if (last !== undefined && performance.now() < last.atMs + 1000) throw last.refusal;
         admit(isNewConnection);
       } catch (refusal) {
-        last = { refusal, atMs: performance.now() };
+        if (existsSync(logOfLoad)) lasting = refusal;
         throw refusal;
       }
     };
