@@ -276,13 +276,14 @@ groups:
           drill: avalanche/drills/overload
 
       - alert: AvalancheGoodputLow
-        # Stays silent when the load itself falls or has ended.
+        # Stays silent when the load itself falls or has ended, unless three quarters of a lower load fail, as after a collapse.
         expr: |
           run:avalanche_goodput:rate10s / run:avalanche_goodput:peak
             < on () group_left () gameday_objective_goodput_ratio
           and run:avalanche_goodput:rate10s / sum by (run_id) (rate(k6_operations_total[10s]))
             < on () group_left () gameday_objective_goodput_ratio
-          and sum by (run_id) (rate(k6_operations_total[10s])) > 0.9 * run:avalanche_goodput:peak
+          and (sum by (run_id) (rate(k6_operations_total[10s])) > 0.9 * run:avalanche_goodput:peak
+            or sum by (run_id) (rate(k6_operations_total[10s])) > 4 * run:avalanche_goodput:rate10s)
           and on () gameday_phase{phase="loading"} == 1
         for: 3s
         labels: { severity: warning, route: ci, system: avalanche }

@@ -49,6 +49,21 @@ tests:
               runbook_url: docs/runbooks/AvalancheGoodputLow.md
               depends_on_speed: progress
               summary: Goodput under overload is below the objective.
+  - name: AvalancheGoodputLow, the load falls, and none of it succeeds any more
+    interval: 1s
+    input_series:
+      - series: gameday_phase{phase="loading"}
+        values: "1x60"
+      - series: gameday_objective_goodput_ratio
+        values: "0.5x60"
+      - series: k6_operations_total{run_id="r", outcome="ok"}
+        values: "0+100x20 2000x39"
+      - series: k6_operations_total{run_id="r", outcome="failed"}
+        values: "0x20 40+40x39"
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="AvalancheGoodputLow", alertstate="firing"})
+        eval_time: 40s
+        exp_samples: [{ value: 1 }]
   - name: AvalancheGoodputLow, the load itself falls
     interval: 1s
     input_series:

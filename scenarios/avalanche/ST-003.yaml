@@ -26,4 +26,4 @@ criteria:
 
 # On two cores the nodes share one, so how soon they refuse depends on the machine. They have to refuse, keep serving and lose nothing.
 ci:
-  objectives: { goodput: 50%, refusal_p95: none }
+  objectives: { goodput: 65%, refusal_p95: none }
