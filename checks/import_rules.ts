@@ -206,6 +206,13 @@ const LAYERS: readonly Layer[] = [
     why: 'a simulated driver imports the engine and what is pure of its system',
   },
   {
+    files: 'simulator/avalanche/',
+    may: [...CORE_BASICS, 'simulator/', 'services/avalanche/core/', 'services/avalanche/host/'],
+    mayTypes: ['services/avalanche/wire/envelope.ts', 'services/avalanche/storage/archive.ts'],
+    packages: /^$/,
+    why: 'a simulated process is the core and the host, which is handed its clock, disk and network',
+  },
+  {
     files: 'simulator/cluster/',
     may: [...CORE_BASICS, 'simulator/'],
     mayTypes: SHARED,

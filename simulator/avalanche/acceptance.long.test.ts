@@ -2,6 +2,7 @@ import { expect, test } from '@jest/globals';
 import { LIMITS } from '../../services/avalanche/core/limits.ts';
 import { pollParameters } from '../../services/avalanche/core/parameters.ts';
 import { CALMS, reduce } from '../reduction.ts';
+import { USUAL_HOST_SETUP } from './limits.ts';
 import { generateAvalanchePlan, steerer } from './plan.ts';
 import { askingASample, thresholdTooLow } from './planted.ts';
 import { runAvalanche } from './system.ts';
@@ -27,11 +28,11 @@ function doubleSpend(seed: number, percent: number, hostNodes: number): Avalanch
     viewTicks: 25,
   };
   const adversary = steerer([...stakes.keys()].slice(0, (percent * NODES) / 100));
-  return { ...calm, operations, setup: { ...calm.setup, core, hostNodes, adversary } };
+  return { ...calm, operations, setup: { ...calm.setup, ...USUAL_HOST_SETUP, core, hostNodes, adversary } };
 }
 
-function run(seed: number, percent: number, hostNodes: number, variation: AvalancheVariation = {}) {
-  const { failure, stats } = runAvalanche(doubleSpend(seed, percent, hostNodes), {}, variation);
+async function run(seed: number, percent: number, hostNodes: number, variation: AvalancheVariation = {}) {
+  const { failure, stats } = await runAvalanche(doubleSpend(seed, percent, hostNodes), {}, variation);
   return {
     broken: failure?.invariant ?? null,
     kept: stats['checked.acceptedAmongRivals'],
@@ -39,19 +40,19 @@ function run(seed: number, percent: number, hostNodes: number, variation: Avalan
   };
 }
 
-test.each(SEEDS)('15 %% that steer have a bait accepted, and it becomes final (seed %i)', (seed) => {
-  expect(run(seed, 15, seed)).toEqual({ broken: null, kept: 1, reversed: 0 });
+test.each(SEEDS)('15 %% that steer have a bait accepted, and it becomes final (seed %i)', async (seed) => {
+  expect(await run(seed, 15, seed)).toEqual({ broken: null, kept: 1, reversed: 0 });
 });
 
-test.each(SEEDS)('30 %% that steer reverse it, while nothing final conflicts (seed %i)', (seed) => {
-  expect(run(seed, 30, seed)).toMatchObject({ broken: null, reversed: 1 });
+test.each(SEEDS)('30 %% that steer reverse it, while nothing final conflicts (seed %i)', async (seed) => {
+  expect(await run(seed, 30, seed)).toMatchObject({ broken: null, reversed: 1 });
 });
 
-test('15 % reverse it if the threshold is one unit lower', () => {
-  expect(run(1, 15, 1, thresholdTooLow.variation)).toMatchObject({ broken: 'acceptance', reversed: 1 });
+test('15 % reverse it if the threshold is one unit lower', async () => {
+  expect(await run(1, 15, 1, thresholdTooLow.variation)).toMatchObject({ broken: 'acceptance', reversed: 1 });
 });
 
-test('if polls ask a sample, the order of messages reverses it without any hostile node', () => {
-  expect(run(1, 0, 1, askingASample.variation)).toMatchObject({ broken: 'acceptance', reversed: 1 });
-  expect(run(1, 0, 1)).toEqual({ broken: null, kept: 1, reversed: 0 });
+test('if polls ask a sample, the order of messages reverses it without any hostile node', async () => {
+  expect(await run(1, 0, 1, askingASample.variation)).toMatchObject({ broken: 'acceptance', reversed: 1 });
+  expect(await run(1, 0, 1)).toEqual({ broken: null, kept: 1, reversed: 0 });
 });

@@ -7,38 +7,21 @@ import type {
   Height,
   Id,
   Limits,
-  Output,
   Report,
-  Restored,
   Statement,
   Vertex,
 } from '../../services/avalanche/core/types.ts';
-
-/** Certificates in one answer to somebody who is behind. */
-const CERTIFICATES_MAX = 8;
+import type { Remembered } from '../../services/avalanche/storage/archive.ts';
 
 /** The data that one write makes durable. */
 export type Entry =
   | { readonly kind: 'vertices'; readonly vertices: readonly Vertex[] }
   | { readonly kind: 'reports'; readonly reports: readonly Report[] }
-  /** A statement that the node must still know after a restart, signed by this node or by another. */
-  | { readonly kind: 'binding'; readonly statement: Statement }
+  /** Statements that the node must still know after a restart, signed by this node or by another. */
+  | { readonly kind: 'statements'; readonly statements: readonly Statement[] }
   | { readonly kind: 'certificate'; readonly certificate: Certificate }
   | { readonly kind: 'evidence'; readonly evidence: Evidence }
-  | { readonly kind: 'snapshot'; readonly chain: ChainSnapshot }
-  /** No crash keeps one of these without the others. */
-  | { readonly kind: 'together'; readonly entries: readonly Entry[] };
-
-/** The write for the locks and certificates of one step, if there are any. They become durable together. */
-export function decisionWrites({ statements, certificates }: Pick<Output, 'statements' | 'certificates'>): Entry[][] {
-  const entries: Entry[] = [
-    ...statements.flatMap(({ statement }): Entry[] =>
-      statement.type === 'lock' ? [{ kind: 'binding', statement }] : [],
-    ),
-    ...certificates.map((certificate): Entry => ({ kind: 'certificate', certificate })),
-  ];
-  return entries.length === 0 ? [] : [entries];
-}
+  | { readonly kind: 'snapshot'; readonly chain: ChainSnapshot };
 
 /** A node's durable state. It answers like the product's archive, but uses no files. */
 export class Archive {
@@ -49,6 +32,8 @@ export class Archive {
   #binding: Statement[] = [];
   /** Whether two certificates that contradict each other are kept here. */
   provesFork = false;
+  /** Of the last certificate. */
+  height: Height = 0;
   #chain: ChainSnapshot | null = null;
 
   constructor(limits: Limits) {
@@ -63,17 +48,15 @@ export class Archive {
       case 'reports':
         for (const report of entry.reports) this.#reports.set(report.id, report);
         break;
-      case 'binding':
-        this.#bind(entry.statement);
+      case 'statements':
+        this.#binding.push(...entry.statements);
         break;
       case 'certificate':
+        this.height = entry.certificate.checkpoint.height;
         this.#certificates.set(entry.certificate.checkpoint.height, entry.certificate);
         break;
       case 'evidence':
         this.provesFork ||= entry.evidence.type === 'certificates';
-        break;
-      case 'together':
-        for (const each of entry.entries) this.put(each);
         break;
       case 'snapshot':
         this.#chain = entry.chain;
@@ -83,21 +66,8 @@ export class Archive {
     }
   }
 
-  /** Deletes the reports up to a height, as the product's archive does after some hours. */
-  deleteReports(heightMax: Height): void {
-    for (const [id, { height }] of this.#reports) if (height <= heightMax) this.#reports.delete(id);
-  }
-
   get vertices(): Iterable<Vertex> {
     return this.#vertices.values();
-  }
-
-  has(vertex: Id): boolean {
-    return this.#vertices.has(vertex);
-  }
-
-  hasProposal(proposal: Id): boolean {
-    return this.#binding.some((statement) => statement.type === 'proposal' && statement.proposal.id === proposal);
   }
 
   find(ids: readonly Id[]): { readonly vertices: Vertex[]; readonly reports: Report[] } {
@@ -107,9 +77,9 @@ export class Archive {
     };
   }
 
-  certificates(from: Height): Certificate[] {
+  certificates(from: Height, max: number): Certificate[] {
     const found: Certificate[] = [];
-    for (let height = from; found.length < CERTIFICATES_MAX; height++) {
+    for (let height = from; found.length < max; height++) {
       const certificate = this.#certificates.get(height);
       if (certificate === undefined) break;
       found.push(certificate);
@@ -117,22 +87,13 @@ export class Archive {
     return found;
   }
 
-  restore(): Restored | null {
-    if (this.#chain === null && this.#vertices.size === 0 && this.#binding.length === 0) return null;
+  restore(): Remembered {
     const chain = this.#chain ?? BEGINNING;
     const settled = new Map(chain.settled);
     const stored = [...this.#vertices.values()];
     const open = stored.filter(
       ({ id, height }) => height > chain.height - this.#limits.vertexHeights && !settled.has(id),
     );
-    const ids = new Set(open.map(({ id }) => id));
-    const pastParents = open.flatMap(({ parents }) => parents.filter((id) => this.has(id) && !ids.has(id)));
-    return { chain, vertices: open, pastParents, statements: this.#binding };
-  }
-
-  #bind(statement: Statement): void {
-    if (statement.type === 'vertex') this.#vertices.set(statement.vertex.id, statement.vertex);
-    else this.#binding.push(statement);
-    if (statement.type === 'report') this.#reports.set(statement.report.id, statement.report);
+    return { chain: this.#chain, vertices: open, statements: [...this.#binding] };
   }
 }

@@ -205,23 +205,23 @@ export class Conspiracy {
     return this.#isHealed || this.steering === null ? 0 : this.steering.delay(to, letter, this.#world.now - sentUs);
   }
 
-  /** Second faces are gone after it repented. */
-  isGone(number: NodeNumber): boolean {
+  /** Second faces are gone after it repented, and all its processes after it left. */
+  isGone({ number, nodes }: SimulatedNode): boolean {
+    if (this.#isHealed && this.#adversary.leaves === true) return this.ownsAll(nodes);
     return this.#hasRepented && number > this.#setup.core.stakes.length;
   }
 
   healed(nodes: readonly SimulatedNode[]): void {
     this.#isHealed = true;
     this.#insight.isHealed = true;
-    if (!this.#adversary.repents) return;
     for (const node of nodes) {
       if (!node.isUp) continue;
       const before = this.#accomplices.get(node);
-      if (before !== undefined) node.replace(this.#share(node, node.core, [], {}, before));
-      else if (this.isGone(node.number)) {
+      if (this.isGone(node)) {
         this.#world.stopped(node.number);
         node.crash();
-      } else node.replace(node.core);
+      } else if (this.#adversary.repents)
+        node.replace(before === undefined ? node.core : this.#share(node, node.core, [], {}, before));
     }
   }
 

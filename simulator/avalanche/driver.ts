@@ -1,15 +1,13 @@
-import { Consensus } from '../../services/avalanche/core/consensus.ts';
 import { consensusRules, type Rules } from '../../services/avalanche/core/rules.ts';
 import type { Input, NodeIndex, Output } from '../../services/avalanche/core/types.ts';
 import { type Driver, type Micros, NO_NODE, type NodeNumber, type NodeRole } from '../types.ts';
 import type { World } from '../world.ts';
 import { Clients, RECHECK_TIMER } from './clients.ts';
 import { Conspiracy, LATE, type Late } from './conspiracy.ts';
-import { simulatedDigest, transactionOf } from './digest.ts';
+import { transactionOf } from './digest.ts';
 import { forgedCertificate } from './forgery.ts';
 import { Invariants } from './invariants.ts';
 import { type NodeParts, SimulatedNode } from './node.ts';
-import { recover } from './recovery.ts';
 import type { AvalancheOperation, AvalanchePlan, AvalancheVariation, Letter } from './types.ts';
 
 /** Accounts of the transactions that are asked for when everything is mended. */
@@ -25,6 +23,10 @@ export class AvalancheDriver implements Driver<Letter, AvalancheOperation, never
   readonly #byNumber: (SimulatedNode | undefined)[] = [];
   /** For each node, the first one of its process. */
   readonly #firsts: NodeIndex[] = [];
+  /** For each node, the number of its process among all. */
+  readonly #processOf: readonly number[];
+  /** What the processes have put off until the end of this turn. */
+  #deferred: (() => void)[] = [];
   /** The processes that have an honest node, and so an honest core. */
   readonly #honest: readonly SimulatedNode[];
   readonly #invariants: Invariants;
@@ -40,12 +42,26 @@ export class AvalancheDriver implements Driver<Letter, AvalancheOperation, never
     this.#conspiracy = new Conspiracy(world, setup);
     const { processes, secondFaces } = this.#conspiracy;
     for (const nodes of processes) for (const index of nodes) this.#firsts[index] = nodes[0]!;
+    this.#processOf = this.#firsts.map((first) => processes.findIndex((nodes) => nodes[0] === first));
     const parts: NodeParts = {
       setup,
       variation,
-      firsts: this.#firsts,
-      makeCore: (node) => this.#makeCore(node),
-      send: (from, to, letter) => this.#send(from, to, letter, world.now, this.#conspiracy.delay(from, to, letter)),
+      ...this.#consensus(),
+      processOf: this.#processOf,
+      soon: (action) => this.#deferred.push(action),
+      // A promise would swallow the error.
+      onFailure: (error) =>
+        this.#deferred.unshift(() => {
+          throw error;
+        }),
+      started: (node) => {
+        if (this.#honest.includes(node)) this.#invariants.started(node);
+        return this.#conspiracy.corrupt(node, node.core);
+      },
+      send: (from, receiver, letter) => {
+        const to = processes[receiver]![0]!;
+        this.#send(from, to, letter, world.now, this.#conspiracy.delay(from, to, letter));
+      },
       stepped: (node, input, output) => this.#stepped(node, input, output),
       stored: (node) => {
         if (this.#honest.includes(node)) this.#invariants.stored(node);
@@ -76,17 +92,25 @@ export class AvalancheDriver implements Driver<Letter, AvalancheOperation, never
   deliver(to: NodeNumber, letter: Letter): void {
     const node = this.#node(to);
     node.receive(letter);
-    const forged = forgedCertificate(this.#plan.setup.adversary, letter);
-    if (forged !== null) node.receive(forged);
+    const forged = forgedCertificate(this.#plan.setup.adversary, letter, this.#processOf);
+    if (forged !== null && this.#honest.includes(node)) node.receive(forged);
   }
 
   timer(node: NodeNumber, what: number, data: unknown): void {
-    if (node !== NO_NODE) this.#node(node).timer(what, data);
+    if (node !== NO_NODE) (data as () => void)();
     else if (what === RECHECK_TIMER) this.#clients.timer(data as Parameters<Clients['timer']>[0]);
     else if (what === LATE) {
       const { from, to, letter, sentUs } = data as Late;
       this.#send(from, to, letter, sentUs, this.#conspiracy.delayAgain(to, letter, sentUs));
     }
+  }
+
+  endTurn(): boolean {
+    const deferred = this.#deferred;
+    if (deferred.length === 0) return false;
+    this.#deferred = [];
+    for (const action of deferred) action();
+    return true;
   }
 
   written(node: NodeNumber): void {
@@ -102,10 +126,9 @@ export class AvalancheDriver implements Driver<Letter, AvalancheOperation, never
   }
 
   start(number: NodeNumber): void {
-    if (this.#conspiracy.isGone(number)) return;
+    if (this.#conspiracy.isGone(this.#node(number))) return;
     this.#world.started(number);
     this.#node(number).start();
-    if (this.#honest.includes(this.#node(number))) this.#invariants.started(this.#node(number));
   }
 
   mayLose(): boolean {
@@ -186,6 +209,7 @@ export class AvalancheDriver implements Driver<Letter, AvalancheOperation, never
       'rare.orphaned': sum(({ counts }) => counts.orphaned),
       'rare.orphanAtStart': sum(({ counts }) => counts.resumedOrphans),
       'rare.snapshotHeld': sum(({ counts }) => counts.heldSnapshots),
+      'host.refusedVertices': sum(({ counts }) => counts.refusedVertices),
       'rare.steered': this.#conspiracy.steering?.steered ?? 0,
       'polls.begun': sum(({ core }) => core.counts.polls),
       'polls.timeouts': sum(({ core }) => core.counts.timeouts),
@@ -212,19 +236,14 @@ export class AvalancheDriver implements Driver<Letter, AvalancheOperation, never
     this.#invariants.stepped(node, input, output);
   }
 
-  #makeCore(node: SimulatedNode): ReturnType<NodeParts['makeCore']> {
-    const { rules, remembers, votesMissing = 0 } = this.#variation;
+  #consensus(): Pick<NodeParts, 'parameters' | 'rules'> {
+    const { rules, votesMissing = 0 } = this.#variation;
     const planned = this.#plan.setup.core;
     const config = {
       ...planned,
-      index: node.index,
-      nodes: node.nodes,
       alphaAccepted: planned.alphaAccepted - votesMissing,
       alphaConfirmed: planned.alphaConfirmed - votesMissing,
     };
-    const random = this.#world.fork(`node ${node.number} life ${node.life}`);
-    const restored = recover(node.archive, config, this.#variation);
-    const known = restored !== null && remembers === false ? { ...restored, statements: [] } : restored;
     const steersConfirmed = this.#plan.setup.adversary?.aim === 'confirmed';
     // The adversary sees every poll as it is drawn.
     const weightsInPoll: Rules['weightsInPoll'] = (...parts) => {
@@ -232,8 +251,7 @@ export class AvalancheDriver implements Driver<Letter, AvalancheOperation, never
       this.#conspiracy.steering?.drawn(weights, steersConfirmed ? config.alphaConfirmed : config.alphaAccepted);
       return weights;
     };
-    const core = new Consensus(config, simulatedDigest, random, known, { ...rules, weightsInPoll });
-    return { core, stepped: this.#conspiracy.corrupt(node, core) };
+    return { parameters: config, rules: { ...rules, weightsInPoll } };
   }
 
   /** @param waitUs for which the adversary holds the letter back */
@@ -249,6 +267,6 @@ const REST = { invariant: '', message: '' };
 
 function areOnTwoBranches(a: SimulatedNode, b: SimulatedNode): boolean {
   const height = Math.min(a.core.height, b.core.height);
-  const [one, other] = [a, b].map(({ archive }) => archive.certificates(height)[0]?.checkpoint.id);
+  const [one, other] = [a, b].map(({ archive }) => archive.certificates(height, 1)[0]?.checkpoint.id);
   return one !== other;
 }

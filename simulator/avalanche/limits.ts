@@ -1,7 +1,9 @@
 import type { Prng } from '../../basics/prng.ts';
 import { LIMITS } from '../../services/avalanche/core/limits.ts';
 import type { Limits } from '../../services/avalanche/core/types.ts';
+import { HOST_LIMITS, type HostLimits } from '../../services/avalanche/host/limits.ts';
 import { drawLimits, type SmallLimits } from '../limits.ts';
+import type { AvalancheSetup } from './types.ts';
 
 /** The first value of each is the least that the core allows. */
 const SMALL: SmallLimits<Limits> = {
@@ -37,4 +39,43 @@ export function drawAvalancheLimits(random: Prng): Limits {
     votingHeights: Math.min(drawn.votingHeights, drawn.vertexHeights - 2),
     verticesOfIssuer: Math.min(drawn.verticesOfIssuer, drawn.verticesVoted),
   };
+}
+
+/** The timeouts of a core are about a fifth of the real ones in a seed, and so are those of its host. */
+const USUAL_HOST: HostLimits = { ...HOST_LIMITS, retryMs: 100, giveUpMs: 4000, renewMs: 2000, snapshotHeights: 3 };
+
+const SMALL_HOST: SmallLimits<HostLimits> = {
+  underWayBytes: [1, 50_000],
+  offeredBytes: [12_000, 50_000],
+  signedViewsAhead: [2, 4],
+  issuedTransactions: [1, 8, 64],
+  requestedTransactions: [32, 64],
+  renewMs: [100, 500],
+  waitingTransactions: [1, 2, 8],
+  farIds: [1, 2],
+  cachedItems: [1, 8],
+  cachedTransactions: [1, 4],
+  cachedCertificates: [1, 2],
+  cachedBallots: [1, 8],
+  snapshotHeights: [1, 1, 10],
+  missingIds: [1, 2, 8],
+  idsInRead: [1, 2],
+  idsInRequest: [1, 2, 4],
+  answerBytes: [1, 20_000, 100_000],
+  certificatesInAnswer: [1, 2, 3],
+  retryMs: [30, 60],
+  giveUpMs: [200, 1000],
+};
+
+/** A link has this much room beside an answer. */
+const SPARE_BYTES = 60_000;
+
+export const USUAL_HOST_SETUP = hostSetup(USUAL_HOST);
+
+export function drawHostSetup(random: Prng): typeof USUAL_HOST_SETUP {
+  return hostSetup(drawLimits(random, USUAL_HOST, SMALL_HOST));
+}
+
+function hostSetup(host: HostLimits): Pick<AvalancheSetup, 'host' | 'linkBytes'> {
+  return { host, linkBytes: host.answerBytes + SPARE_BYTES };
 }

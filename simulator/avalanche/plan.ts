@@ -9,7 +9,7 @@ import type { NodeIndex } from '../../services/avalanche/core/types.ts';
 import { reduce } from '../reduction.ts';
 import type { Fault, Micros, Target } from '../types.ts';
 import { generateWeather } from '../weather.ts';
-import { drawAvalancheLimits } from './limits.ts';
+import { drawAvalancheLimits, drawHostSetup } from './limits.ts';
 import type { Adversary, AvalancheOperation, AvalanchePlan, AvalancheSetup } from './types.ts';
 
 const MS = 1000;
@@ -176,11 +176,10 @@ function generateSetup(random: Prng, kind: Kind, nodes: number, adversary: Adver
       spreadTicks: stakes.length % 3,
       ...(kind === 'absence' && { checkpointTicks: 5, viewTicks: 8 }),
     },
-    tickUs: 10 * MS,
-    snapshotHeights: random.pick([1, 3, 10]),
+    ...drawHostSetup(random.fork('host')),
     hostNodes: generateHostNodes(random, kind, nodes - owned.length),
     recheckUs: 300 * MS,
-    adversary,
+    adversary: adversary && { ...adversary, leaves: !adversary.repents && random.integer(0, 2) === 0 },
   };
 }
 

@@ -1,6 +1,7 @@
 import type { Prng } from '../../basics/prng.ts';
 import type { Electorate } from '../../services/avalanche/core/agreement.ts';
 import type { Ballot, NodeIndex, Transaction, Vertex } from '../../services/avalanche/core/types.ts';
+import { TICK_MS } from '../../services/avalanche/host/parameters.ts';
 import { happens } from '../distribution.ts';
 import type { Micros } from '../types.ts';
 import type { Insight } from './insight.ts';
@@ -36,7 +37,7 @@ export class Scheduler {
   constructor(parts: SchedulerParts) {
     this.#parts = parts;
     const { setup, electorate, sides, processes } = parts;
-    this.#viewUs = setup.core.viewTicks * setup.tickUs;
+    this.#viewUs = setup.core.viewTicks * TICK_MS * 1000;
     this.#victim = sides.indexOf(0);
     let stake = 0;
     for (const nodes of processes) {
@@ -75,7 +76,7 @@ export class Scheduler {
    * finalized. If any of them went back on giving up, the others could decide on something else.
    */
   #ambush(from: NodeIndex, to: NodeIndex, letter: Letter): Micros {
-    const tells = letter.type === 'certificates' || (letter.type === 'message' && letter.message.type === 'progress');
+    const tells = letter.type === 'certificates' || (letter.type === 'messages' && letter.message.type === 'progress');
     if (from === this.#victim && tells) return NEVER;
     const ballot = ballotIn(letter);
     if (ballot === null || ballot.view % 2 === 1) return 0;
@@ -100,7 +101,7 @@ export class Scheduler {
       return sides[from] === null ? this.#viewUs / 2 : NEVER;
     if (sides[to] === null) return 0;
     // Without answers nobody turns to the bait.
-    if (letter.type === 'message' && letter.message.type === 'votes') return this.#deceived.has(to) ? 0 : NEVER;
+    if (letter.type === 'messages' && letter.message.type === 'votes') return this.#deceived.has(to) ? 0 : NEVER;
     const isUnwanted = verticesIn(letter).some((vertex) =>
       vertex.transactions.some((each) => this.#misleads(to, each)),
     );

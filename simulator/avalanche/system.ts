@@ -1,6 +1,6 @@
 import { idOf } from '../../services/avalanche/core/statements.ts';
 import type { Statement } from '../../services/avalanche/core/types.ts';
-import { type MessageFormat, simulate } from '../run.ts';
+import { type MessageFormat, simulateAsync } from '../run.ts';
 import type { SimulatedSystem } from '../simulated_system.ts';
 import type { Outcome, RunOptions, Scheduled } from '../types.ts';
 import { AvalancheDriver } from './driver.ts';
@@ -17,16 +17,18 @@ const format: MessageFormat<Letter> = {
     switch (letter.type) {
       case 'statement':
         return describeStatement(letter.statement);
-      case 'message':
+      case 'messages':
         return `${letter.from}: ${JSON.stringify(letter.message)}`;
       case 'want':
-        return `${letter.from} wants ${letter.ids}`;
+        return `process ${letter.sender} wants ${letter.ids}`;
       case 'found':
-        return `found ${letter.vertices.length} vertices, ${letter.reports.length} reports`;
+        return `process ${letter.sender} found ${[...letter.vertices, ...letter.reports].map(({ id }) => id)}`;
       case 'wantCertificates':
-        return `${letter.from} wants the certificates from ${letter.height} on`;
+        return `process ${letter.sender} wants the certificates from ${letter.height} on`;
       case 'certificates':
         return `certificates of ${letter.certificates.map(({ checkpoint }) => checkpoint.height)}`;
+      default:
+        return `${letter.type} from process ${letter.sender}`;
     }
   },
 };
@@ -59,8 +61,8 @@ export function runAvalanche(
   plan: AvalanchePlan,
   options: RunOptions = {},
   variation: AvalancheVariation = {},
-): Outcome {
-  return simulate<Letter, AvalancheOperation, never>(
+): Promise<Outcome> {
+  return simulateAsync<Letter, AvalancheOperation, never>(
     plan,
     format,
     (world) => new AvalancheDriver(world, plan, variation),

@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { LIMITS } from '../../services/avalanche/core/limits.ts';
 import { CALMS, reduce } from '../reduction.ts';
+import { USUAL_HOST_SETUP } from './limits.ts';
 import { generateAvalanchePlan } from './plan.ts';
 import { quorumOfTwoThirds } from './planted.ts';
 import { runAvalanche } from './system.ts';
@@ -13,26 +14,30 @@ function ninetyNine(): AvalanchePlan {
   const calm = reduce(plan, { faults: [], operations: [0, 1, 2], calm: CALMS, healAtUs: 800_000 });
   return {
     ...calm,
-    setup: { ...setup, core: { ...setup.core, limits: LIMITS, viewTicks: 50, checkpointTicks: 5, pollTicks: 50 } },
+    setup: {
+      ...setup,
+      ...USUAL_HOST_SETUP,
+      core: { ...setup.core, limits: LIMITS, viewTicks: 50, checkpointTicks: 5, pollTicks: 50 },
+    },
   };
 }
 
-test('with 33 of 99 that equivocate, two thirds that decide finalize contradictions', () => {
-  const { failure } = runAvalanche(ninetyNine(), {}, { ...quorumOfTwoThirds.variation, overlooks: 'quorum' });
+test('with 33 of 99 that equivocate, two thirds that decide finalize contradictions', async () => {
+  const { failure } = await runAvalanche(ninetyNine(), {}, { ...quorumOfTwoThirds.variation, overlooks: 'quorum' });
   expect(failure).toMatchObject({ kind: 'safety', invariant: 'agreement' });
 });
 
-test('more than two thirds do not: nothing becomes final until they are honest again', () => {
-  const { failure, stats } = runAvalanche(ninetyNine());
+test('more than two thirds do not: nothing becomes final until they are honest again', async () => {
+  const { failure, stats } = await runAvalanche(ninetyNine());
   expect(failure).toBeNull();
   expect(stats['checked.final']).toBeGreaterThan(0);
 });
 
-test('more than a third that equivocates can finalize contradictions, and honest nodes keep the proof', () => {
+test('more than a third that equivocates can finalize contradictions, and honest nodes keep the proof', async () => {
   let forks = 0;
   let proofs = 0;
   for (let seed = 1; seed <= 5; seed++) {
-    const { failure, stats } = runAvalanche(generateAvalanchePlan(seed, { kind: 'fork' }));
+    const { failure, stats } = await runAvalanche(generateAvalanchePlan(seed, { kind: 'fork' }));
     // At rest means here that no honest node that could see the fork is without a proof.
     expect({ seed, failure }).toEqual({ seed, failure: null });
     forks += stats['rare.fork']!;

@@ -1,18 +1,10 @@
 import type { CheckpointAttack, VoteAttack } from '../../services/avalanche/core/byzantine/misbehave.ts';
 import type { Rules } from '../../services/avalanche/core/rules.ts';
-import type {
-  Certificate,
-  ConsensusConfig,
-  Height,
-  Id,
-  Message,
-  NodeIndex,
-  Report,
-  Statement,
-  Vertex,
-} from '../../services/avalanche/core/types.ts';
+import type { ConsensusConfig, NodeIndex } from '../../services/avalanche/core/types.ts';
 import type { Ballots } from '../../services/avalanche/core/voter/ballots.ts';
 import type { Voter } from '../../services/avalanche/core/voter/voter.ts';
+import type { HostLimits } from '../../services/avalanche/host/limits.ts';
+import type { Envelope } from '../../services/avalanche/wire/envelope.ts';
 import type { Micros, Plan, Scheduled } from '../types.ts';
 
 /**
@@ -54,6 +46,8 @@ export interface Adversary {
   readonly schedule: Schedule;
   /** Its nodes are honest once everything is mended: a third or more would stop the others for ever. */
   readonly repents: boolean;
+  /** Its processes are gone for good once everything is healed, with all that only they have. */
+  readonly leaves?: boolean;
   /** When it steers, the tier that its bait is to reach; `accepted` unless given. */
   readonly aim?: 'accepted' | 'confirmed';
   /** Its nodes are in processes with honest ones, and misbehave there by plain patterns. Otherwise each has a core of its own. */
@@ -64,10 +58,9 @@ export interface AvalancheSetup {
   readonly core: Omit<ConsensusConfig, 'index' | 'nodes'>;
   /** Nodes in one process, which share a core, an archive and their fate. */
   readonly hostNodes: number;
-  /** By the node's own clock. */
-  readonly tickUs: Micros;
-  /** A node writes down the state of its chain after so many checkpoints. */
-  readonly snapshotHeights: number;
+  readonly host: HostLimits;
+  /** A link drops what a process sends at one moment beyond this size. */
+  readonly linkBytes: number;
   /** The interval at which a client checks whether the node that it asked still knows of its transaction. */
   readonly recheckUs: Micros;
   readonly adversary: Adversary | null;
@@ -87,25 +80,15 @@ export interface AvalancheOperation extends Scheduled {
 
 export type AvalanchePlan = Plan<AvalancheSetup, AvalancheOperation, never>;
 
-/** A message between processes. */
-export type Letter =
-  | { readonly type: 'statement'; readonly statement: Statement }
-  | {
-      readonly type: 'message';
-      readonly from: NodeIndex;
-      readonly senders?: readonly NodeIndex[];
-      readonly message: Message;
-    }
-  | { readonly type: 'want'; readonly from: NodeIndex; readonly ids: readonly Id[] }
-  | { readonly type: 'found'; readonly vertices: readonly Vertex[]; readonly reports: readonly Report[] }
-  | { readonly type: 'wantCertificates'; readonly from: NodeIndex; readonly height: Height }
-  | { readonly type: 'certificates'; readonly certificates: readonly Certificate[] };
+/** A message between processes. `sender`: the number of a process among all, from 0. */
+export type Letter = Envelope & { readonly sender: number };
 
 /** The changes that plant a bug in a run. */
 export interface AvalancheVariation {
   readonly rules?: Partial<Rules> & { readonly Voter?: typeof Voter };
   /** Replaces the voter of the agreement in its exhaustive search. */
   readonly ballots?: typeof Ballots;
+  readonly host?: Partial<HostLimits>;
   /** Whether a node that starts again is told what it had signed. */
   readonly remembers?: boolean;
   /** Units of stake that both thresholds of polls are too low. */

@@ -1,6 +1,14 @@
 import type { Prng } from '../../basics/prng.ts';
 import { UNSIGNED } from '../../services/avalanche/core/statements.ts';
-import type { Id, Limits, NodeIndex, Output, Transaction, Vertex } from '../../services/avalanche/core/types.ts';
+import {
+  type Id,
+  type Limits,
+  type NodeIndex,
+  type Output,
+  PARENTS_MAX,
+  type Transaction,
+  type Vertex,
+} from '../../services/avalanche/core/types.ts';
 import { simulatedDigest, transactionOf } from './digest.ts';
 import type { Insight } from './insight.ts';
 
@@ -12,6 +20,7 @@ const NOTHING: Trouble = { statements: [], messages: [] };
 const RARITY = 6;
 const CHAIN_MAX = 12;
 const BURST_MAX = 5;
+const GRAPH_MAX = 24;
 /** The adversary's own accounts begin here. */
 const OWN_ACCOUNT = 500_000;
 
@@ -35,7 +44,7 @@ export class VertexAttacks {
   tick(mayBurst: boolean): Trouble {
     const transaction = this.#insight.someTransaction(this.#random);
     if (transaction === null || this.#random.integer(0, RARITY) > 0) return NOTHING;
-    switch (this.#random.integer(0, mayBurst ? 9 : 5)) {
+    switch (this.#random.integer(0, mayBurst ? 10 : 5)) {
       case 0:
         return { ...NOTHING, statements: [this.#misdate(transaction)] };
       case 1:
@@ -50,6 +59,8 @@ export class VertexAttacks {
         return { ...NOTHING, statements: this.#diamond(transaction) };
       case 6:
         return { ...NOTHING, statements: this.#premature() };
+      case 7:
+        return { ...NOTHING, statements: this.#graph() };
       default:
         return this.#burst(transaction);
     }
@@ -72,6 +83,23 @@ export class VertexAttacks {
       if (isNamed) messages.push({ to, message: { type: 'query', poll: count, vertices: [vertex.id] } });
     }
     return { statements, messages };
+  }
+
+  /** A random graph, from a chain to a wide one. Some honest processes get it, parents first or parents last. */
+  #graph(): Stated[] {
+    if (this.#insight.isHealed) return [];
+    const random = this.#random;
+    const width = random.pick([1, 2, GRAPH_MAX]);
+    const height = this.#someHeight();
+    const vertices: Vertex[] = [];
+    for (let count = random.integer(2, GRAPH_MAX + 1); count > 0; count--) {
+      const latest = vertices.slice(-width);
+      const parents = new Set(latest.slice(0, PARENTS_MAX).map(() => random.pick(latest).id));
+      vertices.push(this.#vertex(height, [...parents], this.#insight.someTransaction(random)!));
+    }
+    if (random.integer(0, 4) === 0) vertices.reverse();
+    const to = [...new Set([...this.#some(), ...this.#some()])];
+    return vertices.map((vertex) => ({ statement: { type: 'vertex', vertex }, to }));
   }
 
   /** Two rivals that no client has asked for, new ones at each height. There are none once the faults are healed. */

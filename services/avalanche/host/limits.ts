@@ -47,6 +47,8 @@ export const HOST_LIMITS = {
   idsInRead: 256,
   /** Ids in one request to another process, and in its answer. */
   idsInRequest: 64,
+  /** An answer ends when it has this size. The queue of a link holds 16 MiB, and drops what comes beyond. */
+  answerBytes: 12 * MIB,
   /** Certificates in one answer. Nodes ignore vertices that are further ahead. */
   certificatesInAnswer: LIMITS.vertexHeights,
   /** After this time another process is asked. */

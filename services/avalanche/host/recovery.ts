@@ -3,10 +3,11 @@ import type { Logger } from '../../kit/logger.ts';
 import { BEGINNING } from '../core/chain.ts';
 import { Consensus } from '../core/consensus.ts';
 import { replay } from '../core/replay.ts';
-import { type ConsensusConfig, type Height, RECENT_HEIGHTS_MAX, type Restored } from '../core/types.ts';
+import type { Rules } from '../core/rules.ts';
+import type { ConsensusConfig, Height, Restored } from '../core/types.ts';
 import type { Archive } from '../storage/archive.ts';
 import { impliedLocks } from '../storage/implied_locks.ts';
-import { digest } from '../wire/digest.ts';
+import { digest as realDigest } from '../wire/digest.ts';
 
 const CERTIFICATES_MAX = 16;
 
@@ -24,13 +25,23 @@ export interface RecoveryParts {
  * Finds where the core continues: at the last checkpoint that was final for it. Another core, which sends nothing,
  * replays the certificates since the snapshot.
  */
-export async function recover({ archive, config, logger }: RecoveryParts): Promise<Recovered | null> {
+export async function recover(
+  { archive, config, logger }: RecoveryParts,
+  digest = realDigest,
+  rules: Partial<Rules> = {},
+): Promise<Recovered | null> {
   const { chain, vertices, statements, choices } = await archive.restore();
   const begin = chain ?? BEGINNING;
   // The archive never gets a vertex without its parents. It may have deleted these by now.
   const ids = new Set(vertices.map(({ id }) => id));
   const pastParents = vertices.flatMap(({ parents }) => parents.filter((parent) => !ids.has(parent)));
-  const observer = new Consensus(config, digest, new Prng(0), { chain: begin, vertices, pastParents, statements: [] });
+  const observer = new Consensus(
+    config,
+    digest,
+    new Prng(0),
+    { chain: begin, vertices, pastParents, statements: [] },
+    rules,
+  );
   for (;;) {
     const certificates = await archive.certificates(observer.height + 1, CERTIFICATES_MAX);
     if (certificates.length === 0) break;
@@ -38,6 +49,7 @@ export async function recover({ archive, config, logger }: RecoveryParts): Promi
     for (let step = steps.next(); !step.done; ) step = steps.next(await archive.find(step.value));
   }
   const { height } = observer;
+  const { recentHeights } = config.limits;
   if (choices !== undefined) {
     const locks = impliedLocks(
       { chain: observer.snapshot(), vertices, snapshotHeight: begin.height },
@@ -56,6 +68,6 @@ export async function recover({ archive, config, logger }: RecoveryParts): Promi
     pastParents,
     statements,
     snapshotHeight: begin.height,
-    certificates: await archive.certificates(Math.max(1, height - RECENT_HEIGHTS_MAX + 1), RECENT_HEIGHTS_MAX),
+    certificates: await archive.certificates(Math.max(1, height - recentHeights + 1), recentHeights),
   };
 }
