@@ -92,6 +92,13 @@ export const plantedAvalancheBugs: readonly Bug[] = [
     variation: { rules: { adoptsOrphans: false } },
   },
   {
+    name: 'ancestors-refused',
+    mistake: 'a host refuses the parents of waiting vertices when too many vertices wait',
+    caughtBy: ['decision', 'finality', 'convergence'],
+    seedsMax: 100,
+    variation: { host: { placeholders: 0 } },
+  },
+  {
     name: 'snapshot-over-orphan',
     mistake: 'a snapshot is stored although only an older vertex holds a transaction',
     caughtBy: ['decision'],

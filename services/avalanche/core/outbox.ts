@@ -16,9 +16,11 @@ import type { Votes, Write } from './voter/voter.ts';
 interface Asked {
   readonly tick: number;
   readonly from: NodeIndex;
+  /** The nodes that have had their turn, with `from`. */
+  readonly tried: readonly NodeIndex[];
 }
 
-/** Recent requests, with the node that was asked: no node is asked for the same content twice in a row. */
+/** Recent requests, with the node that was asked: all nodes that should have some content are asked before one is asked again. */
 export class Requests {
   readonly #repeatTicks: number;
   readonly #asked = new Map<Id, Asked>();
@@ -32,10 +34,12 @@ export class Requests {
   /** Whether it is time to ask this node for this, which is noted. Another one may be asked sooner: the first may be silent on purpose. */
   isDue(id: Id, from: NodeIndex, tick: number): boolean {
     const last = this.#asked.get(id);
-    const wait = last?.from === from ? this.#repeatTicks : this.#repeatTicks / 16;
+    const tried = last?.tried ?? [];
+    const isAgain = tried.includes(from);
+    const wait = isAgain ? this.#repeatTicks : this.#repeatTicks / 16;
     if (last !== undefined && tick < last.tick + wait) return false;
     this.take(id);
-    this.#asked.set(id, { tick, from });
+    this.#asked.set(id, { tick, from, tried: isAgain ? [from] : [...tried, from] });
     this.#askedOf.set(from, this.countOf(from) + 1);
     return true;
   }

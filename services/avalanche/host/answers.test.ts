@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
-import { FRAME_BYTES_MAX } from '../transport/transport.ts';
-import { decodeEnvelope, encodeEnvelope } from '../wire/envelope.ts';
+import { FRAME_BYTES_MAX, QUEUE_BYTES_MAX } from '../transport/transport.ts';
+import { decodeEnvelope, type Envelope, encodeEnvelope } from '../wire/envelope.ts';
 import { Samples } from '../wire/testing/samples.ts';
 import { Answers, type AnswersParts } from './answers.ts';
 import { envelopesIn, Outbox } from './outbox.ts';
@@ -26,4 +26,19 @@ test('the largest reports are answered in frames that a link takes', async () =>
 test('a larger report is malformed', () => {
   const bytes = encodeEnvelope({ type: 'found', vertices: [], reports: [padded(250_001)] });
   expect(() => decodeEnvelope(bytes)).toThrow('a report shows more than 250000');
+});
+
+test('the content of a large checkpoint leaves room in the link for its certificate', async () => {
+  const vertex = samples.vertex();
+  const full = { ...vertex, transactions: Array(32).fill(vertex.transactions[0]) };
+  const posted: Envelope[] = [];
+  const parts = {
+    cache: { find: async () => ({ vertices: [], reports: [] }) },
+    tolerantArchive: { vertices: async () => Array(500).fill(full) },
+    certificates: { from: async () => [samples.certificate(), samples.certificate()] },
+    outbox: { post: (envelope: Envelope) => posted.push(envelope) },
+  };
+  await new Answers(parts as unknown as AnswersParts).certificates(1, 1);
+  expect(posted.length * encodeEnvelope(posted[0]!).length).toBeLessThan(QUEUE_BYTES_MAX);
+  expect(posted.at(-1)).toHaveProperty('certificates.length', 1);
 });

@@ -3,12 +3,11 @@ import type { Certificates } from './certificates.ts';
 import type { Content, ContentCache } from './content_cache.ts';
 import { type Clock, type Environment, PRODUCTION } from './environment.ts';
 import type { Outbox } from './outbox.ts';
+import { bytesOfCertificate, bytesOfReport, bytesOfVertex } from './sizes.ts';
 import type { TolerantArchive } from './tolerant_archive.ts';
 
 /** A vertex of 32 transactions has 175 KB. */
 const VERTICES_IN_ENVELOPE = 4;
-/** Signatures after which an answer ends. With their keys these have 10 MB, and the queue of a link holds 16 MB. */
-const SIGNATURES_MAX = 2000;
 /** After an answer its process waits four times as long as the answer took, so each gets at most a fifth of this process's time. */
 const PAUSE = 4;
 
@@ -32,45 +31,60 @@ export class Answers {
     this.#parts = parts;
   }
 
+  /** Vertices are sent in the order of `ids`, so that a process can ask for parents first. */
   content(ids: readonly Id[], process: number): Promise<void> {
-    return this.#inTurn(process, async () =>
-      this.#send(await this.#parts.cache.find(ids.slice(0, this.#limits.idsInRequest)), process),
-    );
+    return this.#inTurn(process, async () => {
+      const asked = [...new Set(ids.slice(0, this.#limits.idsInRequest))];
+      const { vertices, reports } = await this.#parts.cache.find(asked);
+      const ordered = vertices.toSorted((a, b) => asked.indexOf(a.id) - asked.indexOf(b.id));
+      this.#send({ vertices: ordered, reports }, process, this.#limits.answerBytes);
+    });
   }
 
   /** From a height on. */
   certificates(height: Height, process: number): Promise<void> {
     return this.#inTurn(process, async () => {
-      const certificates = await this.#parts.certificates.from(height);
-      let signatures = 0;
-      let count = 0;
-      for (const certificate of certificates) {
-        if (signatures > SIGNATURES_MAX) break;
-        count += 1;
+      const found = await this.#parts.certificates.from(height);
+      const certificates: Certificate[] = [];
+      let room = this.#limits.answerBytes;
+      for (const certificate of found) {
+        // It counts twice, so that all of them fit into one frame.
+        room -= 2 * bytesOfCertificate(certificate);
+        if (room <= 0 && certificates.length > 0) break;
+        certificates.push(certificate);
         // A process that lacks several was away. It gets their content, too: otherwise it would have to request that level by level.
-        if (certificates.length === 1) break;
-        const content = await this.#contentOf(certificate);
-        this.#send(content, process);
-        signatures += certificate.ballots.length + content.reports.length;
-        for (const { transactions } of content.vertices) signatures += 1 + transactions.length;
+        if (found.length > 1 && room > 0) room = this.#send(await this.#contentOf(certificate, room), process, room);
       }
-      if (count > 0)
-        this.#parts.outbox.post({ type: 'certificates', certificates: certificates.slice(0, count) }, [process]);
+      if (certificates.length > 0) this.#parts.outbox.post({ type: 'certificates', certificates }, [process]);
     });
   }
 
-  /** The reports, and the vertices since the previous checkpoint. */
-  async #contentOf({ checkpoint: { height, reports } }: Certificate): Promise<Content> {
+  /** The reports, and the first vertices since the previous checkpoint. */
+  async #contentOf({ checkpoint: { height, reports } }: Certificate, room: number): Promise<Content> {
     const found = await this.#parts.cache.find(reports);
-    return { reports: found.reports, vertices: await this.#parts.tolerantArchive.vertices(height - 1) };
+    return {
+      // A hostile report could fill the link, which would then drop the certificates.
+      reports: found.reports.filter((report) => bytesOfReport(report) <= this.#limits.answerBytes / 4),
+      vertices: await this.#parts.tolerantArchive.vertices(height - 1, room),
+    };
   }
 
-  #send({ vertices, reports }: Content, process: number): void {
+  /** @param bytesMax the last item that is sent may exceed it @returns the bytes that are left */
+  #send({ vertices, reports }: Content, process: number, bytesMax: number): number {
     const { outbox } = this.#parts;
+    let room = bytesMax;
+    const fits = (bytes: number) => {
+      if (room <= 0) return false;
+      room -= bytes;
+      return true;
+    };
     // A hostile report can fill a frame.
-    for (const report of reports) outbox.post({ type: 'found', vertices: [], reports: [report] }, [process]);
-    for (let i = 0; i < vertices.length; i += VERTICES_IN_ENVELOPE)
-      outbox.post({ type: 'found', vertices: vertices.slice(i, i + VERTICES_IN_ENVELOPE), reports: [] }, [process]);
+    for (const report of reports)
+      if (fits(bytesOfReport(report))) outbox.post({ type: 'found', vertices: [], reports: [report] }, [process]);
+    const sent = vertices.filter((vertex) => fits(bytesOfVertex(vertex)));
+    for (let i = 0; i < sent.length; i += VERTICES_IN_ENVELOPE)
+      outbox.post({ type: 'found', vertices: sent.slice(i, i + VERTICES_IN_ENVELOPE), reports: [] }, [process]);
+    return room;
   }
 
   #inTurn(process: number, answer: () => Promise<void>): Promise<void> {

@@ -4,10 +4,14 @@ import { type Clock, type Environment, PRODUCTION } from './environment.ts';
 import type { Outbox } from './outbox.ts';
 import type { TolerantArchive } from './tolerant_archive.ts';
 
+const NOT_ASKED = { process: -1, sinceMs: Number.NEGATIVE_INFINITY };
+
 export interface CertificatesParts {
   readonly tolerantArchive: Pick<TolerantArchive, 'certificates'>;
   readonly checks: Pick<Checks, 'certificate'>;
   readonly outbox: Pick<Outbox, 'post'>;
+  /** The height that a process says it has. */
+  readonly heightOf?: (process: number) => Height;
   /** Passes certificates to the core. */
   readonly deliver: (certificates: readonly Certificate[]) => void;
 }
@@ -19,10 +23,13 @@ export class Certificates {
   readonly #parts: CertificatesParts;
   readonly #recent = new Map<Height, Certificate>();
   #highest: Height;
-  #asked = { process: -1, sinceMs: Number.NEGATIVE_INFINITY };
+  /** The last question for each purpose. */
+  readonly #asked = { catchUp: NOT_ASKED, comparison: NOT_ASKED };
   /** By process: the height that it was asked for, until it answers. */
   readonly #questions = new Map<number, Height>();
-  /** Those that have sent several since they were last asked, in that order. */
+  /** Those of these heights that the core has already. It asks for them when the process has another chain. */
+  readonly #comparisons = new Map<number, Height>();
+  /** Those that have answered since they were last asked, and may have more, in that order. */
   readonly #answered = new Set<number>();
   /** The height to ask for once the core has all before it. */
   #next: Height | null = null;
@@ -52,9 +59,11 @@ export class Certificates {
    * @param process that has them, as a message claims
    */
   wanted(from: Height, process: number): void {
+    // The core finds another chain in an answer, so a comparison must not wait for the timeout of that question.
+    const asked = this.#asked[this.#purposeOf(from)];
     // The claim may be false, so other processes are asked first the next time.
-    const timeoutMs = process === this.#asked.process ? 4 * this.#limits.retryMs : this.#limits.retryMs;
-    if (this.#clock.now() - this.#asked.sinceMs > timeoutMs) this.#ask(from, process);
+    const timeoutMs = process === asked.process ? 4 * this.#limits.retryMs : this.#limits.retryMs;
+    if (this.#clock.now() - asked.sinceMs > timeoutMs) this.#ask(from, process);
   }
 
   /** Another process has answered. @returns whether all signatures are valid */
@@ -65,6 +74,7 @@ export class Certificates {
     const valid = await Promise.all(certificates.map((certificate) => this.#parts.checks.certificate(certificate)));
     if (!valid.every(Boolean)) return false;
     this.#noteAnswer(certificates, process);
+    this.#compareFurther(certificates, process);
     this.#parts.deliver(certificates);
     return true;
   }
@@ -83,11 +93,26 @@ export class Certificates {
   /** Only an answer to a question decides what is asked next, and of whom. */
   #noteAnswer(certificates: readonly Certificate[], process: number): void {
     const heights = certificates.map(({ checkpoint }) => checkpoint.height);
-    if (heights.length < 2 || heights[0] !== this.#questions.get(process)) return;
+    const last = heights.at(-1);
+    if (last === undefined || heights[0] !== this.#questions.get(process)) return;
+    // A single certificate is all that the process has, unless its content has filled the answer.
+    if (heights.length === 1 && (this.#parts.heightOf?.(process) ?? 0) <= last) return;
     this.#questions.delete(process);
     this.#answered.add(process);
-    const last = heights.at(-1)!;
     if (last > this.#highest) this.#next = last + 1;
+  }
+
+  /** An answer may end before the height at which two chains part. */
+  #compareFurther(certificates: readonly Certificate[], process: number): void {
+    const first = certificates[0]?.checkpoint.height;
+    if (first === undefined || first !== this.#comparisons.get(process)) return;
+    this.#comparisons.delete(process);
+    const next = first + certificates.length;
+    if (next <= this.#highest) this.#ask(next, process);
+  }
+
+  #purposeOf(height: Height): 'catchUp' | 'comparison' {
+    return height > this.#highest ? 'catchUp' : 'comparison';
   }
 
   #forgetOld(): void {
@@ -101,9 +126,10 @@ export class Certificates {
 
   #ask(height: Height, process: number): void {
     this.#questions.set(process, height);
+    if (height <= this.#highest) this.#comparisons.set(process, height);
     this.#answered.delete(process);
     this.#next = null;
-    this.#asked = { process, sinceMs: this.#clock.now() };
+    this.#asked[this.#purposeOf(height)] = { process, sinceMs: this.#clock.now() };
     this.#parts.outbox.post({ type: 'wantCertificates', height }, [process]);
   }
 }

@@ -9,6 +9,7 @@ import type { Validators } from '../signatures/validators.ts';
 import { PRODUCTION } from './environment.ts';
 import { Pacer } from './pacer.ts';
 import { type RepeatableStatement, RepeatFilter, type Standing } from './repeat_filter.ts';
+import { bytesOfBallot } from './sizes.ts';
 
 export interface DeliveryParts extends Omit<RelayParts, 'groups'> {
   readonly processes: number;
@@ -37,6 +38,7 @@ export class Delivery {
   readonly #others: readonly number[];
   readonly #repeatFilter: RepeatFilter;
   readonly #pacer: Pacer<RepeatableStatement>;
+  readonly #admissionBytes: number;
   readonly #admissions = new Map<number, Admission>();
   /** Statements of this process to all others, for checkpoints that are not final yet. */
   readonly #public = new Map<Id, RepeatableStatement>();
@@ -48,6 +50,7 @@ export class Delivery {
     const { process, processes, post } = parts;
     const relayParts = { ...parts, groups: new Groups(process, processes, parts.isGrid, parts.directMax) };
     this.#parts = parts;
+    this.#admissionBytes = environment.limits.answerBytes / 4;
     this.#others = Array.from({ length: processes }, (_, each) => each).filter((each) => each !== process);
     this.#repeatFilter = new RepeatFilter(parts.standing, environment);
     this.#pacer = new Pacer(process, processes, (statement, to) => post({ type: 'statement', statement }, to));
@@ -86,11 +89,7 @@ export class Delivery {
         this.spreader.spread(unsent!, message);
         unsent = null;
       } else if (message.type !== 'ballots') post({ type: 'messages', from: senders, message }, elsewhere);
-      else
-        post(
-          { type: 'messages', from: senders, message },
-          elsewhere.filter((each) => this.#isNews(each, message.ballots)),
-        );
+      else this.#admit(senders, message.ballots, elsewhere);
     }
     if (unsent !== null) post({ type: 'statement', statement: { type: 'vertex', vertex: unsent } }, this.#others);
   }
@@ -130,6 +129,19 @@ export class Delivery {
   forget(height: Height): void {
     this.#repeatFilter.forget(height);
     for (const [id, statement] of this.#public) if (heightOf(statement) <= height) this.#public.delete(id);
+  }
+
+  /** The ballots of many views do not fit into a frame. The receivers get those of the first views, and ask again. */
+  #admit(from: readonly NodeIndex[], all: readonly Ballot[], to: readonly number[]): void {
+    const ballots: Ballot[] = [];
+    let room = this.#admissionBytes;
+    for (const ballot of all) {
+      if (room <= 0 && ballot.view !== ballots.at(-1)?.view) break;
+      ballots.push(ballot);
+      room -= bytesOfBallot(ballot);
+    }
+    const receivers = to.filter((each) => this.#isNews(each, ballots));
+    this.#parts.post({ type: 'messages', from, message: { type: 'ballots', ballots } }, receivers);
   }
 
   /** A process that is a view behind gets all ballots of that view, hundreds of kilobytes, however often it says so. */

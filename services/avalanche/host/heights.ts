@@ -22,6 +22,10 @@ export class Heights {
     this.#ofAThird = null;
   }
 
+  of(process: number): Height {
+    return this.#heard.get(process) ?? 0;
+  }
+
   isKnown(process: number): boolean {
     return this.#heard.has(process);
   }

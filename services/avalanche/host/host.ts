@@ -162,15 +162,16 @@ export class Host {
         onFound: (content) => scheduler.deliver({ type: 'found', ...content }),
         onMissing: (id, process) => {
           // It may have arrived meanwhile.
-          if (process !== null && !cache.has(id) && !this.#vertices.has(id)) this.#peerRequests.request([id], process);
+          const isHere = cache.has(id) || this.#vertices.has(id) || this.#vertices.expect(id, process);
+          if (process !== null && !isHere) this.#peerRequests.request([id], process);
         },
       },
       environment,
     );
     const peerRequests = new PeerRequests(
       outbox,
-      (id) => this.#vertices.isWaiting(id),
-      (id) => this.#vertices.abandon(id),
+      (id) => this.#vertices.isArriving(id),
+      (id, process) => this.#vertices.abandon(id, process),
       environment,
     );
     this.#peerRequests = peerRequests;
@@ -187,7 +188,12 @@ export class Host {
     );
     this.#vertices = vertices;
     const deliver = (certificates: readonly Certificate[]) => scheduler.deliver({ type: 'certificates', certificates });
-    const certificates = new Certificates({ tolerantArchive, checks, outbox, deliver }, core.height, environment);
+    const heightOf = (process: number) => this.#heights.of(process);
+    const certificates = new Certificates(
+      { tolerantArchive, checks, outbox, deliver, heightOf },
+      core.height,
+      environment,
+    );
     this.#certificates = certificates;
     this.#statements = new Statements({
       archive,
@@ -229,7 +235,10 @@ export class Host {
     );
     this.#stopTimers = [
       clock.every(TICK_MS, () => scheduler.tick()),
-      clock.every(limits.retryMs / 2, () => peerRequests.retry()),
+      clock.every(limits.retryMs / 2, () => {
+        peerRequests.retry();
+        vertices.retry();
+      }),
       clock.every(TELL_MS, () => backlogs.tell()),
     ];
   }
@@ -384,10 +393,13 @@ export class Host {
   #find(ids: readonly Id[], from: NodeIndex): void {
     const near = this.#cache.recall(ids);
     if (near.vertices.length + near.reports.length > 0) this.#scheduler.deliver({ type: 'found', ...near });
-    const vertices = this.#vertices;
-    const isComing = (id: Id) =>
-      this.#cache.has(id) || vertices.isStoring(id) || vertices.isWaiting(id) || this.#peerRequests.isRequested(id);
-    for (const id of ids) if (!isComing(id) && !vertices.isFar(id)) this.#archiveReader.read(id, this.#processOf(from));
+    const process = this.#processOf(from);
+    for (const id of ids) {
+      if (this.#cache.has(id) || this.#vertices.expect(id, process)) continue;
+      if (!this.#peerRequests.isRequested(id)) this.#archiveReader.read(id, process);
+      // The process that was asked may be silent.
+      else if (process !== null) this.#peerRequests.request([id], process);
+    }
   }
 
   /** Null for this process. */

@@ -1,6 +1,6 @@
 import { MalformedError } from '../../../basics/binary.ts';
 import { heightOf } from '../core/statements.ts';
-import type { Height, Message, NodeIndex, Report, Statement, Vertex } from '../core/types.ts';
+import type { Message, NodeIndex, Report, Statement, Vertex } from '../core/types.ts';
 import type { NodeDecorators } from '../faults/avalanche_faults.ts';
 import type { MessageRefusal } from '../metrics.ts';
 import type { Seals } from '../relay/seals.ts';
@@ -20,7 +20,7 @@ import { Offers } from './offers.ts';
 import { envelopesIn } from './outbox.ts';
 import type { PeerRequests } from './peer_requests.ts';
 import { Quotas } from './quotas.ts';
-import type { RepeatableStatement } from './repeat_filter.ts';
+import type { RepeatableStatement, Standing } from './repeat_filter.ts';
 import type { Vertices } from './vertices.ts';
 
 /** Added for each envelope: it costs more than its bytes. */
@@ -41,7 +41,7 @@ export interface IncomingParts {
   readonly cache: ContentCache;
   readonly peerRequests: Pick<PeerRequests, 'found' | 'isRequested'>;
   /** Progress of the core. */
-  readonly standing: { readonly height: Height };
+  readonly standing: Standing;
   readonly vertices: Pick<Vertices, 'take' | 'arrived' | 'has' | 'isWaiting'>;
   readonly certificates: Pick<Certificates, 'take'>;
   readonly answers: Answers;
@@ -69,7 +69,7 @@ export class Incoming {
     this.#limits = limits;
     this.#underWay = new Quotas(limits.underWayBytes);
     this.#parts = parts;
-    this.#offers = new Offers(parts.standing, { clock, limits });
+    this.#offers = new Offers(parts, { clock, limits });
   }
 
   /** @param process the authenticated sender @returns null, or a promise to wait for before more of its frames are read */
@@ -226,8 +226,8 @@ export class Incoming {
     if (statement.type === 'lock') return this.#refuse(process, 'malformed', 'a lock, which no node may send');
     heights.heard(process, heightOf(statement) - 1);
     const known = delivery.recall(statement);
-    const isOffer = known === undefined && statement.type !== 'ballot';
-    if (isOffer && !this.#offers.take(process, heightOf(statement), bytes)) return;
+    if (known === undefined && statement.type !== 'ballot' && !this.#offers.takeStatement(process, statement, bytes))
+      return;
     if (known === undefined && !(await checks.statement(statement))) return this.#refuse(process, 'signature');
     const isUseful = delivery.deliver(known ?? statement);
     // Statements for heights far ahead are not kept: there could be any number of them.
@@ -245,8 +245,11 @@ export class Incoming {
     const { checks, scheduler, cache, peerRequests } = this.#parts;
     // Even if it was requested: anybody can make the core ask for an id.
     if (this.#offers.isFar(report.height)) return;
-    const isOffer = !cache.has(report.id) && !peerRequests.isRequested(report.id);
-    if (isOffer && !this.#offers.take(process, report.height, bytes)) return;
+    const isWelcome =
+      cache.has(report.id) ||
+      (peerRequests.isRequested(report.id) && this.#offers.takeRequested(process, bytes)) ||
+      this.#offers.take(process, report.height, bytes);
+    if (!isWelcome) return;
     if (!(await checks.report(report))) return this.#refuse(process, 'signature');
     const kept = this.#keep(report);
     scheduler.deliver({ type: 'found', vertices: [], reports: [report] });

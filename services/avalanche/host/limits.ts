@@ -13,7 +13,7 @@ export const HOST_LIMITS = {
    * memory and time, as with avalanchego's throttler of inbound messages (`network/throttling`).
    */
   underWayBytes: 2 * MIB,
-  /** Reports and proposals that one process may offer between two checkpoints. */
+  /** Reports and proposals that one process may offer between two checkpoints: see `Offers`. */
   offeredBytes: 16 * MIB,
   /** Views beyond that of this process for which a node may have signed statements. At least 2. */
   signedViewsAhead: 64,
@@ -29,6 +29,8 @@ export const HOST_LIMITS = {
   renewMs: 10_000,
   /** Transactions, of 5 KB each, in vertices from one process that wait for their parents. */
   waitingTransactions: 8192,
+  /** Further vertices from that process of which only ids are kept: see `WaitingVertices`. At least 1. */
+  placeholders: 32_768,
   /** Remembered ids of vertices that are too far ahead. */
   farIds: 20_000,
 

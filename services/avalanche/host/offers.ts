@@ -1,34 +1,82 @@
-import type { Height } from '../core/types.ts';
+import { authorOf, heightOf } from '../core/statements.ts';
+import type { Height, Statement } from '../core/types.ts';
+import type { Validators } from '../signatures/validators.ts';
 import { type Environment, PRODUCTION } from './environment.ts';
+import { Quotas } from './quotas.ts';
+import { Rations } from './rations.ts';
+import type { Standing } from './repeat_filter.ts';
 
-/** Limits the reports and proposals that this process keeps without having asked for them: a validator can sign any number. */
+export interface OffersParts {
+  /** Of the core; it is read anew each time. */
+  readonly standing: Standing;
+  readonly validators: Pick<Validators, 'stakes' | 'processOf'>;
+}
+
+/**
+ * Limits the reports and proposals that this process keeps: a validator can sign any number. The limits are renewed with
+ * each checkpoint, so what the next checkpoint needs must not depend on what else a process has sent.
+ */
 export class Offers {
+  readonly #parts: OffersParts;
   readonly #limits: Environment['limits'];
-  readonly #standing: { readonly height: Height };
-  readonly #bytes = new Map<number, number>();
+  readonly #offered: Quotas;
+  /** The reports of each process's own nodes for the next checkpoint. */
+  readonly #reported: Quotas;
+  readonly #requested: Rations<number>;
+  /** By process: the last view in which its proposal was taken beside its limit. */
+  readonly #proposed = new Map<number, number>();
   #height: Height = 0;
 
-  /** @param standing of the core; it is read anew each time */
-  constructor(standing: { readonly height: Height }, { limits } = PRODUCTION) {
+  constructor(parts: OffersParts, environment = PRODUCTION) {
+    const { limits } = environment;
+    this.#parts = parts;
     this.#limits = limits;
-    this.#standing = standing;
+    this.#offered = new Quotas(limits.offeredBytes);
+    this.#reported = new Quotas(limits.offeredBytes);
+    this.#requested = new Rations(limits.offeredBytes, environment);
+  }
+
+  /** Counts a statement that a process publishes. @returns whether it may be kept */
+  takeStatement(process: number, statement: Statement & { type: 'report' | 'proposal' }, bytes: number): boolean {
+    const { validators, standing } = this.#parts;
+    const height = heightOf(statement);
+    if (this.take(process, height, bytes)) return true;
+    if (height !== standing.height + 1 || validators.processOf(authorOf(statement)) !== process) return false;
+    if (statement.type === 'report') return this.#reported.take(process, bytes);
+    const { view, checkpoint } = statement.proposal;
+    const isNext = view > (this.#proposed.get(process) ?? -1) && view <= standing.view + 1;
+    if (!isNext || checkpoint.reports.length > validators.stakes.length) return false;
+    this.#proposed.set(process, view);
+    return true;
   }
 
   /** Counts what a process offers for a checkpoint. @returns whether it may be kept */
   take(process: number, height: Height, bytes: number): boolean {
-    if (this.#standing.height !== this.#height) {
-      this.#height = this.#standing.height;
-      this.#bytes.clear();
-    }
-    const taken = this.#bytes.get(process) ?? 0;
-    if (height <= this.#height || this.isFar(height) || taken >= this.#limits.offeredBytes) return false;
-    this.#bytes.set(process, taken + bytes);
+    this.#renew();
+    return height > this.#height && !this.isFar(height) && this.#offered.take(process, bytes);
+  }
+
+  /** Counts a report that was requested: anybody can make the core ask for an id. @returns whether it may be kept */
+  takeRequested(process: number, bytes: number): boolean {
+    this.#renew();
+    if (!this.#requested.hasRoom(process)) return false;
+    this.#requested.use(process, bytes);
     return true;
   }
 
   /** The archive deletes by height, so a record with a height that is never reached would stay for ever. */
   isFar(height: Height): boolean {
     // An answer begins at the height of the core, and goes on while the core follows it.
-    return height > this.#standing.height + 2 * this.#limits.vertexHeights;
+    return height > this.#parts.standing.height + 2 * this.#limits.vertexHeights;
+  }
+
+  #renew(): void {
+    const { height } = this.#parts.standing;
+    if (height === this.#height) return;
+    this.#height = height;
+    this.#offered.clear();
+    this.#reported.clear();
+    this.#proposed.clear();
+    this.#requested.renew();
   }
 }

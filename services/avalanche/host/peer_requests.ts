@@ -1,113 +1,152 @@
 import type { Id } from '../core/types.ts';
 import { type Clock, type Environment, PRODUCTION } from './environment.ts';
 import type { Outbox } from './outbox.ts';
-import { Quotas } from './quotas.ts';
 
-interface Requested {
-  /** The process whose quota it counts towards. */
-  readonly by: number;
-  readonly sinceMs: number;
-  askedMs: number;
-  /** Processes that should have it; the first one was asked last, or is asked next. */
-  readonly holders: number[];
+/** In units of `retryMs`: a process is asked again when it has sent nothing for so long, or only other things. */
+const PATIENCE = { silent: 2, answering: 8 };
+
+/** What is wanted from one process. */
+interface Peer {
+  /** Waiting for their turn, each with the time at which this process was first asked for it. */
+  readonly queued: Map<Id, number | null>;
+  /** Asked for and not answered: at most `idsInRequest`. */
+  readonly open: Map<Id, { readonly firstMs: number; readonly lastMs: number }>;
+  answeredMs: number;
 }
 
-/** Requests missing vertices and reports from other processes, each once. */
+/**
+ * Requests missing vertices and reports from the processes that should have them. Each process has its own queue, so a
+ * silent one delays an id by `retryMs` at most. It is asked for more only as it answers, so answers do not fill its link.
+ */
 export class PeerRequests {
   readonly #clock: Clock;
   readonly #limits: Environment['limits'];
   readonly #outbox: Pick<Outbox, 'post'>;
   readonly #isHere: (id: Id) => boolean;
-  readonly #onAbandoned: (id: Id) => void;
-  readonly #requested = new Map<Id, Requested>();
-  readonly #quotas: Quotas;
-  /** Requested at the end of this turn of the event loop, by process. */
-  readonly #fresh = new Map<number, Id[]>();
+  readonly #onAbandoned: (id: Id, process: number) => void;
+  /** The process that was asked longest ago comes first. */
+  readonly #peers = new Map<number, Peer>();
+  /** By id: the processes that it is wanted from. */
+  readonly #holders = new Map<Id, Set<number>>();
+  /** Ids that were asked for within `retryMs`, with the time. No second process is asked meanwhile. */
+  readonly #recent = new Map<Id, number>();
+  #isScheduled = false;
 
   /**
-   * @param isHere whether it has arrived and waits for something else
-   * @param onAbandoned called when no process has sent it in time
+   * @param isHere whether it has arrived and is being checked
+   * @param onAbandoned called when a process has not sent it in time
    */
   constructor(
     outbox: Pick<Outbox, 'post'>,
     isHere: (id: Id) => boolean,
-    onAbandoned: (id: Id) => void,
+    onAbandoned: (id: Id, process: number) => void,
     { clock, limits } = PRODUCTION,
   ) {
     this.#clock = clock;
     this.#limits = limits;
-    this.#quotas = new Quotas(limits.missingIds);
     this.#outbox = outbox;
     this.#isHere = isHere;
     this.#onAbandoned = onAbandoned;
   }
 
   isRequested(id: Id): boolean {
-    return this.#requested.has(id);
+    return this.#holders.has(id);
   }
 
-  /** @param process that should have them @returns false when too much is missing already that this process should have */
-  request(ids: readonly Id[], process: number): boolean {
-    return ids.every((id) => this.#request(id, process));
+  /** Whether nothing is wanted from the process. */
+  isIdle(process: number): boolean {
+    return !this.#peers.has(process);
+  }
+
+  /** Ids beyond `missingIds` are ignored, so the caller must ask again. @param process that should have them */
+  request(ids: readonly Id[], process: number): void {
+    for (const id of ids) {
+      const peer: Peer = this.#peers.get(process) ?? { queued: new Map(), open: new Map(), answeredMs: 0 };
+      if (peer.queued.size + peer.open.size >= this.#limits.missingIds) return;
+      const holders = this.#holders.get(id) ?? new Set();
+      if (holders.has(process)) continue;
+      this.#holders.set(id, holders.add(process));
+      this.#peers.set(process, peer);
+      peer.queued.set(id, null);
+      this.#askSoon();
+    }
   }
 
   found(id: Id): void {
-    const requested = this.#requested.get(id);
-    if (requested === undefined) return;
-    this.#requested.delete(id);
-    this.#quotas.remove(requested.by);
+    for (const process of this.#holders.get(id) ?? []) {
+      const peer = this.#peers.get(process)!;
+      if (peer.open.has(id)) peer.answeredMs = this.#clock.now();
+      this.#remove(id, process);
+      this.#askSoon();
+    }
   }
 
-  /** Asks the next process for what has not arrived. To be called regularly. */
+  /** Asks again for what has not arrived. To be called regularly. */
   retry(): void {
     const nowMs = this.#clock.now();
-    const again = new Map<number, Id[]>();
-    for (const [id, requested] of this.#requested) {
-      if (nowMs - requested.askedMs < this.#limits.retryMs || this.#isHere(id)) continue;
-      if (nowMs - requested.sinceMs > this.#limits.giveUpMs) {
-        this.found(id);
-        this.#onAbandoned(id);
-        continue;
-      }
-      requested.askedMs = nowMs;
-      const holder = requested.holders.shift()!;
-      requested.holders.push(holder);
-      const ids = again.get(requested.holders[0]!) ?? [];
-      ids.push(id);
-      again.set(requested.holders[0]!, ids);
-    }
-    for (const [process, ids] of again) this.#ask(ids, process);
+    for (const [id, askedMs] of this.#recent)
+      if (nowMs >= askedMs + this.#limits.retryMs && !this.#isHere(id)) this.#recent.delete(id);
+    for (const [process, peer] of this.#peers) this.#expire(process, peer, nowMs);
+    this.#askAll();
   }
 
-  #request(id: Id, process: number): boolean {
-    const requested = this.#requested.get(id);
-    if (requested !== undefined) {
-      if (!requested.holders.includes(process)) requested.holders.unshift(process);
-      return true;
+  #expire(process: number, { open, queued, answeredMs }: Peer, nowMs: number): void {
+    const { retryMs, giveUpMs } = this.#limits;
+    for (const [id, { firstMs, lastMs }] of open) {
+      const isSilent = nowMs >= Math.max(lastMs, answeredMs) + PATIENCE.silent * retryMs;
+      const isOverdue = isSilent || nowMs >= lastMs + PATIENCE.answering * retryMs;
+      if (!isOverdue || this.#isHere(id)) continue;
+      open.delete(id);
+      queued.set(id, firstMs);
+      if (nowMs < firstMs + giveUpMs) continue;
+      this.#remove(id, process);
+      this.#onAbandoned(id, process);
     }
-    if (this.#quotas.isFull(process)) return false;
-    const nowMs = this.#clock.now();
-    this.#quotas.add(process);
-    this.#requested.set(id, { by: process, sinceMs: nowMs, askedMs: nowMs, holders: [process] });
-    this.#askSoon(id, process);
-    return true;
+  }
+
+  #remove(id: Id, process: number): void {
+    const { queued, open } = this.#peers.get(process)!;
+    queued.delete(id);
+    open.delete(id);
+    if (queued.size + open.size === 0) this.#peers.delete(process);
+    const holders = this.#holders.get(id)!;
+    holders.delete(process);
+    if (holders.size > 0) return;
+    this.#holders.delete(id);
+    this.#recent.delete(id);
   }
 
   /** Together with everything else that is requested in this turn of the event loop. */
-  #askSoon(id: Id, process: number): void {
-    if (this.#fresh.size === 0)
-      this.#clock.soon(() => {
-        const fresh = [...this.#fresh];
-        this.#fresh.clear();
-        for (const [holder, ids] of fresh) this.#ask(ids, holder);
-      });
-    const ids = this.#fresh.get(process) ?? [];
-    ids.push(id);
-    this.#fresh.set(process, ids);
+  #askSoon(): void {
+    if (this.#isScheduled) return;
+    this.#isScheduled = true;
+    this.#clock.soon(() => {
+      this.#isScheduled = false;
+      this.#askAll();
+    });
   }
 
-  #ask(ids: readonly Id[], process: number): void {
-    for (let i = 0; i < ids.length; i += this.#limits.idsInRequest)
-      this.#outbox.post({ type: 'want', ids: ids.slice(i, i + this.#limits.idsInRequest) }, [process]);
+  #askAll(): void {
+    for (const [process, peer] of [...this.#peers]) {
+      const ids = this.#takeNext(peer);
+      if (ids.length === 0) continue;
+      this.#peers.delete(process);
+      this.#peers.set(process, peer);
+      this.#outbox.post({ type: 'want', ids }, [process]);
+    }
+  }
+
+  #takeNext({ queued, open }: Peer): Id[] {
+    const nowMs = this.#clock.now();
+    const ids: Id[] = [];
+    for (const [id, firstMs] of queued) {
+      if (open.size >= this.#limits.idsInRequest) break;
+      if (this.#recent.has(id)) continue;
+      queued.delete(id);
+      open.set(id, { firstMs: firstMs ?? nowMs, lastMs: nowMs });
+      this.#recent.set(id, nowMs);
+      ids.push(id);
+    }
+    return ids;
   }
 }

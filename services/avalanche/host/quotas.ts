@@ -17,6 +17,17 @@ export class Quotas {
     this.#taken.set(process, (this.#taken.get(process) ?? 0) + amount);
   }
 
+  /** Adds, unless the quota is full. @returns whether it did */
+  take(process: number, amount: number): boolean {
+    if (this.isFull(process)) return false;
+    this.add(process, amount);
+    return true;
+  }
+
+  clear(): void {
+    for (const [process, amount] of this.#taken) this.remove(process, amount);
+  }
+
   remove(process: number, amount = 1): void {
     this.add(process, -amount);
     if (this.isFull(process)) return;

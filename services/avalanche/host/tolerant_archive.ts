@@ -39,9 +39,9 @@ export class TolerantArchive {
     }
   }
 
-  async vertices(height: Height): Promise<readonly Vertex[]> {
+  async vertices(height: Height, bytesMax: number): Promise<readonly Vertex[]> {
     try {
-      return await this.#archive.vertices(height);
+      return await this.#archive.vertices(height, bytesMax);
     } catch (error) {
       return this.#without(error, []);
     }

@@ -39,8 +39,8 @@ function create() {
   };
   const peerRequests = new PeerRequests(
     outbox,
-    (id) => vertices.isWaiting(id),
-    (id) => vertices.abandon(id),
+    (id) => vertices.isArriving(id),
+    (id, process) => vertices.abandon(id, process),
   );
   const vertices: Vertices = new Vertices({
     archive: { putVertices: (all) => commits.add(all) },

@@ -3,16 +3,10 @@ import type { Refusal } from '../metrics.ts';
 import type { Archive } from '../storage/archive.ts';
 import type { Checks } from './checks.ts';
 import type { ContentCache } from './content_cache.ts';
-import { type Clock, type Environment, PRODUCTION } from './environment.ts';
+import { type Environment, PRODUCTION } from './environment.ts';
 import type { PeerRequests } from './peer_requests.ts';
-import { Quotas } from './quotas.ts';
-
-interface Waiting {
-  readonly vertex: Vertex;
-  readonly from: number;
-  /** Parents that are missing. */
-  readonly missing: Set<Id>;
-}
+import { Rations } from './rations.ts';
+import { type Arrival, WaitingVertices } from './waiting_vertices.ts';
 
 /** Options for a vertex that arrives through a relay, or at a relay. */
 interface Relayed {
@@ -29,7 +23,7 @@ export interface VerticesParts {
   readonly archive: Pick<Archive, 'putVertices'>;
   readonly cache: ContentCache;
   readonly checks: Pick<Checks, 'vertex'>;
-  readonly peerRequests: Pick<PeerRequests, 'request' | 'found' | 'isRequested'>;
+  readonly peerRequests: Pick<PeerRequests, 'request' | 'found' | 'isRequested' | 'isIdle'>;
   /** It is durable, and so are its parents. */
   readonly onDurable: (vertex: Vertex) => void;
   /** @param from the process that sent it */
@@ -38,11 +32,9 @@ export interface VerticesParts {
 
 /**
  * Takes vertices into this process: verifies their signatures, obtains their parents, makes them durable, and then gives them to the core. So the archive
- * never has a vertex without its parents, and the core gets vertices in the same order as after a restart, which matters because it prefers the first of
- * two rivals.
+ * never has a vertex without its parents.
  */
 export class Vertices {
-  readonly #clock: Clock;
   readonly #limits: Environment['limits'];
   readonly #parts: VerticesParts;
   /** On their way to the disk. */
@@ -51,24 +43,20 @@ export class Vertices {
   readonly #arriving = new Map<Id, Promise<void>>();
   /** Their signatures are being verified. */
   readonly #checking = new Map<Id, Promise<unknown>>();
-  readonly #waiting = new Map<Id, Waiting>();
-  readonly #waitingOf: Quotas;
-  /** By missing vertex: those that wait for it. */
-  readonly #children = new Map<Id, Set<Id>>();
+  readonly #waiting: WaitingVertices;
   /** Vertices that are too far ahead. The nodes ask for them later. */
   readonly #far = new Map<Id, Height>();
   /** Number of transactions since the last checkpoint, by issuer. */
   readonly #issued = new Map<NodeIndex, number>();
   /** Number of transactions that came on request, by process and issuer. */
-  readonly #asked = new Map<string, number>();
-  #askedSinceMs = 0;
+  readonly #requested: Rations<string>;
   #height: Height;
 
   /** @param height of the last checkpoint */
   constructor(parts: VerticesParts, height: Height = 0, { clock, limits } = PRODUCTION) {
-    this.#clock = clock;
     this.#limits = limits;
-    this.#waitingOf = new Quotas(limits.waitingTransactions);
+    this.#waiting = new WaitingVertices(parts.peerRequests, limits);
+    this.#requested = new Rations(limits.requestedTransactions, { clock, limits });
     this.#parts = parts;
     this.#height = height;
   }
@@ -78,9 +66,9 @@ export class Vertices {
     return this.#storing.has(id) || this.#parts.cache.hasVertex(id);
   }
 
-  /** Whether it is on its way to the disk. */
-  isStoring(id: Id): boolean {
-    return this.#storing.has(id);
+  /** Whether a call of `take` works on it. */
+  isArriving(id: Id): boolean {
+    return this.#arriving.has(id);
   }
 
   /** Whether it has arrived, and waits for its parents or for the check of its signatures. */
@@ -88,9 +76,14 @@ export class Vertices {
     return this.#checking.has(id) || this.#waiting.has(id);
   }
 
-  /** Whether it is too far ahead to be used now. */
-  isFar(id: Id): boolean {
-    return this.#far.has(id);
+  /**
+   * The core wants a vertex.
+   * @param process that should have it, or null
+   * @returns whether it need not be looked for: it is on its way, or too far ahead to be used now
+   */
+  expect(id: Id, process: number | null): boolean {
+    if (process !== null && this.#waiting.has(id)) this.#waiting.name(id, process);
+    return this.#storing.has(id) || this.isWaiting(id) || this.#far.has(id);
   }
 
   /**
@@ -110,67 +103,69 @@ export class Vertices {
   }
 
   async #take(vertex: Vertex, from: number, { holder = from, onValid }: Relayed): Promise<void> {
-    const { checks, cache, onRefused } = this.#parts;
+    const { cache, peerRequests, onRefused } = this.#parts;
     const { id, height, parents } = vertex;
-    const isKnown = () => this.has(id) || this.#waiting.has(id);
-    if (isKnown()) return;
+    const isKnown = () => this.has(id) || this.#waiting.hasWhole(id);
+    const isRequested = () => peerRequests.isRequested(id) || this.#waiting.has(id);
+    if (isKnown()) return peerRequests.found(id);
     if (height > this.#height + this.#limits.vertexHeights) return this.#leave(vertex);
     // Anybody can send an old vertex again, which must not count against its issuer.
-    if (height <= this.#height - this.#limits.vertexHeights && !this.#parts.peerRequests.isRequested(id)) return;
-    // Wait for parents that are being verified, so that they are not requested. Do not wait for their syncs: a chain shares one.
-    const checked = Promise.all([checks.vertex(vertex), ...parents.map((parent) => this.#checking.get(parent))]).then(
-      ([isValid]) => isValid,
-    );
-    this.#checking.set(id, checked);
-    const isValid = await checked;
+    if (height <= this.#height - this.#limits.vertexHeights && !isRequested()) return;
+    const isValid = await this.#check(vertex);
     this.#checking.delete(id);
     if (!isValid) return onRefused('signature', from);
     // Another copy was verified at the same time.
     if (isKnown()) return;
-    if (!this.#isWelcome(vertex, from)) return onRefused('overload', from);
+    const arrival = { vertex, holder, isRequested: isRequested() };
+    if (!this.#isWelcome(arrival)) return onRefused('overload', from);
     onValid?.();
-    const far = parents.filter((parent) => !this.has(parent));
+    const absent = [...(this.#waiting.missingOf(id) ?? parents)].filter((parent) => !this.has(parent));
+    const far = absent.filter((parent) => !this.#waiting.has(parent));
     const found = far.length === 0 ? [] : (await cache.find(far)).vertices.map((parent) => parent.id);
     if (isKnown()) return;
-    const missing = far.filter((parent) => !found.includes(parent) && !this.has(parent));
-    if (missing.length === 0) await this.store(vertex);
-    else if (!this.#wait({ vertex, from: holder, missing: new Set(missing) })) onRefused('overload', from);
+    // This makes room for the request of a parent.
+    peerRequests.found(id);
+    const missing = absent.filter((parent) => !found.includes(parent) && !this.has(parent));
+    if (missing.length === 0) await this.#storeAll([arrival, ...this.#waiting.release(id, from)]);
+    else if (!this.#waiting.add(arrival, missing)) onRefused('overload', from);
   }
 
-  /** Resolves when it and all that waited for it are durable. @throws when the disk has failed */
+  /** Stores a vertex of this process. Resolves when it is durable. @throws when the disk has failed */
   async store(vertex: Vertex): Promise<void> {
-    const written = [this.#write(vertex)];
-    const ids = [vertex.id];
-    // It grows while it is walked through. Recursion could be thousands of calls deep.
-    for (const id of ids)
-      for (const child of this.#childrenOf(id)) {
-        const { vertex, missing } = child;
-        missing.delete(id);
-        if (missing.size > 0) continue;
-        this.#forget(child);
-        written.push(this.#write(vertex));
-        ids.push(vertex.id);
-      }
-    await Promise.all(written);
+    await Promise.all([this.#write(vertex), this.#storeAll(this.#waiting.release(vertex.id))]);
   }
 
-  /** No process has it: gives up everything that waits for it. */
-  abandon(id: Id): void {
-    const ids = [id];
-    for (const lost of ids)
-      for (const child of this.#childrenOf(lost)) {
-        this.#forget(child);
-        this.#parts.onRefused('parent', child.from);
-        ids.push(child.vertex.id);
-      }
+  /** Gives up the vertices that wait for this one. @param holder only those of this process, which has not sent it */
+  abandon(id: Id, holder?: number): void {
+    for (const process of this.#waiting.abandon(id, holder)) this.#parts.onRefused('parent', process);
+  }
+
+  /** See `WaitingVertices.retry`. */
+  retry(): void {
+    this.#waiting.retry();
   }
 
   /** @param height of a checkpoint that the core knows */
   reached(height: Height): void {
     this.#height = Math.max(this.#height, height);
     this.#issued.clear();
-    this.#asked.clear();
+    this.#requested.renew();
     for (const [id, far] of this.#far) if (far <= this.#height + this.#limits.vertexHeights) this.#far.delete(id);
+  }
+
+  /** Waits for parents that are being verified, so that they are not requested, but not for their syncs: a chain shares one. */
+  #check(vertex: Vertex): Promise<boolean> {
+    const parents = vertex.parents.map((parent) => this.#checking.get(parent));
+    const checked = Promise.all([this.#parts.checks.vertex(vertex), ...parents]).then(([isValid]) => isValid);
+    this.#checking.set(vertex.id, checked);
+    return checked;
+  }
+
+  /** A requested vertex counts only now. Otherwise a descent could use up the ration each time before it stores anything. */
+  async #storeAll(arrivals: readonly Arrival[]): Promise<void> {
+    for (const { vertex, holder, isRequested } of arrivals)
+      if (isRequested) this.#requested.use(`${holder}/${vertex.issuer}`, vertex.transactions.length);
+    await Promise.all(arrivals.map(({ vertex }) => this.#write(vertex)));
   }
 
   async #write(vertex: Vertex): Promise<void> {
@@ -193,41 +188,9 @@ export class Vertices {
   }
 
   /** Whether the limits of its issuer, and of the process that sends it, leave room for it. */
-  #isWelcome({ id, issuer, transactions }: Vertex, from: number): boolean {
-    if (!this.#parts.peerRequests.isRequested(id))
-      return fits(this.#issued, issuer, transactions.length, this.#limits.issuedTransactions);
-    const nowMs = this.#clock.now();
-    if (nowMs > this.#askedSinceMs + this.#limits.renewMs) {
-      this.#asked.clear();
-      this.#askedSinceMs = nowMs;
-    }
-    return fits(this.#asked, `${from}/${issuer}`, transactions.length, this.#limits.requestedTransactions);
-  }
-
-  /** @returns whether there is room for it */
-  #wait(waiting: Waiting): boolean {
-    const { vertex, from, missing } = waiting;
-    const unknown = [...missing].filter((parent) => !this.#waiting.has(parent));
-    if (this.#waitingOf.isFull(from) || !this.#parts.peerRequests.request(unknown, from)) return false;
-    this.#waitingOf.add(from, vertex.transactions.length);
-    this.#waiting.set(vertex.id, waiting);
-    for (const parent of missing) {
-      const children = this.#children.get(parent) ?? new Set();
-      this.#children.set(parent, children.add(vertex.id));
-    }
-    return true;
-  }
-
-  /** Removes and returns those that wait for it. */
-  #childrenOf(id: Id): Waiting[] {
-    const children = [...(this.#children.get(id) ?? [])];
-    this.#children.delete(id);
-    return children.flatMap((child) => this.#waiting.get(child) ?? []);
-  }
-
-  #forget({ vertex, from }: Waiting): void {
-    this.#waiting.delete(vertex.id);
-    this.#waitingOf.remove(from, vertex.transactions.length);
+  #isWelcome({ vertex: { issuer, transactions }, holder, isRequested }: Arrival): boolean {
+    if (isRequested) return this.#requested.hasRoom(`${holder}/${issuer}`);
+    return fits(this.#issued, issuer, transactions.length, this.#limits.issuedTransactions);
   }
 }
 

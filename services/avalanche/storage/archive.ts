@@ -188,11 +188,15 @@ export class Archive {
     return found;
   }
 
-  /** The vertices of one height, in order of arrival. @throws ArchiveDamagedError */
-  async vertices(height: Height): Promise<Vertex[]> {
+  /** The vertices of one height, in order of arrival, until they have `bytesMax`. @throws ArchiveDamagedError */
+  async vertices(height: Height, bytesMax = Number.POSITIVE_INFINITY): Promise<Vertex[]> {
     const found: Vertex[] = [];
-    for await (const row of this.database.rows(heights('vertices', height, height + 1)))
+    let bytes = 0;
+    for await (const row of this.database.rows(heights('vertices', height, height + 1))) {
       found.push(readContent(this.database, row, decodeVertex));
+      bytes += row.value.length;
+      if (bytes >= bytesMax) break;
+    }
     return found;
   }
 
