@@ -1,0 +1,21 @@
+# yaml-language-server: $schema=../scenario.schema.json
+# Both halves go on taking transactions, so each builds a graph that the other lacks. The load continues while they exchange them.
+version: 2
+id: split-under-load
+title: "The network splits in half under full load, and is healed"
+system: avalanche
+nodes: 100
+host_nodes: 25
+
+load: { script: avalanche/transactions.ts, rate: 200/s, duration: 105s, deadline: 2s }
+settle: 10s
+
+objectives: { recovery: 30s }
+
+faults:
+  - { name: split, at: 6s, partition: [50%, 50%], heal_after: 60s }
+
+criteria:
+  - { alert: RecoveryTooSlow, expect: silent, outside: faults }
+  - { alert: AvalancheFinalityStalled, expect: firing, during: split }
+  - { alert: AvalanchePeersAway, expect: firing, during: split }
