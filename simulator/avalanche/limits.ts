@@ -53,6 +53,7 @@ const SMALL_HOST: SmallLimits<HostLimits> = {
   renewMs: [100, 500],
   waitingTransactions: [1, 2, 8],
   placeholders: [1, 4, 16],
+  deepVertices: [1, 2],
   farIds: [1, 2],
   cachedItems: [1, 8],
   cachedTransactions: [1, 4],

@@ -96,7 +96,7 @@ export const plantedAvalancheBugs: readonly Bug[] = [
     mistake: 'a host refuses the parents of waiting vertices when too many vertices wait',
     caughtBy: ['decision', 'finality', 'convergence'],
     seedsMax: 100,
-    variation: { host: { placeholders: 0 } },
+    variation: { host: { placeholders: 0, deepVertices: Number.POSITIVE_INFINITY } },
   },
   {
     name: 'snapshot-over-orphan',

@@ -12,7 +12,7 @@ const VERTICES_IN_ENVELOPE = 4;
 const PAUSE = 4;
 
 export interface AnswersParts {
-  readonly cache: Pick<ContentCache, 'find'>;
+  readonly cache: Pick<ContentCache, 'find' | 'ancestorsOf'>;
   readonly tolerantArchive: Pick<TolerantArchive, 'vertices'>;
   readonly certificates: Pick<Certificates, 'from'>;
   readonly outbox: Pick<Outbox, 'post'>;
@@ -38,6 +38,14 @@ export class Answers {
       const { vertices, reports } = await this.#parts.cache.find(asked);
       const ordered = vertices.toSorted((a, b) => asked.indexOf(a.id) - asked.indexOf(b.id));
       this.#send({ vertices: ordered, reports }, process, this.#limits.answerBytes);
+    });
+  }
+
+  ancestors(of: readonly Id[], process: number): Promise<void> {
+    const { cache, outbox } = this.#parts;
+    return this.#inTurn(process, async () => {
+      const ids = cache.ancestorsOf(of.slice(0, this.#limits.idsInRequest));
+      outbox.post({ type: 'ancestors', ids }, [process]);
     });
   }
 

@@ -11,12 +11,13 @@ const certificatesOf = (name: string) => {
 };
 
 /** Creates the `Certificates` of a process that has `known` in memory. Its requests to peers are recorded in a list. */
-function create(known: readonly Certificate[] = [], height = 0) {
+function create(known: readonly Certificate[] = [], height = 0, heightOfPeers = 0) {
   const asked: string[] = [];
   const delivered: string[] = [];
   const certificates = new Certificates(
     {
       tolerantArchive: { certificates: async () => [] },
+      heightOf: () => heightOfPeers,
       checks: { certificate: async () => true },
       outbox: { post: (envelope, to) => void asked.push(`${JSON.stringify(envelope)} ${to}`) },
       deliver: (all) => delivered.push(...all.map(({ checkpoint }) => checkpoint.id)),
@@ -94,4 +95,21 @@ test('of a network with many processes only the last few are kept in memory', as
   const { certificates } = create(certificatesOf('a').map(ofMany));
   expect((await certificates.from(14)).length).toBe(7);
   expect((await certificates.from(13)).length).toBe(0);
+});
+
+test('after an answer that had room for one certificate, the next is asked for at once', async () => {
+  const [first] = certificatesOf('a');
+  const { certificates, asked, question } = create([], 0, 20);
+  certificates.wanted(1, 2);
+  await certificates.take([first!], 2);
+  certificates.reached(first!);
+  expect(asked).toEqual([question(1, 2), question(2, 2)]);
+});
+
+test('another chain is compared at once, and up to the own height', async () => {
+  const { certificates, asked, question } = create([], 5);
+  certificates.wanted(6, 2);
+  certificates.wanted(1, 2);
+  await certificates.take(certificatesOf('b').slice(0, 2), 2);
+  expect(asked).toEqual([question(6, 2), question(1, 2), question(3, 2)]);
 });

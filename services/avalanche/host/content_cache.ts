@@ -12,8 +12,8 @@ const REPORT_HEIGHTS = 2;
 export class ContentCache {
   readonly #limits: Environment['limits'];
   readonly #archive: Pick<TolerantArchive, 'find'>;
-  /** Of the vertices that are not void yet. */
-  readonly #heights = new Map<Id, Height>();
+  /** The vertices that are not void yet, in the order in which they were stored. */
+  readonly #outlines = new Map<Id, Pick<Vertex, 'height' | 'parents'>>();
   /** The newest of these, oldest first. */
   readonly #vertices = new Map<Id, Vertex>();
   #transactions = 0;
@@ -31,12 +31,15 @@ export class ContentCache {
 
   /** Whether it is known to be durable, without a look at the archive. */
   hasVertex(id: Id): boolean {
-    return this.#heights.has(id);
+    return this.#outlines.has(id);
   }
 
   /** @param vertex is durable */
   keepVertex(vertex: Vertex): void {
-    forgetOldest(this.#heights.set(vertex.id, vertex.height), this.#limits.cachedItems);
+    forgetOldest(
+      this.#outlines.set(vertex.id, { height: vertex.height, parents: vertex.parents }),
+      this.#limits.cachedItems,
+    );
     if (this.#vertices.has(vertex.id)) return;
     this.#vertices.set(vertex.id, vertex);
     this.#transactions += vertex.transactions.length;
@@ -50,6 +53,14 @@ export class ContentCache {
 
   keepReport(report: Report): void {
     forgetOldest(this.#reports.set(report.id, report), this.#limits.cachedItems);
+  }
+
+  /** The ancestors of these vertices that are known without a look at the archive, parents first. */
+  ancestorsOf(ids: readonly Id[]): Id[] {
+    const parentsOf = (id: Id) => this.#outlines.get(id)?.parents ?? [];
+    const below = new Set(ids.flatMap(parentsOf));
+    for (const id of below) for (const parent of parentsOf(id)) below.add(parent);
+    return [...this.#outlines.keys()].filter((id) => below.has(id));
   }
 
   /** Only from memory. */
@@ -70,14 +81,14 @@ export class ContentCache {
     const found = await this.#archive.find(far);
     for (const { id } of found.vertices) expected.delete(id);
     // Their records are damaged, so they have to be taken from other processes again.
-    for (const id of expected) this.#heights.delete(id);
+    for (const id of expected) this.#outlines.delete(id);
     return { vertices: [...near.vertices, ...found.vertices], reports: [...near.reports, ...found.reports] };
   }
 
   /** Removes from memory what only earlier checkpoints needed. @param height of a checkpoint that the core knows */
   forget(height: Height): void {
     const lowest = height - this.#limits.vertexHeights;
-    for (const [id, ofVertex] of this.#heights) if (ofVertex < lowest) this.#heights.delete(id);
+    for (const [id, outline] of this.#outlines) if (outline.height < lowest) this.#outlines.delete(id);
     for (const vertex of this.#vertices.values()) if (vertex.height < lowest) this.#drop(vertex);
     for (const report of this.#reports.values())
       if (report.height < height - REPORT_HEIGHTS) this.#reports.delete(report.id);

@@ -230,6 +230,9 @@ export class Host {
         standing: core,
         deliver: parts.deliver,
         onRefused: parts.onMessageRefused,
+        onAncestors: (ids, process) => {
+          for (const id of peerRequests.takeAncestors(ids, process)) if (!vertices.has(id)) this.#fetch(id, process);
+        },
       },
       environment,
     );
@@ -394,12 +397,14 @@ export class Host {
     const near = this.#cache.recall(ids);
     if (near.vertices.length + near.reports.length > 0) this.#scheduler.deliver({ type: 'found', ...near });
     const process = this.#processOf(from);
-    for (const id of ids) {
-      if (this.#cache.has(id) || this.#vertices.expect(id, process)) continue;
-      if (!this.#peerRequests.isRequested(id)) this.#archiveReader.read(id, process);
-      // The process that was asked may be silent.
-      else if (process !== null) this.#peerRequests.request([id], process);
-    }
+    for (const id of ids) this.#fetch(id, process);
+  }
+
+  #fetch(id: Id, process: number | null): void {
+    if (this.#cache.has(id) || this.#vertices.expect(id, process)) return;
+    if (!this.#peerRequests.isRequested(id)) this.#archiveReader.read(id, process);
+    // The process that was asked may be silent.
+    else if (process !== null) this.#peerRequests.request([id], process);
   }
 
   /** Null for this process. */

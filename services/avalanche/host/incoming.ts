@@ -1,6 +1,6 @@
 import { MalformedError } from '../../../basics/binary.ts';
 import { heightOf } from '../core/statements.ts';
-import type { Message, NodeIndex, Report, Statement, Vertex } from '../core/types.ts';
+import type { Id, Message, NodeIndex, Report, Statement, Vertex } from '../core/types.ts';
 import type { NodeDecorators } from '../faults/avalanche_faults.ts';
 import type { MessageRefusal } from '../metrics.ts';
 import type { Seals } from '../relay/seals.ts';
@@ -52,6 +52,7 @@ export interface IncomingParts {
   readonly seals: Pick<Seals, 'keep'>;
   /** Only with `--faults`. */
   readonly deliver?: NodeDecorators['deliver'];
+  readonly onAncestors: (ids: readonly Id[], process: number) => void;
   readonly onRefused: (process: number, reason: MessageRefusal, problem?: string) => void;
   readonly onFailure: (error: Error) => void;
 }
@@ -153,6 +154,10 @@ export class Incoming {
         return delivery.spreader.count(process, envelope.vertex, envelope.votes);
       case 'want':
         return answers.content(envelope.ids, process);
+      case 'wantAncestors':
+        return answers.ancestors(envelope.ids, process);
+      case 'ancestors':
+        return this.#parts.onAncestors(envelope.ids, process);
       case 'found':
         await Promise.all([
           ...envelope.vertices.map((vertex) => vertices.take(vertex, process)),

@@ -31,6 +31,8 @@ export const HOST_LIMITS = {
   waitingTransactions: 8192,
   /** Further vertices from that process of which only ids are kept: see `WaitingVertices`. At least 1. */
   placeholders: 32_768,
+  /** When so many vertices from one process wait, it is asked for the ids of their ancestors. */
+  deepVertices: 8,
   /** Remembered ids of vertices that are too far ahead. */
   farIds: 20_000,
 

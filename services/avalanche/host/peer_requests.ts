@@ -5,6 +5,11 @@ import type { Outbox } from './outbox.ts';
 /** In units of `retryMs`: a process is asked again when it has sent nothing for so long, or only other things. */
 const PATIENCE = { silent: 2, answering: 8 };
 
+/** In the same units: no second process is asked for an id while the first keeps answering, but for so long at most. */
+const EXCLUSIVE_MAX = 4;
+/** In the same units: the pause between two questions to a process for ancestors. */
+const ANCESTORS_PAUSE = 4;
+
 /** What is wanted from one process. */
 interface Peer {
   /** Waiting for their turn, each with the time at which this process was first asked for it. */
@@ -28,8 +33,10 @@ export class PeerRequests {
   readonly #peers = new Map<number, Peer>();
   /** By id: the processes that it is wanted from. */
   readonly #holders = new Map<Id, Set<number>>();
-  /** Ids that were asked for within `retryMs`, with the time. No second process is asked meanwhile. */
-  readonly #recent = new Map<Id, number>();
+  /** Ids that were asked for lately. No second process is asked meanwhile. */
+  readonly #recent = new Map<Id, { readonly peer: Peer; readonly askedMs: number }>();
+  /** By process: the last question for ancestors. */
+  readonly #ancestorQuestions = new Map<number, { readonly askedMs: number; isOpen: boolean }>();
   #isScheduled = false;
 
   /**
@@ -72,6 +79,23 @@ export class PeerRequests {
     }
   }
 
+  /** Asks for the ids of a vertex's ancestors, so that they need not be found level by level. */
+  requestAncestors(id: Id, process: number): void {
+    const nowMs = this.#clock.now();
+    const last = this.#ancestorQuestions.get(process);
+    if (last !== undefined && nowMs < last.askedMs + ANCESTORS_PAUSE * this.#limits.retryMs) return;
+    this.#ancestorQuestions.set(process, { askedMs: nowMs, isOpen: true });
+    this.#outbox.post({ type: 'wantAncestors', ids: [id] }, [process]);
+  }
+
+  /** @returns the ids of an answer that are to be fetched: none if the process was not asked */
+  takeAncestors(ids: readonly Id[], process: number): readonly Id[] {
+    const question = this.#ancestorQuestions.get(process);
+    if (question?.isOpen !== true) return [];
+    question.isOpen = false;
+    return ids.slice(0, this.#limits.cachedItems);
+  }
+
   found(id: Id): void {
     for (const process of this.#holders.get(id) ?? []) {
       const peer = this.#peers.get(process)!;
@@ -84,8 +108,11 @@ export class PeerRequests {
   /** Asks again for what has not arrived. To be called regularly. */
   retry(): void {
     const nowMs = this.#clock.now();
-    for (const [id, askedMs] of this.#recent)
-      if (nowMs >= askedMs + this.#limits.retryMs && !this.#isHere(id)) this.#recent.delete(id);
+    const { retryMs } = this.#limits;
+    for (const [id, { peer, askedMs }] of this.#recent) {
+      const endMs = Math.min(Math.max(askedMs, peer.answeredMs) + retryMs, askedMs + EXCLUSIVE_MAX * retryMs);
+      if (nowMs >= endMs && !this.#isHere(id)) this.#recent.delete(id);
+    }
     for (const [process, peer] of this.#peers) this.#expire(process, peer, nowMs);
     this.#askAll();
   }
@@ -136,7 +163,10 @@ export class PeerRequests {
     }
   }
 
-  #takeNext({ queued, open }: Peer): Id[] {
+  #takeNext(peer: Peer): Id[] {
+    const { queued, open } = peer;
+    // A process pauses after each answer, so few large requests are faster than many small ones.
+    if (2 * open.size > this.#limits.idsInRequest) return [];
     const nowMs = this.#clock.now();
     const ids: Id[] = [];
     for (const [id, firstMs] of queued) {
@@ -144,7 +174,7 @@ export class PeerRequests {
       if (this.#recent.has(id)) continue;
       queued.delete(id);
       open.set(id, { firstMs: firstMs ?? nowMs, lastMs: nowMs });
-      this.#recent.set(id, nowMs);
+      this.#recent.set(id, { peer, askedMs: nowMs });
       ids.push(id);
     }
     return ids;

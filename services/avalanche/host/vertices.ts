@@ -6,7 +6,7 @@ import type { ContentCache } from './content_cache.ts';
 import { type Environment, PRODUCTION } from './environment.ts';
 import type { PeerRequests } from './peer_requests.ts';
 import { Rations } from './rations.ts';
-import { type Arrival, WaitingVertices } from './waiting_vertices.ts';
+import { type Arrival, type Requests, WaitingVertices } from './waiting_vertices.ts';
 
 /** Options for a vertex that arrives through a relay, or at a relay. */
 interface Relayed {
@@ -23,7 +23,7 @@ export interface VerticesParts {
   readonly archive: Pick<Archive, 'putVertices'>;
   readonly cache: ContentCache;
   readonly checks: Pick<Checks, 'vertex'>;
-  readonly peerRequests: Pick<PeerRequests, 'request' | 'found' | 'isRequested' | 'isIdle'>;
+  readonly peerRequests: Requests & Pick<PeerRequests, 'found'>;
   /** It is durable, and so are its parents. */
   readonly onDurable: (vertex: Vertex) => void;
   /** @param from the process that sent it */

@@ -5,6 +5,8 @@ import type { PeerRequests } from './peer_requests.ts';
 /** While requests to a process are open, only one call of `retry` in so many looks for more to ask it for. */
 const BUSY_RETRIES = 16;
 
+export type Requests = Pick<PeerRequests, 'request' | 'requestAncestors' | 'isRequested' | 'isIdle'>;
+
 export interface Arrival {
   readonly vertex: Vertex;
   /** The process that should have the vertex's ancestors. */
@@ -37,9 +39,12 @@ interface Share {
  * a requested vertex leaves a placeholder with the ids of its missing parents, and is fetched again when these are
  * stored. When there are too many placeholders, the oldest goes. The descent continues in both cases, so it always
  * reaches a vertex that can be stored, and the next descent is shorter.
+ *
+ * A descent takes a round trip for each level. So the holder is also asked for the ids of the ancestors, which are then
+ * fetched from the bottom up, many at once. It knows only the recent ones, so progress does not depend on that.
  */
 export class WaitingVertices {
-  readonly #requests: Pick<PeerRequests, 'request' | 'isRequested' | 'isIdle'>;
+  readonly #requests: Requests;
   readonly #limits: HostLimits;
   readonly #entries = new Map<Id, Entry>();
   /** By missing parent: the entries that wait for it. */
@@ -47,7 +52,7 @@ export class WaitingVertices {
   readonly #shares = new Map<number, Share>();
   #retries = 0;
 
-  constructor(requests: Pick<PeerRequests, 'request' | 'isRequested' | 'isIdle'>, limits: HostLimits) {
+  constructor(requests: Requests, limits: HostLimits) {
     this.#requests = requests;
     this.#limits = limits;
   }
@@ -82,6 +87,8 @@ export class WaitingVertices {
     } else share.placeholders.add(vertex.id);
     const unknown = missing.filter((parent) => !this.has(parent));
     this.#requests.request(unknown, holder);
+    const isDeep = share.whole.size + share.placeholders.size >= this.#limits.deepVertices;
+    if (isDeep && isRequested && unknown.length > 0) this.#requests.requestAncestors(vertex.id, holder);
     if (share.placeholders.size > placeholders) this.#remove(share.placeholders.values().next().value!);
     return true;
   }

@@ -56,6 +56,8 @@ export type Envelope =
   /** Vertices and reports that are missing. The answer may have only some of them. */
   | { readonly type: 'want'; readonly ids: readonly Id[] }
   | { readonly type: 'found'; readonly vertices: readonly Vertex[]; readonly reports: readonly Report[] }
+  /** Asks for the ids of the recent ancestors of these vertices. The answer has parents first. */
+  | { readonly type: 'wantAncestors' | 'ancestors'; readonly ids: readonly Id[] }
   /** From this height on. */
   | { readonly type: 'wantCertificates'; readonly height: Height }
   | { readonly type: 'certificates'; readonly certificates: readonly Certificate[] };
@@ -74,6 +76,8 @@ const TYPES: readonly Envelope['type'][] = [
   'vote',
   'votes',
   'backlog',
+  'wantAncestors',
+  'ancestors',
 ];
 const MESSAGE_TYPES: readonly Message['type'][] = ['query', 'votes', 'progress', 'ballots'];
 
@@ -94,6 +98,8 @@ function writeEnvelope(w: BinaryWriter, envelope: Envelope): void {
       writeMessage(w, envelope.message);
       break;
     case 'want':
+    case 'wantAncestors':
+    case 'ancestors':
       writeIds(w, envelope.ids);
       break;
     case 'found':
@@ -132,6 +138,8 @@ function readEnvelope(r: BinaryReader): Envelope {
     case 'messages':
       return { type, from: readNodes(r), message: readMessage(r) };
     case 'want':
+    case 'wantAncestors':
+    case 'ancestors':
       return { type, ids: readIds(r) };
     case 'found':
       return {
