@@ -208,7 +208,7 @@ const LAYERS: readonly Layer[] = [
   {
     files: 'simulator/avalanche/',
     may: [...CORE_BASICS, 'simulator/', 'services/avalanche/core/', 'services/avalanche/host/'],
-    mayTypes: ['services/avalanche/wire/envelope.ts', 'services/avalanche/storage/archive.ts'],
+    mayTypes: ['services/avalanche/wire/envelope.ts'],
     packages: /^$/,
     why: 'a simulated process is the core and the host, which is handed its clock, disk and network',
   },

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # Both halves go on taking transactions, so each builds a graph that the other lacks. The load continues while they exchange them.
+# The rate is the baseline of LT-001. It is at most half of what the machine serves, since the rest is needed to catch up.
 version: 2
 id: split-under-load
 title: "The network splits in half under full load, and is healed"
@@ -7,7 +8,7 @@ system: avalanche
 nodes: 100
 host_nodes: 25
 
-load: { script: avalanche/transactions.ts, rate: 200/s, duration: 105s, deadline: 2s }
+load: { script: avalanche/transactions.ts, rate: 100/s, of_peak_max: 50%, duration: 100s, deadline: 1s }
 settle: 10s
 
 objectives: { recovery: 30s }
@@ -19,3 +20,4 @@ criteria:
   - { alert: RecoveryTooSlow, expect: silent, outside: faults }
   - { alert: AvalancheFinalityStalled, expect: firing, during: split }
   - { alert: AvalanchePeersAway, expect: firing, during: split }
+  - { alert: AvalancheOverloaded, expect: silent, outside: faults }

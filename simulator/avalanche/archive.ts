@@ -8,20 +8,25 @@ import type {
   Id,
   Limits,
   Report,
+  Restored,
   Statement,
   Vertex,
 } from '../../services/avalanche/core/types.ts';
-import type { Remembered } from '../../services/avalanche/storage/archive.ts';
+
+/** Certificates in one answer to somebody who is behind. */
+const CERTIFICATES_MAX = 8;
 
 /** The data that one write makes durable. */
 export type Entry =
   | { readonly kind: 'vertices'; readonly vertices: readonly Vertex[] }
   | { readonly kind: 'reports'; readonly reports: readonly Report[] }
-  /** Statements that the node must still know after a restart, signed by this node or by another. */
-  | { readonly kind: 'statements'; readonly statements: readonly Statement[] }
+  /** A statement that the node must still know after a restart, signed by this node or by another. */
+  | { readonly kind: 'binding'; readonly statement: Statement }
   | { readonly kind: 'certificate'; readonly certificate: Certificate }
   | { readonly kind: 'evidence'; readonly evidence: Evidence }
-  | { readonly kind: 'snapshot'; readonly chain: ChainSnapshot };
+  | { readonly kind: 'snapshot'; readonly chain: ChainSnapshot }
+  /** No crash keeps one of these without the others. */
+  | { readonly kind: 'together'; readonly entries: readonly Entry[] };
 
 /** A node's durable state. It answers like the product's archive, but uses no files. */
 export class Archive {
@@ -48,8 +53,8 @@ export class Archive {
       case 'reports':
         for (const report of entry.reports) this.#reports.set(report.id, report);
         break;
-      case 'statements':
-        this.#binding.push(...entry.statements);
+      case 'binding':
+        this.#bind(entry.statement);
         break;
       case 'certificate':
         this.height = entry.certificate.checkpoint.height;
@@ -57,6 +62,9 @@ export class Archive {
         break;
       case 'evidence':
         this.provesFork ||= entry.evidence.type === 'certificates';
+        break;
+      case 'together':
+        for (const each of entry.entries) this.put(each);
         break;
       case 'snapshot':
         this.#chain = entry.chain;
@@ -66,8 +74,17 @@ export class Archive {
     }
   }
 
+  /** Deletes the reports up to a height, as the product's archive does after some hours. */
+  deleteReports(heightMax: Height): void {
+    for (const [id, { height }] of this.#reports) if (height <= heightMax) this.#reports.delete(id);
+  }
+
   get vertices(): Iterable<Vertex> {
     return this.#vertices.values();
+  }
+
+  has(vertex: Id): boolean {
+    return this.#vertices.has(vertex);
   }
 
   find(ids: readonly Id[]): { readonly vertices: Vertex[]; readonly reports: Report[] } {
@@ -77,7 +94,7 @@ export class Archive {
     };
   }
 
-  certificates(from: Height, max: number): Certificate[] {
+  certificates(from: Height, max = CERTIFICATES_MAX): Certificate[] {
     const found: Certificate[] = [];
     for (let height = from; found.length < max; height++) {
       const certificate = this.#certificates.get(height);
@@ -87,13 +104,22 @@ export class Archive {
     return found;
   }
 
-  restore(): Remembered {
+  restore(): Restored | null {
+    if (this.#chain === null && this.#vertices.size === 0 && this.#binding.length === 0) return null;
     const chain = this.#chain ?? BEGINNING;
     const settled = new Map(chain.settled);
     const stored = [...this.#vertices.values()];
     const open = stored.filter(
       ({ id, height }) => height > chain.height - this.#limits.vertexHeights && !settled.has(id),
     );
-    return { chain: this.#chain, vertices: open, statements: [...this.#binding] };
+    const ids = new Set(open.map(({ id }) => id));
+    const pastParents = open.flatMap(({ parents }) => parents.filter((id) => this.has(id) && !ids.has(id)));
+    return { chain, vertices: open, pastParents, statements: this.#binding };
+  }
+
+  #bind(statement: Statement): void {
+    if (statement.type === 'vertex') this.#vertices.set(statement.vertex.id, statement.vertex);
+    else this.#binding.push(statement);
+    if (statement.type === 'report') this.#reports.set(statement.report.id, statement.report);
   }
 }

@@ -41,10 +41,10 @@ export class Answers {
     });
   }
 
-  ancestors(of: readonly Id[], process: number): Promise<void> {
+  ancestors(vertex: Id, process: number): Promise<void> {
     const { cache, outbox } = this.#parts;
     return this.#inTurn(process, async () => {
-      const ids = cache.ancestorsOf(of.slice(0, this.#limits.idsInRequest));
+      const ids = cache.ancestorsOf(vertex);
       outbox.post({ type: 'ancestors', ids }, [process]);
     });
   }

@@ -55,10 +55,10 @@ export class ContentCache {
     forgetOldest(this.#reports.set(report.id, report), this.#limits.cachedItems);
   }
 
-  /** The ancestors of these vertices that are known without a look at the archive, parents first. */
-  ancestorsOf(ids: readonly Id[]): Id[] {
+  /** The ancestors of a vertex that are known without a look at the archive, parents first. */
+  ancestorsOf(vertex: Id): Id[] {
     const parentsOf = (id: Id) => this.#outlines.get(id)?.parents ?? [];
-    const below = new Set(ids.flatMap(parentsOf));
+    const below = new Set(parentsOf(vertex));
     for (const id of below) for (const parent of parentsOf(id)) below.add(parent);
     return [...this.#outlines.keys()].filter((id) => below.has(id));
   }

@@ -49,8 +49,6 @@ export interface Substitutes {
   readonly environment?: Environment;
   readonly digest?: Digest;
   readonly checks?: Checks;
-  /** See `Groups`. */
-  readonly directMax?: number;
   /** Is called in place of `Nodes.step`. */
   readonly step?: (input: Input) => Spoken;
 }
@@ -59,6 +57,7 @@ export interface HostParts extends NodesParts, Substitutes {
   readonly validators: Validators;
   /** See `Groups`. */
   readonly isGrid?: boolean;
+  readonly directMax?: number;
   readonly recovered: Recovered | null;
   readonly archive: Pick<Archive, Extract<keyof Archive, `put${string}`>>;
   readonly tolerantArchive: TolerantArchive;

@@ -155,7 +155,7 @@ export class Incoming {
       case 'want':
         return answers.content(envelope.ids, process);
       case 'wantAncestors':
-        return answers.ancestors(envelope.ids, process);
+        return answers.ancestors(envelope.vertex, process);
       case 'ancestors':
         return this.#parts.onAncestors(envelope.ids, process);
       case 'found':

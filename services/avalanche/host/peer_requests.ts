@@ -21,7 +21,7 @@ interface Peer {
 
 /**
  * Requests missing vertices and reports from the processes that should have them. Each process has its own queue, so a
- * silent one delays an id by `retryMs` at most. It is asked for more only as it answers, so answers do not fill its link.
+ * silent one delays an id only briefly. It is asked for more only as it answers, so answers do not fill its link.
  */
 export class PeerRequests {
   readonly #clock: Clock;
@@ -85,7 +85,7 @@ export class PeerRequests {
     const last = this.#ancestorQuestions.get(process);
     if (last !== undefined && nowMs < last.askedMs + ANCESTORS_PAUSE * this.#limits.retryMs) return;
     this.#ancestorQuestions.set(process, { askedMs: nowMs, isOpen: true });
-    this.#outbox.post({ type: 'wantAncestors', ids: [id] }, [process]);
+    this.#outbox.post({ type: 'wantAncestors', vertex: id }, [process]);
   }
 
   /** @returns the ids of an answer that are to be fetched: none if the process was not asked */

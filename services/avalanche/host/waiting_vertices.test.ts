@@ -117,7 +117,7 @@ test('a process is asked for more only as it answers', () => {
 test('a process names the ancestors of a vertex parents first, and is heard once for each question', () => {
   const cache = new ContentCache({ find: async () => ({ vertices: [], reports: [] }) });
   for (const each of [vertex('aside', TRANSACTIONS), ...chainOf(5).reverse()]) cache.keepVertex(each);
-  const ids = cache.ancestorsOf(['1']);
+  const ids = cache.ancestorsOf('1');
   const { requests } = create([], {});
   requests.requestAncestors('1', HONEST);
   const taken = [HOSTILE, HONEST, HONEST].map((process) => requests.takeAncestors(ids, process));

@@ -56,14 +56,15 @@ export type Envelope =
   /** Vertices and reports that are missing. The answer may have only some of them. */
   | { readonly type: 'want'; readonly ids: readonly Id[] }
   | { readonly type: 'found'; readonly vertices: readonly Vertex[]; readonly reports: readonly Report[] }
-  /** Asks for the ids of the recent ancestors of these vertices. The answer has parents first. */
-  | { readonly type: 'wantAncestors' | 'ancestors'; readonly ids: readonly Id[] }
+  /** Asks for the ids of the recent ancestors of a vertex. The answer has parents first. */
+  | { readonly type: 'wantAncestors'; readonly vertex: Id }
+  | { readonly type: 'ancestors'; readonly ids: readonly Id[] }
   /** From this height on. */
   | { readonly type: 'wantCertificates'; readonly height: Height }
   | { readonly type: 'certificates'; readonly certificates: readonly Certificate[] };
 
 /** The place of a type is its tag. */
-const TYPES: readonly Envelope['type'][] = [
+const TYPES: readonly Exclude<Envelope['type'], 'wantAncestors'>[] = [
   'statement',
   'messages',
   'want',
@@ -76,7 +77,6 @@ const TYPES: readonly Envelope['type'][] = [
   'vote',
   'votes',
   'backlog',
-  'wantAncestors',
   'ancestors',
 ];
 const MESSAGE_TYPES: readonly Message['type'][] = ['query', 'votes', 'progress', 'ballots'];
@@ -88,6 +88,11 @@ export const encodeEnvelope = encoder(writeEnvelope, 512);
 export const decodeEnvelope = decoder(readEnvelope);
 
 function writeEnvelope(w: BinaryWriter, envelope: Envelope): void {
+  // It travels as a `want` that names the vertex twice. A process of release 0.5 then sends the vertex, and sees no error.
+  if (envelope.type === 'wantAncestors') {
+    writeEnvelope(w, { type: 'want', ids: [envelope.vertex, envelope.vertex] });
+    return;
+  }
   w.u8(TYPES.indexOf(envelope.type));
   switch (envelope.type) {
     case 'statement':
@@ -98,7 +103,6 @@ function writeEnvelope(w: BinaryWriter, envelope: Envelope): void {
       writeMessage(w, envelope.message);
       break;
     case 'want':
-    case 'wantAncestors':
     case 'ancestors':
       writeIds(w, envelope.ids);
       break;
@@ -137,8 +141,10 @@ function readEnvelope(r: BinaryReader): Envelope {
       return { type, statement: readStatement(r) };
     case 'messages':
       return { type, from: readNodes(r), message: readMessage(r) };
-    case 'want':
-    case 'wantAncestors':
+    case 'want': {
+      const ids = readIds(r);
+      return ids.length === 2 && ids[0] === ids[1] ? { type: 'wantAncestors', vertex: ids[0]! } : { type, ids };
+    }
     case 'ancestors':
       return { type, ids: readIds(r) };
     case 'found':

@@ -1,3 +1,4 @@
+import type { Statement } from '../../../services/avalanche/core/types.ts';
 import type { HostParts } from '../../../services/avalanche/host/host.ts';
 import type { RecoveryParts } from '../../../services/avalanche/host/recovery.ts';
 import { TolerantArchive } from '../../../services/avalanche/host/tolerant_archive.ts';
@@ -27,7 +28,7 @@ export class Storage {
   readonly writer: HostParts['archive'] = {
     putVertices: (vertices) => this.write({ kind: 'vertices', vertices }),
     putReports: (reports) => this.write({ kind: 'reports', reports }),
-    putStatements: (statements) => this.write({ kind: 'statements', statements }),
+    putStatements: (statements) => this.write(bindings(statements)),
     putCertificate: (certificate) => this.write({ kind: 'certificate', certificate }),
     putEvidence: (evidence) => this.write({ kind: 'evidence', evidence }),
     putSnapshot: (chain) => this.write({ kind: 'snapshot', chain }),
@@ -36,10 +37,13 @@ export class Storage {
   readonly reader: TolerantArchive;
   /** A start takes no time. */
   readonly atStart: RecoveryParts['archive'] = {
-    restore: async () => this.#archive.restore(),
+    restore: async () => {
+      const { chain = null, vertices = [], statements = [] } = this.#archive.restore() ?? {};
+      return { chain, vertices: [...vertices], statements: [...statements] };
+    },
     find: async (ids) => this.#archive.find(ids),
     certificates: async (from, max) => this.#archive.certificates(from, max),
-    upgrade: async (statements) => this.#archive.put({ kind: 'statements', statements }),
+    upgrade: async (statements) => this.#archive.put(bindings(statements)),
   };
 
   constructor(archive: Archive, world: World<Letter>, number: NodeNumber, loop: EventLoop) {
@@ -87,4 +91,8 @@ export class Storage {
     this.#waiting = [];
     if (this.#writing.length > 0) this.#world.write(this.#number, FILE);
   }
+}
+
+function bindings(statements: readonly Statement[]): Entry {
+  return { kind: 'together', entries: statements.map((statement) => ({ kind: 'binding', statement })) };
 }

@@ -1,7 +1,6 @@
 import type { Entry } from '../../../../simulator/avalanche/archive.ts';
 import { simulatedDigest } from '../../../../simulator/avalanche/digest.ts';
 import { SIGNATURE } from '../../../../simulator/avalanche/node.ts';
-import { recover } from '../../../../simulator/avalanche/recovery.ts';
 import type { Spoken } from '../../core/byzantine/accomplices.ts';
 import type { Resolver } from '../../core/resolve.ts';
 import { isSigned, type SignedStatement, withSignature } from '../../core/statements.ts';
@@ -26,6 +25,7 @@ import type { Client, Network as Shared } from '../network.ts';
 import type { Requests } from '../requests.ts';
 import type { Disk } from './disk.ts';
 import { Incoming } from './incoming.ts';
+import { recover } from './recovery.ts';
 
 /** A process does not repeat a request within this time. */
 const ASK_AGAIN_US = 100_000;

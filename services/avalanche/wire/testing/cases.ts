@@ -60,6 +60,8 @@ export function allCases(): Case[] {
     { type: 'found', vertices: [samples.vertex()], reports: [samples.report(), samples.report()] },
     { type: 'wantCertificates', height: 12 },
     { type: 'backlog', ms: 640 },
+    { type: 'wantAncestors', vertex: samples.id() },
+    { type: 'ancestors', ids: [samples.id(), samples.id()] },
     { type: 'certificates', certificates: [samples.certificate(1), samples.certificate(2)] },
   ];
   return [
