@@ -74,11 +74,6 @@ export class Archive {
     }
   }
 
-  /** Deletes the reports up to a height, as the product's archive does after some hours. */
-  deleteReports(heightMax: Height): void {
-    for (const [id, { height }] of this.#reports) if (height <= heightMax) this.#reports.delete(id);
-  }
-
   get vertices(): Iterable<Vertex> {
     return this.#vertices.values();
   }

@@ -31,14 +31,16 @@ export class Answers {
     this.#parts = parts;
   }
 
-  /** Vertices are sent in the order of `ids`, so that a process can ask for parents first. */
-  content(ids: readonly Id[], process: number): Promise<void> {
-    return this.#inTurn(process, async () => {
-      const asked = [...new Set(ids.slice(0, this.#limits.idsInRequest))];
-      const { vertices, reports } = await this.#parts.cache.find(asked);
-      const ordered = vertices.toSorted((a, b) => asked.indexOf(a.id) - asked.indexOf(b.id));
-      this.#send({ vertices: ordered, reports }, process, this.#limits.answerBytes);
-    });
+  /** Vertices are sent in the order of `ids`, so that a process can ask for parents first. What does not fit follows after a pause. */
+  async content(ids: readonly Id[], process: number): Promise<void> {
+    let asked = [...new Set(ids.slice(0, this.#limits.idsInRequest))];
+    do {
+      await this.#inTurn(process, async () => {
+        const { vertices, reports } = await this.#parts.cache.find(asked);
+        const ordered = vertices.toSorted((a, b) => asked.indexOf(a.id) - asked.indexOf(b.id));
+        asked = this.#send({ vertices: ordered, reports }, process, this.#limits.answerBytes).unsent;
+      });
+    } while (asked.length > 0);
   }
 
   ancestors(vertex: Id, process: number): Promise<void> {
@@ -61,7 +63,8 @@ export class Answers {
         if (room <= 0 && certificates.length > 0) break;
         certificates.push(certificate);
         // A process that lacks several was away. It gets their content, too: otherwise it would have to request that level by level.
-        if (found.length > 1 && room > 0) room = this.#send(await this.#contentOf(certificate, room), process, room);
+        if (found.length > 1 && room > 0)
+          room = this.#send(await this.#contentOf(certificate, room), process, room).room;
       }
       if (certificates.length > 0) this.#parts.outbox.post({ type: 'certificates', certificates }, [process]);
     });
@@ -77,22 +80,25 @@ export class Answers {
     };
   }
 
-  /** @param bytesMax the last item that is sent may exceed it @returns the bytes that are left */
-  #send({ vertices, reports }: Content, process: number, bytesMax: number): number {
+  /** @param bytesMax the last item that is sent may exceed it */
+  #send({ vertices, reports }: Content, process: number, bytesMax: number): { room: number; unsent: Id[] } {
     const { outbox } = this.#parts;
     let room = bytesMax;
-    const fits = (bytes: number) => {
-      if (room <= 0) return false;
-      room -= bytes;
-      return true;
+    const unsent: Id[] = [];
+    const fits = (id: Id, bytes: number) => {
+      const hasRoom = room > 0;
+      if (hasRoom) room -= bytes;
+      else unsent.push(id);
+      return hasRoom;
     };
     // A hostile report can fill a frame.
     for (const report of reports)
-      if (fits(bytesOfReport(report))) outbox.post({ type: 'found', vertices: [], reports: [report] }, [process]);
-    const sent = vertices.filter((vertex) => fits(bytesOfVertex(vertex)));
+      if (fits(report.id, bytesOfReport(report)))
+        outbox.post({ type: 'found', vertices: [], reports: [report] }, [process]);
+    const sent = vertices.filter((vertex) => fits(vertex.id, bytesOfVertex(vertex)));
     for (let i = 0; i < sent.length; i += VERTICES_IN_ENVELOPE)
       outbox.post({ type: 'found', vertices: sent.slice(i, i + VERTICES_IN_ENVELOPE), reports: [] }, [process]);
-    return room;
+    return { room, unsent };
   }
 
   #inTurn(process: number, answer: () => Promise<void>): Promise<void> {
