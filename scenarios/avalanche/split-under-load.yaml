@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # Both halves go on taking transactions, so each builds a graph that the other lacks. The load continues while they exchange them.
-# The rate is the baseline of LT-001. It is at most half of what the machine serves, since the rest is needed to catch up.
+# The rate is the baseline of LT-001.
 version: 2
 id: split-under-load
 title: "The network splits in half under full load, and is healed"
@@ -8,7 +8,7 @@ system: avalanche
 nodes: 100
 host_nodes: 25
 
-load: { script: avalanche/transactions.ts, rate: 100/s, of_peak_max: 50%, duration: 100s, deadline: 1s }
+load: { script: avalanche/transactions.ts, rate: 100/s, duration: 100s, deadline: 1s }
 settle: 10s
 
 objectives: { recovery: 30s }
@@ -21,3 +21,7 @@ criteria:
   - { alert: AvalancheFinalityStalled, expect: firing, during: split }
   - { alert: AvalanchePeersAway, expect: firing, during: split }
   - { alert: AvalancheOverloaded, expect: silent, outside: faults }
+
+# Half of the capacity is left for catching up.
+ci:
+  load: { of_peak_max: 50% }
