@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # Both halves go on taking transactions, so each builds a graph that the other lacks. The load continues while they exchange them.
-# The rate is the baseline of LT-001.
+# The rate is the baseline of LT-001. Four processes and k6 fill two cores at that rate, even without a split.
 version: 2
 id: split-under-load
 title: "The network splits in half under full load, and is healed"
 system: avalanche
 nodes: 100
 host_nodes: 25
+cores: 4
 
 load: { script: avalanche/transactions.ts, rate: 100/s, duration: 100s, deadline: 1s }
 settle: 10s
@@ -24,4 +25,5 @@ criteria:
 
 # Half of the capacity is left for catching up.
 ci:
+  cores: 2
   load: { of_peak_max: 50% }
