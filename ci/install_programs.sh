@@ -16,6 +16,7 @@ command -v strace >/dev/null || missing="$missing strace"
 ls /usr/lib/postgresql/*/bin/postgres >/dev/null 2>&1 || missing="$missing postgresql"
 [ -x /usr/sbin/debootstrap ] || missing="$missing debootstrap"
 command -v ps >/dev/null || missing="$missing procps"
+command -v wget >/dev/null || missing="$missing wget"
 command -v patch >/dev/null || missing="$missing patch"
 # For examples/kafka. It brings Java.
 command -v mvn >/dev/null || missing="$missing maven"

@@ -24,12 +24,14 @@ const REDIS = '/usr/bin/redis-check-rdb';
 const [POSTGRES = ''] = globSync('/usr/lib/postgresql/*/bin/postgres').map((file) => dirname(dirname(file)));
 const MODULES = join(import.meta.dirname, '../../../node_modules');
 
-interface StandIn {
+export interface StandIn {
   /** The programs, each with its path in the image. They come with their libraries. */
   readonly programs: Readonly<Record<string, string>>;
   /** Folders of this machine, each with its path in the image. */
   readonly folders?: Readonly<Record<string, string>>;
   readonly files?: Readonly<Record<string, string>>;
+  /** Empty folders in which every user may write. */
+  readonly writable?: readonly string[];
   /** Instructions of a Dockerfile. */
   readonly changes: readonly string[];
 }
@@ -111,17 +113,7 @@ export class StandInImages {
   }
 
   make(): void {
-    for (const [name, standIn] of Object.entries(standIns())) {
-      const root = mkdtempSync(join(tmpdir(), 'gameday-image-'));
-      try {
-        fill(root, standIn);
-        const changes = [`ENV PATH=/usr/sbin:/usr/bin:/bin:${POSTGRES}/bin`, ...standIn.changes];
-        const words = [...changes.flatMap((change) => ['--change', change]), '-', `${this.#prefix}/${name}`];
-        execFileSync('sh', ['-c', 'tar -c . | docker import "$@"', 'sh', ...words], { cwd: root, env: process.env });
-      } finally {
-        rmSync(root, { recursive: true });
-      }
-    }
+    for (const [name, standIn] of Object.entries(standIns())) importStandIn(`${this.#prefix}/${name}`, standIn);
   }
 
   /** Makes a copy of the shop name these images in place of the official ones. */
@@ -138,10 +130,23 @@ export class StandInImages {
   }
 }
 
-function fill(root: string, { programs, folders, files }: StandIn): void {
+export function importStandIn(name: string, standIn: StandIn): void {
+  const root = mkdtempSync(join(tmpdir(), 'gameday-image-'));
+  try {
+    fill(root, standIn);
+    const changes = [`ENV PATH=/usr/sbin:/usr/bin:/bin:${POSTGRES}/bin`, ...standIn.changes];
+    const words = [...changes.flatMap((change) => ['--change', change]), '-', name];
+    execFileSync('sh', ['-c', 'tar -c . | docker import "$@"', 'sh', ...words], { cwd: root, env: process.env });
+  } finally {
+    rmSync(root, { recursive: true });
+  }
+}
+
+function fill(root: string, { programs, folders, files, writable = [] }: StandIn): void {
   const withShell = { ...programs, '/bin/sh': '/bin/sh' };
+  // For a static program, ldd fails and lists nothing.
   const libraries = Object.keys(withShell).flatMap(
-    (program) => execFileSync('ldd', [program], { encoding: 'utf8' }).match(/(?<=\s)\/\S+(?= \(0x)/g) ?? [],
+    (program) => spawnSync('ldd', [program], { encoding: 'utf8' }).stdout.match(/(?<=\s)\/\S+(?= \(0x)/g) ?? [],
   );
   const copied = { ...Object.fromEntries(libraries.map((path) => [path, path])), ...withShell, ...folders };
   for (const [from, to] of Object.entries(copied)) cpSync(from, join(root, to), { recursive: true, dereference: true });
@@ -153,7 +158,7 @@ function fill(root: string, { programs, folders, files }: StandIn): void {
     mkdirSync(dirname(join(root, path)), { recursive: true });
     writeFileSync(join(root, path), text, { mode: 0o755 });
   }
-  for (const path of ['.', 'tmp', 'var/lib/postgresql/data']) {
+  for (const path of ['.', 'tmp', 'var/lib/postgresql/data', ...writable]) {
     mkdirSync(join(root, path), { recursive: true });
     chmodSync(join(root, path), 0o777);
   }
