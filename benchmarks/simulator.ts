@@ -5,6 +5,7 @@ import { MODE_METRICS, measureModes } from './simulator/modes.ts';
 import { measurePrediction, PREDICTION_METRICS } from './simulator/prediction.ts';
 import { measurePublished, PUBLISHED_METRICS } from './simulator/published.ts';
 import { measureReal, REAL_METRICS } from './simulator/real.ts';
+import { measureRelays, RELAY_METRICS } from './simulator/relays.ts';
 import { measureSpeed, SPEED_METRICS } from './simulator/speed.ts';
 import { TARGETS } from './simulator/targets.ts';
 import { verdictsOf } from './targets.ts';
@@ -16,6 +17,7 @@ const PARTS: readonly Part<BenchContext>[] = [
   [PUBLISHED_METRICS, measurePublished],
   [REAL_METRICS, measureReal],
   [PREDICTION_METRICS, measurePrediction],
+  [RELAY_METRICS, measureRelays],
 ];
 
 export const simulator: Bench = {

@@ -5,10 +5,13 @@ import type { SystemManifest } from '../../api/system.ts';
 import type { BenchContext } from '../../orchestrator/model/benchmark.ts';
 import { systems } from '../../services/index.ts';
 import { obtain } from '../../tools/obtain.ts';
-import { createRegistry, startCluster } from '../cluster.ts';
+import { createRegistry, startCluster, startedWith } from '../cluster.ts';
 import { profiled } from '../kv/profile.ts';
 import { Programs } from '../kv/programs.ts';
 import { Network } from './network.ts';
+
+/** Dozens of processes start slowly on two cores. */
+const READY_TIMEOUT_MS = 180_000;
 
 const manifestOf = async (): Promise<SystemManifest> => (await systems.avalanche!()).default;
 
@@ -26,19 +29,35 @@ export async function sign({ directory, onProgress }: BenchContext, operations: 
   return text.trimEnd().split('\n');
 }
 
+export interface NetworkSetup {
+  readonly processes: number;
+  readonly hostNodes: number;
+  /** The nodes' `--direct-max`. */
+  readonly directMax?: number;
+  /** Another system with the same routes, in place of QR-Avalanche. */
+  readonly peer?: SystemManifest;
+}
+
 export async function onNetwork<T>(
   context: BenchContext,
-  { processes, hostNodes }: { readonly processes: number; readonly hostNodes: number },
+  { processes, hostNodes, directMax, peer }: NetworkSetup,
   bodies: readonly string[],
   measure: (network: Network) => Promise<T>,
 ): Promise<T> {
   const { root, signal, settings } = context;
   const nodes = processes * hostNodes;
-  const system = await manifestOf();
+  const variables = directMax === undefined ? undefined : { AVALANCHE_NODE_DIRECT_MAX: String(directMax) };
+  const system = peer ?? startedWith(await manifestOf(), [], variables);
   const registry = createRegistry(context);
   const programs = new Programs({ k6: (await obtain(['k6'], { signal })).get('k6')!.path, root, registry, signal });
   const manifest = settings.profile === undefined ? system : profiled(system, `${settings.profile}-${nodes}`);
-  const running = await startCluster(context, { registry, manifest, count: processes, hostNodes });
+  const running = await startCluster(context, {
+    registry,
+    manifest,
+    count: processes,
+    hostNodes,
+    readyTimeoutMs: READY_TIMEOUT_MS,
+  });
   try {
     return await measure(new Network(running, programs, bodies));
   } finally {

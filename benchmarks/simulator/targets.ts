@@ -1,6 +1,7 @@
 import type { Target } from '../targets.ts';
 import { MODE_METRICS } from './modes.ts';
 import { PREDICTION_METRICS } from './prediction.ts';
+import { RELAYED_METRICS } from './relays.ts';
 
 export const TARGETS: readonly Target[] = [
   { metric: 'messages_per_second', of: 'value', is: 'at least', bound: 10e6 },
@@ -10,7 +11,7 @@ export const TARGETS: readonly Target[] = [
     { metric, of: 'ratio', is: 'at least', bound: 0.95 },
     { metric, of: 'ratio', is: 'below', bound: 1.05 },
   ]),
-  ...PREDICTION_METRICS.flatMap((metric): Target[] => [
+  ...[...PREDICTION_METRICS, ...RELAYED_METRICS].flatMap((metric): Target[] => [
     { metric, of: 'ratio', is: 'at least', bound: 0.75 },
     { metric, of: 'ratio', is: 'below', bound: 1.25 },
   ]),

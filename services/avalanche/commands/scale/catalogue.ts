@@ -42,6 +42,10 @@ export const CATALOGUE: readonly Planned[] = [
       isComparison: network !== 'region',
     })),
   ),
+  ...SIZES.map((nodes) => ({
+    ...planned('target', nodes, `${nodes} slow CPU`, own(`target-${nodes}-slow-cpu`)),
+    isComparison: true,
+  })),
   planned('target', 1000, '1000 processes', own('target-1000-processes')),
   planned('target', 10_000, '10000 slower', own('target-10000-slower')),
   planned('target', 10_000, '10000 rate', own('target-10000-rate')),
