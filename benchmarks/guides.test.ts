@@ -28,7 +28,7 @@ test('a part is replaced between its marks, and nothing else', () => {
   expect(() => replacePart(guide, 'profile', 'new')).toThrow('begin profile');
 });
 
-test.each(['kv', 'counter', 'graph', 'avalanche'])('the page has a table for %s', (name) => {
+test.each(['kv', 'counter', 'graph', 'avalanche', 'cometbft'])('the page has a table for %s', (name) => {
   const guide = readFileSync(join(import.meta.dirname, '../docs/guides/performance.md'), 'utf8');
   expect(replacePart(guide, name, 'new')).not.toBe(guide);
 });

@@ -5,6 +5,7 @@ export const benches: BenchRegistry = {
   avalanche: async () => (await import('./avalanche.ts')).avalanche,
   bridge: async () => (await import('./bridge.ts')).bridge,
   check: async () => (await import('./check.ts')).check,
+  cometbft: async () => (await import('./cometbft.ts')).cometbft,
   commands: async () => (await import('./commands.ts')).commands,
   counter: async () => (await import('./counter.ts')).counter,
   gate: async () => (await import('./gate.ts')).gate,

@@ -29,9 +29,16 @@ const ADVICE: Readonly<Record<string, string>> = {
 /** Published figures of other systems. Their setups differ, and none has quantum-resistant signatures. */
 const PUBLISHED = [
   ['Avalanche', '2,000 in 20 cities', '3,400/s', '1.35 s (median)', 'Team Rocket et al., arXiv 1906.08936'],
-  ['CometBFT 0.37', '200 in one data centre', '400/s of 1 KB', '–', 'docs.cometbft.com, "CometBFT QA Results v0.37.x"'],
   ['HotStuff', 'up to 50, over a WAN', '1,800/s', '1 s', 'Danezis et al., arXiv 2105.11827'],
   ['HotStuff over Narwhal', 'up to 50, over a WAN', '170,000/s', '2.5 s', 'the same'],
+];
+
+/** Peak and p95 as docs/guides/performance.md has them. */
+const BESIDE_COMETBFT = [
+  ['QR-Avalanche, confirmed', '275/s', '133 ms'],
+  ['QR-Avalanche, final', '226/s', '923 ms'],
+  ['CometBFT 0.40, validators with ML-DSA-65', '261/s', '206 ms'],
+  ['CometBFT 0.40, validators with Ed25519', '285/s', '197 ms'],
 ];
 
 const count = (value: number) => formatValue(Math.round(value), 'none');
@@ -265,6 +272,8 @@ function peerBlocks(targets: readonly FinishedRun[]): Block[] {
   return [
     'The others were measured on real machines, one node on each, with classical signatures. The setups differ too much for a ranking.',
     { head: ['System', 'Nodes', 'Throughput', 'Latency', 'Source'], rows: [...own, ...PUBLISHED] },
+    'CometBFT (Tendermint) was measured beside real nodes by "gameday bench cometbft": four processes each on two busy cores, with the same signed transactions and with fsync.',
+    { head: ['System', 'Peak with 256 clients', 'p95 at 56/s'], rows: BESIDE_COMETBFT },
   ];
 }
 
