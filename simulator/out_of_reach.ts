@@ -46,10 +46,6 @@ export const OUT_OF_REACH: readonly OutOfReach[] = [
     },
   },
   {
-    reason: 'no plan has a network of one process',
-    lines: { 'avalanche/core/consensus.ts': ['new StakeSampler(others) : null', 'sampler === null ? []'] },
-  },
-  {
     reason: 'only the scaled mode of runs in virtual time calls it',
     lines: {
       'avalanche/core/agreement.ts': ['get lacking()'],

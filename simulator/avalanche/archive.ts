@@ -107,9 +107,7 @@ export class Archive {
     const open = stored.filter(
       ({ id, height }) => height > chain.height - this.#limits.vertexHeights && !settled.has(id),
     );
-    const ids = new Set(open.map(({ id }) => id));
-    const pastParents = open.flatMap(({ parents }) => parents.filter((id) => this.has(id) && !ids.has(id)));
-    return { chain, vertices: open, pastParents, statements: this.#binding };
+    return { chain, vertices: open, statements: this.#binding };
   }
 
   #bind(statement: Statement): void {

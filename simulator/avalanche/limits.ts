@@ -54,6 +54,7 @@ const SMALL_HOST: SmallLimits<HostLimits> = {
   waitingTransactions: [1, 2, 8],
   placeholders: [1, 4, 16],
   deepVertices: [1, 2],
+  ancientHeights: [8, 10],
   farIds: [1, 2],
   cachedItems: [1, 8],
   cachedTransactions: [1, 4],

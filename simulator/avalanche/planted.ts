@@ -1,5 +1,4 @@
 import type { Prng } from '../../basics/prng.ts';
-import { StakeSampler } from '../../services/avalanche/core/sampler.ts';
 import type { PlantedBug } from '../planted.ts';
 import { plantedBallotBugs } from './agreement/planted.ts';
 import {
@@ -9,6 +8,7 @@ import {
   VotesBeforeStoring,
   VotesOnGuests,
 } from './faulty_voters.ts';
+import { StakeSampler } from './polling/sampler.ts';
 import type { AvalancheVariation } from './types.ts';
 
 type Bug = PlantedBug<AvalancheVariation>;

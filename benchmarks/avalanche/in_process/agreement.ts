@@ -1,6 +1,6 @@
 /** Avalanche's sampled polls in a loop without messages: nodes ask each other which of two rivals they prefer, until all have accepted one. */
 import { Prng } from '../../../basics/prng.ts';
-import { StakeSampler } from '../../../services/avalanche/core/sampler.ts';
+import { StakeSampler } from '../../../simulator/avalanche/polling/sampler.ts';
 import { Snowflake } from '../../../simulator/avalanche/polling/snowflake.ts';
 
 /** The defaults of avalanchego, `snow/consensus/snowball/parameters.go`. */

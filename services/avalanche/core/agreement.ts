@@ -26,6 +26,15 @@ interface View {
   isSkipped: boolean;
 }
 
+/** The node that has a unit of stake. Units are counted from 0 through all nodes. */
+export function ownerOf(unit: number, stakes: readonly number[]): NodeIndex {
+  let left = unit;
+  return stakes.findIndex((stake) => {
+    left -= stake;
+    return left < 0;
+  });
+}
+
 /** Stake and leaders of the validators. */
 export class Electorate {
   readonly stakes: readonly number[];
@@ -54,11 +63,7 @@ export class Electorate {
 
   /** The leader: the owner of the unit of stake that height and view point to. It is known in advance, and splitting stake among many names does not help. */
   leaderOf(height: Height, view: number): NodeIndex {
-    let unit = hash64(`${height}/${view}`).lo % this.total;
-    return this.stakes.findIndex((stake) => {
-      unit -= stake;
-      return unit < 0;
-    });
+    return ownerOf(hash64(`${height}/${view}`).lo % this.total, this.stakes);
   }
 
   /** Whether these ballots finalize the checkpoint. Their signatures are valid. */

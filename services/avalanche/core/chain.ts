@@ -82,6 +82,11 @@ export class Chain {
     return this.#settled.has(vertex);
   }
 
+  /** The checkpoint that has settled a vertex. It is above the vertex's own height. */
+  settledAt(vertex: Id): Height | undefined {
+    return this.#settled.get(vertex);
+  }
+
   /** Spends the inputs of a transaction that is final. */
   spend({ id, account, sequences }: Spending): void {
     let base = this.#bases.get(account) ?? 0;

@@ -1,5 +1,5 @@
 import type { Prng } from '../../../basics/prng.ts';
-import { Electorate } from './agreement.ts';
+import { Electorate, ownerOf } from './agreement.ts';
 import { Candidates } from './candidates.ts';
 import { BEGINNING, type ChainView } from './chain.ts';
 import { Graph } from './graph.ts';
@@ -12,7 +12,6 @@ import { verticesOf } from './reports.ts';
 import { Resolver } from './resolve.ts';
 import { Round, type RoundParts } from './round.ts';
 import { consensusRules, type Rules } from './rules.ts';
-import { StakeSampler } from './sampler.ts';
 import { authorOf, heightOf, nodesOf, type SignedStatement } from './statements.ts';
 import type {
   Certificate,
@@ -60,8 +59,8 @@ export class Consensus implements ConsensusNode {
   readonly #chain: ChainView;
   readonly #candidates: Candidates;
   readonly #graph: Graph;
-  /** Samples the nodes of other cores by stake; null when none of them has stake. */
-  readonly #sampler: StakeSampler | null;
+  /** The stakes with 0 for the nodes of this core. */
+  readonly #elsewhere: Electorate;
   readonly #polls: Polls;
   readonly #queries: Queries;
   readonly #issuer: Issuer;
@@ -107,7 +106,7 @@ export class Consensus implements ConsensusNode {
     this.#graph = new Graph(limits, this.#voter, this.#candidates);
     const others = config.stakes.slice();
     for (const node of this.#nodes) others[node] = 0;
-    this.#sampler = others.some((stake) => stake > 0) ? new StakeSampler(others) : null;
+    this.#elsewhere = new Electorate(others, allRules);
     this.#polls = new Polls({
       config,
       candidates: this.#candidates,
@@ -124,7 +123,6 @@ export class Consensus implements ConsensusNode {
     for (const certificate of restored?.certificates ?? [])
       this.#recent.set(certificate.checkpoint.height, certificate);
     const outbox = new Outbox(this.#requests, 0);
-    for (const id of restored?.pastParents ?? []) this.#graph.pass(id);
     for (const vertex of restored?.vertices ?? []) this.#addVertex(vertex, vertex.issuer, outbox);
     this.#round = this.#nextRound(outbox);
     this.resumed = this.#resume(restored?.vertices ?? []);
@@ -281,9 +279,11 @@ export class Consensus implements ConsensusNode {
     for (const node of this.#others(1)) outbox.want(this.#graph.missing(), node);
   }
 
+  /** Draws nodes of other cores by stake. */
   #others(count: number): NodeIndex[] {
-    const sampler = this.#sampler;
-    return sampler === null ? [] : [...new Set(sampler.draw(Math.min(count, sampler.total), this.#random))];
+    const { stakes, total } = this.#elsewhere;
+    const draw = () => ownerOf(this.#random.integer(0, total), stakes);
+    return [...new Set(Array.from({ length: Math.min(count, total) }, draw))];
   }
 
   #onStatement(statement: Statement, outbox: Outbox): void {

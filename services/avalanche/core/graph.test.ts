@@ -49,7 +49,7 @@ test('a child of a void vertex does not wait for it, and keeps it known for as l
   graph.add(first);
   while (voter.chain.height < 14) settle();
   expect(ids(graph.add(vertex('2', [transaction('b', 'y', 0)], ['1'], 14)))).toEqual(['2']);
-  for (; graph.size > 0; settle()) expect(graph.find('1')).toBe('void');
+  for (; graph.size > 0; settle()) expect(graph.find('1')).toBe(0);
   settle();
   expect(graph.find('1')).toBeUndefined();
 });

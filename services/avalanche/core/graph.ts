@@ -3,13 +3,8 @@ import type { ChainView } from './chain.ts';
 import type { Height, Id, Limits, NodeIndex, Transaction, Vertex } from './types.ts';
 import type { Voter } from './voter/voter.ts';
 
-/** Vertices of one issuer that wait to be decided; an honest one has no more. Further ones are ignored until a report shows them. */
-export const VERTICES_OF_ISSUER_MAX = 512;
-/**
- * Maximum number of vertices per issuer that this node votes on. It exceeds `VERTICES_OF_ISSUER_MAX` because other
- * nodes may build on more vertices than this node would take by itself.
- */
-export const VERTICES_VOTED_MAX = 4 * VERTICES_OF_ISSUER_MAX;
+/** What is left of a vertex: its height or more, and the checkpoint since which that is remembered. */
+type Remains = Map<Id, { readonly height: Height; readonly since: Height }>;
 
 /** The vertices under way: those that are attached, parents first, and those that wait for their parents. */
 export class Graph {
@@ -23,8 +18,10 @@ export class Graph {
   readonly #guests = new Set<Id>();
   /** How many there are of each issuer. */
   readonly #issued = new Map<NodeIndex, number>();
-  /** Vertices that are known to be void or settled, by the height at which that was seen: as parents they block no vertex. */
-  readonly #void = new Map<Id, Height>();
+  /** Vertices that are known to be void: as parents they block no vertex. */
+  readonly #void: Remains = new Map();
+  /** Parents that were void or settled when their child was attached. They are remembered for as long as it lasts. */
+  readonly #pastParents: Remains = new Map();
   /** For a vertex that is not here: those that wait for it. */
   readonly #children = new Map<Id, Id[]>();
 
@@ -50,13 +47,8 @@ export class Graph {
   }
 
   /** What `Voter.advance` needs to know of a vertex. */
-  find(id: Id): Vertex | 'void' | undefined {
-    return this.get(id) ?? (this.#void.has(id) ? 'void' : undefined);
-  }
-
-  /** A vertex is settled or void, and need not come. */
-  pass(id: Id): void {
-    this.#void.set(id, this.#chain.height);
+  find(id: Id): Vertex | Height | undefined {
+    return this.get(id) ?? (this.#void.get(id) ?? this.#pastParents.get(id))?.height;
   }
 
   /** Whether nothing of it has come here. */
@@ -106,7 +98,7 @@ export class Graph {
       if (next === undefined) continue;
       if (this.#chain.isVoid(next)) {
         this.#waiting.delete(id);
-        this.#void.set(id, this.#chain.height);
+        this.#void.set(id, { height: next.height, since: this.#chain.height });
       } else if (this.#attach(next)) attached.push(next);
       else continue;
       ahead.push(...(this.#children.get(id) ?? []));
@@ -123,7 +115,8 @@ export class Graph {
    */
   settle(named: readonly Id[]): { readonly attached: Vertex[]; readonly orphans: Transaction[] } {
     const chain = this.#chain;
-    for (const [id, since] of this.#void) if (since <= chain.height - this.#limits.vertexHeights) this.#void.delete(id);
+    for (const remains of [this.#void, this.#pastParents])
+      for (const [id, { since }] of remains) if (since <= chain.height - this.#limits.vertexHeights) remains.delete(id);
     const shown = new Set(this.#guests.size > 0 ? named : []);
     // The set grows while it is walked through.
     for (const id of shown) for (const parent of this.#attached.get(id)?.parents ?? []) shown.add(parent);
@@ -134,7 +127,7 @@ export class Graph {
       if (chain.isSettled(id)) this.#attached.delete(id);
       else if (chain.isVoid(vertex)) {
         this.#attached.delete(id);
-        this.pass(id);
+        this.#void.set(id, { height: vertex.height, since: chain.height });
       } else {
         this.#count(vertex);
         if (this.#offer(vertex, shown.has(id)) && wasGuest) admitted.push(vertex);
@@ -179,8 +172,10 @@ export class Graph {
       else if (!children.includes(vertex.id)) children.push(vertex.id);
     }
     if (missing.length > 0 || this.#chain.isPremature(vertex)) return false;
-    // A parent that is gone must stay known for as long as this vertex lasts.
-    for (const parent of vertex.parents) if (!this.#attached.has(parent)) this.pass(parent);
+    for (const parent of vertex.parents) {
+      const height = this.#void.get(parent)?.height ?? this.#chain.settledAt(parent);
+      if (height !== undefined) this.#pastParents.set(parent, { height, since: this.#chain.height });
+    }
     this.#waiting.delete(vertex.id);
     this.#attached.set(vertex.id, vertex);
     this.#offer(vertex);

@@ -1,25 +1,16 @@
 import { assert } from '../../../basics/assert.ts';
-import { VERTICES_OF_ISSUER_MAX, VERTICES_VOTED_MAX } from './graph.ts';
-import {
-  type Limits,
-  PARENTS_MAX,
-  RECENT_HEIGHTS_MAX,
-  SEQUENCE_WINDOW,
-  TRANSACTIONS_MAX,
-  VERTEX_HEIGHTS_MAX,
-  VOTING_HEIGHTS_MAX,
-} from './types.ts';
+import { type Limits, PARENTS_MAX, SEQUENCE_WINDOW, TRANSACTIONS_MAX, VERTEX_HEIGHTS_MAX } from './types.ts';
 
 /** The limits of real processes. */
 export const LIMITS: Limits = {
-  votingHeights: VOTING_HEIGHTS_MAX,
+  votingHeights: 4,
   vertexHeights: VERTEX_HEIGHTS_MAX,
-  recentHeights: RECENT_HEIGHTS_MAX,
+  recentHeights: 8,
   sequenceWindow: SEQUENCE_WINDOW,
   parents: PARENTS_MAX,
   transactions: TRANSACTIONS_MAX,
-  verticesOfIssuer: VERTICES_OF_ISSUER_MAX,
-  verticesVoted: VERTICES_VOTED_MAX,
+  verticesOfIssuer: 512,
+  verticesVoted: 2048,
   record: 250_000,
   orphans: 4096,
   crowd: 4096,

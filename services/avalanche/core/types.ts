@@ -247,18 +247,19 @@ export interface Digest {
  * a run reaches each. Each is at least 1.
  */
 export interface Limits {
-  /** See `VOTING_HEIGHTS_MAX`. */
+  /** A vertex gets votes for so many checkpoints, so that what they accept is final before it is void. */
   readonly votingHeights: number;
   /** See `VERTEX_HEIGHTS_MAX`. At least `votingHeights` + 2. */
   readonly vertexHeights: number;
+  /** Certificates that are kept in memory. */
   readonly recentHeights: number;
   readonly sequenceWindow: number;
   /** In a vertex that this core issues. */
   readonly parents: number;
   readonly transactions: number;
-  /** See `VERTICES_OF_ISSUER_MAX`. */
+  /** Undecided vertices of one issuer; an honest one has no more. Further ones are ignored until a report shows them. */
   readonly verticesOfIssuer: number;
-  /** See `VERTICES_VOTED_MAX`. At least `verticesOfIssuer`. */
+  /** Vertices of one issuer that get votes. At least `verticesOfIssuer`: others may build on more than this node takes unasked. */
   readonly verticesVoted: number;
   /** Vertices and locked transactions in the voter's record. A report of them all must fit into a frame. */
   readonly record: number;
@@ -320,16 +321,12 @@ export interface Restored {
   readonly chain: ChainSnapshot;
   /** The vertices that were neither settled nor void at the stored snapshot, in order of arrival. */
   readonly vertices: readonly Vertex[];
-  /** The parents of `vertices` that were settled or void. They may be deleted by now, so no vertex waits for them. */
-  readonly pastParents?: readonly Id[];
   /**
    * The node's own statements, proposals, and the `basis` of its ballots, in their order, for heights from
    * `chain.height - VERTEX_HEIGHTS_MAX` on.
    */
   readonly statements: readonly Statement[];
-  /**
-   * Certificates of the last checkpoints, at most `RECENT_HEIGHTS_MAX`. Those of other nodes are compared with them.
-   */
+  /** Certificates of the last `recentHeights` checkpoints. Those of other nodes are compared with them. */
   readonly certificates?: readonly Certificate[];
 }
 
@@ -345,15 +342,11 @@ export interface ChainSnapshot {
   readonly contested: readonly Spending[];
 }
 
-/** Number of recent certificates that a node keeps in memory. */
-export const RECENT_HEIGHTS_MAX = 8;
 export const SEQUENCES_MAX = 8;
 export const PAYLOAD_BYTES_MAX = 1024;
 export const PARENTS_MAX = 5;
 export const TRANSACTIONS_MAX = 32;
 /** Sequences of an account that may be spent, from the first unspent one on. */
 export const SEQUENCE_WINDOW = 64;
-/** Nodes stop voting on a vertex this number of checkpoints after its `height`, so its transactions are final, or in another vertex, before it is void. */
-export const VOTING_HEIGHTS_MAX = 4;
 /** A vertex is void this number of checkpoints after its `height`: its transactions must be issued again. */
 export const VERTEX_HEIGHTS_MAX = 8;

@@ -158,7 +158,10 @@ export class Host {
       {
         cache,
         onFailure,
-        onFound: (content) => scheduler.deliver({ type: 'found', ...content }),
+        onFound: (content) => {
+          this.#vertices.renew(content.vertices).catch(onFailure);
+          scheduler.deliver({ type: 'found', ...content });
+        },
         onMissing: (id, process) => {
           // It may have arrived meanwhile.
           const isHere = cache.has(id) || this.#vertices.has(id) || this.#vertices.expect(id, process);
@@ -181,7 +184,14 @@ export class Host {
       if (reason === 'signature') this.incoming.ignore(from);
     };
     const vertices = new Vertices(
-      { archive: { putVertices: (all) => this.#putVertices(all) }, cache, checks, peerRequests, onDurable, onRefused },
+      {
+        archive: { putVertices: (all, floor) => this.#putVertices(all, floor) },
+        cache,
+        checks,
+        peerRequests,
+        onDurable,
+        onRefused,
+      },
       core.height,
       environment,
     );
@@ -317,8 +327,8 @@ export class Host {
   }
 
   /** The core hears of them at once, so that a vote waits for one sync and not for two. */
-  #putVertices(vertices: readonly Vertex[]): Promise<void> {
-    const written = this.#parts.archive.putVertices(vertices);
+  #putVertices(vertices: readonly Vertex[], floor?: Height): Promise<void> {
+    const written = this.#parts.archive.putVertices(vertices, floor);
     for (const vertex of vertices) this.#step({ type: 'storing', vertex });
     return written;
   }

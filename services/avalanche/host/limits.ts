@@ -33,6 +33,11 @@ export const HOST_LIMITS = {
   placeholders: 32_768,
   /** When so many vertices from one process wait, it is asked for the ids of their ancestors. */
   deepVertices: 8,
+  /**
+   * A vertex that is further behind is ancient: only a hostile node names one. It is taken without its ancestors, which may be
+   * deleted, and kept as if it were only this old, since a checkpoint may need it. At least `vertexHeights`.
+   */
+  ancientHeights: 64,
   /** Remembered ids of vertices that are too far ahead. */
   farIds: 20_000,
 

@@ -3,7 +3,7 @@ import { Prng } from '../../../basics/prng.ts';
 import { temporaryFolder } from '../../../basics/testing/folders.ts';
 import { Account } from '../client/account.ts';
 import { Consensus } from '../core/consensus.ts';
-import { digest, lockOn, transaction, vertex } from '../core/testing/content.ts';
+import { digest, lockOn } from '../core/testing/content.ts';
 import { Network } from '../core/testing/network.ts';
 import { Archive } from '../storage/archive.ts';
 import { memoryKey, placeOf } from '../storage/keys.ts';
@@ -32,23 +32,6 @@ test('a process goes on from its last checkpoint, however many there were since 
   expect(recovered!.chain.accounts).toHaveLength(200);
   expect(recovered!.snapshotHeight).toBe(0);
   await archive.close();
-});
-
-test('a vertex with a parent from before the snapshot does not wait for it after a start', async () => {
-  const chain = { height: 20, last: 'twenty', accounts: [], settled: [], contested: [] };
-  const vertices = [
-    vertex('voted on', [transaction('first', 'x', 0)], ['ancient'], 20),
-    vertex('later', [transaction('rival', 'x', 0)], [], 20),
-  ];
-  const archive = {
-    restore: async () => ({ chain, vertices, statements: [] }),
-    upgrade: async () => {},
-    certificates: async () => [],
-    find: async () => ({ vertices: [], reports: [] }),
-  };
-  const config = new Network(4).config(1);
-  const core = new Consensus(config, digest, new Prng(1), await recover({ archive, config, logger: { info() {} } }));
-  expect([core.isPreferred('first'), core.isPreferred('rival')]).toEqual([true, false]);
 });
 
 test.each(['1', '2'])('an archive of format %s gets the locks that it implies, once', async (format) => {

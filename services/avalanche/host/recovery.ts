@@ -32,16 +32,7 @@ export async function recover(
 ): Promise<Recovered | null> {
   const { chain, vertices, statements, choices } = await archive.restore();
   const begin = chain ?? BEGINNING;
-  // The archive never gets a vertex without its parents. It may have deleted these by now.
-  const ids = new Set(vertices.map(({ id }) => id));
-  const pastParents = vertices.flatMap(({ parents }) => parents.filter((parent) => !ids.has(parent)));
-  const observer = new Consensus(
-    config,
-    digest,
-    new Prng(0),
-    { chain: begin, vertices, pastParents, statements: [] },
-    rules,
-  );
+  const observer = new Consensus(config, digest, new Prng(0), { chain: begin, vertices, statements: [] }, rules);
   for (;;) {
     const certificates = await archive.certificates(observer.height + 1, CERTIFICATES_MAX);
     if (certificates.length === 0) break;
@@ -65,7 +56,6 @@ export async function recover(
   return {
     chain: observer.snapshot(),
     vertices,
-    pastParents,
     statements,
     snapshotHeight: begin.height,
     certificates: await archive.certificates(Math.max(1, height - recentHeights + 1), recentHeights),

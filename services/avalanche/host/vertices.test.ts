@@ -158,3 +158,14 @@ test('a void vertex is taken only on request', async () => {
   await Promise.all(['replayed', 'asked for'].map((id) => vertices.take(vertex(id), 1)));
   expect(written).toEqual(['asked for']);
 });
+
+test('an ancient vertex is taken without its ancestors, and written again when it is needed again', async () => {
+  const { vertices, peerRequests, written } = create();
+  const [ancient, old] = [vertex('ancient', 'deleted'), { ...vertex('old', 'missing'), height: 1 }];
+  vertices.reached(65);
+  peerRequests.request(['ancient', 'old'], 1);
+  for (const each of [ancient, old]) await vertices.take(each, 1);
+  expect(written).toEqual(['ancient']);
+  await vertices.renew([ancient, old]);
+  expect(written).toEqual(['ancient', 'ancient']);
+});

@@ -32,7 +32,7 @@ export interface VerticesParts {
 
 /**
  * Takes vertices into this process: verifies their signatures, obtains their parents, makes them durable, and then gives them to the core. So the archive
- * never has a vertex without its parents.
+ * has no vertex without its parents, unless it is ancient (`ancientHeights`).
  */
 export class Vertices {
   readonly #limits: Environment['limits'];
@@ -119,13 +119,15 @@ export class Vertices {
     const arrival = { vertex, holder, isRequested: isRequested() };
     if (!this.#isWelcome(arrival)) return onRefused('overload', from);
     onValid?.();
-    const absent = [...(this.#waiting.missingOf(id) ?? parents)].filter((parent) => !this.has(parent));
+    const needed = height < this.#floor ? [] : [...(this.#waiting.missingOf(id) ?? parents)];
+    const absent = needed.filter((parent) => !this.has(parent));
     const far = absent.filter((parent) => !this.#waiting.has(parent));
-    const found = far.length === 0 ? [] : (await cache.find(far)).vertices.map((parent) => parent.id);
+    const found = far.length === 0 ? [] : (await cache.find(far)).vertices;
+    if (found.length > 0) await this.renew(found);
     if (isKnown()) return;
     // This makes room for the request of a parent.
     peerRequests.found(id);
-    const missing = absent.filter((parent) => !found.includes(parent) && !this.has(parent));
+    const missing = absent.filter((parent) => !found.some((each) => each.id === parent) && !this.has(parent));
     if (missing.length === 0) await this.#storeAll([arrival, ...this.#waiting.release(id, from)]);
     else if (!this.#waiting.add(arrival, missing)) onRefused('overload', from);
   }
@@ -133,6 +135,12 @@ export class Vertices {
   /** Stores a vertex of this process. Resolves when it is durable. @throws when the disk has failed */
   async store(vertex: Vertex): Promise<void> {
     await Promise.all([this.#write(vertex), this.#storeAll(this.#waiting.release(vertex.id))]);
+  }
+
+  /** These stored vertices are needed again. Keeps the ancient ones from being deleted. @throws when the disk has failed */
+  async renew(stored: readonly Vertex[]): Promise<void> {
+    const ancient = stored.filter(({ height }) => height < this.#floor);
+    if (ancient.length > 0) await this.#parts.archive.putVertices(ancient, this.#floor);
   }
 
   /** Gives up the vertices that wait for this one. @param holder only those of this process, which has not sent it */
@@ -151,6 +159,11 @@ export class Vertices {
     this.#issued.clear();
     this.#requested.renew();
     for (const [id, far] of this.#far) if (far <= this.#height + this.#limits.vertexHeights) this.#far.delete(id);
+  }
+
+  /** Vertices below this height are ancient. */
+  get #floor(): Height {
+    return this.#height - this.#limits.ancientHeights;
   }
 
   /** Waits for parents that are being verified, so that they are not requested, but not for their syncs: a chain shares one. */
@@ -172,7 +185,7 @@ export class Vertices {
     const { archive, cache, peerRequests, onDurable } = this.#parts;
     this.#storing.add(vertex.id);
     peerRequests.found(vertex.id);
-    await archive.putVertices([vertex]);
+    await archive.putVertices([vertex], this.#floor);
     cache.keepVertex(vertex);
     this.#storing.delete(vertex.id);
     onDurable(vertex);

@@ -15,7 +15,7 @@ import { until } from '../../../basics/until.ts';
 import { lockOn } from '../core/testing/content.ts';
 import { type Statement, VERTEX_HEIGHTS_MAX } from '../core/types.ts';
 import { Archive, type ArchiveOptions } from './archive.ts';
-import { memoryKey } from './keys.ts';
+import { memoryKey, TABLES } from './keys.ts';
 import { type Datasync, logsIn } from './log_sync.ts';
 import { type Era, History } from './testing/history.ts';
 
@@ -215,6 +215,26 @@ test('what is old is deleted, but nothing that the next start needs', async () =
   // Vertices of an era are one height lower than its reports.
   await until(async () => (await found(0, 19)).join() === '0,0,20');
   expect(await found(20, 30)).toEqual([40, 40, 20]);
+});
+
+test('an ancient vertex that is needed now outlasts the deletion of its height, whether it is new or was stored', async () => {
+  const archive = await open({ retentionCheckpoints: 10, datasync: async () => {} });
+  const history = new History('5');
+  const eras = Array.from({ length: 21 }, () => history.next());
+  for (const era of eras) await put(archive, era);
+  const [stored, racing, unneeded] = eras[0]!.vertices;
+  const needed = [new History('hostile').next().vertices[0]!, stored!];
+  await archive.putVertices(needed, 20);
+  // This one is needed between the moments at which the deletion reads its key and deletes it.
+  const keys = archive.database.keys.bind(archive.database);
+  archive.database.keys = async (range, limit) => {
+    const found = await keys(range, limit);
+    if (range.gte[0] === TABLES.vertices) await archive.putVertices([racing!], 20);
+    return found;
+  };
+  await archive.putSnapshot(eras[20]!.chain);
+  await until(async () => (await archive.find([unneeded!.id])).vertices.length === 0);
+  expect((await archive.find([...needed, racing!].map(({ id }) => id))).vertices).toHaveLength(3);
 });
 
 test('vertices are written to blob files, which are removed with their checkpoints', async () => {

@@ -31,7 +31,7 @@ import { contentKey, heightIn, heightKey, heights, indexKey, memoryKey, readCont
 import { readContent, readRecord } from './records.ts';
 import { Retention } from './retention.ts';
 import { encodeSnapshot, readSnapshot } from './snapshot.ts';
-import { Writer } from './writer.ts';
+import { type Arrival, Writer } from './writer.ts';
 
 export interface ArchiveOptions extends DatabaseOptions {
   /** Final checkpoints whose vertices, reports, certificates, decisions and evidence are kept; all unless given. */
@@ -101,14 +101,18 @@ export class Archive {
     return this.#retention.kept;
   }
 
-  /** Stores vertices. Vertices that are already stored stay unchanged. */
-  putVertices(vertices: readonly Vertex[]): Promise<void> {
-    return this.#writer.add(
-      vertices.map((vertex) => {
-        const { id, height } = vertex;
-        return { table: 'vertices', id, height, bytes: encodeVertex(vertex) };
-      }),
-    );
+  /**
+   * Stores the vertices that are not there yet.
+   * @param floor a vertex below this height is kept as long as one of this height, unless it is stored and far from deletion
+   */
+  putVertices(vertices: readonly Vertex[], floor: Height = 0): Promise<void> {
+    const arrivals = vertices.map((vertex): Arrival => {
+      const arrival = { table: 'vertices', id: vertex.id, height: vertex.height, bytes: encodeVertex(vertex) } as const;
+      return vertex.height >= floor
+        ? arrival
+        : { ...arrival, height: floor, movesBelow: floor - this.#retention.checkpoints / 2 };
+    });
+    return this.#writer.add(arrivals);
   }
 
   /** Those that are there already are left as they are. */

@@ -116,8 +116,8 @@ class Check {
     const vertex = readContent(this.#reader, row, decodeVertex);
     const name = `vertex ${vertex.id}`;
     const parents = await this.#reader.get(vertex.parents.map(indexKey));
-    // Parents of older vertices may have been deleted. Honest nodes do not build on void vertices.
-    if (vertex.height >= this.#kept + VERTEX_HEIGHTS_MAX)
+    // Parents of older vertices may have been deleted. An ancient one is stored above its height, without parents.
+    if (vertex.height === heightIn(row.key) && vertex.height >= this.#kept + VERTEX_HEIGHTS_MAX)
       for (const [i, parent] of parents.entries())
         if (parent === null) this.#found(`${name}: its parent ${vertex.parents[i]} is missing`);
     if (!(await this.#signatures.vertex(vertex))) this.#found(`${name}: a signature is not valid`);

@@ -1,16 +1,7 @@
 import { type Height, VERTEX_HEIGHTS_MAX } from '../core/types.ts';
 import type { Database, KeyRange } from './database.ts';
 import { ArchiveDamagedError } from './errors.ts';
-import {
-  heightIn,
-  heights,
-  indexKey,
-  memoryKey,
-  readContentKey,
-  readNumber,
-  type TableName,
-  writeNumber,
-} from './keys.ts';
+import { heightIn, heights, memoryKey, readNumber, type TableName, writeNumber } from './keys.ts';
 import { readSnapshot } from './snapshot.ts';
 import type { Writer } from './writer.ts';
 
@@ -60,6 +51,10 @@ export class Retention {
   /** From this height on everything is kept. */
   get kept(): Height {
     return this.#kept;
+  }
+
+  get checkpoints(): number {
+    return this.#options.checkpoints;
   }
 
   get snapshotHeight(): Height {
@@ -115,10 +110,7 @@ export class Retention {
       if (keys === null) return this.#writer.apply([{ type: 'deleteRange', range: { gte: from, lt } }]);
       if (keys.length === 0) return;
       const next = Buffer.concat([keys.at(-1)!, Buffer.of(0)]);
-      await this.#writer.apply([
-        ...keys.map((key) => ({ type: 'delete' as const, key: indexKey(readContentKey(key).id) })),
-        { type: 'deleteRange', range: { gte: from, lt: next } },
-      ]);
+      await this.#writer.remove(keys, { gte: from, lt: next });
       from = next;
     }
   }

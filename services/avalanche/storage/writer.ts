@@ -1,7 +1,18 @@
 import type { Height, Id } from '../core/types.ts';
-import type { Database, Operation } from './database.ts';
+import type { Database, KeyRange, Operation } from './database.ts';
 import { GroupCommit } from './group_commit.ts';
-import { type ArrivalTable, contentKey, indexKey, memoryKey, placeOf, readNumber, writeNumber } from './keys.ts';
+import {
+  type ArrivalTable,
+  contentKey,
+  heightIn,
+  indexKey,
+  memoryKey,
+  type Place,
+  placeOf,
+  readContentKey,
+  readNumber,
+  writeNumber,
+} from './keys.ts';
 import { RecentIds } from './recent_ids.ts';
 
 /** A record whose order of arrival is kept. */
@@ -11,11 +22,15 @@ export interface Arrival {
   readonly id: Id | null;
   readonly height: Height;
   readonly bytes: Uint8Array;
+  /** If the record is stored below this height, it moves to `height`. */
+  readonly movesBelow?: Height;
 }
 
 interface Change {
   readonly arrivals: readonly Arrival[];
   readonly operations: readonly Operation[];
+  /** The keys of vertices or reports that `operations` delete. */
+  readonly removed?: readonly Uint8Array[];
 }
 
 /** All that is written to the archive passes here, in the order of the calls. Each promise resolves when its change is durable. */
@@ -49,6 +64,11 @@ export class Writer {
     return this.#commits.add({ arrivals: [], operations });
   }
 
+  /** Deletes a range of vertices or reports with their rows of the index. @param keys all that were in the range */
+  remove(keys: readonly Uint8Array[], range: KeyRange): Promise<void> {
+    return this.#commits.add({ arrivals: [], operations: [{ type: 'deleteRange', range }], removed: keys });
+  }
+
   /** Resolves when nothing waits any more. */
   idle(): Promise<void> {
     return this.#commits.idle();
@@ -57,35 +77,49 @@ export class Writer {
   async #write(changes: readonly Change[]): Promise<void> {
     const begunMs = performance.now();
     const placed = await this.#place(changes.flatMap(({ arrivals }) => arrivals));
-    const operations = [...placed, ...changes.flatMap((change) => change.operations)];
+    const unindexed = await this.#unindex(changes.flatMap(({ removed = [] }) => removed));
+    const operations = [...unindexed, ...placed, ...changes.flatMap((change) => change.operations)];
     // Records that are already stored are durable: an earlier commit wrote them.
     if (operations.length === 0) return;
     await this.#database.write(operations);
     this.#onCommit((performance.now() - begunMs) / 1000);
   }
 
+  /** A vertex that has moved since its key was read stays in the index. */
+  async #unindex(keys: readonly Uint8Array[]): Promise<Operation[]> {
+    const rows = keys.map((key) => indexKey(readContentKey(key).id));
+    // Damage in what is being deleted must not stop all writes.
+    const places = await this.#database.get(rows).catch(() => []);
+    const hasMoved = (i: number) => places[i] != null && heightIn(places[i]) > heightIn(keys[i]!);
+    return rows.filter((_, i) => !hasMoved(i)).map((key) => ({ type: 'delete', key }));
+  }
+
   /** Assigns a key to each record that is not stored yet, and returns the operations that write these records. */
   async #place(arrivals: readonly Arrival[]): Promise<Operation[]> {
-    const isStored = await this.#lookUp(arrivals);
+    const stored = await this.#lookUp(arrivals);
     const operations: Operation[] = [];
-    for (const { table, height, id, bytes } of arrivals) {
-      if (id !== null && isStored.has(id)) continue;
+    for (const { table, height, id, bytes, movesBelow = 0 } of arrivals) {
+      const earlier = stored.get(id);
+      if (earlier != null && heightIn(earlier) >= movesBelow) continue;
+      if (earlier != null) operations.push({ type: 'delete', key: contentKey(earlier, id!) });
       const place = placeOf(table, height, this.#arrival++);
       operations.push({ type: 'put', key: id === null ? place : contentKey(place, id), value: bytes });
       if (id === null) continue;
       operations.push({ type: 'put', key: indexKey(id), value: place });
       this.#recent.add(id, height);
       // It may come twice in one group.
-      isStored.add(id);
+      stored.set(id, place);
     }
     if (operations.length === 0) return [];
     return [...operations, { type: 'put', key: memoryKey('arrival'), value: writeNumber(this.#arrival) }];
   }
 
-  /** @returns the ids of those that are there */
-  async #lookUp(arrivals: readonly Arrival[]): Promise<Set<Id>> {
-    const ids = arrivals.flatMap(({ id, height }) => (id !== null && this.#recent.mayBeStored(id, height) ? id : []));
+  /** @returns the places of those that are there */
+  async #lookUp(arrivals: readonly Arrival[]): Promise<Map<Id | null, Place | null>> {
+    const ids = arrivals.flatMap(({ id, height, movesBelow }) =>
+      id !== null && (movesBelow !== undefined || this.#recent.mayBeStored(id, height)) ? id : [],
+    );
     const places = await this.#database.get(ids.map(indexKey));
-    return new Set(ids.filter((_, i) => places[i] !== null));
+    return new Map(ids.map((id, i) => [id, places[i]!]));
   }
 }

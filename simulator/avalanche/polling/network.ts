@@ -1,5 +1,5 @@
 import type { Prng } from '../../../basics/prng.ts';
-import { StakeSampler } from '../../../services/avalanche/core/sampler.ts';
+import { StakeSampler } from './sampler.ts';
 import { type Side, Snowflake, type SnowflakeParameters } from './snowflake.ts';
 
 /**

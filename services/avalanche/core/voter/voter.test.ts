@@ -170,6 +170,7 @@ test('only the next checkpoint, certified and complete, releases a lock', () => 
   expect(() => voter.advance({ checkpoint: stray, ballots }, reports, () => ofT)).toThrow('does not follow');
   expect(() => voter.advance({ checkpoint, ballots }, [report(2, ['t'])], () => ofT)).toThrow('other reports');
   expect(() => voter.advance({ checkpoint, ballots }, reports, () => undefined)).toThrow('missing');
+  expect(() => voter.advance({ checkpoint, ballots }, reports, () => ofT.height)).toThrow('missing');
   expect([voter.chain.height, voter.votesOn('r')]).toEqual([0, 1]);
   expect(voter.advance({ checkpoint, ballots }, reports, () => ofT).final).toEqual([T]);
   expect(voter.isLocked('R')).toBe(false);
@@ -184,6 +185,6 @@ test('void and settled vertices count for nothing in a checkpoint, whether or no
       ['r', 'gone', 'settled'].map((id) => ({ vertex: id, index: 0 })),
     ),
   ];
-  const known = new Map<string, Vertex | 'void'>().set('r', ofR).set('gone', 'void');
+  const known = new Map<string, Vertex | number>().set('r', ofR).set('gone', 0);
   expect(voter.advance(certify(voter, reports), reports, (id) => known.get(id)).final).toEqual([]);
 });

@@ -44,7 +44,7 @@ interface Entry extends Pick<Vertex, 'issuer' | 'height'> {
 
 /**
  * Gives every vote and every report of a process, and keeps the four duties of `../parameters.md` whatever it is asked.
- * It relies on two things: its statements are stored in order, and a start hands all stored ones back.
+ * It relies on true content, and on a disk that stores its statements in order and hands all of them back at a start.
  */
 export class Voter {
   readonly #parts: VoterParts;
@@ -161,13 +161,13 @@ export class Voter {
 
   /**
    * Applies the next checkpoint. This is the only way in which a lock goes.
-   * @param vertexOf returns undefined for a vertex that is missing
+   * @param vertexOf may return just the height of a vertex that is void, and undefined for one that is missing
    * @throws if the checkpoint is not certified, not the next one, or not complete; then nothing has changed
    */
   advance(
     certificate: Certificate,
     reports: readonly Report[],
-    vertexOf: (id: Id) => Vertex | 'void' | undefined,
+    vertexOf: (id: Id) => Vertex | Height | undefined,
   ): Resolution {
     const { config, electorate, resolver } = this.#parts;
     const { checkpoint } = certificate;
@@ -177,8 +177,9 @@ export class Voter {
     assert(reports.map(({ id }) => id).join() === checkpoint.reports.join(), 'the checkpoint has other reports');
     const resolution = resolver.resolve(checkpoint.id, reports, chain, config.stakes, (id) => {
       if (chain.isSettled(id)) return undefined;
-      const vertex = vertexOf(id) ?? fail(`the checkpoint shows vertex ${id}, which is missing`);
-      return vertex === 'void' || chain.isVoid(vertex) ? undefined : vertex;
+      const vertex = vertexOf(id) ?? Number.POSITIVE_INFINITY;
+      if (typeof vertex !== 'number') return chain.isVoid(vertex) ? undefined : vertex;
+      return chain.isVoid({ height: vertex }) ? undefined : fail(`the checkpoint shows vertex ${id}, which is missing`);
     });
     chain.advance(checkpoint.id, resolution);
     this.#release();
