@@ -391,7 +391,7 @@ export class Host {
     const statements = this.#statements;
     let signed: SignedStatement;
     try {
-      signed = await (about.isLie ? statements.sign(statement) : statements.publish(statement, about.basis));
+      signed = await (about.isLie ? statements.lie(statement) : statements.publish(statement, about.basis));
     } catch (error) {
       return onFailure(error as Error);
     }

@@ -39,7 +39,7 @@ export class Statements {
     based.catch(() => {});
     // A node repeats what it has stated.
     if (isSigned(statement)) return statement;
-    const signed = await this.sign(statement);
+    const signed = await this.#sign(statement);
     if (signed.type === 'vertex') await storeVertex(signed.vertex);
     else {
       const kept = signed.type === 'report' ? archive.putReports([signed.report]) : undefined;
@@ -58,8 +58,14 @@ export class Statements {
     await this.#parts.archive.putStatements([first, ...others].map((ballot) => ({ type: 'ballot', ballot })));
   }
 
-  /** Without storing it. */
-  async sign(statement: SignedStatement): Promise<SignedStatement> {
+  /** Signs a statement that does not bind this process. A checkpoint may name such a report, and a start then needs it. */
+  async lie(statement: SignedStatement): Promise<SignedStatement> {
+    const signed = await this.#sign(statement);
+    if (signed.type === 'report') await this.#parts.archive.putReports([signed.report]);
+    return signed;
+  }
+
+  async #sign(statement: SignedStatement): Promise<SignedStatement> {
     const signature = await this.#parts.keysOf(authorOf(statement)).sign(contentOf(statement).id);
     this.#parts.onSigned(statement.type);
     return withSignature(statement, signature);
