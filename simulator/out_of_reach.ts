@@ -27,6 +27,7 @@ export const OUT_OF_REACH: readonly OutOfReach[] = [
     reason: 'it guards against a faulty caller or a forged checkpoint, which the exhaustive search and unit tests have',
     lines: {
       'avalanche/core/voter/ballots.ts': ['record(ballot, view) : null', 'leader === undefined ||', 'config) : []'],
+      'avalanche/core/voter/voter.ts': ['?? Number.POSITIVE_INFINITY', 'chain.isVoid(vertex) ? undefined', ': fail('],
       'avalanche/core/voter/proposals.ts': ['report?.id !== id', 'place > 0 &&'],
     },
   },
@@ -52,6 +53,10 @@ export const OUT_OF_REACH: readonly OutOfReach[] = [
       'avalanche/core/resolve.ts': ['of this.#last.resolution.final'],
       'avalanche/core/round.ts': ['idlePeriod(): IdlePeriod'],
     },
+  },
+  {
+    reason: 'only an archive of format 1 leads there',
+    lines: { 'avalanche/core/voter/input_locks.ts': ['this.#holders.delete(earlier)'] },
   },
   {
     reason: 'only a planted bug gets there',

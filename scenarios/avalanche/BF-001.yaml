@@ -75,9 +75,19 @@ ci:
   load: { rate: 5/s, of_peak_max: 50%, duration: 130s }
   objectives: { acceptance_p95: 2s, finality_p95: 7.5s }
   faults:
-    - { name: polls-10-nodes, at: 16s, heal_after: 23s, objectives: { acceptance_p95: 2x + 250ms, finality_p95: 2x + 1s } }
+    - {
+        name: polls-10-nodes,
+        at: 16s,
+        heal_after: 23s,
+        objectives: { acceptance_p95: 2x + 250ms, finality_p95: 2x + 1s },
+      }
     - { name: checkpoints-10-nodes, at: 16s, heal_after: 23s }
-    - { name: polls-20-nodes, at: 40s, heal_after: 23s, objectives: { acceptance_p95: 3x + 500ms, finality_p95: 2x + 1s } }
+    - {
+        name: polls-20-nodes,
+        at: 40s,
+        heal_after: 23s,
+        objectives: { acceptance_p95: 3x + 500ms, finality_p95: 2x + 1s },
+      }
     - { name: checkpoints-20-nodes, at: 40s, heal_after: 23s }
     - { name: polls-30-nodes, at: 64s, heal_after: 23s, objectives: { acceptance_p95: none, finality_p95: 2x + 1s } }
     - { name: checkpoints-30-nodes, at: 64s, heal_after: 23s }

@@ -69,7 +69,13 @@ ci:
   load: { rate: 5/s, of_peak_max: 50%, duration: 220s, segment: 110s }
   objectives: { acceptance_p95: 2s, finality_p95: 7.5s }
   faults:
-    - { name: kills, at: 25s, count: 1, heal_after: 25s, objectives: { acceptance_p95: 3x + 2s, finality_p95: 2x + 3s } }
+    - {
+        name: kills,
+        at: 25s,
+        count: 1,
+        heal_after: 25s,
+        objectives: { acceptance_p95: 3x + 2s, finality_p95: 2x + 3s },
+      }
     - { name: rejects, at: 70s, count: 1, heal_after: 25s, objectives: { acceptance_p95: none, finality_p95: 2x + 3s } }
     - { name: withholds, at: 70s, count: 1, heal_after: 25s }
     - { name: pauses, at: 120s, count: 1, heal_after: 25s }

@@ -72,6 +72,8 @@ export class Consensus implements ConsensusNode {
   readonly #ahead = new Map<Height, Certificate>();
   /** The last height whose content was missing when its certificate was there. */
   #sought: Height = 0;
+  /** The tick at which the last requested report came. What it shows is asked for at the next one. */
+  #foundTick = -1;
   /** Statements for the next height, by author, from nodes that have already reached that height. */
   #early = new Map<NodeIndex, Statement[]>();
   /** This core's statements from before the last start, for this height and later ones. */
@@ -201,6 +203,7 @@ export class Consensus implements ConsensusNode {
       case 'found':
         for (const vertex of input.vertices) this.#onVertex(vertex, outbox);
         for (const report of input.reports) if (this.#requests.take(report.id) !== null) this.#round.found(report);
+        if (input.reports.length > 0) this.#foundTick = this.#tick;
         this.#advance(outbox);
         break;
       case 'certificates':
@@ -257,7 +260,8 @@ export class Consensus implements ConsensusNode {
     this.#issuer.tick(this.#tick, outbox);
     if (!this.#isForked) this.#round.tick(this.#tick, outbox);
     if (this.#tick % this.#config.repeatTicks === 0) this.#repeat(outbox);
-    if (this.#tick % Math.ceil(this.#config.repeatTicks / ASKED_AGAIN) === 0) this.#ask(outbox);
+    const isDue = this.#tick % Math.ceil(this.#config.repeatTicks / ASKED_AGAIN) === 0;
+    if (isDue || this.#foundTick === this.#tick - 1) this.#ask(outbox);
     this.#advance(outbox);
   }
 
