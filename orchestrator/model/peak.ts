@@ -16,6 +16,8 @@ export interface PeakStep {
   readonly planned: number;
   readonly succeeded: number;
   readonly failed: number;
+  /** Stale reads and duplicate writes, if there were any. */
+  readonly wrongAnswers?: number;
   /** The time from the first operation to the last response. */
   readonly seconds: number;
   /** The machine's speed during the step. */

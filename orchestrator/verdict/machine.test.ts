@@ -132,6 +132,9 @@ test('an alert on a total is excused by the time before it fired, and not by the
   const total = declaring('progress', { stays: 'a count' });
   expect(machineReason(STARVED, total, { ...fired, from: 62_000, to: 99_000 }, [])).not.toBeNull();
   expect(machineReason(STARVED, total, { ...fired, from: 30_000 }, [])).toBeNull();
+  const quiet = Array.from({ length: 40 }, (_, i) => [60_000 + i * 1000, 0] as const);
+  const calmed = { ...STARVED, others: [...STARVED.others, ...quiet] };
+  expect(machineReason(calmed, { ...total, forMs: 5000 }, { ...fired, to: 99_000 }, [])).toBeNull();
 });
 
 test.each([

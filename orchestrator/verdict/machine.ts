@@ -61,8 +61,8 @@ export function machineReason(
 ): string | null {
   if (machine === undefined || firing.peak === null) return null;
   const dependence = speedDependence(rule);
-  // An alert on a total fires to the end of the run, whatever the machine does after its cause.
-  const isTotal = dependence === 'progress' && rule.annotations.stays !== undefined;
+  // An alert on a total fires to the end of the run, whatever the machine does after its cause. One on a gauge has a `for`.
+  const isTotal = dependence === 'progress' && rule.annotations.stays !== undefined && rule.forMs === 0;
   const span = { from: firing.from - rule.forMs - rule.spanMs, to: isTotal ? firing.from : firing.to };
   if (dependence === 'latency') return machineCause(machine, span, firing.peak);
   return starvationOf(dependence, machine, span, faults);

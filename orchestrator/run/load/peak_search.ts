@@ -68,7 +68,9 @@ export async function runStep(context: LoadContext, ratePerSecond: number, segme
       );
     const { all, failed } = operationsOf(summary);
     const seconds = Math.max(STEP_SECONDS, all / totalOf(summary, 'operations', 'rate'));
-    return { ratePerSecond, planned: plannedOperations(input), succeeded: all - failed, failed, seconds };
+    const wrongAnswers = totalOf(summary, 'stale_reads') + totalOf(summary, 'duplicate_writes');
+    const step = { ratePerSecond, planned: plannedOperations(input), succeeded: all - failed, failed, seconds };
+    return wrongAnswers === 0 ? step : { ...step, wrongAnswers };
   } finally {
     await rm(directory, { recursive: true, force: true });
   }

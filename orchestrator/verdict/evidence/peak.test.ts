@@ -10,6 +10,10 @@ const metrics = { operations_succeeded: { count: 120 } };
 test.each<[Given, unknown[]]>([
   [{ record }, []],
   [
+    { record: { capacity: { step: { ratePerSecond: 40, wrongAnswers: 1 } } } },
+    [expect.stringContaining('duplicate writes at 40/s')],
+  ],
+  [
     { record, metrics: { iterations: { count: 110 } } },
     ['k6 could not offer 20/s: it started 110 of 120 operations; give it a core of its own with `own_core`'],
   ],

@@ -17,6 +17,15 @@ const SPEED_MIN = 0.6;
 
 export function peakFindings({ scenario, peak, capacity, load }: RunRecord, { summary }: Load): Finding[] {
   const { ofPeak, durationMs, hasOwnCore } = scenario.load;
+  const steps = capacity === undefined ? (peak?.steps ?? []) : [capacity.step];
+  const wrong = steps.find(({ wrongAnswers }) => wrongAnswers !== undefined);
+  // If the load had wrong answers too, the criteria say whether they are allowed.
+  if (wrong !== undefined && totalOf(summary, 'stale_reads') + totalOf(summary, 'duplicate_writes') === 0)
+    return [
+      missing(
+        `there were stale reads or duplicate writes at ${rate(wrong.ratePerSecond)} before the load, where no rule judges; run a load at that rate`,
+      ),
+    ];
   if (capacity !== undefined) return [shown(capacityText(capacity, scenario.load.ratePerSecond))];
   if (ofPeak === undefined) return [];
   if (peak === undefined)

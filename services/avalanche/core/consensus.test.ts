@@ -330,3 +330,10 @@ test('what is built on a void vertex comes first after a start, too, as that ver
   network.tell({ type: 'vertex', vertex: vertex('later', [transaction('rival', 'x', 0)], [], 20) }, [0]);
   expect(['first', 'rival'].map((id) => network.nodes[0]!.isPreferred(id))).toEqual([true, false]);
 });
+
+test('the parents of a void vertex are not asked for', () => {
+  const network = new Network(4);
+  network.restart(0, { height: 20, last: 'twenty', accounts: [], settled: [], contested: [] });
+  const statement = { type: 'vertex', vertex: vertex('void', [transaction('old', 'y', 0)], ['older']) } as const;
+  expect(network.nodes[0]!.step({ type: 'statement', statement }).wanted).toEqual([]);
+});

@@ -334,7 +334,7 @@ export class Consensus implements ConsensusNode {
     const isFar = vertex.height > this.#chain.height + this.#limits.vertexHeights;
     if (isFar || this.#graph.get(vertex.id) !== undefined || this.#chain.isSettled(vertex.id)) return;
     this.#attached(this.#graph.add(vertex), outbox);
-    if (this.#graph.isAttached(vertex.id)) return;
+    if (this.#graph.isKnown(vertex.id)) return;
     const missing = vertex.parents.filter((id) => this.#graph.isMissing(id));
     outbox.want(missing, from);
   }

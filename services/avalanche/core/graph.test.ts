@@ -72,6 +72,6 @@ test('a guest that a checkpoint shows is voted on beyond the limit of its issuer
 
 test('a transaction that is too far ahead waits for the checkpoint that this node has not seen yet', () => {
   graph.add(vertex('ahead', [transaction('b', 'x', 64)]));
-  expect(graph.isAttached('ahead')).toBe(false);
+  expect(graph.isKnown('ahead')).toBe(false);
   expect(ids(settle(first).attached)).toEqual(['ahead']);
 });

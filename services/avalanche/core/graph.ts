@@ -41,11 +41,6 @@ export class Graph {
     return this.#attached.get(id) ?? this.#waiting.get(id);
   }
 
-  /** Whether it is here with all that is below it. */
-  isAttached(id: Id): boolean {
-    return this.#attached.has(id);
-  }
-
   /** What `Voter.advance` needs to know of a vertex. */
   find(id: Id): Vertex | Height | undefined {
     return this.get(id) ?? (this.#void.get(id) ?? this.#pastParents.get(id))?.height;

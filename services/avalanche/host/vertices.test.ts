@@ -168,4 +168,9 @@ test('an ancient vertex is taken without its ancestors, and written again when i
   expect(written).toEqual(['ancient']);
   await vertices.renew([ancient, old]);
   expect(written).toEqual(['ancient', 'ancient']);
+  vertices.reached(66);
+  expect(vertices.expect('old', 2)).toBe(false);
+  peerRequests.request(['old'], 2);
+  await vertices.take(old, 2);
+  expect(written.at(-1)).toBe('old');
 });

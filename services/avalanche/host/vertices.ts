@@ -128,7 +128,9 @@ export class Vertices {
     // This makes room for the request of a parent.
     peerRequests.found(id);
     const missing = absent.filter((parent) => !found.some((each) => each.id === parent) && !this.has(parent));
-    if (missing.length === 0) await this.#storeAll([arrival, ...this.#waiting.release(id, from)]);
+    // It may have become ancient meanwhile.
+    if (missing.length === 0 || height < this.#floor)
+      await this.#storeAll([arrival, ...this.#waiting.release(id, from)]);
     else if (!this.#waiting.add(arrival, missing)) onRefused('overload', from);
   }
 
@@ -156,6 +158,7 @@ export class Vertices {
   /** @param height of a checkpoint that the core knows */
   reached(height: Height): void {
     this.#height = Math.max(this.#height, height);
+    this.#waiting.dropBelow(this.#floor);
     this.#issued.clear();
     this.#requested.renew();
     for (const [id, far] of this.#far) if (far <= this.#height + this.#limits.vertexHeights) this.#far.delete(id);

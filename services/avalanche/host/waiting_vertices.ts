@@ -1,4 +1,4 @@
-import type { Id, Vertex } from '../core/types.ts';
+import type { Height, Id, Vertex } from '../core/types.ts';
 import type { HostLimits } from './limits.ts';
 import type { PeerRequests } from './peer_requests.ts';
 
@@ -15,6 +15,7 @@ export interface Arrival {
 }
 
 interface Entry {
+  readonly height: Height;
   readonly holder: number;
   /** Null for a placeholder. */
   readonly arrival: Arrival | null;
@@ -78,7 +79,12 @@ export class WaitingVertices {
     const isWhole = share.transactions < waitingTransactions;
     if (!isWhole && (!isRequested || placeholders === 0)) return false;
     this.#remove(vertex.id);
-    this.#entries.set(vertex.id, { holder, arrival: isWhole ? arrival : null, missing: new Set(missing) });
+    this.#entries.set(vertex.id, {
+      holder,
+      height: vertex.height,
+      arrival: isWhole ? arrival : null,
+      missing: new Set(missing),
+    });
     for (const parent of missing)
       this.#children.set(parent, (this.#children.get(parent) ?? new Set<Id>()).add(vertex.id));
     if (isWhole) {
@@ -141,6 +147,11 @@ export class WaitingVertices {
       this.#remove(each);
     }
     return holders;
+  }
+
+  /** Drops the entries below a height. They need no parents any more, and are taken at once if they are requested again. */
+  dropBelow(height: Height): void {
+    for (const [id, entry] of this.#entries) if (entry.height < height) this.#remove(id);
   }
 
   /** Requests what a limit has left out, or a silent holder has not sent. To be called regularly. */
