@@ -1,4 +1,4 @@
-import type { Prng } from '../../basics/prng.ts';
+import { Prng } from '../../basics/prng.ts';
 import { DELTA_LIMITS } from '../../services/counter/core/author.ts';
 import { UNHASHED_MAX } from '../../services/counter/core/replica.ts';
 import { drawLimits } from '../limits.ts';
@@ -13,11 +13,12 @@ const COUNTERS_MAX = 12;
 /** Operations with the top digit, in the seeds that have any. Two of them take a total beyond 2^53. */
 const LARGE_ADDS = 16;
 const REUSES = 8;
+const RETIREMENTS = 16;
 /** What a NATS server takes by default, and the least that holds any one operation. */
 const MESSAGE_BYTES = { usual: 1024 * 1024, least: 210 };
 
 export function generateCounterPlan(seed: number): CounterPlan {
-  return generateStarPlan(seed, {
+  const plan: CounterPlan = generateStarPlan(seed, {
     name: 'counter',
     spanUs: SPAN_US,
     faultsMax: 7,
@@ -25,6 +26,26 @@ export function generateCounterPlan(seed: number): CounterPlan {
     operations: generateOperations,
     fault: generateFault,
   });
+  const random = new Prng(seed).fork('churn');
+  return plan.setup.durability === 'stream' && random.integer(0, 4) === 0 ? withChurn(plan, random) : plan;
+}
+
+/** Nodes are retired again and again, while copies of their messages come later than the server remembers their ids. */
+function withChurn(plan: CounterPlan, random: Prng): CounterPlan {
+  const retirements = Array.from({ length: RETIREMENTS }, (): Fault<CounterAction> => {
+    const node: Target = { role: 'follower', nth: random.integer(0, 60) };
+    return {
+      kind: 'act',
+      atUs: START_US + random.integer(0, SPAN_US),
+      forUs: 5 * MS,
+      action: { type: 'retire', node },
+    };
+  });
+  return {
+    ...plan,
+    setup: { ...plan.setup, snapshotMessages: 1, duplicateWindowUs: 100 * MS, resendUs: 50 * MS, straggling: 0.5 },
+    faults: [...plan.faults, ...retirements].sort((a, b) => a.atUs - b.atUs),
+  };
 }
 
 function generateSetup(random: Prng): CounterSetup {

@@ -50,7 +50,9 @@ function firing(file: string, input: readonly object[]): string {
   writeFileSync(testFile, stringify(test));
   const { stdout, stderr, status } = spawnSync(promtool, ['test', 'rules', testFile], { encoding: 'utf8' });
   expect(status).toBe(1);
-  return (stdout + stderr).replaceAll(file, 'FILE').replaceAll(/\s*(drill|dashboard_url|runbook_url)="[^"]*",?/g, '');
+  return (stdout + stderr)
+    .replaceAll(file, 'FILE')
+    .replaceAll(/\s*(drill|depends_on_speed|dashboard_url|runbook_url)="[^"]*",?/g, '');
 }
 
 test('promtool takes it, and an alert fires there as the original does, with an objective that a run would export', async () => {
