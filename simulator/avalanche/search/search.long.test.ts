@@ -12,7 +12,7 @@ const search = (spaces: readonly string[], bug: string | null) =>
 
 test.each([
   ['votes-on-guests', 'guests', expect.stringMatching(/votes|reports/)],
-  ['guest-after-start', 'reversal', expect.stringMatching(/votes|reports/)],
+  ['guest-after-start', 'guests', expect.stringMatching(/votes|reports/)],
   ['lock-not-prolonged', 'reversal', expect.stringMatching(/votes|reports/)],
   ['voted-before-certificate', 'inputs', expect.stringMatching(/votes|reports/)],
   ['parents-not-restored', 'parents', 'reports'],

@@ -164,7 +164,8 @@ export class VoterSpace implements Space<State, Move> {
         violated('reports', `the voter reports twice for checkpoint ${report.height}`);
       for (const vote of this.#given(state)) this.#checkReport(state, vote, report, false);
     }
-    state.disk.push(statement);
+    // A voter that forgets would write the same lock after every start, and the search would never end.
+    if (!state.disk.includes(statement)) state.disk.push(statement);
   }
 
   #ask(state: State): void {
