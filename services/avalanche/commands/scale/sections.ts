@@ -35,10 +35,10 @@ const PUBLISHED = [
 
 /** Peak and p95 as docs/guides/performance.md has them. */
 const BESIDE_COMETBFT = [
-  ['QR-Avalanche, confirmed', '275/s', '133 ms'],
-  ['QR-Avalanche, final', '226/s', '923 ms'],
-  ['CometBFT 0.40, validators with ML-DSA-65', '261/s', '206 ms'],
-  ['CometBFT 0.40, validators with Ed25519', '285/s', '197 ms'],
+  ['QR-Avalanche, confirmed', '337/s', '81 ms'],
+  ['QR-Avalanche, final', '257/s', '734 ms'],
+  ['CometBFT 0.40, validators with ML-DSA-65', '255/s', '139 ms'],
+  ['CometBFT 0.40, validators with Ed25519', '366/s', '109 ms'],
 ];
 
 const count = (value: number) => formatValue(Math.round(value), 'none');
