@@ -272,7 +272,7 @@ function peerBlocks(targets: readonly FinishedRun[]): Block[] {
   return [
     'The others were measured on real machines, one node on each, with classical signatures. The setups differ too much for a ranking.',
     { head: ['System', 'Nodes', 'Throughput', 'Latency', 'Source'], rows: [...own, ...PUBLISHED] },
-    'CometBFT (Tendermint) was measured beside real nodes by "gameday bench cometbft": four processes each on two busy cores, with the same signed transactions and with fsync.',
+    'CometBFT (Tendermint) was measured beside real nodes by "gameday bench cometbft": four processes each on two cores, with the same signed transactions and with fsync.',
     { head: ['System', 'Peak with 256 clients', 'p95 at 56/s'], rows: BESIDE_COMETBFT },
   ];
 }
