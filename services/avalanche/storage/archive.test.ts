@@ -229,7 +229,7 @@ test('an ancient vertex that is needed now outlasts the deletion of its height, 
   const keys = archive.database.keys.bind(archive.database);
   archive.database.keys = async (range, limit) => {
     const found = await keys(range, limit);
-    if (range.gte[0] === TABLES.vertices) await archive.putVertices([racing!], 20);
+    if (range.gte[0] === TABLES.vertices && found.length > 0) await archive.putVertices([racing!], 20);
     return found;
   };
   await archive.putSnapshot(eras[20]!.chain);
