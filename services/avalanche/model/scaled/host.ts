@@ -49,7 +49,6 @@ export interface Peers {
     watch(index: number, vertex: SharedVertex, transaction: Transaction): void;
     miss(index: number, vertex: SharedVertex): void;
     heardOf(index: number, peer: number): void;
-    reached(index: number, height: Height): void;
     certified(index: number, height: Height): void;
     crash(index: number): void;
   };

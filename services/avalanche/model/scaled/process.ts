@@ -100,7 +100,7 @@ export class ScaledProcess implements Process, Host {
 
   /** Applies a decided checkpoint. */
   apply({ id, height, final, reports, contested }: Decision): void {
-    const { ledger, vertices, heights } = this.network;
+    const { ledger, vertices, unsettled, heights } = this.network;
     heights[this.index] = height;
     this.last = id;
     this.costs.apply(this.index, final, reports);
@@ -110,7 +110,7 @@ export class ScaledProcess implements Process, Host {
     const locked = open.filter((transaction) => this.locks.holds(transaction.id));
     this.locks = new InputLocks(locked, contested);
     for (const transaction of open) this.locks.take(transaction);
-    vertices.reached(this.index, height);
+    unsettled.settle(this.index, height);
     this.machines.at(this.index, this.costs.sync(this.index), () => {
       this.#tell(height);
       vertices.certified(this.index, height);

@@ -21,9 +21,8 @@ export class Vertices {
   readonly #blockedUs: Float64Array;
   /** The time at which the last vertex that arrived becomes durable. */
   readonly #durableUs: Float64Array;
-  /** The visits whose votes wait for a checkpoint that their issuers know, or for the last certificate to be durable. */
+  /** The visits whose votes wait for a checkpoint that their issuers know. Their locks are stored with its certificate. */
   readonly #early: Visit[][];
-  readonly #isStoring: Uint8Array;
   /** The page that gets the next vertex, unless it is full. */
   #page: Page;
 
@@ -36,7 +35,6 @@ export class Vertices {
     this.#blockedUs = new Float64Array(count);
     this.#durableUs = new Float64Array(count);
     this.#early = Array.from({ length: count }, () => []);
-    this.#isStoring = new Uint8Array(count);
     this.#page = new Page(count);
   }
 
@@ -93,8 +91,7 @@ export class Vertices {
 
   stored(index: number, visit: Visit): void {
     this.#take(index, visit.vertex);
-    if (this.#isStoring[index] === 1 || visit.vertex.issuedAt > this.#network.heights[index]!)
-      this.#early[index]!.push(visit);
+    if (visit.vertex.issuedAt > this.#network.heights[index]!) this.#early[index]!.push(visit);
     else this.#network.relays.vote(index, visit);
   }
 
@@ -111,16 +108,9 @@ export class Vertices {
     if (this.#missed.size > 0 && this.#missed.has(this.#pairOf(index, peer))) this.#ask(index, peer);
   }
 
-  /** Called when the process learns of the checkpoint at this height. */
-  reached(index: number, height: Height): void {
-    this.#network.unsettled.settle(index, height);
-    this.#isStoring[index] = 1;
-  }
-
   /** Called when the certificate of this checkpoint has become durable. */
   certified(index: number, height: Height): void {
     if (height < this.#network.heights[index]!) return;
-    this.#isStoring[index] = 0;
     for (const visit of this.#early[index]!.splice(0)) this.stored(index, visit);
   }
 
@@ -128,7 +118,6 @@ export class Vertices {
   crash(index: number): void {
     this.#blockedUs[index] = this.#durableUs[index] = 0;
     this.#early[index] = [];
-    this.#isStoring[index] = 0;
     for (const vertex of this.#network.ledger.open) {
       if (vertex.states[index] === STORING) vertex.states[index] = ON_ITS_WAY;
       this.miss(index, vertex);
