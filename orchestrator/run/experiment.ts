@@ -235,7 +235,7 @@ export class Experiment {
     if (isSharded(loaded.manifest) && bridge !== undefined)
       journal.update({ shards: await shardsAtBridge(bridge.urlOf(0), signal) });
     const { id, path } = journal.directory;
-    const files = segmentFiles(journal.record.load!, loaded.scenario.load.history);
+    const files = segmentFiles(journal.record, loaded.scenario.load.history);
     const histories = files.historyFiles.map((file) => join(path, file));
     const isClosed = wasLoadStopped(journal.record) && (await closeHistories(histories, signal));
     const checkers = await runCheckers({

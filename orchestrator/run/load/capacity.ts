@@ -4,7 +4,7 @@
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { highestRate } from '../../../loadtests/profiles.ts';
-import { capacityText, type PeakStep, QUERY_OFFSET_MS, SCRAPE_MS } from '../../model/index.ts';
+import { CAPACITY_FILES, capacityText, type PeakStep, QUERY_OFFSET_MS, SCRAPE_MS } from '../../model/index.ts';
 import { PromApi } from '../../programs/index.ts';
 import type { LoadContext } from './context.ts';
 import { SERVED_MIN } from './peak.ts';
@@ -21,7 +21,7 @@ export async function fitToCapacity(context: LoadContext, ofPeakMax: number): Pr
   const { scenario } = journal.record;
   const { load } = scenario;
   const highest = highestRate({ ...load, closed: undefined, durationSeconds: load.durationMs / 1000 });
-  const step = await runStep(context, highest / ofPeakMax, FIRST_SEGMENT);
+  const step = await runStep(context, highest / ofPeakMax, FIRST_SEGMENT, CAPACITY_FILES);
   const ratePerSecond = fittedRate(load.ratePerSecond, step);
   const capacity = { step, writtenPerSecond: load.ratePerSecond };
   journal.update({ capacity, scenario: { ...scenario, load: { ...load, ratePerSecond } } });

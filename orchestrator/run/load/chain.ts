@@ -74,12 +74,13 @@ export class LoadChain {
     await openConnections(this.#context);
     await this.#measurePeak();
     await noteEarlierEntries(this.#context);
+    // This step is harder than the load, so its writes are checked too, and must not count as earlier entries.
+    if (load.ofPeakMax !== undefined) await fitToCapacity(this.#context, load.ofPeakMax);
   }
 
   async #measurePeak(): Promise<void> {
     const { options, journal, registry } = this.#context;
-    const { ofPeak, ofPeakMax } = options.loaded.scenario.load;
-    if (ofPeakMax !== undefined) return fitToCapacity(this.#context, ofPeakMax);
+    const { ofPeak } = options.loaded.scenario.load;
     if (ofPeak === undefined) return;
     this.#meter = await SpeedMeter.start(join(journal.directory.path, RUN_FILES.logs), registry);
     await measurePeak(this.#context, ofPeak, this.#meter);

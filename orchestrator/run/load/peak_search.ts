@@ -16,6 +16,19 @@ import type { SpeedMeter } from './speed_meter.ts';
 const STEP_SECONDS = 8;
 /** The segment number of the first step. It is higher than that of any segment of the real load. */
 export const FIRST_SEGMENT = 1_000_000;
+/** The folder that is removed after each step. */
+const SCRATCH = join(RUN_FILES.load, 'peak');
+
+/** Where a step writes, relative to the run directory. */
+interface StepFiles {
+  readonly history: string;
+  readonly summary: string;
+}
+
+const SCRATCH_FILES: StepFiles = {
+  history: join(SCRATCH, 'history.ndjson'),
+  summary: join(SCRATCH, RUN_FILES.k6Summary),
+};
 
 /** Writes the peak into the record, and the rate that follows from it into the record's scenario. Throws LOAD_FAILED. */
 export async function measurePeak(context: LoadContext, ofPeak: number, meter: SpeedMeter): Promise<void> {
@@ -41,9 +54,14 @@ export async function measurePeak(context: LoadContext, ofPeak: number, meter: S
 }
 
 /** Offers a steady load for a few seconds, and counts what was served. */
-export async function runStep(context: LoadContext, ratePerSecond: number, segment: number): Promise<PeakStep> {
+export async function runStep(
+  context: LoadContext,
+  ratePerSecond: number,
+  segment: number,
+  files = SCRATCH_FILES,
+): Promise<PeakStep> {
   const { journal, options, targets, prometheusUrl } = context;
-  const directory = join(journal.directory.path, RUN_FILES.load, 'peak');
+  const directory = join(journal.directory.path, SCRATCH);
   const input: LoadInput = {
     ...loadInput({
       runId: journal.directory.id,
@@ -52,6 +70,7 @@ export async function runStep(context: LoadContext, ratePerSecond: number, segme
       targets,
       scenario: journal.record.scenario,
       prometheusUrl,
+      mayBeStopped: options.cutShort !== undefined,
     }),
     profile: 'steady',
     ratePerSecond,
@@ -60,7 +79,7 @@ export async function runStep(context: LoadContext, ratePerSecond: number, segme
   };
   await mkdir(directory, { recursive: true });
   try {
-    const summary = await runLoad(context, input, directory);
+    const summary = await runLoad(context, input, directory, files);
     if (totalOf(summary, 'operations') === 0)
       throw new GamedayError(
         'LOAD_FAILED',
@@ -76,7 +95,12 @@ export async function runStep(context: LoadContext, ratePerSecond: number, segme
   }
 }
 
-async function runLoad(context: LoadContext, input: LoadInput, directory: string): Promise<LoadSummary> {
+async function runLoad(
+  context: LoadContext,
+  input: LoadInput,
+  directory: string,
+  files: StepFiles,
+): Promise<LoadSummary> {
   const { journal, options, tools } = context;
   const { loaded, seed, signal } = options;
   const { manifest, scenario } = loaded;
@@ -90,9 +114,9 @@ async function runLoad(context: LoadContext, input: LoadInput, directory: string
   });
   const { summary } = await runK6({
     ...k6Options(context, { ...prepared, GAMEDAY_LOAD: JSON.stringify(input) }),
-    summaryFile: join(directory, RUN_FILES.k6Summary),
+    summaryFile: join(journal.directory.path, files.summary),
     logFile: join(journal.directory.path, RUN_FILES.logs, 'k6-peak.log'),
-    historyFile: join(directory, 'history.ndjson'),
+    historyFile: join(journal.directory.path, files.history),
     signal,
     durationMsMax: loadTimeMaxMs({ ...scenario.load, durationMs: 1000 * STEP_SECONDS }),
     mustLast: true,

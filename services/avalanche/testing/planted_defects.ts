@@ -63,6 +63,15 @@ const DEFECTS = {
       return { ...page, spends: page.spends.filter((_, place) => place % 10 !== 0) };
     };
   },
+
+  /** Every ledger lacks its first transaction, which was acknowledged while the run measured the capacity. */
+  first_lost(node: AvalancheNode) {
+    const ledger = node.ledger.bind(node);
+    node.ledger = async (from) => {
+      const page = await ledger(from);
+      return from === 0 ? { ...page, spends: page.spends.slice(1) } : page;
+    };
+  },
 };
 
 export type Defect = keyof typeof DEFECTS;
