@@ -4,10 +4,13 @@ import type { SystemCheckers } from '../../api/system.ts';
 import { ask, pages } from '../kit/pages.ts';
 import type { AvalancheStatus, LedgerPage } from './api.ts';
 
+/** A page has whole heights, and the height at which finality halted has all transactions of the halt. */
+const PAGE_MS_MAX = 30_000;
+
 export const checkers: SystemCheckers = {
   model: 'ledger',
   async *readAll(nodeUrl, signal) {
-    for await (const response of pages(nodeUrl, '/ledger?from=0', signal))
+    for await (const response of pages(nodeUrl, '/ledger?from=0', signal, PAGE_MS_MAX))
       for (const { input, transaction } of ((await response.json()) as LedgerPage).spends)
         yield { key: input, value: transaction };
   },
