@@ -12,9 +12,9 @@ settle: 10s
 
 objectives: { availability: 99.9%, acceptance_p95: 100ms, finality_p95: 10s }
 
-# The rate has to be sustained without refusals. A process refuses when work has waited for 500 ms.
+# The rate has to be sustained without refusals. The nodes share their cores with k6 and Prometheus.
 ci:
   nodes: 100
   cores: 2
   load: { of_peak_max: 33%, duration: 30s }
-  objectives: { acceptance_p95: 500ms }
+  objectives: { acceptance_p95: 250ms }

@@ -24,6 +24,6 @@ objectives: { goodput: 80%, refusal_p95: 500ms }
 criteria:
   - { alert: AvalancheOverloaded, expect: firing }
 
-# On two cores the nodes share one, so how soon they refuse depends on the machine. They have to refuse, keep serving and lose nothing.
+# On two cores the nodes share one, so both figures vary more. A refusal still has to come within half of the deadline.
 ci:
-  objectives: { goodput: 65%, refusal_p95: none }
+  objectives: { goodput: 65%, refusal_p95: 1s }

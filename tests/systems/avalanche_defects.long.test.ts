@@ -20,7 +20,7 @@ const CASES: readonly { scenario: string; defect: Defect; delayMs?: number; aler
   { scenario: 'byzantine-10', defect: 'slow_under_attack', delayMs: 6000, alert: 'AvalancheFinalitySlow' },
   { scenario: 'byzantine-20', defect: 'slow_under_attack', delayMs: 7000, alert: 'AvalancheFinalitySlow' },
   { scenario: 'SK-004', defect: 'slow_under_attack', delayMs: 7000, alert: 'AvalancheFinalitySlow' },
-  { scenario: 'LT-001', defect: 'slow', delayMs: 600, alert: 'AvalancheAcceptanceSlow' },
+  { scenario: 'LT-001', defect: 'slow', delayMs: 300, alert: 'AvalancheAcceptanceSlow' },
   { scenario: 'LT-001', defect: 'first_lost', alert: 'AcknowledgedWriteLost' },
   { scenario: 'LT-003/100', defect: 'slow', delayMs: 600, alert: 'AvalancheAcceptanceSlow' },
   { scenario: 'LT-003/250', defect: 'slow', delayMs: 600, alert: 'AvalancheAcceptanceSlow' },
