@@ -112,6 +112,19 @@ export class Measurements {
     }
     return { ...interval, peak, limit: Number.isFinite(limit) ? limit : undefined };
   }
+
+  /** Whether an alert's total grew by more than its limit at those times of the interval that count. */
+  growsBeyondLimit(interval: Interval, counts: (time: number) => boolean): boolean {
+    const values = this.#values.get(keyOf(interval.labels));
+    const { limit } = this.withWorst(interval);
+    if (values === undefined || limit === undefined) return false;
+    let growth = 0;
+    for (let time = interval.from + this.#stepMs; time < interval.to; time += this.#stepMs) {
+      const rise = (values.get(time) ?? Number.NaN) - (values.get(time - this.#stepMs) ?? Number.NaN);
+      if (rise > 0 && counts(time)) growth += rise;
+    }
+    return growth > limit;
+  }
 }
 
 /** Labels that the rule sets, and that are the same for all of its alerts. */

@@ -181,7 +181,7 @@ class Judgement {
   }
 
   #machineReason(fired: Interval): string | null {
-    return machineReason(this.#run.machine, this.#rule, fired, this.#run.faults);
+    return machineReason(this.#run.machine, this.#rule, fired, this.#run.faults, this.data.measured);
   }
 
   /** Returns a failure, or inconclusive if the machine, not the system, explains the slowness of `fired`. */

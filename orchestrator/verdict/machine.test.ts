@@ -1,5 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { SpeedDependence } from '../model/index.ts';
+import { Measurements } from './alert_state.ts';
 import { starvedClients } from './evidence/starved_clients.ts';
 import type { MachineSeries } from './inputs.ts';
 import { machineReason } from './machine.ts';
@@ -135,6 +136,27 @@ test('an alert on a total is excused by the time before it fired, and not by the
   const quiet = Array.from({ length: 40 }, (_, i) => [60_000 + i * 1000, 0] as const);
   const calmed = { ...STARVED, others: [...STARVED.others, ...quiet] };
   expect(machineReason(calmed, { ...total, forMs: 5000 }, { ...fired, to: 99_000 }, [])).toBeNull();
+});
+
+test('a total is not excused if it spends the whole budget again once the machine is calm', () => {
+  const total = declaring('progress', { stays: 'a count' });
+  const firing = { ...fired, from: 55_000, to: 120_000 };
+  const times = Array.from({ length: 65 }, (_, second) => firing.from + second * 1000);
+  const alert = (value: (at: number) => number) => [
+    { labels: firing.labels, values: new Map(times.map((at) => [at, value(at)])) },
+  ];
+  const calm = times.filter((at) => at > 60_000).map((at) => [at, 0] as const);
+  const calmed = { ...STARVED, others: [...STARVED.others, ...calm] };
+  const budget = alert(() => 10);
+  const isExcused = (machine: MachineSeries, more: number, from: number) => {
+    const failed = alert((at) => (at < from ? 11 : 11 + more));
+    return machineReason(machine, total, firing, [], new Measurements(failed, budget, false, 1000)) !== null;
+  };
+  expect(isExcused(calmed, 11, 110_000)).toBe(false);
+  expect(isExcused(calmed, 10, 110_000)).toBe(true);
+  expect(isExcused(calmed, 5000, 65_000)).toBe(true);
+  // Nothing is known of this machine after the first minute.
+  expect(isExcused(STARVED, 5000, 110_000)).toBe(true);
 });
 
 test.each([

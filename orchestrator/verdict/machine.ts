@@ -6,6 +6,7 @@
 import type { Interval, Span, SpeedDependence } from '../model/index.ts';
 import { firstWhere, formatDuration, speedDependence } from '../model/index.ts';
 import type { PromApi } from '../programs/index.ts';
+import type { Measurements } from './alert_state.ts';
 import type { FaultWindow, MachineSeries, Point, RuleFacts } from './inputs.ts';
 
 /** If processes wait for a processor for this share of the time, the slowest 1 % of the responses had to wait. */
@@ -58,14 +59,23 @@ export function machineReason(
   rule: Pick<RuleFacts, 'expr' | 'annotations' | 'forMs' | 'spanMs'>,
   firing: Interval,
   faults: readonly FaultWindow[],
+  measured?: Measurements,
 ): string | null {
   if (machine === undefined || firing.peak === null) return null;
   const dependence = speedDependence(rule);
   // An alert on a total fires to the end of the run, whatever the machine does after its cause. One on a gauge has a `for`.
   const isTotal = dependence === 'progress' && rule.annotations.stays !== undefined && rule.forMs === 0;
+  const isCalmAt = (to: number) => isCalm(machine, { from: to - rule.spanMs - EFFECT_DELAY_MS, to });
+  if (isTotal && measured?.growsBeyondLimit(firing, isCalmAt)) return null;
   const span = { from: firing.from - rule.forMs - rule.spanMs, to: isTotal ? firing.from : firing.to };
   if (dependence === 'latency') return machineCause(machine, span, firing.peak);
   return starvationOf(dependence, machine, span, faults);
+}
+
+/** Whether other programs are known to have used too little of the processors to starve the run, all the time. */
+function isCalm({ others }: MachineSeries, span: Span): boolean {
+  const shares = valuesIn(others, span);
+  return shares.length > 0 && shares.every((share) => share < STARVED_MIN ** 2);
 }
 
 /** Describes a lack of CPU that excuses an alert with this dependence on speed; null if there was none. */

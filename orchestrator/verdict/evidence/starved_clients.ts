@@ -18,6 +18,7 @@ export function starvedClients(input: EvidenceInput, metric: string, span?: Span
   if (machine === undefined) return null;
   const { from = 0, to = from } = record.load ?? {};
   const twin = results.find(({ alert, annotations }) => isTwin(metric, alert) && annotations.depends_on_speed);
+  if (span === undefined && twin?.result === 'fail') return null;
   const dependence = twin ? speedDependence(twin) : alerts.find(({ name }) => isTwin(metric, name))?.dependsOnSpeed;
   const [firing] = twin?.firing ?? [];
   const judged = span ?? (firing ? { from: firing.from - RANGE_MS, to: firing.from } : { from, to });
