@@ -46,7 +46,7 @@ export {
   type NoResult,
   type Tally,
 } from './checker.ts';
-export { finalEntries, processName } from './history/final_reads.ts';
+export { finalEntries, processName, withoutFirst } from './history/final_reads.ts';
 export { eachOperation, identityOf } from './history/history.ts';
 export { atNode, isNode, NO_NODE, nodeName } from './history/nodes.ts';
 export { occurrencesOf } from './history/occurrences.ts';

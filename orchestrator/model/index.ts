@@ -233,7 +233,15 @@ export {
   scrapeTimes,
 } from './scrape_times.ts';
 export { COMPOSE_SECRET, hasSecret, newSecret, secretFrom } from './secret.ts';
-export { CAPACITY_FILES, historyFile, k6Name, loadFiles, type Segment, segmentFiles } from './segment.ts';
+export {
+  CAPACITY_FILES,
+  historyFile,
+  k6Name,
+  loadFiles,
+  type Segment,
+  type StepFiles,
+  segmentFiles,
+} from './segment.ts';
 export {
   holdersOf,
   isSharded,

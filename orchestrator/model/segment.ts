@@ -1,5 +1,5 @@
 /** A long load is a chain of k6 processes. Paths are relative to the run directory. */
-import { type LoadRecord, RUN_FILES, type RunRecord } from './record.ts';
+import { type LoadRecord, RUN_FILES } from './record.ts';
 
 /** One k6 process. */
 export interface Segment {
@@ -37,23 +37,23 @@ function summaryPath(segment: number): string {
   return segment === 0 ? RUN_FILES.k6Summary : `k6-summary-${segment}.json`;
 }
 
-/** The files of the step before a load with `of_peak_max`. Its history sorts before that of the first segment. */
-export const CAPACITY_FILES = {
+/** The files of a short load before the real one. */
+export interface StepFiles {
+  readonly history: string;
+  readonly summary: string;
+}
+
+/** The step before a load with `of_peak_max`. Its history sorts before that of the first segment. */
+export const CAPACITY_FILES: StepFiles = {
   history: `${RUN_FILES.history}/0-capacity.ndjson`,
   summary: `${RUN_FILES.load}/capacity-summary.json`,
 };
 
-/** The history and summary files of all k6 processes whose operations the checkers judge. */
+/** The history and summary files of all segments, for the checkers. */
 export function segmentFiles(
-  { load, capacity }: Pick<RunRecord, 'load' | 'capacity'>,
+  load: LoadRecord,
   hasHistory: boolean,
 ): { historyFiles: string[]; summaryFiles: string[] } {
-  const summaryFiles = [...(load!.earlierSummaryPaths ?? []), load!.summaryPath];
-  if (!hasHistory) return { historyFiles: [], summaryFiles };
-  const historyFiles = summaryFiles.map((_, segment) => historyFile(segment));
-  if (capacity !== undefined) {
-    historyFiles.unshift(CAPACITY_FILES.history);
-    summaryFiles.unshift(CAPACITY_FILES.summary);
-  }
-  return { historyFiles, summaryFiles };
+  const summaryFiles = [...(load.earlierSummaryPaths ?? []), load.summaryPath];
+  return { historyFiles: hasHistory ? summaryFiles.map((_, segment) => historyFile(segment)) : [], summaryFiles };
 }

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { programFolders } from '../../tools/programs/obtain.ts';
 import { claimsOf, ownCheckersOf, scriptFile, toolPaths } from '../inputs/index.ts';
 import {
+  CAPACITY_FILES,
   changesMembers,
   type FaultRecord,
   isSharded,
@@ -235,7 +236,7 @@ export class Experiment {
     if (isSharded(loaded.manifest) && bridge !== undefined)
       journal.update({ shards: await shardsAtBridge(bridge.urlOf(0), signal) });
     const { id, path } = journal.directory;
-    const files = segmentFiles(journal.record, loaded.scenario.load.history);
+    const files = segmentFiles(journal.record.load!, loaded.scenario.load.history);
     const histories = files.historyFiles.map((file) => join(path, file));
     const isClosed = wasLoadStopped(journal.record) && (await closeHistories(histories, signal));
     const checkers = await runCheckers({
@@ -253,6 +254,7 @@ export class Experiment {
       runId: id,
       metrics: this.#watcher.checkers,
       ...files,
+      step: journal.record.capacity && CAPACITY_FILES,
       isClosed,
       workload: loaded.scenario.load.workload,
       ranBefore: loaded.manifest.elsewhere !== undefined,

@@ -222,7 +222,7 @@ class SimulatedRun {
       clockSteps: [],
       ranBefore: false,
       equalWithinMs: 0,
-      ...segmentFiles(this.#journal.record, load.history),
+      ...segmentFiles(this.#journal.record.load!, load.history),
       onProgress: (what) => emit({ type: 'checking', what }),
     });
     this.#journal.update({ checkers: found });

@@ -94,6 +94,30 @@ async function play({
   return { result, series };
 }
 
+describe('a step before the load', () => {
+  const step = { history: 'history/0-capacity.ndjson', summary: 'capacity-summary.json' };
+  beforeEach(() => {
+    const lines = [HEADER, operation({ key: 'early', value: 'e1', start: 100, end: 110 })];
+    writeFileSync(join(directory, step.history), lines.map((line) => `${JSON.stringify(line)}\n`).join(''));
+    const metrics = { ...COUNTED, history_lines: { count: lines.length } };
+    writeFileSync(join(directory, step.summary), JSON.stringify({ metrics }));
+  });
+
+  test.each([
+    [{ a: 'a1', early: 'e1' }, '0'],
+    [{ a: 'a1' }, '1'],
+  ])('is checked: with the entries %j, %s writes are lost', async (entries, lost) => {
+    const { result, series } = await play({ entries, options: { step } });
+    expect([result.problems, series.gameday_acknowledged_writes_lost]).toEqual([{}, lost]);
+  });
+
+  test('does not make up for a load without an acknowledged write', async () => {
+    const lines = [operation({ outcome: 'unknown', end: null })];
+    const { result } = await play({ lines, entries: { early: 'e1' }, options: { step } });
+    expect(result.problems.durability).toMatch('no write of the load was acknowledged');
+  });
+});
+
 describe('a run in which nothing was wrong', () => {
   test('has a result of each checker, and nothing is pending', async () => {
     const { result, series } = await play();

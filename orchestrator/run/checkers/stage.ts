@@ -8,7 +8,7 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Claims, SystemCheckers, SystemManifest } from '../../../api/system.ts';
 import { messageOf } from '../../../basics/message_of.ts';
-import { appliesTo, type History, HistoryReader, type NoResult } from '../../../checkers/index.ts';
+import { appliesTo, type History, HistoryReader, type NoResult, withoutFirst } from '../../../checkers/index.ts';
 import { isReaderProcess } from '../../../loadtests/workloads/list.ts';
 import type { OwnInput } from '../../inputs/index.ts';
 import {
@@ -18,7 +18,14 @@ import {
   type CheckerOfHistory,
   missingHook,
 } from '../../inputs/index.ts';
-import type { CheckerName, CheckersRecord, FaultRecord, OwnCheckersSource, RunRecord } from '../../model/index.ts';
+import type {
+  CheckerName,
+  CheckersRecord,
+  FaultRecord,
+  OwnCheckersSource,
+  RunRecord,
+  StepFiles,
+} from '../../model/index.ts';
 import { RUN_FILES } from '../../model/index.ts';
 import { readBanks } from './bank_reads.ts';
 import { readEntries } from './entry_reads.ts';
@@ -63,6 +70,8 @@ export interface CheckersStageOptions {
   readonly historyFiles: readonly string[];
   /** k6's summaries, relative to the run directory. */
   readonly summaryFiles: readonly string[];
+  /** A step before the load. A violation in it counts, but its operations are no evidence for a pass. */
+  readonly step?: StepFiles | undefined;
   /** Whether the load was stopped, and the history has the writes that were under way. */
   readonly isClosed?: boolean;
   /** Steps of the orchestrator's own clock during the load, in words. */
@@ -99,6 +108,8 @@ type Outcome = { readonly result: unknown } | NoResult;
 
 /** The input of the checkers of the history. */
 interface Recorded extends OwnInput {
+  /** The history without the step before the load. */
+  readonly ofLoad: History;
   readonly watch?: FinalReads['watch'];
   readonly readEach?: FinalReads['readEach'];
   readonly shards?: FinalReads['shards'];
@@ -159,7 +170,7 @@ async function checkHistory(
   const { found, undecided, isLowerBound } = checker.tally(result);
   if (undecided != null) return { problem: undecided };
   // A violation always counts. Finding none counts only if there could have been one.
-  const vacuous = found > 0 ? undefined : checker.whyVacuous?.(input);
+  const vacuous = found > 0 ? undefined : checker.whyVacuous?.({ ...input, history: input.ofLoad });
   if (vacuous?.lacks !== undefined) return { problem: `${vacuous.problem}: ${REMEDIES[vacuous.lacks]}` };
   if (vacuous !== undefined) return vacuous;
   // The result stands even if the disk is full.
@@ -182,6 +193,7 @@ class CheckersStage {
   readonly #reader = new HistoryReader();
   readonly #terms: RunTerms;
   #byState: ReturnType<NodesInput['byState']> | undefined;
+  #stepOperations = 0;
   readonly results: Record<CheckerName, unknown> = {};
   readonly problems: Record<CheckerName, string> = {};
   /** See `CheckersRecord.finalReads`. */
@@ -262,7 +274,7 @@ class CheckersStage {
     const final = problem === undefined ? await this.#orProblem(() => this.#readFinal(clients)) : { problem };
     if ('problem' in final) {
       const finalProblem = { problem: `the final state could not be read: ${final.problem}` };
-      return { ...common, history: clients, finalStates: [], finalProblem };
+      return { ...common, history: clients, ofLoad: this.#ofLoad(clients), finalStates: [], finalProblem };
     }
     const { operations, states: finalStates = [], text, watch, readEach, shards } = final;
     this.ownKeys = final.ownKeys;
@@ -270,7 +282,7 @@ class CheckersStage {
     return this.#orProblem(async () => {
       writeFinalReads(join(runDirectory, FINAL_FILE), runId, operations);
       const history = await this.#reader.read(this.#paths([FINAL_FILE]), signal);
-      return { ...common, history, finalStates, watch, readEach, shards };
+      return { ...common, history, ofLoad: this.#ofLoad(history), finalStates, watch, readEach, shards };
     });
   }
 
@@ -300,18 +312,23 @@ class CheckersStage {
   }
 
   async #readClientHistory(): Promise<History | NoResult> {
-    const { historyFiles, summaryFiles, clockSteps, isClosed, signal } = this.#options;
+    const { historyFiles, summaryFiles, step, clockSteps, isClosed, signal } = this.#options;
     if (historyFiles.length === 0) return { problem: 'the scenario records no history (`history: false`)' };
-    const counts = readCounts(this.#paths(summaryFiles), isClosed);
+    const counts = readCounts(this.#paths(step ? [step.summary, ...summaryFiles] : summaryFiles), isClosed);
     if ('problem' in counts) return counts;
+    if (step) this.#stepOperations = (await this.#reader.read(this.#paths([step.history]), signal)).length;
     const history = await this.#reader.read(this.#paths(historyFiles), signal);
     const problem = whyIncomplete(history, counts, isClosed);
     if (problem !== null) return { problem };
-    const [step] = [...clockSteps, ...history.clockSteps.map(({ detail }) => `a client saw ${detail}`)];
-    if (step === undefined) return history;
+    const [jump] = [...clockSteps, ...history.clockSteps.map(({ detail }) => `a client saw ${detail}`)];
+    if (jump === undefined) return history;
     return {
-      problem: `the clock of this machine jumped during the load, so the order of operations is not known: ${step}`,
+      problem: `the clock of this machine jumped during the load, so the order of operations is not known: ${jump}`,
     };
+  }
+
+  #ofLoad(history: History): History {
+    return this.#stepOperations === 0 ? history : withoutFirst(history, this.#stepOperations);
   }
 
   /** Counts the operations that a ready-made workload began. Each of its iterations is one operation. */

@@ -4,7 +4,7 @@ import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { highestRate, plannedOperations } from '../../../loadtests/profiles.ts';
 import { loadTimeMaxMs, toolPaths } from '../../inputs/index.ts';
-import { fastestPeak, GamedayError, type PeakStep, RUN_FILES } from '../../model/index.ts';
+import { fastestPeak, GamedayError, type PeakStep, RUN_FILES, type StepFiles } from '../../model/index.ts';
 import type { LoadSummary } from '../../programs/index.ts';
 import { type LoadInput, loadInput, operationsOf, runK6, totalOf } from '../../programs/index.ts';
 import type { LoadContext } from './context.ts';
@@ -18,13 +18,6 @@ const STEP_SECONDS = 8;
 export const FIRST_SEGMENT = 1_000_000;
 /** The folder that is removed after each step. */
 const SCRATCH = join(RUN_FILES.load, 'peak');
-
-/** Where a step writes, relative to the run directory. */
-interface StepFiles {
-  readonly history: string;
-  readonly summary: string;
-}
-
 const SCRATCH_FILES: StepFiles = {
   history: join(SCRATCH, 'history.ndjson'),
   summary: join(SCRATCH, RUN_FILES.k6Summary),
@@ -70,7 +63,6 @@ export async function runStep(
       targets,
       scenario: journal.record.scenario,
       prometheusUrl,
-      mayBeStopped: options.cutShort !== undefined,
     }),
     profile: 'steady',
     ratePerSecond,
