@@ -1,7 +1,7 @@
 /** For this long other work waits while new connections keep coming. */
 const WAIT_MS_MAX = 30;
 /** A turn counts for at most this long, so that one pause or stall is no lasting queue. */
-const TURN_MS_MAX = 500;
+const TURN_MS_MAX = 250;
 
 /**
  * Lets new connections go first. libuv accepts one in each turn of the event loop, and under load a turn takes tens of milliseconds: a crowd would

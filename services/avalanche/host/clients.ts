@@ -14,7 +14,7 @@ import type { Transactions } from './transactions.ts';
 /** Signatures of clients that may wait for verification: 0.4 s of one core. */
 const CHECKED_MAX = 1000;
 /** How long connections may queue without a break. Each waits only a part of that time, so it is longer than the limit of `Crowd`. */
-const QUEUEING_MS_MAX = 2000;
+const QUEUEING_MS_MAX = 1000;
 
 export interface ClientsParts {
   readonly host: Pick<
@@ -154,8 +154,9 @@ export class Clients {
    */
   #refuseWhileConnectionsQueue(): void {
     const { queueingMs } = this.#parts.accepting;
-    if (queueingMs > QUEUEING_MS_MAX)
-      throw new RefusedError('overload', `connections have queued for ${Math.round(queueingMs)} ms: try again later`);
+    if (queueingMs <= QUEUEING_MS_MAX) return;
+    this.#crowd.overloaded();
+    throw new RefusedError('overload', `connections have queued for ${Math.round(queueingMs)} ms: try again later`);
   }
 
   #refuseOverload(): void {

@@ -26,6 +26,12 @@ export class Crowd {
     this.#now = now;
   }
 
+  /** A client was refused because of a queue that `isTooLarge` does not see. What follows is no burst. */
+  overloaded(): void {
+    this.#overMs = this.#now();
+    this.#refusedMs = this.#overMs;
+  }
+
   /** @param waitedMs how long the oldest work has waited @param waiting transactions of this process's clients that are not stored yet */
   isTooLarge(waitedMs: number, waiting = 0): boolean {
     const nowMs = this.#now();
