@@ -20,16 +20,19 @@ export interface PeakStep {
   readonly wrongAnswers?: number;
   /** The time from the first operation to the last response. */
   readonly seconds: number;
+  /** Successes a second in the step's second half, if the script times its operations. */
+  readonly settledPerSecond?: number | undefined;
   /** The machine's speed during the step. */
   readonly speed?: number;
 }
 
 /**
- * The peak at the machine speed of the fastest step. The load is a multiple of this value, so that it still exceeds the
- * peak if the machine speeds up.
+ * The peak at the machine speed of the fastest step, or the best settled rate if that is higher. The load is a multiple
+ * of this value, so that it still exceeds the peak if the machine speeds up, or once the clients have connected.
  */
 export function fastestPeak({ perSecond, speed, steps }: PeakRecord): number {
-  return perSecond * Math.max(1, ...steps.map((step) => speedRatio(step.speed, speed)));
+  const atFastest = perSecond * Math.max(1, ...steps.map((step) => speedRatio(step.speed, speed)));
+  return Math.max(atFastest, ...steps.map(({ settledPerSecond = 0 }) => settledPerSecond));
 }
 
 /** The ratio of two machine speeds; 1 if either is unknown. */

@@ -1,6 +1,7 @@
+import { Readable } from 'node:stream';
 import { expect, test } from '@jest/globals';
 import type { PeakStep } from '../../model/peak.ts';
-import { findPeak } from './peak.ts';
+import { findPeak, settledRate } from './peak.ts';
 
 /** @param served what the system makes of a rate that it gets */
 const system =
@@ -53,4 +54,12 @@ test.each([
   ['the system did not even serve 50 operations a second', system(() => 0)],
 ])('no peak is found if %s', async (why, offer) => {
   await expect(findPeak(200, offer)).rejects.toThrow(`no peak was found: ${why}`);
+});
+
+test('the settled rate counts the successes that end in the second half of a step', async () => {
+  const line = (start: number, ms: number, outcome = 'ok') =>
+    JSON.stringify({ timed: 'write', start: 50_000 + start, ms, outcome, process: 1 });
+  const lines = [line(1000, 10), line(0, 2000, 'failed'), line(3900, 200), line(5000, 10, 'failed')];
+  expect(await settledRate(Readable.from([...lines, line(7000, 10), line(7900, 500)]), 8)).toBe(0.5);
+  expect(await settledRate(Readable.from(['other output']), 8)).toBeUndefined();
 });

@@ -2,6 +2,7 @@
  * Finds a system's peak throughput. The rate of a steady load doubles until it overloads the system twice in a row, and
  * two bisection steps follow.
  */
+import { parseTimedLine } from '../../inputs/index.ts';
 import { GamedayError, type PeakRecord, type PeakStep, speedRatio } from '../../model/index.ts';
 
 /** A step is beyond the peak if less than this share of its operations succeeds. */
@@ -41,6 +42,23 @@ export async function findPeak(firstRate: number, offer: (rate: number) => Promi
     );
   if (served === 0) throw notFound(`the system did not even serve ${tooMuch} operations a second: lower \`rate\``);
   return summarize(steps);
+}
+
+/** Returns the successes a second in the second half of a step. In the first half, the clients connect. */
+export async function settledRate(history: AsyncIterable<string>, stepSeconds: number): Promise<number | undefined> {
+  let begin = Number.POSITIVE_INFINITY;
+  const ends: number[] = [];
+  for await (const line of history) {
+    const timing = parseTimedLine(line);
+    // Process 0 is setup().
+    if (timing === undefined || timing.process === 0) continue;
+    begin = Math.min(begin, timing.start);
+    if (timing.outcome === 'ok') ends.push(timing.start + timing.ms);
+  }
+  if (ends.length === 0) return undefined;
+  const half = stepSeconds / 2;
+  const seconds = ends.map((end) => (end - begin) / 1000);
+  return seconds.filter((at) => at >= half && at < stepSeconds).length / half;
 }
 
 function summarize(steps: readonly PeakStep[]): PeakRecord {

@@ -1,6 +1,6 @@
 /** Measures the peak before a load with `of_peak`. Each step is a k6 process that pushes nothing to Prometheus, so no rule judges it. */
 
-import { mkdir, rm } from 'node:fs/promises';
+import { mkdir, open, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { highestRate, plannedOperations } from '../../../loadtests/profiles.ts';
 import { loadTimeMaxMs, toolPaths } from '../../inputs/index.ts';
@@ -9,7 +9,7 @@ import type { LoadSummary } from '../../programs/index.ts';
 import { type LoadInput, loadInput, operationsOf, runK6, totalOf } from '../../programs/index.ts';
 import type { LoadContext } from './context.ts';
 import { k6Options } from './k6_options.ts';
-import { findPeak } from './peak.ts';
+import { findPeak, settledRate } from './peak.ts';
 import type { SpeedMeter } from './speed_meter.ts';
 
 /** The duration of a step. It is long enough that a system cannot absorb the step in its queues. */
@@ -80,7 +80,10 @@ export async function runStep(
     const { all, failed } = operationsOf(summary);
     const seconds = Math.max(STEP_SECONDS, all / totalOf(summary, 'operations', 'rate'));
     const wrongAnswers = totalOf(summary, 'stale_reads') + totalOf(summary, 'duplicate_writes');
-    const step = { ratePerSecond, planned: plannedOperations(input), succeeded: all - failed, failed, seconds };
+    await using history = await open(join(journal.directory.path, files.history));
+    const settledPerSecond = await settledRate(history.readLines({ autoClose: false }), STEP_SECONDS);
+    const planned = plannedOperations(input);
+    const step = { ratePerSecond, planned, succeeded: all - failed, failed, seconds, settledPerSecond };
     return wrongAnswers === 0 ? step : { ...step, wrongAnswers };
   } finally {
     await rm(directory, { recursive: true, force: true });
