@@ -371,6 +371,8 @@ export interface FaultRecord {
   readonly holds?: readonly Hold[];
   /** The number of ready nodes just before the injection, such as `3/3`. */
   readonly healthBefore?: string;
+  /** When the nodes were asked for that. A node that does not answer delays the injection by a second. */
+  readonly healthAskedAt?: number;
   readonly healthAfter?: string;
   /** The nodes that each said they lead when all were ready again. The recovery lasted until only one did. */
   readonly rivalLeaders?: readonly number[];

@@ -18,6 +18,7 @@ describe('the schedule of faults', () => {
         serviceRecoveredAt: 6600,
         healedAt: 9000,
         recoveredAt: 9900,
+        healthAskedAt: 6000,
         healthBefore: '3/3',
         healthAfter: '3/3',
         effect: 'the node stopped answering',

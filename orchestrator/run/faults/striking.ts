@@ -154,12 +154,13 @@ export class Striking {
         ? clock.until(clock.now() + HEALTH_TIMEOUT_MS, signal).catch(() => undefined)
         : undefined;
     injections.setTargets(name, aim.nodes);
+    const healthAskedAt = clock.now();
     const [leadership, healthBefore] = await Promise.all([
       Promise.race([this.#leadership(plan, aim), ...(timeout === undefined ? [] : [timeout])]),
       // A fault on an event has no time to ask the nodes.
       plan.when ? this.#recovery.knownHealth((node) => watch!.isReady(node)) : this.#recovery.health(timeout),
     ]);
-    injections.update(name, { ...targetFields(aim), ...(leadership ?? {}), healthBefore });
+    injections.update(name, { ...targetFields(aim), ...(leadership ?? {}), healthBefore, healthAskedAt });
     const deviation = roundingOf(plan.target, nodes.filter(({ service }) => service === undefined).length);
     if (deviation !== undefined) injections.update(name, { deviation });
   }

@@ -5,12 +5,12 @@ import { FAULTS, recoveryStart, rivalsText } from '../../model/index.ts';
 
 /** Returns the reason why a completed injection proves nothing, or undefined if it is valid. */
 export function whyInvalid(outcome: FaultRecord, outcomes: readonly FaultRecord[]): string | undefined {
-  const { kind, armedAt, injectedAt, recoveredAt, healthBefore, isPermanent, rivalLeaders } = outcome;
+  const { kind, armedAt, injectedAt, recoveredAt, healthBefore, healthAskedAt, isPermanent, rivalLeaders } = outcome;
   if (injectedAt === undefined || recoveryStart(outcome) === undefined) return undefined;
-  if (
-    !isAllReady(healthBefore) &&
-    !outcomes.some((other) => other !== outcome && isUnderWay(other, armedAt ?? injectedAt))
-  )
+  const struckAt = armedAt ?? injectedAt;
+  const explains = (other: FaultRecord) =>
+    other !== outcome && (isUnderWay(other, struckAt) || isUnderWay(other, healthAskedAt ?? struckAt));
+  if (!isAllReady(healthBefore) && !outcomes.some(explains))
     return `it was injected when only ${healthBefore} nodes were ready`;
   // If the run ends before the objective `recovery` expires, no alert can say whether the recovery was in time.
   if (recoveredAt !== undefined) return undefined;
