@@ -81,5 +81,6 @@ ci:
     - { name: checkpoints-30-nodes, at: 64s, heal_after: 23s }
     - { name: polls-33-nodes, at: 64s, heal_after: 23s, objectives: { finality_p95: 2x + 3s } }
     - { name: checkpoints-33-nodes, at: 64s, heal_after: 23s }
-    - { name: polls-34-nodes, at: 88s, heal_after: 23s, objectives: { finality_p95: 2x + 3s } }
+    # Up to four leaders in a row are hostile. Their views time out after 8 s in all, on any machine.
+    - { name: polls-34-nodes, at: 88s, heal_after: 23s, objectives: { finality_p95: 2x + 7s } }
     - { name: checkpoints-34-nodes, at: 88s, heal_after: 23s }
