@@ -9,6 +9,7 @@ import { createAvalancheApp } from './app.ts';
 import { type AvalancheConfig, parseAvalancheConfig } from './config.ts';
 import { AvalancheFaults } from './faults/avalanche_faults.ts';
 import { AvalancheNode } from './node.ts';
+import { staggerCollections } from './stagger.ts';
 import { chooseTransport } from './transport/choice.ts';
 import { warmUp } from './warm_up.ts';
 
@@ -50,6 +51,7 @@ async function open(config: AvalancheConfig, running: Running): Promise<void> {
     (transactions) => logger.info({ transactions }, 'warmed up'),
     (err) => logger.warn({ err }, 'could not warm up, so the first transactions will be slower'),
   );
+  staggerCollections(config.process / (node.peers().length + 1));
   const app = await createAvalancheApp({ config, node, logger, metrics, tracing, faults });
   app.server.on('connection', () => node.clientConnected());
   lifecycle.opened('app', () => app.close());
