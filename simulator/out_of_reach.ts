@@ -59,6 +59,10 @@ export const OUT_OF_REACH: readonly OutOfReach[] = [
     lines: { 'avalanche/core/voter/input_locks.ts': ['this.#holders.delete(earlier)'] },
   },
   {
+    reason: 'a hostile report has to show a vertex just after its parent is forgotten; a unit test has that moment',
+    lines: { 'avalanche/core/graph.ts': ['?? this.#pastParents.get(id)'] },
+  },
+  {
     reason: 'only a planted bug gets there',
     lines: { 'avalanche/core/consensus.ts': ['rules.adoptsOrphans) continue'] },
   },

@@ -18,6 +18,7 @@ import { AdaptiveVoter } from './adaptive_voter.ts';
 import { simulatedDigest } from './digest.ts';
 import { Hostile } from './hostile.ts';
 import { Insight } from './insight.ts';
+import { attackHeights } from './limits.ts';
 import type { SimulatedNode, Stepped } from './node.ts';
 import { NEVER, Scheduler } from './schedule.ts';
 import { Steering } from './steering.ts';
@@ -214,6 +215,7 @@ export class Conspiracy {
   healed(nodes: readonly SimulatedNode[]): void {
     this.#isHealed = true;
     this.#insight.isHealed = true;
+    this.#insight.lastAttackHeight = this.#insight.height + attackHeights(this.#setup.host);
     for (const node of nodes) {
       if (!node.isUp) continue;
       const before = this.#accomplices.get(node);

@@ -94,7 +94,8 @@ export class Hostile implements ConsensusNode {
       for (const rival of this.#insight.rivalsOf(target))
         if (!this.#insight.rivalsOf(rival).some((other) => chosen.includes(other))) chosen.push(rival);
     const loose = chosen.flatMap((id) => this.#insight.placeOf(id) ?? []);
-    const content = { reporter, signers, height, tips: [], loose };
+    const tips = loose.length === 0 && !this.#insight.isSteering ? this.#vertexAttacks.staleTips : [];
+    const content = { reporter, signers, height, tips, loose };
     return { ...content, id: simulatedDigest.report(content), signature: UNSIGNED };
   }
 

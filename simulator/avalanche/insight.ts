@@ -36,6 +36,8 @@ export class Insight {
   honest: readonly SimulatedNode[] = [];
   isHealed = false;
   isSteering = false;
+  /** The adversary attacks with vertices up to this height. */
+  lastAttackHeight = Number.POSITIVE_INFINITY;
   /** The signed vertices, in order of arrival. */
   readonly #said: Vertex[] = [];
   readonly #asked: Transaction[] = [];
@@ -156,7 +158,7 @@ export class Insight {
     const seen = this.#reports.get(report.height) ?? [];
     if (seen.some((other) => other.report.id === report.id)) return;
     const places = new Set(report.loose.map(({ vertex, index }) => `${vertex}/${index}`));
-    // Lies have no tips.
+    // Lies about targets have no tips.
     const isShown = (id: Id) => {
       const place = this.placeOf(id);
       return report.tips.length > 0 ? core.isPreferred(id) : places.has(`${place?.vertex}/${place?.index}`);

@@ -82,3 +82,11 @@ export function drawHostSetup(random: Prng): typeof USUAL_HOST_SETUP {
 function hostSetup(host: HostLimits): Pick<AvalancheSetup, 'host' | 'linkBytes'> {
   return { host, linkBytes: host.answerBytes + SPARE_BYTES };
 }
+
+/**
+ * For how many checkpoints after the heal the adversary may keep the chain growing. With tiny answers, a process that is behind
+ * fetches checkpoints no faster than they are made, so there the attack has to end. One that halts the chain never ends.
+ */
+export function attackHeights({ answerBytes }: HostLimits): number {
+  return answerBytes < USUAL_HOST.answerBytes ? 100 : Number.POSITIVE_INFINITY;
+}

@@ -32,6 +32,10 @@ export class VertexAttacks {
   readonly #insight: Insight;
   readonly #limits: Limits;
   readonly #random: Prng;
+  /** Recent vertices with a very old parent. */
+  #onVoid: Vertex[] = [];
+  /** This parent is named again and again, also when nodes are about to forget it. */
+  #firstParent: Vertex | undefined;
 
   constructor(index: NodeIndex, insight: Insight, limits: Limits, random: Prng) {
     this.#limits = limits;
@@ -40,8 +44,14 @@ export class VertexAttacks {
     this.#random = random;
   }
 
+  /** Vertices that no honest report has as tips. A checkpoint that shows one leads to a parent that may be forgotten. */
+  get staleTips(): Id[] {
+    return [...new Set(this.#onVoid.filter(({ height }) => height < this.#insight.height).map(({ id }) => id))];
+  }
+
   /** @param mayBurst false for an adversary that steers: vertices at random would spoil its own plan */
   tick(mayBurst: boolean): Trouble {
+    if (this.#insight.height > this.#insight.lastAttackHeight) return NOTHING;
     const transaction = this.#insight.someTransaction(this.#random);
     if (transaction === null || this.#random.integer(0, RARITY) > 0) return NOTHING;
     switch (this.#random.integer(0, mayBurst ? 10 : 5)) {
@@ -153,8 +163,12 @@ export class VertexAttacks {
 
   /** A vertex that is voted on, with a parent so old that no snapshot needs it. */
   #buildOnVoid(transaction: Transaction): Stated[] {
-    const parent = this.#vertex(0, [], transaction);
-    const child = this.#vertex(this.#insight.height, [parent.id], transaction);
+    const { height } = this.#insight;
+    const fresh = this.#vertex(0, [], transaction);
+    this.#firstParent ??= fresh;
+    const parent = this.#onVoid.length % 2 === 0 ? this.#firstParent : fresh;
+    const child = this.#vertex(height, [parent.id], transaction);
+    this.#onVoid = [...this.#onVoid.filter((each) => each.height > height - this.#limits.vertexHeights), child];
     return [parent, child].map((vertex) => ({ statement: { type: 'vertex', vertex } }));
   }
 
