@@ -53,7 +53,7 @@ export async function settledRate(history: AsyncIterable<string>, stepSeconds: n
     // Process 0 is setup().
     if (timing === undefined || timing.process === 0) continue;
     begin = Math.min(begin, timing.start);
-    if (timing.outcome === 'ok') ends.push(timing.start + timing.ms);
+    if (timing.outcome === 'ok') ends.push(timing.start + timing.ms!);
   }
   if (ends.length === 0) return undefined;
   const half = stepSeconds / 2;
