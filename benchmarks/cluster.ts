@@ -3,9 +3,9 @@ import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import type { SystemManifest } from '../api/system.ts';
 import { ProcessCluster } from '../orchestrator/backends/processes/cluster.ts';
+import type { ClusterOptions } from '../orchestrator/members/types.ts';
 import type { BenchContext } from '../orchestrator/model/benchmark.ts';
 import { ProcessRegistry } from '../orchestrator/programs/process/registry.ts';
-import type { ClusterOptions } from '../orchestrator/run/cluster/types.ts';
 
 const READY_TIMEOUT_MS = 30_000;
 const STOP_MS = 10_000;

@@ -3,9 +3,9 @@ import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createMetrics } from '../basics/metrics.ts';
+import { createCheckerMetrics } from '../orchestrator/checking/metrics.ts';
+import { runCheckers } from '../orchestrator/checking/stage.ts';
 import { historyFile } from '../orchestrator/model/segment.ts';
-import { createCheckerMetrics } from '../orchestrator/run/checkers/metrics.ts';
-import { runCheckers } from '../orchestrator/run/checkers/stage.ts';
 
 const COUNTERS = 100;
 /** Four operations at a time on one key, about as in the scripts `steady.ts`. Each such round makes a new entry, or adds 2 to a counter. */

@@ -6,7 +6,7 @@ import { expect, test } from '@jest/globals';
 import { temporaryFolder } from '../basics/testing/folders.ts';
 import { testOnLinux } from '../basics/testing/needs.ts';
 import { until } from '../basics/until.ts';
-import { textOrEmpty } from '../orchestrator/files/index.ts';
+import { textOrEmpty } from '../orchestrator/files/or_undefined.ts';
 import { measureSearches } from './search/measure.ts';
 import { sampleBug } from './search/testing/samples.ts';
 import { testContext } from './testing/context.ts';

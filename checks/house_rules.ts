@@ -42,9 +42,9 @@ const RAW_OUTPUT: Readonly<Record<string, string>> = {
   'orchestrator/backends/processes/previous_version.ts': "git's errors about Gameday's own clone",
   'orchestrator/backends/kubernetes/pods/node_main.ts': "writes a pod's log",
   'orchestrator/backends/kubernetes/pods/runner_main.ts': 'answers the orchestrator',
-  'orchestrator/run/bridge/program/main.ts': "writes the bridge's log",
-  'orchestrator/run/bridge/program/hook_main.ts': "writes a hook's log",
-  'orchestrator/run/load/speed_program.ts': 'answers the orchestrator',
+  'orchestrator/members/bridge/program/main.ts': "writes the bridge's log",
+  'orchestrator/members/bridge/program/hook_main.ts': "writes a hook's log",
+  'orchestrator/load/speed_program.ts': 'answers the orchestrator',
   'orchestrator/report/page/generate.ts': 'a script for developers',
 };
 

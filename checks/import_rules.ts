@@ -3,25 +3,32 @@ import { posix } from 'node:path';
 import type { SourceFacts } from './source.ts';
 
 const FOUNDATION = ['model', 'files', 'programs', 'inputs'];
+/** The rooms of which an experiment is made. Like the foundation they have no entry file, and are imported file by file. */
+const LOWER_ROOMS = [...FOUNDATION, 'context', 'members', 'checking', 'load', 'faults'];
 
-/** The rooms of the orchestrator, each with the rooms whose `index.ts` it may import. */
+/** The rooms of the orchestrator, each with the rooms that it may import. */
 export const ROOMS: Readonly<Record<string, readonly string[]>> = {
   model: [],
   files: ['model'],
   programs: ['model', 'files'],
   inputs: ['model', 'files', 'programs'],
+  context: FOUNDATION,
+  members: [...FOUNDATION, 'context'],
+  checking: [...FOUNDATION, 'context', 'members'],
+  load: [...FOUNDATION, 'context', 'members', 'checking'],
+  faults: [...FOUNDATION, 'context', 'members'],
   init: FOUNDATION,
   verdict: ['model', 'programs', 'inputs'],
   report: [...FOUNDATION, 'verdict'],
   bundle: [...FOUNDATION, 'report'],
-  run: [...FOUNDATION, 'verdict', 'report', 'bundle'],
-  backends: [...FOUNDATION, 'run'],
-  gate: [...FOUNDATION, 'run'],
-  search: [...FOUNDATION, 'run'],
-  drill: [...FOUNDATION, 'run'],
-  standing: [...FOUNDATION, 'report', 'run', 'backends'],
+  run: [...LOWER_ROOMS, 'verdict', 'report', 'bundle'],
+  backends: [...LOWER_ROOMS, 'run'],
+  gate: [...LOWER_ROOMS, 'run'],
+  search: [...LOWER_ROOMS, 'run'],
+  drill: [...LOWER_ROOMS, 'run'],
+  standing: [...LOWER_ROOMS, 'report', 'run', 'backends'],
   commands: [
-    ...FOUNDATION,
+    ...LOWER_ROOMS,
     'init',
     'verdict',
     'report',
@@ -47,7 +54,7 @@ function roomLayer(room: string, folder = `${room}/`, more: readonly string[] = 
     files: `orchestrator/${folder}`,
     may: [
       `orchestrator/${room}/`,
-      ...others.map((other) => `orchestrator/${other}/index.ts`),
+      ...others.map((other) => `orchestrator/${other}/${LOWER_ROOMS.includes(other) ? '' : 'index.ts'}`),
       ...SHARED,
       'checkers/index.ts',
       'checkers/jepsen/index.ts',
@@ -58,7 +65,7 @@ function roomLayer(room: string, folder = `${room}/`, more: readonly string[] = 
     ],
     testsMay: ['orchestrator/', 'checkers/', 'services/', 'package.json'],
     packages: 'all',
-    why: `${room}/ imports only the index.ts of ${others.join(', ') || 'no room'}, and knows a system only by its manifest`,
+    why: `${room}/ imports only ${others.join(', ') || 'itself'}, an upper room by its index.ts, and knows a system only by its manifest`,
   };
 }
 
@@ -271,7 +278,10 @@ const LAYERS: readonly Layer[] = [
     why: "a page's script is bundled, and cannot load a room",
   },
   roomLayer('backends', 'backends/simulator/', ['simulator/cluster/']),
-  roomLayer('run', 'run/bridge/program/', ['orchestrator/inputs/user_code.ts']),
+  ...['context', 'members', 'load', 'faults'].map((room) => ({
+    ...roomLayer(room),
+    mayTypes: ['orchestrator/run/', 'orchestrator/report/index.ts'],
+  })),
   ...Object.keys(ROOMS).map((room) => roomLayer(room)),
   ...ORCHESTRATOR_ENTRIES.map((entry) => roomLayer('commands', posix.basename(entry))),
   {

@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import { canShareContext, groupIntoSuites } from './suites.ts';
 
 test('a large folder is a suite, and the others share one', () => {
-  const orchestrator = ['orchestrator/gate/a.test.ts', 'orchestrator/run/faults/b.test.ts'];
+  const orchestrator = ['orchestrator/gate/a.test.ts', 'orchestrator/faults/b.test.ts'];
   const others = ['docs/a.test.ts', 'tools/k6/b.test.ts'];
   const suites = groupIntoSuites([...orchestrator, ...others]);
   expect(Object.fromEntries(suites)).toEqual({ orchestrator, others });

@@ -3,7 +3,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { globSync, mkdtempSync, readFileSync, symlinkSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
-import { keepSecretDigests } from '../orchestrator/files/index.ts';
+import { keepSecretDigests } from '../orchestrator/files/secret_digests.ts';
 import { newSecret } from '../orchestrator/model/secret.ts';
 import { folderForEachTest, writeExecutable } from '../tools/testing/folders.ts';
 

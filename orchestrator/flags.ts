@@ -6,4 +6,7 @@ export { COMPLETION_SUMMARY, EXIT_CODES, examples, pointToOwnHelp, section, with
 export { runCommandLine } from './commands/command_line.ts';
 export { declareCompletion } from './commands/completion.ts';
 export { intervalOption } from './commands/watch/flags.ts';
-export { duration, GamedayError, integerFrom, parseRate, variablesHelp } from './model/index.ts';
+export { variablesHelp } from './model/environment.ts';
+export { GamedayError } from './model/error.ts';
+export { duration, integerFrom } from './model/flag_values.ts';
+export { parseRate } from './model/units.ts';

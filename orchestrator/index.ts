@@ -11,30 +11,24 @@ export type { Block, Cell, Headline, Picture, Section } from './commands/operati
 export { writeSummaryReport } from './commands/operations/summary_report.ts';
 export { printVerification, verdictLine } from './commands/verify/output.ts';
 export { keepWatching } from './commands/watch/loop.ts';
-export { makeFolder } from './files/index.ts';
-export type { LoadPlan, Resource, Result, Scenario, SimulationFigures } from './model/index.ts';
-export {
-  describeNodes,
-  durationLiteral,
-  EXIT,
-  type ExitCode,
-  formatDuration,
-  formatSeconds,
-  formatValue,
-  GamedayError,
-  hostingMistake,
-  injectionName,
-  interruptedBy,
-  mean,
-  parseRate,
-  processesOf,
-  RUN_FILES,
-  type RunRecord,
-  sampledText,
-  shareOf,
-} from './model/index.ts';
-export type { LoadInput, LoadSummary, WrittenSeries } from './programs/index.ts';
-export { samplesOf, sumOf } from './programs/index.ts';
+export { makeFolder } from './files/data_directory.ts';
+export { formatDuration } from './model/duration.ts';
+export { GamedayError } from './model/error.ts';
+export { EXIT, type ExitCode } from './model/exit_code.ts';
+export { formatSeconds, formatValue } from './model/format.ts';
+export { describeNodes, hostingMistake, processesOf } from './model/hosting.ts';
+export { interruptedBy } from './model/interruption.ts';
+export { shareOf } from './model/process_share.ts';
+export { injectionName, RUN_FILES, type RunRecord, sampledText } from './model/record.ts';
+export type { LoadPlan, Scenario } from './model/scenario.ts';
+export type { Resource, SimulationFigures } from './model/simulation.ts';
+export { mean } from './model/statistics.ts';
+export { durationLiteral, parseRate } from './model/units.ts';
+export type { Result } from './model/verdict.ts';
+export type { LoadInput } from './programs/k6/environment.ts';
+export type { LoadSummary } from './programs/k6/summary.ts';
+export type { WrittenSeries } from './programs/prometheus/remote_write.ts';
+export { samplesOf, sumOf } from './programs/prometheus/text_format.ts';
 export type { Firing } from './run/index.ts';
 export type { StandingNodes } from './standing/index.ts';
 export { compareStates, recordState, StateAgreement, type Verification } from './standing/index.ts';

@@ -1,6 +1,6 @@
 /** A cluster for one measurement: three nodes and one server, of the graph or of a peer, in fresh directories. */
 import type { SystemManifest } from '../../api/system.ts';
-import type { ClusterOptions } from '../../orchestrator/run/cluster/types.ts';
+import type { ClusterOptions } from '../../orchestrator/members/types.ts';
 import { startCluster } from '../cluster.ts';
 import type { Plan } from '../plan.ts';
 import { Writers } from './writers.ts';

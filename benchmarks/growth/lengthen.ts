@@ -1,13 +1,13 @@
 /** Makes a stored run longer without waiting for it: the last period of its load is repeated, in the series and in `run.json`. */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { type RunDirectory, readRecord, writeRecord } from '../../orchestrator/context/directory.ts';
+import type { StageInput } from '../../orchestrator/context/options.ts';
 import { RUN_FILES, type RunRecord } from '../../orchestrator/model/record.ts';
 import type { MatrixSeries } from '../../orchestrator/programs/prometheus/api.ts';
 import { exponentialHistogram } from '../../orchestrator/programs/prometheus/histogram.ts';
 import type { WrittenSample } from '../../orchestrator/programs/prometheus/remote_write.ts';
 import { withStoredSeries } from '../../orchestrator/programs/prometheus/stored.ts';
-import { type RunDirectory, readRecord, writeRecord } from '../../orchestrator/run/directory.ts';
-import type { StageInput } from '../../orchestrator/run/options.ts';
 import { backfill } from '../../orchestrator/run/prometheus/backfill.ts';
 import { PERIOD_MS } from './nodes.ts';
 

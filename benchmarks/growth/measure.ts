@@ -1,10 +1,10 @@
 /** Measures `run`, the judge and `report` at one size. */
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
+import { type RunDirectory, readRecord, runsIn } from '../../orchestrator/context/directory.ts';
 import type { BenchContext } from '../../orchestrator/model/benchmark.ts';
 import { RUN_FILES } from '../../orchestrator/model/record.ts';
 import { ProcessRegistry } from '../../orchestrator/programs/process/registry.ts';
-import { type RunDirectory, readRecord, runsIn } from '../../orchestrator/run/directory.ts';
 import { obtain } from '../../tools/obtain.ts';
 import { type Cost, costOf } from './cost.ts';
 import { SCENARIO, writeHome } from './home.ts';

@@ -1,8 +1,8 @@
 /** A cluster of the store after much was written: the memory of its nodes, and how a follower that lacks something gets it. */
 import { Prng } from '../../basics/prng.ts';
 import { until } from '../../basics/until.ts';
-import type { ClusterNode } from '../../orchestrator/run/cluster/types.ts';
-import { chooseTargets } from '../../orchestrator/run/faults/target.ts';
+import { chooseTargets } from '../../orchestrator/faults/target.ts';
+import type { ClusterNode } from '../../orchestrator/members/types.ts';
 import { alone, type Findings, merged } from '../bench.ts';
 import type { RunningCluster } from '../cluster.ts';
 import { BulkClient } from './bulk.ts';

@@ -1,6 +1,7 @@
 /** Times the set-up of a network, a cut into halves and its heal, and prints the times. `network.ts` starts it in a namespace. */
+
+import { filterFaults } from '../../orchestrator/faults/nftables.ts';
 import { NodeNetwork } from '../../orchestrator/programs/namespaces/node_network.ts';
-import { filterFaults } from '../../orchestrator/run/faults/nftables.ts';
 
 export type Times = Readonly<Record<'set_up' | 'cut' | 'heal', number>>;
 

@@ -1,6 +1,7 @@
 /** Obtains all programs before the first search, so that no build takes the processor from one. */
 import { messageOf } from '../../basics/message_of.ts';
-import { loadManifestFile, programsOf } from '../../orchestrator/inputs/index.ts';
+import { loadManifestFile } from '../../orchestrator/inputs/manifest/file.ts';
+import { programsOf } from '../../orchestrator/inputs/manifest/programs.ts';
 import type { BenchContext } from '../../orchestrator/model/benchmark.ts';
 import { parameterValues } from '../../orchestrator/model/parameters.ts';
 import { variableOf } from '../../tools/catalogue.ts';

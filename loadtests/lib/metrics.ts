@@ -58,7 +58,7 @@ export class LoadMetrics {
 
   /**
    * Runs one iteration. One that k6 cut off, or that failed in the script, begins and does not end: what it did is not in the
-   * history, which then proves nothing (orchestrator/run/checkers).
+   * history, which then proves nothing (orchestrator/checking).
    */
   iteration(run: () => void): void {
     iterationsBegun.add(1);
@@ -98,7 +98,7 @@ export class LoadMetrics {
     this.#listener?.attempt(node, outcome, error);
   }
 
-  /** A line was written to the history. With the counter before, it shows what the file lacks (orchestrator/run/checkers). */
+  /** A line was written to the history. With the counter before, it shows what the file lacks (orchestrator/checking). */
   recorded(): void {
     historyLines.add(1);
   }

@@ -3,9 +3,14 @@
 import type { Option } from 'commander';
 import type { SystemManifest } from '../../api/system.ts';
 import { listText } from '../../basics/list_text.ts';
-import type { LoadedScenario, ScenarioOptions, Systems } from '../inputs/index.ts';
-import type { RunRecord, Scenario } from '../model/index.ts';
-import { backendOf, flagWords, GamedayError, waitsForCall } from '../model/index.ts';
+import type { Systems } from '../inputs/manifest/systems.ts';
+import type { LoadedScenario } from '../inputs/scenario/load.ts';
+import type { ScenarioOptions } from '../inputs/scenario/resolve.ts';
+import { waitsForCall } from '../model/crash_points.ts';
+import { GamedayError } from '../model/error.ts';
+import type { RunRecord } from '../model/record.ts';
+import { backendOf, flagWords } from '../model/repetition.ts';
+import type { Scenario } from '../model/scenario.ts';
 import type { Backend, Feature, Host, PlannedRun } from '../run/index.ts';
 import { BACKENDS } from './list.ts';
 

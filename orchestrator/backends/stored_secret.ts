@@ -4,8 +4,8 @@
  */
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { textOrEmpty } from '../files/index.ts';
-import { hasSecret, newSecret } from '../model/index.ts';
+import { textOrEmpty } from '../files/or_undefined.ts';
+import { hasSecret, newSecret } from '../model/secret.ts';
 
 export const SECRET_FILE = '.gameday-secret';
 

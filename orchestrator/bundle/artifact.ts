@@ -3,8 +3,9 @@ import { chmodSync, copyFileSync, lstatSync, mkdirSync, readdirSync, readFileSyn
 import { basename, dirname, join } from 'node:path';
 import { parse } from 'yaml';
 import { mask } from '../../basics/secrets/mask.ts';
-import { jsonOrUndefined, orUndefined, recallSecrets } from '../files/index.ts';
-import { RUN_FILES, type RunRecord } from '../model/index.ts';
+import { jsonOrUndefined, orUndefined } from '../files/or_undefined.ts';
+import { recallSecrets } from '../files/secret_digests.ts';
+import { RUN_FILES, type RunRecord } from '../model/record.ts';
 import { copyMasked } from './masked_file.ts';
 import { secretsInLabels } from './stored_labels.ts';
 

@@ -4,7 +4,7 @@
  */
 import { basename } from 'node:path';
 import { parse } from 'yaml';
-import { orUndefined } from '../files/index.ts';
+import { orUndefined } from '../files/or_undefined.ts';
 
 type EnvironmentFile = string | { readonly path: string };
 

@@ -1,6 +1,8 @@
 /** Says what went wrong in a run, for a reader who does not know Gameday. Pure. */
-import { CHECKERS, recordedResult } from '../inputs/index.ts';
-import { type CriterionResult, type RunRecord, reasonsOf, withCausesOnce } from '../model/index.ts';
+import { CHECKERS, recordedResult } from '../inputs/checkers/list.ts';
+import { reasonsOf, withCausesOnce } from '../model/reasons.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { CriterionResult } from '../model/verdict.ts';
 import { describeExample, expectationText } from '../report/index.ts';
 
 const EXAMPLES_SHOWN = 3;

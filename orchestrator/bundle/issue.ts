@@ -2,8 +2,11 @@
 import { counted } from '../../basics/counted.ts';
 import { asCodeBlock, asWritten } from '../../basics/markdown_text.ts';
 import { printableLine } from '../../basics/printable.ts';
-import { backendOf, describeFaultRecord, FAULTS, type RunRecord, shellWord } from '../model/index.ts';
-import type { StartedCommand } from '../programs/index.ts';
+import { FAULTS } from '../model/fault_kinds.ts';
+import { describeFaultRecord, type RunRecord } from '../model/record.ts';
+import { backendOf } from '../model/repetition.ts';
+import { shellWord } from '../model/shell_word.ts';
+import type { StartedCommand } from '../programs/process/started_commands.ts';
 import { environmentFacts, formatLoad, loadName, loadStart, setupFacts } from '../report/index.ts';
 import { type Failure, titleOf } from './failure.ts';
 import { repetitionOf } from './repeat.ts';

@@ -4,8 +4,8 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { type MaskKind, mask } from '../../basics/secrets/mask.ts';
-import { jsonOrUndefined } from '../files/index.ts';
-import { RUN_FILES } from '../model/index.ts';
+import { jsonOrUndefined } from '../files/or_undefined.ts';
+import { RUN_FILES } from '../model/record.ts';
 import { piecesOf } from './run_files.ts';
 
 /** @param file relative to both folders */

@@ -8,8 +8,8 @@ import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:pat
 import { PROJECT_ROOT } from '../../basics/installation.ts';
 import { knownSecrets } from '../../basics/secrets/mask.ts';
 import { isSecretFile, secretCells, secretFilesOfSettings } from '../../basics/secrets/secret_files.ts';
-import { orUndefined } from '../files/index.ts';
-import { isBelow } from '../inputs/index.ts';
+import { orUndefined } from '../files/or_undefined.ts';
+import { isBelow } from '../inputs/system_files.ts';
 import { classPathOf, pathsIn } from './command_files.ts';
 import { secretFilesOfCompose } from './declared_secrets.ts';
 import { listFolder, nearestWith, projectTop, SKIPPED_FOLDERS } from './project_folders.ts';

@@ -2,7 +2,8 @@
 import { groupBy } from '../../basics/group_by.ts';
 import { listText } from '../../basics/list_text.ts';
 import type { Secrets } from '../../basics/secrets/secrets.ts';
-import { backendOf, type RunRecord } from '../model/index.ts';
+import type { RunRecord } from '../model/record.ts';
+import { backendOf } from '../model/repetition.ts';
 import { repetitionOf } from './repeat.ts';
 import type { Setup } from './setup.ts';
 

@@ -3,7 +3,8 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { isSecretFile } from '../../basics/secrets/secret_files.ts';
-import { DATA_FOLDER, orUndefined } from '../files/index.ts';
+import { DATA_FOLDER } from '../files/data_directory.ts';
+import { orUndefined } from '../files/or_undefined.ts';
 
 export const SKIPPED_FOLDERS = ['node_modules', '.git', '.venv', '__pycache__', DATA_FOLDER];
 

@@ -1,7 +1,10 @@
 /** Writes the commands that repeat a run from the files of its bundle. Pure. */
 import { isAbsolute, relative } from 'node:path';
-import { isBelow } from '../inputs/index.ts';
-import { EXIT, type RunRecord, recordedFlags, runCommandText, shellWord } from '../model/index.ts';
+import { isBelow } from '../inputs/system_files.ts';
+import { EXIT } from '../model/exit_code.ts';
+import type { RunRecord } from '../model/record.ts';
+import { recordedFlags, runCommandText } from '../model/repetition.ts';
+import { shellWord } from '../model/shell_word.ts';
 import type { Setup } from './setup.ts';
 
 export interface Repetition {

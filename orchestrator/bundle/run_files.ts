@@ -1,8 +1,8 @@
 /** Lists and reads the files of a run that go into a bundle. */
 import { createReadStream } from 'node:fs';
 import { globSync } from 'tinyglobby';
-import { OWN_FILES_FOLDER } from '../inputs/index.ts';
-import { RUN_FILES } from '../model/index.ts';
+import { OWN_FILES_FOLDER } from '../inputs/system_files.ts';
+import { RUN_FILES } from '../model/record.ts';
 
 const PIECE_BYTES = 2 ** 20;
 /** A longer line is split, since a string cannot have any length. */

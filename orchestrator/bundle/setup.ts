@@ -7,10 +7,12 @@ import { basename, dirname, join, relative, resolve } from 'node:path';
 import { parseEnv } from 'node:util';
 import { knownSecrets, mask } from '../../basics/secrets/mask.ts';
 import { isEnvironmentFile, kindOf, learnFileText } from '../../basics/secrets/secret_files.ts';
-import { DATA_FOLDER, jsonOrUndefined, orUndefined } from '../files/index.ts';
-import { isBelow, scriptFile } from '../inputs/index.ts';
-import type { RunRecord } from '../model/index.ts';
-import type { StartedCommand } from '../programs/index.ts';
+import { DATA_FOLDER } from '../files/data_directory.ts';
+import { jsonOrUndefined, orUndefined } from '../files/or_undefined.ts';
+import { scriptFile } from '../inputs/scenario/script_file.ts';
+import { isBelow } from '../inputs/system_files.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { StartedCommand } from '../programs/process/started_commands.ts';
 import { type NeededFile, NeededFiles } from './needed_files.ts';
 import { nearestWith } from './project_folders.ts';
 

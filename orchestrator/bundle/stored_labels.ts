@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { uncompress } from 'snappyjs';
 import { knownSecrets } from '../../basics/secrets/mask.ts';
-import { orUndefined } from '../files/index.ts';
+import { orUndefined } from '../files/or_undefined.ts';
 import { filesIn } from './run_files.ts';
 
 const PAGE_BYTES = 32 * 1024;

@@ -2,9 +2,11 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { knownSecrets } from '../../basics/secrets/mask.ts';
-import { DATA_FOLDER, orUndefined, recallSecrets } from '../files/index.ts';
-import { isBelow, isDownloaded, type RunLocation } from '../inputs/index.ts';
-import type { RunRecord } from '../model/index.ts';
+import { DATA_FOLDER } from '../files/data_directory.ts';
+import { orUndefined } from '../files/or_undefined.ts';
+import { recallSecrets } from '../files/secret_digests.ts';
+import { isBelow, isDownloaded, type RunLocation } from '../inputs/system_files.ts';
+import type { RunRecord } from '../model/record.ts';
 import { readSetup, SetupRecorder } from './setup.ts';
 
 export interface LocatedRun {

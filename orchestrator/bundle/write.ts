@@ -2,9 +2,10 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { knownSecrets, mask } from '../../basics/secrets/mask.ts';
-import { recallSecrets } from '../files/index.ts';
-import { isBelow } from '../inputs/index.ts';
-import { GamedayError, RUN_FILES, type RunRecord } from '../model/index.ts';
+import { recallSecrets } from '../files/secret_digests.ts';
+import { isBelow } from '../inputs/system_files.ts';
+import { GamedayError } from '../model/error.ts';
+import { RUN_FILES, type RunRecord } from '../model/record.ts';
 import { type MaskedCopy, readWorst } from '../report/index.ts';
 import { checkDestination, writeWhole } from './destination.ts';
 import { failuresOf, titleOf } from './failure.ts';

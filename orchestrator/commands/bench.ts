@@ -6,9 +6,11 @@ import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { IS_CLONE, MODULE_ENDING } from '../../basics/installation.ts';
 import { suggestion } from '../../basics/suggestion.ts';
-import { makeFolder, tidyAway } from '../files/index.ts';
-import type { Bench, BenchContext, BenchRegistry, BenchSettings, Metric } from '../model/index.ts';
-import { EXIT, type ExitCode, GamedayError } from '../model/index.ts';
+import { makeFolder } from '../files/data_directory.ts';
+import { tidyAway } from '../files/housekeeping.ts';
+import type { Bench, BenchContext, BenchRegistry, BenchSettings, Metric } from '../model/benchmark.ts';
+import { GamedayError } from '../model/error.ts';
+import { EXIT, type ExitCode } from '../model/exit_code.ts';
 import { type Context, note, print, printJson } from './cli/context.ts';
 import { columns } from './cli/terminal.ts';
 

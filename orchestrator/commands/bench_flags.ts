@@ -1,6 +1,6 @@
 /** The flags and help of `bench`. */
 import { type Command, InvalidArgumentError } from 'commander';
-import { commaSeparated, integerFrom } from '../model/index.ts';
+import { commaSeparated, integerFrom } from '../model/flag_values.ts';
 import type { BenchFlags } from './bench.ts';
 import type { Cli } from './cli/cli.ts';
 import { JSON_ONLY } from './cli/flags.ts';

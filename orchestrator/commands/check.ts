@@ -5,17 +5,15 @@ import { join, relative, resolve } from 'node:path';
 import type { SystemManifest } from '../../api/system.ts';
 import { counted } from '../../basics/counted.ts';
 import type { BackendChoice, BackendFlagValues } from '../backends/index.ts';
-import type { LoadedScenario } from '../inputs/index.ts';
-import {
-  type CatalogueEntry,
-  HomeRules,
-  limitsOfSystem,
-  ScenarioCatalogue,
-  type ScenarioCheck,
-  scenarioFinder,
-  scenarioLoader,
-} from '../inputs/index.ts';
-import { EXIT, type ExitCode, formatProblem, GamedayError, hasCode, LINES_HOME, type Problem } from '../model/index.ts';
+import { limitsOfSystem, scenarioLoader } from '../inputs/project.ts';
+import { HomeRules } from '../inputs/rules/home_rules.ts';
+import { type ScenarioCheck, scenarioFinder } from '../inputs/rules/links.ts';
+import { type CatalogueEntry, ScenarioCatalogue } from '../inputs/scenario/catalogue.ts';
+import type { LoadedScenario } from '../inputs/scenario/load.ts';
+import { LINES_HOME } from '../model/drill.ts';
+import { GamedayError, hasCode } from '../model/error.ts';
+import { EXIT, type ExitCode } from '../model/exit_code.ts';
+import { formatProblem, type Problem } from '../model/problems.ts';
 import { chooseBackend } from './cli/backend_choice.ts';
 import { type Context, isInside, MANIFEST, note, print, printJson } from './cli/context.ts';
 import type { SetFlags } from './cli/flags.ts';

@@ -5,7 +5,7 @@ import { type Command, CommanderError } from 'commander';
 import { printable } from '../../basics/printable.ts';
 import { mask } from '../../basics/secrets/mask.ts';
 import { VERSION } from '../../basics/version.ts';
-import { EXIT, type ExitCode } from '../model/index.ts';
+import { EXIT, type ExitCode } from '../model/exit_code.ts';
 import type { Cli } from './cli/cli.ts';
 import { createTerminal } from './cli/terminal.ts';
 

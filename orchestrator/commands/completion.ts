@@ -1,7 +1,9 @@
 /** `completion`: a script for the shell that completes commands, flags and names. */
 
 import type { Command } from 'commander';
-import { EXIT, type ExitCode, FAULT_KINDS, GamedayError } from '../model/index.ts';
+import { GamedayError } from '../model/error.ts';
+import { EXIT, type ExitCode } from '../model/exit_code.ts';
+import { FAULT_KINDS } from '../model/fault_kinds.ts';
 import type { Cli } from './cli/cli.ts';
 import { type Context, printExport } from './cli/context.ts';
 
@@ -28,7 +30,7 @@ async function completionCommand(context: Context, shell: string, program: Comma
   const script = { bash, zsh, fish }[shell as (typeof SHELLS)[number]];
   if (script === undefined)
     throw new GamedayError('USAGE', `no completion for "${shell}": expected ${SHELLS.join(', ')}`);
-  const [{ readAlerts }, { loadBenchmarks }] = await Promise.all([import('../inputs/index.ts'), import('./bench.ts')]);
+  const [{ readAlerts }, { loadBenchmarks }] = await Promise.all([import('../inputs/alerts.ts'), import('./bench.ts')]);
   const alerts = [...(await readAlerts(context)).keys()];
   const benchmarks = Object.keys(await loadBenchmarks(context.root));
   printExport(context, script(collectWords(program, { ...context, alerts, benchmarks })));

@@ -1,6 +1,6 @@
 /** `doctor`: checks this machine's tools, disk, ports and limits. */
 
-import { EXIT, type ExitCode } from '../model/index.ts';
+import { EXIT, type ExitCode } from '../model/exit_code.ts';
 import { examineMachine, type MachineFinding } from '../run/index.ts';
 import { type Context, note, print, printJson } from './cli/context.ts';
 import { withProgress } from './cli/obtain_tools.ts';

@@ -3,8 +3,9 @@
 import { counted } from '../../basics/counted.ts';
 import { groupBy } from '../../basics/group_by.ts';
 import { listText } from '../../basics/list_text.ts';
-import { type CatalogueEntry, folderOf, isDrill, type LoadLength } from '../inputs/index.ts';
-import { durationLiteral, EXIT, type ExitCode } from '../model/index.ts';
+import { type CatalogueEntry, folderOf, isDrill, type LoadLength } from '../inputs/scenario/catalogue.ts';
+import { EXIT, type ExitCode } from '../model/exit_code.ts';
+import { durationLiteral } from '../model/units.ts';
 import { type Context, note, print, printJson, programName } from './cli/context.ts';
 import { contextOf, isChosen, type SystemFlags } from './cli/system_choice.ts';
 import { type Colors, columns, shorten, widthOf } from './cli/terminal.ts';

@@ -1,6 +1,6 @@
 /** The flags and help of `list`. */
 import { type Command, Option } from 'commander';
-import { GamedayError } from '../model/index.ts';
+import { GamedayError } from '../model/error.ts';
 import type { Cli } from './cli/cli.ts';
 import { AS_JSON, withSystem } from './cli/flags.ts';
 import type { ListFlags } from './list.ts';

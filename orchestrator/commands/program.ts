@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { Command } from 'commander';
-import { variablesHelp } from '../model/index.ts';
+import { variablesHelp } from '../model/environment.ts';
 import type { Cli } from './cli/cli.ts';
 import { MANIFEST, pathWord } from './cli/context.ts';
 import { EXIT_CODES, examples, HELP_COMMAND, pointToOwnHelp, section, withHelp } from './cli/help.ts';
@@ -57,7 +57,7 @@ async function addManifestCommands(program: Command, cli: Cli, called: string, w
   if (file === undefined || !existsSync(resolve(cli.workingDirectory, file))) return;
   // A mistyped command must not run a file that has no commands, and may be no manifest at all.
   if (named === undefined && !/\bcommands\b/.test(readFileSync(resolve(cli.workingDirectory, file), 'utf8'))) return;
-  const { loadManifestFile, manifestError } = await import('../inputs/index.ts');
+  const { loadManifestFile, manifestError } = await import('../inputs/manifest/file.ts');
   const { manifest } = await loadManifestFile(file, cli.workingDirectory);
   for (const [name, load] of Object.entries(manifest.commands ?? {})) {
     if (program.commands.some((own) => own.name() === name)) continue;

@@ -5,8 +5,9 @@ import { once } from 'node:events';
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { NODES_VARIABLE } from '../../api/script.ts';
-import { userProgram } from '../inputs/index.ts';
-import { EXIT, type ExitCode, GamedayError } from '../model/index.ts';
+import { userProgram } from '../inputs/manifest/user_module.ts';
+import { GamedayError } from '../model/error.ts';
+import { EXIT, type ExitCode } from '../model/exit_code.ts';
 import { type Context, note, pathWord } from './cli/context.ts';
 import { runningCluster } from './cluster/running.ts';
 

@@ -1,10 +1,12 @@
 /** Finds the drills of alerts, and runs them. */
-import { type Alerts, readAlerts, readRules } from '../inputs/index.ts';
-import type { ExitCode, RunRecord } from '../model/index.ts';
-import { expectedRunMs, GamedayError } from '../model/index.ts';
-import { type Routes, readRoutes } from '../programs/index.ts';
-import type { PlannedRun } from '../run/index.ts';
-import { commandRules, conductEach } from '../run/index.ts';
+import { type Alerts, readAlerts } from '../inputs/alerts.ts';
+import { readRules } from '../inputs/rules/catalogue.ts';
+import { GamedayError } from '../model/error.ts';
+import type { ExitCode } from '../model/exit_code.ts';
+import { expectedRunMs } from '../model/expected_time.ts';
+import type { RunRecord } from '../model/record.ts';
+import { type Routes, readRoutes } from '../programs/alertmanager/routes.ts';
+import { commandRules, conductEach, type PlannedRun } from '../run/index.ts';
 import { DrillHomes, type HomeScenario } from './homes.ts';
 import type { DrillHost } from './host.ts';
 import { DrillLedger } from './ledger.ts';

@@ -4,9 +4,11 @@
  */
 import { join } from 'node:path';
 import { MODULE_ENDING } from '../../basics/installation.ts';
-import type { LoadedScenario } from '../inputs/index.ts';
-import { ScenarioCatalogue, Systems, scenarioLoader } from '../inputs/index.ts';
-import { LINES_HOME } from '../model/index.ts';
+import { Systems } from '../inputs/manifest/systems.ts';
+import { scenarioLoader } from '../inputs/project.ts';
+import { ScenarioCatalogue } from '../inputs/scenario/catalogue.ts';
+import type { LoadedScenario } from '../inputs/scenario/load.ts';
+import { LINES_HOME } from '../model/drill.ts';
 import type { DrillHost, Home } from './host.ts';
 
 /** A scenario, with the home in which it runs. */

@@ -1,7 +1,12 @@
 /** What the command provides to the drills. */
-import type { LoadedScenario, ScenarioCatalogue, ScenarioOptions, Systems } from '../inputs/index.ts';
-import type { Routes } from '../programs/index.ts';
-import type { Launcher, PlannedRun, RunDirectories, StoredRun } from '../run/index.ts';
+
+import type { RunDirectories } from '../context/directory.ts';
+import type { Systems } from '../inputs/manifest/systems.ts';
+import type { ScenarioCatalogue } from '../inputs/scenario/catalogue.ts';
+import type { LoadedScenario } from '../inputs/scenario/load.ts';
+import type { ScenarioOptions } from '../inputs/scenario/resolve.ts';
+import type { Routes } from '../programs/alertmanager/routes.ts';
+import type { Launcher, PlannedRun, StoredRun } from '../run/index.ts';
 
 /** The systems of a home, and their scenarios. */
 export interface Home {

@@ -1,8 +1,9 @@
 /** Stores the last drill of each alert in `.gameday/drills.json`, for `explain`. */
 import { mkdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { DataDirectory } from '../files/index.ts';
-import { replaceFile, tidy } from '../files/index.ts';
+import type { DataDirectory } from '../files/data_directory.ts';
+import { tidy } from '../files/housekeeping.ts';
+import { replaceFile } from '../files/replace_file.ts';
 import type { DrillOutcome } from './outcome.ts';
 
 interface LedgerDocument {

@@ -1,6 +1,8 @@
 /** The outcome of an alert's drill: whether and how fast it fired, whether it resolved, and whether it was silent in a healthy run. */
-import type { CriterionResult, FaultRecord, Result, RunRecord, Scenario, Span } from '../model/index.ts';
-import { describeParameters } from '../model/index.ts';
+
+import type { FaultRecord, RunRecord } from '../model/record.ts';
+import { describeParameters, type Scenario } from '../model/scenario.ts';
+import type { CriterionResult, Result, Span } from '../model/verdict.ts';
 import type { RunbookResult } from './runbook/result.ts';
 
 export interface DrillOutcome {

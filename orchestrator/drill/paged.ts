@@ -1,6 +1,7 @@
 /** Checks that each drilled alert notified a receiver. */
 import { listText } from '../../basics/list_text.ts';
-import type { CriterionResult, PagingRecord, RoutedAlert } from '../model/index.ts';
+import type { PagingRecord, RoutedAlert } from '../model/paging.ts';
+import type { CriterionResult } from '../model/verdict.ts';
 import type { DrillOutcome } from './outcome.ts';
 
 type Labels = RoutedAlert['labels'];

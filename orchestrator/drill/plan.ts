@@ -1,8 +1,9 @@
 /** Finds the drill scenarios of the chosen alerts. Each scenario runs once, however many alerts it drills. */
 
 import { posix } from 'node:path';
-import { type Alerts, rulesNamed } from '../inputs/index.ts';
-import { GamedayError, isTestDrill } from '../model/index.ts';
+import { type Alerts, rulesNamed } from '../inputs/alerts.ts';
+import { isTestDrill } from '../model/drill.ts';
+import { GamedayError } from '../model/error.ts';
 
 export interface Drill {
   /** The name in the annotation `drill`, such as `kv/drills/no-majority`. */

@@ -1,7 +1,7 @@
 /** Reads text files in UTF-8 or UTF-16, with or without a byte order mark. */
 
 import { closeSync, openSync, readSync } from 'node:fs';
-import { GamedayError } from '../model/index.ts';
+import { GamedayError } from '../model/error.ts';
 import { sizeText } from './yaml_limits.ts';
 
 const CHUNK_BYTES = 2 ** 16;

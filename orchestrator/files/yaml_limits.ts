@@ -21,7 +21,7 @@ import {
   Parser,
   type SchemaOptions,
 } from 'yaml';
-import { GamedayError } from '../model/index.ts';
+import { GamedayError } from '../model/error.ts';
 
 export interface YamlLimits {
   /** The size of the file. */

@@ -1,10 +1,14 @@
 /** Compares two versions of one system. */
 
-import { tidyAway, writeHomeLibrary } from '../files/index.ts';
-import type { LoadedScenario, Systems } from '../inputs/index.ts';
-import type { RunRecord } from '../model/index.ts';
-import { describeNodes, GamedayError, hasCode } from '../model/index.ts';
-import { conduct, traceShare } from '../run/index.ts';
+import { writeHomeLibrary } from '../files/home_library.ts';
+import { tidyAway } from '../files/housekeeping.ts';
+import type { Systems } from '../inputs/manifest/systems.ts';
+import type { LoadedScenario } from '../inputs/scenario/load.ts';
+import { traceShare } from '../load/trace_share.ts';
+import { GamedayError, hasCode } from '../model/error.ts';
+import { describeNodes } from '../model/hosting.ts';
+import type { RunRecord } from '../model/record.ts';
+import { conduct } from '../run/index.ts';
 import type { GateContext } from './context.ts';
 import { isComparable } from './measure/calibration.ts';
 import { controlFigures } from './measure/machine.ts';

@@ -1,8 +1,13 @@
 import type { ParameterValues, SystemManifest } from '../../api/system.ts';
 import type { ToolName } from '../../tools/catalogue.ts';
-import type { LoadedScenario, ScenarioCatalogue, Systems } from '../inputs/index.ts';
-import type { ProcessRegistry } from '../programs/index.ts';
-import type { Backend, Cluster, ClusterOptions, RunDirectories, RunDirectory, Source, Tools } from '../run/index.ts';
+import type { RunDirectories, RunDirectory } from '../context/directory.ts';
+import type { Tools } from '../context/options.ts';
+import type { Systems } from '../inputs/manifest/systems.ts';
+import type { ScenarioCatalogue } from '../inputs/scenario/catalogue.ts';
+import type { LoadedScenario } from '../inputs/scenario/load.ts';
+import type { Cluster, ClusterOptions } from '../members/types.ts';
+import type { ProcessRegistry } from '../programs/process/registry.ts';
+import type { Backend, Source } from '../run/index.ts';
 import type { GateOptions } from './options.ts';
 
 /** What a gate needs from its caller. */

@@ -1,4 +1,4 @@
-import type { Endpoint } from '../programs/index.ts';
+import type { Endpoint } from '../programs/prometheus/endpoint.ts';
 
 /** What the user asks of a gate. Each field is a flag of `commands/gate/flags.ts`, and every step reads it as `context.options`. */
 export interface GateOptions {

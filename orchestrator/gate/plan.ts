@@ -1,7 +1,8 @@
 /** Plans a gate: finds the two versions, and the systems that their difference can affect. */
 
-import type { LoadedScenario } from '../inputs/index.ts';
-import { expectedRunMs, GamedayError } from '../model/index.ts';
+import type { LoadedScenario } from '../inputs/scenario/load.ts';
+import { GamedayError } from '../model/error.ts';
+import { expectedRunMs } from '../model/expected_time.ts';
 import { describeWorkload, unmeasured } from './compare.ts';
 import type { GateHost } from './context.ts';
 import type { GateOptions } from './options.ts';

@@ -1,5 +1,5 @@
 /** The types of `gate.json`, which holds everything that one `gameday gate` measured and decided. */
-import type { Verdict } from '../model/index.ts';
+import type { Verdict } from '../model/verdict.ts';
 
 export const GATE_FILE = 'gate.json';
 

@@ -1,7 +1,7 @@
 /** Puts a gate's result into words, for the terminal and for `report.md`. */
 
 import { asWritten } from '../../basics/markdown_text.ts';
-import { formatValue } from '../model/index.ts';
+import { formatValue } from '../model/format.ts';
 import type { Figure, GateRecord, SystemResult, Trials } from './record.ts';
 import { cumulativeDrift, type HistoryEntry } from './regression/history.ts';
 import { FIGURE_NAMES, isJudged, percent } from './regression/outcome.ts';

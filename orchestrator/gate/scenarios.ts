@@ -1,8 +1,8 @@
 /** Chooses the scenario from which the gate takes a system's load script and nodes. */
 import { IS_CLONE } from '../../basics/installation.ts';
-import type { LoadedScenario } from '../inputs/index.ts';
-import { scenarioLoader } from '../inputs/index.ts';
-import { GamedayError } from '../model/index.ts';
+import { scenarioLoader } from '../inputs/project.ts';
+import type { LoadedScenario } from '../inputs/scenario/load.ts';
+import { GamedayError } from '../model/error.ts';
 import type { GateHost } from './context.ts';
 import type { GateOptions } from './options.ts';
 

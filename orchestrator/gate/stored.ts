@@ -2,8 +2,9 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import { GamedayError, RUN_FILES, type RunRecord } from '../model/index.ts';
-import { type RunDirectories, type RunDirectory, readRecord } from '../run/index.ts';
+import { type RunDirectories, type RunDirectory, readRecord } from '../context/directory.ts';
+import { GamedayError } from '../model/error.ts';
+import { RUN_FILES, type RunRecord } from '../model/record.ts';
 import { machineText } from './measure/machine.ts';
 import { Summary } from './measure/summary.ts';
 import { GATE_FILE, type GateLoad, type GateRecord, type Trial } from './record.ts';

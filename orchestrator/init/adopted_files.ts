@@ -2,9 +2,11 @@
 
 import { parse, relative, sep } from 'node:path';
 import { stringify } from 'yaml';
-import { needsRate } from '../inputs/index.ts';
-import type { AlertNotJudged } from '../model/index.ts';
-import { namedStatuses, STAND_IN, sourcesOf } from '../programs/index.ts';
+import { needsRate } from '../inputs/scenario/script_load.ts';
+import type { AlertNotJudged } from '../model/scenario.ts';
+import { sourcesOf } from '../programs/k6/imports.ts';
+import { STAND_IN } from '../programs/k6/own_load.ts';
+import { namedStatuses } from '../programs/k6/statuses.ts';
 import type { Adoption } from './adoption.ts';
 import { type HomeFile, nearestName, quoted } from './home.ts';
 import { unfitAlerts } from './team_rules.ts';

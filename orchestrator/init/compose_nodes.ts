@@ -3,8 +3,12 @@
 import { existsSync, statSync } from 'node:fs';
 import { join, posix, relative } from 'node:path';
 import { globSync } from 'tinyglobby';
-import type { ComposeProject, Endpoint, Service } from '../inputs/index.ts';
-import { isProxy, mainPort, PrometheusContainer, placeAt, readRulePatterns, runsK6 } from '../inputs/index.ts';
+import { placeAt } from '../inputs/compose/hosts.ts';
+import type { ComposeProject, Service } from '../inputs/compose/project.ts';
+import { isProxy } from '../inputs/compose/roles.ts';
+import { PrometheusContainer } from '../inputs/compose/scrape_container.ts';
+import { readRulePatterns } from '../inputs/compose/scrape_file.ts';
+import { type Endpoint, mainPort, runsK6 } from '../inputs/compose/services.ts';
 import { type Entry, ownServices } from './entry_choice.ts';
 import { readOrEmpty } from './repository.ts';
 

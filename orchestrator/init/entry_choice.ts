@@ -1,23 +1,12 @@
 /** Finds the service of a Compose project that takes the script's load. */
 
-import {
-  type ComposeProject,
-  type Endpoint,
-  hasBackingName,
-  isBacking,
-  isOtherProtocol,
-  isProxy,
-  type Layout,
-  mainPort,
-  placeAt,
-  runsK6,
-  takesNoLoad,
-  tcpPorts,
-  usualServices,
-  whyLeftOut,
-} from '../inputs/index.ts';
-import { hostPortOfUrl, isLocalName } from '../model/index.ts';
-import { addressVariables, writtenAddresses } from '../programs/index.ts';
+import { placeAt } from '../inputs/compose/hosts.ts';
+import type { Layout } from '../inputs/compose/layout.ts';
+import type { ComposeProject } from '../inputs/compose/project.ts';
+import { hasBackingName, isBacking, isOtherProtocol, isProxy, takesNoLoad } from '../inputs/compose/roles.ts';
+import { type Endpoint, mainPort, runsK6, tcpPorts, usualServices, whyLeftOut } from '../inputs/compose/services.ts';
+import { hostPortOfUrl, isLocalName } from '../model/routes.ts';
+import { addressVariables, writtenAddresses } from '../programs/k6/address_variables.ts';
 
 export type Entry = Layout['entry'];
 

@@ -2,7 +2,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { globSync } from 'tinyglobby';
-import { DATA_FOLDER, K6_LIBRARY } from '../files/index.ts';
+import { DATA_FOLDER } from '../files/data_directory.ts';
+import { K6_LIBRARY } from '../files/home_library.ts';
 import type { HomeFile } from './home.ts';
 
 const EXAMPLES = join(import.meta.dirname, '../../examples');

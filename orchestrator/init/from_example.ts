@@ -3,8 +3,9 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { suggestion } from '../../basics/suggestion.ts';
-import { writeHomeLibrary } from '../files/index.ts';
-import { GamedayError, shellWord } from '../model/index.ts';
+import { writeHomeLibrary } from '../files/home_library.ts';
+import { GamedayError } from '../model/error.ts';
+import { shellWord } from '../model/shell_word.ts';
 import { exampleFiles, exampleNames, examplePackages, PACKAGE_FILE, repositoryFiles } from './examples.ts';
 import { initFromRepository } from './from_repository.ts';
 import { checkedName, type Destination, type InitOptions, pathWord } from './options.ts';

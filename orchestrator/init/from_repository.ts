@@ -2,8 +2,9 @@
 
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { dependenciesOf, isBelow } from '../inputs/index.ts';
-import { GamedayError } from '../model/index.ts';
+import { dependenciesOf } from '../inputs/compose/dependencies.ts';
+import { isBelow } from '../inputs/system_files.ts';
+import { GamedayError } from '../model/error.ts';
 import { adoptedFiles } from './adopted_files.ts';
 import { type Adoption, adopt } from './adoption.ts';
 import { nearestName } from './home.ts';

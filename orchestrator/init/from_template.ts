@@ -1,7 +1,7 @@
 /** The mode of `init` that writes a whole home from the template: manifest, scripts, scenarios, rules and a runbook. */
 
 import { basename } from 'node:path';
-import { writeHomeLibrary } from '../files/index.ts';
+import { writeHomeLibrary } from '../files/home_library.ts';
 import { homeFiles } from './home.ts';
 import { checkedName, checkedNodeOptions, type Destination, type InitOptions } from './options.ts';
 import { type CreatedHome, writeFiles } from './writing.ts';

@@ -5,7 +5,8 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
 import { globSync } from 'tinyglobby';
-import { makeFolder, noteWritten } from '../files/index.ts';
+import { makeFolder } from '../files/data_directory.ts';
+import { noteWritten } from '../files/housekeeping.ts';
 
 export interface HomeOptions {
   readonly name: string;

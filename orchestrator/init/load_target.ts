@@ -2,8 +2,13 @@
 
 import { dirname, relative } from 'node:path';
 import { listText } from '../../basics/list_text.ts';
-import { type ComposeProject, isBacking, mainPort, namedEndpoint, readProject } from '../inputs/index.ts';
-import { GamedayError, hasCode, shellWord } from '../model/index.ts';
+import { namedEndpoint } from '../inputs/compose/layout.ts';
+import type { ComposeProject } from '../inputs/compose/project.ts';
+import { readProject } from '../inputs/compose/reading.ts';
+import { isBacking } from '../inputs/compose/roles.ts';
+import { mainPort } from '../inputs/compose/services.ts';
+import { GamedayError, hasCode } from '../model/error.ts';
+import { shellWord } from '../model/shell_word.ts';
 import { calledEntries, candidateEntries, type Entry, ownServices, portOf, strayAddress } from './entry_choice.ts';
 import type { Repository } from './repository.ts';
 

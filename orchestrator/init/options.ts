@@ -3,8 +3,9 @@
 import { existsSync, lstatSync, statSync } from 'node:fs';
 import { dirname, relative, resolve } from 'node:path';
 import { mask } from '../../basics/secrets/mask.ts';
-import { BASE_URL_FORM, duplicateTargets, isBaseUrl } from '../inputs/index.ts';
-import { GamedayError, pathFrom, shellWord } from '../model/index.ts';
+import { BASE_URL_FORM, duplicateTargets, isBaseUrl } from '../inputs/manifest/targets.ts';
+import { GamedayError } from '../model/error.ts';
+import { pathFrom, shellWord } from '../model/shell_word.ts';
 import { type HomeOptions, nearestName } from './home.ts';
 
 export interface InitOptions {

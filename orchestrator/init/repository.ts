@@ -3,9 +3,9 @@
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join, sep } from 'node:path';
 import { globSync } from 'tinyglobby';
-import { readText } from '../files/index.ts';
-import { DEFAULT_FILES, listedFiles } from '../inputs/index.ts';
-import { filesOf, sourcesOf } from '../programs/index.ts';
+import { readText } from '../files/read_text.ts';
+import { DEFAULT_FILES, listedFiles } from '../inputs/compose/reading.ts';
+import { filesOf, sourcesOf } from '../programs/k6/imports.ts';
 
 /** The search skips third-party code, build output and the folders of tools. */
 const SKIPPED =

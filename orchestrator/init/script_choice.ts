@@ -2,9 +2,11 @@
 
 import { existsSync } from 'node:fs';
 import { basename, dirname, relative, resolve } from 'node:path';
-import { type ComposeProject, placeAt } from '../inputs/index.ts';
-import { GamedayError } from '../model/index.ts';
-import { addressVariables, filesOf, sourcesOf, unresolvedImports, writtenAddresses } from '../programs/index.ts';
+import { placeAt } from '../inputs/compose/hosts.ts';
+import type { ComposeProject } from '../inputs/compose/project.ts';
+import { GamedayError } from '../model/error.ts';
+import { addressVariables, writtenAddresses } from '../programs/k6/address_variables.ts';
+import { filesOf, sourcesOf, unresolvedImports } from '../programs/k6/imports.ts';
 import { mountedScripts } from './compose_nodes.ts';
 import { isSameServer, strayAddress } from './entry_choice.ts';
 

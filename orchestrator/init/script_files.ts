@@ -2,8 +2,9 @@
 import { createHash } from 'node:crypto';
 import { dirname, join } from 'node:path';
 import type { SystemManifest } from '../../api/system.ts';
-import { type DataDirectory, makeFolder, replaceFile } from '../files/index.ts';
-import { readLayout } from '../inputs/index.ts';
+import { type DataDirectory, makeFolder } from '../files/data_directory.ts';
+import { replaceFile } from '../files/replace_file.ts';
+import { readLayout } from '../inputs/compose/layout.ts';
 import { adoptedFiles, scenarioName, scenarioText } from './adopted_files.ts';
 import { adopt } from './adoption.ts';
 import { suggestedName } from './from_repository.ts';

@@ -2,9 +2,10 @@
 
 import { counted } from '../../basics/counted.ts';
 import { listText } from '../../basics/list_text.ts';
-import { isJob, lackingAlerts, notJudgedLine } from '../inputs/index.ts';
-import type { AlertNotJudged } from '../model/index.ts';
-import { addressVariables } from '../programs/index.ts';
+import { isJob } from '../inputs/compose/members.ts';
+import { lackingAlerts, notJudgedLine } from '../inputs/rules/lacks.ts';
+import type { AlertNotJudged } from '../model/scenario.ts';
+import { addressVariables } from '../programs/k6/address_variables.ts';
 import type { Adoption } from './adoption.ts';
 import { calledEntries } from './entry_choice.ts';
 import { pathWord, type Surroundings } from './options.ts';

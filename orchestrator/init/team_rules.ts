@@ -1,16 +1,12 @@
 /** What a team's rule files say about the jobs that they watch, and which of their alerts a run cannot judge. */
 
-import { readText } from '../files/index.ts';
-import {
-  type FileRule,
-  labelMatchers,
-  readExpression,
-  readRuleFile,
-  type Selector,
-  selectorsOf,
-} from '../inputs/index.ts';
-import type { AlertNotJudged } from '../model/index.ts';
-import { EXIT, formatProblem, GamedayError } from '../model/index.ts';
+import { readText } from '../files/read_text.ts';
+import { labelMatchers, readExpression, type Selector, selectorsOf } from '../inputs/rules/expression.ts';
+import { type FileRule, readRuleFile } from '../inputs/rules/file.ts';
+import { GamedayError } from '../model/error.ts';
+import { EXIT } from '../model/exit_code.ts';
+import { formatProblem } from '../model/problems.ts';
+import type { AlertNotJudged } from '../model/scenario.ts';
 
 /** @throws RULES_INVALID with the place of each mistake */
 export function readTeamRules(files: readonly string[]): FileRule[] {

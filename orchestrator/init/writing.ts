@@ -1,6 +1,6 @@
 /** Writes the files of `init`: all of them, or none. */
 
-import { GamedayError } from '../model/index.ts';
+import { GamedayError } from '../model/error.ts';
 import { existingFiles, type HomeFile, writeHome } from './home.ts';
 import type { Destination } from './options.ts';
 

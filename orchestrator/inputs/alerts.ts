@@ -1,7 +1,7 @@
 /** Looks up alerts by name, for the commands that take an alert as an argument. */
 
 import { suggestion } from '../../basics/suggestion.ts';
-import { GamedayError } from '../model/index.ts';
+import { GamedayError } from '../model/error.ts';
 import { knownRuleFiles, type Systems } from './manifest/systems.ts';
 import { readRules } from './rules/catalogue.ts';
 import type { AlertingRule } from './rules/rule_set.ts';

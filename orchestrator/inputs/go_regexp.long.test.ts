@@ -8,7 +8,8 @@ import type { Prometheus } from '../programs/prometheus/server.ts';
 import { type ScrapeProxy, startScrapeProxy } from '../run/prometheus/scrape_proxy.ts';
 import { startScraper } from '../testing/prometheus.ts';
 import { relabelled } from './compose/scrape_relabelling.ts';
-import { labelMatchers, meets } from './index.ts';
+import { labelMatchers } from './rules/expression.ts';
+import { meets } from './rules/matching.ts';
 
 const VALUES = [
   'api-1:80',

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { SystemManifest } from '../../api/system.ts';
-import { SCRAPE_MS, scrapeTimes } from '../model/index.ts';
+import { SCRAPE_MS, scrapeTimes } from '../model/scrape_times.ts';
 import { loadScripts, ruleFilesOfRun, type Systems } from './manifest/systems.ts';
 import { alertShapes, EVALUATION_INTERVAL_MS, readRules, whyUnjudged } from './rules/catalogue.ts';
 import { HomeRules } from './rules/home_rules.ts';

@@ -4,8 +4,8 @@
  */
 import { copyFileSync, existsSync, mkdirSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, relative, sep } from 'node:path';
-import { DATA_FOLDER } from '../files/index.ts';
-import type { RunRecord } from '../model/index.ts';
+import { DATA_FOLDER } from '../files/data_directory.ts';
+import type { RunRecord } from '../model/record.ts';
 import { RUNBOOKS } from './project.ts';
 
 /** The folder of the copies in the run directory. */

@@ -2,7 +2,8 @@
 import type { Agent, IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { withTimeLimit } from '../../basics/time_limit.ts';
-import { type Calls, type ConnectionMethods, LEADER, type ShardMap, TIMEOUT_HEADER } from '../model/index.ts';
+import { type Calls, type ConnectionMethods, LEADER, TIMEOUT_HEADER } from '../model/bridge.ts';
+import type { ShardMap } from '../model/shards.ts';
 
 /** How much longer than its call to the driver the bridge may take to answer. */
 const MARGIN_MS = 1000;

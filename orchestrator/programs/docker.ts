@@ -3,7 +3,7 @@
 import { spawn } from 'node:child_process';
 import type { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
-import { GamedayError } from '../model/index.ts';
+import { GamedayError } from '../model/error.ts';
 
 export interface DockerOptions {
   readonly workingDirectory?: string;

@@ -2,8 +2,8 @@
 
 import { setTimeout as delay } from 'node:timers/promises';
 import type { LinkPlan } from '../../api/system.ts';
-import type { DialledLink, Link } from '../model/index.ts';
-import { GamedayError } from '../model/index.ts';
+import { GamedayError } from '../model/error.ts';
+import type { DialledLink, Link } from '../model/links.ts';
 import type { Child, ChildOptions } from './process/child.ts';
 import { freePort } from './process/ports.ts';
 import { labelsOf, samplesOf } from './prometheus/text_format.ts';

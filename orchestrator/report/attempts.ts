@@ -1,10 +1,10 @@
 /** The failed requests of the load, by outcome. Retries hide them from the counts of operations. */
 import { grouped } from '../../basics/counted.ts';
 import { groupBy } from '../../basics/group_by.ts';
-import type { FailedAttempt } from '../inputs/index.ts';
-import { errorPattern, type RunRecord } from '../model/index.ts';
-import type { QueryWindow } from './interpolate.ts';
-import { promDuration } from './interpolate.ts';
+import type { FailedAttempt } from '../inputs/history/timings.ts';
+import { errorPattern } from '../model/bridge.ts';
+import type { RunRecord } from '../model/record.ts';
+import { promDuration, type QueryWindow } from './interpolate.ts';
 import type { RangeQueries } from './panels.ts';
 
 export interface FailedAttempts {

@@ -1,7 +1,9 @@
 /** Compares the figures of a run with published ones. The status of a row comes from its alert rules, never from the published figure. */
 
-import type { CriterionResult, Objective, Result, RunRecord } from '../model/index.ts';
-import { formatValue } from '../model/index.ts';
+import { formatValue } from '../model/format.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { Objective } from '../model/scenario.ts';
+import type { CriterionResult, Result } from '../model/verdict.ts';
 import { OUTCOMES, type ReportInput } from './input.ts';
 import { formatObjective } from './objectives.ts';
 import { tileText, tileValue } from './page/tiles.ts';

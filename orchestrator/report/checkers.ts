@@ -1,9 +1,9 @@
 /** The checkers' results as the page and the Markdown report show them. */
-import type { Examples } from '../../checkers/index.ts';
-import { appliesTo } from '../../checkers/index.ts';
-import { CHECKERS, recordedResult } from '../inputs/index.ts';
-import type { Result, RunRecord } from '../model/index.ts';
-import { formatSeconds } from '../model/index.ts';
+import { appliesTo, type Examples } from '../../checkers/index.ts';
+import { CHECKERS, recordedResult } from '../inputs/checkers/list.ts';
+import { formatSeconds } from '../model/format.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { Result } from '../model/verdict.ts';
 import type { Figures } from './figures.ts';
 
 type Checkers = NonNullable<RunRecord['checkers']>;

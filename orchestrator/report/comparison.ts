@@ -1,17 +1,10 @@
 /** Compares two runs: their setup, their criteria and their figures. */
 
-import type { Result } from '../model/index.ts';
-import {
-  describeFaultRecord,
-  describeNodes,
-  formatOffset,
-  formatSeconds,
-  formatValue,
-  injectionName,
-  plannedInjections,
-  type RunRecord,
-  recoveryOf,
-} from '../model/index.ts';
+import { formatOffset, formatSeconds, formatValue } from '../model/format.ts';
+import { describeNodes } from '../model/hosting.ts';
+import { describeFaultRecord, injectionName, plannedInjections, type RunRecord } from '../model/record.ts';
+import { recoveryOf } from '../model/recovery.ts';
+import type { Result } from '../model/verdict.ts';
 import { expectationText } from './criteria_table.ts';
 import { type ReportInput, sortedCriteria } from './input.ts';
 import { formatLoad, loadName } from './load_sentence.ts';

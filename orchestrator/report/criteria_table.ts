@@ -1,7 +1,8 @@
 /** The columns of the table of criteria in `report.html` and `report.md`. `page/style.css` gives their widths. */
 
-import type { Criterion, CriterionResult } from '../model/index.ts';
-import { formatSeconds } from '../model/index.ts';
+import { formatSeconds } from '../model/format.ts';
+import type { Criterion } from '../model/scenario.ts';
+import type { CriterionResult } from '../model/verdict.ts';
 import { OUTCOMES } from './input.ts';
 
 export interface CriteriaColumn {

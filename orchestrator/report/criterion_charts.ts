@@ -2,19 +2,14 @@
 
 import { join } from 'node:path';
 import { messageOf } from '../../basics/message_of.ts';
-import {
-  type Condition,
-  conditionsOf,
-  dependencies,
-  forRangeQuery,
-  type RecordingRule,
-  type RuleSet,
-  readConfiguredRules,
-  readExpression,
-} from '../inputs/index.ts';
-import type { CriterionResult } from '../model/index.ts';
-import { RUN_FILES, type RunRecord } from '../model/index.ts';
-import { keyOf, type MatrixSeries, PromApi, piecesOf } from '../programs/index.ts';
+import { type Condition, conditionsOf } from '../inputs/rules/conditions.ts';
+import { readConfiguredRules } from '../inputs/rules/configuration.ts';
+import { forRangeQuery, readExpression } from '../inputs/rules/expression.ts';
+import { dependencies, type RecordingRule, type RuleSet } from '../inputs/rules/rule_set.ts';
+import { RUN_FILES, type RunRecord } from '../model/record.ts';
+import type { CriterionResult } from '../model/verdict.ts';
+import { type MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
+import { keyOf, piecesOf } from '../programs/prometheus/pieces.ts';
 import { judgedExpression, materialise } from '../verdict/index.ts';
 import { reportWindow } from './input.ts';
 import type { QueryWindow } from './interpolate.ts';

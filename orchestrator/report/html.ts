@@ -1,7 +1,7 @@
 /** Renders `report.html`, a single file that needs neither network nor server. */
 
 import { html, type Markup } from '../../basics/markup.ts';
-import { formatInstant } from '../model/index.ts';
+import { formatInstant } from '../model/format.ts';
 import { compareWithPublished } from './baseline.ts';
 import { OUTCOMES, outcomeOf, type ReportInput } from './input.ts';
 import type { PageAssets } from './page/assets.ts';

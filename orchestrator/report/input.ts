@@ -1,22 +1,13 @@
 /** The input of a report, and the texts and times that its formats share. */
 
-import { expandTemplate, labelsText } from '../inputs/index.ts';
-import {
-  type CriterionResult,
-  compareReasons,
-  formatOffset,
-  type Interval,
-  loadedMs,
-  noVerdictText,
-  type Reason,
-  type Result,
-  type RunRecord,
-  reasonsOf,
-  type Span,
-  union,
-  withCausesOnce,
-} from '../model/index.ts';
-import type { LoadSummary } from '../programs/index.ts';
+import { expandTemplate, labelsText } from '../inputs/rules/text.ts';
+import { noVerdictText } from '../model/early_end.ts';
+import { formatOffset } from '../model/format.ts';
+import { compareReasons, type Reason, reasonsOf, withCausesOnce } from '../model/reasons.ts';
+import { loadedMs, type RunRecord } from '../model/record.ts';
+import { union } from '../model/spans.ts';
+import type { CriterionResult, Interval, Result, Span } from '../model/verdict.ts';
+import type { LoadSummary } from '../programs/k6/summary.ts';
 import type { FailedAttempts } from './attempts.ts';
 import type { Figures } from './figures.ts';
 import type { Panels } from './panels.ts';

@@ -5,7 +5,8 @@
  */
 
 import { type Content, html, type Markup, trusted } from '../../basics/markup.ts';
-import type { CriterionResult, RunRecord, Verdict } from '../model/index.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { CriterionResult, Verdict } from '../model/verdict.ts';
 import { expectationText } from './criteria_table.ts';
 import { explainOutcome, reasonsOfRun, runEnd } from './input.ts';
 

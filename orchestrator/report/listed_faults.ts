@@ -1,5 +1,5 @@
 /** The faults of a run as both reports list them. */
-import { type FaultRecord, injectionName } from '../model/index.ts';
+import { type FaultRecord, injectionName } from '../model/record.ts';
 
 export interface ListedFault {
   readonly name: string;

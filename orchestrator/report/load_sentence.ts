@@ -1,6 +1,7 @@
 /** Describes the load of a scenario in a few words. */
 import { counted } from '../../basics/counted.ts';
-import { formatSeconds, type LoadPlan, percent } from '../model/index.ts';
+import { formatSeconds } from '../model/format.ts';
+import { type LoadPlan, percent } from '../model/scenario.ts';
 
 /** Names the script, or the workload with the nodes to which it sends: `workload "set", sent to the leader`. */
 export function loadName({ script, workload, sendTo }: LoadPlan): string {

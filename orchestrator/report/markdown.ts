@@ -2,18 +2,14 @@
 
 import { counted, grouped } from '../../basics/counted.ts';
 import { asCode, asCodeBlock, asWritten } from '../../basics/markdown_text.ts';
-import type { CriterionResult } from '../model/index.ts';
-import {
-  describeFaultRecord,
-  describeNodes,
-  EVIDENCE_TITLES,
-  existingText,
-  formatInstant,
-  formatOffset,
-  formatSeconds,
-  recoveryText,
-  repeatCommand,
-} from '../model/index.ts';
+import { EVIDENCE_TITLES } from '../model/evidence.ts';
+import { existingText } from '../model/existing_text.ts';
+import { formatInstant, formatOffset, formatSeconds } from '../model/format.ts';
+import { describeNodes } from '../model/hosting.ts';
+import { describeFaultRecord } from '../model/record.ts';
+import { recoveryText } from '../model/recovery.ts';
+import { repeatCommand } from '../model/repetition.ts';
+import type { CriterionResult } from '../model/verdict.ts';
 import { describeExample } from './anomaly.ts';
 import { errorsText, nodesText } from './attempts.ts';
 import { baselineCells, compareWithPublished } from './baseline.ts';

@@ -2,8 +2,8 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { FINAL_READER, type MarkedOperation, type Operation } from '../../checkers/index.ts';
-import { orUndefined } from '../files/index.ts';
-import { RUN_FILES, type RunRecord } from '../model/index.ts';
+import { orUndefined } from '../files/or_undefined.ts';
+import { RUN_FILES, type RunRecord } from '../model/record.ts';
 
 export type { MarkedOperation };
 

@@ -1,6 +1,6 @@
 /** Writes the reports of a copy of a run whose secrets are masked. */
-import type { RunRecord } from '../model/index.ts';
-import { openRunSeries, type SeriesAccess } from '../programs/index.ts';
+import type { RunRecord } from '../model/record.ts';
+import { openRunSeries, type SeriesAccess } from '../programs/prometheus/stored.ts';
 import { type ReportedRun, reportOptions, requestsDashboard } from './run_options.ts';
 import { writeReports } from './write.ts';
 

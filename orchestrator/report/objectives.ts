@@ -1,7 +1,7 @@
 /** Describes the objectives of a scenario. */
 
-import type { Objective, Scenario } from '../model/index.ts';
-import { formatValue } from '../model/index.ts';
+import { formatValue } from '../model/format.ts';
+import type { Objective, Scenario } from '../model/scenario.ts';
 
 const UNITS = { seconds: 's', ratio: 'percentunit', per_second: 'ops' } as const;
 

@@ -3,8 +3,8 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { FastifyInstance } from 'fastify';
-import { RUN_FILES } from '../model/index.ts';
-import { refusalOf } from '../programs/index.ts';
+import { RUN_FILES } from '../model/record.ts';
+import { refusalOf } from '../programs/loopback.ts';
 
 /** The files that are served, by URL path. The path of a request is never used as a file path. */
 const SERVED: Readonly<Record<string, readonly [file: string, type: string]>> = {

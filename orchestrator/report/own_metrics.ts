@@ -3,10 +3,9 @@
  * of Prometheus (https://prometheus.io/docs/practices/naming/).
  */
 import { mapConcurrently } from '../../basics/map_concurrently.ts';
-import { jobMatcher } from '../model/index.ts';
-import type { MatrixSeries } from '../programs/index.ts';
+import { jobMatcher } from '../model/jobs.ts';
+import type { MatrixSeries } from '../programs/prometheus/api.ts';
 import { promDuration, type QueryWindow } from './interpolate.ts';
-import type { RangeQueries } from './panels.ts';
 import {
   type DashboardData,
   drawable,
@@ -16,6 +15,7 @@ import {
   type PanelData,
   promGrid,
   QUERIES_AT_ONCE,
+  type RangeQueries,
 } from './panels.ts';
 
 /**

@@ -2,9 +2,10 @@
 
 import { mapConcurrently } from '../../basics/map_concurrently.ts';
 import { messageOf } from '../../basics/message_of.ts';
-import { withNodeNumbers } from '../inputs/index.ts';
-import type { Grid, NodeRecord } from '../model/index.ts';
-import type { MatrixSeries, PromApi } from '../programs/index.ts';
+import { withNodeNumbers } from '../inputs/rules/node_numbers.ts';
+import type { NodeRecord } from '../model/record.ts';
+import type { Grid } from '../model/verdict.ts';
+import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
 import type { DashboardModel, PanelModel, Target } from './dashboards.ts';
 import { formatLegend, interpolate, legendLabels, promDuration, type QueryWindow } from './interpolate.ts';
 

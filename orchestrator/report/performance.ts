@@ -1,7 +1,8 @@
 /** The table of throughput and latency: a row for each part of a run, and one for the whole load. */
-import type { Coverage, Timing } from '../inputs/index.ts';
-import type { RunRecord, Span } from '../model/index.ts';
-import { formatValue } from '../model/index.ts';
+import type { Coverage, Timing } from '../inputs/history/timings.ts';
+import { formatValue } from '../model/format.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { Span } from '../model/verdict.ts';
 import { AttemptTally, type FailedAttempts } from './attempts.ts';
 import { type Figures, measureLoad } from './figures.ts';
 import { Latencies } from './latencies.ts';

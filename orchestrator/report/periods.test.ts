@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { PROFILES, plannedOperations } from '../../loadtests/profiles.ts';
-import type { RunRecord } from '../model/index.ts';
+import type { RunRecord } from '../model/record.ts';
 import { offeredIn } from './periods.ts';
 
 test.each(Object.keys(PROFILES))('each k6 process is offered what the profile %s plans for it', (profile) => {

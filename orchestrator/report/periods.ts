@@ -1,7 +1,8 @@
 /** The parts of a run for which the report shows throughput and latency: each fault, or each step of a rising load. */
 import { rateAt } from '../../loadtests/profiles.ts';
-import type { Span } from '../model/index.ts';
-import { formatOffset, injectionName, loadedMs, type RunRecord } from '../model/index.ts';
+import { formatOffset } from '../model/format.ts';
+import { injectionName, loadedMs, type RunRecord } from '../model/record.ts';
+import type { Span } from '../model/verdict.ts';
 
 export type NamedSpan = Span & { readonly name: string };
 

@@ -1,8 +1,8 @@
 /** The parameters and programs of a run, as rows for the report and for the comparison of two runs. */
 
 import type { Program } from '../../tools/programs/types.ts';
-import type { RunRecord } from '../model/index.ts';
-import { formatValue } from '../model/index.ts';
+import { formatValue } from '../model/format.ts';
+import type { RunRecord } from '../model/record.ts';
 
 const SOURCES = {
   'conda-forge': 'from conda-forge',

@@ -1,5 +1,5 @@
 /** Finds the span in which a trace spent most of its time. */
-import type { Waterfall } from '../model/index.ts';
+import type { Waterfall } from '../model/traces.ts';
 
 /** k6 measures whole milliseconds, so a node's span may seem to end after the request that waited for it. */
 const TOLERANCE_MS = 2;

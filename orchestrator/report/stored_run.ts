@@ -1,5 +1,5 @@
 /** Writes the reports of a stored run, or its comparison with another one. */
-import { openRunSeries, type SeriesAccess } from '../programs/index.ts';
+import { openRunSeries, type SeriesAccess } from '../programs/prometheus/stored.ts';
 import { type Comparison, compareRuns } from './comparison.ts';
 import { type ReportedRun, reportOptions, requestsDashboard } from './run_options.ts';
 import { collectInput, type ReportOptions, type WrittenReports, writeComparison, writeReports } from './write.ts';

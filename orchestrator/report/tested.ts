@@ -1,7 +1,9 @@
 /** Says what a run has tested, for the terminal and both reports. What does not apply to it stays in `run.json`. */
 
 import { counted } from '../../basics/counted.ts';
-import { type AlertLeftOut, blindSpotsOf, type Evidence, isPlaceholder, type RunRecord } from '../model/index.ts';
+import { type Evidence, isPlaceholder } from '../model/evidence.ts';
+import type { RunRecord } from '../model/record.ts';
+import { type AlertLeftOut, blindSpotsOf } from '../model/verdict.ts';
 import { checkerRows } from './checkers.ts';
 
 /** Returns the evidence that is worth reading, with the checkers that passed. */

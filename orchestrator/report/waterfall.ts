@@ -1,7 +1,8 @@
 /** Describes slow traces as text, for the terminal and for Markdown. The page draws the same rows. */
 
-import type { RunRecord, SlowTraces, Waterfall } from '../model/index.ts';
-import { formatOffset, formatSeconds } from '../model/index.ts';
+import { formatOffset, formatSeconds } from '../model/format.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { SlowTraces, Waterfall } from '../model/traces.ts';
 import { loadStart } from './input.ts';
 import { findSlowSpan } from './slow_span.ts';
 

@@ -6,9 +6,9 @@
 import path from 'node:path';
 import { messageOf } from '../../basics/message_of.ts';
 import { mask } from '../../basics/secrets/mask.ts';
-import { replaceFile } from '../files/index.ts';
-import { RUN_FILES, type RunRecord } from '../model/index.ts';
-import { readLoadSummary } from '../programs/index.ts';
+import { replaceFile } from '../files/replace_file.ts';
+import { RUN_FILES, type RunRecord } from '../model/record.ts';
+import { readLoadSummary } from '../programs/k6/totals.ts';
 import { collectFailedAttempts } from './attempts.ts';
 import { withShortValues } from './checkers.ts';
 import type { Comparison } from './comparison.ts';

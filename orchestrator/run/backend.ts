@@ -4,14 +4,17 @@ import type { Option } from 'commander';
 import type { SystemManifest } from '../../api/system.ts';
 import type { ToolName } from '../../tools/catalogue.ts';
 import type { ObtainOptions } from '../../tools/obtain.ts';
-import type { LoadedScenario, ScenarioOptions, Systems } from '../inputs/index.ts';
-import type { FaultKind, RunRecord } from '../model/index.ts';
-import type { Namespace, ProcessRegistry } from '../programs/index.ts';
-import type { Cluster, ClusterNode, ClusterOptions } from './cluster/types.ts';
-import type { RunDirectory } from './directory.ts';
-import type { Faults } from './faults/types.ts';
-import type { Journal } from './journal.ts';
-import type { RunOptions, Tools } from './options.ts';
+import type { RunDirectory } from '../context/directory.ts';
+import type { Tools } from '../context/options.ts';
+import type { RunContext } from '../context/run_context.ts';
+import type { Faults } from '../faults/types.ts';
+import type { Systems } from '../inputs/manifest/systems.ts';
+import type { LoadedScenario } from '../inputs/scenario/load.ts';
+import type { ScenarioOptions } from '../inputs/scenario/resolve.ts';
+import type { Cluster, ClusterNode, ClusterOptions } from '../members/types.ts';
+import type { FaultKind } from '../model/fault_kinds.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { Namespace } from '../programs/namespaces/own.ts';
 import type { KilledRun } from './resume/killed_run.ts';
 
 /** The features that a backend may have. Each text is a row of the table in the manual. */
@@ -109,14 +112,6 @@ export interface Source {
   gather(run: RunContext): Promise<void>;
   /** Calls `use` with the driver of the nodes, and then removes what it created for them. Only a source with this can run trials. */
   drive?(run: RunContext, use: (driver: ClusterDriver) => Promise<void>): Promise<void>;
-}
-
-/** The state of one run that a `Source` works with. */
-export interface RunContext {
-  readonly options: RunOptions;
-  readonly journal: Journal;
-  readonly registry: ProcessRegistry;
-  readonly tools: Tools;
 }
 
 /** The part of a live run that differs between backends. `liveSource` makes a source of it. */

@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { afterAll, expect, test } from '@jest/globals';
+import { RunDirectories, readRecord } from '../context/directory.ts';
 import { Systems } from '../inputs/manifest/systems.ts';
 import { PROJECT_ROOT, scenarioLoader } from '../inputs/project.ts';
 import type { Backend, Source } from './backend.ts';
 import { conduct } from './conductor.ts';
-import { RunDirectories, readRecord } from './directory.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'gameday-conductor-'));
 afterAll(() => rmSync(directory, { recursive: true }));

@@ -3,9 +3,9 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
+import { RunDirectories } from '../context/directory.ts';
 import { ownFilesOf } from '../inputs/system_files.ts';
 import { readConfinedRecord } from './confinement.ts';
-import { RunDirectories } from './directory.ts';
 
 const RECORD = {
   version: 1,

@@ -4,9 +4,11 @@
  */
 import { type Dirent, existsSync, readdirSync, realpathSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { isBelow, OWN_FILES_FOLDER, readConfiguration } from '../inputs/index.ts';
-import { GamedayError, RUN_FILES, type RunRecord } from '../model/index.ts';
-import { type RunDirectory, readRecord } from './directory.ts';
+import { type RunDirectory, readRecord } from '../context/directory.ts';
+import { readConfiguration } from '../inputs/rules/configuration.ts';
+import { isBelow, OWN_FILES_FOLDER } from '../inputs/system_files.ts';
+import { GamedayError } from '../model/error.ts';
+import { RUN_FILES, type RunRecord } from '../model/record.ts';
 
 /** The folders that Gameday reads or writes after a run. Those of the nodes and of the load may have links. */
 const USED: readonly string[] = [

@@ -1,8 +1,8 @@
 /** Cuts a run short at the first Ctrl-C or, with `--fail-fast`, at the first forbidden alert. The run is still checked and judged. */
 
-import type { PhaseName } from '../model/index.ts';
-import type { RunEvent } from './events.ts';
-import type { Journal } from './journal.ts';
+import type { RunEvent } from '../context/events.ts';
+import type { Journal } from '../context/journal.ts';
+import type { PhaseName } from '../model/record.ts';
 
 export interface EarlyEndOptions {
   readonly failFast?: boolean | undefined;

@@ -5,54 +5,51 @@
 
 import { join } from 'node:path';
 import { programFolders } from '../../tools/programs/obtain.ts';
-import { claimsOf, ownCheckersOf, scriptFile, toolPaths } from '../inputs/index.ts';
-import {
-  CAPACITY_FILES,
-  changesMembers,
-  type FaultRecord,
-  isSharded,
-  loadFiles,
-  type PhaseName,
-  RESULTS_SEEN_MS,
-  RUN_FILES,
-  remainingNodes,
-  segmentFiles,
-  sizeOfScenario,
-  struckMembers,
-  unfinishedChanges,
-  wasLoadStopped,
-  wasStoppedUnrecovered,
-  withCredentials,
-} from '../model/index.ts';
-import { namedStatuses, type PromApi, shardsAtBridge } from '../programs/index.ts';
-import type { ClusterDriver, RunContext } from './backend.ts';
-import { assertMethods } from './bridge/in_run.ts';
-import type { CheckerMetrics } from './checkers/metrics.ts';
-import { runCheckers } from './checkers/stage.ts';
-import { unreadyOf, withComeback } from './clients/comeback.ts';
-import { ImpactWatch } from './clients/impact_watch.ts';
-import { LoadFeed } from './clients/load_feed.ts';
-import { readTallies } from './clients/pushed_counts.ts';
-import { ClientWatch } from './clients/watch.ts';
-import { recordAftermath, recordLateBreakdowns } from './cluster/aftermath.ts';
-import { ExitLog } from './cluster/exit_log.ts';
-import { assertWatched } from './cluster/node_calls.ts';
-import { nodeRecords } from './cluster/node_records.ts';
-import { assertInForeground, readyTimeoutMs } from './cluster/readiness.ts';
-import type { Cluster, ClusterNode, ClusterOptions } from './cluster/types.ts';
-import { faultStep } from './events.ts';
-import { faultSchedule } from './fault_schedule.ts';
-import { RunFaults } from './faults/run_faults.ts';
-import type { Heal } from './faults/types.ts';
-import { LoadChain } from './load/chain.ts';
-import { serveMembers } from './load/member_list.ts';
-import { closeHistories } from './load/open_operations.ts';
-import { optionWarnings } from './load/option_warnings.ts';
-import type { SpeedMeter } from './load/speed_meter.ts';
+import type { CheckerMetrics } from '../checking/metrics.ts';
+import { runCheckers } from '../checking/stage.ts';
+import { faultStep } from '../context/events.ts';
+import { WARM_UP_MS, withPause } from '../context/pause.ts';
+import type { RunContext } from '../context/run_context.ts';
+import { RunFaults } from '../faults/run_faults.ts';
+import { faultSchedule } from '../faults/schedule.ts';
+import type { Heal } from '../faults/types.ts';
+import { claimsOf } from '../inputs/manifest/claims.ts';
+import { ownCheckersOf } from '../inputs/manifest/own_checkers.ts';
+import { toolPaths } from '../inputs/manifest/systems.ts';
+import { scriptFile } from '../inputs/scenario/script_file.ts';
+import { LoadChain } from '../load/chain.ts';
+import { unreadyOf, withComeback } from '../load/clients/comeback.ts';
+import { ImpactWatch } from '../load/clients/impact_watch.ts';
+import { LoadFeed } from '../load/clients/load_feed.ts';
+import { readTallies } from '../load/clients/pushed_counts.ts';
+import { ClientWatch } from '../load/clients/watch.ts';
+import { serveMembers } from '../load/member_list.ts';
+import { closeHistories } from '../load/open_operations.ts';
+import { optionWarnings } from '../load/option_warnings.ts';
+import type { SpeedMeter } from '../load/speed_meter.ts';
+import { recordAftermath, recordLateBreakdowns } from '../members/aftermath.ts';
+import { assertMethods } from '../members/bridge/in_run.ts';
+import { ExitLog } from '../members/exit_log.ts';
+import { assertWatched } from '../members/node_calls.ts';
+import { nodeRecords } from '../members/node_records.ts';
+import { assertInForeground, readyTimeoutMs } from '../members/readiness.ts';
+import type { Cluster, ClusterNode, ClusterOptions } from '../members/types.ts';
+import { wasLoadStopped, wasStoppedUnrecovered } from '../model/early_end.ts';
+import { sizeOfScenario } from '../model/groups.ts';
+import { changesMembers, unfinishedChanges } from '../model/membership.ts';
+import { withCredentials } from '../model/node_address.ts';
+import { remainingNodes } from '../model/permanent_faults.ts';
+import { type FaultRecord, type PhaseName, RUN_FILES, struckMembers } from '../model/record.ts';
+import { RESULTS_SEEN_MS } from '../model/scrape_times.ts';
+import { CAPACITY_FILES, loadFiles, segmentFiles } from '../model/segment.ts';
+import { isSharded } from '../model/shards.ts';
+import { shardsAtBridge } from '../programs/bridge_api.ts';
+import { namedStatuses } from '../programs/k6/statuses.ts';
+import { watchProcessors } from '../programs/process/processors.ts';
+import type { PromApi } from '../programs/prometheus/api.ts';
+import type { ClusterDriver } from './backend.ts';
 import { ClockWatch } from './machine/clock_watch.ts';
-import { watchProcessors } from './machine/processors.ts';
 import type { KilledRun } from './resume/killed_run.ts';
-import { WARM_UP_MS, withPause } from './resume/pause.ts';
 import type { ResumeState } from './resume/state.ts';
 
 /** The hooks by which a live run monitors an experiment. A trial leaves most of them out. */

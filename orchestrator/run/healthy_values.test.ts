@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import type { Grid } from '../model/index.ts';
+import type { Grid } from '../model/verdict.ts';
 import { measureHealthy } from './healthy_values.ts';
 
 test('a healthy value is the median of the ranges within the phase, and absent if there is none', async () => {

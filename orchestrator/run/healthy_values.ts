@@ -1,6 +1,8 @@
 /** Measures the values to which objectives such as `2x + 100ms` refer: those of the load before its first fault. */
-import { type HealthyMeasure, SCRAPE_MS, type Span } from '../model/index.ts';
-import type { PromApi } from '../programs/index.ts';
+import type { HealthyMeasure } from '../model/scenario.ts';
+import { SCRAPE_MS } from '../model/scrape_times.ts';
+import type { Span } from '../model/verdict.ts';
+import type { PromApi } from '../programs/prometheus/api.ts';
 
 /**
  * Returns, for each objective, the median over time of its alert's highest value. Only ranges that lie within the

@@ -2,8 +2,8 @@
 import { messageOf } from '../../basics/message_of.ts';
 import { knownSecrets } from '../../basics/secrets/mask.ts';
 import { SetupRecorder } from '../bundle/index.ts';
-import type { LoadedScenario } from '../inputs/index.ts';
-import type { RunContext } from './backend.ts';
+import type { RunContext } from '../context/run_context.ts';
+import type { LoadedScenario } from '../inputs/scenario/load.ts';
 
 export interface RunSetup {
   /** Reads the files that only the started commands name. Call it before the report, which must mask their secrets. */

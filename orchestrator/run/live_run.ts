@@ -6,46 +6,39 @@
 import { join } from 'node:path';
 import type { Document } from 'yaml';
 import { messageOf } from '../../basics/message_of.ts';
-import { isProbed, type RuleSource, readRuleFile, ruleFilesOfRun, seriesRules } from '../inputs/index.ts';
-import {
-  absencesOf,
-  changesMembers,
-  missesRecovery,
-  processesOf,
-  QUERY_OFFSET_MS,
-  RESULTS_SEEN_MS,
-  RUN_FILES,
-  remainingNodes,
-  type ScrapeTimes,
-  scrapeTimes,
-} from '../model/index.ts';
-import type { ProcessRegistry } from '../programs/index.ts';
-import {
-  type Prometheus,
-  pidsExceptK6,
-  Rehearsal,
-  receiveSpans,
-  type SpanReceiver,
-  splitCores,
-  startPrometheus,
-  trustForGo,
-} from '../programs/index.ts';
-import { noteAsked } from './asked/note_asked.ts';
-import type { ClusterDriver, RunContext, Source } from './backend.ts';
-import { noteStrain, watchBridge } from './bridge/in_run.ts';
-import { expectedCheckers } from './checkers/stage.ts';
-import { LogClock } from './cluster/log_clock.ts';
-import { MemberWatch } from './cluster/member_watch.ts';
-import { releaseOf } from './cluster/releases.ts';
+import { expectedCheckers } from '../checking/stage.ts';
+import { systemClock, untilOrSkipped } from '../context/clock.ts';
+import type { Journal } from '../context/journal.ts';
+import type { RunOptions, Tools } from '../context/options.ts';
+import type { RunContext } from '../context/run_context.ts';
+import { isProbed } from '../inputs/manifest/connected.ts';
+import { ruleFilesOfRun } from '../inputs/manifest/systems.ts';
+import { type RuleSource, readRuleFile } from '../inputs/rules/file.ts';
+import { seriesRules } from '../inputs/rules/series_rules.ts';
+import { noteAsked } from '../load/asked/note_asked.ts';
+import { measureIntakes } from '../load/intake.ts';
+import { noteStrain, watchBridge } from '../members/bridge/in_run.ts';
+import { LogClock } from '../members/log_clock.ts';
+import { MemberWatch } from '../members/member_watch.ts';
+import { releaseOf } from '../members/releases.ts';
+import { processesOf } from '../model/hosting.ts';
+import { absencesOf, changesMembers } from '../model/membership.ts';
+import { remainingNodes } from '../model/permanent_faults.ts';
+import { RUN_FILES } from '../model/record.ts';
+import { missesRecovery } from '../model/recovery.ts';
+import { QUERY_OFFSET_MS, RESULTS_SEEN_MS, type ScrapeTimes, scrapeTimes } from '../model/scrape_times.ts';
+import { Rehearsal } from '../programs/alertmanager/rehearsal.ts';
+import { pidsExceptK6, splitCores } from '../programs/k6/own_core.ts';
+import { receiveSpans, type SpanReceiver } from '../programs/otlp/receiver.ts';
+import type { ProcessRegistry } from '../programs/process/registry.ts';
+import { type Prometheus, startPrometheus } from '../programs/prometheus/server.ts';
+import { trustForGo } from '../programs/trust.ts';
+import type { ClusterDriver, Source } from './backend.ts';
 import { Experiment, runEveryStep, type Watcher } from './experiment.ts';
-import { systemClock, untilOrSkipped } from './faults/clock.ts';
 import { measureHealthy } from './healthy_values.ts';
-import type { Journal } from './journal.ts';
-import { measureIntakes } from './load/intake.ts';
 import { MachineWatch } from './machine/machine_watch.ts';
 import { createRunMetrics, type RunMetrics } from './metrics.ts';
 import { MetricsServer } from './metrics_server.ts';
-import type { RunOptions, Tools } from './options.ts';
 import { findChanges, readOwnRules } from './prometheus/changes.ts';
 import { drainCopy, endCopy } from './prometheus/copy_end.ts';
 import { writePrometheusFiles, writeTargets } from './prometheus/files.ts';

@@ -3,21 +3,14 @@
  */
 
 import { createMetrics, type Metrics } from '../../basics/metrics.ts';
-import type { CheckerName } from '../model/index.ts';
-import {
-  type FaultRecord,
-  injectionName,
-  lostNodes,
-  objectiveMetricName,
-  objectivesAt,
-  type PeakRecord,
-  plannedInjections,
-  type Scenario,
-  speedRatio,
-  stopsNodes,
-} from '../model/index.ts';
-import { type CheckerMetrics, createCheckerMetrics } from './checkers/metrics.ts';
-import { createRecoveryMetrics, type RecoveryMetricsOptions } from './faults/recovery_metrics.ts';
+import { type CheckerMetrics, createCheckerMetrics } from '../checking/metrics.ts';
+import { createRecoveryMetrics, type RecoveryMetricsOptions } from '../faults/recovery_metrics.ts';
+import type { CheckerName } from '../model/checkers.ts';
+import { objectivesAt } from '../model/fault_objectives.ts';
+import { type PeakRecord, speedRatio } from '../model/peak.ts';
+import { lostNodes, stopsNodes } from '../model/permanent_faults.ts';
+import { type FaultRecord, injectionName, plannedInjections } from '../model/record.ts';
+import { objectiveMetricName, type Scenario } from '../model/scenario.ts';
 import { createThresholdMetrics } from './threshold_metrics.ts';
 
 /** The window for the machine's speed. It equals the range over which rules compute the goodput. */

@@ -1,8 +1,9 @@
 /** Gathers what `stretch: auto` has to know from before the load: what an idle service counts, and the types of metrics. */
 
 import { setTimeout as delay } from 'node:timers/promises';
-import type { RunRecord, Scenario } from '../model/index.ts';
-import type { PromApi } from '../programs/index.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { Scenario } from '../model/scenario.ts';
+import type { PromApi } from '../programs/prometheus/api.ts';
 
 /** So many scrapes without any other request show whether a service counts them. */
 const IDLE_SCRAPES = 3;

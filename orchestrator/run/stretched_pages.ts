@@ -3,12 +3,14 @@
  * its route.
  */
 
-import type { AlertingRule } from '../inputs/index.ts';
-import { expandTemplate, LINKS, rulesOf } from '../inputs/index.ts';
-import type { ProcessRegistry } from '../programs/index.ts';
-import { Rehearsal } from '../programs/index.ts';
-import type { Journal } from './journal.ts';
-import type { RunOptions, Tools } from './options.ts';
+import type { Journal } from '../context/journal.ts';
+import type { RunOptions, Tools } from '../context/options.ts';
+import { rulesOf } from '../inputs/project.ts';
+import { LINKS } from '../inputs/rules/link_bases.ts';
+import type { AlertingRule } from '../inputs/rules/rule_set.ts';
+import { expandTemplate } from '../inputs/rules/text.ts';
+import { Rehearsal } from '../programs/alertmanager/rehearsal.ts';
+import type { ProcessRegistry } from '../programs/process/registry.ts';
 
 const GRACE_MS = 1500;
 

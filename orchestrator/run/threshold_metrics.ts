@@ -1,6 +1,7 @@
 /** Exports the thresholds of a script, so that dashboards can draw them. k6 does not push them. */
 import type { Metrics } from '../../basics/metrics.ts';
-import { type LoadPlan, parseThreshold, selectionText } from '../model/index.ts';
+import { parseThreshold, selectionText } from '../model/k6_thresholds.ts';
+import type { LoadPlan } from '../model/scenario.ts';
 import { canFail } from '../verdict/index.ts';
 
 export function createThresholdMetrics(metrics: Metrics, { own }: LoadPlan): void {

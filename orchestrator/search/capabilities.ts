@@ -3,21 +3,18 @@
 import type { ParameterValues, SystemManifest } from '../../api/system.ts';
 import { counted } from '../../basics/counted.ts';
 import { isOffered, kindNamed, kindsOffered, WORKLOADS, type Workload } from '../../loadtests/workloads/list.ts';
-import { claimsOf, missingFor, searchSpaceOf, upgradesOf } from '../inputs/index.ts';
-import type { TrialResult, WithContainers } from '../model/index.ts';
-import {
-  type ConnectionMethods,
-  canBeIsolated,
-  FAULTS,
-  type FaultKind,
-  familyOf,
-  GamedayError,
-  groupsOf,
-  hasLinks,
-  LEADER,
-  parameterValues,
-  TRIAL_FAULTS,
-} from '../model/index.ts';
+import { claimsOf, searchSpaceOf, upgradesOf } from '../inputs/manifest/claims.ts';
+import { missingFor } from '../inputs/scenario/fault_support.ts';
+import { type ConnectionMethods, LEADER } from '../model/bridge.ts';
+import type { WithContainers } from '../model/containers.ts';
+import { GamedayError } from '../model/error.ts';
+import { FAULTS, type FaultKind, familyOf } from '../model/fault_kinds.ts';
+import { groupsOf } from '../model/groups.ts';
+import { canBeIsolated } from '../model/isolation.ts';
+import { hasLinks } from '../model/links.ts';
+import { parameterValues } from '../model/parameters.ts';
+import type { TrialResult } from '../model/trial.ts';
+import { TRIAL_FAULTS } from '../model/trial_faults.ts';
 import { isJudged, whyUnjudged } from './coverage.ts';
 import type { Design, Load } from './design.ts';
 import { fits } from './draw/targets.ts';

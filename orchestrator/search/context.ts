@@ -1,5 +1,5 @@
 /** What the loops of a search work with. They run trials only through `TrialRunner`, so their tests need no processes. */
-import type { TrialResult } from '../model/index.ts';
+import type { TrialResult } from '../model/trial.ts';
 import type { Capabilities } from './capabilities.ts';
 import type { Design } from './design.ts';
 import type { SearchFolder } from './folder.ts';

@@ -1,7 +1,8 @@
 /** Counts what the trials of a search have covered, and says whether that is enough for a result. */
 import { counted } from '../../basics/counted.ts';
 import { groupBy } from '../../basics/group_by.ts';
-import { FAULTS, type FaultKind, type TrialResult } from '../model/index.ts';
+import { FAULTS, type FaultKind } from '../model/fault_kinds.ts';
+import type { TrialResult } from '../model/trial.ts';
 import type { Design } from './design.ts';
 import { seenPoints, struckPoints } from './points.ts';
 

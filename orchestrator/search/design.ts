@@ -5,7 +5,7 @@
 import { Document, isMap, isScalar, isSeq, Scalar } from 'yaml';
 import type { ParameterValues } from '../../api/system.ts';
 import { counted } from '../../basics/counted.ts';
-import type { FaultKind } from '../model/index.ts';
+import type { FaultKind } from '../model/fault_kinds.ts';
 
 export interface Design {
   readonly nodes: number;

@@ -1,7 +1,7 @@
 /** The first part of a search: random trials, until one has an objection or the time is over. */
 import { join } from 'node:path';
 import { Prng } from '../../basics/prng.ts';
-import { GamedayError } from '../model/index.ts';
+import { GamedayError } from '../model/error.ts';
 import type { Refusal, SearchContext } from './context.ts';
 import { Coverage, isJudged, whyUnjudged } from './coverage.ts';
 import { type Design, designText, scenarioText } from './design.ts';

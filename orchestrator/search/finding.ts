@@ -2,9 +2,10 @@
 import { join } from 'node:path';
 import type { ParameterValues } from '../../api/system.ts';
 import { listText } from '../../basics/list_text.ts';
-import { CHECKERS } from '../inputs/index.ts';
-import type { FaultKind, KeptData, Objection, TrialResult } from '../model/index.ts';
-import { RUN_FILES } from '../model/index.ts';
+import { CHECKERS } from '../inputs/checkers/list.ts';
+import type { FaultKind } from '../model/fault_kinds.ts';
+import { RUN_FILES } from '../model/record.ts';
+import type { KeptData, Objection, TrialResult } from '../model/trial.ts';
 import type { SearchContext } from './context.ts';
 import { type Design, scenarioText } from './design.ts';
 import { isAlike, isSameKind, strongestOf } from './kinds.ts';

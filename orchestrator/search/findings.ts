@@ -1,5 +1,5 @@
 /** The findings of a search, one for each kind of objection. */
-import type { FaultKind } from '../model/index.ts';
+import type { FaultKind } from '../model/fault_kinds.ts';
 import type { SearchContext } from './context.ts';
 import { type FailedTrial, Finding, findingResult } from './finding.ts';
 import { isSameKind } from './kinds.ts';

@@ -1,9 +1,11 @@
 /** The folder in which a search keeps what it has found: `.gameday/searches/<id>/`. */
 import { existsSync, readdirSync, renameSync, rmdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { makeFolder, replaceFile, tidy, tidyAway } from '../files/index.ts';
-import type { TrialResult } from '../model/index.ts';
-import { RUN_FILES } from '../model/index.ts';
+import { makeFolder } from '../files/data_directory.ts';
+import { tidy, tidyAway } from '../files/housekeeping.ts';
+import { replaceFile } from '../files/replace_file.ts';
+import { RUN_FILES } from '../model/record.ts';
+import type { TrialResult } from '../model/trial.ts';
 
 export const SEARCHES = 'searches';
 

@@ -1,6 +1,7 @@
 /** Draws the trials of a search. The same seed gives the same trials, as long as the trials show the same. */
 import { Prng } from '../../basics/prng.ts';
-import type { FaultKind, TrialResult } from '../model/index.ts';
+import type { FaultKind } from '../model/fault_kinds.ts';
+import type { TrialResult } from '../model/trial.ts';
 import { type Design, wholeSeconds } from './design.ts';
 import { Changes } from './draw/changes.ts';
 import { drawEnding } from './draw/endings.ts';

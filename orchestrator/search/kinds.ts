@@ -1,6 +1,8 @@
 /** Says which objections are of one kind, so that a search that goes on lists each kind once. */
-import type { FaultKind, Objection } from '../model/index.ts';
-import { CRASH } from '../model/index.ts';
+
+import { CRASH } from '../model/breakdowns.ts';
+import type { FaultKind } from '../model/fault_kinds.ts';
+import type { Objection } from '../model/trial.ts';
 
 /** These take data from a disk. Whatever a checker finds after them is kept apart from what it finds without them. */
 const OF_DATA: readonly string[] = ['corrupt_file', 'flipped_bit', 'lying_fsync', 'power_failure', 'torn_write'];

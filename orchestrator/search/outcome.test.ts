@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { temporaryFolder } from '../../basics/testing/folders.ts';
-import type { TrialResult } from '../model/index.ts';
+import type { TrialResult } from '../model/trial.ts';
 import type { Design } from './design.ts';
 import { outcomeText } from './outcome.ts';
 import { type Behaviour, fakeSearch } from './testing/fake_search.ts';

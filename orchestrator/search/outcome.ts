@@ -1,6 +1,6 @@
 /** Says in one line how a trial has ended. It names only the faults that really struck. */
 import { counted } from '../../basics/counted.ts';
-import type { TrialResult } from '../model/index.ts';
+import type { TrialResult } from '../model/trial.ts';
 import { isJudged, whyUnjudged } from './coverage.ts';
 import type { Design } from './design.ts';
 import { struckPoints } from './points.ts';

@@ -1,5 +1,6 @@
 /** Names the crash points that trials have seen and struck. */
-import type { FaultKind, TrialResult } from '../model/index.ts';
+import type { FaultKind } from '../model/fault_kinds.ts';
+import type { TrialResult } from '../model/trial.ts';
 import type { Design } from './design.ts';
 
 /** Returns the names of the calls that the nodes made, such as `rename of snap/*.tmp during the start`. */

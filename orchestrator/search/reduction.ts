@@ -3,7 +3,7 @@
  * result reproduces. A trial that shows nothing may only have been unlucky, so a rare finding gets more tries for each step.
  */
 import { Prng } from '../../basics/prng.ts';
-import type { Objection } from '../model/index.ts';
+import type { Objection } from '../model/trial.ts';
 import type { SearchContext } from './context.ts';
 import { type Design, designText } from './design.ts';
 import type { Counterexample, Finding, Reproduction } from './finding.ts';

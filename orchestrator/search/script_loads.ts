@@ -1,9 +1,11 @@
 /** The loads that a search takes from the scenarios of a system without `connect`. */
 import { join } from 'node:path';
 import { groupBy } from '../../basics/group_by.ts';
-import type { LoadSource } from '../inputs/index.ts';
-import { ALL_ALIASES, isDrill, parseYamlText, readYamlText, type ScenarioCatalogue } from '../inputs/index.ts';
-import { parseDuration, parseRate } from '../model/index.ts';
+import { isDrill, type ScenarioCatalogue } from '../inputs/scenario/catalogue.ts';
+import type { LoadSource } from '../inputs/scenario/document.ts';
+import { ALL_ALIASES, parseYamlText, readYamlText } from '../inputs/scenario/yaml_text.ts';
+import { parseDuration } from '../model/duration.ts';
+import { parseRate } from '../model/units.ts';
 import type { Load } from './design.ts';
 
 /**

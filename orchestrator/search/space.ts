@@ -1,6 +1,6 @@
 /** What a search may try. `capabilities.ts` reads it from the manifest and the connection. */
 import type { ParameterValues, SearchUpgrade } from '../../api/system.ts';
-import type { FaultKind } from '../model/index.ts';
+import type { FaultKind } from '../model/fault_kinds.ts';
 import type { Load } from './design.ts';
 
 export interface Space {

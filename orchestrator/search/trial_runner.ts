@@ -1,12 +1,16 @@
 /** Runs the trials of a search on real nodes. */
 import { join } from 'node:path';
-import { tidyAway } from '../files/index.ts';
-import type { LoadedScenario, ScenarioCatalogue, ScenarioLoader, ScenarioOptions, Systems } from '../inputs/index.ts';
-import { scenarioLoader } from '../inputs/index.ts';
-import type { TrialResult } from '../model/index.ts';
-import { hasCode, RUN_FILES } from '../model/index.ts';
-import type { Launcher, PlannedRun, RunDirectories, StoredRun } from '../run/index.ts';
-import { runTrial } from '../run/index.ts';
+import type { RunDirectories } from '../context/directory.ts';
+import { tidyAway } from '../files/housekeeping.ts';
+import type { Systems } from '../inputs/manifest/systems.ts';
+import { scenarioLoader } from '../inputs/project.ts';
+import type { ScenarioCatalogue } from '../inputs/scenario/catalogue.ts';
+import type { LoadedScenario, ScenarioLoader } from '../inputs/scenario/load.ts';
+import type { ScenarioOptions } from '../inputs/scenario/resolve.ts';
+import { hasCode } from '../model/error.ts';
+import { RUN_FILES } from '../model/record.ts';
+import type { TrialResult } from '../model/trial.ts';
+import { type Launcher, type PlannedRun, runTrial, type StoredRun } from '../run/index.ts';
 import type { Progress, Refusal, TrialRunner, TrialWishes } from './context.ts';
 import { type Design, scenarioText } from './design.ts';
 import type { SearchFolder } from './folder.ts';

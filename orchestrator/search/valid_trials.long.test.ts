@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { SystemManifest } from '../../api/system.ts';
-import { forWorkloads } from '../inputs/index.ts';
+import { forWorkloads } from '../inputs/manifest/connected.ts';
 import { load } from '../inputs/scenario/testing/scenario.ts';
 import { type Design, scenarioText } from './design.ts';
 import { Generator } from './generator.ts';

@@ -4,21 +4,23 @@ import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'no
 import { join } from 'node:path';
 import type { ClusterPlan, LinkPlan, SystemManifest } from '../../api/system.ts';
 import { ProcessCluster } from '../backends/index.ts';
-import { jsonOrUndefined, makeFolder, replaceFile } from '../files/index.ts';
-import type { DialledLink } from '../model/index.ts';
-import { BRIDGE, GamedayError, membersOf, REMAINS_GRACE_MS, setWords, shellWord, urlOfPlace } from '../model/index.ts';
-import {
-  Child,
-  type ChildOptions,
-  causeIn,
-  isRunning,
-  ProcessTree,
-  type RegisteredProcess,
-  readRegistry,
-  tailOf,
-} from '../programs/index.ts';
-import type { ClusterNode, ClusterOptions } from '../run/index.ts';
-import { LOG_LINES, readyTimeoutMs, staysInForeground } from '../run/index.ts';
+import { makeFolder } from '../files/data_directory.ts';
+import { jsonOrUndefined } from '../files/or_undefined.ts';
+import { replaceFile } from '../files/replace_file.ts';
+import { LOG_LINES, readyTimeoutMs, staysInForeground } from '../members/readiness.ts';
+import type { ClusterNode, ClusterOptions } from '../members/types.ts';
+import { BRIDGE } from '../model/bridge.ts';
+import { GamedayError } from '../model/error.ts';
+import { membersOf, urlOfPlace } from '../model/groups.ts';
+import type { DialledLink } from '../model/links.ts';
+import { setWords } from '../model/parameters.ts';
+import { shellWord } from '../model/shell_word.ts';
+import { REMAINS_GRACE_MS } from '../model/stop_timeout.ts';
+import { Child, type ChildOptions } from '../programs/process/child.ts';
+import { isRunning } from '../programs/process/identity.ts';
+import { causeIn, tailOf } from '../programs/process/log_cause.ts';
+import { ProcessTree } from '../programs/process/process_tree.ts';
+import { type RegisteredProcess, readRegistry } from '../programs/process/registry.ts';
 import { type ClusterFolders, openRegistry, registryFile, StandingNodes } from './nodes.ts';
 import { assignPorts, refuseTakenPorts } from './ports.ts';
 

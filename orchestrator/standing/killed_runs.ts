@@ -2,11 +2,12 @@
 
 import { join } from 'node:path';
 import { backendOfRun } from '../backends/index.ts';
-import { orUndefined } from '../files/index.ts';
-import { errorRecord, errorText, RUN_FILES } from '../model/index.ts';
-import { thawLeftDisks } from '../programs/index.ts';
+import { isLocked, readRecord, runsIn } from '../context/directory.ts';
+import { orUndefined } from '../files/or_undefined.ts';
+import { errorRecord, errorText } from '../model/error.ts';
+import { RUN_FILES } from '../model/record.ts';
+import { thawLeftDisks } from '../programs/disk/node_disks.ts';
 import type { Host } from '../run/index.ts';
-import { isLocked, readRecord, runsIn } from '../run/index.ts';
 
 export interface CleanUp {
   /** A sentence for each run that had left something. */

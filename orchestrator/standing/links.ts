@@ -1,7 +1,7 @@
 /** The proxies between the nodes of a standing cluster. */
 
 import { join } from 'node:path';
-import { startToxiproxy, type ToxiproxyApi } from '../programs/index.ts';
+import { startToxiproxy, type ToxiproxyApi } from '../programs/toxiproxy.ts';
 import type { UpOptions } from './clusters.ts';
 
 /** @param binary the path of `toxiproxy-server` */

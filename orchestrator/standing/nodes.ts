@@ -2,23 +2,17 @@
 
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ProcessNode } from '../backends/index.ts';
-import { ProcessCluster } from '../backends/index.ts';
-import { makeFolder } from '../files/index.ts';
-import { GamedayError } from '../model/index.ts';
-import type { TreeRoot } from '../programs/index.ts';
-import {
-  AdoptedProcess,
-  endLeftovers,
-  identify,
-  isRunning,
-  type Leftover,
-  ProcessRegistry,
-  type RegisteredProcess,
-  readRegistry,
-} from '../programs/index.ts';
-import type { ReadyOptions } from '../run/index.ts';
-import { MemberChange, readyTimeoutMs, waitUntilReady } from '../run/index.ts';
+import { ProcessCluster, type ProcessNode } from '../backends/index.ts';
+import { makeFolder } from '../files/data_directory.ts';
+import { MemberChange } from '../members/membership.ts';
+import { readyTimeoutMs, waitUntilReady } from '../members/readiness.ts';
+import type { ReadyOptions } from '../members/types.ts';
+import { GamedayError } from '../model/error.ts';
+import { AdoptedProcess } from '../programs/process/adopted.ts';
+import { identify, isRunning } from '../programs/process/identity.ts';
+import { endLeftovers, type Leftover } from '../programs/process/leftovers.ts';
+import type { TreeRoot } from '../programs/process/process_tree.ts';
+import { ProcessRegistry, type RegisteredProcess, readRegistry } from '../programs/process/registry.ts';
 import { describeTakenPorts, type NodePorts, refuseTakenPorts } from './ports.ts';
 
 /** The time between SIGTERM and SIGKILL. */

@@ -2,8 +2,9 @@
 
 import type { SystemManifest } from '../../api/system.ts';
 import { portOwner } from '../../basics/port_owner.ts';
-import { GamedayError, membersOf } from '../model/index.ts';
-import { isPortFree } from '../programs/index.ts';
+import { GamedayError } from '../model/error.ts';
+import { membersOf } from '../model/groups.ts';
+import { isPortFree } from '../programs/process/ports.ts';
 
 /** The ports of one node, by name. */
 export type NodePorts = Readonly<Record<string, number>>;

@@ -1,10 +1,12 @@
 /** Reads the current state of any system from a Prometheus and from the nodes. */
 import type { SystemManifest } from '../../api/system.ts';
 import { messageOf } from '../../basics/message_of.ts';
-import { bridgeUrlOf, instanceOf } from '../model/index.ts';
-import { PromApi } from '../programs/index.ts';
+import { NodeClient } from '../members/node_client.ts';
+import { askStatuses, statusOf } from '../members/node_statuses.ts';
+import { bridgeUrlOf } from '../model/bridge.ts';
+import { instanceOf } from '../model/node_address.ts';
+import { PromApi } from '../programs/prometheus/api.ts';
 import { findTraffic, LATE_MS, presentRates, type Traffic, trafficOfLoad, trafficOfNodes } from '../report/index.ts';
-import { askStatuses, NodeClient, statusOf } from '../run/index.ts';
 
 /** A figure that is not known is undefined. */
 export interface Snapshot {

@@ -1,6 +1,6 @@
 import type { SystemManifest } from '../../api/system.ts';
 import { withTimeLimit } from '../../basics/time_limit.ts';
-import { NodeClient } from '../run/index.ts';
+import { NodeClient } from '../members/node_client.ts';
 import type { ReadState } from './verification.ts';
 
 const ANSWER_MS_MAX = 1000;

@@ -1,19 +1,14 @@
 /** Asks the processes of a standing cluster how they are. */
 
 import type { SystemManifest } from '../../api/system.ts';
-import {
-  BRIDGE,
-  bridgeUrlOf,
-  isSharded,
-  type Member,
-  manifestOfGroup,
-  membersOf,
-  type ShardRoles,
-  sidecarName,
-} from '../model/index.ts';
-import type { RegisteredProcess } from '../programs/index.ts';
-import { isReady, shardsAtBridge } from '../programs/index.ts';
-import { NodeClient } from '../run/index.ts';
+import { NodeClient } from '../members/node_client.ts';
+import { BRIDGE, bridgeUrlOf } from '../model/bridge.ts';
+import { type Member, manifestOfGroup, membersOf } from '../model/groups.ts';
+import { isSharded, type ShardRoles } from '../model/shards.ts';
+import { sidecarName } from '../model/sidecar_name.ts';
+import { shardsAtBridge } from '../programs/bridge_api.ts';
+import type { RegisteredProcess } from '../programs/process/registry.ts';
+import { isReady } from '../programs/process/server.ts';
 import type { StandingClusters } from './clusters.ts';
 import { observerAnswers } from './monitoring/observers.ts';
 

@@ -1,8 +1,8 @@
 /** Compares the `ALERTS` series of the run's Prometheus with the judge's own values, evaluation by evaluation. */
 
-import type { Grid, Interval, Span } from '../model/index.ts';
-import { intersect, spansOfSamples, subtract, union } from '../model/index.ts';
-import { keyOf } from '../programs/index.ts';
+import { intersect, spansOfSamples, subtract, union } from '../model/spans.ts';
+import type { Grid, Interval, Span } from '../model/verdict.ts';
+import { keyOf } from '../programs/prometheus/pieces.ts';
 import { type AlertTimes, type AlertValues, alertLabels, simulateAlert } from './alert_state.ts';
 
 export interface Disagreement {

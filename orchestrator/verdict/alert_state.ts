@@ -3,9 +3,9 @@
  * of `AlertingRule.Eval` in Prometheus' rules/alerting.go.
  */
 
-import type { Grid, Interval } from '../model/index.ts';
-import { GamedayError } from '../model/index.ts';
-import { keyOf } from '../programs/index.ts';
+import { GamedayError } from '../model/error.ts';
+import type { Grid, Interval } from '../model/verdict.ts';
+import { keyOf } from '../programs/prometheus/pieces.ts';
 
 /** One series of a range query. Times are epoch milliseconds; times without a value are left out. */
 export interface Series {

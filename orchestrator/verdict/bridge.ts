@@ -4,8 +4,9 @@
  * acknowledged.
  */
 
-import type { CriterionResult, RunRecord } from '../model/index.ts';
-import { LEADER_METRIC } from '../model/index.ts';
+import { LEADER_METRIC } from '../model/bridge.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { CriterionResult } from '../model/verdict.ts';
 import type { CrossedThreshold } from './thresholds.ts';
 
 /** Matches rules and thresholds on the clients' latency. */

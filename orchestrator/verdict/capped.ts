@@ -6,18 +6,15 @@
 import type { SyntaxNode } from '@lezer/common';
 import {
   calledFunction,
-  dependencies,
   type Expression,
   edited,
   forRangeQuery,
   operands,
   parseExpression,
-  type RecordingRule,
-  type Rule,
-  type RuleSet,
   selectorsOf,
   textOf,
-} from '../inputs/index.ts';
+} from '../inputs/rules/expression.ts';
+import { dependencies, type RecordingRule, type Rule, type RuleSet } from '../inputs/rules/rule_set.ts';
 import { judgedName } from './materialise.ts';
 
 export interface Uncapped {

@@ -4,9 +4,9 @@
  */
 
 import type { Finding } from '../../checkers/index.ts';
-import type { Checker } from '../inputs/index.ts';
-import { CHECKERS, recordedResult } from '../inputs/index.ts';
-import type { CriterionResult, RunRecord } from '../model/index.ts';
+import { CHECKERS, type Checker, recordedResult } from '../inputs/checkers/list.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { CriterionResult } from '../model/verdict.ts';
 import { faultWindows } from './facts.ts';
 import { findingText } from './finding_text.ts';
 import { activeFaults } from './sentence.ts';

@@ -1,7 +1,9 @@
 /** The verdict of a run from its criteria and its evidence. Pure. */
 
-import type { AlertLeftOut, CriterionResult, Verdict } from '../model/index.ts';
-import { lackOfCores, sentenceOf, speedDependence } from '../model/index.ts';
+import { lackOfCores } from '../model/cores.ts';
+import { sentenceOf } from '../model/reasons.ts';
+import { speedDependence } from '../model/speed.ts';
+import type { AlertLeftOut, CriterionResult, Verdict } from '../model/verdict.ts';
 import { bridgedCriterion, bridgedThreshold } from './bridge.ts';
 import { cutShortCriterion, cutShortEvidence, isFinal, withCaveat } from './cut_short.ts';
 import { exitFindings } from './evidence/exits.ts';

@@ -1,6 +1,9 @@
 /** Keeps a run that ended early from failing only because the rest of it is missing. Pure. */
 
-import { type CriterionResult, type Evidence, endedEarlyAt, type RunRecord, wasLoadStopped } from '../model/index.ts';
+import { endedEarlyAt, wasLoadStopped } from '../model/early_end.ts';
+import type { Evidence } from '../model/evidence.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { CriterionResult } from '../model/verdict.ts';
 import type { CrossedThreshold } from './thresholds.ts';
 
 const CAVEAT = '; but only a part of the load ran';

@@ -2,15 +2,16 @@
  * Most libraries export `requests_total{code="500"}` only after the first error, so a healthy service lacks the series
  * that its error rule reads. This finds the selectors whose absence means "no errors", and not a mistake in the rule.
  */
+
 import {
-  compileMatcher,
   type Expression,
   edited,
   type LabelMatcher,
   labelMatchers,
-  partsIn,
   readExpression,
-} from '../inputs/index.ts';
+} from '../inputs/rules/expression.ts';
+import { compileMatcher } from '../inputs/rules/matching.ts';
+import { partsIn } from '../inputs/rules/stretch/parts.ts';
 
 /** The labels that tell how something ended. `job`, `handler` and the like must always match. */
 export const OUTCOME = /(^|_)(r?code|status|statuscode|result|outcome|error|exception|success|level)$/i;

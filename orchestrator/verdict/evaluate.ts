@@ -3,17 +3,11 @@
  * Pure. The checks below follow the rows of the decision table in README.md.
  */
 
-import type { Criterion, CriterionResult, Interval, Result, Span } from '../model/index.ts';
-import {
-  formatDuration,
-  intersect,
-  lengthOf,
-  longest,
-  speedDependence,
-  subtract,
-  union,
-  withSpeedDependence,
-} from '../model/index.ts';
+import { formatDuration } from '../model/duration.ts';
+import type { Criterion } from '../model/scenario.ts';
+import { intersect, lengthOf, longest, subtract, union } from '../model/spans.ts';
+import { speedDependence, withSpeedDependence } from '../model/speed.ts';
+import type { CriterionResult, Interval, Result, Span } from '../model/verdict.ts';
 import { describeFirings, type Firing } from './firing_text.ts';
 import { Firings } from './firings.ts';
 import type { NoRuleData, RuleData, RuleFacts, RunFacts } from './inputs.ts';

@@ -4,18 +4,12 @@
  */
 
 import { groupBy } from '../../basics/group_by.ts';
-import {
-  type AlertingRule,
-  dependencies,
-  type Rule,
-  type RuleSet,
-  type Selector,
-  selectorsOf,
-  shortRange,
-} from '../inputs/index.ts';
-import type { Span } from '../model/index.ts';
-import { SCRAPES, slowestCadenceMs } from '../model/index.ts';
-import type { MatrixSeries, PromApi } from '../programs/index.ts';
+import { type Selector, selectorsOf } from '../inputs/rules/expression.ts';
+import { type AlertingRule, dependencies, type Rule, type RuleSet } from '../inputs/rules/rule_set.ts';
+import { shortRange } from '../inputs/rules/short_range.ts';
+import { SCRAPES, slowestCadenceMs } from '../model/observed.ts';
+import type { Span } from '../model/verdict.ts';
+import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
 import type { RuleData, RunFacts } from './inputs.ts';
 import { gaps, INTERVALS_MAX } from './scrapes.ts';
 

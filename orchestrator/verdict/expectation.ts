@@ -1,7 +1,12 @@
 /** Says, while a run is under way, whether its scenario lets an alert fire. It asks the judge's own `Scope`. Pure. */
-import { fitsInto, judgedSpan, type RuleSet, whyUnjudged } from '../inputs/index.ts';
-import type { Criterion, RunRecord } from '../model/index.ts';
-import { isAutomatic, isOwnRule, SCRAPE_MS } from '../model/index.ts';
+
+import { whyUnjudged } from '../inputs/rules/catalogue.ts';
+import { judgedSpan, type RuleSet } from '../inputs/rules/rule_set.ts';
+import { fitsInto } from '../inputs/rules/stretch/traits.ts';
+import { isAutomatic, isOwnRule } from '../model/other_alerts.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { Criterion } from '../model/scenario.ts';
+import { SCRAPE_MS } from '../model/scrape_times.ts';
 import { faultWindows } from './facts.ts';
 import { losingFault, windowsFor } from './permanent_faults.ts';
 import { ruleFacts } from './rule_queries.ts';

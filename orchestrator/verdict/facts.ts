@@ -1,7 +1,9 @@
 /** Derives the phases, fault windows and reasons of a run from `run.json`. Pure. */
 
-import type { FaultRecord, RunRecord, Span } from '../model/index.ts';
-import { earlyEndText, instanceOf } from '../model/index.ts';
+import { earlyEndText } from '../model/early_end.ts';
+import { instanceOf } from '../model/node_address.ts';
+import type { FaultRecord, RunRecord } from '../model/record.ts';
+import type { Span } from '../model/verdict.ts';
 import type { FaultWindow } from './inputs.ts';
 
 /** The load tells of an outage's end up to 1.5 s late, and the metrics may then show its length for 2.5 s. */

@@ -2,8 +2,8 @@
 import { groupBy } from '../../basics/group_by.ts';
 import { listText } from '../../basics/list_text.ts';
 import type { Dated, Finding, Moment } from '../../checkers/index.ts';
-import type { Span } from '../model/index.ts';
-import { formatDuration } from '../model/index.ts';
+import { formatDuration } from '../model/duration.ts';
+import type { Span } from '../model/verdict.ts';
 import type { FaultWindow } from './inputs.ts';
 import { activeFaults, at, theFaults, underFault } from './sentence.ts';
 

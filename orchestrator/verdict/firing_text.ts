@@ -1,18 +1,19 @@
 /** Describes the firings of an alert: when, for how long, with which value against which limit, and where. Pure. */
 import { counted } from '../../basics/counted.ts';
+import { readExpression } from '../inputs/rules/expression.ts';
+import { comparisonOf } from '../inputs/rules/limit.ts';
 import {
-  comparisonOf,
   formatApart,
   formatRuleValue,
   isMeasure,
   labelsText,
   objectiveIn,
   objectiveText,
-  readExpression,
   ruleUnit,
-} from '../inputs/index.ts';
-import type { Interval, Span } from '../model/index.ts';
-import { formatDuration, lengthOf, union } from '../model/index.ts';
+} from '../inputs/rules/text.ts';
+import { formatDuration } from '../model/duration.ts';
+import { lengthOf, union } from '../model/spans.ts';
+import type { Interval, Span } from '../model/verdict.ts';
 import type { RuleFacts, RunFacts } from './inputs.ts';
 import { at, underFault } from './sentence.ts';
 

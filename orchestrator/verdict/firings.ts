@@ -1,7 +1,7 @@
 /** Cuts the firings of a rule to the times that a criterion applies to. Pure. */
 
-import type { Interval, Span } from '../model/index.ts';
-import { Overlaps } from '../model/index.ts';
+import { Overlaps } from '../model/span_overlaps.ts';
+import type { Interval, Span } from '../model/verdict.ts';
 import type { Firing } from './firing_text.ts';
 
 export class Firings {

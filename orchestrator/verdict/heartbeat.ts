@@ -1,9 +1,9 @@
 /** Reads the heartbeats of `inputs/rules/heartbeat.ts`, and finds the evaluations that are missing among them. */
-import { HEARTBEAT } from '../inputs/index.ts';
-import type { Span } from '../model/index.ts';
-import { union } from '../model/index.ts';
-import type { PromApi } from '../programs/index.ts';
-import { samplesInPieces } from '../programs/index.ts';
+import { HEARTBEAT } from '../inputs/rules/heartbeat.ts';
+import { union } from '../model/spans.ts';
+import type { Span } from '../model/verdict.ts';
+import type { PromApi } from '../programs/prometheus/api.ts';
+import { samplesInPieces } from '../programs/prometheus/pieces.ts';
 
 /**
  * Evaluation times by group key, in epoch milliseconds, ascending. They are query times, so `rule_query_offset` is

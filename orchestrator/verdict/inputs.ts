@@ -1,6 +1,8 @@
 /** The inputs for judging a criterion: facts about the run and the rule, and the results of the rule's queries. */
 
-import type { Grid, Interval, Objective, Pause, Span } from '../model/index.ts';
+import type { Pause } from '../model/record.ts';
+import type { Objective } from '../model/scenario.ts';
+import type { Grid, Interval, Span } from '../model/verdict.ts';
 import type { Disagreement } from './agreement.ts';
 import type { AlertLife, Measurements } from './alert_state.ts';
 

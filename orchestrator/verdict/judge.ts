@@ -7,30 +7,19 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { groupBy } from '../../basics/group_by.ts';
 import { mapConcurrently } from '../../basics/map_concurrently.ts';
-import {
-  needs,
-  parseRules,
-  type RuleSet,
-  type RunConfiguration,
-  readConfiguration,
-  readRuleSources,
-} from '../inputs/index.ts';
-import type { Criterion, CriterionResult, Verdict } from '../model/index.ts';
-import {
-  absencesOf,
-  endedEarlyAt,
-  GamedayError,
-  isAutomatic,
-  isOwnRule,
-  objectivesAt,
-  RUN_FILES,
-  type RunRecord,
-  speedDependence,
-  wasLoadStopped,
-  withOthers,
-} from '../model/index.ts';
-import type { PromApi } from '../programs/index.ts';
-import { type SeriesAccess, withStoredSeries } from '../programs/index.ts';
+import { type RunConfiguration, readConfiguration } from '../inputs/rules/configuration.ts';
+import { needs, parseRules, type RuleSet, readRuleSources } from '../inputs/rules/rule_set.ts';
+import { endedEarlyAt, wasLoadStopped } from '../model/early_end.ts';
+import { GamedayError } from '../model/error.ts';
+import { objectivesAt } from '../model/fault_objectives.ts';
+import { absencesOf } from '../model/membership.ts';
+import { isAutomatic, isOwnRule, withOthers } from '../model/other_alerts.ts';
+import { RUN_FILES, type RunRecord } from '../model/record.ts';
+import type { Criterion } from '../model/scenario.ts';
+import { speedDependence } from '../model/speed.ts';
+import type { CriterionResult, Verdict } from '../model/verdict.ts';
+import type { PromApi } from '../programs/prometheus/api.ts';
+import { type SeriesAccess, withStoredSeries } from '../programs/prometheus/stored.ts';
 import { withCheckerReasons } from './checker_reasons.ts';
 import { concludeRun } from './conclusion.ts';
 import { judgeAlert, judgeCriterion } from './evaluate.ts';

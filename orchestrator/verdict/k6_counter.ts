@@ -1,8 +1,9 @@
 /** Computes counts from k6's cumulative series, which restart at 0 with each k6 process. */
-import type { RunRecord, Span } from '../model/index.ts';
-import { intersect } from '../model/index.ts';
-import type { PromApi, VectorElement } from '../programs/index.ts';
-import { keyOf } from '../programs/index.ts';
+import type { RunRecord } from '../model/record.ts';
+import { intersect } from '../model/spans.ts';
+import type { Span } from '../model/verdict.ts';
+import type { PromApi, VectorElement } from '../programs/prometheus/api.ts';
+import { keyOf } from '../programs/prometheus/pieces.ts';
 
 /** The least time that the load must continue after a recovery: a little more than one push interval. */
 const LATE_MS_MIN = 1200;

@@ -3,9 +3,9 @@
 import { createReadStream } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { RUN_FILES } from '../model/index.ts';
-import type { LoadSummary } from '../programs/index.ts';
-import { matchingFiles, mergeSummaryTexts, readSummaryTexts } from '../programs/index.ts';
+import { RUN_FILES } from '../model/record.ts';
+import type { LoadSummary } from '../programs/k6/summary.ts';
+import { matchingFiles, mergeSummaryTexts, readSummaryTexts } from '../programs/k6/totals.ts';
 import { type CrossedThreshold, crossedThresholds } from './thresholds.ts';
 
 export interface K6Output {

@@ -1,6 +1,9 @@
 import { expect, test } from '@jest/globals';
-import { labelMatchers, meets, parseExpression, parseRules, selectorsOf } from '../inputs/index.ts';
-import type { CriterionResult, RunRecord } from '../model/index.ts';
+import { labelMatchers, parseExpression, selectorsOf } from '../inputs/rules/expression.ts';
+import { meets } from '../inputs/rules/matching.ts';
+import { parseRules } from '../inputs/rules/rule_set.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { CriterionResult } from '../model/verdict.ts';
 import { withLacks } from './left_out.ts';
 
 type Labels = Readonly<Record<string, string>>;

@@ -4,23 +4,16 @@
  * errors that does not exist yet is no such case.
  */
 import { listText } from '../../basics/list_text.ts';
-import {
-  type AlertingRule,
-  dependencies,
-  labelMatchers,
-  lackingProgram,
-  lackingTarget,
-  meets,
-  needs,
-  notJudgedLine,
-  type RecordingRule,
-  type RuleSet,
-  type Selector,
-  selectorsOf,
-  targetMatchers,
-} from '../inputs/index.ts';
-import { type CriterionResult, isOwnRule, type RunRecord, routeOf, type UnscrapedTarget } from '../model/index.ts';
-import type { PromApi } from '../programs/index.ts';
+import { labelMatchers, type Selector, selectorsOf } from '../inputs/rules/expression.ts';
+import { lackingProgram, lackingTarget, notJudgedLine, targetMatchers } from '../inputs/rules/lacks.ts';
+import { meets } from '../inputs/rules/matching.ts';
+import { type AlertingRule, dependencies, needs, type RecordingRule, type RuleSet } from '../inputs/rules/rule_set.ts';
+import { isOwnRule } from '../model/other_alerts.ts';
+import type { RunRecord } from '../model/record.ts';
+import { routeOf } from '../model/routes.ts';
+import type { UnscrapedTarget } from '../model/scrape_targets.ts';
+import type { CriterionResult } from '../model/verdict.ts';
+import type { PromApi } from '../programs/prometheus/api.ts';
 import { isAboutErrors, mismatches, OUTCOME } from './error_series.ts';
 import { tolerated } from './rule_reader.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import type { SpeedDependence } from '../model/index.ts';
+import type { SpeedDependence } from '../model/speed.ts';
 import { Measurements } from './alert_state.ts';
 import { starvedClients } from './evidence/starved_clients.ts';
 import type { MachineSeries } from './inputs.ts';

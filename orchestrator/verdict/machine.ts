@@ -3,9 +3,11 @@
  * recorded.
  */
 
-import type { Interval, Span, SpeedDependence } from '../model/index.ts';
-import { firstWhere, formatDuration, speedDependence } from '../model/index.ts';
-import type { PromApi } from '../programs/index.ts';
+import { formatDuration } from '../model/duration.ts';
+import { firstWhere } from '../model/span_overlaps.ts';
+import { type SpeedDependence, speedDependence } from '../model/speed.ts';
+import type { Interval, Span } from '../model/verdict.ts';
+import type { PromApi } from '../programs/prometheus/api.ts';
 import type { Measurements } from './alert_state.ts';
 import type { FaultWindow, MachineSeries, Point, RuleFacts } from './inputs.ts';
 

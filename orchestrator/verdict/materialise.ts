@@ -3,12 +3,15 @@
  * `judged:`. The series that the run recorded are never read, so a run can be judged by rules that it did not have.
  */
 
-import type { RecordingRule, Rule, RuleSet } from '../inputs/index.ts';
-import { type Expression, forRangeQuery } from '../inputs/index.ts';
-import type { Grid } from '../model/index.ts';
-import { GamedayError } from '../model/index.ts';
-import type { MatrixSeries, PromApi, WrittenSample, WrittenSeries } from '../programs/index.ts';
-import { exponentialHistogram, keyOf, piecesOf, store } from '../programs/index.ts';
+import { type Expression, forRangeQuery } from '../inputs/rules/expression.ts';
+import type { RecordingRule, Rule, RuleSet } from '../inputs/rules/rule_set.ts';
+import { GamedayError } from '../model/error.ts';
+import type { Grid } from '../model/verdict.ts';
+import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
+import { exponentialHistogram } from '../programs/prometheus/histogram.ts';
+import { keyOf, piecesOf } from '../programs/prometheus/pieces.ts';
+import type { WrittenSample, WrittenSeries } from '../programs/prometheus/remote_write.ts';
+import { store } from '../programs/prometheus/write_series.ts';
 
 const PREFIX = 'judged:';
 

@@ -1,7 +1,8 @@
 /** Sorts and rewords the reasons of a verdict for display. Pure. */
 
-import type { CriterionResult, RunRecord } from '../model/index.ts';
-import { compareReasons, type Reason, reasonsOf, sentenceOf, thresholdMetric } from '../model/index.ts';
+import { compareReasons, type Reason, reasonsOf, sentenceOf, thresholdMetric } from '../model/reasons.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { CriterionResult } from '../model/verdict.ts';
 import { withCheckerReasons } from './checker_reasons.ts';
 import { isTwin } from './thresholds.ts';
 

@@ -4,8 +4,8 @@
  * Pure.
  */
 
-import type { CriterionResult, Interval } from '../model/index.ts';
-import { type Criterion, isExcused } from '../model/index.ts';
+import { type Criterion, isExcused } from '../model/scenario.ts';
+import type { CriterionResult, Interval } from '../model/verdict.ts';
 import type { FaultWindow, NoRuleData, RuleData, RuleFacts, RunFacts } from './inputs.ts';
 
 type Labels = Interval['labels'];

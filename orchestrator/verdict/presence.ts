@@ -1,8 +1,9 @@
 /** Asks when an expression had a value, or whether it had one at all. Rules share inputs, so each answer is kept. */
 
-import type { Grid, Span } from '../model/index.ts';
-import { lengthOf, SCRAPE_MS, spansOfSamples } from '../model/index.ts';
-import type { MatrixSeries, PromApi } from '../programs/index.ts';
+import { SCRAPE_MS } from '../model/scrape_times.ts';
+import { lengthOf, spansOfSamples } from '../model/spans.ts';
+import type { Grid, Span } from '../model/verdict.ts';
+import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
 
 type Api = Pick<PromApi, 'queryRange' | 'series' | 'metricNames'>;
 

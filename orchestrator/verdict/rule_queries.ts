@@ -1,23 +1,23 @@
 /** Queries the judge's Prometheus for everything that evaluate.ts needs to know about one rule. */
 
 import { isDeepStrictEqual } from 'node:util';
+import { parseExpression, type Selector } from '../inputs/rules/expression.ts';
+import { limitExpression } from '../inputs/rules/limit.ts';
+import { lowIsBad } from '../inputs/rules/required_series.ts';
 import {
   type AlertingRule,
   definition,
   dependencies,
   judgedSpan,
-  limitExpression,
-  lowIsBad,
   needs,
-  parseExpression,
   type RecordingRule,
   type RuleSet,
   recordingLag,
-  type Selector,
-} from '../inputs/index.ts';
-import type { Grid, Interval, Span } from '../model/index.ts';
-import { GamedayError, spansOfSamples, subtract } from '../model/index.ts';
-import type { PromApi } from '../programs/index.ts';
+} from '../inputs/rules/rule_set.ts';
+import { GamedayError } from '../model/error.ts';
+import { spansOfSamples, subtract } from '../model/spans.ts';
+import type { Grid, Interval, Span } from '../model/verdict.ts';
+import type { PromApi } from '../programs/prometheus/api.ts';
 import { type Comparison, disagreement } from './agreement.ts';
 import {
   type AlertLife,

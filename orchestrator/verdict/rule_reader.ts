@@ -2,18 +2,18 @@
 
 import { groupBy } from '../../basics/group_by.ts';
 import { mapConcurrently } from '../../basics/map_concurrently.ts';
+import { selectorsOf } from '../inputs/rules/expression.ts';
 import {
   type AlertingRule,
   checkJudgeable,
   dependencies,
   type RecordingRule,
   type RuleSet,
-  selectorsOf,
-  shortRangeOfNodes,
-} from '../inputs/index.ts';
-import type { Span } from '../model/index.ts';
-import { type ErrorCode, GamedayError } from '../model/index.ts';
-import type { PromApi } from '../programs/index.ts';
+} from '../inputs/rules/rule_set.ts';
+import { shortRangeOfNodes } from '../inputs/rules/short_range.ts';
+import { type ErrorCode, GamedayError } from '../model/error.ts';
+import type { Span } from '../model/verdict.ts';
+import type { PromApi } from '../programs/prometheus/api.ts';
 import { type AlertLife, alertLife } from './alert_state.ts';
 import type { QueriedRule } from './evaluate.ts';
 import type { ExistingSystem } from './existing_queries.ts';

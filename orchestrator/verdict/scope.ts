@@ -3,8 +3,10 @@
  * after a run, and `expectation.ts` while the run is under way. Pure.
  */
 
-import type { Span } from '../model/index.ts';
-import { type Criterion, intersect, isExcused, noticeMs, subtract } from '../model/index.ts';
+import { type Criterion, isExcused } from '../model/scenario.ts';
+import { noticeMs } from '../model/scrape_times.ts';
+import { intersect, subtract } from '../model/spans.ts';
+import type { Span } from '../model/verdict.ts';
 import type { FaultWindow, RuleFacts, RunFacts } from './inputs.ts';
 
 type RunTimes = Pick<RunFacts, 'window' | 'faults' | 'pauses' | 'scrapeIntervalMs'>;

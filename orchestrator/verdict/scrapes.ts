@@ -1,10 +1,12 @@
 /** Finds gaps in the scrapes of a run from `up`, which has a sample for every scrape, even a failed one. */
 
 import { groupBy } from '../../basics/group_by.ts';
-import type { NodeRecord, Span } from '../model/index.ts';
-import { instanceOf, lengthOf, subtract, union } from '../model/index.ts';
-import type { PromApi } from '../programs/index.ts';
-import { samplesInPieces } from '../programs/index.ts';
+import { instanceOf } from '../model/node_address.ts';
+import type { NodeRecord } from '../model/record.ts';
+import { lengthOf, subtract, union } from '../model/spans.ts';
+import type { Span } from '../model/verdict.ts';
+import type { PromApi } from '../programs/prometheus/api.ts';
+import { samplesInPieces } from '../programs/prometheus/pieces.ts';
 import type { Point } from './inputs.ts';
 
 /**

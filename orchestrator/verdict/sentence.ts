@@ -1,8 +1,10 @@
 /** The parts that reasons share: a time, the faults that were active at it, and the series that a rule lacks. */
 
 import { listText } from '../../basics/list_text.ts';
-import type { Span } from '../model/index.ts';
-import { formatDuration, intersect, lengthOf, Overlaps } from '../model/index.ts';
+import { formatDuration } from '../model/duration.ts';
+import { Overlaps } from '../model/span_overlaps.ts';
+import { intersect, lengthOf } from '../model/spans.ts';
+import type { Span } from '../model/verdict.ts';
 import type { FaultWindow, RunFacts } from './inputs.ts';
 
 /** Formats a time relative to the start of the load: `+31 s`. */

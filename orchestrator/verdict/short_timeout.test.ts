@@ -1,5 +1,6 @@
 import { expect, test } from '@jest/globals';
-import type { RunRecord, Verdict } from '../model/index.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { Verdict } from '../model/verdict.ts';
 import { withShortTimeout } from './short_timeout.ts';
 
 const FIRED = { result: 'fail', firing: [{}], faultsActive: ['f'], reason: '' };

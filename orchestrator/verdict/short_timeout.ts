@@ -3,9 +3,11 @@
  * down, and its series vanish. This takes back the answers that rest on that alone.
  */
 import { listText } from '../../basics/list_text.ts';
-import type { CriterionResult, FaultRecord, RunRecord, Verdict } from '../model/index.ts';
-import { formatDuration, SCRAPE_MS } from '../model/index.ts';
-import type { PromApi } from '../programs/index.ts';
+import { formatDuration } from '../model/duration.ts';
+import type { FaultRecord, RunRecord } from '../model/record.ts';
+import { SCRAPE_MS } from '../model/scrape_times.ts';
+import type { CriterionResult, Verdict } from '../model/verdict.ts';
+import type { PromApi } from '../programs/prometheus/api.ts';
 import { BLINDED } from './lengthen/decision.ts';
 
 type Answers = Pick<Verdict, 'criteria' | 'ifFaultsLasted'>;

@@ -2,7 +2,9 @@
  * Prometheus treats a node whose metrics page is too slow as down. This adds that cause to the reasons of alerts on
  * `up`. Pure.
  */
-import type { CriterionResult, RunRecord } from '../model/index.ts';
+
+import type { RunRecord } from '../model/record.ts';
+import type { CriterionResult } from '../model/verdict.ts';
 
 export function withSlowPages(
   { slowPages = [] }: Pick<RunRecord, 'slowPages'>,

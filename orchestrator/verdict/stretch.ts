@@ -10,11 +10,16 @@
  * unknown whether the series still existed.
  */
 
-import { type AlertingRule, dependencies, type Rule, type RuleSet, selectorsOf } from '../inputs/index.ts';
-import type { CriterionResult, Interval, Span } from '../model/index.ts';
-import { formatDuration, GamedayError } from '../model/index.ts';
-import type { MatrixSeries, PromApi, WrittenSample, WrittenSeries } from '../programs/index.ts';
-import { exponentialHistogram, keyOf, store } from '../programs/index.ts';
+import { selectorsOf } from '../inputs/rules/expression.ts';
+import { type AlertingRule, dependencies, type Rule, type RuleSet } from '../inputs/rules/rule_set.ts';
+import { formatDuration } from '../model/duration.ts';
+import { GamedayError } from '../model/error.ts';
+import type { CriterionResult, Interval, Span } from '../model/verdict.ts';
+import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
+import { exponentialHistogram } from '../programs/prometheus/histogram.ts';
+import { keyOf } from '../programs/prometheus/pieces.ts';
+import type { WrittenSample, WrittenSeries } from '../programs/prometheus/remote_write.ts';
+import { store } from '../programs/prometheus/write_series.ts';
 
 /** Converts between the run's time and virtual time, both in epoch milliseconds. */
 export class Stretch {

@@ -3,9 +3,11 @@
  * (`loadtests/lib/objectives.ts`) has a twin: the alert rule that checks the same objective.
  */
 
-import type { AlertNotJudged, Criterion, Span } from '../model/index.ts';
-import { OTHERS, tagsOfMetric } from '../model/index.ts';
-import { type LoadMetric, type LoadSummary, type LoadThreshold, parseLoadSummary } from '../programs/index.ts';
+import { tagsOfMetric } from '../model/k6_thresholds.ts';
+import { OTHERS } from '../model/other_alerts.ts';
+import type { AlertNotJudged, Criterion } from '../model/scenario.ts';
+import type { Span } from '../model/verdict.ts';
+import { type LoadMetric, type LoadSummary, type LoadThreshold, parseLoadSummary } from '../programs/k6/summary.ts';
 import type { MachineSeries } from './inputs.ts';
 import { machineCause } from './machine.ts';
 

@@ -3,10 +3,15 @@
  * teardown() are counted separately.
  */
 
-import type { RunRecord, Span } from '../model/index.ts';
-import { ADDRESS_TAG, LATENCY_OBJECTIVE, OUTSIDE_LOAD, objectiveSpans, union } from '../model/index.ts';
-import type { LoadSummary, PromApi } from '../programs/index.ts';
-import { usesLibrary } from '../programs/index.ts';
+import { objectiveSpans } from '../model/fault_objectives.ts';
+import type { RunRecord } from '../model/record.ts';
+import { LATENCY_OBJECTIVE } from '../model/scenario.ts';
+import { union } from '../model/spans.ts';
+import { ADDRESS_TAG, OUTSIDE_LOAD } from '../model/traffic.ts';
+import type { Span } from '../model/verdict.ts';
+import type { LoadSummary } from '../programs/k6/summary.ts';
+import { usesLibrary } from '../programs/k6/totals.ts';
+import type { PromApi } from '../programs/prometheus/api.ts';
 import { faultWindows } from './facts.ts';
 import { type Cumulative, K6Counter } from './k6_counter.ts';
 import { failureSelectors } from './thresholds.ts';

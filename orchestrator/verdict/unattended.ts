@@ -2,7 +2,9 @@
  * A fault that is in force when the orchestrator is killed lasts until the run is resumed, while k6 keeps counting
  * failures. Totals that include that time do not count against the system.
  */
-import type { CriterionResult, RunRecord } from '../model/index.ts';
+
+import type { RunRecord } from '../model/record.ts';
+import type { CriterionResult } from '../model/verdict.ts';
 import type { CrossedThreshold } from './thresholds.ts';
 
 const BECAUSE = 'a fault stayed in force from the kill of Gameday until the run was resumed';

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { PROJECT_ROOT } from '../../basics/installation.ts';
 import { describeWith } from '../../basics/testing/needs.ts';
-import { hasCapability } from '../../orchestrator/programs/index.ts';
+import { hasCapability } from '../../orchestrator/programs/capabilities.ts';
 import { catalogue, distributionOf, isGo, toolNames, variableOf } from '../../tools/catalogue.ts';
 import { obtain } from '../../tools/obtain.ts';
 import { cachedPath } from '../../tools/surroundings.ts';

@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { PROJECT_ROOT } from '../../basics/installation.ts';
 import { describeWith } from '../../basics/testing/needs.ts';
-import { hasCapability, obtainCallWatcher } from '../../orchestrator/programs/index.ts';
+import { obtainCallWatcher } from '../../orchestrator/programs/call_watcher/availability.ts';
+import { hasCapability } from '../../orchestrator/programs/capabilities.ts';
 import { folderForEachTest } from '../../tools/testing/folders.ts';
 
 function outputOf(program: string, ...words: string[]): string {

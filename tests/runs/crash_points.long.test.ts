@@ -6,10 +6,10 @@ import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
 import { describeWith } from '../../basics/testing/needs.ts';
 import { until } from '../../basics/until.ts';
 import { resultsOf, startTrials } from '../../orchestrator/commands/search/testing/trial_home.ts';
-import { textOrEmpty } from '../../orchestrator/files/index.ts';
-import type { RunRecord } from '../../orchestrator/model/index.ts';
+import { textOrEmpty } from '../../orchestrator/files/or_undefined.ts';
+import type { RunRecord } from '../../orchestrator/model/record.ts';
+import { whyNoCallWatcher } from '../../orchestrator/programs/call_watcher/availability.ts';
 import { describeWithDisks } from '../../orchestrator/programs/disk/testing/needs.ts';
-import { whyNoCallWatcher } from '../../orchestrator/programs/index.ts';
 import { Playground } from '../../orchestrator/testing/cli.ts';
 
 jest.setTimeout(600_000);

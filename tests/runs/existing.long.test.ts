@@ -13,6 +13,7 @@ import type { ExistingSystem } from '../../orchestrator/backends/prometheus/exis
 import { existingSystem } from '../../orchestrator/backends/prometheus/existing.ts';
 import { parseMatch } from '../../orchestrator/backends/prometheus/selectors.ts';
 import { exitCodeOfRun } from '../../orchestrator/commands/cli/exit_code.ts';
+import { RunDirectories } from '../../orchestrator/context/directory.ts';
 import { Systems } from '../../orchestrator/inputs/manifest/systems.ts';
 import { PROJECT_ROOT, scenarioLoader } from '../../orchestrator/inputs/project.ts';
 import type { RunRecord } from '../../orchestrator/model/record.ts';
@@ -21,7 +22,6 @@ import type { WrittenSeries } from '../../orchestrator/programs/prometheus/remot
 import { judgeConfiguration, type Prometheus, startPrometheus } from '../../orchestrator/programs/prometheus/server.ts';
 import { store } from '../../orchestrator/programs/prometheus/write_series.ts';
 import { conduct } from '../../orchestrator/run/conductor.ts';
-import { RunDirectories } from '../../orchestrator/run/directory.ts';
 import { Playground } from '../../orchestrator/testing/cli.ts';
 import { obtain } from '../../tools/obtain.ts';
 

@@ -1,16 +1,11 @@
 /** The ports on loopback through which k6, Prometheus and Gameday reach the containers of a run. */
 
 import type { SystemMetrics } from '../../../api/system.ts';
-import {
-  type Endpoint,
-  healthRequest,
-  isSameReplica,
-  type Layout,
-  type ReplicaPort,
-  replicaPorts,
-  tcpPorts,
-} from '../../inputs/index.ts';
-import { pathLabels, scrapeTimes } from '../../model/index.ts';
+import { isSameReplica, type ReplicaPort } from '../../inputs/compose/hosts.ts';
+import { type Layout, replicaPorts } from '../../inputs/compose/layout.ts';
+import { type Endpoint, healthRequest, tcpPorts } from '../../inputs/compose/services.ts';
+import { pathLabels } from '../../model/scrape_targets.ts';
+import { scrapeTimes } from '../../model/scrape_times.ts';
 import type { TargetGroup } from '../../run/index.ts';
 import type { Publication } from './own_copy.ts';
 

@@ -1,8 +1,7 @@
 /** Nodes in the containers of a Compose file. A run starts its own copy of the project. */
 
-import { LABELLED_FILE } from '../../inputs/index.ts';
-import type { Backend } from '../../run/index.ts';
-import { LIVE_FEATURES, liveSource } from '../../run/index.ts';
+import { LABELLED_FILE } from '../../inputs/compose/labels.ts';
+import { type Backend, LIVE_FEATURES, liveSource } from '../../run/index.ts';
 import { elsewhere } from '../elsewhere/backend.ts';
 import { copyLeftBy } from './copy_place.ts';
 import { withLinkFaults } from './links/driver.ts';

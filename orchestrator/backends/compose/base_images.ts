@@ -5,8 +5,10 @@
 
 import { copyFileSync, existsSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { textOrEmpty } from '../../files/index.ts';
-import { type Layout, replicasOf, type Service } from '../../inputs/index.ts';
+import { textOrEmpty } from '../../files/or_undefined.ts';
+import type { Layout } from '../../inputs/compose/layout.ts';
+import type { Service } from '../../inputs/compose/project.ts';
+import { replicasOf } from '../../inputs/compose/services.ts';
 import { unescaped } from './dollars.ts';
 import { imageOf, type OwnCopy } from './own_copy.ts';
 

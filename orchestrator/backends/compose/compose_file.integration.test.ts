@@ -10,7 +10,7 @@ import { parse } from 'yaml';
 import { testWith } from '../../../basics/testing/needs.ts';
 import { catalogue } from '../../../tools/catalogue.ts';
 import { obtain } from '../../../tools/obtain.ts';
-import { LABELLED_FILE } from '../../inputs/index.ts';
+import { LABELLED_FILE } from '../../inputs/compose/labels.ts';
 import { root } from '../../testing/cli.ts';
 
 type Service = {

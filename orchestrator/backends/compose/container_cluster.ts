@@ -1,10 +1,18 @@
 /** Makes a cluster of the ready containers of a copy: the nodes, the backing servers, and then all other containers. */
 
 import type { ElsewhereTarget, SystemManifest } from '../../../api/system.ts';
-import { containersOf, isJob, isMeantToLast, type Layout, labelledTargets } from '../../inputs/index.ts';
-import { baseUrl, type ContainerName, manifestOfServers, mayExit, urlOf } from '../../model/index.ts';
-import type { Cluster, ClusterNode, ClusterOptions, RunContext } from '../../run/index.ts';
-import { NodeClient, untilWritable, waitUntilReady } from '../../run/index.ts';
+import type { RunContext } from '../../context/run_context.ts';
+import { labelledTargets } from '../../inputs/compose/labels.ts';
+import type { Layout } from '../../inputs/compose/layout.ts';
+import { containersOf, isJob, isMeantToLast } from '../../inputs/compose/members.ts';
+import { untilWritable } from '../../members/bridge/first_write.ts';
+import { NodeClient } from '../../members/node_client.ts';
+import { waitUntilReady } from '../../members/readiness.ts';
+import type { Cluster, ClusterNode, ClusterOptions } from '../../members/types.ts';
+import type { ContainerName } from '../../model/containers.ts';
+import { mayExit } from '../../model/exits.ts';
+import { manifestOfServers } from '../../model/groups.ts';
+import { baseUrl, urlOf } from '../../model/node_address.ts';
 import { placeOf } from '../elsewhere/cluster.ts';
 import { startBridge } from '../elsewhere/source.ts';
 import { ContainerExits } from './container_exits.ts';

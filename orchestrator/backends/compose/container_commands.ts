@@ -1,5 +1,6 @@
 /** Asks Docker how the containers of a run were started. */
-import { docker, type StartedCommand } from '../../programs/index.ts';
+import { docker } from '../../programs/docker.ts';
+import type { StartedCommand } from '../../programs/process/started_commands.ts';
 import { ofCopy } from './copy_place.ts';
 import type { OwnCopy } from './own_copy.ts';
 

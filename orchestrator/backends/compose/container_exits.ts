@@ -1,7 +1,8 @@
 /** Reports each container that ends by itself, with its exit code and the cause from its log. */
 
-import { CRASH_LINES, causeOfEnd, docker } from '../../programs/index.ts';
-import type { ClusterOptions } from '../../run/index.ts';
+import type { ClusterOptions } from '../../members/types.ts';
+import { docker } from '../../programs/docker.ts';
+import { CRASH_LINES, causeOfEnd } from '../../programs/process/crash_line.ts';
 import type { ContainerEvent } from './container_events.ts';
 import type { ContainerNode } from './container_node.ts';
 import { logTail } from './running_copy.ts';

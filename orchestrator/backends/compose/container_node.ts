@@ -3,9 +3,12 @@
 import type { NodeFaultSet, NodePlace } from '../../../api/system.ts';
 import { withTimeLimit } from '../../../basics/time_limit.ts';
 import { within } from '../../../basics/within.ts';
-import type { ContainerName } from '../../model/index.ts';
-import { docker, type Ending, type ExitStatus, stopContainer } from '../../programs/index.ts';
-import type { ClusterNode, NodeClient, NodeState } from '../../run/index.ts';
+import type { NodeClient } from '../../members/node_client.ts';
+import type { ClusterNode, NodeState } from '../../members/types.ts';
+import type { ContainerName } from '../../model/containers.ts';
+import { docker, stopContainer } from '../../programs/docker.ts';
+import type { ExitStatus } from '../../programs/process/exit_status.ts';
+import type { Ending } from '../../programs/process/process_tree.ts';
 import type { ContainerEvent } from './container_events.ts';
 import type { HookKind } from './hooks.ts';
 import type { ContainerState } from './running_copy.ts';

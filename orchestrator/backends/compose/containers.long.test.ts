@@ -4,7 +4,7 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from '@jest/globals';
-import { readLogMarks } from '../../files/index.ts';
+import { readLogMarks } from '../../files/log_marks.ts';
 import { type Files, writeRepository } from '../../init/testing/repository.ts';
 import { freePort } from '../../programs/process/ports.ts';
 import { Playground } from '../../testing/cli.ts';

@@ -4,7 +4,7 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { cacheDirectory } from '../../../tools/places.mjs';
-import { RUN_FILES } from '../../model/index.ts';
+import { RUN_FILES } from '../../model/record.ts';
 
 const NAME_FILE = 'project.txt';
 /** Only a name of this form is ever removed, whatever a run directory says. */

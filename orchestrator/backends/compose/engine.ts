@@ -1,8 +1,8 @@
 /** Checks that Docker can run the copy of a project, and that it would run it on this machine. */
 
 import { lookup } from 'node:dns/promises';
-import { GamedayError } from '../../model/index.ts';
-import { docker } from '../../programs/index.ts';
+import { GamedayError } from '../../model/error.ts';
+import { docker } from '../../programs/docker.ts';
 
 /** A context or `DOCKER_HOST` may lead to a server, where a run must start nothing. Throws COMPOSE. */
 export async function assertLocalDocker(): Promise<void> {

@@ -1,20 +1,19 @@
 /** Leads a script into the run's copy of a project. The script keeps its URLs, and k6's option `hosts` changes where it connects. */
 
 import { isIPv6 } from 'node:net';
-import { textOrEmpty } from '../../files/index.ts';
-import { type Layout, type ReplicaPort, replicaPorts, scriptFile, testedOf } from '../../inputs/index.ts';
-import { type HostPort, hostPortOf, isLoopbackName, type RoutesRecord } from '../../model/index.ts';
-import {
-  hostOf,
-  inspect,
-  machineHosts,
-  namedAddresses,
-  namedHosts,
-  sourcesOf,
-  variableAddress,
-  variablesIn,
-} from '../../programs/index.ts';
-import type { Front, RunContext } from '../../run/index.ts';
+import type { RunContext } from '../../context/run_context.ts';
+import { textOrEmpty } from '../../files/or_undefined.ts';
+import type { ReplicaPort } from '../../inputs/compose/hosts.ts';
+import { type Layout, replicaPorts } from '../../inputs/compose/layout.ts';
+import { testedOf } from '../../inputs/compose/tested.ts';
+import { scriptFile } from '../../inputs/scenario/script_file.ts';
+import type { Front } from '../../members/front.ts';
+import { type HostPort, hostPortOf, isLoopbackName, type RoutesRecord } from '../../model/routes.ts';
+import { variablesIn } from '../../programs/k6/address_variables.ts';
+import { sourcesOf } from '../../programs/k6/imports.ts';
+import { machineHosts } from '../../programs/k6/machine_addresses.ts';
+import { hostOf, namedAddresses, namedHosts, variableAddress } from '../../programs/k6/named_hosts.ts';
+import { inspect } from '../../programs/k6/own_load.ts';
 import { publishedPort } from './addresses.ts';
 import { type Call, hostMap, K6_HOST, keyOf, localAliases } from './host_map.ts';
 import type { Publication } from './own_copy.ts';

@@ -5,8 +5,8 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Hook } from '../../inputs/index.ts';
-import { docker } from '../../programs/index.ts';
+import type { Hook } from '../../inputs/compose/project.ts';
+import { docker } from '../../programs/docker.ts';
 import { unescaped } from './dollars.ts';
 
 export type HookKind = 'pre_stop' | 'post_start';

@@ -8,11 +8,11 @@ import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, jest, test } from '@jest/globals';
 import { obtain } from '../../../tools/obtain.ts';
 import { layoutOf } from '../../inputs/compose/layout.ts';
-import type { ComposeProject } from '../../inputs/index.ts';
+import type { ComposeProject } from '../../inputs/compose/project.ts';
+import { addressing } from '../../load/addressing.ts';
 import { entryFor } from '../../programs/k6/entry.ts';
 import { runK6 } from '../../programs/k6/run.ts';
 import { ProcessRegistry } from '../../programs/process/registry.ts';
-import { addressing } from '../../run/load/addressing.ts';
 import { planFront } from './front.ts';
 
 type Values = Record<string, string>;

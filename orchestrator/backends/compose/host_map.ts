@@ -1,15 +1,9 @@
 /** Maps all addresses that lead into the user's own project to the ports of the run's copy. */
 
-import {
-  type Aliases,
-  Hosts,
-  hostNamesOf,
-  type Layout,
-  placeAt,
-  type ReplicaPort,
-  replicaNames,
-} from '../../inputs/index.ts';
-import { type HostPort, hostPortOf, isLoopbackName, LOCAL_DOMAINS } from '../../model/index.ts';
+import { type Aliases, Hosts, placeAt, type ReplicaPort } from '../../inputs/compose/hosts.ts';
+import type { Layout } from '../../inputs/compose/layout.ts';
+import { hostNamesOf, replicaNames } from '../../inputs/compose/services.ts';
+import { type HostPort, hostPortOf, isLoopbackName, LOCAL_DOMAINS } from '../../model/routes.ts';
 
 /** The host names that k6 accepts in its option `hosts`. Compose also allows underscores. */
 export const K6_HOST = /^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/i;

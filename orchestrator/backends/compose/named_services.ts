@@ -4,22 +4,17 @@ import { dirname, resolve } from 'node:path';
 import type { Elsewhere, SystemManifest } from '../../../api/system.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { within } from '../../../basics/within.ts';
-import {
-  containersOf,
-  healthRequest,
-  isSameReplica,
-  LABELLED_FILE,
-  type Layout,
-  labelledTargets,
-  type ReplicaPort,
-  readLabelledLayout,
-  readLayout,
-  replicaPorts,
-} from '../../inputs/index.ts';
-import type { WithContainers } from '../../model/index.ts';
-import { readyPath } from '../../model/index.ts';
-import { reservePorts } from '../../programs/index.ts';
-import type { Cluster, ClusterDriver, ClusterOptions, RunContext } from '../../run/index.ts';
+import type { RunContext } from '../../context/run_context.ts';
+import { isSameReplica, type ReplicaPort } from '../../inputs/compose/hosts.ts';
+import { LABELLED_FILE, labelledTargets, readLabelledLayout } from '../../inputs/compose/labels.ts';
+import { type Layout, readLayout, replicaPorts } from '../../inputs/compose/layout.ts';
+import { containersOf } from '../../inputs/compose/members.ts';
+import { healthRequest } from '../../inputs/compose/services.ts';
+import type { Cluster, ClusterOptions } from '../../members/types.ts';
+import type { WithContainers } from '../../model/containers.ts';
+import { readyPath } from '../../model/older_forms.ts';
+import { reservePorts } from '../../programs/process/ports.ts';
+import type { ClusterDriver } from '../../run/index.ts';
 import { hookDriver } from '../elsewhere/source.ts';
 import { Addresses, portsToPublish } from './addresses.ts';
 import { withBaseImages } from './base_images.ts';

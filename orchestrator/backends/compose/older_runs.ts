@@ -2,8 +2,8 @@
 
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { LABELLED_PROJECT, labelledCompose } from '../../inputs/index.ts';
-import { GamedayError } from '../../model/index.ts';
+import { LABELLED_PROJECT, labelledCompose } from '../../inputs/compose/labels.ts';
+import { GamedayError } from '../../model/error.ts';
 import type { StoredRun } from '../../run/index.ts';
 
 /** See `Backend.cleanUp`. */

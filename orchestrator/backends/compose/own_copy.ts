@@ -4,8 +4,11 @@
  * ports and addresses. `inputs/compose/keys.ts` says which keys are kept as they are.
  */
 
-import type { ComposeProject, Layout, ReplicaPort, Service, Volume } from '../../inputs/index.ts';
-import { harmlessPart, replicasOf } from '../../inputs/index.ts';
+import type { ReplicaPort } from '../../inputs/compose/hosts.ts';
+import { harmlessPart } from '../../inputs/compose/keys.ts';
+import type { Layout } from '../../inputs/compose/layout.ts';
+import type { ComposeProject, Service, Volume } from '../../inputs/compose/project.ts';
+import { replicasOf } from '../../inputs/compose/services.ts';
 import type { OwnMounts } from './mounts/own_mounts.ts';
 import { OwnNetworks } from './own_networks.ts';
 

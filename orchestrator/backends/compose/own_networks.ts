@@ -1,16 +1,11 @@
 /** The networks of a project's copy. They are new, and keep their subnets only if the services rely on fixed addresses. */
 
 import { BlockList, isIPv4 } from 'node:net';
-import {
-  type Attachment,
-  harmlessPart,
-  type Layout,
-  type Network,
-  replicaNames,
-  SECOND_FILE,
-  type Service,
-} from '../../inputs/index.ts';
-import { GamedayError } from '../../model/index.ts';
+import { harmlessPart, SECOND_FILE } from '../../inputs/compose/keys.ts';
+import type { Layout } from '../../inputs/compose/layout.ts';
+import type { Attachment, Network, Service } from '../../inputs/compose/project.ts';
+import { replicaNames } from '../../inputs/compose/services.ts';
+import { GamedayError } from '../../model/error.ts';
 import { settingsOf } from './reach/named_hosts.ts';
 
 /** Takes the place of Docker's default bridge, on which the user's containers may be. */

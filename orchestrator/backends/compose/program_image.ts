@@ -2,8 +2,8 @@
 
 import { Readable } from 'node:stream';
 import { type OwnProgram, obtainOwnProgram, type Program } from '../../../tools/programs/obtain.ts';
-import { docker } from '../../programs/index.ts';
-import type { RunContext } from '../../run/index.ts';
+import type { RunContext } from '../../context/run_context.ts';
+import { docker } from '../../programs/docker.ts';
 import { helperImage } from './copy_place.ts';
 
 /** Builds a program for the machine on which Docker runs containers, or finds it in the cache. */

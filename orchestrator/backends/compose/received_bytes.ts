@@ -5,11 +5,11 @@
 
 import { get, type RequestOptions } from 'node:http';
 import { createInterface } from 'node:readline';
-import { orUndefined } from '../../files/index.ts';
-import type { Layout } from '../../inputs/index.ts';
-import { replicasOf } from '../../inputs/index.ts';
-import { docker } from '../../programs/index.ts';
-import type { Reception, Step } from '../../run/index.ts';
+import { orUndefined } from '../../files/or_undefined.ts';
+import type { Layout } from '../../inputs/compose/layout.ts';
+import { replicasOf } from '../../inputs/compose/services.ts';
+import type { Reception, Step } from '../../members/front.ts';
+import { docker } from '../../programs/docker.ts';
 import { networkOwner, serviceOfReplica } from './own_copy.ts';
 
 /** The fields that are read from `GET /containers/{id}/stats`. A stopped container has no `networks`. */

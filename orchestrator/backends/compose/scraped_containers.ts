@@ -1,8 +1,9 @@
 /** Tells the run's Prometheus where the containers are, if the manifest names a `prometheus.yml`. */
 
-import { isSameReplica, type Layout } from '../../inputs/index.ts';
-import { docker } from '../../programs/index.ts';
-import type { Cluster } from '../../run/index.ts';
+import { isSameReplica } from '../../inputs/compose/hosts.ts';
+import type { Layout } from '../../inputs/compose/layout.ts';
+import type { Cluster } from '../../members/types.ts';
+import { docker } from '../../programs/docker.ts';
 import { publishedPort } from './addresses.ts';
 import { ContainerNode } from './container_node.ts';
 import type { Publication } from './own_copy.ts';

@@ -1,6 +1,8 @@
 /** When a container is ready whose metrics may need credentials or TLS, or may not exist, as with a team's `prometheus.yml`. */
 
-import { isProxy, isSameReplica, type Layout, type ReplicaPort } from '../../inputs/index.ts';
+import { isSameReplica, type ReplicaPort } from '../../inputs/compose/hosts.ts';
+import type { Layout } from '../../inputs/compose/layout.ts';
+import { isProxy } from '../../inputs/compose/roles.ts';
 import type { Addresses } from './addresses.ts';
 import { answers, type Probe } from './readiness.ts';
 

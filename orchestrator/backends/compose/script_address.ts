@@ -1,24 +1,16 @@
 /** Decides the value of the variable from which a script takes its address. The team's own value stays if it fits the run. */
 
-import {
-  type Aliases,
-  type Layout,
-  mainPort,
-  placeAt,
-  publishedAs,
-  type ReplicaPort,
-  runsK6,
-  tcpPorts,
-} from '../../inputs/index.ts';
-import { hostPortOf, isDeployedName } from '../../model/index.ts';
+import { type Aliases, placeAt, type ReplicaPort } from '../../inputs/compose/hosts.ts';
+import type { Layout } from '../../inputs/compose/layout.ts';
+import { mainPort, publishedAs, runsK6, tcpPorts } from '../../inputs/compose/services.ts';
+import { hostPortOf, isDeployedName } from '../../model/routes.ts';
 import {
   type AddressVariable,
   addressValues,
   addressVariablesIn,
   isAddressName,
-  namedAddresses,
-  variableAddress,
-} from '../../programs/index.ts';
+} from '../../programs/k6/address_variables.ts';
+import { namedAddresses, variableAddress } from '../../programs/k6/named_hosts.ts';
 import type { Call } from './host_map.ts';
 
 export type Values = Readonly<Record<string, string>>;

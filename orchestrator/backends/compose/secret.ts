@@ -1,6 +1,7 @@
 /** Gives the services of a Compose file the run's secret, where their `environment` names its variable. */
 
-import { COMPOSE_SECRET, GamedayError } from '../../model/index.ts';
+import { GamedayError } from '../../model/error.ts';
+import { COMPOSE_SECRET } from '../../model/secret.ts';
 import { ensureSecret } from '../stored_secret.ts';
 import type { OwnCopy } from './own_copy.ts';
 

@@ -1,7 +1,7 @@
 /** Lets the runs of one command build their images once. The first run's images stay, and the others give them their own tags. */
 
-import { docker } from '../../programs/index.ts';
-import type { SharedImages } from '../../run/index.ts';
+import type { SharedImages } from '../../context/options.ts';
+import { docker } from '../../programs/docker.ts';
 import { type CopyPlace, helperImage } from './copy_place.ts';
 import { removeCopy } from './removal.ts';
 

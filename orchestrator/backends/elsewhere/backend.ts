@@ -2,9 +2,10 @@
 
 import { Option } from 'commander';
 import { mask } from '../../../basics/secrets/mask.ts';
-import { commaSeparated, FAULT_KINDS, FAULTS, GamedayError } from '../../model/index.ts';
-import type { Backend } from '../../run/index.ts';
-import { LIVE_FEATURES, liveSource } from '../../run/index.ts';
+import { GamedayError } from '../../model/error.ts';
+import { FAULT_KINDS, FAULTS } from '../../model/fault_kinds.ts';
+import { commaSeparated } from '../../model/flag_values.ts';
+import { type Backend, LIVE_FEATURES, liveSource } from '../../run/index.ts';
 import { hookDriver } from './source.ts';
 import { atTargets } from './targets.ts';
 

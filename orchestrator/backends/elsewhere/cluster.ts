@@ -2,11 +2,17 @@
 
 import type { ClusterPlan, ElsewhereTarget, NodeFaultSet, NodePlace, SystemManifest } from '../../../api/system.ts';
 import { within } from '../../../basics/within.ts';
-import type { Hook } from '../../model/index.ts';
-import { baseUrl, manifestOfServers, stopTimeoutMs, urlOf } from '../../model/index.ts';
-import type { Ending } from '../../programs/index.ts';
-import type { Bridge, Cluster, ClusterNode, ClusterOptions, NodeState } from '../../run/index.ts';
-import { NodeClient, untilOutOfService, untilWritable, waitUntilReady } from '../../run/index.ts';
+import type { Bridge } from '../../members/bridge/bridge.ts';
+import { untilWritable } from '../../members/bridge/first_write.ts';
+import { NodeClient } from '../../members/node_client.ts';
+import { untilOutOfService } from '../../members/out_of_service.ts';
+import { waitUntilReady } from '../../members/readiness.ts';
+import type { Cluster, ClusterNode, ClusterOptions, NodeState } from '../../members/types.ts';
+import type { Hook } from '../../model/fault_kinds.ts';
+import { manifestOfServers } from '../../model/groups.ts';
+import { baseUrl, urlOf } from '../../model/node_address.ts';
+import { stopTimeoutMs } from '../../model/stop_timeout.ts';
+import type { Ending } from '../../programs/process/process_tree.ts';
 
 /** The timeout of a hook, which may have to reach its node by ssh or through an API. */
 const HOOK_MS = 30_000;

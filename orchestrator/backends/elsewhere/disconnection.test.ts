@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
-import type { ClusterNode } from '../../run/cluster/types.ts';
-import type { Strike } from '../../run/faults/types.ts';
+import type { Strike } from '../../faults/types.ts';
+import type { ClusterNode } from '../../members/types.ts';
 import { disconnection } from './disconnection.ts';
 
 const done: string[] = [];

@@ -1,7 +1,9 @@
 /** A partition without proxies: single nodes are taken off the network, clients included. */
-import { GamedayError } from '../../model/index.ts';
-import type { ClusterNode, Fault, Strike } from '../../run/index.ts';
-import { injectWithEffect } from '../../run/index.ts';
+
+import { injectWithEffect } from '../../faults/process.ts';
+import type { Fault, Strike } from '../../faults/types.ts';
+import type { ClusterNode } from '../../members/types.ts';
+import { GamedayError } from '../../model/error.ts';
 
 const EFFECT = 'the hook `disconnect` reported success; the traffic of nodes elsewhere cannot be seen';
 const EFFECT_ON_CONTAINERS = 'Docker has taken each target off the networks between the nodes';

@@ -2,9 +2,9 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import type { Elsewhere, SystemManifest } from '../../../api/system.ts';
-import { NodeFaultState } from '../../run/faults/node_faults.ts';
-import { processFaults } from '../../run/faults/process.ts';
-import type { Finding } from '../../run/faults/types.ts';
+import { NodeFaultState } from '../../faults/node_faults.ts';
+import { processFaults } from '../../faults/process.ts';
+import type { Finding } from '../../faults/types.ts';
 import { connectElsewhere } from './cluster.ts';
 
 let server: Server;

@@ -1,8 +1,9 @@
 /** The driver of nodes that are already running. */
 import type { ClusterPlan, SystemManifest } from '../../../api/system.ts';
-import { systemTools } from '../../inputs/index.ts';
-import type { ClusterDriver, ClusterOptions } from '../../run/index.ts';
-import { Bridge } from '../../run/index.ts';
+import { systemTools } from '../../inputs/manifest/systems.ts';
+import { Bridge } from '../../members/bridge/bridge.ts';
+import type { ClusterOptions } from '../../members/types.ts';
+import type { ClusterDriver } from '../../run/index.ts';
 import { storedSecret } from '../stored_secret.ts';
 import { connectElsewhere } from './cluster.ts';
 import { disconnection } from './disconnection.ts';

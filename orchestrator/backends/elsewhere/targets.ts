@@ -3,8 +3,9 @@
 import type { SystemManifest } from '../../../api/system.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { mask } from '../../../basics/secrets/mask.ts';
-import { BASE_URL_FORM, duplicateTargets, isBaseUrl, manifestError, portOf } from '../../inputs/index.ts';
-import { groupsOf } from '../../model/index.ts';
+import { manifestError } from '../../inputs/manifest/file.ts';
+import { BASE_URL_FORM, duplicateTargets, isBaseUrl, portOf } from '../../inputs/manifest/targets.ts';
+import { groupsOf } from '../../model/groups.ts';
 
 /** The system with its nodes at these base URLs. It keeps its hooks. Throws MANIFEST_INVALID for a wrong address. */
 export function atTargets(manifest: SystemManifest, targets: readonly string[]): SystemManifest {

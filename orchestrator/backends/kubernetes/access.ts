@@ -4,7 +4,7 @@ import semver from 'semver';
 import { groupBy } from '../../../basics/group_by.ts';
 import { messageOf } from '../../../basics/message_of.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
-import { GamedayError } from '../../model/index.ts';
+import { GamedayError } from '../../model/error.ts';
 import { type Kubectl, listOf } from './kubectl.ts';
 import { CHAOS_MESH } from './network_chaos.ts';
 import { RESOURCES } from './objects.ts';

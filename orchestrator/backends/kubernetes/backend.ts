@@ -1,10 +1,10 @@
 /** Nodes as pods of a Kubernetes cluster. A runner pod makes the load and the faults, and the run is judged here. */
 
 import { Option } from 'commander';
-import { duration, durationLiteral } from '../../model/index.ts';
+import { duration } from '../../model/flag_values.ts';
+import { durationLiteral } from '../../model/units.ts';
 import type { Backend } from '../../run/index.ts';
-import type { KubernetesFlags } from './flags.ts';
-import { imageOf, imageOption, namespaceOption, overlayName } from './flags.ts';
+import { imageOf, imageOption, type KubernetesFlags, namespaceOption, overlayName } from './flags.ts';
 import { conflictOfFaults, needOfOwnDisks, unreadParameters, unsentFile } from './limits.ts';
 import { inPods } from './manifest.ts';
 import { NETWORK_CHAOS_KINDS } from './network_chaos.ts';

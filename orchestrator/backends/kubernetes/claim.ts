@@ -2,8 +2,9 @@
 
 import { setTimeout as delay } from 'node:timers/promises';
 import { messageOf } from '../../../basics/message_of.ts';
-import type { KubernetesRecord } from '../../model/index.ts';
-import { GamedayError, hasCode, shellWord } from '../../model/index.ts';
+import { GamedayError, hasCode } from '../../model/error.ts';
+import type { KubernetesRecord } from '../../model/record.ts';
+import { shellWord } from '../../model/shell_word.ts';
 import type { Kubectl } from './kubectl.ts';
 import { CHAOS_MESH } from './network_chaos.ts';
 import { RESOURCES } from './objects.ts';

@@ -1,9 +1,10 @@
 /** What the backend does with a connection to the cluster: it prepares a run, and cleans up after one. */
 import { withTimeLimit } from '../../../basics/time_limit.ts';
-import type { LoadedScenario } from '../../inputs/index.ts';
-import { GamedayError, kubernetesFacts } from '../../model/index.ts';
+import { writeRecord } from '../../context/directory.ts';
+import type { LoadedScenario } from '../../inputs/scenario/load.ts';
+import { GamedayError } from '../../model/error.ts';
+import { kubernetesFacts } from '../../model/repetition.ts';
 import type { Host, Source, StoredRun } from '../../run/index.ts';
-import { writeRecord } from '../../run/index.ts';
 import { requireContext, serverVersion } from './access.ts';
 import { removeOwned } from './claim.ts';
 import { imageOf, type KubernetesFlags } from './flags.ts';

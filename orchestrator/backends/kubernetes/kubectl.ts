@@ -4,7 +4,7 @@ import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { withTimeLimit } from '../../../basics/time_limit.ts';
-import { GamedayError } from '../../model/index.ts';
+import { GamedayError } from '../../model/error.ts';
 import type { KubernetesObject } from './types.ts';
 
 export interface CallOptions {

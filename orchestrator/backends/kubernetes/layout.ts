@@ -1,7 +1,7 @@
 /** The names and addresses of a system's pods. A StatefulSet and its headless Service are named after the system or backing service. */
 import type { NodePlace, PortPlan, SystemManifest } from '../../../api/system.ts';
-import type { Scenario } from '../../model/index.ts';
-import { processesOf } from '../../model/index.ts';
+import { processesOf } from '../../model/hosting.ts';
+import type { Scenario } from '../../model/scenario.ts';
 
 export interface Size {
   readonly processes: number;

@@ -1,10 +1,12 @@
 /** The limits that pods and Chaos Mesh put on a scenario. */
 
 import { join } from 'node:path';
-import type { LoadedScenario } from '../../inputs/index.ts';
-import { isBelow, plannedWindows } from '../../inputs/index.ts';
-import type { FaultPlan, Scenario } from '../../model/index.ts';
-import { changedParameters, describeValues, FAULTS, faultOfOwnDisks } from '../../model/index.ts';
+import type { LoadedScenario } from '../../inputs/scenario/load.ts';
+import { plannedWindows } from '../../inputs/scenario/planned_faults.ts';
+import { isBelow } from '../../inputs/system_files.ts';
+import { FAULTS, faultOfOwnDisks } from '../../model/fault_kinds.ts';
+import { changedParameters, describeValues } from '../../model/parameters.ts';
+import type { FaultPlan, Scenario } from '../../model/scenario.ts';
 import { isNetworkChaos } from './network_chaos.ts';
 
 /** The reason why the scenario's parameters would have no effect, if it changes any. */

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
+import { struckLinks } from '../../faults/struck_links.ts';
 import type { FaultParameters } from '../../model/scenario.ts';
-import { struckLinks } from '../../run/faults/struck_links.ts';
 import { type NetworkChaosKind, networkChaos } from './network_chaos.ts';
 
 type Selected = { selector: { pods: { n: string[] } } };

@@ -1,6 +1,7 @@
 /** A fault of the network as NetworkChaos of Chaos Mesh. Only traffic between the given pods suffers, not that of clients and Prometheus. */
 import { groupBy } from '../../../basics/group_by.ts';
-import type { FaultKind, FaultParameters } from '../../model/index.ts';
+import type { FaultKind } from '../../model/fault_kinds.ts';
+import type { FaultParameters } from '../../model/scenario.ts';
 
 export const CHAOS_MESH = 'chaos-mesh.org';
 

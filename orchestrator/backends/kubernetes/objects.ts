@@ -1,7 +1,7 @@
 /** Adapts the objects of an overlay to a run: the scenario's size, the run's namespace and its label. */
 
 import type { SystemManifest } from '../../../api/system.ts';
-import { GamedayError } from '../../model/index.ts';
+import { GamedayError } from '../../model/error.ts';
 import { type Size, sizeVariables } from './layout.ts';
 import { CHAOS_MESH } from './network_chaos.ts';
 import {

@@ -1,5 +1,5 @@
 /** Explains why pods do not run, from their status and the cluster's events. */
-import { causeIn } from '../../programs/index.ts';
+import { causeIn } from '../../programs/process/log_cause.ts';
 import { type ClusterEvent, type ContainerStatus, type Ending, isReady, type Machine, type Pod } from './types.ts';
 
 export interface Obstacle {

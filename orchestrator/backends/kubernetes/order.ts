@@ -1,7 +1,8 @@
 /** The messages between the command and the runner's pod. */
-import type { RunRecord } from '../../model/index.ts';
-import type { Endpoint } from '../../programs/index.ts';
-import type { RunEvent } from '../../run/index.ts';
+
+import type { RunEvent } from '../../context/events.ts';
+import type { RunRecord } from '../../model/record.ts';
+import type { Endpoint } from '../../programs/prometheus/endpoint.ts';
 
 /** Paths below the runner's `/work`. */
 export const WORK = {

@@ -4,8 +4,8 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseAllDocuments } from 'yaml';
 import { messageOf } from '../../../basics/message_of.ts';
-import type { LoadedScenario } from '../../inputs/index.ts';
-import { GamedayError } from '../../model/index.ts';
+import type { LoadedScenario } from '../../inputs/scenario/load.ts';
+import { GamedayError } from '../../model/error.ts';
 import type { Kubectl } from './kubectl.ts';
 import { type KubernetesObject, RUNNER } from './types.ts';
 

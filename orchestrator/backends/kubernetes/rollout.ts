@@ -2,8 +2,9 @@
 
 import { setTimeout as delay } from 'node:timers/promises';
 import { messageOf } from '../../../basics/message_of.ts';
-import { formatDuration, GamedayError } from '../../model/index.ts';
-import type { RunEvent } from '../../run/index.ts';
+import type { RunEvent } from '../../context/events.ts';
+import { formatDuration } from '../../model/duration.ts';
+import { GamedayError } from '../../model/error.ts';
 import type { Kubectl } from './kubectl.ts';
 import { type Obstacle, obstaclesOf } from './obstacles.ts';
 import { type ClusterEvent, isReady, type Machine, type Pod, RUN_LABEL } from './types.ts';

@@ -1,7 +1,8 @@
 /** Runs a command under another account, or without the capabilities that Gameday has in namespaces of its own. */
 import { spawnSync } from 'node:child_process';
-import { GamedayError } from '../../model/index.ts';
-import { findProgram, isInNamespaces } from '../../programs/index.ts';
+import { GamedayError } from '../../model/error.ts';
+import { isInNamespaces } from '../../programs/namespaces/own.ts';
+import { findProgram } from '../../programs/process/mark.ts';
 
 export interface Account {
   readonly name: string;

@@ -1,8 +1,7 @@
 /** Nodes as processes of this machine, started as the manifest's `start` says. */
 
-import { FAULT_KINDS } from '../../model/index.ts';
-import type { Backend } from '../../run/index.ts';
-import { LIVE_FEATURES } from '../../run/index.ts';
+import { FAULT_KINDS } from '../../model/fault_kinds.ts';
+import { type Backend, LIVE_FEATURES } from '../../run/index.ts';
 import { diskObstacle, isolationObstacle } from './obstacles.ts';
 import { Orphan } from './orphan.ts';
 import { removeDisksOf } from './own_disks.ts';
@@ -13,7 +12,7 @@ export const processes: Backend = {
   name: 'processes',
   description: "Starts the nodes as processes of this machine, with the manifest's `start`.",
   features: [...LIVE_FEATURES, 'calls'],
-  // The injectors of `run/faults/` are written for local processes.
+  // The injectors of `faults/` are written for local processes.
   faults: FAULT_KINDS,
   isDefaultFor: ({ manifest, scenario }) => manifest.start !== undefined && scenario.simulator === undefined,
   obstacle: (loaded) => isolationObstacle(loaded) ?? diskObstacle(loaded) ?? callObstacle(loaded),

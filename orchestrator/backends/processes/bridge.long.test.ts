@@ -10,10 +10,10 @@ import { messageOf } from '../../../basics/message_of.ts';
 import { until } from '../../../basics/until.ts';
 import { withConnection } from '../../inputs/manifest/connected.ts';
 import { loadManifestFile } from '../../inputs/manifest/file.ts';
+import { Bridge } from '../../members/bridge/bridge.ts';
+import { untilMethodsWork, untilWritable } from '../../members/bridge/first_write.ts';
 import { askBridge, callAtBridge, entriesAtBridge, logAtBridge, methodsAtBridge } from '../../programs/bridge_api.ts';
 import { ProcessRegistry } from '../../programs/process/registry.ts';
-import { Bridge } from '../../run/bridge/bridge.ts';
-import { untilMethodsWork, untilWritable } from '../../run/bridge/first_write.ts';
 import { linesHome } from '../../testing/lines/home.ts';
 import { ProcessCluster } from './cluster.ts';
 

@@ -3,19 +3,18 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterPlan, LinkPlan, NodePlace } from '../../../api/system.ts';
-import {
-  assertFitsLoopback,
-  dialledLinks,
-  fileNameOf,
-  GamedayError,
-  groupsOf,
-  hasCode,
-  membersOf,
-  remainingNodes,
-} from '../../model/index.ts';
-import { forAll, forEachDisk, type PortReservation, reservePorts } from '../../programs/index.ts';
-import type { Cluster, ClusterOptions, HookProcess } from '../../run/index.ts';
-import { Bridge, staysInForeground, untilWritable, waitUntilReady } from '../../run/index.ts';
+import { Bridge } from '../../members/bridge/bridge.ts';
+import { untilWritable } from '../../members/bridge/first_write.ts';
+import type { HookProcess } from '../../members/bridge/hook.ts';
+import { staysInForeground, waitUntilReady } from '../../members/readiness.ts';
+import type { Cluster, ClusterOptions } from '../../members/types.ts';
+import { GamedayError, hasCode } from '../../model/error.ts';
+import { fileNameOf, groupsOf, membersOf } from '../../model/groups.ts';
+import { assertFitsLoopback } from '../../model/isolation.ts';
+import { dialledLinks } from '../../model/links.ts';
+import { remainingNodes } from '../../model/permanent_faults.ts';
+import { forAll, forEachDisk } from '../../programs/disk/node_disks.ts';
+import { type PortReservation, reservePorts } from '../../programs/process/ports.ts';
 import { ensureSecret, storedSecret } from '../stored_secret.ts';
 import { ClusterSetUp } from './cluster_set_up.ts';
 import { membershipHooks, ProcessMembership } from './membership.ts';

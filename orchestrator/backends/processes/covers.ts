@@ -4,10 +4,12 @@
  */
 import { lstatSync, readlinkSync, type Stats, statSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, sep } from 'node:path';
-import type { Owner } from '../../files/index.ts';
-import { orUndefined } from '../../files/index.ts';
-import { shellWord } from '../../model/index.ts';
-import { findProgram, hasCapability, isInOwn } from '../../programs/index.ts';
+import { orUndefined } from '../../files/or_undefined.ts';
+import type { Owner } from '../../files/owned_tree.ts';
+import { shellWord } from '../../model/shell_word.ts';
+import { hasCapability } from '../../programs/capabilities.ts';
+import { isInOwn } from '../../programs/namespaces/own.ts';
+import { findProgram } from '../../programs/process/mark.ts';
 
 /** A folder that the account may not enter, and the paths that stay visible in the empty folder that is mounted over it. */
 export interface Cover {

@@ -6,13 +6,13 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { obtain } from '../../../tools/obtain.ts';
+import { RunFaults } from '../../faults/run_faults.ts';
 import { Systems } from '../../inputs/manifest/systems.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import type { FaultKind } from '../../model/fault_kinds.ts';
 import type { FaultRecord } from '../../model/record.ts';
 import type { FaultPlan } from '../../model/scenario.ts';
 import { ProcessRegistry } from '../../programs/process/registry.ts';
-import { RunFaults } from '../../run/faults/run_faults.ts';
 import { ProcessCluster } from './cluster.ts';
 
 const root = join(import.meta.dirname, '../../..');

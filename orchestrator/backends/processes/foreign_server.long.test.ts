@@ -9,7 +9,7 @@ import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import type { System } from '../../../api/system.ts';
 import { describeOnLinux } from '../../../basics/testing/needs.ts';
 import { until } from '../../../basics/until.ts';
-import { membersOf } from '../../model/index.ts';
+import { membersOf } from '../../model/groups.ts';
 import { listeningPorts } from './listening.ts';
 import { ProcessNode } from './node.ts';
 import { ShortClusters, server } from './testing/short_cluster.ts';

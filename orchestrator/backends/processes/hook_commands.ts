@@ -1,7 +1,7 @@
 /** Gives the commands that a hook of the manifest returns a folder for their `files`, and a way to start. */
 import { mkdirSync, rmSync } from 'node:fs';
 import type { ClusterPlan, NodeCommand } from '../../../api/system.ts';
-import type { ClusterOptions } from '../../run/index.ts';
+import type { ClusterOptions } from '../../members/types.ts';
 import { launcher } from './launcher.ts';
 import type { ProcessNode } from './node.ts';
 import { NodeData } from './node_data.ts';

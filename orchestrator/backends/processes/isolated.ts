@@ -2,22 +2,21 @@
 import { join } from 'node:path';
 import type { ObtainOptions } from '../../../tools/obtain.ts';
 import { LINK_FILTER, obtainOwnProgram } from '../../../tools/programs/obtain.ts';
-import { GamedayError, isolationOf, membersOf } from '../../model/index.ts';
-import {
-  type Entrance,
-  GATEWAY,
-  isInOwn,
-  NodeNetwork,
-  openEntrance,
-  relayTo,
-  THIS_MACHINE,
-  whatRootLacks,
-} from '../../programs/index.ts';
-import type { Cluster, ClusterDriver, ClusterOptions, RunContext } from '../../run/index.ts';
-import { Delays, filterFaults } from '../../run/index.ts';
+import type { RunContext } from '../../context/run_context.ts';
+import { Delays } from '../../faults/delays.ts';
+import { filterFaults } from '../../faults/nftables.ts';
+import type { Cluster, ClusterOptions } from '../../members/types.ts';
+import { GamedayError } from '../../model/error.ts';
+import { membersOf } from '../../model/groups.ts';
+import { isolationOf } from '../../model/isolation.ts';
+import { whatRootLacks } from '../../programs/capabilities.ts';
+import { THIS_MACHINE } from '../../programs/namespaces/availability.ts';
+import { GATEWAY, NodeNetwork } from '../../programs/namespaces/node_network.ts';
+import { isInOwn } from '../../programs/namespaces/own.ts';
+import { type Entrance, openEntrance, relayTo } from '../../programs/relay.ts';
+import type { ClusterDriver } from '../../run/index.ts';
 import { LoopbackWatch } from './loopback_watch.ts';
-import type { Subject } from './obstacles.ts';
-import { isolationObstacle, networkAvailable } from './obstacles.ts';
+import { isolationObstacle, networkAvailable, type Subject } from './obstacles.ts';
 
 /** A new namespace has no listeners, so all ports are free. They differ between nodes, as they do on loopback. */
 const FIRST_PORT = 20_000;

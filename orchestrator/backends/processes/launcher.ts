@@ -3,10 +3,12 @@
 import { appendFileSync, closeSync, constants, fchmodSync, openSync } from 'node:fs';
 import { delimiter } from 'node:path';
 import type { ClusterPlan, NodeCommand, NodePlace } from '../../../api/system.ts';
-import { giveTree, keepSecretDigests } from '../../files/index.ts';
-import { learnCommand } from '../../inputs/index.ts';
-import type { ProcessRegistry } from '../../programs/index.ts';
-import { Child, findProgram, newMark } from '../../programs/index.ts';
+import { giveTree } from '../../files/owned_tree.ts';
+import { keepSecretDigests } from '../../files/secret_digests.ts';
+import { learnCommand } from '../../inputs/secrets/system.ts';
+import { Child } from '../../programs/process/child.ts';
+import { findProgram, newMark } from '../../programs/process/mark.ts';
+import type { ProcessRegistry } from '../../programs/process/registry.ts';
 import { type Account, accountOf, asAccount, variablesOf, withoutCapabilities } from './account.ts';
 import { behindCovers } from './covers.ts';
 import { refuseForeignData } from './foreign_data.ts';

@@ -2,9 +2,14 @@
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterPlan, NodeCommand } from '../../../api/system.ts';
-import { GamedayError, type HookAnswer, type Member, stopTimeoutMs } from '../../model/index.ts';
-import type { Bridge, ClusterOptions, MembershipStep, NodeMembership } from '../../run/index.ts';
-import { HookProcess, readyTimeoutMs } from '../../run/index.ts';
+import type { Bridge } from '../../members/bridge/bridge.ts';
+import { HookProcess } from '../../members/bridge/hook.ts';
+import { readyTimeoutMs } from '../../members/readiness.ts';
+import type { ClusterOptions, MembershipStep, NodeMembership } from '../../members/types.ts';
+import { GamedayError } from '../../model/error.ts';
+import type { Member } from '../../model/groups.ts';
+import type { HookAnswer } from '../../model/hook.ts';
+import { stopTimeoutMs } from '../../model/stop_timeout.ts';
 import { prepareCommands } from './hook_commands.ts';
 import type { ProcessNode } from './node.ts';
 import type { Roster } from './roster.ts';

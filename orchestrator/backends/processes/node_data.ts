@@ -14,8 +14,8 @@ import {
 } from 'node:fs';
 import { dirname, join, normalize } from 'node:path';
 import type { NodeCommand } from '../../../api/system.ts';
-import { giveTree } from '../../files/index.ts';
-import { GamedayError } from '../../model/index.ts';
+import { giveTree } from '../../files/owned_tree.ts';
+import { GamedayError } from '../../model/error.ts';
 import { SECRET_FILE } from '../stored_secret.ts';
 import { type Account, accountOf } from './account.ts';
 

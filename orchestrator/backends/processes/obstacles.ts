@@ -1,7 +1,10 @@
 /** What this machine may lack for a scenario: namespaces, and disks of their own for the nodes. */
-import type { LoadedScenario } from '../../inputs/index.ts';
-import { faultOfOwnDisks, isAlwaysIsolated, isolationOf, NAMESPACE_FAULTS } from '../../model/index.ts';
-import { isInOwn, type Machine, namespaceAvailable, THIS_MACHINE, whyNoOwnDisks } from '../../programs/index.ts';
+import type { LoadedScenario } from '../../inputs/scenario/load.ts';
+import { faultOfOwnDisks } from '../../model/fault_kinds.ts';
+import { isAlwaysIsolated, isolationOf, NAMESPACE_FAULTS } from '../../model/isolation.ts';
+import { whyNoOwnDisks } from '../../programs/disk/availability.ts';
+import { type Machine, namespaceAvailable, THIS_MACHINE } from '../../programs/namespaces/availability.ts';
+import { isInOwn } from '../../programs/namespaces/own.ts';
 
 export type Subject = Pick<LoadedScenario, 'manifest' | 'scenario'>;
 

@@ -4,32 +4,25 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterPlan } from '../../../api/system.ts';
 import { FAILED_TEST } from '../../../tools/k6/interface.ts';
-import { tidyAway } from '../../files/index.ts';
-import {
-  BRIDGE,
-  FAULTS,
-  type FaultRecord,
-  k6Name,
-  loadFiles,
-  RUN_FILES,
-  type RunRecord,
-  type Segment,
-  stopTimeoutMs,
-} from '../../model/index.ts';
-import type { ExitStatus, Prometheus } from '../../programs/index.ts';
-import {
-  AdoptedProcess,
-  endLeftovers,
-  isAlive,
-  K6,
-  type NodeProcess,
-  PromApi,
-  type RegisteredProcess,
-  readRegistry,
-  ToxiproxyApi,
-} from '../../programs/index.ts';
-import type { ClusterNode, ClusterOptions, KilledRun } from '../../run/index.ts';
-import { type ResumeState, readResumeState, waitUntilReady, whyNotResumable } from '../../run/index.ts';
+import { whyNotResumable } from '../../context/pause.ts';
+import { tidyAway } from '../../files/housekeeping.ts';
+import { waitUntilReady } from '../../members/readiness.ts';
+import type { ClusterNode, ClusterOptions } from '../../members/types.ts';
+import { BRIDGE } from '../../model/bridge.ts';
+import { FAULTS } from '../../model/fault_kinds.ts';
+import { type FaultRecord, RUN_FILES, type RunRecord } from '../../model/record.ts';
+import { k6Name, loadFiles, type Segment } from '../../model/segment.ts';
+import { stopTimeoutMs } from '../../model/stop_timeout.ts';
+import { K6 } from '../../programs/k6/k6.ts';
+import { AdoptedProcess, type NodeProcess } from '../../programs/process/adopted.ts';
+import type { ExitStatus } from '../../programs/process/exit_status.ts';
+import { endLeftovers } from '../../programs/process/leftovers.ts';
+import { isAlive } from '../../programs/process/process_tree.ts';
+import { type RegisteredProcess, readRegistry } from '../../programs/process/registry.ts';
+import { PromApi } from '../../programs/prometheus/api.ts';
+import type { Prometheus } from '../../programs/prometheus/server.ts';
+import { ToxiproxyApi } from '../../programs/toxiproxy.ts';
+import { type KilledRun, type ResumeState, readResumeState } from '../../run/index.ts';
 import { ProcessCluster } from './cluster.ts';
 
 /** Matches the folders with the credentials of `--remote-write`, the judge's copies, and the `.hold-*` of earlier versions. */

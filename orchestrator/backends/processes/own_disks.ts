@@ -1,9 +1,12 @@
 /** Whether the nodes of a run get disks of their own, and whether this machine can make them. */
 
 import { join } from 'node:path';
-import type { LoadedScenario } from '../../inputs/index.ts';
-import { faultOfOwnDisks, GamedayError, RUN_FILES } from '../../model/index.ts';
-import { diskBytes, isInOwn, removeLeftDisks } from '../../programs/index.ts';
+import type { LoadedScenario } from '../../inputs/scenario/load.ts';
+import { GamedayError } from '../../model/error.ts';
+import { faultOfOwnDisks } from '../../model/fault_kinds.ts';
+import { RUN_FILES } from '../../model/record.ts';
+import { diskBytes, removeLeftDisks } from '../../programs/disk/node_disks.ts';
+import { isInOwn } from '../../programs/namespaces/own.ts';
 import type { StoredRun } from '../../run/index.ts';
 import { diskObstacle } from './obstacles.ts';
 

@@ -4,8 +4,8 @@
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { globSync } from 'tinyglobby';
-import { textOrEmpty } from '../../files/index.ts';
-import { identify } from '../../programs/index.ts';
+import { textOrEmpty } from '../../files/or_undefined.ts';
+import { identify } from '../../programs/process/identity.ts';
 
 /** The longest wait, since some containers have no init that reaps zombies. */
 const COLLECTED_MS_MAX = 4000;

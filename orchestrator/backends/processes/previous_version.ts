@@ -8,7 +8,7 @@ import { promisify } from 'node:util';
 import { extract } from 'tar';
 import type { SystemManifest } from '../../../api/system.ts';
 import { loadSystemsIn } from '../../../basics/bundle.ts';
-import { GamedayError } from '../../model/index.ts';
+import { GamedayError } from '../../model/error.ts';
 
 export interface PreviousVersion {
   /** The version in the release's package.json. */

@@ -2,7 +2,8 @@
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { basename, delimiter, dirname, isAbsolute, join, resolve } from 'node:path';
 import type { ClusterPlan } from '../../../api/system.ts';
-import { GamedayError, shellWord } from '../../model/index.ts';
+import { GamedayError } from '../../model/error.ts';
+import { shellWord } from '../../model/shell_word.ts';
 import type { Account } from './account.ts';
 import { type Cover, coversFor, foldersAbove, isClosed, mayCover, statsOf } from './covers.ts';
 

@@ -2,7 +2,7 @@
 import { mkdirSync, readdirSync, renameSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import type { NodePlace } from '../../../api/system.ts';
-import { orUndefined } from '../../files/index.ts';
+import { orUndefined } from '../../files/or_undefined.ts';
 
 /** Returns how often the node at the place was replaced. */
 export function generationAt({ dataDirectory }: NodePlace): number {

@@ -1,6 +1,7 @@
 /** How a command may use `plan.secret`. */
 import type { NodeCommand } from '../../../api/system.ts';
-import { GamedayError, hasSecret } from '../../model/index.ts';
+import { GamedayError } from '../../model/error.ts';
+import { hasSecret } from '../../model/secret.ts';
 
 export function holdsSecret({ environment, files = {} }: NodeCommand): boolean {
   return hasSecret(JSON.stringify([environment, files]));

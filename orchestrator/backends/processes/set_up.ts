@@ -2,10 +2,15 @@
 
 import { appendFileSync } from 'node:fs';
 import type { NodeCommand } from '../../../api/system.ts';
-import { GamedayError, REMAINS_GRACE_MS, shellWord } from '../../model/index.ts';
-import type { Child, ExitStatus, ProcessRegistry } from '../../programs/index.ts';
-import { causeIn, Incarnation } from '../../programs/index.ts';
-import { exitText, LOG_LINES } from '../../run/index.ts';
+import { exitText, LOG_LINES } from '../../members/readiness.ts';
+import { GamedayError } from '../../model/error.ts';
+import { shellWord } from '../../model/shell_word.ts';
+import { REMAINS_GRACE_MS } from '../../model/stop_timeout.ts';
+import type { Child } from '../../programs/process/child.ts';
+import type { ExitStatus } from '../../programs/process/exit_status.ts';
+import { Incarnation } from '../../programs/process/incarnation.ts';
+import { causeIn } from '../../programs/process/log_cause.ts';
+import type { ProcessRegistry } from '../../programs/process/registry.ts';
 import type { Launch } from './launcher.ts';
 import type { NodeData } from './node_data.ts';
 

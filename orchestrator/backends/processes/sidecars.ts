@@ -1,11 +1,15 @@
 /** The sidecars of one node. They start with the node, and whatever Gameday does to its processes, it does to theirs. */
 
 import type { NodeCommand } from '../../../api/system.ts';
-import type { GamedayError } from '../../model/index.ts';
-import { sidecarName } from '../../model/index.ts';
-import type { Child, ExitStatus, ProcessRegistry } from '../../programs/index.ts';
-import { AdoptedProcess, causeIn, Incarnation } from '../../programs/index.ts';
-import { exitText, failedStart, LOG_LINES } from '../../run/index.ts';
+import { exitText, failedStart, LOG_LINES } from '../../members/readiness.ts';
+import type { GamedayError } from '../../model/error.ts';
+import { sidecarName } from '../../model/sidecar_name.ts';
+import { AdoptedProcess } from '../../programs/process/adopted.ts';
+import type { Child } from '../../programs/process/child.ts';
+import type { ExitStatus } from '../../programs/process/exit_status.ts';
+import { Incarnation } from '../../programs/process/incarnation.ts';
+import { causeIn } from '../../programs/process/log_cause.ts';
+import type { ProcessRegistry } from '../../programs/process/registry.ts';
 import type { Launch } from './launcher.ts';
 
 export interface SidecarOptions {

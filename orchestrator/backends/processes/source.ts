@@ -1,10 +1,11 @@
 /** The source of a run whose nodes are processes of this machine. */
 import type { SystemManifest } from '../../../api/system.ts';
-import type { LoadedScenario } from '../../inputs/index.ts';
-import { systemTools } from '../../inputs/index.ts';
-import { obtainCallWatcher } from '../../programs/index.ts';
-import type { ClusterDriver, RunContext, Source } from '../../run/index.ts';
-import { liveSource, needsLinks, runLive } from '../../run/index.ts';
+import type { RunContext } from '../../context/run_context.ts';
+import { needsLinks } from '../../faults/run_faults.ts';
+import { systemTools } from '../../inputs/manifest/systems.ts';
+import type { LoadedScenario } from '../../inputs/scenario/load.ts';
+import { obtainCallWatcher } from '../../programs/call_watcher/availability.ts';
+import { type ClusterDriver, liveSource, runLive, type Source } from '../../run/index.ts';
 import { ProcessCluster } from './cluster.ts';
 import { inNamespaces, isIsolated, obtainFilter } from './isolated.ts';
 import { assertOwnMounts, ownDiskBytes } from './own_disks.ts';

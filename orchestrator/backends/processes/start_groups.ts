@@ -1,7 +1,8 @@
 /** Starts the groups of a cluster one after the other, with the set-up of the cluster in between. */
 import { setTimeout as delay } from 'node:timers/promises';
-import { groupsOf } from '../../model/index.ts';
-import { assertRunning, type ClusterOptions, notReady, waitUntilReady } from '../../run/index.ts';
+import { assertRunning, notReady, waitUntilReady } from '../../members/readiness.ts';
+import type { ClusterOptions } from '../../members/types.ts';
+import { groupsOf } from '../../model/groups.ts';
 import type { ClusterSetUp } from './cluster_set_up.ts';
 import type { ProcessNode } from './node.ts';
 import { areReadyWithin, startInOrder, WAIT_SHARE } from './start_order.ts';

@@ -5,9 +5,9 @@
  * "ready" means only that a port is open. So a set-up that fails while the earlier nodes are not known to serve is tried again.
  */
 import { setTimeout as delay } from 'node:timers/promises';
-import { hasCode } from '../../model/index.ts';
-import type { ClusterOptions } from '../../run/index.ts';
-import { assertRunning } from '../../run/index.ts';
+import { assertRunning } from '../../members/readiness.ts';
+import type { ClusterOptions } from '../../members/types.ts';
+import { hasCode } from '../../model/error.ts';
 import type { ProcessNode } from './node.ts';
 import { STEP_FAILED } from './set_up.ts';
 

@@ -1,6 +1,8 @@
 /** Keeps `gameday watch` working for a run in a network namespace, whose nodes no other process can reach. */
-import type { ClusterDriver, RunContext } from '../../run/index.ts';
-import { serveStatuses } from '../../run/index.ts';
+
+import type { RunContext } from '../../context/run_context.ts';
+import { serveStatuses } from '../../members/node_statuses.ts';
+import type { ClusterDriver } from '../../run/index.ts';
 
 /** Runs `gather` with a driver that also serves the statuses of its nodes. */
 export async function watchable(

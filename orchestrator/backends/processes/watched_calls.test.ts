@@ -1,11 +1,11 @@
 import { beforeAll, expect, test } from '@jest/globals';
 import { PROJECT_ROOT } from '../../../basics/installation.ts';
-import type { LoadedScenario } from '../../inputs/index.ts';
-import { Systems } from '../../inputs/index.ts';
+import { whyNotResumable } from '../../context/pause.ts';
+import { Systems } from '../../inputs/manifest/systems.ts';
 import { scenarioLoader } from '../../inputs/project.ts';
-import { whyNoCallWatcher } from '../../programs/index.ts';
-import type { Host } from '../../run/index.ts';
-import { whyNoCrashPoints, whyNotResumable } from '../../run/index.ts';
+import type { LoadedScenario } from '../../inputs/scenario/load.ts';
+import { whyNoCallWatcher } from '../../programs/call_watcher/availability.ts';
+import { type Host, whyNoCrashPoints } from '../../run/index.ts';
 import { BackendChoice } from '../choice.ts';
 import { elsewhere } from '../elsewhere/backend.ts';
 import { callObstacle } from './watched_calls.ts';

@@ -1,7 +1,8 @@
 /** Whether the nodes of a run start under the call watcher, and whether this machine can have it. */
-import type { LoadedScenario } from '../../inputs/index.ts';
-import { GamedayError, waitsForCall } from '../../model/index.ts';
-import { whyNoCallWatcher } from '../../programs/index.ts';
+import type { LoadedScenario } from '../../inputs/scenario/load.ts';
+import { waitsForCall } from '../../model/crash_points.ts';
+import { GamedayError } from '../../model/error.ts';
+import { whyNoCallWatcher } from '../../programs/call_watcher/availability.ts';
 
 /** Says what the scenario's faults that wait for a call need that this machine lacks. */
 export function callObstacle({ scenario }: LoadedScenario, lack = whyNoCallWatcher()): string | undefined {

@@ -1,11 +1,12 @@
 /** Judges a running system by the series in its own Prometheus. Nothing is started, loaded or broken. */
 
 import { InvalidArgumentError, Option } from 'commander';
-import type { LabelMatcher } from '../../inputs/index.ts';
-import type { Span } from '../../model/index.ts';
-import { duration, durationLiteral, GamedayError } from '../../model/index.ts';
-import type { Endpoint } from '../../programs/index.ts';
-import { parseEndpoint } from '../../programs/index.ts';
+import type { LabelMatcher } from '../../inputs/rules/expression.ts';
+import { GamedayError } from '../../model/error.ts';
+import { duration } from '../../model/flag_values.ts';
+import { durationLiteral } from '../../model/units.ts';
+import type { Span } from '../../model/verdict.ts';
+import { type Endpoint, parseEndpoint } from '../../programs/prometheus/endpoint.ts';
 import type { Backend, Host } from '../../run/index.ts';
 import { existingSystem, withoutFaults } from './existing.ts';
 import { parseMatch } from './selectors.ts';

@@ -3,11 +3,15 @@
  * only the query API, which compatible servers have too.
  */
 
-import type { LabelMatcher, Selector } from '../../inputs/index.ts';
-import type { Span } from '../../model/index.ts';
-import { cadenceMs, formatDuration, GamedayError, SCRAPES } from '../../model/index.ts';
-import type { MatrixSeries, NativeHistogram, PromApi, WrittenSample, WrittenSeries } from '../../programs/index.ts';
-import { type ExponentialHistogram, exponentialHistogram, keyOf } from '../../programs/index.ts';
+import type { LabelMatcher, Selector } from '../../inputs/rules/expression.ts';
+import { formatDuration } from '../../model/duration.ts';
+import { GamedayError } from '../../model/error.ts';
+import { cadenceMs, SCRAPES } from '../../model/observed.ts';
+import type { Span } from '../../model/verdict.ts';
+import type { MatrixSeries, NativeHistogram, PromApi } from '../../programs/prometheus/api.ts';
+import { type ExponentialHistogram, exponentialHistogram } from '../../programs/prometheus/histogram.ts';
+import { keyOf } from '../../programs/prometheus/pieces.ts';
+import type { WrittenSample, WrittenSeries } from '../../programs/prometheus/remote_write.ts';
 import { type ForeignSelector, foreignSelector } from './selectors.ts';
 
 /** The most samples to copy. Each takes about 100 bytes of memory. */

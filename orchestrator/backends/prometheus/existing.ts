@@ -3,23 +3,21 @@
  * rules and objectives. Nothing is started, loaded or broken.
  */
 
-import {
-  type AlertingRule,
-  dependencies,
-  type LabelMatcher,
-  type LoadedScenario,
-  type RuleSet,
-  reactionTime,
-  rulesOf,
-  type Selector,
-  selectorsOf,
-} from '../../inputs/index.ts';
-import type { ErrorCode, ExistingRecord, Scenario, Span } from '../../model/index.ts';
-import { existingText, GamedayError, withOthers } from '../../model/index.ts';
-import type { WrittenSeries } from '../../programs/index.ts';
-import { authorization, type Endpoint, PromApi } from '../../programs/index.ts';
-import type { RunContext, Source } from '../../run/index.ts';
-import { backfill, changesOfFiles, writeRules } from '../../run/index.ts';
+import type { RunContext } from '../../context/run_context.ts';
+import { rulesOf } from '../../inputs/project.ts';
+import { type LabelMatcher, type Selector, selectorsOf } from '../../inputs/rules/expression.ts';
+import { type AlertingRule, dependencies, type RuleSet, reactionTime } from '../../inputs/rules/rule_set.ts';
+import type { LoadedScenario } from '../../inputs/scenario/load.ts';
+import { type ErrorCode, GamedayError } from '../../model/error.ts';
+import { existingText } from '../../model/existing_text.ts';
+import { withOthers } from '../../model/other_alerts.ts';
+import type { ExistingRecord } from '../../model/record.ts';
+import type { Scenario } from '../../model/scenario.ts';
+import type { Span } from '../../model/verdict.ts';
+import { PromApi } from '../../programs/prometheus/api.ts';
+import { authorization, type Endpoint } from '../../programs/prometheus/endpoint.ts';
+import type { WrittenSeries } from '../../programs/prometheus/remote_write.ts';
+import { backfill, changesOfFiles, type Source, writeRules } from '../../run/index.ts';
 import { type Copy, copySeries } from './copy.ts';
 import { isObjective, type StandIn, standIns } from './stand_ins.ts';
 

@@ -1,7 +1,7 @@
 /** Translates a rule's selectors for an external Prometheus, and the labels of the results back. */
 
-import { type LabelMatcher, labelMatchers, type Selector } from '../../inputs/index.ts';
-import { GamedayError } from '../../model/index.ts';
+import { type LabelMatcher, labelMatchers, type Selector } from '../../inputs/rules/expression.ts';
+import { GamedayError } from '../../model/error.ts';
 
 /** Parses `cluster="prod"`, also with braces or several of them with commas. Throws EXPRESSION_INVALID. */
 export function parseMatch(text: string): LabelMatcher[] {

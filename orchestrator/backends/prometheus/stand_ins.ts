@@ -1,5 +1,7 @@
 /** Stand-ins for the series that a run exports about itself. An existing system lacks them, so they are derived from the scenario. */
-import { objectiveMetricName, processesOf, type Scenario } from '../../model/index.ts';
+
+import { processesOf } from '../../model/hosting.ts';
+import { objectiveMetricName, type Scenario } from '../../model/scenario.ts';
 
 export interface StandIn {
   readonly name: string;

@@ -3,8 +3,8 @@
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { Option } from 'commander';
-import type { SimulatorOptions } from '../../inputs/index.ts';
-import { share } from '../../model/index.ts';
+import type { SimulatorOptions } from '../../inputs/scenario/virtual_time.ts';
+import { share } from '../../model/flag_values.ts';
 import type { Backend, Host } from '../../run/index.ts';
 
 type SimulatorFlags = Pick<SimulatorOptions, 'network' | 'mode' | 'sample'>;

@@ -4,10 +4,14 @@ import type { NodeFaultSet, NodePlace, SystemCheckers, SystemManifest } from '..
 import type { Machines } from '../../../simulator/cluster/machines.ts';
 import { START_SPREAD_US } from '../../../simulator/cluster/steady.ts';
 import type { ModelProcess } from '../../../simulator/cluster/types.ts';
-import type { FaultKind, FaultParameters, Link } from '../../model/index.ts';
-import type { Ending } from '../../programs/index.ts';
-import type { Cluster, ClusterNode, Fault, Faults, NodeState } from '../../run/index.ts';
-import { createFaults, struckLinks } from '../../run/index.ts';
+import { createFaults } from '../../faults/injectors.ts';
+import { struckLinks } from '../../faults/struck_links.ts';
+import type { Fault, Faults } from '../../faults/types.ts';
+import type { Cluster, ClusterNode, NodeState } from '../../members/types.ts';
+import type { FaultKind } from '../../model/fault_kinds.ts';
+import type { Link } from '../../model/links.ts';
+import type { FaultParameters } from '../../model/scenario.ts';
+import type { Ending } from '../../programs/process/process_tree.ts';
 import type { Page } from './scraper.ts';
 
 const NOT_SIMULATED = 'the simulator cannot do this';

@@ -6,18 +6,14 @@ import { listText } from '../../../basics/list_text.ts';
 import { plannedOperations } from '../../../loadtests/profiles.ts';
 import { MACHINES_MAX } from '../../../simulator/cluster/machines.ts';
 import type { ClusterModel } from '../../../simulator/cluster/types.ts';
-import type { LoadedScenario } from '../../inputs/index.ts';
-import { lastHealMs } from '../../inputs/index.ts';
-import type { FaultPlan, Scenario } from '../../model/index.ts';
-import {
-  formatValue,
-  GamedayError,
-  meansSame,
-  processesIn,
-  processesOf,
-  quorumOf,
-  quorumSize,
-} from '../../model/index.ts';
+import type { LoadedScenario } from '../../inputs/scenario/load.ts';
+import { lastHealMs } from '../../inputs/scenario/planned_faults.ts';
+import { GamedayError } from '../../model/error.ts';
+import { formatValue } from '../../model/format.ts';
+import { processesOf } from '../../model/hosting.ts';
+import { processesIn } from '../../model/process_share.ts';
+import type { FaultPlan, Scenario } from '../../model/scenario.ts';
+import { meansSame, quorumOf, quorumSize } from '../../model/targets.ts';
 import { sizeOf } from './load.ts';
 import { networkOf } from './network.ts';
 

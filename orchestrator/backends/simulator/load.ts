@@ -5,11 +5,13 @@ import type { Operation } from '../../../checkers/index.ts';
 import { type LoadSize, plannedOperations, rateAt } from '../../../loadtests/profiles.ts';
 import type { Machines } from '../../../simulator/cluster/machines.ts';
 import type { ModelClients } from '../../../simulator/cluster/types.ts';
-import { isTimedLine, timedLine } from '../../inputs/index.ts';
-import type { LoadPlan, Second } from '../../model/index.ts';
-import { historyFile, RUN_FILES } from '../../model/index.ts';
-import type { ExponentialHistogram } from '../../programs/index.ts';
-import type { RunDirectory } from '../../run/index.ts';
+import type { RunDirectory } from '../../context/directory.ts';
+import { isTimedLine, timedLine } from '../../inputs/history/timings.ts';
+import { RUN_FILES } from '../../model/record.ts';
+import type { LoadPlan } from '../../model/scenario.ts';
+import { historyFile } from '../../model/segment.ts';
+import type { Second } from '../../model/simulation.ts';
+import type { ExponentialHistogram } from '../../programs/prometheus/histogram.ts';
 import type { Page } from './scraper.ts';
 
 /** The schema of k6's native histograms: each bucket is 9 % wider than the one before. */

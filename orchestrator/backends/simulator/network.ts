@@ -5,8 +5,9 @@ import { listText } from '../../../basics/list_text.ts';
 import { messageOf } from '../../../basics/message_of.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
 import { type NetworkProfile, PROFILES, parseMatrix } from '../../../simulator/cluster/profiles.ts';
-import { readText, YAML_LIMITS } from '../../files/index.ts';
-import type { LoadedScenario } from '../../inputs/index.ts';
+import { readText } from '../../files/read_text.ts';
+import { YAML_LIMITS } from '../../files/yaml_limits.ts';
+import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 
 /** The profile that the scenario names, or that of a file beside the scenario. Returns a message if there is none. */
 export function networkOf(loaded: LoadedScenario): NetworkProfile | string {

@@ -8,29 +8,24 @@ import { Machines } from '../../../simulator/cluster/machines.ts';
 import type { NetworkProfile } from '../../../simulator/cluster/profiles.ts';
 import { START_SPREAD_US } from '../../../simulator/cluster/steady.ts';
 import type { ClusterModel, ModelSystem } from '../../../simulator/cluster/types.ts';
-import type { Scenario } from '../../model/index.ts';
-import {
-  describeNodes,
-  type FaultRecord,
-  formatSeconds,
-  loadFiles,
-  processesOf,
-  RUN_FILES,
-  remainingNodes,
-  sampledText,
-  segmentFiles,
-} from '../../model/index.ts';
-import type { WrittenSeries } from '../../programs/index.ts';
-import type { Journal, RunOptions, Source } from '../../run/index.ts';
+import { expectedCheckers, runCheckers } from '../../checking/stage.ts';
+import { faultStep } from '../../context/events.ts';
+import type { Journal } from '../../context/journal.ts';
+import type { RunOptions } from '../../context/options.ts';
+import { FaultScheduler } from '../../faults/scheduler.ts';
+import { formatSeconds } from '../../model/format.ts';
+import { describeNodes, processesOf } from '../../model/hosting.ts';
+import { remainingNodes } from '../../model/permanent_faults.ts';
+import { type FaultRecord, RUN_FILES, sampledText } from '../../model/record.ts';
+import type { Scenario } from '../../model/scenario.ts';
+import { loadFiles, segmentFiles } from '../../model/segment.ts';
+import type { WrittenSeries } from '../../programs/prometheus/remote_write.ts';
 import {
   backfill,
   createRunMetrics,
-  expectedCheckers,
-  FaultScheduler,
-  faultStep,
   type MetricPhase,
   type RunMetrics,
-  runCheckers,
+  type Source,
   writeRules,
 } from '../../run/index.ts';
 import { VirtualClock } from './clock.ts';

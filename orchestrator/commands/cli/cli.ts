@@ -1,4 +1,4 @@
-import type { ExitCode } from '../../model/index.ts';
+import type { ExitCode } from '../../model/exit_code.ts';
 import type { Context, Place } from './context.ts';
 import type { Terminal } from './terminal.ts';
 

@@ -1,5 +1,5 @@
 /** Chooses the standing cluster that a command is about. */
-import { GamedayError } from '../../model/index.ts';
+import { GamedayError } from '../../model/error.ts';
 import { type ClusterSeen, clustersSeen, standingClusters } from './clusters_seen.ts';
 import { type Context, commandFor } from './context.ts';
 import { type ChosenSystem, manifestHere, oneSystem } from './system_choice.ts';

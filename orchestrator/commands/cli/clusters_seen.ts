@@ -1,7 +1,7 @@
 /** Finds the standing clusters and leftover processes that are known from the working directory. */
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { findLeftovers, type Leftover, type LeftoverSearch } from '../../programs/index.ts';
+import { findLeftovers, type Leftover, type LeftoverSearch } from '../../programs/process/leftovers.ts';
 import { StandingClusters } from '../../standing/index.ts';
 import type { Context } from './context.ts';
 

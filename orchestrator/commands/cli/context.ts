@@ -1,8 +1,9 @@
 import { join, sep } from 'node:path';
 import { loadBundle } from '../../../basics/bundle.ts';
-import type { ScenarioCatalogue, Systems } from '../../inputs/index.ts';
-import { pathFrom, shellWord } from '../../model/index.ts';
-import type { RunDirectories } from '../../run/index.ts';
+import type { RunDirectories } from '../../context/directory.ts';
+import type { Systems } from '../../inputs/manifest/systems.ts';
+import type { ScenarioCatalogue } from '../../inputs/scenario/catalogue.ts';
+import { pathFrom, shellWord } from '../../model/shell_word.ts';
 import type { SignalWatch } from './signals.ts';
 import type { Terminal } from './terminal.ts';
 

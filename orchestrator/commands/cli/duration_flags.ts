@@ -1,7 +1,7 @@
 /** Parsers for flags whose value is a duration, with or without a unit. */
 
 import { InvalidArgumentError } from 'commander';
-import { parseDuration } from '../../model/index.ts';
+import { parseDuration } from '../../model/duration.ts';
 
 /** A bare number means seconds: `2`, `0.5`, `1m30s`. */
 export function secondsFrom(min: number, max: number): (text: string) => number {

@@ -2,8 +2,9 @@
 
 import { CommanderError } from 'commander';
 import { messageOf } from '../../../basics/message_of.ts';
-import type { ErrorRecord, ExitCode, Problem } from '../../model/index.ts';
-import { EXIT, errorRecord, errorText, GamedayError } from '../../model/index.ts';
+import { type ErrorRecord, errorRecord, errorText, GamedayError } from '../../model/error.ts';
+import { EXIT, type ExitCode } from '../../model/exit_code.ts';
+import type { Problem } from '../../model/problems.ts';
 import type { Cli } from './cli.ts';
 import { withProgramNames } from './context.ts';
 import { exitCodeOfError } from './exit_code.ts';

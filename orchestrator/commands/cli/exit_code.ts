@@ -1,8 +1,10 @@
 /** Derives a command's exit code from its result or its error. */
 
 import { CommanderError } from 'commander';
-import type { ExitCode, RunRecord, Verdict } from '../../model/index.ts';
-import { EXIT, GamedayError } from '../../model/index.ts';
+import { GamedayError } from '../../model/error.ts';
+import { EXIT, type ExitCode } from '../../model/exit_code.ts';
+import type { RunRecord } from '../../model/record.ts';
+import type { Verdict } from '../../model/verdict.ts';
 
 /** `warnInconclusive` turns inconclusive into success (`--inconclusive=warn`), unless the run was cut short. */
 export function exitCodeOfRun(record: RunRecord, warnInconclusive: boolean): ExitCode {

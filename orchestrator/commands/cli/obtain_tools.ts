@@ -12,8 +12,8 @@ import {
 } from '../../../tools/obtain.ts';
 import { obtainPrograms, programFolders } from '../../../tools/programs/obtain.ts';
 import { createProgressRenderer } from '../../../tools/progress.ts';
-import { programsOf } from '../../inputs/index.ts';
-import { isInNamespaces } from '../../programs/index.ts';
+import { programsOf } from '../../inputs/manifest/programs.ts';
+import { isInNamespaces } from '../../programs/namespaces/own.ts';
 import { type Context, note } from './context.ts';
 
 /** Shows progress on stderr when a tool has to be downloaded or built. */

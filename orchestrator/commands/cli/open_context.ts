@@ -1,10 +1,12 @@
 /** Creates the context of a command, and makes sure that a crash of this process also ends its children. */
 
 import { resolve } from 'node:path';
-import { DataDirectory, onHousekeepingWarning } from '../../files/index.ts';
-import { ScenarioCatalogue, Systems } from '../../inputs/index.ts';
-import { EXIT } from '../../model/index.ts';
-import { RunDirectories } from '../../run/index.ts';
+import { RunDirectories } from '../../context/directory.ts';
+import { DataDirectory } from '../../files/data_directory.ts';
+import { onHousekeepingWarning } from '../../files/housekeeping.ts';
+import { Systems } from '../../inputs/manifest/systems.ts';
+import { ScenarioCatalogue } from '../../inputs/scenario/catalogue.ts';
+import { EXIT } from '../../model/exit_code.ts';
 import type { Cli } from './cli.ts';
 import { type Context, type Place, withProgramNames } from './context.ts';
 import { complaint } from './error_document.ts';

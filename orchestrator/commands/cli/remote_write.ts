@@ -1,4 +1,4 @@
-import { type Endpoint, parseEndpoint } from '../../programs/index.ts';
+import { type Endpoint, parseEndpoint } from '../../programs/prometheus/endpoint.ts';
 
 /** Returns the endpoint of `--remote-write`, with its credentials from the environment. */
 export function remoteWriteOf({ remoteWrite }: { readonly remoteWrite?: string }): Endpoint | undefined {

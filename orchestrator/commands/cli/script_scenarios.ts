@@ -5,7 +5,7 @@
 
 import { existsSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
-import { GamedayError } from '../../model/index.ts';
+import { GamedayError } from '../../model/error.ts';
 import { type Context, isInside, MANIFEST, note } from './context.ts';
 import { contextOf, manifestHere, type SystemFlags } from './system_choice.ts';
 

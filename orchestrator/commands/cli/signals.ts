@@ -5,8 +5,11 @@
  */
 
 import { join } from 'node:path';
-import { EXIT, INTERRUPTIONS, type InterruptionSignal, interruption, RUN_FILES } from '../../model/index.ts';
-import { ProcessTree, readRegistry } from '../../programs/index.ts';
+import { EXIT } from '../../model/exit_code.ts';
+import { INTERRUPTIONS, type InterruptionSignal, interruption } from '../../model/interruption.ts';
+import { RUN_FILES } from '../../model/record.ts';
+import { ProcessTree } from '../../programs/process/process_tree.ts';
+import { readRegistry } from '../../programs/process/registry.ts';
 
 /** The id of the parent process with which this process must end. Set by bin/handover.mjs, `scale` and `runInNamespaces`. */
 export const LAUNCHER_VARIABLE = 'GAMEDAY_LAUNCHER';

@@ -4,9 +4,13 @@ import { existsSync, lstatSync, readdirSync, type Stats } from 'node:fs';
 import { flushCompileCache } from 'node:module';
 import { dirname, join, resolve, sep } from 'node:path';
 import { cacheDirectory } from '../../../tools/places.mjs';
-import { type Choice, type Entry, giveTree, type Owner, onWritten, tidy } from '../../files/index.ts';
-import { RUN_FILES } from '../../model/index.ts';
-import { IMAGE_ENDING, isAlive, isRunning, readRegistry } from '../../programs/index.ts';
+import { onWritten, tidy } from '../../files/housekeeping.ts';
+import { type Choice, type Entry, giveTree, type Owner } from '../../files/owned_tree.ts';
+import { RUN_FILES } from '../../model/record.ts';
+import { IMAGE_ENDING } from '../../programs/disk/image.ts';
+import { isRunning } from '../../programs/process/identity.ts';
+import { isAlive } from '../../programs/process/process_tree.ts';
+import { readRegistry } from '../../programs/process/registry.ts';
 
 /** Where npm, Go and conda clients write below a home while they obtain a tool. */
 const CLIENT_FOLDERS = [

@@ -5,16 +5,11 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import {
-  type CatalogueEntry,
-  knownRuleFiles,
-  readRules,
-  ScenarioCatalogue,
-  Systems,
-  unknownSystem,
-} from '../../inputs/index.ts';
-import { pathFrom } from '../../model/index.ts';
-import { RunDirectories } from '../../run/index.ts';
+import { RunDirectories } from '../../context/directory.ts';
+import { knownRuleFiles, Systems, unknownSystem } from '../../inputs/manifest/systems.ts';
+import { readRules } from '../../inputs/rules/catalogue.ts';
+import { type CatalogueEntry, ScenarioCatalogue } from '../../inputs/scenario/catalogue.ts';
+import { pathFrom } from '../../model/shell_word.ts';
 import { type Context, commandFor, MANIFEST } from './context.ts';
 
 export interface SystemFlags {

@@ -3,7 +3,7 @@
 import type { ChildProcess } from 'node:child_process';
 import { subscribe } from 'node:diagnostics_channel';
 import { mask } from '../../../basics/secrets/mask.ts';
-import { shellWord } from '../../model/index.ts';
+import { shellWord } from '../../model/shell_word.ts';
 
 export function showPrograms(write: (line: string) => void): void {
   subscribe('child_process', (message) => {

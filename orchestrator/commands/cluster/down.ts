@@ -1,9 +1,11 @@
 /** `down`: stops standing clusters, and with `--all` removes what killed runs have left. */
 
 import { counted } from '../../../basics/counted.ts';
-import { EXIT, type ExitCode, GamedayError } from '../../model/index.ts';
-import { endLeftovers, removeJudgeCopies } from '../../programs/index.ts';
-import { isLocked, removeAbandonedServerFolders } from '../../run/index.ts';
+import { isLocked } from '../../context/directory.ts';
+import { GamedayError } from '../../model/error.ts';
+import { EXIT, type ExitCode } from '../../model/exit_code.ts';
+import { endLeftovers, removeJudgeCopies } from '../../programs/process/leftovers.ts';
+import { removeAbandonedServerFolders } from '../../run/index.ts';
 import { assertStopped, cleanUpKilledRuns, STOP_GRACE_MS, thawKilledRuns } from '../../standing/index.ts';
 import { hostOf } from '../cli/backend_choice.ts';
 import { clusterNamed } from '../cli/cluster_choice.ts';

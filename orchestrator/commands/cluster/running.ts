@@ -1,7 +1,9 @@
 /** Finds the running cluster that a command is about, and words the hints for clusters and nodes that are down. */
 
 import type { SystemManifest } from '../../../api/system.ts';
-import { canChange, GamedayError, groupsOf } from '../../model/index.ts';
+import { GamedayError } from '../../model/error.ts';
+import { groupsOf } from '../../model/groups.ts';
+import { canChange } from '../../model/membership.ts';
 import type { StandingCluster } from '../../standing/index.ts';
 import { standingSystem } from '../cli/cluster_choice.ts';
 import { standingClusters } from '../cli/clusters_seen.ts';

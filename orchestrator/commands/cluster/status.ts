@@ -2,7 +2,9 @@
 
 import type { SystemManifest } from '../../../api/system.ts';
 import { messageOf } from '../../../basics/message_of.ts';
-import { EXIT, type ExitCode, isSharded, LEADER, rivalsIn, rivalsText, shardRolesText } from '../../model/index.ts';
+import { LEADER, rivalsText } from '../../model/bridge.ts';
+import { EXIT, type ExitCode } from '../../model/exit_code.ts';
+import { isSharded, rivalsIn, shardRolesText } from '../../model/shards.ts';
 import { readStatus, type SystemStatus } from '../../standing/index.ts';
 import { systemsSeen } from '../cli/cluster_choice.ts';
 import { standingClusters } from '../cli/clusters_seen.ts';

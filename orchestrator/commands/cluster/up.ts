@@ -1,16 +1,12 @@
 /** `up`: starts a standing cluster. */
 
 import type { SystemManifest } from '../../../api/system.ts';
-import { systemTools, toolPaths } from '../../inputs/index.ts';
-import {
-  EXIT,
-  type ExitCode,
-  GamedayError,
-  hostingMistake,
-  membersOf,
-  parameterValues,
-  processesOf,
-} from '../../model/index.ts';
+import { systemTools, toolPaths } from '../../inputs/manifest/systems.ts';
+import { GamedayError } from '../../model/error.ts';
+import { EXIT, type ExitCode } from '../../model/exit_code.ts';
+import { membersOf } from '../../model/groups.ts';
+import { hostingMistake, processesOf } from '../../model/hosting.ts';
+import { parameterValues } from '../../model/parameters.ts';
 import { describeObserver, startObservers } from '../../standing/index.ts';
 import { standingClusters } from '../cli/clusters_seen.ts';
 import { type Context, commandFor, note, print, programName } from '../cli/context.ts';

@@ -2,9 +2,10 @@
 
 import type { SystemManifest } from '../../../api/system.ts';
 import { isSwitchedOff } from '../../../tools/locate.ts';
-import { GamedayError, hasLinks } from '../../model/index.ts';
-import type { Tools } from '../../run/index.ts';
-import { newFaultToken } from '../../run/index.ts';
+import type { Tools } from '../../context/options.ts';
+import { newFaultToken } from '../../faults/run_faults.ts';
+import { GamedayError } from '../../model/error.ts';
+import { hasLinks } from '../../model/links.ts';
 import { linkOpener, TRACING_TOOLS, type UpOptions } from '../../standing/index.ts';
 import type { Context } from '../cli/context.ts';
 import { obtainOptionalTools, obtainTools } from '../cli/obtain_tools.ts';

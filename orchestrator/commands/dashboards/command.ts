@@ -4,16 +4,18 @@ import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { counted } from '../../../basics/counted.ts';
 import { messageOf } from '../../../basics/message_of.ts';
-import { noteWritten, yamlOf } from '../../files/index.ts';
-import { EXIT, type ExitCode, GamedayError } from '../../model/index.ts';
+import { noteWritten } from '../../files/housekeeping.ts';
+import { yamlOf } from '../../files/kubernetes_yaml.ts';
+import { GamedayError } from '../../model/error.ts';
+import { EXIT, type ExitCode } from '../../model/exit_code.ts';
+import { configMaps } from '../../programs/grafana/config_maps.ts';
 import {
-  configMaps,
   type DashboardJson,
   dashboardText,
   readDashboards,
   sharedDashboardFiles,
   withDataSource,
-} from '../../programs/index.ts';
+} from '../../programs/grafana/dashboard_files.ts';
 import { type Context, note, pathWord, printExport } from '../cli/context.ts';
 import { manifestHere, oneSystem, type SystemFlags } from '../cli/system_choice.ts';
 

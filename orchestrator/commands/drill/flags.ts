@@ -1,7 +1,7 @@
 /** The command `drill`, with its flags and help. */
 
 import { type Command, Option } from 'commander';
-import { integerFrom } from '../../model/index.ts';
+import { integerFrom } from '../../model/flag_values.ts';
 import { withBackends } from '../cli/backend_flags.ts';
 import type { Cli } from '../cli/cli.ts';
 import { JSON_ONLY, SEED, setOption, withSystem } from '../cli/flags.ts';

@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../../basics/group_by.ts';
 import { type DrillOutcome, oneLine, stepSentence } from '../../drill/index.ts';
-import { formatDuration } from '../../model/index.ts';
+import { formatDuration } from '../../model/duration.ts';
 import { type Colors, columns, resultPaints } from '../cli/terminal.ts';
 import { SYMBOL } from '../run/verdict_table.ts';
 

@@ -1,8 +1,8 @@
 /** Asks the standing clusters for the state of an alert. */
 import { join } from 'node:path';
 import { messageOf } from '../../../basics/message_of.ts';
-import { type KnownCluster, runbookVariables, type Variables } from '../../model/index.ts';
-import { type ActiveAlert, PromApi } from '../../programs/index.ts';
+import { type KnownCluster, runbookVariables, type Variables } from '../../model/runbook_variables.ts';
+import { type ActiveAlert, PromApi } from '../../programs/prometheus/api.ts';
 import { systemsSeen } from '../cli/cluster_choice.ts';
 import { standingClusters } from '../cli/clusters_seen.ts';
 import { type Context, commandFor, note } from '../cli/context.ts';

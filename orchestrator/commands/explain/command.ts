@@ -4,17 +4,17 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { lastDrill } from '../../drill/index.ts';
-import type { AlertingRule } from '../../inputs/index.ts';
-import { expandTemplate, RUNBOOKS, readAlerts, readRules, rulesNamed, withLinkTargets } from '../../inputs/index.ts';
-import {
-  assignments,
-  EXIT,
-  type ExitCode,
-  formatDuration,
-  isTestDrill,
-  runbookFor,
-  usedIn,
-} from '../../model/index.ts';
+import { readAlerts, rulesNamed } from '../../inputs/alerts.ts';
+import { RUNBOOKS } from '../../inputs/project.ts';
+import { readRules } from '../../inputs/rules/catalogue.ts';
+import type { AlertingRule } from '../../inputs/rules/rule_set.ts';
+import { expandTemplate } from '../../inputs/rules/text.ts';
+import { withLinkTargets } from '../../inputs/runbook_links.ts';
+import { isTestDrill } from '../../model/drill.ts';
+import { formatDuration } from '../../model/duration.ts';
+import { EXIT, type ExitCode } from '../../model/exit_code.ts';
+import { runbookFor } from '../../model/runbook_text.ts';
+import { assignments, usedIn } from '../../model/runbook_variables.ts';
 import { commandRules, currentState } from '../../run/index.ts';
 import { type Context, commandFor, pathWord, print, printJson } from '../cli/context.ts';
 import { type ChosenSystem, contextOf, type SystemFlags } from '../cli/system_choice.ts';

@@ -5,23 +5,20 @@ import type { SystemManifest } from '../../../api/system.ts';
 import { Prng } from '../../../basics/prng.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
 import type { ProcessNode } from '../../backends/index.ts';
-import { missingFor, parseLoneFault } from '../../inputs/index.ts';
-import type { FaultPlan, ParameterName } from '../../model/index.ts';
-import {
-  describeParameters,
-  durationLiteral,
-  EXIT,
-  type ExitCode,
-  FAULT_KINDS,
-  FAULTS,
-  GamedayError,
-  PARAMETER_NAMES,
-  POINT_PARAMETERS,
-} from '../../model/index.ts';
-import { readProcessTable, ToxiproxyApi } from '../../programs/index.ts';
+import { createFaults } from '../../faults/injectors.ts';
+import { NodeFaultState } from '../../faults/node_faults.ts';
+import { sidesOf, targetsOf } from '../../faults/target.ts';
+import type { Faults, Finding, Heal } from '../../faults/types.ts';
+import { missingFor } from '../../inputs/scenario/fault_support.ts';
+import { parseLoneFault } from '../../inputs/scenario/lone_fault.ts';
+import { GamedayError } from '../../model/error.ts';
+import { EXIT, type ExitCode } from '../../model/exit_code.ts';
+import { FAULT_KINDS, FAULTS, PARAMETER_NAMES, type ParameterName, POINT_PARAMETERS } from '../../model/fault_kinds.ts';
+import { describeParameters, type FaultPlan } from '../../model/scenario.ts';
+import { durationLiteral } from '../../model/units.ts';
+import { readProcessTable } from '../../programs/process/process_table.ts';
+import { ToxiproxyApi } from '../../programs/toxiproxy.ts';
 import { noteFault } from '../../report/index.ts';
-import type { Faults, Finding, Heal } from '../../run/index.ts';
-import { createFaults, NodeFaultState, sidesOf, targetsOf } from '../../run/index.ts';
 import type { AttachedCluster } from '../../standing/index.ts';
 import { standingSystem } from '../cli/cluster_choice.ts';
 import { standingClusters } from '../cli/clusters_seen.ts';

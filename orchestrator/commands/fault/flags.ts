@@ -1,8 +1,9 @@
 /** The command `fault`, with its flags and help. A fault's parameters stay text, and are checked as in a scenario. */
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import type { ParameterName } from '../../model/index.ts';
-import { parseDataRate, parseDuration, parseOffset, parsePercent } from '../../model/index.ts';
+import { parseDuration } from '../../model/duration.ts';
+import type { ParameterName } from '../../model/fault_kinds.ts';
+import { parseDataRate, parseOffset, parsePercent } from '../../model/units.ts';
 import type { Cli } from '../cli/cli.ts';
 import { AS_JSON } from '../cli/flags.ts';
 import { examples } from '../cli/help.ts';

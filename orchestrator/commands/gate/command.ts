@@ -3,7 +3,8 @@
 import { join } from 'node:path';
 import { ProcessCluster, processes, processSource } from '../../backends/index.ts';
 import { type GateOptions, type GateRecord, resultTable, runGate, verdictText } from '../../gate/index.ts';
-import { EXIT, type ExitCode, RUN_FILES } from '../../model/index.ts';
+import { EXIT, type ExitCode } from '../../model/exit_code.ts';
+import { RUN_FILES } from '../../model/record.ts';
 import { type Context, note, pathWord, print, printJson } from '../cli/context.ts';
 import { worstExitCode } from '../cli/exit_code.ts';
 import { obtainProgramFolders, obtainTools } from '../cli/obtain_tools.ts';

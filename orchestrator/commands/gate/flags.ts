@@ -1,6 +1,6 @@
 /** The command `gate`, its flags and its help. */
 import type { Command } from 'commander';
-import { integerFrom } from '../../model/index.ts';
+import { integerFrom } from '../../model/flag_values.ts';
 import type { Cli } from '../cli/cli.ts';
 import { inconclusiveOption, withSystem } from '../cli/flags.ts';
 import { examples, section } from '../cli/help.ts';

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { counted, grouped } from '../../../basics/counted.ts';
 import { printableLine } from '../../../basics/printable.ts';
 import { checkJepsen, type Judgement } from '../../../checkers/jepsen/index.ts';
-import { EXIT, type ExitCode } from '../../model/index.ts';
+import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { worstExitCode } from '../cli/exit_code.ts';
 import type { Colors, Terminal } from '../cli/terminal.ts';
 import { type CheckFlags, MEGABYTE } from './check_flags.ts';

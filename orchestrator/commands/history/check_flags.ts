@@ -2,7 +2,7 @@
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { CHOICES, canonicalEdn, DEFAULTS, type JepsenOptions } from '../../../checkers/jepsen/index.ts';
-import { commaSeparated, integerFrom } from '../../model/index.ts';
+import { commaSeparated, integerFrom } from '../../model/flag_values.ts';
 import { secondsFrom } from '../cli/duration_flags.ts';
 
 export interface CheckFlags extends JepsenOptions {

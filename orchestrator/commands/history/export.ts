@@ -4,8 +4,9 @@ import { setImmediate } from 'node:timers/promises';
 import { counted } from '../../../basics/counted.ts';
 import { mask } from '../../../basics/secrets/mask.ts';
 import { recallRun } from '../../bundle/index.ts';
-import { EXIT, type ExitCode } from '../../model/index.ts';
-import { exportHistory, readConfinedRecord } from '../../run/index.ts';
+import { exportHistory } from '../../checking/export_history.ts';
+import { EXIT, type ExitCode } from '../../model/exit_code.ts';
+import { readConfinedRecord } from '../../run/index.ts';
 import { type Context, note, printExport } from '../cli/context.ts';
 
 export interface ExportFlags {

@@ -1,7 +1,7 @@
 /** `init`: describes a user's system to Gameday. */
 import { join } from 'node:path';
 import { createHome, type InitOptions, type Summary } from '../../init/index.ts';
-import { EXIT, type ExitCode } from '../../model/index.ts';
+import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { type Context, commandOn, MANIFEST, pathWord, print } from '../cli/context.ts';
 import { columns } from '../cli/terminal.ts';
 

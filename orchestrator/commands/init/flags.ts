@@ -1,7 +1,7 @@
 /** The flags and help of `init`. */
 import { type Command, Option } from 'commander';
 import type { InitOptions } from '../../init/index.ts';
-import { commaSeparated } from '../../model/index.ts';
+import { commaSeparated } from '../../model/flag_values.ts';
 import type { Cli } from '../cli/cli.ts';
 import { examples } from '../cli/help.ts';
 

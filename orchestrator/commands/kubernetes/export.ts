@@ -2,9 +2,10 @@
 
 import { randomInt } from 'node:crypto';
 import { BackendChoice, exportExperiment, kubernetes } from '../../backends/index.ts';
-import { scenarioLoader } from '../../inputs/index.ts';
-import { EXIT, type ExitCode, GamedayError } from '../../model/index.ts';
-import { parseEndpoint } from '../../programs/index.ts';
+import { scenarioLoader } from '../../inputs/project.ts';
+import { GamedayError } from '../../model/error.ts';
+import { EXIT, type ExitCode } from '../../model/exit_code.ts';
+import { parseEndpoint } from '../../programs/prometheus/endpoint.ts';
 import { hostOf } from '../cli/backend_choice.ts';
 import { type Context, note, printExport } from '../cli/context.ts';
 

@@ -1,6 +1,8 @@
 /** Reads the files that a system's own command takes as input. */
-import { ALL_ALIASES, parseYamlText, readYamlText, scenarioLoader } from '../../inputs/index.ts';
-import { GamedayError } from '../../model/index.ts';
+
+import { scenarioLoader } from '../../inputs/project.ts';
+import { ALL_ALIASES, parseYamlText, readYamlText } from '../../inputs/scenario/yaml_text.ts';
+import { GamedayError } from '../../model/error.ts';
 import type { Context } from '../cli/context.ts';
 
 /** Returns a function that loads scenarios as for the simulator, to which the limits of one machine do not apply. */

@@ -3,8 +3,8 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { asWritten } from '../../../basics/markdown_text.ts';
 import { html, type Markup } from '../../../basics/markup.ts';
-import type { Result } from '../../model/index.ts';
-import { RUN_FILES } from '../../model/index.ts';
+import { RUN_FILES } from '../../model/record.ts';
+import type { Result } from '../../model/verdict.ts';
 import { loadAssets, OUTCOMES, renderFrame, renderTable } from '../../report/index.ts';
 
 /** Cells of up to this many characters stay on one line. */

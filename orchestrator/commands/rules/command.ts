@@ -2,9 +2,11 @@
 
 import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { noteWritten } from '../../files/index.ts';
-import { type ExportRequest, exportSystemRules, scenarioLoader } from '../../inputs/index.ts';
-import { EXIT, type ExitCode, GamedayError } from '../../model/index.ts';
+import { noteWritten } from '../../files/housekeeping.ts';
+import { type ExportRequest, exportSystemRules } from '../../inputs/export/export_system.ts';
+import { scenarioLoader } from '../../inputs/project.ts';
+import { GamedayError } from '../../model/error.ts';
+import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { type Context, note, printExport } from '../cli/context.ts';
 import { contextOf, type SystemFlags } from '../cli/system_choice.ts';
 

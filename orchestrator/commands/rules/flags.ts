@@ -1,7 +1,7 @@
 /** The flags and help of `rules`. */
-import type { Command } from 'commander';
-import { InvalidArgumentError, Option } from 'commander';
-import { duration, durationLiteral, integerFrom } from '../../model/index.ts';
+import { type Command, InvalidArgumentError, Option } from 'commander';
+import { duration, integerFrom } from '../../model/flag_values.ts';
+import { durationLiteral } from '../../model/units.ts';
 import type { Cli } from '../cli/cli.ts';
 import { withSystem } from '../cli/flags.ts';
 import { examples } from '../cli/help.ts';

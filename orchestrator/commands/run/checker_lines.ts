@@ -1,7 +1,7 @@
 /** Formats the checkers' results for the terminal: one line each, with the first example of what is wrong. */
 
-import { CHECKERS_IN_RUN_ORDER, recordedResult } from '../../inputs/index.ts';
-import type { RunRecord } from '../../model/index.ts';
+import { CHECKERS_IN_RUN_ORDER, recordedResult } from '../../inputs/checkers/list.ts';
+import type { RunRecord } from '../../model/record.ts';
 import { describeExample } from '../../report/index.ts';
 
 export interface CheckerLine {

@@ -6,22 +6,31 @@ import { counted } from '../../../basics/counted.ts';
 import { messageOf } from '../../../basics/message_of.ts';
 import { isCi } from '../../../tools/surroundings.ts';
 import type { BackendChoice, BackendFlagValues } from '../../backends/index.ts';
-import type { CatalogueEntry, LoadedScenario } from '../../inputs/index.ts';
-import { scenarioLoader } from '../../inputs/index.ts';
+import type { RunEvent } from '../../context/events.ts';
+import type { RunOptions } from '../../context/options.ts';
+import { scenarioLoader } from '../../inputs/project.ts';
+import type { CatalogueEntry } from '../../inputs/scenario/catalogue.ts';
+import type { LoadedScenario } from '../../inputs/scenario/load.ts';
+import { traceShare } from '../../load/trace_share.ts';
+import { GamedayError } from '../../model/error.ts';
+import { EXIT, type ExitCode } from '../../model/exit_code.ts';
+import { interruptedBy } from '../../model/interruption.ts';
+import { setWords } from '../../model/parameters.ts';
+import { formatProblem } from '../../model/problems.ts';
+import { RUN_FILES } from '../../model/record.ts';
+import { flagWords } from '../../model/repetition.ts';
+import { durationLiteral } from '../../model/units.ts';
+import { isInNamespaces } from '../../programs/namespaces/own.ts';
+import { findLeftovers } from '../../programs/process/leftovers.ts';
 import {
-  durationLiteral,
-  EXIT,
-  type ExitCode,
-  flagWords,
-  formatProblem,
-  GamedayError,
-  interruptedBy,
-  RUN_FILES,
-  setWords,
-} from '../../model/index.ts';
-import { findLeftovers, isInNamespaces } from '../../programs/index.ts';
-import type { PlannedRun, RunEvent, RunOptions, StoredRun } from '../../run/index.ts';
-import { conduct, conductEach, ParentLink, RunObserver, scenarioOfChild, traceShare } from '../../run/index.ts';
+  conduct,
+  conductEach,
+  ParentLink,
+  type PlannedRun,
+  RunObserver,
+  type StoredRun,
+  scenarioOfChild,
+} from '../../run/index.ts';
 import { chooseBackend } from '../cli/backend_choice.ts';
 import { type Context, note, printJson, programName } from '../cli/context.ts';
 import { exitCodeOfRun, worstExitCode } from '../cli/exit_code.ts';

@@ -7,26 +7,20 @@ import { join } from 'node:path';
 import { counted } from '../../../basics/counted.ts';
 import { printableLine } from '../../../basics/printable.ts';
 import { wrap } from '../../../basics/wrap.ts';
+import { errorText } from '../../model/error.ts';
+import { reasonsOf, thresholdMetric, withCausesOnce } from '../../model/reasons.ts';
 import {
-  blindSpotsOf,
-  clientsText,
   describeFaultRecord,
-  errorText,
   type FaultRecord,
   injectionName,
-  pathFrom,
   RUN_FILES,
   type RunRecord,
-  reasonsOf,
-  recoveryOf,
-  repeatCommand,
   sampledText,
-  shellWord,
-  slowestRecovery,
-  slowestRecoveryText,
-  thresholdMetric,
-  withCausesOnce,
-} from '../../model/index.ts';
+} from '../../model/record.ts';
+import { clientsText, recoveryOf, slowestRecovery, slowestRecoveryText } from '../../model/recovery.ts';
+import { repeatCommand } from '../../model/repetition.ts';
+import { pathFrom, shellWord } from '../../model/shell_word.ts';
+import { blindSpotsOf } from '../../model/verdict.ts';
 import {
   CLUES_TITLE,
   clueLines,

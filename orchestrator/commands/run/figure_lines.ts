@@ -1,6 +1,6 @@
 /** Formats what the clients saw, for the end of a run: throughput, latency and availability. */
 import { counted } from '../../../basics/counted.ts';
-import { formatSeconds, formatValue } from '../../model/index.ts';
+import { formatSeconds, formatValue } from '../../model/format.ts';
 import type { Figures } from '../../report/index.ts';
 
 export type Row = readonly [label: string, text: string];

@@ -1,7 +1,10 @@
 /** The commands `start` and `run`, with their flags and help. */
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { integerFrom, parseDuration, parseRate, share, variablesHelp } from '../../model/index.ts';
+import { parseDuration } from '../../model/duration.ts';
+import { variablesHelp } from '../../model/environment.ts';
+import { integerFrom, share } from '../../model/flag_values.ts';
+import { parseRate } from '../../model/units.ts';
 import { withBackends } from '../cli/backend_flags.ts';
 import type { Cli } from '../cli/cli.ts';
 import { HOST_NODES, inconclusiveOption, JSON_ONLY, SEED, setOption, withSystem } from '../cli/flags.ts';

@@ -4,8 +4,10 @@
  */
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { decoded, findPage, isRelative, PROJECT_ROOT } from '../../inputs/index.ts';
-import { RUN_FILES } from '../../model/index.ts';
+import { findPage } from '../../inputs/pages.ts';
+import { PROJECT_ROOT } from '../../inputs/project.ts';
+import { decoded, isRelative } from '../../inputs/runbook_links.ts';
+import { RUN_FILES } from '../../model/record.ts';
 
 export interface PagedRun {
   readonly home?: string;

@@ -6,22 +6,16 @@
 import { printableLine } from '../../../basics/printable.ts';
 import { CLEAR_LINE } from '../../../basics/text_stream.ts';
 import { createProgressRenderer, type ProgressRenderer } from '../../../tools/progress.ts';
-import type { Scenario } from '../../model/index.ts';
-import {
-  describeEvent,
-  describeFaultRecord,
-  describeValues,
-  durationLiteral,
-  FAULTS,
-  type FaultRecord,
-  heldText,
-  injectionName,
-  outagesOf,
-  recoveryOf,
-  rivalsText,
-} from '../../model/index.ts';
+import type { RunEvent } from '../../context/events.ts';
+import { rivalsText } from '../../model/bridge.ts';
+import { describeEvent } from '../../model/fault_events.ts';
+import { FAULTS } from '../../model/fault_kinds.ts';
+import { describeValues } from '../../model/parameters.ts';
+import { describeFaultRecord, type FaultRecord, injectionName } from '../../model/record.ts';
+import { heldText, outagesOf, recoveryOf } from '../../model/recovery.ts';
+import type { Scenario } from '../../model/scenario.ts';
+import { durationLiteral } from '../../model/units.ts';
 import { firingName, withShortValues } from '../../report/index.ts';
-import type { RunEvent } from '../../run/index.ts';
 import { shorten, type Terminal, widthOf } from '../cli/terminal.ts';
 import { describeCheckers } from './checker_lines.ts';
 import { linkLines, type PagedRun } from './page_links.ts';

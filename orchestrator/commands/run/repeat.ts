@@ -1,6 +1,7 @@
 /** Builds the command that repeats a run, in a form that also works in another checkout of the project. */
 import { isAbsolute, relative, resolve, sep } from 'node:path';
-import { pathFrom, runCommandText } from '../../model/index.ts';
+import { runCommandText } from '../../model/repetition.ts';
+import { pathFrom } from '../../model/shell_word.ts';
 import type { PlannedRun } from '../../run/index.ts';
 import { type Context, programName } from '../cli/context.ts';
 import { manifestHere } from '../cli/system_choice.ts';

@@ -1,15 +1,15 @@
 /** `resume`: continues a run whose orchestrator was killed. */
 
 import { backendOfRun } from '../../backends/index.ts';
-import { recallSecrets } from '../../files/index.ts';
-import { learnScenario } from '../../inputs/index.ts';
-import type { ExitCode } from '../../model/index.ts';
-import { backendOf, GamedayError } from '../../model/index.ts';
-import { findLeftovers } from '../../programs/index.ts';
-import { isLocked, readRecord } from '../../run/index.ts';
+import { isLocked, readRecord } from '../../context/directory.ts';
+import { recallSecrets } from '../../files/secret_digests.ts';
+import { learnScenario } from '../../inputs/secrets/system.ts';
+import { GamedayError } from '../../model/error.ts';
+import type { ExitCode } from '../../model/exit_code.ts';
+import { backendOf } from '../../model/repetition.ts';
+import { findLeftovers } from '../../programs/process/leftovers.ts';
 import { hostOf } from '../cli/backend_choice.ts';
-import type { Context } from '../cli/context.ts';
-import { programName } from '../cli/context.ts';
+import { type Context, programName } from '../cli/context.ts';
 import { oneSystem } from '../cli/system_choice.ts';
 import { conclude, type RunFlags, runOne, showResult } from './command.ts';
 

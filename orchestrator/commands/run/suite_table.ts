@@ -3,7 +3,8 @@
  * log ends.
  */
 import { counted } from '../../../basics/counted.ts';
-import { formatValue, repeatCommand } from '../../model/index.ts';
+import { formatValue } from '../../model/format.ts';
+import { repeatCommand } from '../../model/repetition.ts';
 import { explainOutcome, OUTCOMES, type Outcome, outcomeOf } from '../../report/index.ts';
 import { type Place, programName, withProgramNames } from '../cli/context.ts';
 import { columns, resultPaints } from '../cli/terminal.ts';

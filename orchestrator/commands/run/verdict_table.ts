@@ -5,8 +5,10 @@
 import { counted } from '../../../basics/counted.ts';
 import { printableLine } from '../../../basics/printable.ts';
 import { wrap } from '../../../basics/wrap.ts';
-import type { Finding, RunRecord } from '../../model/index.ts';
-import { blindSpotsOf, type CriterionResult, durationLiteral, type Result } from '../../model/index.ts';
+import type { Finding } from '../../model/evidence.ts';
+import type { RunRecord } from '../../model/record.ts';
+import { durationLiteral } from '../../model/units.ts';
+import { blindSpotsOf, type CriterionResult, type Result } from '../../model/verdict.ts';
 import { describeSlowTraces, whatWasTested } from '../../report/index.ts';
 import { type Colors, columns, resultPaints, shorten } from '../cli/terminal.ts';
 

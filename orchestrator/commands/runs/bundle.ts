@@ -2,9 +2,10 @@
 import { resolve } from 'node:path';
 import { counted } from '../../../basics/counted.ts';
 import { writeBundle } from '../../bundle/index.ts';
-import { EXIT, type ExitCode, GamedayError } from '../../model/index.ts';
+import type { StageInput } from '../../context/options.ts';
+import { GamedayError } from '../../model/error.ts';
+import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { reportMaskedCopy } from '../../report/index.ts';
-import type { StageInput } from '../../run/index.ts';
 import { type Context, pathWord, print } from '../cli/context.ts';
 import { labelledLines, widthOf } from '../cli/terminal.ts';
 

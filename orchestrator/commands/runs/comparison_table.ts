@@ -1,6 +1,7 @@
 /** Formats two runs side by side for a terminal. */
 import { wrap } from '../../../basics/wrap.ts';
-import type { Result, RunRecord } from '../../model/index.ts';
+import type { RunRecord } from '../../model/record.ts';
+import type { Result } from '../../model/verdict.ts';
 import type { ComparedFigure, Comparison } from '../../report/index.ts';
 import { type Colors, columns, resultPaints } from '../cli/terminal.ts';
 

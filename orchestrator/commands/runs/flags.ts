@@ -1,7 +1,6 @@
 /** The flags and help of `open`, `recheck` and `report`. */
-import type { Command } from 'commander';
-import { Option } from 'commander';
-import { integerFrom } from '../../model/index.ts';
+import { type Command, Option } from 'commander';
+import { integerFrom } from '../../model/flag_values.ts';
 import type { Cli } from '../cli/cli.ts';
 import { inconclusiveOption, JSON_ONLY, RUN } from '../cli/flags.ts';
 import { EXIT_CODES, examples } from '../cli/help.ts';

@@ -1,8 +1,9 @@
 /** `list --runs`: lists this project's runs with their verdicts. */
 
-import type { Result } from '../../model/index.ts';
-import { EXIT, type ExitCode, formatDuration } from '../../model/index.ts';
-import { isLocked, type RunDirectory, readRecord } from '../../run/index.ts';
+import { isLocked, type RunDirectory, readRecord } from '../../context/directory.ts';
+import { formatDuration } from '../../model/duration.ts';
+import { EXIT, type ExitCode } from '../../model/exit_code.ts';
+import type { Result } from '../../model/verdict.ts';
 import { type Context, note, print, printJson, programName } from '../cli/context.ts';
 import { contextOf, isChosen, type SystemFlags } from '../cli/system_choice.ts';
 import { columns, resultPaints, widthOf } from '../cli/terminal.ts';

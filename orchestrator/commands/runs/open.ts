@@ -1,4 +1,4 @@
-import { EXIT, type ExitCode } from '../../model/index.ts';
+import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { serveRun, Viewer } from '../../run/index.ts';
 import type { Context } from '../cli/context.ts';
 import { withRun } from './stored_run.ts';

@@ -1,15 +1,13 @@
-import { homeHere, ownCheckersOf } from '../../inputs/index.ts';
-import type { ExitCode, RunRecord } from '../../model/index.ts';
-import { GamedayError } from '../../model/index.ts';
+import { recheckHistory, withCompletedCheckers, withStoredHistory } from '../../checking/stored_history.ts';
+import { writeRecord } from '../../context/directory.ts';
+import type { StageInput } from '../../context/options.ts';
+import { ownCheckersOf } from '../../inputs/manifest/own_checkers.ts';
+import { homeHere } from '../../inputs/system_files.ts';
+import { GamedayError } from '../../model/error.ts';
+import type { ExitCode } from '../../model/exit_code.ts';
+import type { RunRecord } from '../../model/record.ts';
 import { reportRun } from '../../report/index.ts';
-import type { StageInput } from '../../run/index.ts';
-import {
-  judgeByCurrentRules,
-  recheckHistory,
-  withCompletedCheckers,
-  withStoredHistory,
-  writeRecord,
-} from '../../run/index.ts';
+import { judgeByCurrentRules } from '../../run/index.ts';
 import { judgeRun } from '../../verdict/index.ts';
 import { type Context, note, print, printJson } from '../cli/context.ts';
 import { exitCodeOfVerdict } from '../cli/exit_code.ts';

@@ -1,8 +1,10 @@
 /** `report`: writes a run's reports again, for example after a dashboard has changed, compares two runs, or bundles one. */
 
-import { EXIT, type ExitCode, GamedayError, pathFrom } from '../../model/index.ts';
+import type { StageInput } from '../../context/options.ts';
+import { GamedayError } from '../../model/error.ts';
+import { EXIT, type ExitCode } from '../../model/exit_code.ts';
+import { pathFrom } from '../../model/shell_word.ts';
 import { compareStoredRuns, reportRun } from '../../report/index.ts';
-import type { StageInput } from '../../run/index.ts';
 import { type Context, print, printJson } from '../cli/context.ts';
 import { widthOf } from '../cli/terminal.ts';
 import { bundleRun } from './bundle.ts';

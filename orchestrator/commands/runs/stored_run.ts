@@ -2,12 +2,15 @@
 
 import { join } from 'node:path';
 import { recallRun } from '../../bundle/index.ts';
-import { makeFolder } from '../../files/index.ts';
-import type { ExitCode } from '../../model/index.ts';
-import { GamedayError, pathFrom, RUN_FILES } from '../../model/index.ts';
-import { findLeftovers } from '../../programs/index.ts';
-import type { StageInput } from '../../run/index.ts';
-import { lockDirectory, type RunDirectory, readConfinedRecord, runRegistry } from '../../run/index.ts';
+import { lockDirectory, type RunDirectory } from '../../context/directory.ts';
+import type { StageInput } from '../../context/options.ts';
+import { makeFolder } from '../../files/data_directory.ts';
+import { GamedayError } from '../../model/error.ts';
+import type { ExitCode } from '../../model/exit_code.ts';
+import { RUN_FILES } from '../../model/record.ts';
+import { pathFrom } from '../../model/shell_word.ts';
+import { findLeftovers } from '../../programs/process/leftovers.ts';
+import { readConfinedRecord, runRegistry } from '../../run/index.ts';
 import { type Context, note, pathWord, print, programName } from '../cli/context.ts';
 import { obtainTools } from '../cli/obtain_tools.ts';
 

@@ -1,7 +1,10 @@
 /** `search`: random trials until a safety checker fails or a node breaks down. */
 
-import type { ExitCode } from '../../model/index.ts';
-import { flagWords, GamedayError, setWords, shellWord } from '../../model/index.ts';
+import { GamedayError } from '../../model/error.ts';
+import type { ExitCode } from '../../model/exit_code.ts';
+import { setWords } from '../../model/parameters.ts';
+import { flagWords } from '../../model/repetition.ts';
+import { shellWord } from '../../model/shell_word.ts';
 import { type SearchHost, type SearchOptions, type SearchResult, searchSystem } from '../../search/index.ts';
 import { chooseBackend } from '../cli/backend_choice.ts';
 import { type Context, commandOn, pathWord, printJson, programName } from '../cli/context.ts';

@@ -2,7 +2,8 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { suggestion } from '../../../basics/suggestion.ts';
 import { WORKLOADS } from '../../../loadtests/workloads/list.ts';
-import { commaSeparated, integerFrom, TRIAL_FAULTS } from '../../model/index.ts';
+import { commaSeparated, integerFrom } from '../../model/flag_values.ts';
+import { TRIAL_FAULTS } from '../../model/trial_faults.ts';
 import type { Cli } from '../cli/cli.ts';
 import { JSON_ONLY, setOption, withSystem } from '../cli/flags.ts';
 import { examples, section } from '../cli/help.ts';

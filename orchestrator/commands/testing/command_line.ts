@@ -1,9 +1,9 @@
 /** A command line in this process, as `main.ts` runs it. */
 
 import { resolve } from 'node:path';
+import { RunDirectories } from '../../context/directory.ts';
 import { Systems } from '../../inputs/manifest/systems.ts';
 import { ScenarioCatalogue } from '../../inputs/scenario/catalogue.ts';
-import { RunDirectories } from '../../run/directory.ts';
 import type { Cli } from '../cli/cli.ts';
 import type { Context } from '../cli/context.ts';
 import { exitCodeOfError } from '../cli/exit_code.ts';

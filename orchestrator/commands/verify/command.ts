@@ -1,7 +1,7 @@
 /** `verify`: checks that all nodes of a standing cluster have the same state. It reads them through the manifest only. */
 
-import type { ExitCode } from '../../model/index.ts';
-import { GamedayError } from '../../model/index.ts';
+import { GamedayError } from '../../model/error.ts';
+import type { ExitCode } from '../../model/exit_code.ts';
 import { compareStates, stateReader } from '../../standing/index.ts';
 import type { Context } from '../cli/context.ts';
 import { runningCluster } from '../cluster/running.ts';

@@ -1,7 +1,7 @@
 /** Prints the result of a comparison of states. */
 
 import { printableLine } from '../../../basics/printable.ts';
-import { EXIT, type ExitCode } from '../../model/index.ts';
+import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import type { Verification } from '../../standing/index.ts';
 import { type Context, print, printJson } from '../cli/context.ts';
 import { columns } from '../cli/terminal.ts';

@@ -1,9 +1,12 @@
 /** `watch`: shows a run in progress, or a standing cluster, live. */
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
-import { makeFolder, recallSecrets } from '../../files/index.ts';
-import type { ExitCode, RunRecord } from '../../model/index.ts';
-import { isLocked, livePrometheus, type RunDirectory, readRecord } from '../../run/index.ts';
+import { isLocked, type RunDirectory, readRecord } from '../../context/directory.ts';
+import { makeFolder } from '../../files/data_directory.ts';
+import { recallSecrets } from '../../files/secret_digests.ts';
+import type { ExitCode } from '../../model/exit_code.ts';
+import type { RunRecord } from '../../model/record.ts';
+import { livePrometheus } from '../../run/index.ts';
 import { observerAnswers, trySnapshot, withTemporaryPrometheus } from '../../standing/index.ts';
 import { standingClusters } from '../cli/clusters_seen.ts';
 import { type Context, note, print, programName } from '../cli/context.ts';

@@ -2,7 +2,8 @@
 
 import type { WatchRow, WatchText, WatchView } from '../../../api/watch.ts';
 import { printableLine } from '../../../basics/printable.ts';
-import { durationLiteral, formatClock } from '../../model/index.ts';
+import { formatClock } from '../../model/format.ts';
+import { durationLiteral } from '../../model/units.ts';
 import { type Colors, shorten } from '../cli/terminal.ts';
 
 export interface Screen {

@@ -1,7 +1,8 @@
 /** Turns a snapshot of any system into the view that `watch` shows. */
 
 import type { WatchRow, WatchText, WatchView } from '../../../api/watch.ts';
-import { describeFaultRecord, formatSeconds, formatValue, injectionName, type RunRecord } from '../../model/index.ts';
+import { formatSeconds, formatValue } from '../../model/format.ts';
+import { describeFaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
 import { progressText, QUANTILES } from '../../report/index.ts';
 import type { Snapshot } from '../../standing/index.ts';
 

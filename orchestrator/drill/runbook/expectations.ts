@@ -1,5 +1,5 @@
 /** Compares what a command or a query showed with what its runbook says. */
-import type { VectorElement } from '../../programs/index.ts';
+import type { VectorElement } from '../../programs/prometheus/api.ts';
 
 /** Stands for any text in an expected line. */
 const ANY = '...';

@@ -2,18 +2,14 @@
 
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Criterion } from '../../model/index.ts';
-import {
-  type KnownCluster,
-  manifestOfServers,
-  QUERY_OFFSET_MS,
-  RUN_FILES,
-  type RunRecord,
-  runbookVariables,
-  urlOfPlace,
-} from '../../model/index.ts';
-import { type ActiveAlert, PromApi } from '../../programs/index.ts';
-import type { RunContext, RunEvent } from '../../run/index.ts';
+import type { RunEvent } from '../../context/events.ts';
+import type { RunContext } from '../../context/run_context.ts';
+import { manifestOfServers, urlOfPlace } from '../../model/groups.ts';
+import { RUN_FILES, type RunRecord } from '../../model/record.ts';
+import { type KnownCluster, runbookVariables } from '../../model/runbook_variables.ts';
+import type { Criterion } from '../../model/scenario.ts';
+import { QUERY_OFFSET_MS } from '../../model/scrape_times.ts';
+import { type ActiveAlert, PromApi } from '../../programs/prometheus/api.ts';
 import { readResumeState } from '../../run/index.ts';
 import { runCommands } from './commands.ts';
 import type { StepResult } from './result.ts';

@@ -1,8 +1,10 @@
 /** Judges the queries of a runbook by the series that the drill stored. */
 
-import type { CriterionResult } from '../../model/index.ts';
-import { expanded, formatValue, hasCode, type Variables } from '../../model/index.ts';
-import type { MatrixSeries, PromApi, VectorElement } from '../../programs/index.ts';
+import { hasCode } from '../../model/error.ts';
+import { formatValue } from '../../model/format.ts';
+import { expanded, type Variables } from '../../model/runbook_variables.ts';
+import type { CriterionResult } from '../../model/verdict.ts';
+import type { MatrixSeries, PromApi, VectorElement } from '../../programs/prometheus/api.ts';
 import { meets } from './expectations.ts';
 import type { StepResult } from './result.ts';
 import type { Query } from './steps.ts';

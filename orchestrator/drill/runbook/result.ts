@@ -1,5 +1,5 @@
 /** The results of a runbook's steps, and their effect on the drill. */
-import type { Result } from '../../model/index.ts';
+import type { Result } from '../../model/verdict.ts';
 
 export interface StepResult {
   /** The command or the query. */

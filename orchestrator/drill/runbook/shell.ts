@@ -3,9 +3,11 @@ import { createReadStream } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { text } from 'node:stream/consumers';
 import { setTimeout as delay } from 'node:timers/promises';
-import { assignments, type Variables } from '../../model/index.ts';
-import type { ProcessRegistry } from '../../programs/index.ts';
-import { Child, newMark, ProcessTree } from '../../programs/index.ts';
+import { assignments, type Variables } from '../../model/runbook_variables.ts';
+import { Child } from '../../programs/process/child.ts';
+import { newMark } from '../../programs/process/mark.ts';
+import { ProcessTree } from '../../programs/process/process_tree.ts';
+import type { ProcessRegistry } from '../../programs/process/registry.ts';
 
 export interface ShellOptions {
   readonly variables: Variables;

@@ -1,6 +1,6 @@
 /** Sizes the gate's loads from the result of a closed load. */
 
-import { mean } from '../../model/index.ts';
+import { mean } from '../../model/statistics.ts';
 import type { GateLoad, ScenarioLoad } from '../record.ts';
 import { CLIENTS, clientsPerScenario, pauses, scenarioThroughputs, sortedLatencies } from './figures.ts';
 import type { LoadResult } from './load_result.ts';

@@ -1,6 +1,6 @@
 /** Computes the figures of a trial from the result of a load. */
 
-import { mean } from '../../model/index.ts';
+import { mean } from '../../model/statistics.ts';
 import type { GateLoad, Trial } from '../record.ts';
 import type { LoadResult } from './load_result.ts';
 import type { ScenarioSamples } from './samples.ts';

@@ -4,8 +4,8 @@ import { pbkdf2Sync } from 'node:crypto';
 import { readdirSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { setTimeout as delay } from 'node:timers/promises';
-import { processStat } from '../../programs/index.ts';
-import { watchBusyShare } from '../../run/index.ts';
+import { processStat } from '../../programs/process/process_stat.ts';
+import { watchBusyShare } from '../../programs/process/processors.ts';
 import type { Trial } from '../record.ts';
 
 const IDLE_MS = 250;

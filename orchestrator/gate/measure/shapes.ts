@@ -1,6 +1,6 @@
 /** Describes the gate's two kinds of load, closed and at a fixed rate, as k6's executors. */
 import { loadScenario } from '../../../loadtests/profiles.ts';
-import type { LoadPlan } from '../../model/index.ts';
+import type { LoadPlan } from '../../model/scenario.ts';
 import type { GateLoad, ScenarioLoad } from '../record.ts';
 import { SECONDS } from './calibration.ts';
 import { CLIENTS, clientsPerScenario } from './figures.ts';

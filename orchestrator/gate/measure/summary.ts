@@ -1,6 +1,6 @@
 /** Reads k6's summary of a load. */
 import { readFileSync } from 'node:fs';
-import { type LoadSummary, parseLoadSummary } from '../../programs/index.ts';
+import { type LoadSummary, parseLoadSummary } from '../../programs/k6/summary.ts';
 
 /** Matches the metrics that say how much load there was. The gate sets the load itself. */
 const SIZE_METRICS =

@@ -4,7 +4,8 @@
  */
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { makeFolder, noteWritten } from '../../files/index.ts';
+import { makeFolder } from '../../files/data_directory.ts';
+import { noteWritten } from '../../files/housekeeping.ts';
 import type { Figure, FigureResult, GateRecord } from '../record.ts';
 import { isUndisturbed } from './outcome.ts';
 

@@ -1,6 +1,6 @@
 /** Turns the rule's result into pass, fail or inconclusive. A silent rule is a pass only when the data could have shown a regression. */
 
-import { mean } from '../../model/index.ts';
+import { mean } from '../../model/statistics.ts';
 import type { Estimate, Figure, SystemResult, Trials } from '../record.ts';
 import { observation } from './observation.ts';
 import { commonFigures, compareFigures, estimate, mergeRounds } from './statistics.ts';

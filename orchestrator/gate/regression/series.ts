@@ -1,6 +1,6 @@
 /** Turns a gate's result into metrics, for its rule and its dashboard. */
 
-import type { WrittenSeries } from '../../programs/index.ts';
+import type { WrittenSeries } from '../../programs/prometheus/remote_write.ts';
 import type { SystemResult } from '../record.ts';
 import { cumulativeDrift, type HistoryEntry } from './history.ts';
 import { isJudged } from './outcome.ts';

@@ -1,5 +1,5 @@
 /** Estimates the change from base to head as the mean log-ratio, with Student's confidence interval. */
-import { mean } from '../../model/index.ts';
+import { mean } from '../../model/statistics.ts';
 import { type Estimate, FIGURES, type Figure, type FigureResult, type Trial, type Trials } from '../record.ts';
 
 /** One-sided critical values of Student's t, by degrees of freedom from 1. The last value is used for any more. */

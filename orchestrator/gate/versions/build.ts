@@ -5,9 +5,10 @@ import { cpSync, existsSync, readdirSync, readFileSync, symlinkSync } from 'node
 import { basename, join, relative } from 'node:path';
 import { loadSystemsIn } from '../../../basics/bundle.ts';
 import { messageOf } from '../../../basics/message_of.ts';
-import { Systems } from '../../inputs/index.ts';
-import { GamedayError, RUN_FILES } from '../../model/index.ts';
-import { Child } from '../../programs/index.ts';
+import { Systems } from '../../inputs/manifest/systems.ts';
+import { GamedayError } from '../../model/error.ts';
+import { RUN_FILES } from '../../model/record.ts';
+import { Child } from '../../programs/process/child.ts';
 import type { GateContext } from '../context.ts';
 import type { Side } from '../record.ts';
 import { checkOut, type MissingSubmodule } from './checkout.ts';

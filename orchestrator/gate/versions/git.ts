@@ -5,8 +5,8 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { tidyAway } from '../../files/index.ts';
-import { GamedayError } from '../../model/index.ts';
+import { tidyAway } from '../../files/housekeeping.ts';
+import { GamedayError } from '../../model/error.ts';
 
 /** Unsets the variables that git sets for its hooks: they would point a checkout's git to the wrong repository. */
 export const WITHOUT_HOOK_VARIABLES = Object.fromEntries(

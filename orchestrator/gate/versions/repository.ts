@@ -2,8 +2,8 @@
 
 import { cpSync, existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { noteWritten } from '../../files/index.ts';
-import { GamedayError } from '../../model/index.ts';
+import { noteWritten } from '../../files/housekeeping.ts';
+import { GamedayError } from '../../model/error.ts';
 import { git, listSubmodules, splitOutput, tryGit, withIndex } from './git.ts';
 
 export interface Version {

@@ -5,7 +5,7 @@
 import type { SystemCheckers } from '../../../api/checkers.ts';
 import { grouped } from '../../../basics/counted.ts';
 import { type Explainer, HISTORY_CHECKERS, type HistoryChecker } from '../../../checkers/index.ts';
-import type { CheckersRecord } from '../../model/index.ts';
+import type { CheckersRecord } from '../../model/checkers.ts';
 import { type OwnInput, own } from './own/checker.ts';
 import { convergence, type NodesChecker, states } from './replicas.ts';
 

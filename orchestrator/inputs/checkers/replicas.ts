@@ -1,9 +1,9 @@
-/** Explains the results of the two checkers that ask the running nodes. `run/checkers/replicas/` obtains those results. */
+/** Explains the results of the two checkers that ask the running nodes. `checking/replicas/` obtains those results. */
 import { ENTRY_MODELS } from '../../../api/checkers.ts';
 import { counted } from '../../../basics/counted.ts';
 import { listText } from '../../../basics/list_text.ts';
 import type { Dated, Explainer } from '../../../checkers/index.ts';
-import type { ConvergenceResult, DifferingWrites, StateComparison } from '../../model/index.ts';
+import type { ConvergenceResult, DifferingWrites, StateComparison } from '../../model/checkers.ts';
 
 /** A checker that asks the running nodes. It cannot be repeated after the run. */
 export interface NodesChecker<R = unknown> extends Explainer<R> {

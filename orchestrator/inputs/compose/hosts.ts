@@ -1,6 +1,6 @@
 /** The containers of a project, and the addresses under which the team's scripts and its Prometheus reach them. */
 
-import { type HostPort, hostPortOf, isLocalName, isLoopbackName, matchingKey } from '../../model/index.ts';
+import { type HostPort, hostPortOf, isLocalName, isLoopbackName, matchingKey } from '../../model/routes.ts';
 import type { ComposeProject } from './project.ts';
 import {
   type Endpoint,

@@ -3,7 +3,7 @@
  * could tie the copy to the original.
  */
 
-import { GamedayError } from '../../model/index.ts';
+import { GamedayError } from '../../model/error.ts';
 import type { Device, Network, Service, Volume } from './project.ts';
 import { isFields } from './yaml_file.ts';
 

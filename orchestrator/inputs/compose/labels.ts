@@ -6,8 +6,8 @@
 import { join } from 'node:path';
 import type { SystemManifest } from '../../../api/system.ts';
 import { IS_CLONE, PROJECT_ROOT } from '../../../basics/installation.ts';
-import { GamedayError } from '../../model/index.ts';
-import { docker } from '../../programs/index.ts';
+import { GamedayError } from '../../model/error.ts';
+import { docker } from '../../programs/docker.ts';
 import type { ReplicaPort } from './hosts.ts';
 import type { Layout } from './layout.ts';
 import type { ComposeProject } from './project.ts';

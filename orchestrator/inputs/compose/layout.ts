@@ -3,7 +3,7 @@
 import { resolve } from 'node:path';
 import type { ComposeNodes, SystemMetrics } from '../../../api/system.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
-import { GamedayError } from '../../model/index.ts';
+import { GamedayError } from '../../model/error.ts';
 import { learnComposeProject } from '../secrets/compose.ts';
 import { Hosts, type ReplicaPort } from './hosts.ts';
 import { harmlessPart } from './keys.ts';

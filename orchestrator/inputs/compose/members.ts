@@ -1,6 +1,6 @@
 /** The containers of a run as the members of its cluster, and which of them are jobs that end by themselves. */
 
-import type { ContainerName, Containers } from '../../model/index.ts';
+import type { ContainerName, Containers } from '../../model/containers.ts';
 import type { Layout } from './layout.ts';
 import type { Service } from './project.ts';
 import { hostNamesOf, replicasOf, whyLeftOut } from './services.ts';

@@ -5,8 +5,8 @@
 
 import { basename, dirname, join, resolve } from 'node:path';
 import { parseEnv } from 'node:util';
-import { readText } from '../../files/index.ts';
-import { GamedayError } from '../../model/index.ts';
+import { readText } from '../../files/read_text.ts';
+import { GamedayError } from '../../model/error.ts';
 import type { ComposeProject, Mount, Port, Service } from './project.ts';
 import { type Fields, isFields, readYamlFields } from './yaml_file.ts';
 

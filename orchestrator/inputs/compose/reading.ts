@@ -3,9 +3,10 @@
 import { existsSync } from 'node:fs';
 import { basename, delimiter, dirname, join, resolve } from 'node:path';
 import { listText } from '../../../basics/list_text.ts';
-import { readText } from '../../files/index.ts';
-import { COMPOSE_SECRET, GamedayError, hasCode } from '../../model/index.ts';
-import { docker, NOT_INSTALLED } from '../../programs/index.ts';
+import { readText } from '../../files/read_text.ts';
+import { GamedayError, hasCode } from '../../model/error.ts';
+import { COMPOSE_SECRET } from '../../model/secret.ts';
+import { docker, NOT_INSTALLED } from '../../programs/docker.ts';
 import { type Reading, readPlainly, variablesOf } from './plain_reading.ts';
 import type { ComposeProject, Service } from './project.ts';
 import { replicasOf } from './services.ts';

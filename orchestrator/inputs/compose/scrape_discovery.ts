@@ -4,7 +4,7 @@
  */
 
 import { parse } from 'yaml';
-import { parsePrometheusDuration } from '../../model/index.ts';
+import { parsePrometheusDuration } from '../../model/duration.ts';
 import { goRegexp } from '../go_regexp.ts';
 import { type Hosts, networksOf, type Replica } from './hosts.ts';
 import type { PrometheusContainer } from './scrape_container.ts';

@@ -2,8 +2,9 @@
 
 import { posix } from 'node:path';
 import { parse } from 'yaml';
-import { readText } from '../../files/index.ts';
-import { GamedayError, parsePrometheusDuration } from '../../model/index.ts';
+import { readText } from '../../files/read_text.ts';
+import { parsePrometheusDuration } from '../../model/duration.ts';
+import { GamedayError } from '../../model/error.ts';
 import { learnScrapeJobs } from '../secrets/scrape_jobs.ts';
 import type { ComposeProject } from './project.ts';
 import { PrometheusContainer } from './scrape_container.ts';

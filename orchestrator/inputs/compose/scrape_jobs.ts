@@ -1,7 +1,8 @@
 /** Finds out which containers the targets of a team's `prometheus.yml` are, and which targets a run has to leave out. */
 
 import { messageOf } from '../../../basics/message_of.ts';
-import { hostPortOfUrl, type UnscrapedTarget } from '../../model/index.ts';
+import { hostPortOfUrl } from '../../model/routes.ts';
+import type { UnscrapedTarget } from '../../model/scrape_targets.ts';
 import { Hosts, type Replica, type ReplicaPort } from './hosts.ts';
 import type { ComposeProject } from './project.ts';
 import { type Discovered, discover, NOT_MOUNTED } from './scrape_discovery.ts';

@@ -1,7 +1,7 @@
 /** Plans what a run scrapes: the targets of the team's `prometheus.yml`, and the nodes that it lacks. */
 
 import type { ComposeNodes, SystemMetrics } from '../../../api/system.ts';
-import type { UnscrapedTarget } from '../../model/index.ts';
+import type { UnscrapedTarget } from '../../model/scrape_targets.ts';
 import { type Hosts, isSameReplica, type ReplicaPort } from './hosts.ts';
 import type { PrometheusFile } from './scrape_file.ts';
 import { findTargets, type TeamTarget } from './scrape_jobs.ts';

@@ -1,8 +1,9 @@
 /** Reads the YAML files of other programs, such as Compose and Prometheus. */
 
 import { messageOf } from '../../../basics/message_of.ts';
-import { parseYaml, readText, YAML_LIMITS } from '../../files/index.ts';
-import { GamedayError, hasCode } from '../../model/index.ts';
+import { readText } from '../../files/read_text.ts';
+import { parseYaml, YAML_LIMITS } from '../../files/yaml_limits.ts';
+import { GamedayError, hasCode } from '../../model/error.ts';
 import { ALL_ALIASES, syntaxProblems } from '../scenario/yaml_text.ts';
 
 export type Fields = Readonly<Record<string, unknown>>;

@@ -1,15 +1,12 @@
 /** Turns the rules of a system into rules for a Prometheus in production. */
 import { join } from 'node:path';
 import type { SystemManifest } from '../../../api/system.ts';
-import {
-  durationLiteral,
-  formatDuration,
-  GamedayError,
-  objectiveMetricName,
-  parseLabels,
-  SCRAPE_MS,
-  type Scenario,
-} from '../../model/index.ts';
+import { formatDuration } from '../../model/duration.ts';
+import { GamedayError } from '../../model/error.ts';
+import { parseLabels } from '../../model/kubernetes_labels.ts';
+import { objectiveMetricName, type Scenario } from '../../model/scenario.ts';
+import { SCRAPE_MS } from '../../model/scrape_times.ts';
+import { durationLiteral } from '../../model/units.ts';
 import { ruleFiles, type Systems } from '../manifest/systems.ts';
 import { RUNBOOKS } from '../project.ts';
 import { type Export, type ExportOptions, exportRules } from '../rules/export.ts';

@@ -1,6 +1,6 @@
 /** The alert for dead nodes in an export. Its runbook is Gameday's, so the repository of a user's system needs a copy. */
 import { join, posix } from 'node:path';
-import { NODE_ALERT } from '../../model/index.ts';
+import { NODE_ALERT } from '../../model/other_alerts.ts';
 import type { Systems } from '../manifest/systems.ts';
 import { type RuleSource, readRuleFile } from '../rules/file.ts';
 import { pathOfLink, RUNBOOK_LINK } from '../rules/link_bases.ts';

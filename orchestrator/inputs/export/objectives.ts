@@ -1,7 +1,9 @@
 /** Reads the objectives of an export, and checks that they are those which its rules need. */
 
 import { suggestion } from '../../../basics/suggestion.ts';
-import { GamedayError, type Objective, objectiveMetricName, parseObjective } from '../../model/index.ts';
+import { GamedayError } from '../../model/error.ts';
+import { type Objective, objectiveMetricName } from '../../model/scenario.ts';
+import { parseObjective } from '../../model/units.ts';
 import type { Export } from '../rules/export.ts';
 
 export function parseAssignment(text: string): readonly [string, Objective] {

@@ -2,7 +2,8 @@
 import { counted } from '../../../basics/counted.ts';
 import { groupBy } from '../../../basics/group_by.ts';
 import { listText } from '../../../basics/list_text.ts';
-import { formatDuration, formatProblem } from '../../model/index.ts';
+import { formatDuration } from '../../model/duration.ts';
+import { formatProblem } from '../../model/problems.ts';
 import { LATER_DOCUMENT } from '../rules/documents.ts';
 import type { Export, ExportOptions, LeftOut } from '../rules/export.ts';
 import { type FileRule, type RuleFile, warningsOf } from '../rules/file.ts';

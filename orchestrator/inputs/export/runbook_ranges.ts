@@ -2,7 +2,9 @@
 import { readFileSync, statSync } from 'node:fs';
 import type { SyntaxNode } from '@lezer/common';
 import { marked } from 'marked';
-import { durationLiteral, formatDuration, runbookFor } from '../../model/index.ts';
+import { formatDuration } from '../../model/duration.ts';
+import { runbookFor } from '../../model/runbook_text.ts';
+import { durationLiteral } from '../../model/units.ts';
 import { computedDuration } from '../rules/computed_duration.ts';
 import type { Export } from '../rules/export.ts';
 import { calledFunction, children, exceededLimit, readExpression, textOf } from '../rules/expression.ts';

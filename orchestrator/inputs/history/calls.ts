@@ -1,6 +1,6 @@
 /** Streams the requests that clients made of single nodes from `history/*.ndjson`, in constant memory. */
 import type { Operation } from '../../../checkers/index.ts';
-import type { Answers } from '../../model/index.ts';
+import type { Answers } from '../../model/asked.ts';
 import { parseAttemptLine, parsed, readLoadLines } from './timings.ts';
 
 export interface NodeCall {

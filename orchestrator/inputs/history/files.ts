@@ -2,7 +2,8 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type History, HistoryError, readHistory } from '../../../checkers/index.ts';
-import { GamedayError, RUN_FILES } from '../../model/index.ts';
+import { GamedayError } from '../../model/error.ts';
+import { RUN_FILES } from '../../model/record.ts';
 
 /** Lists the numbered files of the load in their order, and then the file of the final reads. */
 export async function historyFiles(runDirectory: string): Promise<string[]> {

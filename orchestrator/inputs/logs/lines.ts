@@ -2,8 +2,8 @@
 import { createReadStream } from 'node:fs';
 import { printable, withoutColors } from '../../../basics/printable.ts';
 import { mask } from '../../../basics/secrets/mask.ts';
-import type { LogMark } from '../../files/index.ts';
-import type { EpochMs } from '../../model/index.ts';
+import type { LogMark } from '../../files/log_marks.ts';
+import type { EpochMs } from '../../model/verdict.ts';
 
 export interface LogLine {
   /** Infinite for a line after the last mark. */

@@ -1,7 +1,8 @@
 /** Finds the logs of the system and of its clients. Those of Prometheus and Gameday's other tools are not among them. */
 import { readdirSync } from 'node:fs';
-import { orUndefined } from '../../files/index.ts';
-import { BRIDGE, sidecarName } from '../../model/index.ts';
+import { orUndefined } from '../../files/or_undefined.ts';
+import { BRIDGE } from '../../model/bridge.ts';
+import { sidecarName } from '../../model/sidecar_name.ts';
 
 export interface LogSource {
   /** The name of the file in the folder of logs. */

@@ -1,7 +1,9 @@
 /** A manifest's `claims` and `search`, which may depend on the run's parameters. */
 import type { SearchUpgrade } from '../../../api/claims.ts';
 import type { ByParameters, Claims, ParameterValues, SearchSpace, SystemManifest } from '../../../api/system.ts';
-import { describeValues, GamedayError, hasValues } from '../../model/index.ts';
+import { GamedayError } from '../../model/error.ts';
+import { describeValues } from '../../model/parameters.ts';
+import { hasValues } from '../../model/upgrades.ts';
 
 type Promising = Pick<SystemManifest, 'name' | 'parameters' | 'claims' | 'search'>;
 

@@ -3,7 +3,7 @@
 import { isAbsolute, join, normalize } from 'node:path';
 import type { Command, NodeCommand } from '../../../api/system.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
-import { GamedayError } from '../../model/index.ts';
+import { GamedayError } from '../../model/error.ts';
 import { wrongAnswer } from './answer.ts';
 
 export interface CommandOrigin {

@@ -1,7 +1,7 @@
 /** Completes a user's manifest with its defaults. All other code sees only the complete `SystemManifest`. */
 
 import type { System, SystemManifest } from '../../../api/system.ts';
-import { readyPath, takesUnlistedFaults } from '../../model/index.ts';
+import { readyPath, takesUnlistedFaults } from '../../model/older_forms.ts';
 import { isDrill, ScenarioCatalogue } from '../scenario/catalogue.ts';
 import { missingHooks } from '../scenario/fault_support.ts';
 import { scenarioFolder } from '../scenario/folders.ts';

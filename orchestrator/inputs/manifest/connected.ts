@@ -1,8 +1,8 @@
 /** What a manifest gets from its `connect`: the role `leader`, checkers and a probe. */
 
 import type { SystemManifest } from '../../../api/system.ts';
-import { roleTests } from '../../model/index.ts';
-import { entriesAtBridge, isLeaderAtBridge } from '../../programs/index.ts';
+import { roleTests } from '../../model/older_forms.ts';
+import { entriesAtBridge, isLeaderAtBridge } from '../../programs/bridge_api.ts';
 
 /** `connect` with the file from which the bridge, a process of its own, imports it again. */
 type ConnectInFile = NonNullable<SystemManifest['connect']> & { readonly file?: string };

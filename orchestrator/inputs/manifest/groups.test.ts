@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 import type { System } from '../../../api/system.ts';
-import { membersOf } from '../../model/index.ts';
+import { membersOf } from '../../model/groups.ts';
 import { completeManifest } from './complete.ts';
 import { manifestProblems } from './schema.ts';
 

@@ -1,7 +1,7 @@
 /** Completes a manifest's `groups`, and derives from them the fields that describe all its nodes. */
 
 import type { Connection, Group, NodeGroup, NodePlace, System, SystemManifest } from '../../../api/system.ts';
-import { NODE_GROUP } from '../../model/index.ts';
+import { NODE_GROUP } from '../../model/groups.ts';
 import { connectTo, wrapNodeFunctions } from './functions.ts';
 import { COUNT_MAX, completePorts, completeRange } from './sizes.ts';
 

@@ -1,6 +1,6 @@
 /** A manifest's `ownCheckers` run in threads, which import its file again. */
 import type { ParameterValues, SystemManifest } from '../../../api/system.ts';
-import type { OwnCheckersSource } from '../../model/index.ts';
+import type { OwnCheckersSource } from '../../model/checkers.ts';
 
 type InFile = SystemManifest & { readonly ownCheckersFile?: string };
 

@@ -3,7 +3,8 @@
 import type { ParameterValues, SystemManifest } from '../../../api/system.ts';
 import { messageOf } from '../../../basics/message_of.ts';
 import { parseProgramName } from '../../../tools/programs/name.ts';
-import { describeValues, GamedayError } from '../../model/index.ts';
+import { GamedayError } from '../../model/error.ts';
+import { describeValues } from '../../model/parameters.ts';
 
 /**
  * Returns the names of the programs to obtain; none if Gameday does not start the nodes.

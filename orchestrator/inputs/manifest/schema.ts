@@ -19,7 +19,7 @@ import { mask } from '../../../basics/secrets/mask.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
 import { callable, list, object, oneOf, record, schemaMistakes, text, whole } from '../../../basics/zod_messages.ts';
 import { catalogue } from '../../../tools/catalogue.ts';
-import { readyPath } from '../../model/index.ts';
+import { readyPath } from '../../model/older_forms.ts';
 import { parseExpression, selectorsOf } from '../rules/expression.ts';
 import { missingHooks } from '../scenario/fault_support.ts';
 import { completeManifest } from './complete.ts';

@@ -6,7 +6,9 @@ import { messageOf } from '../../../basics/message_of.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
 import { callable, list, object, oneOf, record, schemaMistakes, text } from '../../../basics/zod_messages.ts';
 import { WAYS, WORKLOADS, workloadNamed } from '../../../loadtests/workloads/list.ts';
-import { FAULT_KINDS, hasValues, unknownParameter } from '../../model/index.ts';
+import { FAULT_KINDS } from '../../model/fault_kinds.ts';
+import { unknownParameter } from '../../model/parameters.ts';
+import { hasValues } from '../../model/upgrades.ts';
 
 const WORKLOAD_NAMES = WORKLOADS.map(({ name }) => name);
 

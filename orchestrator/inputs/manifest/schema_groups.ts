@@ -3,7 +3,7 @@
 import type { System, SystemManifest } from '../../../api/system.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
-import { groupsOf, type NamedGroup, NODE_GROUP } from '../../model/index.ts';
+import { groupsOf, type NamedGroup, NODE_GROUP } from '../../model/groups.ts';
 import { loadedGroups } from './groups.ts';
 import { COUNT_MAX } from './sizes.ts';
 

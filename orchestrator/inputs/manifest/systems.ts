@@ -6,8 +6,9 @@ import type { SystemManifest } from '../../../api/system.ts';
 import { loadBundle } from '../../../basics/bundle.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
 import type { ObtainedTool, ToolName } from '../../../tools/obtain.ts';
-import { readText } from '../../files/index.ts';
-import { type Asked, GamedayError, NODE_ALERT } from '../../model/index.ts';
+import { readText } from '../../files/read_text.ts';
+import { GamedayError } from '../../model/error.ts';
+import { type Asked, NODE_ALERT } from '../../model/other_alerts.ts';
 import { scenarioFolder, scriptFolder } from '../scenario/folders.ts';
 
 /** The registry of a home: names to modules whose default export is a manifest. */

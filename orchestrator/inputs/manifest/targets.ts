@@ -2,7 +2,7 @@
 
 import type { ElsewhereTarget, SystemManifest } from '../../../api/system.ts';
 import { mask } from '../../../basics/secrets/mask.ts';
-import { baseUrl, urlOf } from '../../model/index.ts';
+import { baseUrl, urlOf } from '../../model/node_address.ts';
 
 /** Yields a problem if a remote node serves its metrics on a port whose number the target does not give. */
 export function* portOf(target: ElsewhereTarget, { metrics, ports }: SystemManifest): Iterable<string> {

@@ -1,7 +1,9 @@
 /** Summarises a system's alert rules for the checks of a scenario. */
 
 import { resolve } from 'node:path';
-import { GamedayError, isNeverExcused, isOwnRule } from '../../model/index.ts';
+import { GamedayError } from '../../model/error.ts';
+import { isOwnRule } from '../../model/other_alerts.ts';
+import { isNeverExcused } from '../../model/speed.ts';
 import type { AlertShape } from '../scenario/check.ts';
 import type { RuleSource } from './file.ts';
 import { comparisonOf } from './limit.ts';

@@ -3,7 +3,7 @@
  * seconds.
  */
 import type { SyntaxNode } from '@lezer/common';
-import { parsePrometheusDuration } from '../../model/index.ts';
+import { parsePrometheusDuration } from '../../model/duration.ts';
 
 const OPERATORS: Readonly<Record<string, (a: number, b: number) => number>> = {
   Add: (a, b) => a + b,

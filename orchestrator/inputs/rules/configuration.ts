@@ -3,7 +3,8 @@
 import { readFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { parseDocument } from 'yaml';
-import { GamedayError, parsePrometheusDuration } from '../../model/index.ts';
+import { parsePrometheusDuration } from '../../model/duration.ts';
+import { GamedayError } from '../../model/error.ts';
 import { parseRules, type RuleSet, readRuleSources } from './rule_set.ts';
 
 export interface RunConfiguration {

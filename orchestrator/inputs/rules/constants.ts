@@ -1,7 +1,7 @@
 /** Replaces metrics in an expression with constants. It is used for objectives, which only a run exports. */
 
 import type { SyntaxNode } from '@lezer/common';
-import { GamedayError } from '../../model/index.ts';
+import { GamedayError } from '../../model/error.ts';
 import { binaryOperands, children, type Edit, type Expression, edited, operands, textOf } from './expression.ts';
 
 /**

@@ -6,7 +6,8 @@
 import { groupBy } from '../../../basics/group_by.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { messageOf } from '../../../basics/message_of.ts';
-import { GamedayError, SCRAPE_MS } from '../../model/index.ts';
+import { GamedayError } from '../../model/error.ts';
+import { SCRAPE_MS } from '../../model/scrape_times.ts';
 import { withConstants } from './constants.ts';
 import { parseExpression, readExpression, selectorsOf } from './expression.ts';
 import {

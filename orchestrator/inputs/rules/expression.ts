@@ -2,7 +2,7 @@
 
 import type { SyntaxNode, Tree } from '@lezer/common';
 import { parser } from '@prometheus-io/lezer-promql';
-import { GamedayError } from '../../model/index.ts';
+import { GamedayError } from '../../model/error.ts';
 import { computedDuration } from './computed_duration.ts';
 import { unescaped } from './string_literal.ts';
 

@@ -5,9 +5,10 @@
 
 import { Document, isNode, visit } from 'yaml';
 import { isEscapedInOutput } from '../../../basics/printable.ts';
-import { type ParsedYaml, parseYaml, YAML_LIMITS } from '../../files/index.ts';
-import type { Problem } from '../../model/index.ts';
-import { type GamedayError, hasCode, parsePrometheusDuration, problemsError } from '../../model/index.ts';
+import { type ParsedYaml, parseYaml, YAML_LIMITS } from '../../files/yaml_limits.ts';
+import { parsePrometheusDuration } from '../../model/duration.ts';
+import { type GamedayError, hasCode, problemsError } from '../../model/error.ts';
+import type { Problem } from '../../model/problems.ts';
 import { syntaxProblems } from '../scenario/yaml_text.ts';
 import { type RuleContent, ruleDocuments } from './documents.ts';
 import { exceededLimit } from './expression.ts';

@@ -2,8 +2,8 @@
 
 import { isAbsolute, relative, sep } from 'node:path';
 import type { SystemManifest } from '../../../api/system.ts';
-import type { Problem } from '../../model/index.ts';
-import { problemsError } from '../../model/index.ts';
+import { problemsError } from '../../model/error.ts';
+import type { Problem } from '../../model/problems.ts';
 import { knownRuleFiles } from '../manifest/systems.ts';
 import type { AlertShape } from '../scenario/check.ts';
 import { alertShapes, EVALUATION_INTERVAL_MS } from './catalogue.ts';

@@ -1,7 +1,7 @@
 /** Tells whether a selector finds nothing because a run lacks a job, a label or a service that the team has at home. */
 
 import { listText } from '../../../basics/list_text.ts';
-import type { AlertNotJudged } from '../../model/index.ts';
+import type { AlertNotJudged } from '../../model/scenario.ts';
 import { type LabelMatcher, labelMatchers, readExpression, type Selector, selectorsOf } from './expression.ts';
 import type { FileRule } from './file.ts';
 import { meets } from './matching.ts';

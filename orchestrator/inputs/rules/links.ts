@@ -5,7 +5,8 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { suggestion } from '../../../basics/suggestion.ts';
-import { isTestDrill, type Problem } from '../../model/index.ts';
+import { isTestDrill } from '../../model/drill.ts';
+import type { Problem } from '../../model/problems.ts';
 import type { ScenarioCatalogue } from '../scenario/catalogue.ts';
 import type { RuleFile } from './file.ts';
 

@@ -3,7 +3,8 @@
  * dashboards and of `metrics.series`, get it from each node's `instance`. The team's own rules never do.
  */
 import type { SyntaxNode } from '@lezer/common';
-import { anyOf, type NodeRecord } from '../../model/index.ts';
+import { anyOf } from '../../model/jobs.ts';
+import type { NodeRecord } from '../../model/record.ts';
 import { calledFunction, type Edit, edited, labelMatchers, operands, readExpression, textOf } from './expression.ts';
 import { meets } from './matching.ts';
 

@@ -6,7 +6,7 @@ import { execFile } from 'node:child_process';
 import { suggestion } from '../../../basics/suggestion.ts';
 import { type LocatedTool, locate } from '../../../tools/locate.ts';
 import { thisMachine } from '../../../tools/surroundings.ts';
-import type { Problem } from '../../model/index.ts';
+import type { Problem } from '../../model/problems.ts';
 import { type FileGroup, type RuleFile, rulesJson } from './file.ts';
 
 const CHECK = ['check', 'rules', '--lint=none'];

@@ -1,8 +1,10 @@
 /** The parsed alerting and recording rules, and the dependencies between them. */
 
 import { groupBy } from '../../../basics/group_by.ts';
-import { readText, YAML_LIMITS } from '../../files/index.ts';
-import { GamedayError, hasCode, parsePrometheusDuration } from '../../model/index.ts';
+import { readText } from '../../files/read_text.ts';
+import { YAML_LIMITS } from '../../files/yaml_limits.ts';
+import { parsePrometheusDuration } from '../../model/duration.ts';
+import { GamedayError, hasCode } from '../../model/error.ts';
 import { type Expression, readExpression, type Selector, selectorsOf, unsupportedInRangeQuery } from './expression.ts';
 import { type FileGroup, type RuleFile, type RuleSource, readRuleFile, refuseMistakes } from './file.ts';
 import { evidenceQueries, measuredQueries } from './required_series.ts';

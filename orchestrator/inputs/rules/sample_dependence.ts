@@ -1,6 +1,7 @@
 /** Finds comparisons whose meaning depends on the scrape interval, even though none of their ranges is too short for it. */
 import type { SyntaxNode } from '@lezer/common';
-import { formatDuration, SCRAPE_MS } from '../../model/index.ts';
+import { formatDuration } from '../../model/duration.ts';
+import { SCRAPE_MS } from '../../model/scrape_times.ts';
 import { conditionsOf } from './conditions.ts';
 import { binaryOperands, calledFunction, type Expression, operands, readExpression, textOf } from './expression.ts';
 import { SAMPLES_IN_OFFSET_MIN } from './widening.ts';

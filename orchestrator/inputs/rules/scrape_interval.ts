@@ -1,6 +1,7 @@
 /** Fits rule groups to the scrape interval of a production Prometheus: their `interval`, ranges, `for` and annotations. */
 import { groupBy } from '../../../basics/group_by.ts';
-import { durationLiteral, formatDuration, parseDuration, parsePrometheusDuration } from '../../model/index.ts';
+import { formatDuration, parseDuration, parsePrometheusDuration } from '../../model/duration.ts';
+import { durationLiteral } from '../../model/units.ts';
 import { readExpression, selectorsOf } from './expression.ts';
 import type { FileGroup, FileRule } from './file.ts';
 import { sampleDependences } from './sample_dependence.ts';

@@ -1,6 +1,7 @@
 /** Detects ranges that are too short for the sample interval, so that a rule would miss events. */
 
-import { formatDuration, SCRAPE_MS } from '../../model/index.ts';
+import { formatDuration } from '../../model/duration.ts';
+import { SCRAPE_MS } from '../../model/scrape_times.ts';
 import { type Selector, selectorsOf } from './expression.ts';
 import { type AlertingRule, dependencies, type Rule, type RuleSet } from './rule_set.ts';
 

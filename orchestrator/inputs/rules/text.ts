@@ -4,8 +4,9 @@
  */
 
 import { listText } from '../../../basics/list_text.ts';
-import type { Interval, Objective } from '../../model/index.ts';
-import { formatDuration } from '../../model/index.ts';
+import { formatDuration } from '../../model/duration.ts';
+import type { Objective } from '../../model/scenario.ts';
+import type { Interval } from '../../model/verdict.ts';
 import { readExpression } from './expression.ts';
 import { comparisonsOf } from './limit.ts';
 import { type Unit, unitOf } from './unit.ts';

@@ -3,7 +3,7 @@
  * their rate: three events in 20 s become nine in a minute.
  */
 import type { SyntaxNode } from '@lezer/common';
-import { durationLiteral } from '../../model/index.ts';
+import { durationLiteral } from '../../model/units.ts';
 import { computedDuration } from './computed_duration.ts';
 import {
   binaryOperands,

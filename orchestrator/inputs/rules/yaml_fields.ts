@@ -4,7 +4,7 @@
  */
 import { isAlias, isMap, isNode, isScalar, isSeq, type Node } from 'yaml';
 import { nearest, suggestion } from '../../../basics/suggestion.ts';
-import type { ParsedYaml } from '../../files/index.ts';
+import type { ParsedYaml } from '../../files/yaml_limits.ts';
 
 /** Reads one value; undefined if it is invalid. `what` is its name in messages. */
 export type Shape<T> = (node: Node, what: string) => T | undefined;

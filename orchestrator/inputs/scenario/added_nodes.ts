@@ -1,6 +1,6 @@
 /** Makes room in a scenario's cluster for the nodes that its faults add. */
-import type { Member, NamedGroup, Scenario } from '../../model/index.ts';
-import { NODE_GROUP } from '../../model/index.ts';
+import { type Member, type NamedGroup, NODE_GROUP } from '../../model/groups.ts';
+import type { Scenario } from '../../model/scenario.ts';
 import type { FaultSource, OverlaySource, ScenarioSource } from './document.ts';
 
 export type Size = Pick<Scenario, 'nodes' | 'groups'>;

@@ -9,7 +9,8 @@ import { globSync } from 'tinyglobby';
 import { PROJECT_ROOT } from '../../../basics/installation.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
-import { GamedayError, parseDuration } from '../../model/index.ts';
+import { parseDuration } from '../../model/duration.ts';
+import { GamedayError } from '../../model/error.ts';
 import { ALL_ALIASES, parseYamlText, readYamlText } from './yaml_text.ts';
 
 /** Scenario files lie at most two folders deep. */

@@ -5,17 +5,12 @@
 
 import { suggestion } from '../../../basics/suggestion.ts';
 import { PROFILES, plannedOperations } from '../../../loadtests/profiles.ts';
-import {
-  describeNodes,
-  durationLiteral,
-  FAULTS,
-  hostingMistake,
-  type Problem,
-  parseDuration,
-  parseRate,
-  percent,
-  processesOf,
-} from '../../model/index.ts';
+import { parseDuration } from '../../model/duration.ts';
+import { FAULTS } from '../../model/fault_kinds.ts';
+import { describeNodes, hostingMistake, processesOf } from '../../model/hosting.ts';
+import type { Problem } from '../../model/problems.ts';
+import { percent } from '../../model/scenario.ts';
+import { durationLiteral, parseRate } from '../../model/units.ts';
 import { CRITERION_CHECKS } from './check_criteria.ts';
 import { FAULT_CHECKS } from './check_faults.ts';
 import { groupSizes } from './check_groups.ts';

@@ -1,23 +1,11 @@
 /** The checks of a scenario's criteria: that the alerts exist, and that the schedule and the objectives let them be judged. */
 
 import { suggestion } from '../../../basics/suggestion.ts';
-import {
-  type Criterion,
-  durationLiteral,
-  isAutomatic,
-  isExcused,
-  noticeMs,
-  type Objective,
-  OTHERS,
-  objectiveMetricName,
-  type Problem,
-  QUERY_OFFSET_MS,
-  RESULTS_SEEN_MS,
-  SCRAPE_MS,
-  type Scenario,
-  scrapeTimes,
-  withOthers,
-} from '../../model/index.ts';
+import { isAutomatic, OTHERS, withOthers } from '../../model/other_alerts.ts';
+import type { Problem } from '../../model/problems.ts';
+import { type Criterion, isExcused, type Objective, objectiveMetricName, type Scenario } from '../../model/scenario.ts';
+import { noticeMs, QUERY_OFFSET_MS, RESULTS_SEEN_MS, SCRAPE_MS, scrapeTimes } from '../../model/scrape_times.ts';
+import { durationLiteral } from '../../model/units.ts';
 import { stretchObstacle, unstretchableOthers } from './check_criteria_stretch.ts';
 import { faultPath } from './check_faults.ts';
 import type { AlertShape, Check, CheckInput } from './check_input.ts';

@@ -2,17 +2,12 @@
 
 import { groupBy } from '../../../basics/group_by.ts';
 import { listText } from '../../../basics/list_text.ts';
-import type { Criterion, Problem, Scenario } from '../../model/index.ts';
-import {
-  durationLiteral,
-  isAutomatic,
-  lengthOf,
-  noticeMs,
-  OTHERS,
-  SCRAPE_MS,
-  scrapeTimes,
-  withOthers,
-} from '../../model/index.ts';
+import { isAutomatic, OTHERS, withOthers } from '../../model/other_alerts.ts';
+import type { Problem } from '../../model/problems.ts';
+import type { Criterion, Scenario } from '../../model/scenario.ts';
+import { noticeMs, SCRAPE_MS, scrapeTimes } from '../../model/scrape_times.ts';
+import { lengthOf } from '../../model/spans.ts';
+import { durationLiteral } from '../../model/units.ts';
 import { SCRAPES_MIN, type Schedule, tooShortSituation } from '../rules/stretch/plan.ts';
 import type { AlertShape, CheckInput } from './check_input.ts';
 import { plannedWindows } from './planned_faults.ts';

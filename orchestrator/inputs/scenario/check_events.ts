@@ -1,8 +1,9 @@
 /** Checks that the events for which faults wait can happen in the system. */
 import { messageOf } from '../../../basics/message_of.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
-import type { FaultEvent, Problem } from '../../model/index.ts';
-import { LEADER } from '../../model/index.ts';
+import { LEADER } from '../../model/bridge.ts';
+import type { FaultEvent } from '../../model/fault_events.ts';
+import type { Problem } from '../../model/problems.ts';
 import type { CheckInput } from './check_input.ts';
 
 export function* eventProblems({ scenario, manifest, at }: CheckInput): Iterable<Problem> {

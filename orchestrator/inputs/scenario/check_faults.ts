@@ -3,38 +3,18 @@
 import { OBSERVERS, type SystemManifest } from '../../../api/system.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
-import type { FaultGroup, FaultPlan, ParameterName, Scenario } from '../../model/index.ts';
-import {
-  canBeIsolated,
-  durationLiteral,
-  FAULTS,
-  familyOf,
-  fillGroups,
-  groupNames,
-  injectionName,
-  isDrawnPick,
-  isRolePick,
-  type Member,
-  meansOther,
-  meansSame,
-  membersOf,
-  PARAMETER_NAMES,
-  type Problem,
-  picksOf,
-  plannedInjections,
-  positionsNamed,
-  processesIn,
-  processesOf,
-  QUORUM_TARGETS,
-  quorumOf,
-  REST,
-  roundingOf,
-  SAME,
-  separatesAny,
-  shareOf,
-  sizeOfScenario,
-  withOthers,
-} from '../../model/index.ts';
+import { FAULTS, familyOf, PARAMETER_NAMES, type ParameterName } from '../../model/fault_kinds.ts';
+import { fillGroups, isDrawnPick, isRolePick, picksOf, REST, separatesAny } from '../../model/group_picks.ts';
+import { groupNames, type Member, membersOf, positionsNamed, sizeOfScenario } from '../../model/groups.ts';
+import { processesOf } from '../../model/hosting.ts';
+import { canBeIsolated } from '../../model/isolation.ts';
+import { withOthers } from '../../model/other_alerts.ts';
+import type { Problem } from '../../model/problems.ts';
+import { processesIn, roundingOf, shareOf } from '../../model/process_share.ts';
+import { injectionName, plannedInjections } from '../../model/record.ts';
+import type { FaultGroup, FaultPlan, Scenario } from '../../model/scenario.ts';
+import { meansOther, meansSame, QUORUM_TARGETS, quorumOf, SAME } from '../../model/targets.ts';
+import { durationLiteral } from '../../model/units.ts';
 import { eventProblems } from './check_events.ts';
 import { groupNamed, groupTargetMistake, isOneOfGroup } from './check_groups.ts';
 import type { Check, CheckInput } from './check_input.ts';

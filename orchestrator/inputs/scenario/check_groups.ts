@@ -2,18 +2,11 @@
 
 import type { SystemManifest } from '../../../api/system.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
-import type { NamedGroup, Problem, Scenario } from '../../model/index.ts';
-import {
-  GROUP_PICKS,
-  groupCounts,
-  groupNames,
-  groupsOf,
-  LEADER,
-  NODE_GROUP,
-  parseGroupTarget,
-  quorumSize,
-  sizeOfScenario,
-} from '../../model/index.ts';
+import { LEADER } from '../../model/bridge.ts';
+import { groupCounts, groupNames, groupsOf, type NamedGroup, NODE_GROUP, sizeOfScenario } from '../../model/groups.ts';
+import type { Problem } from '../../model/problems.ts';
+import type { Scenario } from '../../model/scenario.ts';
+import { GROUP_PICKS, parseGroupTarget, quorumSize } from '../../model/targets.ts';
 import type { CheckInput } from './check_input.ts';
 
 export function* groupSizes({ scenario, manifest, at }: CheckInput): Iterable<Problem> {

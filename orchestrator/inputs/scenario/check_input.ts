@@ -1,6 +1,7 @@
 /** The types that all checks of a scenario share. */
 import type { SystemManifest } from '../../../api/system.ts';
-import type { Problem, Scenario } from '../../model/index.ts';
+import type { Problem } from '../../model/problems.ts';
+import type { Scenario } from '../../model/scenario.ts';
 import type { Locator, ScenarioSource } from './document.ts';
 
 /** The properties of an alerting rule that the checks of criteria need. */

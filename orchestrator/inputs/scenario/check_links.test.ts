@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import type { WithContainers } from '../../model/index.ts';
+import type { WithContainers } from '../../model/containers.ts';
 import { load, manifest, mistakes } from './testing/scenario.ts';
 
 const hook = async () => undefined;

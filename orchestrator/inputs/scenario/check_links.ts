@@ -1,8 +1,10 @@
 /** Checks the partitions and latencies that name services: each side must exist, and a network must lead from one to the other. */
 
 import { suggestion } from '../../../basics/suggestion.ts';
-import type { FaultPlan, Problem, WithContainers } from '../../model/index.ts';
-import { containersNamed, FAULTS, parseServiceTarget } from '../../model/index.ts';
+import { containersNamed, parseServiceTarget, type WithContainers } from '../../model/containers.ts';
+import { FAULTS } from '../../model/fault_kinds.ts';
+import type { Problem } from '../../model/problems.ts';
+import type { FaultPlan } from '../../model/scenario.ts';
 import type { CheckInput } from './check_input.ts';
 import { serviceMistake, serviceTargets } from './check_services.ts';
 import { pairOf } from './resolve.ts';

@@ -1,18 +1,12 @@
 /** Checks the faults `add`, `remove` and `replace`: their groups, that a member is always left, and that the load can follow. */
 
 import { suggestion } from '../../../basics/suggestion.ts';
-import type { FaultPlan, Member, Problem } from '../../model/index.ts';
-import {
-  canChange,
-  changesMembers,
-  groupsOf,
-  meansSame,
-  membersOf,
-  NODE_GROUP,
-  parseGroupTarget,
-  sizeOfScenario,
-} from '../../model/index.ts';
-import { sourcesOf } from '../../programs/index.ts';
+import { groupsOf, type Member, membersOf, NODE_GROUP, sizeOfScenario } from '../../model/groups.ts';
+import { canChange, changesMembers } from '../../model/membership.ts';
+import type { Problem } from '../../model/problems.ts';
+import type { FaultPlan } from '../../model/scenario.ts';
+import { meansSame, parseGroupTarget } from '../../model/targets.ts';
+import { sourcesOf } from '../../programs/k6/imports.ts';
 import { groupToGrow } from './added_nodes.ts';
 import type { CheckInput } from './check_input.ts';
 import { missingFor } from './fault_support.ts';

@@ -1,7 +1,7 @@
 /** Checks a scenario's parameters, and the programs that the manifest names with their values. */
 import { messageOf } from '../../../basics/message_of.ts';
-import type { Problem } from '../../model/index.ts';
-import { changedParameters, unknownParameter } from '../../model/index.ts';
+import { changedParameters, unknownParameter } from '../../model/parameters.ts';
+import type { Problem } from '../../model/problems.ts';
 import { programsOf } from '../manifest/programs.ts';
 import type { Check, CheckInput } from './check_input.ts';
 

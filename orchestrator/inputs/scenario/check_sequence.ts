@@ -1,26 +1,17 @@
 /** Checks faults that follow another one (`after`), and faults that are never healed. */
 
 import { suggestion } from '../../../basics/suggestion.ts';
-import type { FaultPlan } from '../../model/index.ts';
-import {
-  changesMembers,
-  FAULTS,
-  type FaultKind,
-  losesNodes,
-  meansOther,
-  meansSame,
-  membersOf,
-  type Problem,
-  picksOf,
-  positionsNamed,
-  processesIn,
-  processesOf,
-  quorumOf,
-  quorumSize,
-  SAME,
-  sizeOfScenario,
-  whyNotDuring,
-} from '../../model/index.ts';
+import { FAULTS, type FaultKind } from '../../model/fault_kinds.ts';
+import { picksOf } from '../../model/group_picks.ts';
+import { membersOf, positionsNamed, sizeOfScenario } from '../../model/groups.ts';
+import { processesOf } from '../../model/hosting.ts';
+import { changesMembers } from '../../model/membership.ts';
+import { whyNotDuring } from '../../model/overlap.ts';
+import { losesNodes } from '../../model/permanent_faults.ts';
+import type { Problem } from '../../model/problems.ts';
+import { processesIn } from '../../model/process_share.ts';
+import type { FaultPlan } from '../../model/scenario.ts';
+import { meansOther, meansSame, quorumOf, quorumSize, SAME } from '../../model/targets.ts';
 import type { Check, CheckInput } from './check_input.ts';
 
 export const SEQUENCE_CHECKS: readonly Check[] = [starts, predecessors, sameTargets, quorums, permanence];

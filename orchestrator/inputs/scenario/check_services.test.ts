@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import type { WithContainers } from '../../model/index.ts';
+import type { WithContainers } from '../../model/containers.ts';
 import { layoutOf } from '../compose/layout.ts';
 import { containersOf } from '../compose/members.ts';
 import { load, manifest, mistakes, VALID } from './testing/scenario.ts';

@@ -1,18 +1,17 @@
 /** Checks the words that name a service of a Compose project: the targets of faults, and `may_exit`. */
 
 import { suggestion } from '../../../basics/suggestion.ts';
-import type { FaultPlan, Problem, WithContainers } from '../../model/index.ts';
 import {
   containersNamed,
-  groupNames,
-  groupsOf,
   isReservedTarget,
-  membersOf,
   parseServiceTarget,
   SERVICE_PREFIX,
   serviceTarget,
-  sizeOfScenario,
-} from '../../model/index.ts';
+  type WithContainers,
+} from '../../model/containers.ts';
+import { groupNames, groupsOf, membersOf, sizeOfScenario } from '../../model/groups.ts';
+import type { Problem } from '../../model/problems.ts';
+import type { FaultPlan } from '../../model/scenario.ts';
 import type { CheckInput } from './check_input.ts';
 
 /** Lists the services that a fault can strike, as a scenario names them. */

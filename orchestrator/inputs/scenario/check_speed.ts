@@ -1,5 +1,7 @@
 /** The checks of `depends_on_speed`, in rules and in criteria. */
-import { OTHERS, type Problem, SPEED_DEPENDENCES } from '../../model/index.ts';
+import { OTHERS } from '../../model/other_alerts.ts';
+import type { Problem } from '../../model/problems.ts';
+import { SPEED_DEPENDENCES } from '../../model/speed.ts';
 import type { CheckInput } from './check_input.ts';
 
 export function* speedDeclarations({ source, alerts, at }: CheckInput): Iterable<Problem> {

@@ -1,7 +1,8 @@
 /** Checks the fault `upgrade`: that it has something to move the nodes to, and that this differs from what they have. */
 import { messageOf } from '../../../basics/message_of.ts';
-import type { Problem } from '../../model/index.ts';
-import { describeValues, hasValues, plannedUpgrades, unknownParameter } from '../../model/index.ts';
+import { describeValues, unknownParameter } from '../../model/parameters.ts';
+import type { Problem } from '../../model/problems.ts';
+import { hasValues, plannedUpgrades } from '../../model/upgrades.ts';
 import { programsOf } from '../manifest/programs.ts';
 import type { Check, CheckInput } from './check_input.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { describeParameters } from '../../model/index.ts';
+import { describeParameters } from '../../model/scenario.ts';
 import { parseLoneFault } from './lone_fault.ts';
 import { manifest } from './testing/scenario.ts';
 

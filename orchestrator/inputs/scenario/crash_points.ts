@@ -1,7 +1,9 @@
 /** Reads and checks the fields of a fault that waits for a call. */
-import type { FaultParameters, Problem } from '../../model/index.ts';
-import { FAULTS } from '../../model/index.ts';
-import { isGlob } from '../../programs/index.ts';
+
+import { FAULTS } from '../../model/fault_kinds.ts';
+import type { Problem } from '../../model/problems.ts';
+import type { FaultParameters } from '../../model/scenario.ts';
+import { isGlob } from '../../programs/call_watcher/file_patterns.ts';
 import type { CheckInput } from './check_input.ts';
 import type { FaultSource } from './document.ts';
 

@@ -1,7 +1,8 @@
 /** Reads a scenario's criteria. Version 1 judges only the alerts that it names; in version 2 all others must stay silent. */
 
-import type { AlertNotJudged, Criterion, OtherAlerts } from '../../model/index.ts';
-import { type Asked, OTHERS, parseDuration } from '../../model/index.ts';
+import { parseDuration } from '../../model/duration.ts';
+import { type Asked, OTHERS } from '../../model/other_alerts.ts';
+import type { AlertNotJudged, Criterion, OtherAlerts } from '../../model/scenario.ts';
 import type { CriterionSource, ScenarioSource } from './document.ts';
 
 /** Returns whether the criterion judges one named alert. It does not with `not_judged`, or as `others`. */

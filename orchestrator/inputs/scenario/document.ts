@@ -12,7 +12,10 @@ import { type Document, isAlias, isCollection, isMap, isNode, isPair, isScalar, 
 import type { ParameterValues } from '../../../api/system.ts';
 import { PROJECT_ROOT } from '../../../basics/installation.ts';
 import { nearest, suggestion } from '../../../basics/suggestion.ts';
-import type { Call, DeclaredDependence, FaultKind, Problem } from '../../model/index.ts';
+import type { Call } from '../../model/crash_points.ts';
+import type { FaultKind } from '../../model/fault_kinds.ts';
+import type { Problem } from '../../model/problems.ts';
+import type { DeclaredDependence } from '../../model/speed.ts';
 import { Mender } from './mend.ts';
 import { ALL_ALIASES, parseYamlText, type YamlText } from './yaml_text.ts';
 

@@ -1,16 +1,15 @@
 /** Objectives that hold during one fault: the criteria that they add to a scenario, and their checks. */
 
-import type { Problem } from '../../model/index.ts';
+import type { Problem } from '../../model/problems.ts';
 import {
   type Criterion,
-  durationLiteral,
   type FaultPlan,
   type HealthyMeasure,
-  noticeMs,
   objectiveMetricName,
   type Scenario,
-  scrapeTimes,
-} from '../../model/index.ts';
+} from '../../model/scenario.ts';
+import { noticeMs, scrapeTimes } from '../../model/scrape_times.ts';
+import { durationLiteral } from '../../model/units.ts';
 import { faultPath } from './check_faults.ts';
 import type { AlertShape, Check, CheckInput } from './check_input.ts';
 import { plannedWindows } from './planned_faults.ts';

@@ -2,20 +2,12 @@
 
 import type { Elsewhere, SystemManifest } from '../../../api/system.ts';
 import { listText } from '../../../basics/list_text.ts';
-import {
-  canBeIsolated,
-  canChange,
-  FAULT_KINDS,
-  FAULTS,
-  type FaultKind,
-  familyOf,
-  groupsOf,
-  type Hook,
-  hasLinks,
-  losesPacketsOnlyIfIsolated,
-  NAMESPACE_FAULTS,
-  type WithContainers,
-} from '../../model/index.ts';
+import type { WithContainers } from '../../model/containers.ts';
+import { FAULT_KINDS, FAULTS, type FaultKind, familyOf, type Hook } from '../../model/fault_kinds.ts';
+import { groupsOf } from '../../model/groups.ts';
+import { canBeIsolated, losesPacketsOnlyIfIsolated, NAMESPACE_FAULTS } from '../../model/isolation.ts';
+import { hasLinks } from '../../model/links.ts';
+import { canChange } from '../../model/membership.ts';
 
 export function supportedFaults(manifest: SystemManifest): FaultKind[] {
   return FAULT_KINDS.filter((kind) => missingFor(kind, manifest) === undefined);

@@ -1,5 +1,6 @@
 /** Checks `load.idle`: that the times lie in the load, and that nothing is judged which they would spoil. */
-import { formatDuration, type Problem } from '../../model/index.ts';
+import { formatDuration } from '../../model/duration.ts';
+import type { Problem } from '../../model/problems.ts';
 import type { CheckInput } from './check_input.ts';
 
 export function* idleProblems({ scenario, source, at }: CheckInput): Iterable<Problem> {

@@ -1,6 +1,6 @@
 /** Finds the shared alerts that cannot apply to a scenario, so that they do not hide those that a run failed to judge. */
 import type { SystemManifest } from '../../../api/system.ts';
-import { type AlertNotJudged, objectiveMetricName, type Scenario } from '../../model/index.ts';
+import { type AlertNotJudged, objectiveMetricName, type Scenario } from '../../model/scenario.ts';
 import type { AlertShape } from './check_input.ts';
 import { neverJudged } from './limits.ts';
 import { neverCounted } from './workload.ts';

@@ -5,7 +5,9 @@
 
 import type { SystemManifest } from '../../../api/system.ts';
 import { appliesTo } from '../../../checkers/index.ts';
-import { baseUrl, LEADER_METRIC, readyPath, urlOf } from '../../model/index.ts';
+import { LEADER_METRIC } from '../../model/bridge.ts';
+import { baseUrl, urlOf } from '../../model/node_address.ts';
+import { readyPath } from '../../model/older_forms.ts';
 import { CHECKERS, type Checker, missingHook } from '../checkers/list.ts';
 
 /** An alerting rule and the metrics without which it cannot be decided. */

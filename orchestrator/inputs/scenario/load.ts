@@ -4,20 +4,14 @@ import { isAbsolute, join } from 'node:path';
 import type { SystemManifest } from '../../../api/system.ts';
 import { PROJECT_ROOT } from '../../../basics/installation.ts';
 import { nearest, suggestion } from '../../../basics/suggestion.ts';
-import type { LoadPlan, Scenario } from '../../model/index.ts';
-import {
-  containersNamed,
-  defaultNodes,
-  formatProblem,
-  hasCode,
-  membersOf,
-  NODE_ALERT,
-  ownTargets,
-  type Problem,
-  parameterValues,
-  problemsError,
-  withOthers,
-} from '../../model/index.ts';
+import { containersNamed } from '../../model/containers.ts';
+import { hasCode, problemsError } from '../../model/error.ts';
+import { defaultNodes, membersOf } from '../../model/groups.ts';
+import { NODE_ALERT, withOthers } from '../../model/other_alerts.ts';
+import { parameterValues } from '../../model/parameters.ts';
+import { formatProblem, type Problem } from '../../model/problems.ts';
+import type { LoadPlan, Scenario } from '../../model/scenario.ts';
+import { ownTargets } from '../../model/targets.ts';
 import { checkPromises } from '../manifest/claims.ts';
 import { forWorkloads } from '../manifest/connected.ts';
 import { hasOwnNodeAlert } from '../manifest/systems.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { fittedLoad } from '../../programs/index.ts';
+import { fittedLoad } from '../../programs/k6/own_load.ts';
 import { load } from './testing/scenario.ts';
 
 const MINUTE = 60_000;

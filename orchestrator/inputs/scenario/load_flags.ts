@@ -1,6 +1,8 @@
 /** Fits a scenario to `--duration` and `--rate`. */
 
-import { durationLiteral, type FaultPlan, GamedayError } from '../../model/index.ts';
+import { GamedayError } from '../../model/error.ts';
+import type { FaultPlan } from '../../model/scenario.ts';
+import { durationLiteral } from '../../model/units.ts';
 import type { ScenarioSource } from './document.ts';
 import { lastHealMs, onLoadClock } from './planned_faults.ts';
 

@@ -1,7 +1,8 @@
 /** Turns a scenario's `load` into a plan, and computes how long the load may take. */
 
-import type { ClosedLoad, LoadPlan } from '../../model/index.ts';
-import { parseDataRate, parseDuration, parsePercent, parseRate } from '../../model/index.ts';
+import { parseDuration } from '../../model/duration.ts';
+import type { ClosedLoad, LoadPlan } from '../../model/scenario.ts';
+import { parseDataRate, parsePercent, parseRate } from '../../model/units.ts';
 import type { LoadSource, OverlaySource } from './document.ts';
 import { parsed } from './parsed.ts';
 import { WORKLOAD_SCRIPT } from './workload.ts';

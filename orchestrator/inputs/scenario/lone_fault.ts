@@ -1,7 +1,7 @@
 /** Parses a fault from the command line, with the same checks as in a scenario. */
 import type { SystemManifest } from '../../../api/system.ts';
-import type { FaultPlan } from '../../model/index.ts';
-import { ownTargets } from '../../model/index.ts';
+import type { FaultPlan } from '../../model/scenario.ts';
+import { ownTargets } from '../../model/targets.ts';
 import { FAULT_CHECKS } from './check_faults.ts';
 import { parseScenario } from './document.ts';
 import { resolveScenario } from './resolve.ts';

@@ -1,4 +1,6 @@
-import { eventWaitMs, type FaultPlan, ROLL_REST_MS } from '../../model/index.ts';
+import { eventWaitMs } from '../../model/fault_events.ts';
+import type { FaultPlan } from '../../model/scenario.ts';
+import { ROLL_REST_MS } from '../../model/upgrades.ts';
 
 /**
  * Places the faults on the load's clock. A fault with `after` gets its earliest start and the repetition of the fault

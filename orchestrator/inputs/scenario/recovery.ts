@@ -1,6 +1,8 @@
 /** Checks scenarios with `judge: recovery`, which compare how clients are served before and after one fault. */
 
-import { CALM_MS, durationLiteral, type Problem } from '../../model/index.ts';
+import { CALM_MS } from '../../model/clients.ts';
+import type { Problem } from '../../model/problems.ts';
+import { durationLiteral } from '../../model/units.ts';
 import type { CheckInput } from './check_input.ts';
 
 export function* recoveryProblems({ source, scenario, at }: CheckInput): Iterable<Problem> {

@@ -2,29 +2,13 @@
 
 import type { ParameterValues } from '../../../api/system.ts';
 import type { ObtainedTool, ToolName } from '../../../tools/obtain.ts';
-import type {
-  ClusterSize,
-  FaultEvent,
-  FaultGroup,
-  FaultKind,
-  FaultParameters,
-  FaultPlan,
-  Member,
-  Objective,
-  Scenario,
-} from '../../model/index.ts';
-import {
-  FAULT_KINDS,
-  parseDataRate,
-  parseDuration,
-  parseObjective,
-  parseOffset,
-  parsePercent,
-  parseRelativeObjective,
-  positionsNamed,
-  processesOf,
-  sizeOfScenario,
-} from '../../model/index.ts';
+import { parseDuration } from '../../model/duration.ts';
+import type { FaultEvent } from '../../model/fault_events.ts';
+import { FAULT_KINDS, type FaultKind } from '../../model/fault_kinds.ts';
+import { type ClusterSize, type Member, positionsNamed, sizeOfScenario } from '../../model/groups.ts';
+import { processesOf } from '../../model/hosting.ts';
+import type { FaultGroup, FaultParameters, FaultPlan, Objective, Scenario } from '../../model/scenario.ts';
+import { parseDataRate, parseObjective, parseOffset, parsePercent, parseRelativeObjective } from '../../model/units.ts';
 import { type Size, withAddedNodes } from './added_nodes.ts';
 import { pointParameters } from './crash_points.ts';
 import { readCriteria } from './criteria.ts';

@@ -3,8 +3,8 @@
  * decide.
  */
 
-import type { Problem } from '../../model/index.ts';
-import { type Asked, OTHERS } from '../../model/index.ts';
+import { type Asked, OTHERS } from '../../model/other_alerts.ts';
+import type { Problem } from '../../model/problems.ts';
 import { CHECKERS } from '../checkers/list.ts';
 import type { CheckInput } from './check_input.ts';
 

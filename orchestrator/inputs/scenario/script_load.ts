@@ -3,16 +3,13 @@
 import { join } from 'node:path';
 import type { SystemManifest } from '../../../api/system.ts';
 import { obtain } from '../../../tools/obtain.ts';
-import type { LoadPlan, Problem } from '../../model/index.ts';
-import { hasCode, parseRate } from '../../model/index.ts';
-import {
-  addressValues,
-  addressVariables,
-  fittedLoad,
-  inspect,
-  sourcesOf,
-  unresolvedImports,
-} from '../../programs/index.ts';
+import { hasCode } from '../../model/error.ts';
+import type { Problem } from '../../model/problems.ts';
+import type { LoadPlan } from '../../model/scenario.ts';
+import { parseRate } from '../../model/units.ts';
+import { addressValues, addressVariables } from '../../programs/k6/address_variables.ts';
+import { sourcesOf, unresolvedImports } from '../../programs/k6/imports.ts';
+import { fittedLoad, inspect } from '../../programs/k6/own_load.ts';
 import type { Locator } from './document.ts';
 import { findScript } from './folders.ts';
 import type { ScenarioOptions } from './resolve.ts';

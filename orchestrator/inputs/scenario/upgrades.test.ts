@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { upgradedValues } from '../../model/index.ts';
+import { upgradedValues } from '../../model/upgrades.ts';
 import type { ScenarioOptions } from './resolve.ts';
 import { load, manifest, mistakes } from './testing/scenario.ts';
 

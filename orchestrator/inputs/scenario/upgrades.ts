@@ -1,7 +1,10 @@
 /** Reads the fields of the fault `upgrade`: the values that it moves nodes to, and the steps in which it does so. */
 import type { ParameterValues } from '../../../api/system.ts';
-import type { FaultPlan, Member } from '../../model/index.ts';
-import { positionsNamed, processesIn, quorumOf, quorumSize, ROLL_REST_MS } from '../../model/index.ts';
+import { type Member, positionsNamed } from '../../model/groups.ts';
+import { processesIn } from '../../model/process_share.ts';
+import type { FaultPlan } from '../../model/scenario.ts';
+import { quorumOf, quorumSize } from '../../model/targets.ts';
+import { ROLL_REST_MS } from '../../model/upgrades.ts';
 import type { FaultSource, ScenarioSource } from './document.ts';
 
 /** Without `every`, a step is planned to take this long besides its `heal_after`. */

@@ -1,6 +1,6 @@
 /** Prepares a scenario for the simulator: it applies the defaults, and shortens the schedule of a sampled run. */
 import { PROFILES, plannedOperations } from '../../../loadtests/profiles.ts';
-import type { FaultPlan, Scenario, SimulatorPlan } from '../../model/index.ts';
+import type { FaultPlan, Scenario, SimulatorPlan } from '../../model/scenario.ts';
 import { lastHealMs, plannedWindows } from './planned_faults.ts';
 
 export interface SimulatorOptions extends Partial<Omit<SimulatorPlan, 'sampled'>> {

@@ -2,8 +2,9 @@
 import type { SystemManifest } from '../../../api/system.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
 import { WAYS, WORKLOADS, type Workload, workloadNamed } from '../../../loadtests/workloads/list.ts';
-import type { LoadPlan, Problem } from '../../model/index.ts';
-import { entriesAtBridge } from '../../programs/index.ts';
+import type { Problem } from '../../model/problems.ts';
+import type { LoadPlan } from '../../model/scenario.ts';
+import { entriesAtBridge } from '../../programs/bridge_api.ts';
 import { claimsOf } from '../manifest/claims.ts';
 import type { CheckInput } from './check_input.ts';
 import { idleProblems } from './idle.ts';

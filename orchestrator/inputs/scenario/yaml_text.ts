@@ -1,6 +1,7 @@
 /** Parses hand-written YAML, and describes its syntax errors in plain words. */
 import { type Document, isScalar, type LineCounter, type YAMLError } from 'yaml';
-import { type ParsedYaml, parseYaml, readText, YAML_LIMITS } from '../../files/index.ts';
+import { readText } from '../../files/read_text.ts';
+import { type ParsedYaml, parseYaml, YAML_LIMITS } from '../../files/yaml_limits.ts';
 
 export interface SyntaxProblem {
   readonly offset: number;

@@ -3,7 +3,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { knownSecrets } from '../../../basics/secrets/mask.ts';
 import { learnFileText, secretFilesOfSettings } from '../../../basics/secrets/secret_files.ts';
-import { orUndefined } from '../../files/index.ts';
+import { orUndefined } from '../../files/or_undefined.ts';
 
 /** A larger file is data or a program. */
 const BYTES_MAX = 2 ** 20;

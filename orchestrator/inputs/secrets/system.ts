@@ -3,7 +3,8 @@ import { basename, dirname, join, resolve } from 'node:path';
 import type { NodeCommand, System, SystemManifest } from '../../../api/system.ts';
 import { knownSecrets, learnProcess } from '../../../basics/secrets/mask.ts';
 import { learnFileText, secretFilesOfSettings } from '../../../basics/secrets/secret_files.ts';
-import { groupsOf, type Scenario } from '../../model/index.ts';
+import { groupsOf } from '../../model/groups.ts';
+import type { Scenario } from '../../model/scenario.ts';
 import { scriptFile } from '../scenario/script_file.ts';
 import { learnFile, learnSecretFilesOf } from './files.ts';
 

@@ -2,7 +2,7 @@
  * Records how Alertmanager routes each alert. An alert is one label set, so two severities of one name are two alerts.
  */
 import { groupBy } from '../../../basics/group_by.ts';
-import type { Notification, RoutedAlert, Routing } from '../../model/index.ts';
+import type { Notification, RoutedAlert, Routing } from '../../model/paging.ts';
 import { dropsAlerts, groupWaitMs, type Routes } from './routes.ts';
 
 export interface ListedAlert {

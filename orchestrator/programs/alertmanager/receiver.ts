@@ -1,6 +1,6 @@
 /** Receives Alertmanager's webhooks on loopback. */
 import { randomUUID } from 'node:crypto';
-import type { Notification } from '../../model/index.ts';
+import type { Notification } from '../../model/paging.ts';
 
 /** Version 4 of the webhook's body. */
 interface Webhook {

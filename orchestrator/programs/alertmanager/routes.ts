@@ -4,8 +4,10 @@
 
 import { stringify } from 'yaml';
 import { messageOf } from '../../../basics/message_of.ts';
-import { parseYaml, readText, YAML_LIMITS } from '../../files/index.ts';
-import { GamedayError, hasCode, parsePrometheusDuration } from '../../model/index.ts';
+import { readText } from '../../files/read_text.ts';
+import { parseYaml, YAML_LIMITS } from '../../files/yaml_limits.ts';
+import { parsePrometheusDuration } from '../../model/duration.ts';
+import { GamedayError, hasCode } from '../../model/error.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 

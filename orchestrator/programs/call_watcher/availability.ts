@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { messageOf } from '../../../basics/message_of.ts';
 import type { ObtainOptions } from '../../../tools/obtain.ts';
 import { CALL_WATCHER, obtainOwnProgram } from '../../../tools/programs/obtain.ts';
-import { GamedayError } from '../../model/index.ts';
+import { GamedayError } from '../../model/error.ts';
 
 export interface WatcherMachine {
   readonly platform: string;

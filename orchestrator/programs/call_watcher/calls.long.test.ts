@@ -6,7 +6,7 @@ import { constants, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeAll, beforeEach, expect, test } from '@jest/globals';
 import { describeWith } from '../../../basics/testing/needs.ts';
-import type { Call } from '../../model/index.ts';
+import type { Call } from '../../model/crash_points.ts';
 import { obtainCallWatcher, whyNoCallWatcher } from './availability.ts';
 import { CallWatcher } from './watcher.ts';
 

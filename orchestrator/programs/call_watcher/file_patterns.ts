@@ -1,6 +1,6 @@
 /** Turns the names of a node's files into globs, and globs into regular expressions. Pure. */
-import { orUndefined } from '../../files/index.ts';
-import type { CallCount } from '../../model/index.ts';
+import { orUndefined } from '../../files/or_undefined.ts';
+import type { CallCount } from '../../model/crash_points.ts';
 
 const GLOB_PART = /\*\*\/|\*\*|\*|\?|\[[!^]?[\w.-]+\]|\{[^{}]*\}|./gs;
 /** A random part may happen to have no digit. Capitals before a number are a name, as in `MANIFEST-000005`. */

@@ -4,8 +4,8 @@ import { randomUUID } from 'node:crypto';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import { type Deferred, deferred } from '../../../basics/deferred.ts';
-import type { Call, CallCount } from '../../model/index.ts';
-import { GamedayError } from '../../model/index.ts';
+import type { Call, CallCount } from '../../model/crash_points.ts';
+import { GamedayError } from '../../model/error.ts';
 import { expressionOf, generalise, mergeCounts } from './file_patterns.ts';
 
 export interface Point {

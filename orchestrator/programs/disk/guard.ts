@@ -4,8 +4,8 @@
  */
 import { constants, readdirSync, readFileSync } from 'node:fs';
 import { open } from 'node:fs/promises';
-import { orUndefined } from '../../files/index.ts';
-import { GamedayError } from '../../model/index.ts';
+import { orUndefined } from '../../files/or_undefined.ts';
+import { GamedayError } from '../../model/error.ts';
 import { runProgram } from './system_programs.ts';
 
 export const LOOP_MAJOR = 7;

@@ -4,7 +4,7 @@ import { closeSync, existsSync, lstatSync, mkdirSync, openSync, readdirSync, rea
 import { open, rename, rm, rmdir } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { GamedayError, hasCode } from '../../model/index.ts';
+import { GamedayError, hasCode } from '../../model/error.ts';
 import { loopDeviceOf, type OwnDescriptor, onOwnDisk } from './guard.ts';
 import { BLOCK_BYTES, copyOut, pathOf, shutDown, thaw, unmount } from './operations.ts';
 import { runProgram } from './system_programs.ts';

@@ -1,6 +1,6 @@
 /** Handles the disks of all nodes of a run together. */
 import { counted } from '../../../basics/counted.ts';
-import { GamedayError } from '../../model/index.ts';
+import { GamedayError } from '../../model/error.ts';
 import { whyNoOwnDisks } from './availability.ts';
 import type { Disk } from './disk.ts';
 import { DiskImage } from './image.ts';

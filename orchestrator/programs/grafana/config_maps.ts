@@ -1,6 +1,7 @@
 /** Wraps dashboards in ConfigMaps, which the sidecar of Grafana's Helm chart and of kube-prometheus-stack loads. */
 import { createHash } from 'node:crypto';
-import { GamedayError, parseLabels } from '../../model/index.ts';
+import { GamedayError } from '../../model/error.ts';
+import { parseLabels } from '../../model/kubernetes_labels.ts';
 import type { DashboardJson } from './dashboard_files.ts';
 
 /** The sidecar looks for this label by default. */

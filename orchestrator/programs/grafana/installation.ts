@@ -6,7 +6,7 @@ import type { Environment } from '../../../tools/distribution.ts';
 import { packageHome } from '../../../tools/grafana.ts';
 import type { ObtainedTool } from '../../../tools/obtain.ts';
 import { cacheDirectory } from '../../../tools/places.mjs';
-import { GamedayError } from '../../model/index.ts';
+import { GamedayError } from '../../model/error.ts';
 
 export interface Installation {
   readonly binary: string;

@@ -3,7 +3,7 @@
  * Scripts under `loadtests/` read it with `JSON.parse(__ENV.GAMEDAY_LOAD)`.
  */
 import { remoteWriteVariables } from '../../../tools/k6/interface.ts';
-import type { ClosedLoad, LoadPlan, Objective, Scenario } from '../../model/index.ts';
+import type { ClosedLoad, LoadPlan, Objective, Scenario } from '../../model/scenario.ts';
 
 export interface LoadInput {
   readonly runId: string;

@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, parse, relative, resolve, sep } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { nearest } from '../../../basics/suggestion.ts';
-import { K6_LIBRARY, k6Library, writeHomeLibrary } from '../../files/index.ts';
+import { K6_LIBRARY, k6Library, writeHomeLibrary } from '../../files/home_library.ts';
 
 export interface UnresolvedImport {
   /** The importing file, relative to the home. */

@@ -15,8 +15,8 @@ import {
   runArguments,
   STATUS,
 } from '../../../tools/k6/interface.ts';
-import { orUndefined } from '../../files/index.ts';
-import { GamedayError } from '../../model/index.ts';
+import { orUndefined } from '../../files/or_undefined.ts';
+import { GamedayError } from '../../model/error.ts';
 import { Child, type ChildOptions } from '../process/child.ts';
 import type { ExitStatus } from '../process/exit_status.ts';
 import { tailOf } from '../process/log_cause.ts';

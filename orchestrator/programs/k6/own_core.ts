@@ -5,8 +5,8 @@
 
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
-import { textOrEmpty } from '../../files/index.ts';
-import { GamedayError } from '../../model/index.ts';
+import { textOrEmpty } from '../../files/or_undefined.ts';
+import { GamedayError } from '../../model/error.ts';
 import type { ChildOptions } from '../process/child.ts';
 import type { ProcessRegistry } from '../process/registry.ts';
 

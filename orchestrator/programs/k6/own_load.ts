@@ -3,8 +3,9 @@
 import { dirname } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { INSPECT } from '../../../tools/k6/interface.ts';
-import type { LoadPlan } from '../../model/index.ts';
-import { GamedayError, parseDuration } from '../../model/index.ts';
+import { parseDuration } from '../../model/duration.ts';
+import { GamedayError } from '../../model/error.ts';
+import type { LoadPlan } from '../../model/scenario.ts';
 import { entryWithoutLoneUsers } from './entry.ts';
 import { type Reading, read } from './reading.ts';
 

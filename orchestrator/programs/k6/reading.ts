@@ -7,7 +7,7 @@ import { execFile } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { promisify } from 'node:util';
 import { inputVariables } from '../../../tools/k6/interface.ts';
-import { GamedayError } from '../../model/index.ts';
+import { GamedayError } from '../../model/error.ts';
 import { isInOwn } from '../namespaces/own.ts';
 import { childEnvironment } from '../process/child.ts';
 import { temporaryTrust } from '../trust.ts';

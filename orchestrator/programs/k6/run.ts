@@ -1,6 +1,6 @@
 /** Runs one load from its start to its summary. */
 import { readFile } from 'node:fs/promises';
-import { GamedayError } from '../../model/index.ts';
+import { GamedayError } from '../../model/error.ts';
 import { K6, type K6Options, type LoadProgress, type TestFailure } from './k6.ts';
 import { type LoadSummary, parseLoadSummary } from './summary.ts';
 

@@ -1,6 +1,6 @@
 /** Hands a script to `k6 run`: by its path, through a wrapper on the standard input, or as an archive with the modules of its URLs. */
 import { ARCHIVE_VARIABLES, archiveArguments, inputVariables } from '../../../tools/k6/interface.ts';
-import { GamedayError, hasCode } from '../../model/index.ts';
+import { GamedayError, hasCode } from '../../model/error.ts';
 import { sourcesOf } from './imports.ts';
 import { type Reading, read, readsOutside } from './reading.ts';
 

@@ -3,7 +3,7 @@
  * users' data.
  */
 import protobuf from 'protobufjs';
-import type { TraceSpan } from '../../model/index.ts';
+import type { TraceSpan } from '../../model/traces.ts';
 
 /** The fields of opentelemetry/proto/trace/v1/trace.proto that are read. */
 const EXPORT = protobuf

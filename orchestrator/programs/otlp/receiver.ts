@@ -5,7 +5,7 @@ import { createServer, type IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { gunzipSync } from 'node:zlib';
 import { messageOf } from '../../../basics/message_of.ts';
-import type { TraceSpan } from '../../model/index.ts';
+import type { TraceSpan } from '../../model/traces.ts';
 
 export interface SpanReceiverOptions {
   readonly file: string;

@@ -5,7 +5,9 @@
 import { readdirSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
 import { globSync } from 'tinyglobby';
-import { JOB_FOLDERS, textOrEmpty, tidyAway } from '../../files/index.ts';
+import { JOB_FOLDERS } from '../../files/data_directory.ts';
+import { tidyAway } from '../../files/housekeeping.ts';
+import { textOrEmpty } from '../../files/or_undefined.ts';
 import { identify, isRunning, type ProcessIdentity } from './identity.ts';
 import { ProcessTree } from './process_tree.ts';
 import {

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { withoutColors } from '../../../basics/printable.ts';
 import { mask } from '../../../basics/secrets/mask.ts';
-import { orUndefined } from '../../files/index.ts';
+import { orUndefined } from '../../files/or_undefined.ts';
 
 const SERIOUS =
   /\b(error|exception|panic|fatal|cannot|could not|failed|refused|denied|in use|requires?|invalid|unknown)\b/i;

@@ -3,7 +3,8 @@
  * even after the orchestrator was killed.
  */
 
-import { jsonOrUndefined, replaceFile } from '../../files/index.ts';
+import { jsonOrUndefined } from '../../files/or_undefined.ts';
+import { replaceFile } from '../../files/replace_file.ts';
 import { ENDED_AT_ONCE, identify, type ProcessIdentity } from './identity.ts';
 import { isAlive, type TreeRoot } from './process_tree.ts';
 import { StartedCommands } from './started_commands.ts';

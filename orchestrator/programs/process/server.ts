@@ -1,7 +1,7 @@
 /** Starts a program that serves HTTP, and waits until it is ready. */
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { GamedayError } from '../../model/index.ts';
+import { GamedayError } from '../../model/error.ts';
 import { httpAnswer, isSuccess } from '../http_answer.ts';
 import type { Child, ChildOptions } from './child.ts';
 

@@ -3,8 +3,8 @@
  */
 
 import type { Agent } from 'undici';
-import type { Grid } from '../../model/index.ts';
-import { GamedayError, hasCode } from '../../model/index.ts';
+import { GamedayError, hasCode } from '../../model/error.ts';
+import type { Grid } from '../../model/verdict.ts';
 import { tlsMistake } from '../trust.ts';
 import { joined, piecesOf } from './pieces.ts';
 

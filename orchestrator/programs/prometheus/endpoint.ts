@@ -1,5 +1,5 @@
 /** The address and the credentials of a user's Prometheus. They are kept apart, so that the address can be shown. */
-import { GamedayError } from '../../model/index.ts';
+import { GamedayError } from '../../model/error.ts';
 
 export type Credentials =
   | { readonly kind: 'bearer'; readonly token: string }

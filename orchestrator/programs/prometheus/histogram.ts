@@ -1,9 +1,8 @@
 /**
  * Converts a native histogram from a query response back to its stored form, for recording rules that yield histograms.
  */
-import { GamedayError } from '../../model/index.ts';
-import type { HistogramBucket, NativeHistogram } from './api.ts';
-import { parseValue } from './api.ts';
+import { GamedayError } from '../../model/error.ts';
+import { type HistogramBucket, type NativeHistogram, parseValue } from './api.ts';
 
 interface BucketSpan {
   readonly offset: number;

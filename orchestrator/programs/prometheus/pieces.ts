@@ -1,6 +1,6 @@
 /** Splits queries over a long time into pieces, so that the memory for one query does not grow with the length of a run. */
 import { groupBy } from '../../../basics/group_by.ts';
-import type { Grid, Span } from '../../model/index.ts';
+import type { Grid, Span } from '../../model/verdict.ts';
 
 /**
  * Prometheus holds every step of every series that a query reads, and refuses more than 11,000 steps. A chart has fewer

@@ -3,7 +3,7 @@
 import { constants } from 'node:fs';
 import { copyFile, link, mkdir, mkdtemp, readdir, readFile, rm, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { GamedayError } from '../../model/index.ts';
+import { GamedayError } from '../../model/error.ts';
 
 /** Names of TSDB blocks are ULIDs. */
 const BLOCK = /^[0-9A-HJKMNP-TV-Z]{26}$/;

@@ -2,7 +2,7 @@
 import { rename, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import type { ObtainedTool, ToolName } from '../../../tools/obtain.ts';
-import { RUN_FILES } from '../../model/index.ts';
+import { RUN_FILES } from '../../model/record.ts';
 import type { ProcessRegistry } from '../process/registry.ts';
 import type { PromApi } from './api.ts';
 import { writeLogin } from './login.ts';

@@ -4,7 +4,7 @@
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { groupBy } from '../../../basics/group_by.ts';
-import type { ActiveAlert, PromApi } from '../../programs/index.ts';
+import type { ActiveAlert, PromApi } from '../../programs/prometheus/api.ts';
 import type { Expectation } from '../../verdict/index.ts';
 
 /** One uninterrupted firing of an alert, whatever its labels. */

@@ -1,7 +1,7 @@
 /** Queries the series of the live page: its large charts, and the panels of a dashboard. */
 
-import type { Span } from '../../model/index.ts';
-import { injectionName } from '../../model/index.ts';
+import { injectionName } from '../../model/record.ts';
+import type { Span } from '../../model/verdict.ts';
 import type { DashboardModel, PanelModel, Target } from '../dashboards.ts';
 import type { QueryWindow } from '../interpolate.ts';
 import { collectOwnMetrics } from '../own_metrics.ts';

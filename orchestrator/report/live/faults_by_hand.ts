@@ -1,7 +1,7 @@
 /** The faults that `gameday fault` injects into a standing cluster. They are noted in a file, so that its page can show them. */
 import { appendFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { FaultRecord } from '../../model/index.ts';
+import type { FaultRecord } from '../../model/record.ts';
 
 /**
  * The name of the file, in the folder of the observers. Each line is one `Note`, so that several commands can append at

@@ -1,6 +1,7 @@
 /** Remembers the results of range queries, so that a chart of hours asks Prometheus only for its newest points. */
-import type { Grid } from '../../model/index.ts';
-import { joined, type MatrixSeries, readsWholeRange } from '../../programs/index.ts';
+import type { Grid } from '../../model/verdict.ts';
+import { type MatrixSeries, readsWholeRange } from '../../programs/prometheus/api.ts';
+import { joined } from '../../programs/prometheus/pieces.ts';
 import type { RangeQueries } from '../panels.ts';
 
 interface Known {

@@ -1,5 +1,5 @@
 /** Queries the current figures of a run or a cluster: its rates, its latencies, and the nodes that answer. */
-import { formatValue } from '../../model/index.ts';
+import { formatValue } from '../../model/format.ts';
 import type { Tile } from './data.ts';
 import type { Monitoring, Subject } from './subject.ts';
 import { findTraffic, type PresentRates, presentRates, QUANTILES, type Traffic } from './traffic.ts';

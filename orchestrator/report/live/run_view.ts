@@ -2,8 +2,10 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { messageOf } from '../../../basics/message_of.ts';
-import { describeNodes, RUN_FILES, SCRAPE_MS } from '../../model/index.ts';
-import { PromApi } from '../../programs/index.ts';
+import { describeNodes } from '../../model/hosting.ts';
+import { RUN_FILES } from '../../model/record.ts';
+import { SCRAPE_MS } from '../../model/scrape_times.ts';
+import { PromApi } from '../../programs/prometheus/api.ts';
 import { judgeFiring, reportsLastingDamage } from '../../verdict/index.ts';
 import { formatLoad } from '../load_sentence.ts';
 import { type ReportedRun, reportOptions, requestsDashboard } from '../run_options.ts';

@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { recallSecrets } from '../../files/index.ts';
-import { RUN_FILES } from '../../model/index.ts';
-import { PromApi } from '../../programs/index.ts';
+import { recallSecrets } from '../../files/secret_digests.ts';
+import { RUN_FILES } from '../../model/record.ts';
+import { PromApi } from '../../programs/prometheus/api.ts';
 import { AlertWatch, ANSWER_MS } from './alert_watch.ts';
 import { faultsByHand } from './faults_by_hand.ts';
 import { LivePage } from './server.ts';

@@ -1,9 +1,9 @@
 /** What a live page shows: a run, or a standing cluster. */
 
-import type { RuleSet } from '../../inputs/index.ts';
-import { readConfiguredRules } from '../../inputs/index.ts';
-import type { FaultRecord, RunRecord } from '../../model/index.ts';
-import type { PromApi } from '../../programs/index.ts';
+import { readConfiguredRules } from '../../inputs/rules/configuration.ts';
+import type { RuleSet } from '../../inputs/rules/rule_set.ts';
+import type { FaultRecord, RunRecord } from '../../model/record.ts';
+import type { PromApi } from '../../programs/prometheus/api.ts';
 import type { AlertWatch, AlertWatchOptions } from './alert_watch.ts';
 import type { Traffic } from './traffic.ts';
 

@@ -1,7 +1,8 @@
 /** The queries for rates and latencies, from whichever metrics a load or a cluster has. */
 import type { SystemManifest } from '../../../api/system.ts';
-import { ADDRESS_TAG, OUTSIDE_LOAD, scrapeTimes } from '../../model/index.ts';
-import type { PromApi } from '../../programs/index.ts';
+import { scrapeTimes } from '../../model/scrape_times.ts';
+import { ADDRESS_TAG, OUTSIDE_LOAD } from '../../model/traffic.ts';
+import type { PromApi } from '../../programs/prometheus/api.ts';
 
 /** Returns PromQL for a figure over the last `windowMs`. */
 type Query = (windowMs: number) => string;

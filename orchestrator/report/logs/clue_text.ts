@@ -1,6 +1,8 @@
 /** The clues as the terminal and the reports show them. */
 import { grouped } from '../../../basics/counted.ts';
-import { type Clue, formatOffset, type RunRecord } from '../../model/index.ts';
+import type { Clue } from '../../model/clues.ts';
+import { formatOffset } from '../../model/format.ts';
+import type { RunRecord } from '../../model/record.ts';
 import { loadStart } from '../input.ts';
 
 export const CLUES_TITLE = 'New in the logs around the failure';

@@ -1,7 +1,9 @@
 /** Ranks the new lines around a failure by their words, their time and their writer. */
 import { groupBy } from '../../../basics/group_by.ts';
-import { isSerious, readableLine } from '../../inputs/index.ts';
-import { type Clue, RUN_FILES } from '../../model/index.ts';
+import { isSerious } from '../../inputs/logs/patterns.ts';
+import { readableLine } from '../../inputs/logs/readable.ts';
+import type { Clue } from '../../model/clues.ts';
+import { RUN_FILES } from '../../model/record.ts';
 import { distance, type FailureTimes, SLACK_MS } from './failure_times.ts';
 import type { NewLine } from './novelty.ts';
 

@@ -2,16 +2,12 @@
 
 import { join } from 'node:path';
 import { messageOf } from '../../../basics/message_of.ts';
-import { readLogMarks } from '../../files/index.ts';
-import { type LogSource, listLogs, readLogLines } from '../../inputs/index.ts';
-import {
-  type Clue,
-  type CriterionResult,
-  RUN_FILES,
-  type RunRecord,
-  type Span,
-  struckMembers,
-} from '../../model/index.ts';
+import { readLogMarks } from '../../files/log_marks.ts';
+import { readLogLines } from '../../inputs/logs/lines.ts';
+import { type LogSource, listLogs } from '../../inputs/logs/sources.ts';
+import type { Clue } from '../../model/clues.ts';
+import { RUN_FILES, type RunRecord, struckMembers } from '../../model/record.ts';
+import type { CriterionResult, Span } from '../../model/verdict.ts';
 import { loadStart, runEnd } from '../input.ts';
 import type { LogData, LogRow } from '../timeline/data.ts';
 import { memberNames } from '../timeline/member_lanes.ts';

@@ -1,13 +1,8 @@
 /** Says when a run failed, and when all was well. The logs of these times are compared. */
-import {
-  type CriterionResult,
-  type EpochMs,
-  intersect,
-  type RunRecord,
-  type Span,
-  subtract,
-  union,
-} from '../../model/index.ts';
+
+import type { RunRecord } from '../../model/record.ts';
+import { intersect, subtract, union } from '../../model/spans.ts';
+import type { CriterionResult, EpochMs, Span } from '../../model/verdict.ts';
 import { reportWindow } from '../input.ts';
 
 export interface FailureTimes {

@@ -1,5 +1,5 @@
 /** Tells which lines only Gameday's probes have caused, such as a standby's refusal of a write that no client sent. */
-import { PROBE_CALLER } from '../../model/index.ts';
+import { PROBE_CALLER } from '../../model/bridge.ts';
 
 /** A shorter message may be part of any line. */
 const MESSAGE = /` failed: (.{15,60}?)(?: \(|$)|` failed: (.{60})/;

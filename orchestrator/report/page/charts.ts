@@ -2,7 +2,7 @@
 
 import { counted } from '../../../basics/counted.ts';
 import { html, json, type Markup } from '../../../basics/markup.ts';
-import { injectionName } from '../../model/index.ts';
+import { injectionName } from '../../model/record.ts';
 import { firingSpans, loadStart, runEnd } from '../input.ts';
 import { type DashboardData, hasData, type PanelData, type Panels } from '../panels.ts';
 import { criterionChartData } from './criterion_charts.ts';

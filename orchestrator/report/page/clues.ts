@@ -1,6 +1,7 @@
 /** The clues, under the verdict. A click on one shows it in the logs. */
 import { html, type Markup } from '../../../basics/markup.ts';
-import { type Clue, formatOffset } from '../../model/index.ts';
+import type { Clue } from '../../model/clues.ts';
+import { formatOffset } from '../../model/format.ts';
 import { loadStart, type ReportInput } from '../input.ts';
 import { BEST_CLUES, CLUES_TITLE, inTimeOrder, similarText } from '../logs/clue_text.ts';
 

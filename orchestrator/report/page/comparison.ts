@@ -1,8 +1,8 @@
 /** The page of `report A --against B`: tables of what differs, and the charts of both runs over each other. */
 
 import { type Content, html } from '../../../basics/markup.ts';
-import type { Result } from '../../model/index.ts';
-import { formatInstant } from '../../model/index.ts';
+import { formatInstant } from '../../model/format.ts';
+import type { Result } from '../../model/verdict.ts';
 import type { ComparedFigure, Comparison } from '../comparison.ts';
 import { outcomeOf, type ReportInput } from '../input.ts';
 import { hasData, type PanelData, type Panels, withoutEmptyPanels } from '../panels.ts';

@@ -2,9 +2,9 @@
 
 import { counted } from '../../../basics/counted.ts';
 import { type Content, html, type Markup } from '../../../basics/markup.ts';
-import { formatRuleValue, isMeasure, labelsText, objectiveText } from '../../inputs/index.ts';
-import type { CriterionResult, Interval } from '../../model/index.ts';
-import { formatSeconds } from '../../model/index.ts';
+import { formatRuleValue, isMeasure, labelsText, objectiveText } from '../../inputs/rules/text.ts';
+import { formatSeconds } from '../../model/format.ts';
+import type { CriterionResult, Interval } from '../../model/verdict.ts';
 import { CRITERIA_COLUMNS, expectationText } from '../criteria_table.ts';
 import { expandDescription, expandSummary, loadStart, type ReportInput, sortedCriteria, spanText } from '../input.ts';
 import { objectivesText } from '../objectives.ts';

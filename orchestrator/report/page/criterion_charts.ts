@@ -1,10 +1,12 @@
 /** The charts beside a criterion that was not met: their frames, and their data for the page's script. */
 
 import { html, type Markup } from '../../../basics/markup.ts';
-import type { Condition, Operator } from '../../inputs/index.ts';
-import { labelsText, ruleUnit, type Unit, unitOf } from '../../inputs/index.ts';
-import type { CriterionResult } from '../../model/index.ts';
-import { formatValue, union } from '../../model/index.ts';
+import type { Condition, Operator } from '../../inputs/rules/conditions.ts';
+import { labelsText, ruleUnit } from '../../inputs/rules/text.ts';
+import { type Unit, unitOf } from '../../inputs/rules/unit.ts';
+import { formatValue } from '../../model/format.ts';
+import { union } from '../../model/spans.ts';
+import type { CriterionResult } from '../../model/verdict.ts';
 import type { ConditionChart, LabelledSeries } from '../criterion_charts.ts';
 import type { ChartData } from './data.ts';
 import type { PageInput } from './input.ts';

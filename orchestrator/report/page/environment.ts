@@ -1,8 +1,9 @@
 /** The last section of the report: the run's environment, and the commands to type next. */
 
 import { html, type Markup } from '../../../basics/markup.ts';
-import type { NodeRecord, RemoteWriteRecord } from '../../model/index.ts';
-import { backendOf, formatInstant, kubernetesFacts, type RunRecord, repeatCommand } from '../../model/index.ts';
+import { formatInstant } from '../../model/format.ts';
+import type { NodeRecord, RemoteWriteRecord, RunRecord } from '../../model/record.ts';
+import { backendOf, kubernetesFacts, repeatCommand } from '../../model/repetition.ts';
 import { type ReportInput, startedFromText } from '../input.ts';
 import { environmentFacts, setupFacts } from '../setup_facts.ts';
 import { renderSentence } from './sentence.ts';

@@ -1,7 +1,7 @@
 /** The section that says what the run has tested, and which evidence it lacks. */
 
 import { html, type Markup } from '../../../basics/markup.ts';
-import { EVIDENCE_TITLES } from '../../model/index.ts';
+import { EVIDENCE_TITLES } from '../../model/evidence.ts';
 import { OUTCOMES, type ReportInput } from '../input.ts';
 import { whatWasTested } from '../tested.ts';
 import { renderSentence } from './sentence.ts';

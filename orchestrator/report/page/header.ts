@@ -2,15 +2,13 @@
 
 import { counted } from '../../../basics/counted.ts';
 import { html, type Markup } from '../../../basics/markup.ts';
-import type { Objective, RunRecord } from '../../model/index.ts';
-import {
-  describeCluster,
-  errorText,
-  existingText,
-  formatInstant,
-  formatSeconds,
-  repeatCommand,
-} from '../../model/index.ts';
+import { errorText } from '../../model/error.ts';
+import { existingText } from '../../model/existing_text.ts';
+import { formatInstant, formatSeconds } from '../../model/format.ts';
+import { describeCluster } from '../../model/hosting.ts';
+import type { RunRecord } from '../../model/record.ts';
+import { repeatCommand } from '../../model/repetition.ts';
+import type { Objective } from '../../model/scenario.ts';
 import {
   alertHeadline,
   explainOutcome,

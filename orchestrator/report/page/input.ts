@@ -1,5 +1,5 @@
 /** What the page is made of: the input of every report, and the data that only the page draws. */
-import type { CriterionResult } from '../../model/index.ts';
+import type { CriterionResult } from '../../model/verdict.ts';
 import type { CriterionCharts } from '../criterion_charts.ts';
 import type { ReportInput } from '../input.ts';
 import type { RunLogs } from '../logs/collect.ts';

@@ -1,8 +1,8 @@
 /** The section with k6's own summary. */
 
 import { html, type Markup } from '../../../basics/markup.ts';
-import { formatSeconds, formatValue } from '../../model/index.ts';
-import type { LoadMetric } from '../../programs/index.ts';
+import { formatSeconds, formatValue } from '../../model/format.ts';
+import type { LoadMetric } from '../../programs/k6/summary.ts';
 import type { ReportInput } from '../input.ts';
 import { loadName } from '../load_sentence.ts';
 

@@ -1,16 +1,10 @@
 /** The table of faults, with the outage and the recovery of each. */
 import { type Content, html, type Markup } from '../../../basics/markup.ts';
-import {
-  askedClauses,
-  clientsText,
-  describeFaultRecord,
-  type FaultRecord,
-  formatClock,
-  formatDuration,
-  formatOffset,
-  outagesOf,
-  readyAfterText,
-} from '../../model/index.ts';
+import { askedClauses } from '../../model/asked.ts';
+import { formatDuration } from '../../model/duration.ts';
+import { formatClock, formatOffset } from '../../model/format.ts';
+import { describeFaultRecord, type FaultRecord } from '../../model/record.ts';
+import { clientsText, outagesOf, readyAfterText } from '../../model/recovery.ts';
 import { loadStart, type ReportInput, reportWindow, spanText } from '../input.ts';
 import { type ListedFault, listedFaults } from '../listed_faults.ts';
 import { renderTable } from './table.ts';

@@ -1,7 +1,10 @@
 /** The value, name and objective of a tile, which is the report's form of a stat panel. */
 
-import type { Objective, RunRecord } from '../../model/index.ts';
-import { formatDuration, formatValue, slowestRecovery } from '../../model/index.ts';
+import { formatDuration } from '../../model/duration.ts';
+import { formatValue } from '../../model/format.ts';
+import type { RunRecord } from '../../model/record.ts';
+import { slowestRecovery } from '../../model/recovery.ts';
+import type { Objective } from '../../model/scenario.ts';
 import type { Figures } from '../figures.ts';
 import { outcomeOf } from '../input.ts';
 import { hasData, type PanelData, type Panels } from '../panels.ts';

@@ -1,7 +1,7 @@
 /** The timeline: faults and alerts, a lane for each node, the operations, and the logs of a chosen moment. */
 import { counted, grouped } from '../../../basics/counted.ts';
 import { html, json, type Markup, trusted } from '../../../basics/markup.ts';
-import { formatOffset } from '../../model/index.ts';
+import { formatOffset } from '../../model/format.ts';
 import { loadStart, reportWindow } from '../input.ts';
 import type { TimelineData } from '../timeline/data.ts';
 import type { OperationDots } from '../timeline/dots.ts';

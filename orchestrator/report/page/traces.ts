@@ -1,8 +1,8 @@
 /** The slowest traces behind failed criteria, as waterfalls. */
 
 import { html, type Markup } from '../../../basics/markup.ts';
-import type { Waterfall } from '../../model/index.ts';
-import { formatSeconds } from '../../model/index.ts';
+import { formatSeconds } from '../../model/format.ts';
+import type { Waterfall } from '../../model/traces.ts';
 import { loadStart, type ReportInput } from '../input.ts';
 import { activeFaultsText, slowSpanText, slowTitle, traceTitle, waterfallRows } from '../waterfall.ts';
 

@@ -4,9 +4,8 @@
  */
 
 import { html, type Markup } from '../../../basics/markup.ts';
-import type { Operation, Violation } from '../../../checkers/index.ts';
-import { atNode, processName } from '../../../checkers/index.ts';
-import { formatSeconds } from '../../model/index.ts';
+import { atNode, type Operation, processName, type Violation } from '../../../checkers/index.ts';
+import { formatSeconds } from '../../model/format.ts';
 import { beforeText, eventTimes, operationLabel } from '../violation.ts';
 
 /** The widest drawing in pixels. A drawing is only as wide as its labels need, so short ones fit on a phone. */

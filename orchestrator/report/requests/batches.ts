@@ -2,8 +2,12 @@
  * Reads a script's requests from the histograms that k6 pushed. Each sample is read once. A query for a rate would visit every
  * series at every step, and a script with ids in its URLs has a series for each request.
  */
-import { IS_SERVED, type RunRecord, type Span, type Tags } from '../../model/index.ts';
-import { keyOf, type NativeHistogram, type PromApi } from '../../programs/index.ts';
+
+import type { RunRecord } from '../../model/record.ts';
+import { IS_SERVED, type Tags } from '../../model/traffic.ts';
+import type { Span } from '../../model/verdict.ts';
+import type { NativeHistogram, PromApi } from '../../programs/prometheus/api.ts';
+import { keyOf } from '../../programs/prometheus/pieces.ts';
 import { RequestTally } from './tally.ts';
 
 export type SampleQueries = Pick<PromApi, 'queryRange' | 'samples'>;

@@ -1,6 +1,6 @@
 /** Adds up a script's requests by route and by error. */
 import { groupBy } from '../../../basics/group_by.ts';
-import type { Span } from '../../model/index.ts';
+import type { Span } from '../../model/verdict.ts';
 import type { Batch, Protocol } from './batches.ts';
 import { errorName } from './errors.ts';
 import { type Route, routeNames, routeOf } from './names.ts';

@@ -3,7 +3,8 @@
  * from the same samples as the tables.
  */
 
-import { formatValue, selectionText } from '../../model/index.ts';
+import { formatValue } from '../../model/format.ts';
+import { selectionText } from '../../model/k6_thresholds.ts';
 import type { DashboardModel, PanelModel } from '../dashboards.ts';
 import type { ChartSeries } from '../page/data.ts';
 import { isLimit } from '../series_colors.ts';

@@ -1,7 +1,8 @@
 import { resolve } from 'node:path';
 import { expect, test } from '@jest/globals';
-import type { RunRecord } from '../../model/index.ts';
-import type { LoadSummary, MatrixSeries, NativeHistogram } from '../../programs/index.ts';
+import type { RunRecord } from '../../model/record.ts';
+import type { LoadSummary } from '../../programs/k6/summary.ts';
+import type { MatrixSeries, NativeHistogram } from '../../programs/prometheus/api.ts';
 import { requestsDashboard } from '../run_options.ts';
 import type { SampleQueries } from './batches.ts';
 import { collectRequests } from './collect.ts';

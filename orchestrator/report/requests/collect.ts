@@ -1,8 +1,9 @@
 /** Collects what a report says about the requests of a script that does not use Gameday's k6 library. */
 
 import { messageOf } from '../../../basics/message_of.ts';
-import type { RunRecord } from '../../model/index.ts';
-import { type LoadSummary, usesLibrary } from '../../programs/index.ts';
+import type { RunRecord } from '../../model/record.ts';
+import type { LoadSummary } from '../../programs/k6/summary.ts';
+import { usesLibrary } from '../../programs/k6/totals.ts';
 import { loadDashboards } from '../dashboards.ts';
 import { type ReportInput, runEnd } from '../input.ts';
 import { type Protocol, readBatches, type SampleQueries } from './batches.ts';

@@ -1,6 +1,6 @@
 /** Says in words why a request failed. https://grafana.com/docs/k6/latest/javascript-api/error-codes/ */
 import { STATUS_CODES } from 'node:http';
-import type { Tags } from '../../model/index.ts';
+import type { Tags } from '../../model/traffic.ts';
 import type { Protocol } from './batches.ts';
 import { shown } from './names.ts';
 

@@ -1,6 +1,7 @@
 /** The thresholds of a script that can be drawn, each with the requests that it selects. */
-import { parseThreshold, type ScriptThreshold, type Span } from '../../model/index.ts';
-import type { LoadSummary } from '../../programs/index.ts';
+import { parseThreshold, type ScriptThreshold } from '../../model/k6_thresholds.ts';
+import type { Span } from '../../model/verdict.ts';
+import type { LoadSummary } from '../../programs/k6/summary.ts';
 import { canFail } from '../../verdict/index.ts';
 import { type Batch, PROTOCOLS, type Protocol, TIMED_BY } from './batches.ts';
 import { Steps } from './steps.ts';

@@ -2,7 +2,8 @@
 import { groupBy } from '../../../basics/group_by.ts';
 import { printableLine } from '../../../basics/printable.ts';
 import { mask } from '../../../basics/secrets/mask.ts';
-import { ADDRESS_TAG, OUTSIDE_LOAD, PATH_TAG, type Tags, withBareUrls } from '../../model/index.ts';
+import { withBareUrls } from '../../model/k6_thresholds.ts';
+import { ADDRESS_TAG, OUTSIDE_LOAD, PATH_TAG, type Tags } from '../../model/traffic.ts';
 import type { Protocol } from './batches.ts';
 
 export interface Route {

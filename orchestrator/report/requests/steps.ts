@@ -1,5 +1,7 @@
 /** The requests of a load over time, and the spans in which they failed or were slow. */
-import { type Span, union } from '../../model/index.ts';
+
+import { union } from '../../model/spans.ts';
+import type { Span } from '../../model/verdict.ts';
 import { type Batch, stepOf } from './batches.ts';
 import { RequestTally } from './tally.ts';
 

@@ -2,8 +2,9 @@
 
 import { counted, grouped } from '../../../basics/counted.ts';
 import { groupBy } from '../../../basics/group_by.ts';
-import { formatValue } from '../../model/index.ts';
-import { type LoadCheck, type LoadSummary, totalOf } from '../../programs/index.ts';
+import { formatValue } from '../../model/format.ts';
+import type { LoadCheck, LoadSummary } from '../../programs/k6/summary.ts';
+import { totalOf } from '../../programs/k6/totals.ts';
 import { spanText } from '../input.ts';
 import { type RouteRow, sumOf } from './breakdown.ts';
 import { groupName, shown } from './names.ts';

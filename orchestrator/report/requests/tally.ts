@@ -1,5 +1,5 @@
 /** Counts requests, with a histogram of their durations. */
-import type { NativeHistogram } from '../../programs/index.ts';
+import type { NativeHistogram } from '../../programs/prometheus/api.ts';
 
 /** The upper edge of one of k6's buckets is this many times its lower edge. */
 const BUCKET_FACTOR = 2 ** (1 / 8);

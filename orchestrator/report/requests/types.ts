@@ -1,5 +1,5 @@
 /** What a report says about the requests of a plain k6 script. */
-import type { Span } from '../../model/index.ts';
+import type { Span } from '../../model/verdict.ts';
 import type { PanelModel } from '../dashboards.ts';
 import type { ChartData } from '../page/data.ts';
 

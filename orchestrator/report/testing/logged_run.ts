@@ -1,8 +1,9 @@
 /** An invented run with logs, whose load lasts a minute. Times are seconds since its start. */
 import { appendFileSync, mkdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { appendLogMarks } from '../../files/index.ts';
-import type { CriterionResult, RunRecord } from '../../model/index.ts';
+import { appendLogMarks } from '../../files/log_marks.ts';
+import type { RunRecord } from '../../model/record.ts';
+import type { CriterionResult } from '../../model/verdict.ts';
 import { START, syntheticRecord } from '../testdata/synthetic.ts';
 
 export const at = (seconds: number) => START + seconds * 1000;

@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { folderForEachTest } from '../../../basics/testing/folders.ts';
-import type { Timing } from '../../inputs/index.ts';
+import type { Timing } from '../../inputs/history/timings.ts';
 import { START, syntheticRecord } from '../testdata/synthetic.ts';
 import { DotCollector, readOperationDots } from './dots.ts';
 import { Packer } from './packer.ts';

@@ -2,8 +2,9 @@
 
 import { mask } from '../../../basics/secrets/mask.ts';
 import { identityOf } from '../../../checkers/index.ts';
-import { readTimedOperations, type Timing } from '../../inputs/index.ts';
-import type { RunRecord, Span } from '../../model/index.ts';
+import { readTimedOperations, type Timing } from '../../inputs/history/timings.ts';
+import type { RunRecord } from '../../model/record.ts';
+import type { Span } from '../../model/verdict.ts';
 import { loadStart, reportWindow } from '../input.ts';
 import type { FailureTimes } from '../logs/failure_times.ts';
 import { type MarkedOperation, readMarkedOperations } from '../marked_operations.ts';

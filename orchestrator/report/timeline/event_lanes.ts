@@ -3,8 +3,9 @@
 import { counted } from '../../../basics/counted.ts';
 import { groupBy } from '../../../basics/group_by.ts';
 import type { Moment } from '../../../checkers/index.ts';
-import type { CriterionResult, Span } from '../../model/index.ts';
-import { type FaultRecord, injectionName, type RunRecord, union } from '../../model/index.ts';
+import { type FaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
+import { union } from '../../model/spans.ts';
+import type { CriterionResult, Span } from '../../model/verdict.ts';
 import { type ReportInput, reportWindow, runEnd, sortedCriteria } from '../input.ts';
 import type { FiringInterval } from '../panels.ts';
 import type { Bar, Lane } from './lane.ts';

@@ -1,5 +1,5 @@
 /** A row of the timeline. Times are epoch milliseconds. */
-import type { Span } from '../../model/index.ts';
+import type { Span } from '../../model/verdict.ts';
 
 export interface Bar extends Span {
   /** Its classes in the style sheet. */

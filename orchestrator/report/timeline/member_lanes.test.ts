@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import type { FaultRecord, RunRecord } from '../../model/index.ts';
+import type { FaultRecord, RunRecord } from '../../model/record.ts';
 import { START, syntheticRecord } from '../testdata/synthetic.ts';
 import { at } from '../testing/logged_run.ts';
 import { memberLanes } from './member_lanes.ts';

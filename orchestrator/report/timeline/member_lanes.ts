@@ -1,12 +1,9 @@
 /** A lane for each member of the cluster: up, down, paused or cut off, and its role. */
-import {
-  FAULTS,
-  type FaultRecord,
-  LEADER,
-  type MemberState,
-  type RunRecord,
-  struckMembers,
-} from '../../model/index.ts';
+
+import { LEADER } from '../../model/bridge.ts';
+import { FAULTS } from '../../model/fault_kinds.ts';
+import type { MemberState } from '../../model/members.ts';
+import { type FaultRecord, type RunRecord, struckMembers } from '../../model/record.ts';
 import { reportWindow } from '../input.ts';
 import type { Bar, Lane } from './lane.ts';
 

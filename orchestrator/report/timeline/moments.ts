@@ -1,5 +1,8 @@
 /** What Gameday did and saw, to be shown between the lines of the logs: faults, alerts, roles and exits. */
-import { describeFaultRecord, FAULTS, injectionName, union } from '../../model/index.ts';
+
+import { FAULTS } from '../../model/fault_kinds.ts';
+import { describeFaultRecord, injectionName } from '../../model/record.ts';
+import { union } from '../../model/spans.ts';
 import { loadStart, type ReportInput } from '../input.ts';
 import type { RunMoment } from './data.ts';
 

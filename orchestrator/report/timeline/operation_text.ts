@@ -2,7 +2,7 @@
 import { printableLine } from '../../../basics/printable.ts';
 import { mask } from '../../../basics/secrets/mask.ts';
 import type { Operation } from '../../../checkers/index.ts';
-import type { Timing } from '../../inputs/index.ts';
+import type { Timing } from '../../inputs/history/timings.ts';
 import type { MarkedOperation } from '../marked_operations.ts';
 
 const VALUE_LENGTH_MAX = 80;

@@ -1,6 +1,6 @@
 /** Compresses rows for the page. Beyond its limit it drops those that are farthest from the failure and the faults. */
 import { deflateSync } from 'node:zlib';
-import type { RunRecord } from '../../model/index.ts';
+import type { RunRecord } from '../../model/record.ts';
 import { loadStart } from '../input.ts';
 import { distance, type FailureTimes } from '../logs/failure_times.ts';
 import type { Pack } from './data.ts';

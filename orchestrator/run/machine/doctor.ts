@@ -11,17 +11,15 @@ import { isSwitchedOff } from '../../../tools/locate.ts';
 import type { ObtainOptions } from '../../../tools/obtain.ts';
 import { CALL_WATCHER, isAtHand } from '../../../tools/programs/obtain.ts';
 import { survey } from '../../../tools/survey.ts';
-import { textOrEmpty } from '../../files/index.ts';
-import { errorRecord, errorText, GamedayError, NAMESPACE_FAULTS } from '../../model/index.ts';
-import {
-  isPortFree,
-  namespaceAvailable,
-  obtainCallWatcher,
-  tryCrashPoint,
-  whyNoCallWatcher,
-  whyNoOwnDisks,
-} from '../../programs/index.ts';
-import { loopbackLossAvailable } from '../faults/loopback_loss.ts';
+import { loopbackLossAvailable } from '../../faults/loopback_loss.ts';
+import { textOrEmpty } from '../../files/or_undefined.ts';
+import { errorRecord, errorText, GamedayError } from '../../model/error.ts';
+import { NAMESPACE_FAULTS } from '../../model/isolation.ts';
+import { obtainCallWatcher, whyNoCallWatcher } from '../../programs/call_watcher/availability.ts';
+import { tryCrashPoint } from '../../programs/call_watcher/self_test.ts';
+import { whyNoOwnDisks } from '../../programs/disk/availability.ts';
+import { namespaceAvailable } from '../../programs/namespaces/availability.ts';
+import { isPortFree } from '../../programs/process/ports.ts';
 
 export interface MachineFinding {
   readonly subject: string;

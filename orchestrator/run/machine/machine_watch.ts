@@ -6,9 +6,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { type FileHandle, open, rm } from 'node:fs/promises';
 import type { Metrics } from '../../../basics/metrics.ts';
-import { textOrEmpty } from '../../files/index.ts';
-import { processStat } from '../../programs/index.ts';
-import { watchBusyShare } from './processors.ts';
+import { textOrEmpty } from '../../files/or_undefined.ts';
+import { processStat } from '../../programs/process/process_stat.ts';
+import { watchBusyShare } from '../../programs/process/processors.ts';
 
 export interface MachineWatchOptions {
   readonly metrics: Metrics;

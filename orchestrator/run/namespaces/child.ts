@@ -1,8 +1,9 @@
 /** The child: the process that runs a scenario in namespaces. See `parent.ts`. */
 import type { Socket } from 'node:net';
-import type { Endpoint } from '../../programs/index.ts';
-import { type Entrance, isInNamespaces, isInOwn, openEntrance, relayTo } from '../../programs/index.ts';
-import type { RunEvent } from '../events.ts';
+import type { RunEvent } from '../../context/events.ts';
+import { isInNamespaces, isInOwn } from '../../programs/namespaces/own.ts';
+import type { Endpoint } from '../../programs/prometheus/endpoint.ts';
+import { type Entrance, openEntrance, relayTo } from '../../programs/relay.ts';
 import { SCENARIO_VARIABLE, type ToChild, type ToParent } from './messages.ts';
 
 /** The parent needs the events that name a server, and those that `--observe` follows. */

@@ -1,5 +1,7 @@
 /** Conducts the runs of a command in turn. Only a run that needs namespaces gets them, so a scenario runs in a suite as it does alone. */
-import { EXIT, type ExitCode, GamedayError } from '../../model/index.ts';
+
+import { GamedayError } from '../../model/error.ts';
+import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import type { PlannedRun } from '../conductor.ts';
 import { scenarioOfChild, sendResult } from './child.ts';
 import { type Launcher, needsNamespaces, obtainForChild, type ParentOptions, runInNamespaces } from './parent.ts';

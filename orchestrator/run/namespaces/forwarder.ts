@@ -2,7 +2,7 @@
 import { createServer, type IncomingMessage, type Server } from 'node:http';
 import { buffer } from 'node:stream/consumers';
 import { messageOf } from '../../../basics/message_of.ts';
-import { authorization, type Endpoint } from '../../programs/index.ts';
+import { authorization, type Endpoint } from '../../programs/prometheus/endpoint.ts';
 
 const REQUEST_HEADERS = /^(content-type|content-encoding|user-agent|retry-attempt|x-prometheus-.*)$/;
 const RESPONSE_HEADERS = /^(retry-after|x-prometheus-.*)$/;

@@ -1,8 +1,9 @@
 /**
  * The messages between parent and child. They can carry a socket, which stays in the namespace in which it was made.
  */
-import type { ReadingAnswer, ReadingRequest } from '../../programs/index.ts';
-import type { RunEvent } from '../events.ts';
+
+import type { RunEvent } from '../../context/events.ts';
+import type { ReadingAnswer, ReadingRequest } from '../../programs/k6/reading.ts';
 
 /** This variable names the file of the one scenario that the child is to run. */
 export const SCENARIO_VARIABLE = 'GAMEDAY_ENCLOSED_SCENARIO';

@@ -3,13 +3,17 @@
  */
 
 import type { ParameterValues } from '../../../api/system.ts';
-import type { LoadedScenario } from '../../inputs/index.ts';
-import { searchSpaceOf, supportedFaults, upgradesOf } from '../../inputs/index.ts';
-import type { ExitCode } from '../../model/index.ts';
-import { FAULTS, type FaultKind, hasLinks, membersOf, sizeOfScenario, TRIAL_FAULTS } from '../../model/index.ts';
+import { loopbackLossAvailable } from '../../faults/loopback_loss.ts';
+import { searchSpaceOf, upgradesOf } from '../../inputs/manifest/claims.ts';
+import { supportedFaults } from '../../inputs/scenario/fault_support.ts';
+import type { LoadedScenario } from '../../inputs/scenario/load.ts';
+import type { ExitCode } from '../../model/exit_code.ts';
+import { FAULTS, type FaultKind } from '../../model/fault_kinds.ts';
+import { membersOf, sizeOfScenario } from '../../model/groups.ts';
+import { hasLinks } from '../../model/links.ts';
+import { TRIAL_FAULTS } from '../../model/trial_faults.ts';
 import type { Backend } from '../backend.ts';
 import type { PlannedRun } from '../conductor.ts';
-import { loopbackLossAvailable } from '../faults/loopback_loss.ts';
 import { assertMakesTrials } from '../trial/trial.ts';
 import { scenarioOfChild } from './child.ts';
 import { type Launcher, needsNamespaces, obtainForChild, runInNamespaces } from './parent.ts';

@@ -1,11 +1,11 @@
 /** Serves a finished run until Ctrl-C: its report, its stored series, and Grafana. */
 import { once } from 'node:events';
 import { messageOf } from '../../../basics/message_of.ts';
-import { ownFilesOf } from '../../inputs/index.ts';
-import { SCRAPE_MS } from '../../model/index.ts';
-import { dashboardLink } from '../../programs/index.ts';
+import type { StageInput } from '../../context/options.ts';
+import { ownFilesOf } from '../../inputs/system_files.ts';
+import { SCRAPE_MS } from '../../model/scrape_times.ts';
+import { dashboardLink } from '../../programs/grafana/server.ts';
 import { reportWindow, serveReport } from '../../report/index.ts';
-import type { StageInput } from '../options.ts';
 import type { Viewer, ViewerHost } from './viewer.ts';
 
 /** Rejects if the port is taken. The report is served even if Prometheus or Grafana cannot be started. */

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer, type IncomingMessage, request, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { pipeline } from 'node:stream';
-import { refusalOf } from '../../programs/index.ts';
+import { refusalOf } from '../../programs/loopback.ts';
 
 export interface Upstream {
   readonly url: string;

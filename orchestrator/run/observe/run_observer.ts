@@ -1,13 +1,13 @@
 /** With `run --observe`, one Grafana follows all runs of the command. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import type { RunRecord } from '../../model/index.ts';
-import { scrapeTimes } from '../../model/index.ts';
-import { dashboardLink } from '../../programs/index.ts';
+import type { RunEvent } from '../../context/events.ts';
+import type { StageInput } from '../../context/options.ts';
+import type { RunRecord } from '../../model/record.ts';
+import { scrapeTimes } from '../../model/scrape_times.ts';
+import { dashboardLink } from '../../programs/grafana/server.ts';
 import type { StoredRun } from '../backend.ts';
 import type { PlannedRun } from '../conductor.ts';
-import type { RunEvent } from '../events.ts';
-import type { StageInput } from '../options.ts';
 import { serveRun } from './finished_run.ts';
 import { Viewer, type ViewerHost } from './viewer.ts';
 

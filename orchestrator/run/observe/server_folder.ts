@@ -6,9 +6,12 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { globSync } from 'tinyglobby';
-import { type DataDirectory, makeFolder, tidyAway } from '../../files/index.ts';
-import { RUN_FILES } from '../../model/index.ts';
-import { isRunning, type ProcessRegistry, ProcessTree, readRegistry } from '../../programs/index.ts';
+import { type DataDirectory, makeFolder } from '../../files/data_directory.ts';
+import { tidyAway } from '../../files/housekeeping.ts';
+import { RUN_FILES } from '../../model/record.ts';
+import { isRunning } from '../../programs/process/identity.ts';
+import { ProcessTree } from '../../programs/process/process_tree.ts';
+import { type ProcessRegistry, readRegistry } from '../../programs/process/registry.ts';
 import { runRegistry } from '../conductor.ts';
 
 /** `gameday watch` keeps its Prometheus there, too. */

@@ -4,16 +4,12 @@
  */
 
 import type { ObtainedTool } from '../../../tools/obtain.ts';
-import type { DataDirectory } from '../../files/index.ts';
-import {
-  Child,
-  freePort,
-  type GrafanaSetup,
-  openRunSeries,
-  type StoredSeries,
-  startGrafana,
-} from '../../programs/index.ts';
-import type { StageInput } from '../options.ts';
+import type { StageInput } from '../../context/options.ts';
+import type { DataDirectory } from '../../files/data_directory.ts';
+import { type GrafanaSetup, startGrafana } from '../../programs/grafana/start.ts';
+import { Child } from '../../programs/process/child.ts';
+import { freePort } from '../../programs/process/ports.ts';
+import { openRunSeries, type StoredSeries } from '../../programs/prometheus/stored.ts';
 import { PrometheusGateway } from './gateway.ts';
 import { ServerFolder } from './server_folder.ts';
 

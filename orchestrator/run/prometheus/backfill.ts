@@ -1,11 +1,14 @@
 /** Writes rules and series to the directory of a run that no Prometheus scraped live. */
 import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { ruleFilesOfRun, seriesRules } from '../../inputs/index.ts';
-import { RUN_FILES } from '../../model/index.ts';
-import type { PromApi, WrittenSeries } from '../../programs/index.ts';
-import { judgeConfiguration, startPrometheus, store } from '../../programs/index.ts';
-import type { RunOptions, StageInput } from '../options.ts';
+import type { RunOptions, StageInput } from '../../context/options.ts';
+import { ruleFilesOfRun } from '../../inputs/manifest/systems.ts';
+import { seriesRules } from '../../inputs/rules/series_rules.ts';
+import { RUN_FILES } from '../../model/record.ts';
+import type { PromApi } from '../../programs/prometheus/api.ts';
+import type { WrittenSeries } from '../../programs/prometheus/remote_write.ts';
+import { judgeConfiguration, startPrometheus } from '../../programs/prometheus/server.ts';
+import { store } from '../../programs/prometheus/write_series.ts';
 import { writePrometheusFiles } from './files.ts';
 
 /**

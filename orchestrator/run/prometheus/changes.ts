@@ -3,23 +3,14 @@
 import { join, relative } from 'node:path';
 import { listText } from '../../../basics/list_text.ts';
 import { messageOf } from '../../../basics/message_of.ts';
-import {
-  dependencies,
-  EVALUATION_INTERVAL_MS,
-  labelMatchers,
-  parseRules,
-  type Rule,
-  type RuleSet,
-  type RuleSource,
-  readRuleFile,
-  readRuleSources,
-  type Selector,
-  warningsOf,
-  whyUnjudged,
-} from '../../inputs/index.ts';
-import type { Change, RunRecord, Span } from '../../model/index.ts';
-import { jobMatcher } from '../../model/index.ts';
-import type { PromApi } from '../../programs/index.ts';
+import { EVALUATION_INTERVAL_MS, whyUnjudged } from '../../inputs/rules/catalogue.ts';
+import { labelMatchers, type Selector } from '../../inputs/rules/expression.ts';
+import { type RuleSource, readRuleFile, warningsOf } from '../../inputs/rules/file.ts';
+import { dependencies, parseRules, type Rule, type RuleSet, readRuleSources } from '../../inputs/rules/rule_set.ts';
+import { jobMatcher } from '../../model/jobs.ts';
+import type { Change, RunRecord } from '../../model/record.ts';
+import type { Span } from '../../model/verdict.ts';
+import type { PromApi } from '../../programs/prometheus/api.ts';
 import { labelChanges, type Reader, selectorsIn } from './label_changes.ts';
 import { nodeNumberEdits, orchestratorEdits } from './run_rules.ts';
 import { isTaken } from './taken_names.ts';

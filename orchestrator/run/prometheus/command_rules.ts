@@ -2,10 +2,10 @@
 import { existsSync, mkdirSync, mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { loadBundle } from '../../../basics/bundle.ts';
-import { readRules } from '../../inputs/index.ts';
-import { RUN_FILES } from '../../model/index.ts';
-import type { WrittenSeries } from '../../programs/index.ts';
-import type { StageInput } from '../options.ts';
+import type { StageInput } from '../../context/options.ts';
+import { readRules } from '../../inputs/rules/catalogue.ts';
+import { RUN_FILES } from '../../model/record.ts';
+import type { WrittenSeries } from '../../programs/prometheus/remote_write.ts';
 import { backfill } from './backfill.ts';
 
 /**

@@ -1,9 +1,9 @@
 /** The last two steps of `--remote-write`. A failure in them is a warning, and does not affect the verdict. */
 import { messageOf } from '../../../basics/message_of.ts';
-import type { Prometheus } from '../../programs/index.ts';
-import { type StoredOptions, withStoredSeries } from '../../programs/index.ts';
-import type { Journal } from '../journal.ts';
-import type { RunOptions } from '../options.ts';
+import type { Journal } from '../../context/journal.ts';
+import type { RunOptions } from '../../context/options.ts';
+import type { Prometheus } from '../../programs/prometheus/server.ts';
+import { type StoredOptions, withStoredSeries } from '../../programs/prometheus/stored.ts';
 import { missingSamples, type RemoteCopy } from './remote_copy.ts';
 
 type Run = Pick<RunOptions, 'signal' | 'emit'>;

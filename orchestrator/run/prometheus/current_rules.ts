@@ -3,21 +3,17 @@ import { existsSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import type { SystemManifest } from '../../../api/system.ts';
-import { tidyAway } from '../../files/index.ts';
-import {
-  HomeRules,
-  type RuleSource,
-  readRuleFile,
-  readRuleSources,
-  ruleFilesOfRun,
-  rulesYaml,
-  SERIES_FILE,
-} from '../../inputs/index.ts';
-import type { Verdict } from '../../model/index.ts';
-import { type Change, RUN_FILES, type RunRecord } from '../../model/index.ts';
-import { openRunSeries } from '../../programs/index.ts';
+import type { StageInput } from '../../context/options.ts';
+import { tidyAway } from '../../files/housekeeping.ts';
+import { ruleFilesOfRun } from '../../inputs/manifest/systems.ts';
+import { type RuleSource, readRuleFile, rulesYaml } from '../../inputs/rules/file.ts';
+import { HomeRules } from '../../inputs/rules/home_rules.ts';
+import { readRuleSources } from '../../inputs/rules/rule_set.ts';
+import { SERIES_FILE } from '../../inputs/rules/series_rules.ts';
+import { type Change, RUN_FILES, type RunRecord } from '../../model/record.ts';
+import type { Verdict } from '../../model/verdict.ts';
+import { openRunSeries } from '../../programs/prometheus/stored.ts';
 import { judgeRun } from '../../verdict/index.ts';
-import type { StageInput } from '../options.ts';
 import { changesOfFiles, findChanges, readOwnRules } from './changes.ts';
 import { rewriterOf } from './run_rules.ts';
 import { targetChanges } from './team_start.ts';

@@ -1,9 +1,10 @@
 /** Reads the current state of an alert from the Prometheus of a run in progress. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { RUN_FILES } from '../../model/index.ts';
-import { listeningUrl, PromApi } from '../../programs/index.ts';
-import { type RunDirectories, type RunDirectory, readRecord } from '../directory.ts';
+import { type RunDirectories, type RunDirectory, readRecord } from '../../context/directory.ts';
+import { RUN_FILES } from '../../model/record.ts';
+import { PromApi } from '../../programs/prometheus/api.ts';
+import { listeningUrl } from '../../programs/prometheus/server.ts';
 
 /** The timeout is short, because a user is waiting for the output. */
 const ANSWER_TIMEOUT_MS = 2000;

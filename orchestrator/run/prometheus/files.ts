@@ -6,9 +6,11 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { type Document, parseDocument } from 'yaml';
-import { readText, replaceFile } from '../../files/index.ts';
-import { type RuleSource, readRuleFile, withHeartbeats } from '../../inputs/index.ts';
-import { RUN_FILES } from '../../model/index.ts';
+import { readText } from '../../files/read_text.ts';
+import { replaceFile } from '../../files/replace_file.ts';
+import { type RuleSource, readRuleFile } from '../../inputs/rules/file.ts';
+import { withHeartbeats } from '../../inputs/rules/heartbeat.ts';
+import { RUN_FILES } from '../../model/record.ts';
 import { ruleOfRun } from './run_rules.ts';
 import { relabelNodes, restoreNodeLabel } from './taken_names.ts';
 

@@ -1,9 +1,10 @@
 /** Finds alerts that read a label of the nodes which the run's Prometheus has replaced with a target label. */
 import { groupBy } from '../../../basics/group_by.ts';
 import { listText } from '../../../basics/list_text.ts';
-import type { Rule } from '../../inputs/index.ts';
-import { compileMatcher, type LabelMatcher, labelMatchers, type Selector, selectorsOf } from '../../inputs/index.ts';
-import type { Change } from '../../model/index.ts';
+import { type LabelMatcher, labelMatchers, type Selector, selectorsOf } from '../../inputs/rules/expression.ts';
+import { compileMatcher } from '../../inputs/rules/matching.ts';
+import type { Rule } from '../../inputs/rules/rule_set.ts';
+import type { Change } from '../../model/record.ts';
 import { groupingLabels } from './label_use.ts';
 import { nodeNumberEdits } from './run_rules.ts';
 

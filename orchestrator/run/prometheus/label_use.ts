@@ -1,6 +1,6 @@
 /** Finds the labels that a PromQL expression names outside its selectors. */
 import type { SyntaxNode } from '@lezer/common';
-import { calledFunction, children, type Expression, operands, textOf } from '../../inputs/index.ts';
+import { calledFunction, children, type Expression, operands, textOf } from '../../inputs/rules/expression.ts';
 
 /** Functions whose string arguments are label names, apart from a pattern, a replacement or a separator. */
 const LABEL_FUNCTIONS = new Set(['label_replace', 'label_join', 'sort_by_label', 'sort_by_label_desc']);

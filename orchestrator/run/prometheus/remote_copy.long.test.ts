@@ -8,13 +8,13 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { parseDocument } from 'yaml';
 import { until } from '../../../basics/until.ts';
 import { obtain } from '../../../tools/obtain.ts';
+import type { RunEvent } from '../../context/events.ts';
+import type { Journal } from '../../context/journal.ts';
 import type { RemoteWriteRecord } from '../../model/record.ts';
 import { parseEndpoint } from '../../programs/prometheus/endpoint.ts';
 import { exponentialHistogram } from '../../programs/prometheus/histogram.ts';
 import { encodeWriteRequest, type WrittenSeries } from '../../programs/prometheus/remote_write.ts';
 import { judgeConfiguration, type Prometheus, startPrometheus } from '../../programs/prometheus/server.ts';
-import type { RunEvent } from '../events.ts';
-import type { Journal } from '../journal.ts';
 import { drainCopy, endCopy } from './copy_end.ts';
 import { missingSamples, RemoteCopy } from './remote_copy.ts';
 

@@ -9,10 +9,13 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Document } from 'yaml';
 import { withTimeLimit } from '../../../basics/time_limit.ts';
-import { tidyAway } from '../../files/index.ts';
-import { type RemoteWriteRecord, RUN_FILES } from '../../model/index.ts';
-import type { Endpoint, PromApi, WrittenSeries } from '../../programs/index.ts';
-import { samplesOf, sendSeries, sumOf } from '../../programs/index.ts';
+import { tidyAway } from '../../files/housekeeping.ts';
+import { type RemoteWriteRecord, RUN_FILES } from '../../model/record.ts';
+import type { PromApi } from '../../programs/prometheus/api.ts';
+import type { Endpoint } from '../../programs/prometheus/endpoint.ts';
+import type { WrittenSeries } from '../../programs/prometheus/remote_write.ts';
+import { sendSeries } from '../../programs/prometheus/send.ts';
+import { samplesOf, sumOf } from '../../programs/prometheus/text_format.ts';
 
 /**
  * The batch size. If a run ends before the queue has drained, it is unknown whether the last batch of each shard

@@ -4,7 +4,6 @@
  * a run. With a team's `prometheus.yml` there is no label `node`.
  */
 import type { SyntaxNode } from '@lezer/common';
-import type { FileRule } from '../../inputs/index.ts';
 import {
   children,
   type Edit,
@@ -13,13 +12,16 @@ import {
   isAbsent,
   type LabelMatcher,
   labelMatchers,
-  meets,
   operands,
   readExpression,
   selectorsOf,
   textOf,
-} from '../../inputs/index.ts';
-import { isOwnRule, nodeMatchers, type RunRecord } from '../../model/index.ts';
+} from '../../inputs/rules/expression.ts';
+import type { FileRule } from '../../inputs/rules/file.ts';
+import { meets } from '../../inputs/rules/matching.ts';
+import { isOwnRule } from '../../model/other_alerts.ts';
+import type { RunRecord } from '../../model/record.ts';
+import { nodeMatchers } from '../../model/scrape_targets.ts';
 import { droppedLabels, groupingLabels } from './label_use.ts';
 
 /** The parts of a rule that determine its meaning. */

@@ -3,21 +3,16 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Document } from 'yaml';
 import type { NodePlace, SystemManifest, SystemMetrics } from '../../../api/system.ts';
-import {
-  baseUrl,
-  type FaultRecord,
-  GamedayError,
-  instanceOf,
-  parsePrometheusDuration,
-  pathLabels,
-  SCRAPE_MS,
-  type ScrapeTimes,
-  scrapedMembers,
-  scrapeTimes,
-  union,
-} from '../../model/index.ts';
-import type { PromApi, ScrapeTarget } from '../../programs/index.ts';
-import type { Cluster } from '../cluster/types.ts';
+import type { Cluster } from '../../members/types.ts';
+import { parsePrometheusDuration } from '../../model/duration.ts';
+import { GamedayError } from '../../model/error.ts';
+import { scrapedMembers } from '../../model/membership.ts';
+import { baseUrl, instanceOf } from '../../model/node_address.ts';
+import type { FaultRecord } from '../../model/record.ts';
+import { pathLabels } from '../../model/scrape_targets.ts';
+import { SCRAPE_MS, type ScrapeTimes, scrapeTimes } from '../../model/scrape_times.ts';
+import { union } from '../../model/spans.ts';
+import type { PromApi, ScrapeTarget } from '../../programs/prometheus/api.ts';
 import type { TargetGroup } from './files.ts';
 
 export const SCRAPED_TIMEOUT_MS = 12_000;

@@ -6,8 +6,8 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Document } from 'yaml';
 import type { SystemManifest } from '../../../api/system.ts';
-import { tidyAway } from '../../files/index.ts';
-import { urlOf } from '../../model/index.ts';
+import { tidyAway } from '../../files/housekeeping.ts';
+import { urlOf } from '../../model/node_address.ts';
 
 const FOLDER = '.node-credentials';
 

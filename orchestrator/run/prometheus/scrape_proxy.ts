@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import { MODULE_ENDING } from '../../../basics/installation.ts';
-import { hostPortOfUrl } from '../../model/index.ts';
+import { hostPortOfUrl } from '../../model/routes.ts';
 import type { Routes } from './scrape_proxy_thread.ts';
 
 const THREAD = new URL(`./scrape_proxy_thread${MODULE_ENDING}`, import.meta.url);

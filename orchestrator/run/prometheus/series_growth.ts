@@ -1,5 +1,5 @@
 /** Finds a metric with unbounded cardinality, such as one series for each key. It slows scrapes down until they fail. */
-import type { PromApi } from '../../programs/index.ts';
+import type { PromApi } from '../../programs/prometheus/api.ts';
 import { targetName } from './scrape.ts';
 
 /** The most series that a node may gain during the load. New routes and statuses account for far fewer. */

@@ -3,7 +3,7 @@
  * such a name is stored as `exported_…`, as Prometheus does with labels. Otherwise an application's own `up` could hide
  * that its node is dead.
  */
-import type { PromApi } from '../../programs/index.ts';
+import type { PromApi } from '../../programs/prometheus/api.ts';
 
 /** Regular expressions that match whole names. `gameday_node_…` is exempt: nodes export it about themselves. */
 const TAKEN = [

@@ -2,21 +2,15 @@
  * Turns a job of the team's `prometheus.yml` into a job of the run's Prometheus. The job keeps its settings and its
  * relabelling. It gets its targets from a file, a shorter interval, and the run's proxy.
  */
-import {
-  type Fields,
-  type FileRule,
-  isFields,
-  labelMatchers,
-  mappings,
-  type PrometheusContainer,
-  readExpression,
-  scrapeSettings,
-  selectorsOf,
-  type TeamTarget,
-  timesAtHome,
-  withFiles,
-} from '../../inputs/index.ts';
-import { anyOf, type ScrapeTimes } from '../../model/index.ts';
+
+import type { PrometheusContainer } from '../../inputs/compose/scrape_container.ts';
+import { timesAtHome } from '../../inputs/compose/scrape_file.ts';
+import { scrapeSettings, type TeamTarget, withFiles } from '../../inputs/compose/scrape_jobs.ts';
+import { type Fields, isFields, mappings } from '../../inputs/compose/yaml_file.ts';
+import { labelMatchers, readExpression, selectorsOf } from '../../inputs/rules/expression.ts';
+import type { FileRule } from '../../inputs/rules/file.ts';
+import { anyOf } from '../../model/jobs.ts';
+import type { ScrapeTimes } from '../../model/scrape_times.ts';
 import { relabelTaken } from './taken_names.ts';
 
 export interface JobContext {

@@ -7,31 +7,19 @@ import { join } from 'node:path';
 import { type Document, stringify } from 'yaml';
 import type { SystemMetrics } from '../../../api/system.ts';
 import { groupBy } from '../../../basics/group_by.ts';
-import { replaceFile } from '../../files/index.ts';
-import {
-  type Fields,
-  type FileRule,
-  Hosts,
-  instanceName,
-  isFields,
-  type Layout,
-  planScrapes,
-  type Replica,
-  type ReplicaPort,
-  type Scrape,
-  type ScrapePlan,
-  type TeamTarget,
-  timesAtHome,
-} from '../../inputs/index.ts';
-import {
-  type NodeRecord,
-  parsePrometheusDuration,
-  pathLabels,
-  REDISCOVERY_MS,
-  type RunRecord,
-  type Span,
-  scrapeTimes,
-} from '../../model/index.ts';
+import { replaceFile } from '../../files/replace_file.ts';
+import { Hosts, type Replica, type ReplicaPort } from '../../inputs/compose/hosts.ts';
+import type { Layout } from '../../inputs/compose/layout.ts';
+import { timesAtHome } from '../../inputs/compose/scrape_file.ts';
+import type { TeamTarget } from '../../inputs/compose/scrape_jobs.ts';
+import { instanceName, planScrapes, type Scrape, type ScrapePlan } from '../../inputs/compose/scrape_plan.ts';
+import { type Fields, isFields } from '../../inputs/compose/yaml_file.ts';
+import type { FileRule } from '../../inputs/rules/file.ts';
+import { parsePrometheusDuration } from '../../model/duration.ts';
+import type { NodeRecord, RunRecord } from '../../model/record.ts';
+import { pathLabels } from '../../model/scrape_targets.ts';
+import { REDISCOVERY_MS, scrapeTimes } from '../../model/scrape_times.ts';
+import type { Span } from '../../model/verdict.ts';
 import type { TargetGroup } from './files.ts';
 import { proxiedAddress, type ScrapeProxy, startScrapeProxy } from './scrape_proxy.ts';
 import { relabelTaken } from './taken_names.ts';

@@ -3,8 +3,11 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { groupBy } from '../../../basics/group_by.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { messageOf } from '../../../basics/message_of.ts';
-import { type Change, GamedayError, nodeMatchers, type RunRecord, type ScrapeTimes } from '../../model/index.ts';
-import type { PromApi, ScrapeTarget } from '../../programs/index.ts';
+import { GamedayError } from '../../model/error.ts';
+import type { Change, RunRecord } from '../../model/record.ts';
+import { nodeMatchers } from '../../model/scrape_targets.ts';
+import type { ScrapeTimes } from '../../model/scrape_times.ts';
+import type { PromApi, ScrapeTarget } from '../../programs/prometheus/api.ts';
 import { DEFINITE_SCRAPES, explainFailure, hasInvalidResponse, SCRAPED_TIMEOUT_MS } from './scrape.ts';
 import type { Listed, TeamScrapes } from './team_scrapes.ts';
 

@@ -1,8 +1,13 @@
 /** The parts of a killed run that another orchestrator takes over. */
 
-import type { RunRecord, Segment } from '../../model/index.ts';
-import type { K6, NodeProcess, Prometheus, RegisteredProcess, ToxiproxyApi } from '../../programs/index.ts';
-import type { Cluster, ClusterOptions } from '../cluster/types.ts';
+import type { Cluster, ClusterOptions } from '../../members/types.ts';
+import type { RunRecord } from '../../model/record.ts';
+import type { Segment } from '../../model/segment.ts';
+import type { K6 } from '../../programs/k6/k6.ts';
+import type { NodeProcess } from '../../programs/process/adopted.ts';
+import type { RegisteredProcess } from '../../programs/process/registry.ts';
+import type { Prometheus } from '../../programs/prometheus/server.ts';
+import type { ToxiproxyApi } from '../../programs/toxiproxy.ts';
 import type { ResumeState } from './state.ts';
 
 export interface KilledRun {

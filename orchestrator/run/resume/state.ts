@@ -5,9 +5,11 @@
 import { renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterPlan } from '../../../api/system.ts';
-import { jsonOrUndefined, tidyAway } from '../../files/index.ts';
-import type { Scenario, Segment } from '../../model/index.ts';
-import { isInNamespaces } from '../../programs/index.ts';
+import { tidyAway } from '../../files/housekeeping.ts';
+import { jsonOrUndefined } from '../../files/or_undefined.ts';
+import type { Scenario } from '../../model/scenario.ts';
+import type { Segment } from '../../model/segment.ts';
+import { isInNamespaces } from '../../programs/namespaces/own.ts';
 
 const FILE = 'resume.json';
 

@@ -1,7 +1,7 @@
 import { messageOf } from '../../../basics/message_of.ts';
 import type { ObtainOptions } from '../../../tools/obtain.ts';
-import { errorRecord, errorText, GamedayError } from '../../model/index.ts';
-import { obtainCallWatcher } from '../../programs/index.ts';
+import { errorRecord, errorText, GamedayError } from '../../model/error.ts';
+import { obtainCallWatcher } from '../../programs/call_watcher/availability.ts';
 import type { Backend } from '../backend.ts';
 
 /**

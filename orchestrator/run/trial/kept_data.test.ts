@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { temporaryFolder } from '../../../basics/testing/folders.ts';
-import type { ClusterNode } from '../cluster/types.ts';
+import type { ClusterNode } from '../../members/types.ts';
 import { keepData } from './kept_data.ts';
 
 const parent = temporaryFolder();

@@ -1,9 +1,9 @@
 /** Keeps the nodes' data of a trial that has found something. */
 import { lstatSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { orUndefined } from '../../files/index.ts';
-import type { KeptData } from '../../model/index.ts';
-import type { ClusterNode } from '../cluster/types.ts';
+import { orUndefined } from '../../files/or_undefined.ts';
+import type { ClusterNode } from '../../members/types.ts';
+import type { KeptData } from '../../model/trial.ts';
 
 /** The most that is kept of all nodes of one trial. */
 export const KEPT_BYTES_MAX = 2 ** 30;

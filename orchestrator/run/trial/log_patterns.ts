@@ -1,9 +1,12 @@
 /** Sorts what the nodes of a trial have logged into patterns, for which later trials can wait with `when.log`. */
 import { join } from 'node:path';
 import { groupBy } from '../../../basics/group_by.ts';
-import { readLogMarks } from '../../files/index.ts';
-import { gistOf, LogPatterns, listLogs, patternRegex, readLogLines } from '../../inputs/index.ts';
-import type { LogPattern } from '../../model/index.ts';
+import { readLogMarks } from '../../files/log_marks.ts';
+import { readLogLines } from '../../inputs/logs/lines.ts';
+import { gistOf, patternRegex } from '../../inputs/logs/pattern_regex.ts';
+import { LogPatterns } from '../../inputs/logs/patterns.ts';
+import { listLogs } from '../../inputs/logs/sources.ts';
+import type { LogPattern } from '../../model/trial.ts';
 
 /** These bound the time that a talkative system costs, and the size of the result. */
 const LINES_PER_LOG_MAX = 20_000;

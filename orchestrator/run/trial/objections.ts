@@ -1,8 +1,12 @@
 /** Lists what went wrong in a run: the findings of the checkers, and then the members that broke down. */
 import type { TransactionsResult } from '../../../checkers/index.ts';
-import { CHECKERS, recordedResult } from '../../inputs/index.ts';
-import type { Breakdown, FaultKind, FaultRecord, Objection, OwnCheckersResult, RunRecord } from '../../model/index.ts';
-import { CRASH, errorPattern } from '../../model/index.ts';
+import { CHECKERS, recordedResult } from '../../inputs/checkers/list.ts';
+import { type Breakdown, CRASH } from '../../model/breakdowns.ts';
+import { errorPattern } from '../../model/bridge.ts';
+import type { OwnCheckersResult } from '../../model/checkers.ts';
+import type { FaultKind } from '../../model/fault_kinds.ts';
+import type { FaultRecord, RunRecord } from '../../model/record.ts';
+import type { Objection } from '../../model/trial.ts';
 
 /** A fault is a suspect if it was in force this shortly before what went wrong. */
 const BEFORE_MS = 2000;

@@ -1,9 +1,12 @@
 /** What a trial has seen of the system, apart from its checkers. A search draws its next trials from that. */
-import type { FaultRecord, RoleChange, RunRecord, TrialInjection, TrialResult } from '../../model/index.ts';
-import { FAULTS, injectionName, struckMembers, tookEffect } from '../../model/index.ts';
-import type { ClusterNode } from '../cluster/types.ts';
-import type { Observations } from '../faults/events/cluster_watch.ts';
-import { DOWN } from '../faults/events/member_view.ts';
+
+import type { Observations } from '../../faults/events/cluster_watch.ts';
+import { DOWN } from '../../faults/events/member_view.ts';
+import type { ClusterNode } from '../../members/types.ts';
+import { FAULTS } from '../../model/fault_kinds.ts';
+import { type FaultRecord, injectionName, type RunRecord, struckMembers } from '../../model/record.ts';
+import { tookEffect } from '../../model/safety.ts';
+import type { RoleChange, TrialInjection, TrialResult } from '../../model/trial.ts';
 import { readLogPatterns } from './log_patterns.ts';
 
 export type Observed = Pick<TrialResult, 'injections' | 'loadSeconds' | 'timings' | 'logPatterns' | 'roleChanges'>;

@@ -1,15 +1,10 @@
 /** Derives the result of a trial from its record. */
 import { groupBy } from '../../../basics/group_by.ts';
-import { CHECKERS, recordedResult } from '../../inputs/index.ts';
-import type { TrialResult } from '../../model/index.ts';
-import {
-  errorText,
-  hasFailedToHeal,
-  injectionName,
-  lastingDamage,
-  type RunRecord,
-  tookEffect,
-} from '../../model/index.ts';
+import { CHECKERS, recordedResult } from '../../inputs/checkers/list.ts';
+import { errorText } from '../../model/error.ts';
+import { injectionName, type RunRecord } from '../../model/record.ts';
+import { hasFailedToHeal, lastingDamage, tookEffect } from '../../model/safety.ts';
+import type { TrialResult } from '../../model/trial.ts';
 import { objectionsIn } from './objections.ts';
 
 type Recorded = Pick<

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import type { RunRecord } from '../../model/index.ts';
+import type { RunRecord } from '../../model/record.ts';
 import { trialResult } from './result.ts';
 import { perform } from './trial.ts';
 

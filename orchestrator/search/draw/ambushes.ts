@@ -1,6 +1,6 @@
 /** Chooses the calls and the lines of the log for which faults wait. */
 import { groupBy } from '../../../basics/group_by.ts';
-import type { FaultKind } from '../../model/index.ts';
+import type { FaultKind } from '../../model/fault_kinds.ts';
 import type { Fault } from '../design.ts';
 import type { CallPlace, Observations } from './observations.ts';
 import { evenly, oneIn, type Sampler } from './sampler.ts';

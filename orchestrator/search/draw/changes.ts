@@ -1,6 +1,6 @@
 /** The upgrades and the changes of members in one trial. Each depends on those before it. */
 import type { SearchUpgrade } from '../../../api/system.ts';
-import type { FaultKind } from '../../model/index.ts';
+import type { FaultKind } from '../../model/fault_kinds.ts';
 import type { Fault } from '../design.ts';
 import { evenly, oneIn, type Sampler } from './sampler.ts';
 

@@ -1,5 +1,5 @@
 /** The last faults of a trial. No chain begins after them that could repair what they have left. */
-import type { FaultKind } from '../../model/index.ts';
+import type { FaultKind } from '../../model/fault_kinds.ts';
 import { type Fault, type Load, TAIL_MS, wholeSeconds } from '../design.ts';
 import { catchUpPoints } from './ambushes.ts';
 import { CUTS, drawCrash, hasChange } from './moves.ts';

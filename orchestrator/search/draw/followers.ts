@@ -1,5 +1,6 @@
 /** Draws a fault that follows another: while that lasts, at its end, while the node returns, or on an event. */
-import { FAULTS, whyNotDuring } from '../../model/index.ts';
+import { FAULTS } from '../../model/fault_kinds.ts';
+import { whyNotDuring } from '../../model/overlap.ts';
 import { type Fault, wholeSeconds } from '../design.ts';
 import { FREQUENT_MS, nextPoint } from './ambushes.ts';
 import { CRASHES, keepsNode, type Move } from './moves.ts';

@@ -1,5 +1,7 @@
 /** Chooses the kinds of fault of a trial, and the move of each fault. A move is a kind, at a time or at a call. */
-import { changesMembers, type FaultKind } from '../../model/index.ts';
+
+import type { FaultKind } from '../../model/fault_kinds.ts';
+import { changesMembers } from '../../model/membership.ts';
 import type { FaultChoice } from '../space.ts';
 import { oneIn, type Sampler } from './sampler.ts';
 

@@ -1,6 +1,8 @@
 /** What the trials so far have shown about a system: its times, the calls that it makes, and the lines that it logs. */
 import { lowerMedian } from '../../../basics/median.ts';
-import { type CallCount, FAULTS, type TrialResult } from '../../model/index.ts';
+import type { CallCount } from '../../model/crash_points.ts';
+import { FAULTS } from '../../model/fault_kinds.ts';
+import type { TrialResult } from '../../model/trial.ts';
 import type { Design } from '../design.ts';
 
 /** The times of a system, beside which the faults are short or long. */

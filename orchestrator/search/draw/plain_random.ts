@@ -1,6 +1,6 @@
 /** The faults of `--strategy random`: kills and partitions of any node, at random times. The benchmark compares with it. */
 import type { Prng } from '../../../basics/prng.ts';
-import type { FaultKind } from '../../model/index.ts';
+import type { FaultKind } from '../../model/fault_kinds.ts';
 import { type Fault, TAIL_MS } from '../design.ts';
 import type { FaultChoice } from '../space.ts';
 import { between } from './settings.ts';

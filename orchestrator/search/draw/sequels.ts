@@ -2,7 +2,8 @@
  * The second fault of a chain, where the first one calls for it. Most damage lies on a disk and shows only at the next start,
  * and a system soon writes over it. So the crash has to come at once.
  */
-import { changesMembers, whyNotDuring } from '../../model/index.ts';
+import { changesMembers } from '../../model/membership.ts';
+import { whyNotDuring } from '../../model/overlap.ts';
 import { BAD_DISKS, CUTS, drawCrash, keepsNode, timedMove } from './moves.ts';
 import { oneIn } from './sampler.ts';
 import { between } from './settings.ts';

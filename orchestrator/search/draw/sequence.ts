@@ -2,7 +2,7 @@
  * Draws the faults of a trial in chains. The chains take turns: each begins when the cluster has recovered from the last, and
  * its faults overlap or come before the recovery.
  */
-import type { FaultKind } from '../../model/index.ts';
+import type { FaultKind } from '../../model/fault_kinds.ts';
 import { TAIL_MS } from '../design.ts';
 import { FREQUENT_MS, nextPoint } from './ambushes.ts';
 import { addAsides } from './asides.ts';

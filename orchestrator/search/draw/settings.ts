@@ -1,6 +1,6 @@
 /** Draws the parameters of a fault, and its length. */
 import type { Prng } from '../../../basics/prng.ts';
-import { FAULTS, type FaultKind } from '../../model/index.ts';
+import { FAULTS, type FaultKind } from '../../model/fault_kinds.ts';
 import type { Fault } from '../design.ts';
 import type { FaultChoice } from '../space.ts';
 import type { Times } from './observations.ts';

@@ -1,5 +1,5 @@
 /** The targets that a fault can have, and what each takes from the cluster. */
-import { FAULTS, type FaultKind } from '../../model/index.ts';
+import { FAULTS, type FaultKind } from '../../model/fault_kinds.ts';
 import type { Fault } from '../design.ts';
 import type { Choices, FaultChoice } from '../space.ts';
 

@@ -1,6 +1,6 @@
 /** The faults of a trial as far as they are drawn, and the forecast that follows from them. */
 import type { Prng } from '../../../basics/prng.ts';
-import { FAULTS } from '../../model/index.ts';
+import { FAULTS } from '../../model/fault_kinds.ts';
 import { type Fault, type Load, TAIL_MS } from '../design.ts';
 import type { Choices } from '../space.ts';
 import type { Ambush } from './ambushes.ts';

@@ -6,7 +6,7 @@ import { afterEach, beforeEach, expect } from '@jest/globals';
 import { testOnLinux, testWith } from '../../../basics/testing/needs.ts';
 import { until } from '../../../basics/until.ts';
 import { trialHome } from '../../commands/search/testing/trial_home.ts';
-import { orUndefined } from '../../files/index.ts';
+import { orUndefined } from '../../files/or_undefined.ts';
 import { Playground } from '../../testing/cli.ts';
 import type { SearchResult } from '../search.ts';
 

@@ -1,6 +1,7 @@
 /** The messages between a search and its worker processes. */
-import type { ErrorRecord, TrialResult } from '../../model/index.ts';
-import type { ReadingAnswer, ReadingRequest } from '../../programs/index.ts';
+import type { ErrorRecord } from '../../model/error.ts';
+import type { TrialResult } from '../../model/trial.ts';
+import type { ReadingAnswer, ReadingRequest } from '../../programs/k6/reading.ts';
 import type { Refusal, TrialWishes } from '../context.ts';
 import type { Design } from '../design.ts';
 

@@ -1,8 +1,9 @@
 /** A worker of `search --jobs`: the same command, started again, which runs the trials that it is sent. */
 import { once } from 'node:events';
 import { mask } from '../../../basics/secrets/mask.ts';
-import { EXIT, type ExitCode, errorRecord } from '../../model/index.ts';
-import { JOB_VARIABLE } from '../../programs/index.ts';
+import { errorRecord } from '../../model/error.ts';
+import { EXIT, type ExitCode } from '../../model/exit_code.ts';
+import { JOB_VARIABLE } from '../../programs/process/ports.ts';
 import { SearchFolder } from '../folder.ts';
 import { LiveTrialRunner, type SearchHost } from '../trial_runner.ts';
 import { FOLDER_VARIABLE, type ToPool, type ToWorker } from './messages.ts';

@@ -1,4 +1,4 @@
-import type { TrialResult } from '../../model/index.ts';
+import type { TrialResult } from '../../model/trial.ts';
 
 /** What a healthy trial shows of a store that syncs its log often, and takes a snapshot now and then. */
 export const HEALTHY: TrialResult = {

@@ -2,19 +2,14 @@
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { scrapeTimes } from '../../model/index.ts';
-import {
-  dashboardLink,
-  isReady,
-  readRoutes,
-  rehearsalOf,
-  reservePorts,
-  type ServerPlace,
-  startGrafana,
-  startServer,
-} from '../../programs/index.ts';
+import type { Tools } from '../../context/options.ts';
+import { scrapeTimes } from '../../model/scrape_times.ts';
+import { readRoutes, rehearsalOf } from '../../programs/alertmanager/routes.ts';
+import { dashboardLink } from '../../programs/grafana/server.ts';
+import { startGrafana } from '../../programs/grafana/start.ts';
+import { reservePorts } from '../../programs/process/ports.ts';
+import { isReady, type ServerPlace, startServer } from '../../programs/process/server.ts';
 import { standingPage } from '../../report/index.ts';
-import type { Tools } from '../../run/index.ts';
 import type { Observation, StandingObserver } from '../clusters.ts';
 import { ADDRESSES, type Addresses, observerPrograms } from './programs.ts';
 import { type WatchedCluster, writeStandingFiles } from './prometheus_files.ts';

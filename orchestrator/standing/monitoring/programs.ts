@@ -1,8 +1,8 @@
 /** The monitoring programs that `up --observe` starts next to the nodes. */
 import { join } from 'node:path';
 import type { ToolName } from '../../../tools/obtain.ts';
-import type { ServerProgram } from '../../programs/index.ts';
-import { NO_OTHER_ORIGINS } from '../../programs/index.ts';
+import type { ServerProgram } from '../../programs/process/server.ts';
+import { NO_OTHER_ORIGINS } from '../../programs/prometheus/server.ts';
 
 export const ADDRESSES = [
   'prometheus',

@@ -2,18 +2,12 @@
 
 import { join } from 'node:path';
 import type { SystemManifest } from '../../../api/system.ts';
-import { readText } from '../../files/index.ts';
-import {
-  LINKS,
-  type LinkBases,
-  nodeRules,
-  type RuleSource,
-  readRuleFile,
-  rulesYaml,
-  seriesRules,
-  withLinkBases,
-} from '../../inputs/index.ts';
-import { membersOf } from '../../model/index.ts';
+import { readText } from '../../files/read_text.ts';
+import { type RuleSource, readRuleFile, rulesYaml } from '../../inputs/rules/file.ts';
+import { LINKS, type LinkBases, withLinkBases } from '../../inputs/rules/link_bases.ts';
+import { nodeRules } from '../../inputs/rules/node_rules.ts';
+import { seriesRules } from '../../inputs/rules/series_rules.ts';
+import { membersOf } from '../../model/groups.ts';
 import { delayRules, memberTarget, type TargetGroup, writePrometheusFiles, writeTargets } from '../../run/index.ts';
 import type { StandingCluster } from '../clusters.ts';
 

@@ -2,8 +2,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import { parseDocument } from 'yaml';
-import { GamedayError, parsePrometheusDuration } from '../../model/index.ts';
-import { PromApi } from '../../programs/index.ts';
+import { parsePrometheusDuration } from '../../model/duration.ts';
+import { GamedayError } from '../../model/error.ts';
+import { PromApi } from '../../programs/prometheus/api.ts';
 
 export interface Scraped {
   readonly configFile: string;

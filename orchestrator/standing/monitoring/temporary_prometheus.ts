@@ -1,7 +1,7 @@
 /** A Prometheus that watches a standing cluster for as long as one command does. */
 import { basename, join } from 'node:path';
-import { tidyAway } from '../../files/index.ts';
-import { type Prometheus, startPrometheus } from '../../programs/index.ts';
+import { tidyAway } from '../../files/housekeeping.ts';
+import { type Prometheus, startPrometheus } from '../../programs/prometheus/server.ts';
 import { runRegistry } from '../../run/index.ts';
 import { type WatchedCluster, writeStandingFiles } from './prometheus_files.ts';
 import { startWithRulesLast } from './prometheus_start.ts';

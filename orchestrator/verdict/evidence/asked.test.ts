@@ -1,5 +1,7 @@
 import { expect, test } from '@jest/globals';
-import type { AskedNode, FaultPlan, RunRecord } from '../../model/index.ts';
+import type { AskedNode } from '../../model/asked.ts';
+import type { RunRecord } from '../../model/record.ts';
+import type { FaultPlan } from '../../model/scenario.ts';
 import { askedFindings } from './asked.ts';
 
 const NONE = { answered: 0, failed: 0, unanswered: 0, unsent: 0 };

@@ -3,8 +3,11 @@
  * it, so a run without such reads says nothing about them.
  */
 import { counted } from '../../../basics/counted.ts';
-import type { AskedNode, FaultPlan, Finding, RunRecord } from '../../model/index.ts';
-import { askedClauses, formatDuration, injectionName } from '../../model/index.ts';
+import { type AskedNode, askedClauses } from '../../model/asked.ts';
+import { formatDuration } from '../../model/duration.ts';
+import type { Finding } from '../../model/evidence.ts';
+import { injectionName, type RunRecord } from '../../model/record.ts';
+import type { FaultPlan } from '../../model/scenario.ts';
 import { missing, shown } from './inputs.ts';
 
 /** Reads have to cover this share of the time in which the claim needs them. */

@@ -3,8 +3,10 @@
  * inconclusive.
  */
 import { listText } from '../../../basics/list_text.ts';
-import type { CriterionResult, Finding } from '../../model/index.ts';
-import { ADDRESS_TAG, injectionName, PLACEHOLDERS } from '../../model/index.ts';
+import { type Finding, PLACEHOLDERS } from '../../model/evidence.ts';
+import { injectionName } from '../../model/record.ts';
+import { ADDRESS_TAG } from '../../model/traffic.ts';
+import type { CriterionResult } from '../../model/verdict.ts';
 import { type EvidenceInput, isLeftOpen, missing, shown } from './inputs.ts';
 
 export function changeFindings({ record, results, load }: EvidenceInput): Finding[] {

@@ -1,7 +1,9 @@
 /** The evidence about the clients: they were served again after a fault, and with `judge: recovery` they noticed it. */
 
-import type { FaultRecord, Finding } from '../../model/index.ts';
-import { formatDuration, injectionName, sawText } from '../../model/index.ts';
+import { sawText } from '../../model/clients.ts';
+import { formatDuration } from '../../model/duration.ts';
+import type { Finding } from '../../model/evidence.ts';
+import { type FaultRecord, injectionName } from '../../model/record.ts';
 import { starvation } from '../machine.ts';
 import { type EvidenceInput, missing, shown } from './inputs.ts';
 

@@ -1,7 +1,9 @@
 /** Fails a run in which a process or a container has ended although no fault has ended it. */
 
-import type { ExitRecord, Finding, RunRecord } from '../../model/index.ts';
-import { durationLiteral, injectionName, loadedMs } from '../../model/index.ts';
+import type { Finding } from '../../model/evidence.ts';
+import type { ExitRecord } from '../../model/exits.ts';
+import { injectionName, loadedMs, type RunRecord } from '../../model/record.ts';
+import { durationLiteral } from '../../model/units.ts';
 import { shown } from './inputs.ts';
 
 export function exitFindings(record: RunRecord): Finding[] {

@@ -1,9 +1,10 @@
 /** Finds failures outside faults that no objective, alert or threshold judges. */
 import { counted, grouped } from '../../../basics/counted.ts';
 import { groupBy } from '../../../basics/group_by.ts';
-import type { Finding, RunRecord } from '../../model/index.ts';
-import type { LoadCheck, LoadSummary } from '../../programs/index.ts';
-import { operationsOf, totalOf, usesLibrary } from '../../programs/index.ts';
+import type { Finding } from '../../model/evidence.ts';
+import type { RunRecord } from '../../model/record.ts';
+import type { LoadCheck, LoadSummary } from '../../programs/k6/summary.ts';
+import { operationsOf, totalOf, usesLibrary } from '../../programs/k6/totals.ts';
 import { canFail } from '../thresholds.ts';
 import type { Requests } from '../traffic.ts';
 import {

@@ -3,8 +3,11 @@
  * it in the fault's record.
  */
 import { listText } from '../../../basics/list_text.ts';
-import type { FaultPlan, Finding } from '../../model/index.ts';
-import { durationLiteral, type FaultRecord, injectionName, PLACEHOLDERS, processesOf } from '../../model/index.ts';
+import { type Finding, PLACEHOLDERS } from '../../model/evidence.ts';
+import { processesOf } from '../../model/hosting.ts';
+import { type FaultRecord, injectionName } from '../../model/record.ts';
+import type { FaultPlan } from '../../model/scenario.ts';
+import { durationLiteral } from '../../model/units.ts';
 import { askedFindings } from './asked.ts';
 import { comebackFindings } from './clients.ts';
 import { exitFindings } from './exits.ts';

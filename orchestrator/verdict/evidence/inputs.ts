@@ -1,6 +1,11 @@
 /** The input of the evidence checks, and predicates that several of them share. */
-import type { CriterionResult, Finding, RunRecord, SpeedDependence } from '../../model/index.ts';
-import { OTHERS, objectiveMetricName } from '../../model/index.ts';
+
+import type { Finding } from '../../model/evidence.ts';
+import { OTHERS } from '../../model/other_alerts.ts';
+import type { RunRecord } from '../../model/record.ts';
+import { objectiveMetricName } from '../../model/scenario.ts';
+import type { SpeedDependence } from '../../model/speed.ts';
+import type { CriterionResult } from '../../model/verdict.ts';
 import type { MachineSeries } from '../inputs.ts';
 import type { K6Output } from '../k6_output.ts';
 import type { Traffic } from '../traffic.ts';

@@ -1,8 +1,9 @@
 /** Evidence that a service behind a proxy got load. A proxy may answer every request by itself. */
 import { grouped } from '../../../basics/counted.ts';
 import { listText } from '../../../basics/list_text.ts';
-import type { Finding, Intake, RunRecord } from '../../model/index.ts';
-import { routeOf } from '../../model/index.ts';
+import type { Finding } from '../../model/evidence.ts';
+import type { RunRecord } from '../../model/record.ts';
+import { type Intake, routeOf } from '../../model/routes.ts';
 import type { Traffic } from '../traffic.ts';
 import { missing, shown } from './inputs.ts';
 import { sum } from './requests.ts';

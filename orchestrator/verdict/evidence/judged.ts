@@ -4,8 +4,9 @@
  */
 import { counted } from '../../../basics/counted.ts';
 import { listText } from '../../../basics/list_text.ts';
-import type { CriterionResult, Finding } from '../../model/index.ts';
-import { sentenceOf } from '../../model/index.ts';
+import type { Finding } from '../../model/evidence.ts';
+import { sentenceOf } from '../../model/reasons.ts';
+import type { CriterionResult } from '../../model/verdict.ts';
 import { runReasons } from '../facts.ts';
 import { canFail } from '../thresholds.ts';
 import { type EvidenceInput, isLeftOpen, isUndecided, missing, shown, wasJudged } from './inputs.ts';

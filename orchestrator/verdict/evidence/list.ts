@@ -1,5 +1,5 @@
 /** The evidence that a run needs in order to pass. It is the same for every backend, and for `recheck`. */
-import { EVIDENCE_TITLES, type Evidence, type EvidenceKind, type Finding } from '../../model/index.ts';
+import { EVIDENCE_TITLES, type Evidence, type EvidenceKind, type Finding } from '../../model/evidence.ts';
 import { changeFindings } from './changes.ts';
 import { faultFindings } from './faults.ts';
 import { type EvidenceInput, missing } from './inputs.ts';

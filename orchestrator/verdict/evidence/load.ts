@@ -5,9 +5,13 @@
 
 import { counted } from '../../../basics/counted.ts';
 import { listText } from '../../../basics/list_text.ts';
-import type { Finding, LoadPlan, RunRecord } from '../../model/index.ts';
-import { earlyEndText, formatDuration, intersect, lengthOf, wasLoadStopped } from '../../model/index.ts';
-import { operationsOf, totalOf, usesLibrary } from '../../programs/index.ts';
+import { formatDuration } from '../../model/duration.ts';
+import { earlyEndText, wasLoadStopped } from '../../model/early_end.ts';
+import type { Finding } from '../../model/evidence.ts';
+import type { RunRecord } from '../../model/record.ts';
+import type { LoadPlan } from '../../model/scenario.ts';
+import { intersect, lengthOf } from '../../model/spans.ts';
+import { operationsOf, totalOf, usesLibrary } from '../../programs/k6/totals.ts';
 import { EXIT_CODE_THRESHOLDS, faultWindows, hasLoaded } from '../facts.ts';
 import { thresholdsWithoutSamples } from '../thresholds.ts';
 import { clientFindings } from './clients.ts';

@@ -1,13 +1,10 @@
 /** Evidence that the members changed under load, and that the data of each new node were looked at. */
-import type { FaultRecord, Finding, RunRecord } from '../../model/index.ts';
-import {
-  changesMembers,
-  holdersOf,
-  injectionName,
-  knowsHolders,
-  lostNodes,
-  unfinishedChanges,
-} from '../../model/index.ts';
+
+import type { Finding } from '../../model/evidence.ts';
+import { changesMembers, unfinishedChanges } from '../../model/membership.ts';
+import { lostNodes } from '../../model/permanent_faults.ts';
+import { type FaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
+import { holdersOf, knowsHolders } from '../../model/shards.ts';
 import { missing, shown } from './inputs.ts';
 
 export function membershipFindings(record: RunRecord): Finding[] {

@@ -4,17 +4,13 @@
  */
 import { counted, grouped } from '../../../basics/counted.ts';
 import { listText } from '../../../basics/list_text.ts';
-import type { Finding } from '../../model/index.ts';
-import {
-  absoluteObjective,
-  formatDuration,
-  injectionName,
-  LATENCY_OBJECTIVE,
-  type Objective,
-  percent,
-  slowestRecovery,
-} from '../../model/index.ts';
-import { operationsOf, totalOf, usesLibrary } from '../../programs/index.ts';
+import { formatDuration } from '../../model/duration.ts';
+import type { Finding } from '../../model/evidence.ts';
+import { absoluteObjective } from '../../model/fault_objectives.ts';
+import { injectionName } from '../../model/record.ts';
+import { slowestRecovery } from '../../model/recovery.ts';
+import { LATENCY_OBJECTIVE, type Objective, percent } from '../../model/scenario.ts';
+import { operationsOf, totalOf, usesLibrary } from '../../programs/k6/totals.ts';
 import { machineCause } from '../machine.ts';
 import type { Period } from '../traffic.ts';
 import { unattendedCause } from '../unattended.ts';

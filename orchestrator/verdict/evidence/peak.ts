@@ -1,8 +1,10 @@
 /** Evidence that a load with `of_peak` reached the multiple of the measured peak that the scenario asks for. */
 import { counted } from '../../../basics/counted.ts';
-import type { Finding, RunRecord } from '../../model/index.ts';
-import { capacityText, fastestPeak, percent, speedRatio } from '../../model/index.ts';
-import { totalOf } from '../../programs/index.ts';
+import type { Finding } from '../../model/evidence.ts';
+import { capacityText, fastestPeak, speedRatio } from '../../model/peak.ts';
+import type { RunRecord } from '../../model/record.ts';
+import { percent } from '../../model/scenario.ts';
+import { totalOf } from '../../programs/k6/totals.ts';
 import { type Load, missing, shown } from './inputs.ts';
 
 /** The share of the planned operations that k6 must start. */

@@ -2,9 +2,10 @@
 import { counted } from '../../../basics/counted.ts';
 import { groupBy } from '../../../basics/group_by.ts';
 import { listText } from '../../../basics/list_text.ts';
-import type { Finding, RunRecord } from '../../model/index.ts';
-import { nodeFinder } from '../../model/index.ts';
-import { totalOf } from '../../programs/index.ts';
+import type { Finding } from '../../model/evidence.ts';
+import { nodeFinder } from '../../model/node_finder.ts';
+import type { RunRecord } from '../../model/record.ts';
+import { totalOf } from '../../programs/k6/totals.ts';
 import type { Outcome, Protocol, Requests, Traffic } from '../traffic.ts';
 import { type Load, missing, shown } from './inputs.ts';
 

@@ -1,8 +1,9 @@
 /** Evidence that an upgrade has moved each of its targets, and what they run now. */
 import { groupBy } from '../../../basics/group_by.ts';
 import { listText } from '../../../basics/list_text.ts';
-import type { FaultPlan, Finding, RunRecord } from '../../model/index.ts';
-import { injectionName } from '../../model/index.ts';
+import type { Finding } from '../../model/evidence.ts';
+import { injectionName, type RunRecord } from '../../model/record.ts';
+import type { FaultPlan } from '../../model/scenario.ts';
 import { missing, shown } from './inputs.ts';
 
 export function rollFindings({ name, kind, target }: FaultPlan, { faults }: RunRecord): Finding[] {

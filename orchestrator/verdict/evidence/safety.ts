@@ -4,10 +4,12 @@
  */
 import { counted } from '../../../basics/counted.ts';
 import { listText } from '../../../basics/list_text.ts';
-import { CHECKERS, recordedResult } from '../../inputs/index.ts';
-import type { FaultPlan, Finding } from '../../model/index.ts';
-import { hasFailedToHeal, injectionName, lastingDamage, type RunRecord, tookEffect } from '../../model/index.ts';
-import { operationsOf } from '../../programs/index.ts';
+import { CHECKERS, recordedResult } from '../../inputs/checkers/list.ts';
+import type { Finding } from '../../model/evidence.ts';
+import { injectionName, type RunRecord } from '../../model/record.ts';
+import { hasFailedToHeal, lastingDamage, tookEffect } from '../../model/safety.ts';
+import type { FaultPlan } from '../../model/scenario.ts';
+import { operationsOf } from '../../programs/k6/totals.ts';
 import { type EvidenceInput, missing, shown } from './inputs.ts';
 
 /** With fewer acknowledged operations, finding nothing wrong says nothing. */

@@ -1,5 +1,6 @@
 import { expect, test } from '@jest/globals';
-import type { FaultRecord, RunRecord, ShardMap } from '../../model/index.ts';
+import type { FaultRecord, RunRecord } from '../../model/record.ts';
+import type { ShardMap } from '../../model/shards.ts';
 import { shardFindings } from './shards.ts';
 
 const holder = (shard: string, to?: number) => ({

@@ -1,7 +1,8 @@
 /** Evidence that each fault in a system with shards met data of the load. One that struck only other shards tested nothing. */
 import { listText } from '../../../basics/list_text.ts';
-import type { FaultRecord, Finding, RunRecord, ShardMap } from '../../model/index.ts';
-import { knowsHolders, shardsText } from '../../model/index.ts';
+import type { Finding } from '../../model/evidence.ts';
+import type { FaultRecord, RunRecord } from '../../model/record.ts';
+import { knowsHolders, type ShardMap, shardsText } from '../../model/shards.ts';
 import { missing, shown } from './inputs.ts';
 
 /** A call that a fault holds up may fail this long after the heal. */

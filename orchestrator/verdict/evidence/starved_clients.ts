@@ -1,5 +1,7 @@
 /** Decides whether a starved machine explains the operations that k6 counted as failed or dropped. */
-import { type Span, speedDependence } from '../../model/index.ts';
+
+import { speedDependence } from '../../model/speed.ts';
+import type { Span } from '../../model/verdict.ts';
 import { faultWindows } from '../facts.ts';
 import { starvationOf } from '../machine.ts';
 import { isTwin } from '../thresholds.ts';

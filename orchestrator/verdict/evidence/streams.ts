@@ -1,6 +1,6 @@
 /** Checks that the messages of WebSockets and gRPC streams were answered. */
-import type { Finding } from '../../model/index.ts';
-import { totalOf } from '../../programs/index.ts';
+import type { Finding } from '../../model/evidence.ts';
+import { totalOf } from '../../programs/k6/totals.ts';
 import { disturbedShare } from './failures.ts';
 import { type Load, missing, shown } from './inputs.ts';
 

@@ -1,8 +1,12 @@
 /** Turns what the rules of an alert would do in each situation into the result of a criterion, and words it. Pure. */
 
-import { SCRAPES_MIN, type Situation } from '../../inputs/index.ts';
-import type { AlertIfFaultLasted, Criterion, CriterionResult, Interval, Result } from '../../model/index.ts';
-import { formatDuration, lengthOf, SCRAPE_MS, withSpeedDependence } from '../../model/index.ts';
+import { SCRAPES_MIN, type Situation } from '../../inputs/rules/stretch/plan.ts';
+import { formatDuration } from '../../model/duration.ts';
+import type { Criterion } from '../../model/scenario.ts';
+import { SCRAPE_MS } from '../../model/scrape_times.ts';
+import { lengthOf } from '../../model/spans.ts';
+import { withSpeedDependence } from '../../model/speed.ts';
+import type { AlertIfFaultLasted, CriterionResult, Interval, Result } from '../../model/verdict.ts';
 import { describeValue } from '../firing_text.ts';
 import type { RuleFacts, RunFacts } from '../inputs.ts';
 import { machineReason } from '../machine.ts';

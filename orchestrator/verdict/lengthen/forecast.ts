@@ -1,20 +1,16 @@
 /** Prepares the continuations of one alerting rule, and keeps what each situation gave. */
 
 import { listText } from '../../../basics/list_text.ts';
-import {
-  type AlertingRule,
-  dependencies,
-  findTraits,
-  fitsInto,
-  isAbsent,
-  lowIsBad,
-  partsOf,
-  type RuleSet,
-  type Situation,
-  selectorsOf,
-} from '../../inputs/index.ts';
-import type { Interval, RunRecord } from '../../model/index.ts';
-import { formatDuration, intersect, lengthOf } from '../../model/index.ts';
+import { isAbsent, selectorsOf } from '../../inputs/rules/expression.ts';
+import { lowIsBad } from '../../inputs/rules/required_series.ts';
+import { type AlertingRule, dependencies, type RuleSet } from '../../inputs/rules/rule_set.ts';
+import { partsOf } from '../../inputs/rules/stretch/parts.ts';
+import type { Situation } from '../../inputs/rules/stretch/plan.ts';
+import { findTraits, fitsInto } from '../../inputs/rules/stretch/traits.ts';
+import { formatDuration } from '../../model/duration.ts';
+import type { RunRecord } from '../../model/record.ts';
+import { intersect, lengthOf } from '../../model/spans.ts';
+import type { Interval } from '../../model/verdict.ts';
 import type { RuleReaderOptions } from '../rule_reader.ts';
 import { at } from '../sentence.ts';
 import { GROWTH_MS, type Subject, windowOf } from './layout.ts';

@@ -1,16 +1,10 @@
 /** Lays a situation out in time for one rule: its past, what was measured, and how long that has to go on. Pure. */
 
-import {
-  type AlertingRule,
-  dependencies,
-  type RuleSet,
-  recordingLag,
-  ruleSpan,
-  type Situation,
-  selectorsOf,
-  type Traits,
-} from '../../inputs/index.ts';
-import type { Span } from '../../model/index.ts';
+import { selectorsOf } from '../../inputs/rules/expression.ts';
+import { type AlertingRule, dependencies, type RuleSet, recordingLag, ruleSpan } from '../../inputs/rules/rule_set.ts';
+import type { Situation } from '../../inputs/rules/stretch/plan.ts';
+import type { Traits } from '../../inputs/rules/stretch/traits.ts';
+import type { Span } from '../../model/verdict.ts';
 import { type Look, listReadings, type Reading } from './readings.ts';
 import type { Segment, Timeline } from './timeline.ts';
 import type { Ticks, Track, Window } from './tracks.ts';

@@ -5,16 +5,14 @@
 
 import { groupBy } from '../../../basics/group_by.ts';
 import { mapConcurrently } from '../../../basics/map_concurrently.ts';
-import {
-  type AlertingRule,
-  faultSituation,
-  fitsInto,
-  listSituations,
-  type RuleSet,
-  type Schedule,
-} from '../../inputs/index.ts';
-import type { AlertIfFaultLasted, Criterion, CriterionResult, LastingFault, RunRecord } from '../../model/index.ts';
-import { isOwnRule, lengthOf, longest } from '../../model/index.ts';
+import type { AlertingRule, RuleSet } from '../../inputs/rules/rule_set.ts';
+import { faultSituation, listSituations, type Schedule } from '../../inputs/rules/stretch/plan.ts';
+import { fitsInto } from '../../inputs/rules/stretch/traits.ts';
+import { isOwnRule } from '../../model/other_alerts.ts';
+import type { RunRecord } from '../../model/record.ts';
+import type { Criterion } from '../../model/scenario.ts';
+import { lengthOf, longest } from '../../model/spans.ts';
+import type { AlertIfFaultLasted, CriterionResult, LastingFault } from '../../model/verdict.ts';
 import type { AlertLife } from '../alert_state.ts';
 import { distinguishingLabels, judgeAlert, type QueriedRule } from '../evaluate.ts';
 import { losingFault, windowsFor } from '../permanent_faults.ts';

@@ -1,8 +1,10 @@
 /** Reads what a run measured for a rule: the raw series behind it, and which missing ones mean "no errors". */
 
-import { type AlertingRule, dependencies, parseExpression, type RuleSet, selectorsOf } from '../../inputs/index.ts';
-import type { Span } from '../../model/index.ts';
-import { keyOf, type MatrixSeries } from '../../programs/index.ts';
+import { parseExpression, selectorsOf } from '../../inputs/rules/expression.ts';
+import { type AlertingRule, dependencies, type RuleSet } from '../../inputs/rules/rule_set.ts';
+import type { Span } from '../../model/verdict.ts';
+import type { MatrixSeries } from '../../programs/prometheus/api.ts';
+import { keyOf } from '../../programs/prometheus/pieces.ts';
 import { errorSelector, mismatches, selectsErrors } from '../error_series.ts';
 import { judgedExpression } from '../materialise.ts';
 import { type RuleReaderOptions, tolerated } from '../rule_reader.ts';

@@ -1,8 +1,9 @@
 /** Finds what one rule would do if one situation lasted: it tries each reading, and compares the answers. */
 
-import type { Situation } from '../../inputs/index.ts';
-import type { Interval, Span } from '../../model/index.ts';
-import { formatDuration, lengthOf } from '../../model/index.ts';
+import type { Situation } from '../../inputs/rules/stretch/plan.ts';
+import { formatDuration } from '../../model/duration.ts';
+import { lengthOf } from '../../model/spans.ts';
+import type { Interval, Span } from '../../model/verdict.ts';
 import { judgeCriterion, type QueriedRule } from '../evaluate.ts';
 import { tolerated } from '../rule_reader.ts';
 import { WARM_UP_MS } from './growth.ts';

@@ -6,7 +6,7 @@
 
 import { groupBy } from '../../../basics/group_by.ts';
 import { lowerMedian } from '../../../basics/median.ts';
-import { mean } from '../../model/index.ts';
+import { mean } from '../../model/statistics.ts';
 import { familyOf, increments, type Track } from './tracks.ts';
 
 /** The fewest increments before the load that show a habit. */

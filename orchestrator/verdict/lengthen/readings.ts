@@ -5,7 +5,7 @@
 
 import { groupBy } from '../../../basics/group_by.ts';
 import { lowerMedian } from '../../../basics/median.ts';
-import { mean } from '../../model/index.ts';
+import { mean } from '../../model/statistics.ts';
 import { growthIn } from './growth.ts';
 import { commonPeriod, isAbrupt, levelChanges, meanBounds, type Slice, unevenness } from './shapes.ts';
 import { familyOf, increments, type Track, type Window } from './tracks.ts';

@@ -1,8 +1,11 @@
 /** Says what the run itself shows about a rule that is too slow for it. Pure. */
 
-import type { Schedule, Traits } from '../../inputs/index.ts';
-import type { Criterion, CriterionResult, Interval } from '../../model/index.ts';
-import { isExcused, lengthOf, longest, noticeMs } from '../../model/index.ts';
+import type { Schedule } from '../../inputs/rules/stretch/plan.ts';
+import type { Traits } from '../../inputs/rules/stretch/traits.ts';
+import { type Criterion, isExcused } from '../../model/scenario.ts';
+import { noticeMs } from '../../model/scrape_times.ts';
+import { lengthOf, longest } from '../../model/spans.ts';
+import type { CriterionResult, Interval } from '../../model/verdict.ts';
 import type { AlertLife } from '../alert_state.ts';
 import { judgeCriterion } from '../evaluate.ts';
 import type { RuleData, RuleFacts, RunFacts } from '../inputs.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { mean } from '../../model/index.ts';
+import { mean } from '../../model/statistics.ts';
 import { commonPeriod, isAbrupt, lateTrendSlope, levelChanges, meanBounds, trendSlope } from './shapes.ts';
 
 const row = (value: (place: number) => number | boolean, length = 30) =>

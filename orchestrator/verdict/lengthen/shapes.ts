@@ -1,6 +1,6 @@
 /** Finds the shape of a few evenly spaced numbers: a period, a single episode, a trend, the bounds of a mean. Pure. */
 import { lowerMedian } from '../../../basics/median.ts';
-import { mean } from '../../model/index.ts';
+import { mean } from '../../model/statistics.ts';
 
 /** The places from `from` up to, but without, `to`. */
 export interface Slice {

@@ -1,5 +1,6 @@
 import { expect, test } from '@jest/globals';
-import type { MatrixSeries, WrittenSample } from '../../programs/index.ts';
+import type { MatrixSeries } from '../../programs/prometheus/api.ts';
+import type { WrittenSample } from '../../programs/prometheus/remote_write.ts';
 import { continuedSeries } from './timeline.ts';
 import { Ticks, toTracks } from './tracks.ts';
 

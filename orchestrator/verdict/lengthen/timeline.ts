@@ -1,8 +1,10 @@
 /** Writes the samples that the team's Prometheus would scrape if windows of a run followed each other and repeated. Pure. */
 
 import { groupBy } from '../../../basics/group_by.ts';
-import type { HistogramBucket, WrittenSample, WrittenSeries } from '../../programs/index.ts';
-import { exponentialHistogram, keyOf } from '../../programs/index.ts';
+import type { HistogramBucket } from '../../programs/prometheus/api.ts';
+import { exponentialHistogram } from '../../programs/prometheus/histogram.ts';
+import { keyOf } from '../../programs/prometheus/pieces.ts';
+import type { WrittenSample, WrittenSeries } from '../../programs/prometheus/remote_write.ts';
 import type { Reading } from './readings.ts';
 import type { Track, Window } from './tracks.ts';
 

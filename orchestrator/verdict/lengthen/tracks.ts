@@ -1,8 +1,8 @@
 /** Reads the raw series of a run at even ticks, one for each scrape, and tells how each kind of series goes on. */
 
-import type { Grid } from '../../model/index.ts';
-import type { HistogramBucket, MatrixSeries } from '../../programs/index.ts';
-import { keyOf } from '../../programs/index.ts';
+import type { Grid } from '../../model/verdict.ts';
+import type { HistogramBucket, MatrixSeries } from '../../programs/prometheus/api.ts';
+import { keyOf } from '../../programs/prometheus/pieces.ts';
 
 /**
  * A `counter` repeats its increments and a `gauge` its values. A `clock` is a timestamp that was set to the time of day

@@ -4,20 +4,13 @@
  */
 
 import { groupBy } from '../../../basics/group_by.ts';
-import {
-  type AlertingRule,
-  calledFunction,
-  dependencies,
-  type Expression,
-  edited,
-  partsIn,
-  type Rule,
-  type RuleSet,
-  readExpression,
-} from '../../inputs/index.ts';
-import type { Interval } from '../../model/index.ts';
-import { GamedayError } from '../../model/index.ts';
-import { type PromApi, store } from '../../programs/index.ts';
+import { calledFunction, type Expression, edited, readExpression } from '../../inputs/rules/expression.ts';
+import { type AlertingRule, dependencies, type Rule, type RuleSet } from '../../inputs/rules/rule_set.ts';
+import { partsIn } from '../../inputs/rules/stretch/parts.ts';
+import { GamedayError } from '../../model/error.ts';
+import type { Interval } from '../../model/verdict.ts';
+import type { PromApi } from '../../programs/prometheus/api.ts';
+import { store } from '../../programs/prometheus/write_series.ts';
 import { withSelectors } from '../error_series.ts';
 import type { QueriedRule } from '../evaluate.ts';
 import type { RunFacts } from '../inputs.ts';

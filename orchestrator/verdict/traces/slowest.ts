@@ -1,14 +1,11 @@
 /** Finds the slowest traces from the time in which an alert on latency or errors fired. */
 
 import { groupBy } from '../../../basics/group_by.ts';
-import type { CriterionResult, SlowTraces, Span, TraceSpan } from '../../model/index.ts';
-import {
-  describeFaultRecord,
-  type FaultRecord,
-  injectionName,
-  isExcused,
-  parsePrometheusDuration,
-} from '../../model/index.ts';
+import { parsePrometheusDuration } from '../../model/duration.ts';
+import { describeFaultRecord, type FaultRecord, injectionName } from '../../model/record.ts';
+import { isExcused } from '../../model/scenario.ts';
+import type { SlowTraces, TraceSpan } from '../../model/traces.ts';
+import type { CriterionResult, Span } from '../../model/verdict.ts';
 import { buildWaterfall } from './waterfall.ts';
 
 const SHOWN = 3;

@@ -1,8 +1,8 @@
 /** Reads the trace spans of a run: the nodes' spans from their own file, and k6's from the history files. */
 import { open, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { TraceSpan } from '../../model/index.ts';
-import { RUN_FILES } from '../../model/index.ts';
+import { RUN_FILES } from '../../model/record.ts';
+import type { TraceSpan } from '../../model/traces.ts';
 
 export async function eachSpan(
   runDirectory: string,

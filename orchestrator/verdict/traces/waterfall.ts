@@ -1,6 +1,7 @@
 /** Puts the spans of one trace in the order in which they are drawn. */
 import { groupBy } from '../../../basics/group_by.ts';
-import type { Span, TraceSpan, Waterfall } from '../../model/index.ts';
+import type { TraceSpan, Waterfall } from '../../model/traces.ts';
+import type { Span } from '../../model/verdict.ts';
 
 /** The most spans shown for a trace, so that three traces fit on two screens. */
 const SPANS_MAX = 20;

@@ -7,9 +7,9 @@ import { exitCodeOfError } from '../../../orchestrator/commands/cli/exit_code.ts
 import type { SignalWatch } from '../../../orchestrator/commands/cli/signals.ts';
 import { createTerminal } from '../../../orchestrator/commands/cli/terminal.ts';
 import { cliOf } from '../../../orchestrator/commands/testing/command_line.ts';
+import { RunDirectories } from '../../../orchestrator/context/directory.ts';
 import { Systems } from '../../../orchestrator/inputs/manifest/systems.ts';
 import { ScenarioCatalogue } from '../../../orchestrator/inputs/scenario/catalogue.ts';
-import { RunDirectories } from '../../../orchestrator/run/directory.ts';
 import { createBombarder } from './program.ts';
 
 const root = resolve(import.meta.dirname, '../../..');

@@ -3,8 +3,10 @@
 import { messageOf } from '../../../../basics/message_of.ts';
 import { within } from '../../../../basics/within.ts';
 import { LINK_FILTER } from '../../../../tools/programs/obtain.ts';
-import { type FaultPlan, GamedayError } from '../../../model/index.ts';
-import type { Cluster, ClusterDriver, ClusterNode } from '../../../run/index.ts';
+import type { Cluster, ClusterNode } from '../../../members/types.ts';
+import { GamedayError } from '../../../model/error.ts';
+import type { FaultPlan } from '../../../model/scenario.ts';
+import type { ClusterDriver } from '../../../run/index.ts';
 import { ContainerNode } from '../container_node.ts';
 import { copyLeftBy } from '../copy_place.ts';
 import { importHelper, obtainHelper } from '../program_image.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
-import type { FaultPlan } from '../../../model/index.ts';
-import { plan, setUp } from '../../../run/faults/testing/scheduler.ts';
-import type { Fault } from '../../../run/index.ts';
+import { plan, setUp } from '../../../faults/testing/scheduler.ts';
+import type { Fault } from '../../../faults/types.ts';
+import type { FaultPlan } from '../../../model/scenario.ts';
 import { linksOf, needsFilters } from './faults.ts';
 
 /** Schedules a partition on three members, and returns its record and the links that it strikes, as `0>1`. */

@@ -1,9 +1,11 @@
 /** The faults `partition` and `latency` between containers, with their evidence. */
 
-import type { FaultPlan, Link } from '../../../model/index.ts';
-import { namesServices } from '../../../model/index.ts';
-import type { ClusterNode, Fault, Faults, Finding, Strike } from '../../../run/index.ts';
-import { struckLinks } from '../../../run/index.ts';
+import { struckLinks } from '../../../faults/struck_links.ts';
+import type { Fault, Faults, Finding, Strike } from '../../../faults/types.ts';
+import type { ClusterNode } from '../../../members/types.ts';
+import type { Link } from '../../../model/links.ts';
+import type { FaultPlan } from '../../../model/scenario.ts';
+import { namesServices } from '../../../model/targets.ts';
 import { disconnection } from '../../elsewhere/disconnection.ts';
 import type { ContainerNetwork, Observation } from './network.ts';
 

@@ -1,7 +1,7 @@
 /** A filter is a container that drops or delays what another container sends. `tools/link_filter/main.go` has its program. */
 
 import { LINK_FILTER } from '../../../../tools/programs/obtain.ts';
-import { LinkFilter } from '../../../programs/index.ts';
+import { LinkFilter } from '../../../programs/link_filter.ts';
 import { filterLabel, helperImage } from '../copy_place.ts';
 
 /** The filter needs NET_ADMIN for its device and routes, and NET_RAW to read packets and send them on. */

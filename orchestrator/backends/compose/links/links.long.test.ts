@@ -11,7 +11,7 @@ import { delimiter, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { until } from '../../../../basics/until.ts';
 import { writeRepository } from '../../../init/testing/repository.ts';
-import type { RunRecord } from '../../../model/index.ts';
+import type { RunRecord } from '../../../model/record.ts';
 import { Playground } from '../../../testing/cli.ts';
 import { describeWithDocker, docker, importEmptyImage, SYSTEM_MOUNTS } from '../testing/docker.ts';
 

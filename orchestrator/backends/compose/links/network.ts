@@ -4,8 +4,10 @@
  */
 
 import { messageOf } from '../../../../basics/message_of.ts';
-import { GamedayError, type Link } from '../../../model/index.ts';
-import { docker, type LinkFilter, type LinkRule } from '../../../programs/index.ts';
+import { GamedayError } from '../../../model/error.ts';
+import type { Link } from '../../../model/links.ts';
+import { docker } from '../../../programs/docker.ts';
+import type { LinkFilter, LinkRule } from '../../../programs/link_filter.ts';
 import { ContainerEvents } from '../container_events.ts';
 import { startFilter } from './filter.ts';
 

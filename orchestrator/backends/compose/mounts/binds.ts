@@ -2,17 +2,13 @@
 
 import { existsSync, readdirSync, readlinkSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, posix, resolve } from 'node:path';
-import { orUndefined } from '../../../files/index.ts';
-import {
-  type ComposeProject,
-  hasBackingName,
-  isBacking,
-  isJob,
-  type Layout,
-  type Mount,
-  programOf,
-  SHAREABLE_DEVICE,
-} from '../../../inputs/index.ts';
+import { orUndefined } from '../../../files/or_undefined.ts';
+import { SHAREABLE_DEVICE } from '../../../inputs/compose/keys.ts';
+import type { Layout } from '../../../inputs/compose/layout.ts';
+import { isJob } from '../../../inputs/compose/members.ts';
+import type { ComposeProject, Mount } from '../../../inputs/compose/project.ts';
+import { hasBackingName, isBacking } from '../../../inputs/compose/roles.ts';
+import { programOf } from '../../../inputs/compose/services.ts';
 import { unescaped } from '../dollars.ts';
 
 /** Where the images of databases and brokers keep their data. */

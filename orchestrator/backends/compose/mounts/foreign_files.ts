@@ -8,7 +8,7 @@ import { chmod, readdir, rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { Readable } from 'node:stream';
 import { messageOf } from '../../../../basics/message_of.ts';
-import { docker } from '../../../programs/index.ts';
+import { docker } from '../../../programs/docker.ts';
 import { type CopyPlace, helperImage, helperLabel } from '../copy_place.ts';
 import { copiesIn } from './own_mounts.ts';
 

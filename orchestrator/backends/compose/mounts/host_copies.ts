@@ -5,7 +5,7 @@ import * as fs from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { mapConcurrently } from '../../../../basics/map_concurrently.ts';
 import { messageOf } from '../../../../basics/message_of.ts';
-import { DATA_FOLDER } from '../../../files/index.ts';
+import { DATA_FOLDER } from '../../../files/data_directory.ts';
 import type { CopyPlace } from '../copy_place.ts';
 import { type Bind, isMissing } from './binds.ts';
 import { restoreOwners } from './foreign_files.ts';

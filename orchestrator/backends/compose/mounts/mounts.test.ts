@@ -4,7 +4,7 @@ import { createServer } from 'node:net';
 import { dirname, join } from 'node:path';
 import { beforeEach, expect, test } from '@jest/globals';
 import { temporaryFolder } from '../../../../basics/testing/folders.ts';
-import type { Layout } from '../../../inputs/index.ts';
+import type { Layout } from '../../../inputs/compose/layout.ts';
 import { copySources } from './host_copies.ts';
 import { copiesIn, OwnMounts } from './own_mounts.ts';
 

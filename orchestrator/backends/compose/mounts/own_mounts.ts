@@ -5,9 +5,12 @@
 
 import { realpathSync, statSync } from 'node:fs';
 import { join, posix, relative } from 'node:path';
-import { orUndefined } from '../../../files/index.ts';
-import { type ComposeProject, isBelow, type Layout, type Mount, SECOND_FILE } from '../../../inputs/index.ts';
-import { GamedayError } from '../../../model/index.ts';
+import { orUndefined } from '../../../files/or_undefined.ts';
+import { SECOND_FILE } from '../../../inputs/compose/keys.ts';
+import type { Layout } from '../../../inputs/compose/layout.ts';
+import type { ComposeProject, Mount } from '../../../inputs/compose/project.ts';
+import { isBelow } from '../../../inputs/system_files.ts';
+import { GamedayError } from '../../../model/error.ts';
 import { escaped } from '../dollars.ts';
 import { type Bind, bindsOf, coveredPaths, hasDatabaseFiles, hostPathOf, isMissing, socketsAt } from './binds.ts';
 

@@ -1,8 +1,9 @@
 /** The names and addresses under which a container reaches the user's machine, and the ports that the original has there. */
 
 import { hostname, networkInterfaces } from 'node:os';
-import { type ComposeProject, publishedAs } from '../../../inputs/index.ts';
-import { isLoopbackName } from '../../../model/index.ts';
+import type { ComposeProject } from '../../../inputs/compose/project.ts';
+import { publishedAs } from '../../../inputs/compose/services.ts';
+import { isLoopbackName } from '../../../model/routes.ts';
 
 /** Where Docker runs in a virtual machine, these names lead out of it, also to the user's loopback. */
 export const DESKTOP_NAMES = ['host.docker.internal', 'gateway.docker.internal'];

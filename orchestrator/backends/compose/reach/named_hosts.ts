@@ -2,8 +2,8 @@
 
 import { readdirSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { orUndefined, textOrEmpty } from '../../../files/index.ts';
-import type { ComposeProject, Service } from '../../../inputs/index.ts';
+import { orUndefined, textOrEmpty } from '../../../files/or_undefined.ts';
+import type { ComposeProject, Service } from '../../../inputs/compose/project.ts';
 import { unescaped } from '../dollars.ts';
 
 export interface Setting {

@@ -1,8 +1,11 @@
 /** Says before the start what the copy can reach outside itself. */
 
 import { listText } from '../../../../basics/list_text.ts';
-import { dockerfileOf, Hosts, type Layout, type Service } from '../../../inputs/index.ts';
-import { isLoopbackName } from '../../../model/index.ts';
+import { Hosts } from '../../../inputs/compose/hosts.ts';
+import type { Layout } from '../../../inputs/compose/layout.ts';
+import type { Service } from '../../../inputs/compose/project.ts';
+import { dockerfileOf } from '../../../inputs/compose/services.ts';
+import { isLoopbackName } from '../../../model/routes.ts';
 import type { OwnMounts } from '../mounts/own_mounts.ts';
 import { addressOf, isMachine, originalPorts, publisherOf } from './machine.ts';
 import { hostsIn, type NamedHost, settingsOf, variableSettings, withoutComments } from './named_hosts.ts';

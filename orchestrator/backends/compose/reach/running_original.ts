@@ -1,8 +1,10 @@
 /** Asks Docker what runs of the user's own project. It may have been started with other files or variables than those of a run. */
 
-import { type Layout, publishedAs, type Service, whyLeftOut } from '../../../inputs/index.ts';
-import { GamedayError } from '../../../model/index.ts';
-import { docker } from '../../../programs/index.ts';
+import type { Layout } from '../../../inputs/compose/layout.ts';
+import type { Service } from '../../../inputs/compose/project.ts';
+import { publishedAs, whyLeftOut } from '../../../inputs/compose/services.ts';
+import { GamedayError } from '../../../model/error.ts';
+import { docker } from '../../../programs/docker.ts';
 import { isCopyName } from '../copy_place.ts';
 import type { OriginalPort } from './machine.ts';
 

@@ -1,9 +1,9 @@
 /** Writes a scenario as objects of k6-operator and Chaos Mesh, for nodes that are already deployed. */
 import { listText } from '../../../../basics/list_text.ts';
-import { yamlOf } from '../../../files/index.ts';
-import type { LoadedScenario } from '../../../inputs/index.ts';
-import type { Scenario } from '../../../model/index.ts';
-import { GamedayError } from '../../../model/index.ts';
+import { yamlOf } from '../../../files/kubernetes_yaml.ts';
+import type { LoadedScenario } from '../../../inputs/scenario/load.ts';
+import { GamedayError } from '../../../model/error.ts';
+import type { Scenario } from '../../../model/scenario.ts';
 import { type TestRunOptions, testRun } from './test_run.ts';
 import { workflow } from './workflow.ts';
 

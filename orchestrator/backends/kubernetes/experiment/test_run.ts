@@ -1,7 +1,8 @@
 /** The load of a scenario as a TestRun of k6-operator. */
 
-import type { LoadedScenario } from '../../../inputs/index.ts';
-import { type Endpoint, loadEnvironment, urlBelow } from '../../../programs/index.ts';
+import type { LoadedScenario } from '../../../inputs/scenario/load.ts';
+import { loadEnvironment } from '../../../programs/k6/environment.ts';
+import { type Endpoint, urlBelow } from '../../../programs/prometheus/endpoint.ts';
 import { podsOf, sizeOf } from '../layout.ts';
 import { ROLE_LABEL } from '../types.ts';
 

@@ -1,10 +1,13 @@
 /** The faults of a scenario as a Workflow of Chaos Mesh. Its times count from when it is created. */
 
 import { Prng } from '../../../../basics/prng.ts';
-import type { LoadedScenario } from '../../../inputs/index.ts';
-import type { FaultPlan } from '../../../model/index.ts';
-import { GamedayError, injectionName, picksOf, plannedInjections, waitsForCall } from '../../../model/index.ts';
-import { divide, sidesOf, targetsOf } from '../../../run/index.ts';
+import { divide, sidesOf, targetsOf } from '../../../faults/target.ts';
+import type { LoadedScenario } from '../../../inputs/scenario/load.ts';
+import { waitsForCall } from '../../../model/crash_points.ts';
+import { GamedayError } from '../../../model/error.ts';
+import { picksOf } from '../../../model/group_picks.ts';
+import { injectionName, plannedInjections } from '../../../model/record.ts';
+import type { FaultPlan } from '../../../model/scenario.ts';
 import { podsOf, sizeOf } from '../layout.ts';
 import { CHAOS_MESH, isNetworkChaos, networkChaos, selection } from '../network_chaos.ts';
 import { ROLE_LABEL } from '../types.ts';

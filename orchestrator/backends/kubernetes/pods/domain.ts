@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { GamedayError } from '../../../model/index.ts';
+import { GamedayError } from '../../../model/error.ts';
 
 /** The domain of the services in this pod's namespace, such as `gameday.svc.cluster.local`. @throws KUBERNETES */
 export function serviceDomain(resolverConfiguration = readFileSync('/etc/resolv.conf', 'utf8')): string {

@@ -3,9 +3,11 @@
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { messageOf } from '../../../../basics/message_of.ts';
-import { manifestOfServers } from '../../../model/index.ts';
-import type { Cluster, ClusterDriver, ClusterOptions, RunEvent } from '../../../run/index.ts';
-import { waitUntilReady } from '../../../run/index.ts';
+import type { RunEvent } from '../../../context/events.ts';
+import { waitUntilReady } from '../../../members/readiness.ts';
+import type { Cluster, ClusterOptions } from '../../../members/types.ts';
+import { manifestOfServers } from '../../../model/groups.ts';
+import type { ClusterDriver } from '../../../run/index.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { podsOf } from '../layout.ts';
 import { type KubernetesObject, type Pod, ROLE_LABEL, RUN_LABEL } from '../types.ts';

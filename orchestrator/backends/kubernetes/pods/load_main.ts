@@ -4,7 +4,7 @@ import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { loadBundle } from '../../../../basics/bundle.ts';
 import { plannedOperations } from '../../../../loadtests/profiles.ts';
-import type { LoadInput } from '../../../programs/index.ts';
+import type { LoadInput } from '../../../programs/k6/environment.ts';
 
 const [system, script, directory] = process.argv.slice(2) as [string, string, string];
 const input = JSON.parse(process.env.GAMEDAY_LOAD!) as LoadInput;

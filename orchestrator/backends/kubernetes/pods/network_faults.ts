@@ -2,8 +2,8 @@
 
 import { randomBytes } from 'node:crypto';
 import { messageOf } from '../../../../basics/message_of.ts';
-import { GamedayError } from '../../../model/index.ts';
-import type { Fault, Faults, Heal, Strike } from '../../../run/index.ts';
+import type { Fault, Faults, Heal, Strike } from '../../../faults/types.ts';
+import { GamedayError } from '../../../model/error.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { CHAOS_MESH, NETWORK_CHAOS_KINDS, type NetworkChaosKind, networkChaos } from '../network_chaos.ts';
 import { type KubernetesObject, RUN_LABEL } from '../types.ts';

@@ -4,7 +4,7 @@ import { hostname } from 'node:os';
 import type { ClusterPlan } from '../../../../api/system.ts';
 import { loadBundle } from '../../../../basics/bundle.ts';
 import { messageOf } from '../../../../basics/message_of.ts';
-import { secretFrom } from '../../../model/index.ts';
+import { secretFrom } from '../../../model/secret.ts';
 import { podsOf } from '../layout.ts';
 import { serviceDomain } from './domain.ts';
 

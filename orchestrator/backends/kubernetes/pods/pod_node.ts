@@ -2,10 +2,12 @@
 
 import type { NodeFaultSet, SystemManifest } from '../../../../api/system.ts';
 import { until } from '../../../../basics/until.ts';
-import { appendStampedLog } from '../../../files/index.ts';
-import { causeIn, type Ending } from '../../../programs/index.ts';
-import type { ClusterNode, ExitDetails, NodeState } from '../../../run/index.ts';
-import { NodeClient, untilOutOfService } from '../../../run/index.ts';
+import { appendStampedLog } from '../../../files/log_marks.ts';
+import { NodeClient } from '../../../members/node_client.ts';
+import { untilOutOfService } from '../../../members/out_of_service.ts';
+import type { ClusterNode, ExitDetails, NodeState } from '../../../members/types.ts';
+import { causeIn } from '../../../programs/process/log_cause.ts';
+import type { Ending } from '../../../programs/process/process_tree.ts';
 import type { Kubectl } from '../kubectl.ts';
 import type { PodPlace } from '../layout.ts';
 import { endingText } from '../obstacles.ts';

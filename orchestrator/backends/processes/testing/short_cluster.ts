@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { NodePlace, System, SystemManifest } from '../../../../api/system.ts';
 import { completeManifest } from '../../../inputs/manifest/complete.ts';
+import type { ClusterOptions } from '../../../members/types.ts';
 import { endLeftovers, findLeftovers } from '../../../programs/process/leftovers.ts';
 import { ProcessRegistry } from '../../../programs/process/registry.ts';
-import type { ClusterOptions } from '../../../run/cluster/types.ts';
 import { ProcessCluster } from '../cluster.ts';
 
 /** The command of an HTTP server on this port. */

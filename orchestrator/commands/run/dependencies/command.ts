@@ -6,20 +6,23 @@ import { listText } from '../../../../basics/list_text.ts';
 import { messageOf } from '../../../../basics/message_of.ts';
 import { suggestion } from '../../../../basics/suggestion.ts';
 import type { BackendChoice } from '../../../backends/index.ts';
-import { makeFolder, replaceFile } from '../../../files/index.ts';
-import type { Dependencies, LoadedScenario, ScenarioSource } from '../../../inputs/index.ts';
-import {
-  ALL_ALIASES,
-  dependenciesOf,
-  parseYamlText,
-  readLayout,
-  readYamlText,
-  rulesOf,
-  serviceTargets,
-} from '../../../inputs/index.ts';
-import type { ExitCode } from '../../../model/index.ts';
-import { EXIT, GamedayError, hasCode, interruptedBy, isOwnRule, serviceTarget } from '../../../model/index.ts';
-import type { PlannedRun, RunEvent, SharedImages, StoredRun } from '../../../run/index.ts';
+import type { RunEvent } from '../../../context/events.ts';
+import type { SharedImages } from '../../../context/options.ts';
+import { makeFolder } from '../../../files/data_directory.ts';
+import { replaceFile } from '../../../files/replace_file.ts';
+import { type Dependencies, dependenciesOf } from '../../../inputs/compose/dependencies.ts';
+import { readLayout } from '../../../inputs/compose/layout.ts';
+import { rulesOf } from '../../../inputs/project.ts';
+import { serviceTargets } from '../../../inputs/scenario/check_services.ts';
+import type { ScenarioSource } from '../../../inputs/scenario/document.ts';
+import type { LoadedScenario } from '../../../inputs/scenario/load.ts';
+import { ALL_ALIASES, parseYamlText, readYamlText } from '../../../inputs/scenario/yaml_text.ts';
+import { serviceTarget } from '../../../model/containers.ts';
+import { GamedayError, hasCode } from '../../../model/error.ts';
+import { EXIT, type ExitCode } from '../../../model/exit_code.ts';
+import { interruptedBy } from '../../../model/interruption.ts';
+import { isOwnRule } from '../../../model/other_alerts.ts';
+import type { PlannedRun, StoredRun } from '../../../run/index.ts';
 import { chooseBackend } from '../../cli/backend_choice.ts';
 import { type Context, commandOn, note, pathWord, printJson, programName } from '../../cli/context.ts';
 import { exitCodeOfRun, worstExitCode } from '../../cli/exit_code.ts';

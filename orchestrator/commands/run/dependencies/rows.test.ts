@@ -1,6 +1,8 @@
 import { expect, test } from '@jest/globals';
 import { createColors } from '../../../../basics/text_stream.ts';
-import type { AlertIfFaultLasted, ClientsRecord, Result, RunRecord } from '../../../model/index.ts';
+import type { ClientsRecord } from '../../../model/clients.ts';
+import type { RunRecord } from '../../../model/record.ts';
+import type { AlertIfFaultLasted, Result } from '../../../model/verdict.ts';
 import { commandLine } from '../../testing/command_line.ts';
 import { hasFailedEarly, readRow, unrunRow } from './rows.ts';
 import { dependencyTable } from './table.ts';

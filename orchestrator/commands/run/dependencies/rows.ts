@@ -2,8 +2,10 @@
 
 import { counted } from '../../../../basics/counted.ts';
 import { listText } from '../../../../basics/list_text.ts';
-import type { AlertIfFaultLasted, ClientsRecord, RunRecord } from '../../../model/index.ts';
-import { reasonsOf, sawText } from '../../../model/index.ts';
+import { type ClientsRecord, sawText } from '../../../model/clients.ts';
+import { reasonsOf } from '../../../model/reasons.ts';
+import type { RunRecord } from '../../../model/record.ts';
+import type { AlertIfFaultLasted } from '../../../model/verdict.ts';
 import { explainOutcome, type Outcome, outcomeOf } from '../../../report/index.ts';
 import { type Attempt, STATES } from './scenarios.ts';
 

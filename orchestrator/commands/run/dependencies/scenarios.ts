@@ -1,8 +1,11 @@
 /** Derives the scenario of one row, which is one fault on one dependency, from the scenario that has the load. */
 
 import { stringify } from 'yaml';
-import type { ScenarioSource } from '../../../inputs/index.ts';
-import { CALM_MS, durationLiteral, OTHERS, parseDuration } from '../../../model/index.ts';
+import type { ScenarioSource } from '../../../inputs/scenario/document.ts';
+import { CALM_MS } from '../../../model/clients.ts';
+import { parseDuration } from '../../../model/duration.ts';
+import { OTHERS } from '../../../model/other_alerts.ts';
+import { durationLiteral } from '../../../model/units.ts';
 
 /** `pause` comes first: no client that uses a service can miss it, so it shows whether the load does. */
 export const BREAKS = ['pause', 'kill', 'slow'] as const;

@@ -1,9 +1,14 @@
 /** Runs the checkers that the manifest brings in `ownCheckers`. */
 import { counted, grouped } from '../../../../basics/counted.ts';
 import { listText } from '../../../../basics/list_text.ts';
-import type { HistoryChecker } from '../../../../checkers/index.ts';
-import { eachOperation, FINAL_READER, type History, type HistoryInput } from '../../../../checkers/index.ts';
-import type { OwnCheck, OwnCheckersResult, OwnCheckersSource } from '../../../model/index.ts';
+import {
+  eachOperation,
+  FINAL_READER,
+  type History,
+  type HistoryChecker,
+  type HistoryInput,
+} from '../../../../checkers/index.ts';
+import type { OwnCheck, OwnCheckersResult, OwnCheckersSource } from '../../../model/checkers.ts';
 import { runOwnCheckers } from './threads.ts';
 
 export interface OwnInput extends HistoryInput {

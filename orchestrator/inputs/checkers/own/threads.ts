@@ -3,7 +3,7 @@ import { Worker } from 'node:worker_threads';
 import { MODULE_ENDING } from '../../../../basics/installation.ts';
 import { within } from '../../../../basics/within.ts';
 import { type HistoryInput, identityOf, type Operation, occurrencesOf } from '../../../../checkers/index.ts';
-import type { OwnCheck, OwnCheckersResult, OwnCheckersSource } from '../../../model/index.ts';
+import type { OwnCheck, OwnCheckersResult, OwnCheckersSource } from '../../../model/checkers.ts';
 import type { OwnAnswer, OwnTask } from './worker.ts';
 
 const WORKER = new URL(`./worker${MODULE_ENDING}`, import.meta.url);

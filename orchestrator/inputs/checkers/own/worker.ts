@@ -3,9 +3,16 @@ import { inspect } from 'node:util';
 import { parentPort, workerData } from 'node:worker_threads';
 import type { OwnFinding, ParameterValues, System } from '../../../../api/system.ts';
 import { printable } from '../../../../basics/printable.ts';
-import type { MarkedOperation, NodeEntries, Operation } from '../../../../checkers/index.ts';
-import { eachOperation, FINAL_READER, type History, identityOf } from '../../../../checkers/index.ts';
-import type { OwnCheck } from '../../../model/index.ts';
+import {
+  eachOperation,
+  FINAL_READER,
+  type History,
+  identityOf,
+  type MarkedOperation,
+  type NodeEntries,
+  type Operation,
+} from '../../../../checkers/index.ts';
+import type { OwnCheck } from '../../../model/checkers.ts';
 import { importUserModule } from '../../manifest/user_module.ts';
 
 export interface OwnTask {

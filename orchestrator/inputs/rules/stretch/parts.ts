@@ -1,6 +1,6 @@
 /** Recognises the parts of a PromQL expression that matter to `stretch: auto`. */
 import type { SyntaxNode } from '@lezer/common';
-import { parsePrometheusDuration } from '../../../model/index.ts';
+import { parsePrometheusDuration } from '../../../model/duration.ts';
 import { computedDuration } from '../computed_duration.ts';
 import { binaryOperands, operands, selectorsOf, textOf } from '../expression.ts';
 import { dependencies, type Rule, type RuleSet } from '../rule_set.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import type { Criterion } from '../../../model/index.ts';
+import type { Criterion } from '../../../model/scenario.ts';
 import { listSituations, type Schedule } from './plan.ts';
 
 /** Returns each situation as its fault and the seconds that go on. */

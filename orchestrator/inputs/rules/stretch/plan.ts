@@ -2,8 +2,10 @@
  * Chooses the parts of a run that `stretch: auto` continues. `check` does so with the planned times, the judge with the
  * real ones.
  */
-import type { Span } from '../../../model/index.ts';
-import { type Criterion, isExcused, lengthOf, longest, subtract } from '../../../model/index.ts';
+
+import { type Criterion, isExcused } from '../../../model/scenario.ts';
+import { lengthOf, longest, subtract } from '../../../model/spans.ts';
+import type { Span } from '../../../model/verdict.ts';
 
 /** The times of a run, on any one clock. */
 export interface Schedule {

@@ -1,5 +1,5 @@
 /** Finds the properties of an alerting rule and its recording rules that decide how `stretch: auto` reads its result. */
-import { noticeMs } from '../../../model/index.ts';
+import { noticeMs } from '../../../model/scrape_times.ts';
 import {
   binaryOperands,
   calledFunction,

@@ -1,0 +1,287 @@
+/** Creates, finds, locks and prunes run directories, `.gameday/runs/<id>/`. */
+
+import { randomBytes } from 'node:crypto';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
+import { mask } from '../../basics/secrets/mask.ts';
+import { nearest } from '../../basics/suggestion.ts';
+import { DataDirectory, makeFolder } from '../files/data_directory.ts';
+import { noteWritten, tidy, tidyAway } from '../files/housekeeping.ts';
+import { jsonOrUndefined } from '../files/or_undefined.ts';
+import { replaceFile } from '../files/replace_file.ts';
+import { GamedayError } from '../model/error.ts';
+import { RUN_FILES, type RunRecord } from '../model/record.ts';
+import { identify, isRunning, type ProcessIdentity } from '../programs/process/identity.ts';
+import { holdsRuns, runsBelow } from './artifact.ts';
+
+const KEEP_FILE = 'keep';
+/** Older runs are deleted unless they were started with `--keep`. One run of a minute is about 5 MB. */
+const RUNS_MAX = 30;
+
+/** Returns an id such as `20251121T093045Z-kv-leader-kill-1f0c`. */
+export function runId(scenarioId: string, startedAt: Date, random: string): string {
+  const compact = startedAt.toISOString().replace(/[-:]|\.\d+/g, '');
+  return `${compact}-${scenarioId}-${random}`;
+}
+
+export interface RunDirectory {
+  readonly id: string;
+  /** Absolute. */
+  readonly path: string;
+  /** The paths of the other runs, if this one was chosen from a folder with several. */
+  readonly others?: readonly string[];
+  /** Set if the run lies in none of the known data directories, as a download does. */
+  readonly isOutside?: true;
+}
+
+export class RunDirectories {
+  readonly data: DataDirectory;
+  /** See `DataDirectory`. */
+  readonly base: string;
+  readonly #runs: string;
+
+  /** @param place a data directory, or an absolute path that is treated like the value of `GAMEDAY_DIRECTORY` */
+  constructor(place: DataDirectory | string) {
+    this.data = typeof place === 'string' ? DataDirectory.named(place) : place;
+    this.base = this.data.base;
+    this.#runs = join(this.base, 'runs');
+  }
+
+  /** Creates a directory with a unique id for a new run. */
+  create(scenarioId: string, startedAt: Date, keep: boolean): RunDirectory {
+    return withDiskFullError(this.#runs, () => this.#create(scenarioId, startedAt, keep));
+  }
+
+  #create(scenarioId: string, startedAt: Date, keep: boolean): RunDirectory {
+    this.data.make();
+    makeFolder(this.#runs);
+    for (;;) {
+      const id = runId(scenarioId, startedAt, randomBytes(2).toString('hex'));
+      const path = join(this.#runs, id);
+      // `mkdir` fails if the directory exists, so two commands never get the same one.
+      if (!tryMakeDirectory(path)) continue;
+      for (const part of [RUN_FILES.logs, RUN_FILES.nodes, RUN_FILES.load, RUN_FILES.prometheus, RUN_FILES.history])
+        mkdirSync(join(path, part));
+      if (keep) writeFileSync(join(path, KEEP_FILE), '');
+      return { id, path };
+    }
+  }
+
+  /** Exempts a run from pruning, as `--keep` does. Ignores runs in other data directories. */
+  keep(id: string): void {
+    const file = join(this.#runs, id, KEEP_FILE);
+    if (this.list().includes(id) && !existsSync(file)) tidy(`write ${file}`, () => replaceFile(file, ''));
+  }
+
+  /** Returns the ids of the runs in this data directory, newest first. */
+  list(): string[] {
+    return runsIn(this.base).map(({ id }) => id);
+  }
+
+  /**
+   * Returns the runs of this system, or of the systems used from this directory, newest first. They are followed by the
+   * runs that an earlier version stored elsewhere.
+   */
+  ofProject(): RunDirectory[] {
+    const here = newestFirst(this.#bases()).filter((run) => !this.data.isForeign(readManifestPath(run)));
+    const known = new Set(here.map(({ path }) => path));
+    const before = newestFirst([this.data.earlier]).filter(
+      (run) => !known.has(run.path) && this.data.isOwn(readManifestPath(run)),
+    );
+    return [...here, ...before];
+  }
+
+  last(): RunDirectory | undefined {
+    return this.ofProject()[0];
+  }
+
+  #bases(): string[] {
+    return [this.base, ...this.data.others().map(({ data }) => data.base)];
+  }
+
+  /**
+   * Resolves a command-line argument to a run: an id, a unique prefix of one, or a path. The path may be that of an
+   * artifact of CI, which stands for its worst run. Without a word, it takes the working directory if that is a run or
+   * an artifact, and otherwise the last run.
+   */
+  find(word: string | undefined, workingDirectory: string): RunDirectory {
+    if (word === undefined) {
+      if (holdsRuns(workingDirectory)) return this.#runAt(workingDirectory);
+      const last = this.last();
+      if (last === undefined) throw new GamedayError('RUN_UNKNOWN', 'there are no runs yet: `gameday start` makes one');
+      return last;
+    }
+    const runs = newestFirst([...this.#bases(), this.data.earlier]);
+    const ids = runs.map(({ id }) => id);
+    const matches = ids.includes(word) ? [word] : ids.filter((id) => id.startsWith(word));
+    if (matches.length === 1) return runs.find(({ id }) => id === matches[0])!;
+    if (matches.length > 1) {
+      throw new GamedayError(
+        'RUN_UNKNOWN',
+        `"${word}" is the start of ${matches.length} runs: ${matches.slice(0, 5).join(', ')}`,
+      );
+    }
+    const path = resolve(workingDirectory, word);
+    if (existsSync(path) && statSync(path).isDirectory()) return this.#runAt(path);
+    if (word.endsWith('.zip') && existsSync(path))
+      throw new GamedayError('RUN_UNKNOWN', `${word} is an archive: unpack it, and name the folder`);
+    const near = nearest(word, ids);
+    const hint = near ? ` — did you mean "${near}"?` : '';
+    const where = runs[0] === undefined ? 'there are none yet' : '`gameday list --runs` shows them';
+    throw new GamedayError('RUN_UNKNOWN', `there is no run "${word}"${hint}; ${where}`);
+  }
+
+  /** Returns the run in this folder, or the worst one below it. */
+  #runAt(folder: string): RunDirectory {
+    const [path = folder, ...others] = existsSync(join(folder, RUN_FILES.record)) ? [] : runsBelow(folder);
+    const isKnown = [...this.#bases(), this.data.earlier].some((base) => dirname(path) === join(base, 'runs'));
+    return { id: basename(path), path, ...(others.length > 0 && { others }), ...(!isKnown && { isOutside: true }) };
+  }
+
+  /** Deletes the oldest runs beyond the limit, never one that is kept, is in use, or still names a Compose project. */
+  prune(): void {
+    tidy(`list the runs in ${this.#runs}`, () => {
+      const old = runsIn(this.base).slice(RUNS_MAX);
+      const isNeeded = (path: string) => [KEEP_FILE, RUN_FILES.compose].some((name) => existsSync(join(path, name)));
+      tidyAway(...old.map(({ path }) => path).filter((path) => !isNeeded(path) && !isLocked(path)));
+    });
+  }
+}
+
+/** Returns the runs in several data directories, newest first. Duplicates in `bases` are ignored. */
+function newestFirst(bases: readonly string[]): RunDirectory[] {
+  const runs = [...new Set(bases)].flatMap(runsIn);
+  return runs.sort((a, b) => (a.id < b.id ? 1 : -1));
+}
+
+export function runsIn(base: string): RunDirectory[] {
+  const folder = join(base, 'runs');
+  if (!existsSync(folder)) return [];
+  const ids = readdirSync(folder).filter((name) => /^\d{8}T\d{6}Z-/.test(name));
+  return ids
+    .sort()
+    .reverse()
+    .map((id) => ({ id, path: join(folder, id) }));
+}
+
+/** Returns the run's manifest file, or undefined for Gameday's own systems and for an unreadable record. */
+function readManifestPath({ path }: RunDirectory): string | undefined {
+  return jsonOrUndefined<RunRecord>(join(path, RUN_FILES.record))?.manifestFile;
+}
+
+/**
+ * Reads `run.json`.
+ * @throws RUN_FOREIGN if the file is missing or invalid, or has another version
+ */
+export function readRecord(directory: RunDirectory): RunRecord {
+  const file = join(directory.path, RUN_FILES.record);
+  if (!existsSync(file)) {
+    throw new GamedayError(
+      'RUN_FOREIGN',
+      `${directory.path} is not the directory of a run: it has no ${RUN_FILES.record}`,
+    );
+  }
+  let record: RunRecord | null;
+  try {
+    record = JSON.parse(readFileSync(file, 'utf8')) as RunRecord | null;
+  } catch (error) {
+    throw new GamedayError('RUN_FOREIGN', `${file} is not JSON: ${(error as Error).message}`);
+  }
+  if (record?.version !== 1) {
+    const version = JSON.stringify(record?.version) ?? 'none';
+    throw new GamedayError(
+      'RUN_FOREIGN',
+      `${file} has version ${version}, this Gameday reads version 1: use the one that made it`,
+    );
+  }
+  const missing = missingParts(record);
+  if (missing.length > 0) {
+    throw new GamedayError('RUN_FOREIGN', `${file} is not the record of a run: it lacks ${missing.join(', ')}`);
+  }
+  return record;
+}
+
+/** Lists the required fields that the record lacks. Later stages use them without checking. */
+function missingParts(record: Partial<RunRecord>): string[] {
+  const { id, scenario, startedAt, load, phases, nodes, faults, inconclusive } = record;
+  const parts: readonly [string, boolean][] = [
+    ['id', typeof id === 'string'],
+    ['scenario', isObject(scenario?.load) && isObject(scenario?.objectives)],
+    ['scenario.criteria', Array.isArray(scenario?.criteria)],
+    ['scenario.faults', Array.isArray(scenario?.faults)],
+    ['startedAt', typeof startedAt === 'number'],
+    ['load', load !== undefined],
+    ['phases', Array.isArray(phases)],
+    ['nodes', Array.isArray(nodes)],
+    ['faults', Array.isArray(faults)],
+    ['inconclusive', Array.isArray(inconclusive)],
+  ];
+  return parts.filter(([, there]) => !there).map(([name]) => name);
+}
+
+function isObject(value: unknown): boolean {
+  return typeof value === 'object' && value !== null;
+}
+
+export function writeRecord(path: string, record: RunRecord): void {
+  const text = () => `${JSON.stringify(mask(record), null, 2)}\n`;
+  withDiskFullError(path, () => replaceFile(join(path, RUN_FILES.record), text()));
+}
+
+/** Runs `write`, and turns a full disk into an error that names the path, which the system's error may not. */
+function withDiskFullError<T>(path: string, write: () => T): T {
+  try {
+    return write();
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    if (code !== 'ENOSPC' && code !== 'EDQUOT') throw error;
+    throw new GamedayError(
+      'RUN_DISK_FULL',
+      `no space left for the run at ${path} (${code}): make room there, or set GAMEDAY_DIRECTORY to a directory on another disk`,
+    );
+  }
+}
+
+/** Returns whether a running process holds the directory's lock. */
+export function isLocked(path: string): boolean {
+  return lockHolder(path) !== undefined;
+}
+
+/** Locks the directory for this process, and returns the function that unlocks it. A dead holder's lock is replaced. */
+export function lockDirectory(path: string): () => void {
+  const file = join(path, RUN_FILES.lock);
+  const self = JSON.stringify(identify(process.pid));
+  makeFolder(path, 'copy it to a folder of your own, and give the path of the copy');
+  for (;;) {
+    try {
+      writeFileSync(file, self, { flag: 'wx' });
+      noteWritten(path);
+      return () => void tidyAway(file);
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
+    }
+    const holder = lockHolder(path);
+    if (holder !== undefined) {
+      throw new GamedayError(
+        'RUN_IN_USE',
+        `${path} is in use by process ${holder.pid}: wait until it ends, or stop it`,
+      );
+    }
+    rmSync(file, { force: true });
+  }
+}
+
+function lockHolder(path: string): ProcessIdentity | undefined {
+  const holder = jsonOrUndefined<ProcessIdentity>(join(path, RUN_FILES.lock));
+  return holder !== undefined && isRunning(holder) ? holder : undefined;
+}
+
+function tryMakeDirectory(path: string): boolean {
+  try {
+    mkdirSync(path);
+    return true;
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'EEXIST') return false;
+    throw error;
+  }
+}

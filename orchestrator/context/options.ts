@@ -1,0 +1,56 @@
+/** The options of a run, and what judging and reporting need of a stored one. */
+
+import type { ObtainedTool, ToolName } from '../../tools/obtain.ts';
+import type { LoadedScenario } from '../inputs/scenario/load.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { Routes } from '../programs/alertmanager/routes.ts';
+import type { ProcessRegistry } from '../programs/process/registry.ts';
+import type { Endpoint } from '../programs/prometheus/endpoint.ts';
+import type { KilledRun } from '../run/resume/killed_run.ts';
+import type { RunDirectories, RunDirectory } from './directory.ts';
+import type { RunEvent } from './events.ts';
+
+export type Tools = ReadonlyMap<ToolName, ObtainedTool>;
+
+/** The input of the judge and the report, which read the run directory. */
+export interface StageInput {
+  readonly root: string;
+  readonly record: RunRecord;
+  readonly directory: RunDirectory;
+  readonly tools: Tools;
+  readonly registry: ProcessRegistry;
+  readonly signal: AbortSignal;
+  readonly onProgress: (what: string) => void;
+  /** The name by which the user calls Gameday: `gameday`, or `npx gameday`. */
+  readonly program?: string;
+}
+
+/** The images that the runs of one command share. The first run that builds any sets `kept`, and the command removes them. */
+export interface SharedImages {
+  kept?: { readonly name: string; remove(): Promise<void> };
+}
+
+export interface RunOptions {
+  /** The root of Gameday's own files. */
+  readonly root: string;
+  readonly directories: RunDirectories;
+  readonly loaded: LoadedScenario;
+  readonly seed: number;
+  /** The endpoint that gets a copy of every sample. */
+  readonly remoteWrite?: Endpoint;
+  /** If set, the alerts are sent through an Alertmanager with these routes. */
+  readonly routes?: Routes;
+  /** The share of the operations that are traced; none when absent. */
+  readonly traceShare?: number;
+  /** If set, the images of a Compose project are built only by the first run. */
+  readonly images?: SharedImages;
+  /** Starts the nodes under the call watcher even if no fault needs it. */
+  readonly recordsCalls?: boolean | undefined;
+  /** If set, this run is continued, and no new one is started. */
+  readonly killedRun?: KilledRun;
+  /** Aborts the run. `interruptedBy` tells whether the cause was a signal to the process. */
+  readonly signal: AbortSignal;
+  /** Stops the load and heals the faults, but lets the run go on to its verdict. Absent if nothing can ask for that. */
+  readonly cutShort?: AbortSignal | undefined;
+  readonly emit: (event: RunEvent) => void;
+}

@@ -1,0 +1,73 @@
+/** Waits until a fault's target exists and can be struck, while other faults come and go. */
+import { OBSERVERS } from '../../api/system.ts';
+import type { Prng } from '../../basics/prng.ts';
+import type { Clock } from '../context/clock.ts';
+import type { ClusterNode } from '../members/types.ts';
+import { changesNode, whyUnstrikable } from '../model/overlap.ts';
+import { lostNodes } from '../model/permanent_faults.ts';
+import { meansOther, meansSame } from '../model/targets.ts';
+import type { Aim } from './aim.ts';
+import type { Injection, Injections } from './injections.ts';
+import { POLL_MS } from './recovery.ts';
+import { groupsAt, otherThan, targetsOf } from './target.ts';
+import type { Release, Turns } from './turns.ts';
+
+/** How long to search for a target, unless the fault has `within`. During an election, for example, there is no leader. */
+export const TARGET_TIMEOUT_MS = 3000;
+
+export interface Aimed {
+  readonly aim: Aim;
+  /** Lets other faults change the targets again. */
+  readonly release: Release;
+}
+
+export class Aiming {
+  readonly #nodes: readonly ClusterNode[];
+  readonly #clock: Clock;
+  readonly #injections: Injections;
+  readonly #turns: Turns<ClusterNode>;
+
+  constructor(nodes: readonly ClusterNode[], clock: Clock, injections: Injections, turns: Turns<ClusterNode>) {
+    this.#nodes = nodes;
+    this.#clock = clock;
+    this.#injections = injections;
+    this.#turns = turns;
+  }
+
+  /** Waits for targets that the fault can strike, and locks them against other faults. It looks at least once. */
+  async aim(injection: Injection, random: Prng, deadline: number, signal: AbortSignal): Promise<Aimed | undefined> {
+    const clock = this.#clock;
+    for (;;) {
+      const aimed = await this.#look(injection, random);
+      if (aimed !== undefined || clock.now() >= deadline) return aimed;
+      await clock.until(clock.now() + POLL_MS, signal);
+    }
+  }
+
+  async #look(injection: Injection, random: Prng): Promise<Aimed | undefined> {
+    const nodes = this.#nodes;
+    const { plan } = injection;
+    const atOnce = (aim: Aim) => ({ aim, release: () => {} });
+    const lost = lostNodes(this.#injections.outcomes);
+    const subjects = () => this.#injections.subjects(injection);
+    if (plan.groups !== undefined) {
+      const groups = await groupsAt(plan.groups, nodes, subjects(), random, lost);
+      return groups && atOnce({ nodes, groups });
+    }
+    const silenced = OBSERVERS.find((name) => name === plan.target);
+    if (plan.kind === 'silence') return silenced && atOnce({ nodes: [], silenced });
+    if (plan.added !== undefined) return atOnce({ nodes: [nodes[plan.added[injection.round]!]!] });
+    const isFit = ({ index, state, disk }: ClusterNode) =>
+      whyUnstrikable(plan.kind, { state, diskFault: disk?.fault, isLost: lost.has(index) }) === undefined;
+    const choose = () => {
+      if (meansSame(plan)) return subjects();
+      return meansOther(plan)
+        ? otherThan(subjects(), nodes, random, lost)
+        : targetsOf(plan, nodes, random, lost, isFit);
+    };
+    const targets = injection.step?.nodes ?? (await choose());
+    const canStrike = targets.length > 0 && targets.every(isFit);
+    const release = canStrike ? this.#turns.tryTake(changesNode(plan.kind) ? targets : []) : undefined;
+    return release && { aim: { nodes: targets }, release };
+  }
+}

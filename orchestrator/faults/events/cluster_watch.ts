@@ -1,0 +1,135 @@
+/**
+ * Polls the members of a cluster for their roles and their readiness. Faults wait for its events, and a trial reports what it has
+ * seen. It asks often only for what somebody waits for.
+ */
+
+import type { Clock } from '../../context/clock.ts';
+import { LEADER } from '../../model/bridge.ts';
+import type { FaultEvent } from '../../model/fault_events.ts';
+import type { Timings } from '../../model/trial.ts';
+import { type Change, MemberView, type WatchedNode } from './member_view.ts';
+
+export type ClusterEvent = Exclude<FaultEvent, { readonly type: 'log' }>;
+
+/** A member's role from this time on, in epoch milliseconds. See `RoleChange`. */
+export interface DatedRole {
+  readonly at: number;
+  readonly node: number;
+  readonly role: string;
+}
+
+export interface Observations {
+  readonly roles: readonly DatedRole[];
+  /** Each time that a member was ready again. */
+  readonly readyAgain: readonly Omit<DatedRole, 'role'>[];
+  readonly timings: Timings;
+}
+
+/** A member's state costs nothing to read, so it is read this often. So are the answers that a fault waits for. */
+const TICK_MS = 20;
+/** Hundreds of members are looked at less often, to leave the processor to them. */
+const MS_PER_MEMBER = 3;
+/** The ticks between two questions for which nobody waits. */
+const IDLE_TICKS = { roles: 5, ready: 25, unready: 2 };
+/** Bounds the memory of a long run. */
+const ENTRIES_MAX = 10_000;
+
+interface Waiter {
+  readonly event: ClusterEvent;
+  see(node: WatchedNode, text: string): void;
+}
+
+export class ClusterWatch {
+  readonly #clock: Clock;
+  readonly #views: readonly MemberView[];
+  readonly #hasRoles: boolean;
+  readonly #waiters = new Set<Waiter>();
+  readonly #roles: DatedRole[] = [];
+  readonly #readyAgain: Omit<DatedRole, 'role'>[] = [];
+  readonly #startMs: number[] = [];
+  readonly #electionMs: number[] = [];
+  #leaderlessSince: number | undefined;
+  #hadLeader = false;
+
+  /** @param roles the names of the manifest's roles */
+  constructor(members: readonly WatchedNode[], roles: readonly string[], clock: Clock) {
+    this.#clock = clock;
+    this.#hasRoles = roles.length > 0;
+    this.#views = members.map(
+      (node) =>
+        new MemberView(node, node.service === undefined ? roles : [], clock, (change) => this.#changed(node, change)),
+    );
+  }
+
+  get observations(): Observations {
+    return {
+      roles: [...this.#roles],
+      readyAgain: [...this.#readyAgain],
+      timings: { startMs: [...this.#startMs], electionMs: [...this.#electionMs] },
+    };
+  }
+
+  /** Whether the member was ready when it was last asked. */
+  isReady(node: WatchedNode): boolean {
+    return node.state === 'running' && this.#views.find((view) => view.node === node)?.isReady !== false;
+  }
+
+  /** Whether so many of these members are ready, and one of them leads if any ever has. */
+  isServing(members: readonly WatchedNode[], needed: 'all' | 'most'): boolean {
+    const leads = (view: MemberView) => members.includes(view.node) && view.has(LEADER);
+    const ready = members.filter((node) => this.isReady(node)).length;
+    const areReady = needed === 'all' ? ready === members.length : 2 * ready > members.length;
+    return areReady && (!this.#hadLeader || this.#views.some(leads));
+  }
+
+  /** Polls until the signal aborts. Never rejects. */
+  async run(signal: AbortSignal): Promise<void> {
+    const tickMs = Math.max(TICK_MS, this.#views.length * MS_PER_MEMBER);
+    for (let tick = 0; !signal.aborted; tick += 1) {
+      const awaited = [...this.#waiters].map(({ event }) => event.type);
+      const asksRoles = awaited.some((type) => type !== 'ready') || tick % IDLE_TICKS.roles === 0;
+      for (const view of this.#views) {
+        const idleTicks = view.isReady ? IDLE_TICKS.ready : IDLE_TICKS.unready;
+        view.look({ roles: asksRoles, ready: awaited.includes('ready') || tick % idleTicks === 0 });
+      }
+      await this.#clock.until(this.#clock.now() + tickMs, signal).catch(() => undefined);
+    }
+  }
+
+  /** Calls `see` for each such event from now on, until the result is disposed of. */
+  listen(event: ClusterEvent, see: Waiter['see']): Disposable {
+    const waiter = { event, see };
+    this.#waiters.add(waiter);
+    return { [Symbol.dispose]: () => void this.#waiters.delete(waiter) };
+  }
+
+  #changed(node: WatchedNode, change: Change): void {
+    const at = this.#clock.now();
+    const keep = <Entry>(list: Entry[], entry: Entry) => list.length < ENTRIES_MAX && list.push(entry);
+    if (change.type === 'ready') keep(this.#readyAgain, { at, node: node.index });
+    if (change.type === 'ready' && change.startMs !== undefined) keep(this.#startMs, change.startMs);
+    if (change.type === 'took' && change.role === LEADER && this.#leaderlessSince !== undefined)
+      keep(this.#electionMs, at - this.#leaderlessSince);
+    if (change.type === 'is') {
+      if (this.#hasRoles && node.service === undefined) keep(this.#roles, { at, node: node.index, role: change.role });
+      const hasLeader = this.#views.some((view) => view.has(LEADER));
+      this.#hadLeader ||= hasLeader;
+      this.#leaderlessSince = hasLeader || !this.#hadLeader ? undefined : (this.#leaderlessSince ?? at);
+      return;
+    }
+    for (const { event, see } of this.#waiters) if (matches(event, change)) see(node, describe(node, change));
+  }
+}
+
+type Happening = Exclude<Change, { readonly type: 'is' }>;
+
+function matches(event: ClusterEvent, change: Happening): boolean {
+  if (change.type === 'ready' || event.type === 'ready') return change.type === event.type;
+  if (event.type === 'role_change') return true;
+  return change.type === 'took' ? change.role === event.role : change.role === LEADER && event.role === 'follower';
+}
+
+function describe({ name }: WatchedNode, change: Happening): string {
+  if (change.type === 'ready') return `${name} was ready again`;
+  return `${name} ${change.type === 'took' ? 'took' : 'gave up'} the role ${change.role}`;
+}

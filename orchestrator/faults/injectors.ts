@@ -1,0 +1,77 @@
+/** One injector for each row of `model/fault_kinds.ts`. The type checker names a row that has none. */
+
+import type { SystemManifest } from '../../api/system.ts';
+import { missingFor } from '../inputs/scenario/fault_support.ts';
+import { familyOf } from '../model/fault_kinds.ts';
+import { hasLinks } from '../model/links.ts';
+import { stopTimeoutMs } from '../model/stop_timeout.ts';
+import { atCrashPoints } from './calls/crash_point.ts';
+import { ioError } from './calls/io_error.ts';
+import { corruptFile } from './corrupt_file.ts';
+import { diskFaults } from './disk.ts';
+import { linkFaults } from './links.ts';
+import { type LoopbackLossOptions, loopbackLoss } from './loopback_loss.ts';
+import { type MembershipOptions, membershipFaults } from './membership.ts';
+import { type Silencers, silence } from './monitoring.ts';
+import { NodeFaultState, nodeFaults } from './node_faults.ts';
+import { operate } from './operations.ts';
+import { processFaults } from './process.ts';
+import type { Faults, LinkOptions } from './types.ts';
+
+export interface FaultsOptions {
+  readonly manifest: SystemManifest;
+  /** Undefined when the nodes dial each other directly. */
+  readonly links?: LinkOptions;
+  readonly loss?: LoopbackLossOptions;
+  /** Undefined if the cluster is not part of a run. */
+  readonly silencers?: Silencers;
+  /** Whether the nodes were started with a token for their fault endpoints. */
+  readonly hasFaultEndpoints: boolean;
+  /** Whether each node's data lie on a disk of its own. */
+  readonly hasOwnDisks?: boolean;
+  /** The faults that earlier commands left in force on the nodes. */
+  readonly nodeState?: NodeFaultState;
+  readonly membership?: MembershipOptions;
+  /** The advice to show if the links or the nodes were not set up for faults. */
+  readonly remedy: { readonly links: string; readonly nodes: string };
+}
+
+export function createFaults({
+  manifest,
+  links,
+  loss,
+  silencers,
+  hasFaultEndpoints,
+  hasOwnDisks = false,
+  membership,
+  remedy,
+  nodeState = new NodeFaultState(),
+}: FaultsOptions): Faults {
+  const { name } = manifest;
+  const withoutLinks = `only in scenarios, whose nodes get network namespaces: ${name} has no \`links\` for proxies`;
+  const ofProcesses = processFaults(nodeState, stopTimeoutMs(manifest));
+  const ofDisks = diskFaults(nodeState, hasOwnDisks);
+  const ofNodes = nodeFaults({
+    nodeState,
+    available: (kind) => {
+      const missing = missingFor(kind, manifest);
+      if (missing !== undefined) return `${name} does not support it: its manifest has no ${missing}`;
+      return hasFaultEndpoints ? true : remedy.nodes;
+    },
+  });
+  return {
+    ...ofProcesses,
+    operate,
+    ...membershipFaults(membership),
+    silence: silence(silencers),
+    ...linkFaults(links, hasLinks(manifest) ? remedy.links : withoutLinks),
+    packet_loss: loopbackLoss(loss, manifest.links !== undefined || `the manifest of ${name} has no \`links\``),
+    ...ofNodes,
+    ...ofDisks,
+    disk_full: familyOf('disk_full', manifest) === 'node' ? ofNodes.disk_full : ofDisks.disk_full,
+    corrupt_file: corruptFile(nodeState),
+    kill: atCrashPoints(ofProcesses.kill, nodeState),
+    power_failure: atCrashPoints(ofDisks.power_failure, nodeState),
+    io_error: ioError(nodeState),
+  };
+}

@@ -1,0 +1,156 @@
+/** Faults that kill, pause, restart or upgrade the process of a node. */
+
+import type { ProcessFaultKind } from '../../api/system.ts';
+import { listText } from '../../basics/list_text.ts';
+import type { ClusterNode } from '../members/types.ts';
+import type { Fault, Heal, Strike } from './types.ts';
+
+/** The part of `NodeFaultState` that process faults need. */
+export interface RestartListener {
+  restarted(node: ClusterNode): Promise<void>;
+}
+
+/**
+ * A node's own faults outlive its process: `nodeState` applies them again after a start or a resume.
+ * @param stopTimeoutMs the time after SIGTERM at which a node without a time of its own is killed, so that a restart always finishes
+ */
+export function processFaults(
+  nodeState: RestartListener,
+  stopTimeoutMs: number,
+): Readonly<Record<ProcessFaultKind, Fault>> {
+  const start = async (node: ClusterNode) => {
+    await node.start();
+    await nodeState.restarted(node);
+  };
+  const resume = async (node: ClusterNode) => {
+    try {
+      await node.resume();
+    } finally {
+      if (node.state === 'running') await nodeState.restarted(node);
+    }
+  };
+  const kill = async (strike: Strike) => {
+    const heal = await takeOutOfService(strike, async (node) => {
+      await node.kill();
+      return () => start(node);
+    });
+    strike.note({ effect: effectOn(strike, 'ended by SIGKILL') });
+    return heal;
+  };
+  /** The last pause of each node. */
+  const pauses = new WeakMap<ClusterNode, Strike>();
+  const pause = async (strike: Strike) => {
+    const heal = await takeOutOfService(strike, async (node) => {
+      await node.pause();
+      pauses.set(node, strike);
+      return async () => {
+        // A fault that ends the node has ended the pause, too. Only a node that died otherwise has an exit status.
+        const isOver = pauses.get(node) !== strike || (node.state !== 'paused' && node.exitStatus === undefined);
+        if (!isOver) await resume(node);
+      };
+    });
+    const effect = effectOn(strike, 'stayed stopped');
+    return async () => {
+      await heal();
+      strike.note({ effect });
+    };
+  };
+  const restart = async (strike: Strike, whileDown?: (node: ClusterNode) => void) => {
+    const killed: ClusterNode[] = [];
+    const heal = await takeOutOfService(strike, async (node) => {
+      if ((await node.terminate(node.stopTimeout?.ms ?? stopTimeoutMs, strike.signal)) === 'killed') {
+        killed.push(node);
+        strike.note({ deviation: describeKills(killed, strike.signal.aborted ? undefined : stopTimeoutMs) });
+      }
+      whileDown?.(node);
+      return () => start(node);
+    });
+    strike.note({ effect: effectOn(strike, killed.length === 0 ? 'ended after SIGTERM' : 'ended') });
+    return heal;
+  };
+  const upgrade = (strike: Strike) => {
+    const { to } = strike.parameters;
+    return restart(strike, (node) => (to === undefined ? node.upgrade!() : node.upgrades!.moveTo(to)));
+  };
+  const available = () => true as const;
+  return {
+    kill: { kind: 'kill', available, inject: kill },
+    pause: {
+      kind: 'pause',
+      available: () => (process.platform === 'win32' ? 'Windows has no SIGSTOP' : true),
+      inject: pause,
+    },
+    upgrade: {
+      kind: 'upgrade',
+      available,
+      inject: upgrade,
+    },
+    restart: { kind: 'restart', available, inject: (strike) => restart(strike) },
+  };
+}
+
+/**
+ * Describes the effect: `its 7 processes stayed stopped`. If the processes are not visible, says only that the nodes
+ * stopped answering.
+ */
+function effectOn({ nodes }: Strike, what: string): string {
+  if (nodes.every(({ containerName }) => containerName !== undefined))
+    return `${nodes.length === 1 ? 'its container' : `the ${nodes.length} containers`} ${what}`;
+  const count = nodes.reduce((sum, { processCount = 0 }) => sum + processCount, 0);
+  if (count === 0) return `${nodes.length === 1 ? 'the node' : `the ${nodes.length} nodes`} stopped answering`;
+  if (count === 1) return `its process ${what}`;
+  return `${nodes.length === 1 ? 'its' : 'their'} ${count} processes ${what}`;
+}
+
+/** Describes the nodes that had to be killed. `waitedMs` is undefined if an interruption cut the wait short. */
+function describeKills(nodes: readonly ClusterNode[], waitedMs: number | undefined): string {
+  const names = listText(nodes.map(({ name }) => name));
+  const killed = nodes.length === 1 ? 'was killed' : 'were killed';
+  if (waitedMs === undefined) return `${names} had not ended after SIGTERM when Gameday was interrupted, and ${killed}`;
+  const times = new Set(nodes.map(({ stopTimeout }) => `${(stopTimeout?.ms ?? waitedMs) / 1000} s`));
+  const setting = nodes[0]!.stopTimeout?.setting ?? '`stopWithinSeconds` in the manifest';
+  return `${names} did not end within ${listText([...times])} of SIGTERM and ${killed}: ${setting} sets that time`;
+}
+
+/** Applies the fault to each node, and verifies that each stops answering. */
+async function takeOutOfService(strike: Strike, injectInto: (node: ClusterNode) => Promise<Heal>): Promise<Heal> {
+  const heal = await injectIntoEach(strike, injectInto);
+  strike.struck();
+  const verified = await Promise.allSettled(strike.nodes.map((node) => node.outOfService?.(strike.signal)));
+  const failed = verified.find((result) => result.status === 'rejected');
+  if (failed === undefined) return heal;
+  // Heal anyway: the fault may still take effect later, and nothing else would undo it.
+  await heal().catch(() => undefined);
+  throw failed.reason;
+}
+
+/** As `injectIntoEach`, for a fault whose effect is known once it is in force. */
+export async function injectWithEffect(
+  strike: Strike,
+  effect: string,
+  injectInto: (node: ClusterNode) => Promise<Heal>,
+): Promise<Heal> {
+  const heal = await injectIntoEach(strike, injectInto);
+  strike.note({ effect });
+  return heal;
+}
+
+/** Applies the fault to all targets concurrently. If it fails on one, the others are healed. */
+export async function injectIntoEach(
+  { nodes }: Strike,
+  injectInto: (node: ClusterNode) => Promise<Heal>,
+): Promise<Heal> {
+  const struck = await Promise.allSettled(nodes.map(injectInto));
+  const heals = struck.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
+  const failed = struck.find((result) => result.status === 'rejected');
+  if (failed === undefined) return () => healEach(heals);
+  await healEach(heals);
+  throw failed.reason;
+}
+
+/** Runs every heal, even if some fail, and rejects with the first error. */
+async function healEach(heals: readonly Heal[]): Promise<void> {
+  const healed = await Promise.allSettled(heals.map((heal) => heal()));
+  const failed = healed.find((result) => result.status === 'rejected');
+  if (failed !== undefined) throw failed.reason;
+}

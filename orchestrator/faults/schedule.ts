@@ -1,0 +1,28 @@
+import type { RunRecord } from '../model/record.ts';
+import type { Schedule } from './scheduler.ts';
+
+/** The least time to recover that a run gets when it is cut short, unless it would have ended sooner. */
+const RECOVERY_MS_MIN = 30_000;
+
+/** Returns the time limits of a run's faults. They follow the record, so they move up when the run is cut short. */
+export function faultSchedule(
+  journal: { readonly record: RunRecord },
+  loadStartedAt: number,
+  cutShort?: AbortSignal,
+): Schedule {
+  const { load, settleMs, objectives } = journal.record.scenario;
+  const plannedEnd = loadStartedAt + load.durationMs;
+  const recoveryMs = Math.max(RECOVERY_MS_MIN, settleMs, 1000 * (objectives.recovery?.value ?? 0));
+  const loadEnd = () => Math.min(plannedEnd, journal.record.cutShort?.at ?? plannedEnd);
+  return {
+    loadStartedAt,
+    notBefore: journal.record.pauses?.at(-1)?.to,
+    cutShort,
+    get loadEndsAt() {
+      return loadEnd();
+    },
+    get giveUpAt() {
+      return Math.min(plannedEnd + settleMs, loadEnd() + recoveryMs);
+    },
+  };
+}

@@ -1,0 +1,160 @@
+import { expect, test } from '@jest/globals';
+import { Prng } from '../../../basics/prng.ts';
+import type { RunRecord } from '../../model/record.ts';
+import { type Unready, withComeback } from './comeback.ts';
+import { readTallies } from './pushed_counts.ts';
+import type { Tally } from './tallies.ts';
+
+const FAULT = { name: 'dies', kind: 'kill', target: 'db', injectedAt: 5000, healedAt: 8000, recoveredAt: 8500 };
+
+/** Ten requests in each of 20 seconds. `failed` says how many fail in a second, and undefined that none ends. */
+function load(failed: (second: number) => number | undefined, name = 'GET /items', rate = 10): Tally[] {
+  return Array.from({ length: 20 }, (_, place) => place + 1).flatMap((second) => {
+    const count = failed(second);
+    return count === undefined ? [] : [{ name, at: second * 1000, good: rate - count, bad: count }];
+  });
+}
+
+interface More {
+  readonly faults?: readonly object[];
+  readonly checks?: readonly Tally[];
+  readonly recovery?: number;
+  readonly cutShort?: RunRecord['cutShort'];
+  readonly unready?: Unready['members'];
+}
+
+function comeback(requests: Tally[], { faults = [FAULT], checks = [], recovery, cutShort, unready = [] }: More = {}) {
+  const objectives = recovery === undefined ? {} : { recovery: { unit: 'seconds', value: recovery } };
+  const record = {
+    faults,
+    cutShort,
+    load: { from: 0, to: 50_000 },
+    scenario: { load: { durationMs: 20_000 }, objectives },
+  };
+  const tallies = { requests, checks, users: [], iterations: [] };
+  return withComeback(record as unknown as RunRecord, tallies, 50_000, { at: 28_000, members: unready });
+}
+
+const failing = (to: number, count: number | undefined) => (second: number) => (second > 5 && second <= to ? count : 0);
+
+test.each<[string, Tally[], number]>([
+  ['never hurt', load(() => 0), 8000],
+  ['a late reconnect', load(failing(15, 10)), 15_000],
+  ['requests that hang for a while', load(failing(12, undefined)), 13_000],
+  ['a stray failure at the end', load((second) => (second === 20 ? 1 : failing(9, 10)(second))), 9000],
+  ['failures as before the fault', load((second) => failing(9, 10)(second) || 3), 9000],
+])('clients are served again: %s', (_, requests, servedAt) => {
+  const [fault] = comeback(requests);
+  expect(fault).toMatchObject({ clientsServedAt: servedAt, recoveredAt: Math.max(servedAt, 8500) });
+  expect(fault!.notBack).toBeUndefined();
+});
+
+test.each<[string, Tally[], More?]>([
+  ['100 % of the requests failed', load(failing(20, 10))],
+  ['20 % of the requests failed', load(failing(20, 2))],
+  ['10 % of the requests failed', load(failing(20, 1)), { faults: [{ ...FAULT, injectedAt: 500 }] }],
+  ['no request had been served for 12 s', load(failing(20, undefined))],
+  ['POST /orders kept failing', [...load(() => 0, 'GET /', 100), ...load(failing(20, 1), 'POST /orders', 1)]],
+  ['50 % of POST /orders failed', [...load(() => 0, 'GET /', 1000), ...load(failing(20, 1), 'POST /orders', 2)]],
+  ['the check "a" kept failing', load(() => 0), { checks: load(failing(20, 1), 'the check "a"', 1) }],
+  ['100 % of the requests failed', load(failing(20, 10)), { recovery: 10 }],
+])('they are not, which fails: %s', (text, ...given) => {
+  const [fault] = comeback(given[0], given[1]);
+  expect(fault!.notBack).toEqual({ result: 'fail', text: expect.stringContaining(text) });
+  expect(fault!.clientsServedAt).toBeUndefined();
+});
+
+test.each<[string, More]>([
+  ['the objective allows more time', { recovery: 30 }],
+  ['the container has only just started', { faults: [{ ...FAULT, recoveredAt: 18_000 }] }],
+  ['the fault ends with the load', { faults: [{ ...FAULT, healedAt: 20_000, recoveredAt: 20_500 }] }],
+])('the load is too short to tell if %s', (_, more) => {
+  expect(comeback(load(failing(20, 10)), more)[0]!.notBack?.result).toBe('inconclusive');
+});
+
+test('random failures: one in a hundred is a recovery, and one in three is none', () => {
+  const random = new Prng(1);
+  const results = (share: number) =>
+    Array.from({ length: 200 }, () => {
+      const drawn = () => Array.from({ length: 10 }).filter(() => random.integer(0, 100) < share).length;
+      return comeback(load((second) => (second > 5 ? failing(8, 10)(second) || drawn() : 0)))[0]!.notBack?.result;
+    });
+  expect(results(1).filter((result) => result !== undefined).length).toBeLessThan(4);
+  expect(results(1)).not.toContain('fail');
+  expect(results(33).filter((result) => result === undefined).length).toBeLessThan(4);
+});
+
+test('the last of several faults answers for the end', () => {
+  const later = { ...FAULT, name: 'later', injectedAt: 11_000, healedAt: 12_000, recoveredAt: 12_500 };
+  const requests = load((second) => (second > 11 ? 10 : failing(8, 10)(second)));
+  expect(comeback(requests, { faults: [FAULT, later] })).toMatchObject([
+    { clientsServedAt: 8000 },
+    { notBack: { result: 'fail' } },
+  ]);
+});
+
+test('a fault after a permanent one is compared with the time between them', () => {
+  const loss = { name: 'lost', kind: 'kill', target: 'api:1', isPermanent: true, injectedAt: 2000 };
+  const after = (failed: number, injectedAt = 10_000) => {
+    const faults = [loss, { ...FAULT, injectedAt, healedAt: 12_000, recoveredAt: 12_500 }];
+    const requests = load((second) => (second > 12 ? failed : second > 2 ? 3 : 0));
+    return comeback(requests, { faults })[0]!;
+  };
+  expect(after(3)).toMatchObject({ clientsServedAt: 12_000, notBack: undefined });
+  expect(after(10).notBack?.result).toBe('fail');
+  expect(after(3, 4000).notBack).toMatchObject({ result: 'inconclusive', text: expect.stringContaining('leave 8s') });
+});
+
+test('a later permanent fault does not hide that the clients were not served before it', () => {
+  const loss = { name: 'lost', kind: 'kill', target: 'api:1', isPermanent: true, injectedAt: 16_000 };
+  expect(comeback(load(failing(20, 10)), { faults: [FAULT, loss] })[0]!.notBack?.result).toBe('fail');
+  expect(
+    comeback(
+      load((second) => (second > 16 ? 10 : 0)),
+      { faults: [FAULT, loss] },
+    )[0]!.notBack,
+  ).toBeUndefined();
+});
+
+test('a container that stays unready fails the run, unless its start is known to be slow', () => {
+  const notBack = (startMs: number) =>
+    comeback(
+      load(() => 0),
+      {
+        faults: [{ ...FAULT, recoveredAt: undefined }],
+        unready: [{ name: 'worker', startMs, reason: 'its health check fails' }],
+      },
+    )[0]!.notBack;
+  expect(notBack(1000)).toMatchObject({
+    result: 'fail',
+    text: expect.stringMatching(/^20 s later, worker .* had not got ready/),
+  });
+  expect(notBack(30_000)).toBeUndefined();
+});
+
+test('a later silence of the metrics does not hide that the clients are not served', () => {
+  const silence = { name: 'mute', kind: 'silence', target: 'orchestrator', injectedAt: 11_000, healedAt: 12_000 };
+  expect(comeback(load(failing(20, 10)), { faults: [FAULT, silence] })[0]!.notBack?.result).toBe('fail');
+});
+
+test('the checks decide if k6 counts no requests', () => {
+  const until = (second: number) => comeback([], { checks: load(failing(second, 1), 'the check "a"', 1) })[0]!;
+  expect(until(10).clientsServedAt).toBe(10_000);
+  expect(until(20).notBack).toEqual({ result: 'fail', text: expect.stringContaining('checks failed') });
+});
+
+test("the operations of Gameday's library count, and not its requests", async () => {
+  const series = (labels: object) => [{ labels, points: [[1000, 7]], histograms: [] }];
+  const all = [
+    ...series({ __name__: 'k6_operations_total', operation: 'read', outcome: 'ok' }),
+    ...series({ __name__: 'k6_http_reqs_total', status: '404' }),
+  ];
+  const samples = async (selector: string) => (selector.includes('k6_operations_total') ? all : []);
+  const { requests } = await readTallies({ samples } as never, { from: 0 } as never);
+  expect(requests).toMatchObject([{ name: 'the operations "read"', at: 1000, good: 7, bad: 0, isRejected: false }]);
+});
+
+test('no requests are missed after a load that was cut short', () => {
+  const requests = load((second) => (second > 13 ? undefined : 0));
+  expect(comeback(requests, { cutShort: { at: 13_000 } })[0]!.notBack).toBeUndefined();
+});

@@ -1,0 +1,153 @@
+import { describe, expect, test } from '@jest/globals';
+import { Prng } from '../../../basics/prng.ts';
+import type { FaultRecord } from '../../model/record.ts';
+import { recoveryOf } from '../../model/recovery.ts';
+import { outagesOfFault } from './blame.ts';
+import { type Ended, OutageFinder } from './outages.ts';
+
+type Answer = (second: number) => { readonly fails?: boolean; readonly seconds?: number } | undefined;
+
+const FAULT: FaultRecord = {
+  name: 'cut',
+  kind: 'partition',
+  target: 'any',
+  injectedAt: 10_000,
+  healedAt: 20_000,
+  recoveredAt: 21_000,
+};
+const within = (second: number, from: number, to: number) => from <= second && second < to;
+const failing =
+  (from: number, to: number): Answer =>
+  (second) => ({ fails: within(second, from, to) });
+const hanging =
+  (from: number, to: number): Answer =>
+  (second) =>
+    within(second, from, to) ? { seconds: to - second } : {};
+
+/** A minute of requests. None is sent where the answer is undefined. */
+function load(answer: Answer, name = 'writes', everyMs = 20): Ended[] {
+  return Array.from({ length: 60_000 / everyMs }, (_, place) => place * everyMs).flatMap((from) => {
+    const answered = answer(from / 1000);
+    if (answered === undefined) return [];
+    const { fails = false, seconds = 0.005 } = answered;
+    return { name, from, at: from + 1000 * seconds, good: Number(!fails), bad: Number(fails) };
+  });
+}
+
+/** The same requests as k6 pushes them: once a second, with the time of the last one. */
+function pushed(requests: readonly Ended[]): Ended[] {
+  return [...Map.groupBy(requests, ({ at, good }) => `${Math.floor(at / 1000)} ${good}`).values()].map((some) => {
+    const { name, at, good, bad } = some.at(-1)!;
+    const from = at - Math.max(...some.map((each) => each.at - each.from));
+    return { name, from, at, good: good * some.length, bad: bad * some.length };
+  });
+}
+
+function outages(requests: readonly Ended[], faults = [FAULT], blurMs = 0): string[] {
+  const finder = new OutageFinder(blurMs);
+  for (const request of requests) finder.add(request);
+  finder.learnUsual(FAULT.injectedAt!);
+  const second = (ms: number) => Math.round(ms / 100) / 10;
+  return outagesOfFault(faults[0]!, faults, finder.gaps()).map(({ from, to, of, isOpen }) =>
+    [`${second(from)}-${second(to)}`, of, isOpen && 'open'].filter(Boolean).join(' '),
+  );
+}
+
+describe.each([
+  ['a history', (requests: Ended[]) => outages(requests)],
+  ["k6's counts", (requests: Ended[]) => outages(pushed(requests), [FAULT], 1000)],
+])('in %s', (_, found) => {
+  const random = new Prng(1);
+  test.each<[string, Answer, string[]]>([
+    ['nothing fails', () => ({}), []],
+    ['all fails beyond the heal', failing(10, 33.4), ['10-33.4']],
+    ['all waits, and nothing fails', hanging(10, 14.5), ['10-14.5']],
+    ['the outage begins late', failing(16, 20), ['16-20']],
+    ['the outage returns', (at) => ({ fails: within(at, 10, 12) || within(at, 26, 30) }), ['10-12', '26-30']],
+    ['the outage never ends', failing(10, 99), ['10-60 open']],
+    ['one node of three fails', (at) => ({ fails: within(at, 10, 20) && random.float() < 1 / 3 }), []],
+    [
+      'a few requests get through',
+      (at) => ({ fails: within(at, 10, 20) && (at % 1 !== 0.5 || !within(at, 12, 18)) }),
+      ['10-20'],
+    ],
+    ['the load pauses', (at) => (within(at, 10, 18) ? undefined : {}), []],
+    ['the outage came before the fault', failing(4, 15), []],
+    ['the outage comes long after the recovery', failing(53, 57), []],
+    ['the machine stalls after the recovery', hanging(25, 26.2), []],
+  ])('%s', (_, answer, expected) => {
+    expect(found(load(answer))).toEqual(expected);
+  });
+});
+
+test('reads that work do not hide an outage of writes', () => {
+  expect(outages([...load(failing(10, 18)), ...load(() => ({}), 'reads')])).toEqual(['10-18 writes']);
+  expect(outages([...load(failing(10, 18)), ...load(failing(10, 18), 'reads')])).toEqual(['10-18']);
+});
+
+test('a short election is an outage', () => {
+  expect(outages(load(hanging(10, 10.3)))).toEqual(['10-10.3']);
+});
+
+test('one request that hangs in a slow load is none', () => {
+  expect(outages(load((at) => (at === 10 ? { seconds: 5 } : {}), 'writes', 500))).toEqual([]);
+});
+
+test('a single client that is served slowly is not out for the whole fault', () => {
+  const slow: Answer = (at) => (at % 2 === 0 ? { seconds: 2 } : undefined);
+  expect(outages(load((at) => (within(at, 10, 20) ? slow(at) : {})))).toEqual(['10-12']);
+});
+
+test('an outage belongs to the fault that began it, and to one that strikes during it', () => {
+  const second = { ...FAULT, name: 'second', injectedAt: 14_000, healedAt: 16_000 };
+  expect(outages(load(failing(14, 16)), [FAULT, second])).toEqual([]);
+  expect(outages(load(failing(14, 16)), [second, FAULT])).toEqual(['14-16']);
+  expect(outages(load(failing(10, 16)), [second, FAULT])).toEqual(['14-16']);
+});
+
+test('waits do not add up, but one after the heal counts', () => {
+  const ends = [
+    [11, 13.5],
+    [15, 18],
+    [24, 26.5],
+  ] as const;
+  const slow: Answer = (at) => ({ seconds: (ends.find(([from, to]) => within(at, from, to))?.[1] ?? at) - at });
+  expect(outages(load(slow))).toEqual(['15-18', '24-26.5']);
+});
+
+test('a paused k6 sees no outage', () => {
+  expect(outages(load(hanging(10, 20)), [{ ...FAULT, kind: 'silence', target: 'load' }])).toEqual([]);
+});
+
+test('a stall long after the recovery counts with its length, and a relapse from the heal', () => {
+  const judgedSeconds = (answer: Answer) => {
+    const finder = new OutageFinder(0);
+    for (const request of load(answer)) finder.add(request);
+    const impact = { outages: outagesOfFault(FAULT, [FAULT], finder.gaps()), failed: 0, counted: 'requests' } as const;
+    return Math.round(recoveryOf({ ...FAULT, impact }, []).judgedMs / 1000);
+  };
+  expect([judgedSeconds(hanging(45, 48)), judgedSeconds(failing(45, 48))]).toEqual([3, 28]);
+});
+
+test('a request that is always slow is no outage, even if it was not sent before the fault', () => {
+  const reports = load((at) => (at > 10 ? { seconds: 4 } : undefined), 'GET /report', 4000);
+  expect(outages([...load(() => ({})), ...reports])).toEqual([]);
+  expect(outages([...load(() => ({}), 'reads'), ...load(hanging(10, 14))])).toEqual(['10-14 writes']);
+});
+
+test.each<[string, Answer]>([
+  ['has ended', failing(2, 4)],
+  ['outlasts the requests that are kept', failing(2, 57)],
+  ['never ends', failing(2, 99)],
+  ['is a long wait', hanging(2, 57)],
+  ['is absent, while one request hangs', (at) => (at === 2 ? { seconds: 55 } : {})],
+])('settling drops old requests, and keeps an outage that %s', (_, answer) => {
+  const finder = new OutageFinder(0);
+  for (const request of [...load(answer), ...load((at) => ({ fails: at === 1 }), 'reads')]) finder.add(request);
+  const spans = () => finder.gaps().map(({ failed, ...gap }) => ({ ...gap, hasFailed: failed > 0 }));
+  const before = spans();
+  finder.settle(40_000);
+  finder.settle(50_000);
+  expect(spans()).toEqual(before);
+  expect(finder.failedIn({ from: 0, to: 1500 })).toBe(0);
+});

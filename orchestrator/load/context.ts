@@ -1,0 +1,22 @@
+import type { Journal } from '../context/journal.ts';
+import type { RunOptions, Tools } from '../context/options.ts';
+import type { Front } from '../members/front.ts';
+import type { ProcessRegistry } from '../programs/process/registry.ts';
+
+/** The parts of a run that the load and the search for the peak need. */
+export interface LoadContext {
+  readonly options: RunOptions;
+  readonly journal: Journal;
+  readonly registry: ProcessRegistry;
+  readonly tools: Tools;
+  readonly targets: readonly string[];
+  /** Set if the scenario changes the members of the cluster. */
+  readonly membersUrl?: string | undefined;
+  readonly front?: Front | undefined;
+  /** Undefined if no Prometheus watches. */
+  readonly prometheusUrl: string | undefined;
+  /** Called before each k6 process starts, and when it has come a step further. */
+  readonly onSegment: () => void;
+  /** Called every second; throws when the run cannot go on. */
+  readonly onTick: () => void;
+}

@@ -1,0 +1,170 @@
+/** Starts the k6 processes of a load, and records how each one ends. `chain.ts` decides when. */
+
+import { appendFile, readFile, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { plannedOperations } from '../../loadtests/profiles.ts';
+import { toolPaths } from '../inputs/manifest/systems.ts';
+import { RUN_FILES } from '../model/record.ts';
+import type { LoadPlan } from '../model/scenario.ts';
+import { historyFile, k6Name, loadFiles, type Segment } from '../model/segment.ts';
+import { type LoadEnvironmentOptions, loadEnvironment, loadInput } from '../programs/k6/environment.ts';
+import { K6 } from '../programs/k6/k6.ts';
+import type { ExitStatus } from '../programs/process/exit_status.ts';
+import type { KilledRun } from '../run/resume/killed_run.ts';
+import type { LoadContext } from './context.ts';
+import { LoadFiles } from './files.ts';
+import { k6Options } from './k6_options.ts';
+
+/** The delay before the next segment's files are prepared. Nodes need the CPU while their code warms up. */
+const PREPARE_DELAY_MS = 30_000;
+/** The time in which a k6 that made no load may mark its series as ended. */
+const DISCARD_MS = 2000;
+
+export class Segments {
+  readonly #context: LoadContext;
+  readonly #files: LoadFiles;
+  /** The last segment, and the earlier ones whose end is not recorded yet, by number. */
+  readonly #open = new Map<number, Segment>();
+  readonly #processes = new Map<number, K6>();
+  /** When each process was started. */
+  readonly #starts: number[];
+
+  constructor(context: LoadContext) {
+    const { options, journal, tools } = context;
+    const { loaded, seed, signal } = options;
+    this.#context = context;
+    this.#starts = [...(journal.record.load?.segmentStarts ?? [journal.record.startedAt])];
+    this.#files = new LoadFiles(loaded.manifest, {
+      script: loaded.scenario.load.script,
+      seed,
+      signal,
+      directory: this.#path(RUN_FILES.load),
+      tools: toolPaths(loaded.manifest, tools),
+    });
+  }
+
+  get open(): Segment[] {
+    return [...this.#open.values()];
+  }
+
+  /** The segment that was started last. */
+  get last(): Segment | undefined {
+    return this.open.at(-1);
+  }
+
+  /** The processes of the open segments. */
+  get processes(): K6[] {
+    return this.open.flatMap(({ number }) => this.#processes.get(number) ?? []);
+  }
+
+  k6({ number }: Segment): K6 {
+    return this.#processes.get(number)!;
+  }
+
+  adopt(killedRun: KilledRun): void {
+    const { segment, earlierSegments = [] } = killedRun.state;
+    for (const each of [...earlierSegments, segment]) {
+      this.#open.set(each.number, each);
+      this.#processes.set(each.number, killedRun.k6(each));
+    }
+  }
+
+  /** Notes how far the last segment has come. */
+  advance(change: Pick<Segment, 'waiting' | 'beganAt'>): void {
+    this.#keep({ ...this.last!, ...change });
+  }
+
+  /** Lets the manifest prepare the files of the next segment in the background. */
+  prepareFiles(durationMs: number): void {
+    const input = this.#nextInput(durationMs);
+    const delayMs = Math.min(PREPARE_DELAY_MS, this.last!.durationMs / 4);
+    this.#files.prepare(input.segment, plannedOperations(loadInput(input)), delayMs);
+  }
+
+  /** Cancels the preparation of files. */
+  close(): void {
+    this.#files.close();
+  }
+
+  /** Starts the next process. All but the first wait for their turn. */
+  async start(durationMs: number): Promise<void> {
+    const { journal } = this.#context;
+    const input = this.#nextInput(durationMs);
+    const { segment: number, scenario } = input;
+    const operations = scenario.load.own === undefined ? plannedOperations(loadInput(input)) : 0;
+    const variables = { ...(await this.#files.take(number, operations)), ...loadEnvironment(input) };
+    const planned = (this.last?.planned ?? 0) + operations;
+    const waiting = number > 0 ? 'starting' : undefined;
+    // A resumed load gets a second process even without `segment`.
+    const isTagged = number > 0 || scenario.load.segmentMs !== undefined;
+    if (number > 0) {
+      this.#starts[number] = Date.now();
+      journal.update({ load: { ...journal.record.load!, segmentStarts: [...this.#starts] } });
+    }
+    const k6 = await K6.start({
+      ...k6Options(this.#context, variables, isTagged ? number : undefined),
+      name: k6Name(number),
+      setsUpAhead: waiting !== undefined,
+      onApiPort: (apiPort) => this.#keep({ number, apiPort, durationMs, planned, waiting }),
+      summaryFile: this.#path(loadFiles(number).summaryPath),
+      logFile: this.#path(loadFiles(number).logPath),
+      historyFile: this.#path(historyFile(number)),
+    });
+    this.#processes.set(number, k6);
+  }
+
+  /** Records the end of a process. One that waits for its last answers may end after the next. */
+  noteEnd({ number, planned }: Segment, { code }: ExitStatus): void {
+    const { journal } = this.#context;
+    const before = journal.record.load!;
+    // The highest exit code stays, so that one segment with a crossed threshold fails the run.
+    const exitCode = code === null ? before.exitCode : Math.max(code, before.exitCode ?? 0);
+    const to = Date.now();
+    const length = Math.max(number + 1, before.segmentEnds?.length ?? 0);
+    const segmentEnds = Array.from({ length }, (_, each) => before.segmentEnds?.[each] ?? to).with(number, to);
+    const latest = number === length - 1 && { ...loadFiles(number), planned };
+    journal.update({ load: { ...before, ...latest, to, segmentEnds, exitCode } });
+    if (number !== this.last!.number) this.#open.delete(number);
+  }
+
+  /** Removes a process whose turn never came. What its setup() wrote goes into the history before it, for the checkers. */
+  async discardWaiting(): Promise<void> {
+    const { number, waiting } = this.last!;
+    if (waiting === undefined) return;
+    await this.#processes.get(number)?.stop(DISCARD_MS);
+    const history = await readFile(this.#path(historyFile(number)), 'utf8').catch(() => '');
+    await appendFile(this.#path(historyFile(number - 1)), history.replace(/^\{"header":.*\n/m, ''));
+    const { summaryPath, logPath } = loadFiles(number);
+    for (const file of [historyFile(number), summaryPath, logPath]) await rm(this.#path(file), { force: true });
+  }
+
+  #keep(segment: Segment): void {
+    this.#open.set(segment.number, segment);
+    this.#context.onSegment();
+  }
+
+  #nextInput(durationMs: number): LoadEnvironmentOptions {
+    const { options, journal, targets, membersUrl, prometheusUrl } = this.#context;
+    const { loaded, seed, traceShare, cutShort } = options;
+    const segment = (this.last?.number ?? -1) + 1;
+    const { ratePerSecond, sendTo } = journal.record.scenario.load;
+    const { load } = loaded.scenario;
+    // A load with idle times has a second process only if it is resumed, and that makes all the rest.
+    const idle = load.idle && idleFrom(load.idle, load.durationMs - durationMs);
+    const scenario = { ...loaded.scenario, load: { ...load, durationMs, ratePerSecond, sendTo, idle } };
+    const mayBeStopped = cutShort !== undefined;
+    const runId = journal.directory.id;
+    return { runId, segment, seed, targets, membersUrl, scenario, prometheusUrl, traceShare, mayBeStopped };
+  }
+
+  #path(file: string): string {
+    return join(this.#context.journal.directory.path, file);
+  }
+}
+
+/** Returns the idle times that are left after `pastMs` of the load, counted from then. */
+function idleFrom(idle: NonNullable<LoadPlan['idle']>, pastMs: number): LoadPlan['idle'] {
+  return idle
+    .map(({ atMs, forMs }) => ({ atMs: Math.max(0, atMs - pastMs), forMs: forMs + Math.min(0, atMs - pastMs) }))
+    .filter(({ forMs }) => forMs > 0);
+}

@@ -1,0 +1,119 @@
+/** From the end of a process to the verdict. */
+import { expect, jest, test } from '@jest/globals';
+import type { RunContext } from '../context/run_context.ts';
+import type { RunRecord } from '../model/record.ts';
+import { concludeRun } from '../verdict/conclusion.ts';
+import { inputOf } from '../verdict/testing/evidence.ts';
+import { ExitLog } from './exit_log.ts';
+
+const NODE = { index: 0, name: 'node 0' };
+const SIDECAR = { index: 0, name: 'exporter of node 0' };
+const SERVER = { index: 2, name: 'nats 0' };
+const CRASH = { code: 2, signal: null };
+
+function setUp(more: object = {}, faults: readonly object[] = []) {
+  const journal = {
+    record: { faults } as RunRecord,
+    update: (change: object) => Object.assign(journal.record, change),
+  };
+  const scenario = { nodes: 2, ...more };
+  const manifest = {
+    nodes: { default: 2 },
+    sidecars: { exporter: {} },
+    backing: { name: 'nats', count: { default: 2 } },
+  };
+  const options = { loaded: { scenario, manifest }, emit() {}, signal: new AbortController().signal };
+  const verdict = () => concludeRun(inputOf({ scenario, record: { exits: journal.record.exits } }));
+  return { log: new ExitLog({ options, journal } as unknown as RunContext), verdict, record: journal.record };
+}
+
+test('later ends are kept if they are crashes', () => {
+  const { log, record } = setUp();
+  for (const [at, cause] of ['no peers', 'no peers', 'panic: bad wal'].entries()) log.note(NODE, CRASH, { at, cause });
+  expect(record.exits).toMatchObject([{ at: 0, count: 3, laterCrashes: [{ at: 2, cause: 'panic: bad wal' }] }]);
+});
+
+test('an end fails the run with its time, code and cause, and counts once', () => {
+  const { log, verdict } = setUp();
+  expect(verdict().result).toBe('pass');
+  for (const at of [4000, 5000]) log.note(NODE, CRASH, { at, cause: 'panic: bad wal' });
+  expect(verdict()).toMatchObject({
+    result: 'fail',
+    reasons: [
+      'node 0 exited with code 2 3s after the load began, without a fault; it ended 2 times in all; its log says: panic: bad wal ' +
+        '(if that is expected, write `may_exit: [node:0]` in the scenario)',
+    ],
+  });
+});
+
+test.each([
+  ['node:0', NODE, 'pass'],
+  ['node:1', NODE, 'fail'],
+  ['node', NODE, 'pass'],
+  ['node', SERVER, 'fail'],
+  ['exporter', SIDECAR, 'pass'],
+  ['exporter', NODE, 'fail'],
+  ['nats', SERVER, 'pass'],
+  ['nats:0', SERVER, 'pass'],
+  ['nats:1', SERVER, 'fail'],
+])('with `may_exit: [%s]`, the end of %j gives %s', (word, member, result) => {
+  const { log, verdict } = setUp({ mayExit: [word] });
+  log.note(member, CRASH);
+  expect(verdict().result).toBe(result);
+});
+
+test.each([
+  [{ kind: 'disk_full', node: 0 }, 'pass'],
+  [{ kind: 'disk_full', node: 1 }, 'fail'],
+  [{ kind: 'disk_full', node: 0, healedAt: 1 }, 'fail'],
+  [{ kind: 'partition', node: 0 }, 'fail'],
+])('only a fault of its own data may end a node: %j gives %s', (fault, result) => {
+  const { log, verdict } = setUp({}, [{ healthBefore: '2/2', ...fault }]);
+  log.note(NODE, CRASH);
+  expect(verdict().result).toBe(result);
+});
+
+test.each([
+  [4000, 'pass'],
+  [2000, 'fail'],
+  [6000, 'fail'],
+])('an end at %i that is reported after a full disk from 3000 to 5000 gives %s', (at, result) => {
+  const fault = { kind: 'disk_full', node: 0, healthBefore: '2/2', injectedAt: 3000, healedAt: 5000 };
+  const { log, verdict } = setUp({}, [fault]);
+  log.note(NODE, CRASH, { at });
+  expect(verdict().result).toBe(result);
+});
+
+test.each([
+  ['panic: bad wal', 'safety', true],
+  ['panic: disk stall detected', 'safety', false],
+  ['error: the lease is over', 'safety', false],
+  ['panic: bad wal', undefined, false],
+])('"%s" during a stall, with the judge %s, is recorded: %s', (cause, judge, isRecorded) => {
+  const { log, record } = setUp({ judge }, [{ kind: 'disk_stall', node: 0, healthBefore: '2/2' }]);
+  log.note(NODE, CRASH, { cause });
+  expect(record.exits !== undefined).toBe(isRecorded);
+});
+
+test('an end after the judged time does not count, and an earlier one that is reported late does', () => {
+  const { log, verdict } = setUp();
+  log.close();
+  log.note(NODE, CRASH, { at: Date.now() + 1 });
+  expect(verdict().result).toBe('pass');
+  log.note(NODE, CRASH, { at: 4000 });
+  expect(verdict().result).toBe('fail');
+});
+
+test.each([
+  ['pass', { injectedAt: 4300, healedAt: 4600 }],
+  ['fail', {}],
+])('an end just before an armed io_error is heard of gives %s if that then has %j', (result, heard) => {
+  jest.useFakeTimers();
+  const fault = { name: 'fails', kind: 'io_error', node: 0, parameters: { call: 'fsync' }, healthBefore: {} };
+  const { log, verdict } = setUp({}, [fault]);
+  log.note(NODE, CRASH, { at: 4000 });
+  Object.assign(fault, heard);
+  jest.runAllTimers();
+  jest.useRealTimers();
+  expect(verdict().result).toBe(result);
+});

@@ -1,0 +1,116 @@
+/** Records the members of a cluster that end although no fault has ended them. The verdict reads them from `run.json`. */
+
+import type { RunContext } from '../context/run_context.ts';
+import { waitsForCall } from '../model/crash_points.ts';
+import { type Exiting, type ExitRecord, exitTargets, mayExit } from '../model/exits.ts';
+import type { FaultKind } from '../model/fault_kinds.ts';
+import { processesOf } from '../model/hosting.ts';
+import { type FaultRecord, injectionName, struckMembers } from '../model/record.ts';
+import type { ExitStatus } from '../programs/process/exit_status.ts';
+import { endingOfExit, isAnswerToStall } from './endings.ts';
+import { exitText } from './readiness.ts';
+import type { ExitDetails } from './types.ts';
+
+/** A sound program may answer these faults of its data by stopping. */
+const ENDING_FAULTS: readonly FaultKind[] = [
+  'disk_full',
+  'disk_stall',
+  'corrupt_file',
+  'io_error',
+  'torn_write',
+  'flipped_bit',
+];
+
+const HEARING_MS = 1500;
+const LATER_CRASHES_MAX = 10;
+
+export class ExitLog {
+  readonly #context: Pick<RunContext, 'options' | 'journal'>;
+  #closedAt = Number.POSITIVE_INFINITY;
+
+  constructor(context: Pick<RunContext, 'options' | 'journal'>) {
+    this.#context = context;
+  }
+
+  /** Ends the judged time. An earlier exit may still be reported afterwards, since its log has to be read first. */
+  close(): void {
+    this.#closedAt = Math.min(this.#closedAt, Date.now());
+  }
+
+  note(member: Exiting, status: ExitStatus, details: ExitDetails = {}): void {
+    const { options, journal } = this.#context;
+    const { name = member.name, at = Date.now(), how = exitText(status) } = details;
+    const { exits = [], faults } = journal.record;
+    if (exits.every((exit) => exit.name !== name))
+      options.emit({ type: 'nodeEnded', name, how: details.how ?? unexpectedText(status) });
+    const { scenario } = options.loaded;
+    // Where only safety is judged, no alert reports a node that crashes during a stall.
+    const mayBeForStall = scenario.judge !== 'safety' || isAnswerToStall(endingOfExit({ how, cause: details.cause }));
+    const ending = faults.filter((fault) => isEnding(fault, member.index, processesOf(scenario), at));
+    if (ending.some(({ kind }) => kind !== 'disk_stall' || mayBeForStall)) return;
+    const record = () => this.#record(member, { ...details, name, at, how });
+    const armed = faults.filter((fault) => isArmedError(fault, member.index)).map(injectionName);
+    if (armed.length === 0) record();
+    // A node may exit on EIO before Gameday has heard that its call failed.
+    else
+      setTimeout(() => {
+        if (!this.#hasStruck(armed, member.index)) record();
+      }, HEARING_MS).unref();
+  }
+
+  #hasStruck(names: readonly string[], position: number): boolean {
+    return this.#context.journal.record.faults.some(
+      (fault) =>
+        names.includes(injectionName(fault)) &&
+        fault.injectedAt !== undefined &&
+        struckMembers(fault).includes(position),
+    );
+  }
+
+  #record(member: Exiting, details: ExitDetails & Pick<ExitRecord, 'name' | 'at' | 'how'>): void {
+    const { options, journal } = this.#context;
+    const { scenario, manifest } = options.loaded;
+    const { name, at, how, cause, wasRestarted } = details;
+    const { exits = [] } = journal.record;
+    if (at > this.#closedAt || options.signal.aborted) return;
+    const earlier = exits.find((exit) => exit.name === name);
+    if (earlier !== undefined) {
+      const { count, laterCrashes = [] } = earlier;
+      const isKept = endingOfExit({ how, cause }).isCrash && laterCrashes.length < LATER_CRASHES_MAX;
+      const more = { count: count + 1, ...(isKept && { laterCrashes: [...laterCrashes, { at, how, cause }] }) };
+      journal.update({ exits: exits.map((exit) => (exit === earlier ? { ...exit, ...more } : exit)) });
+      return;
+    }
+    const target = exitTargets(member, scenario, manifest)[0]!;
+    const marks = {
+      ...(wasRestarted && { wasRestarted }),
+      ...(mayExit(member, scenario, manifest) && { isAllowed: true as const }),
+    };
+    journal.update({ exits: [...exits, { name, target, at, how, cause, count: 1, ...marks }] });
+  }
+}
+
+function unexpectedText({ code, signal }: ExitStatus): string {
+  return signal ? `was unexpectedly ended by ${signal}` : `exited unexpectedly with code ${code}`;
+}
+
+function isArmedError(fault: FaultRecord, position: number): boolean {
+  const { kind, injectedAt, noEffect, error } = fault;
+  return (
+    kind === 'io_error' && (injectedAt ?? noEffect ?? error) === undefined && struckMembers(fault).includes(position)
+  );
+}
+
+/**
+ * Whether the fault was in force on the member at that time, and may end it. The record of a fault lists no other
+ * containers.
+ */
+function isEnding(fault: FaultRecord, position: number, nodeCount: number, at: number): boolean {
+  const { kind, healthBefore, injectedAt = at, healedAt, error } = fault;
+  const nodes = struckMembers(fault);
+  // A fault that waits for a call does nothing until then.
+  const hasBegun = (waitsForCall(fault) ? fault.injectedAt : healthBefore) !== undefined;
+  const isInForce = hasBegun && (healedAt === undefined ? error === undefined : injectedAt <= at && at <= healedAt);
+  const isTarget = nodes.length === 0 ? position >= nodeCount : nodes.includes(position);
+  return ENDING_FAULTS.includes(kind) && isInForce && isTarget;
+}

@@ -1,0 +1,125 @@
+/** Waits until nodes can serve, and says why they cannot. */
+
+import { setTimeout as delay } from 'node:timers/promises';
+import type { SystemManifest } from '../../api/system.ts';
+import { explainStartFailure } from '../../tools/start_failure.mjs';
+import { GamedayError } from '../model/error.ts';
+import type { ExitStatus } from '../programs/process/exit_status.ts';
+import { causeIn } from '../programs/process/log_cause.ts';
+import type { ClusterNode, ReadyOptions } from './types.ts';
+
+const READY_SECONDS = 30;
+const POLL_MS = 50;
+/** How long a launcher such as `pg_ctl` may take to exit after its server is ready. */
+const LAUNCHER_EXIT_MS = 500;
+const FOREGROUND_ADVICE =
+  'Let `start` run the server in the foreground: `daemonize no` for Redis, `daemon off;` for nginx, `postgres` instead of `pg_ctl`, no `&` in a script';
+/** The number of lines at the end of a log that are searched for the cause of a failed start. */
+export const LOG_LINES = 40;
+
+/** Returns how long the system's nodes may take until all are ready. */
+export function readyTimeoutMs({ readyWithinSeconds = READY_SECONDS }: SystemManifest): number {
+  return readyWithinSeconds * 1000;
+}
+
+/**
+ * @param advice added to the error message if nodes are not ready in time
+ * @throws CLUSTER_START
+ */
+export async function waitUntilReady(
+  nodes: readonly ClusterNode[],
+  { signal, readyTimeoutMs, onReady, onMissing }: ReadyOptions,
+  advice = '',
+): Promise<void> {
+  const deadline = performance.now() + readyTimeoutMs;
+  for (let last = -1; ; ) {
+    signal.throwIfAborted();
+    assertInForeground(nodes);
+    assertSidecarsRun(nodes);
+    const dead = nodes.filter((node) => node.state === 'stopped');
+    if (dead.length > 0 && (onMissing === undefined || dead.length === nodes.length)) throw failedStart(dead[0]!);
+    const ready = (await Promise.all(nodes.map((node) => node.isReady()))).filter(Boolean).length;
+    if (ready !== last) onReady(ready, nodes.length);
+    last = ready;
+    if (ready + dead.length === nodes.length) {
+      for (const node of dead) onMissing?.(node.index, failedStart(node).message);
+      return;
+    }
+    if (performance.now() > deadline) throw await notReady(nodes, readyTimeoutMs, advice);
+    await delay(POLL_MS);
+  }
+}
+
+/** @throws CLUSTER_START when a node or one of its sidecars has ended */
+export function assertRunning(nodes: readonly ClusterNode[]): void {
+  assertInForeground(nodes);
+  assertSidecarsRun(nodes);
+  const dead = nodes.find(({ state }) => state === 'stopped');
+  if (dead !== undefined) throw failedStart(dead);
+}
+
+/** A sidecar may end because its node did. Then the node's end is the cause to report. */
+function assertSidecarsRun(nodes: readonly ClusterNode[]): void {
+  for (const { state, sidecarFailure } of nodes) if (state !== 'stopped' && sidecarFailure) throw sidecarFailure;
+}
+
+/** @throws CLUSTER_START when the command of a node has left its server in the background */
+export function assertInForeground(nodes: readonly ClusterNode[]): void {
+  const node = nodes.find(({ isInBackground }) => isInBackground);
+  if (node === undefined) return;
+  throw new GamedayError(
+    'CLUSTER_START',
+    `${node.name} put itself into the background: its command exited with code 0 and left a server running. ${FOREGROUND_ADVICE}`,
+  );
+}
+
+/**
+ * Like `assertInForeground`, for nodes that are not checked again later. It waits first, because a command such as
+ * `pg_ctl` exits only once its server is ready.
+ */
+export async function staysInForeground(nodes: readonly ClusterNode[]): Promise<void> {
+  if (nodes.some((node) => node.processIds?.().some((pid) => pid !== node.pid))) await delay(LAUNCHER_EXIT_MS);
+  assertInForeground(nodes);
+  assertSidecarsRun(nodes);
+}
+
+/** Says how a process ended, in words that follow its name. The status is undefined if the process was not a child of this one. */
+export function exitText(status: ExitStatus | undefined): string {
+  if (status?.signal) return `was ended by ${status.signal}`;
+  return typeof status?.code === 'number' ? `exited with code ${status.code}` : 'ended';
+}
+
+/** Returns the error for a node or a sidecar that ended during the start. */
+export function failedStart(node: Pick<ClusterNode, 'name' | 'exitStatus' | 'logFile' | 'logTail'>): GamedayError {
+  const status = node.exitStatus;
+  const hint = status?.code === 0 ? `\n  Does it put itself into the background? ${FOREGROUND_ADVICE}` : '';
+  const message = `${node.name} ${exitText(status)} before it was ready${causeFromLog(node)}${hint}`;
+  const isPortTaken = /EADDRINUSE|address already in use/i.test(node.logTail(LOG_LINES));
+  // The loader's complaint is the last that a program writes.
+  const failure = explainStartFailure('its program', { stderr: node.logTail(1) });
+  return new GamedayError('CLUSTER_START', message, {
+    reason: isPortTaken ? 'EADDRINUSE' : undefined,
+    hint: failure && `${failure.message}: ${failure.remedy}`,
+  });
+}
+
+/** Returns the error that says why each node is not ready. */
+export async function notReady(nodes: readonly ClusterNode[], timeoutMs: number, advice = ''): Promise<GamedayError> {
+  const answers = await Promise.all(nodes.map((node) => node.readiness()));
+  const lacking = nodes.flatMap((node, index) => {
+    const answer = answers[index]!;
+    return answer === true ? [] : [`${node.name}: ${answer}${causeFromLog(node)}`];
+  });
+  const ready = answers.length - lacking.length;
+  return new GamedayError(
+    'CLUSTER_START',
+    `${ready} of ${answers.length} nodes are ready after ${timeoutMs / 1000} s${advice}\n${lacking.join('\n')}`,
+  );
+}
+
+/** Returns the end of an error message: the cause found in the node's log, and the log's path. */
+export function causeFromLog(node: Pick<ClusterNode, 'logFile' | 'logTail'>): string {
+  const cause = causeIn(node.logTail(LOG_LINES));
+  const log = node.logFile === undefined ? '' : `\n  log: ${node.logFile}`;
+  return `${cause === undefined ? '' : `: ${cause}`}${log}`;
+}

@@ -1,0 +1,87 @@
+/** What a node runs, and whether an upgrade has changed that. Pure. */
+import { isDeepStrictEqual } from 'node:util';
+import type { NodeCommand, ParameterValues } from '../../api/system.ts';
+import { listText } from '../../basics/list_text.ts';
+import type { Program } from '../../tools/programs/types.ts';
+
+/** How an upgrade moves one node to other values of the manifest's parameters. */
+export interface NodeUpgrades {
+  /** The values that the node has now. */
+  readonly parameters: ParameterValues;
+  /** Whether the values would change the node's commands, their files, or a program that it uses. */
+  isAffectedBy(to: ParameterValues): boolean;
+  /** Makes later starts of the stopped node use these values. */
+  moveTo(to: ParameterValues): void;
+  /** Looks at the running node. Rejects if it reports a version that the manifest does not accept. */
+  running(): Promise<RunningVersion>;
+}
+
+export interface RunningVersion {
+  readonly parameters: ParameterValues;
+  /** The commands that started the node and its sidecars. */
+  readonly commands: readonly NodeCommand[];
+  /** Those of the run's programs, of any version, whose files the node's processes use. */
+  readonly programs: readonly Program[];
+  /** The folders of the programs that the manifest names for `parameters`. */
+  readonly namedFolders: readonly string[];
+  /** The version that the node reports, if the manifest has `release`. */
+  readonly release?: string | undefined;
+}
+
+/**
+ * Says what differs, in words that follow the node's name.
+ * @throws Error if nothing does, or if the node still runs the old version
+ */
+export function describeChange(before: RunningVersion, after: RunningVersion): string {
+  const old = after.programs.find(({ folder }) => !after.namedFolders.includes(folder));
+  if (old !== undefined)
+    throw new Error(`it still runs ${programText(old)}: let its command name the program without a path`);
+  if (isReleaseKept(before, after))
+    throw new Error(`it still reports the version ${after.release}: let \`programs\` or \`start\` use the parameter`);
+  const changes = [...programChanges(before, after), ...commandChanges(before, after)];
+  if (before.release !== after.release) changes.push(`reports ${after.release} instead of ${before.release}`);
+  const ignores = ignoresNewPrograms(before, after);
+  if (changes.length > 0) return listText(changes) + (ignores ? ', but uses no program that has changed' : '');
+  throw new Error(
+    ignores
+      ? 'it uses none of the programs that have changed: let its command name them without a path, or upgrade only the nodes that run them'
+      : 'it runs the same programs, commands and `files` as before: let `programs` or `start` use the parameter. `setUp` does not run again',
+  );
+}
+
+/** Whether the manifest names other programs than before, and the node uses none of them. */
+export function ignoresNewPrograms(before: RunningVersion, after: RunningVersion): boolean {
+  return !isDeepStrictEqual(before.namedFolders, after.namedFolders) && programChanges(before, after).length === 0;
+}
+
+/** Whether a parameter named the version that the node reported, now names another, and the node reports the same. */
+function isReleaseKept(before: RunningVersion, { parameters, release }: RunningVersion): boolean {
+  if (release === undefined || release !== before.release) return false;
+  const namesIt = (value = '') => value.includes('.') && `${release}.`.startsWith(`${value.replace(/^v/, '')}.`);
+  return Object.entries(before.parameters).some(([name, value]) => namesIt(value) && !namesIt(parameters[name]));
+}
+
+function programChanges(before: RunningVersion, after: RunningVersion): string[] {
+  const isAmong = (programs: readonly Program[], { folder, name, version }: Program) =>
+    programs.some((other) => other.name === name && (version ? other.version === version : other.folder === folder));
+  const added = after.programs.filter((program) => !isAmong(before.programs, program)).map(programText);
+  const gone = before.programs.filter((program) => !isAmong(after.programs, program)).map(programText);
+  if (added.length === 0) return [];
+  return [`runs ${added.join(', ')}${gone.length === 0 ? '' : ` instead of ${gone.join(', ')}`}`];
+}
+
+function commandChanges(before: RunningVersion, after: RunningVersion): string[] {
+  const differs = (part: (command: NodeCommand) => unknown) =>
+    !isDeepStrictEqual(before.commands.map(part), after.commands.map(part));
+  const names = new Set([...before.commands, ...after.commands].flatMap(({ files = {} }) => Object.keys(files)));
+  const files = [...names].filter((name) => differs((command) => command.files?.[name]));
+  return [
+    ...(differs(({ command, arguments: words }) => [command, ...words]) ? ['has another command line'] : []),
+    ...(differs(({ environment }) => environment) ? ['has other variables'] : []),
+    ...(files.length > 0 ? [`has other files (${files.join(', ')})`] : []),
+  ];
+}
+
+function programText({ name, version }: Program): string {
+  return version === undefined ? name : `${name} ${version}`;
+}
