@@ -7,7 +7,7 @@ variables:
 
 default:
   image: node:22
-  before_script: [ci/install_programs.sh]
+  before_script: [dev/ci/install_programs.sh]
   cache:
     key: { files: [tools/catalogue.ts, tools/node/package-lock.json] }
     paths: [.gameday/cache/gameday/tools]
@@ -20,7 +20,7 @@ default:
 checks:
   rules: [{ if: $CI_PIPELINE_SOURCE == "merge_request_event" }]
   timeout: 2h
-  script: ci/pull_request.sh "$CI_MERGE_REQUEST_DIFF_BASE_SHA" --without compose --without docker --without namespaces --without loop-devices
+  script: dev/ci/pull_request.sh "$CI_MERGE_REQUEST_DIFF_BASE_SHA" --without compose --without docker --without namespaces --without loop-devices
 
 nightly:
   rules: [{ if: $SCHEDULE == "nightly" }]
@@ -54,7 +54,7 @@ timed-tests:
   timeout: 2h
   script: npm run test:timed -- --strict
 
-# Needs KUBECONFIG and GAMEDAY_IMAGE, since this image cannot start the local cluster: see checks/kubernetes/README.md.
+# Needs KUBECONFIG and GAMEDAY_IMAGE, since this image cannot start the local cluster: see dev/checks/kubernetes/README.md.
 kubernetes-tests:
   rules: [{ if: $SCHEDULE == "weekly" }]
   timeout: 2h

@@ -1,11 +1,11 @@
 // Tests sit beside what they test; CONTRIBUTING.md says what their endings mean.
 export default {
-  // checks/suites.ts writes the suites into node_modules/.cache.
+  // dev/checks/suites.ts writes the suites into node_modules/.cache.
   testMatch: ['**/*.test.ts', '**/*.suite.mjs'],
   testPathIgnorePatterns: ['/node_modules/(?!\\.cache/)'],
   modulePathIgnorePatterns: ['<rootDir>/.gameday/', '<rootDir>/dist/'],
-  testEnvironment: '<rootDir>/checks/environment.cjs',
-  testSequencer: '<rootDir>/checks/sequencer.cjs',
+  testEnvironment: '<rootDir>/dev/checks/environment.cjs',
+  testSequencer: '<rootDir>/dev/checks/sequencer.cjs',
   extensionsToTreatAsEsm: ['.ts'],
   transform: { '^.+\\.ts$': ['@swc/jest', { jsc: { target: 'esnext', parser: { syntax: 'typescript' } } }] },
   // Ends only what hangs: no test judges by it how fast something is.

@@ -3,4 +3,4 @@ import { runUnderCurrentNode } from './handover.mjs';
 
 // npm skips `pretest` for users who have set ignore-scripts.
 await import('./install.mjs');
-await runUnderCurrentNode('checks/run.ts');
+await runUnderCurrentNode('dev/checks/run.ts');

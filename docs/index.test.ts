@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
-import { projectFiles } from '../checks/selection.ts';
+import { projectFiles } from '../dev/checks/selection.ts';
 
-/** The runbooks are listed in alerts/README.md, which `checks/pages.test.ts` checks. */
+/** The runbooks are listed in alerts/README.md, which `dev/checks/pages.test.ts` checks. */
 test('docs/README.md links to every page', () => {
   const index = readFileSync(join(import.meta.dirname, 'README.md'), 'utf8');
   const pages = projectFiles(import.meta.dirname, '**/*.md').filter(

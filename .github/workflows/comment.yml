@@ -23,7 +23,7 @@ jobs:
           path: ${{ runner.temp }}/artifacts
           run-id: ${{ github.event.workflow_run.id }}
           github-token: ${{ github.token }}
-      - run: ci/comment.sh "$RUNNER_TEMP/artifacts"
+      - run: dev/ci/comment.sh "$RUNNER_TEMP/artifacts"
         env:
           GH_TOKEN: ${{ github.token }}
           HEAD_SHA: ${{ github.event.workflow_run.head_sha }}

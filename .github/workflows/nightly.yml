@@ -60,7 +60,7 @@ jobs:
         include:
           - run: npm run test:full -- --strict --without fast-machine orchestrator
           - run: npm run test:full -- --strict --without fast-machine tests
-          - run: npm run test:full -- --strict --without fast-machine alerts benchmarks checkers checks ci docs examples packaging services simulator tools
+          - run: npm run test:full -- --strict --without fast-machine alerts benchmarks checkers dev docs examples services simulator tools
     steps:
       - uses: actions/checkout@v6
         # Some tests check out earlier versions.

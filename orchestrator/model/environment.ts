@@ -301,7 +301,7 @@ export const VARIABLES: readonly Variable[] = [
   {
     names: ['GAMEDAY_TEST_CONTEXT', 'GAMEDAY_TEST_CHAOS_MESH', 'GAMEDAY_TEST_NETEM'],
     group: 'internal',
-    meaning: "The cluster of Gameday's own Kubernetes tests; see checks/kubernetes/README.md.",
+    meaning: "The cluster of Gameday's own Kubernetes tests; see dev/checks/kubernetes/README.md.",
   },
 ];
 

@@ -23,7 +23,7 @@ runs:
         cache: false
     - if: runner.os == 'Linux'
       shell: bash
-      run: ci/prepare_runner.sh && ci/install_programs.sh
+      run: ci/prepare_runner.sh && dev/ci/install_programs.sh
     # Before any step as root, so that the packages belong to the runner's account.
     - shell: bash
       run: node bin/install.mjs

@@ -1,0 +1,60 @@
+import { join } from 'node:path';
+import { expect, test } from '@jest/globals';
+import { plan } from './plan.ts';
+
+const root = join(import.meta.dirname, '../..');
+const ofPullRequest = plan(root, ['ci']).files;
+const stagesOf = (...words: string[]) =>
+  plan(root, words)
+    .phases.flat()
+    .map((lane) => lane.map(({ name }) => name))
+    .filter((lane) => lane.length > 0);
+
+test('`npm test` begins with what needs no program, ends with the runs, and has no long test', () => {
+  expect(stagesOf('test')).toEqual([['lint', 'types'], ['unit'], ['integration', 'tools', 'rules'], ['runs']]);
+});
+
+test('no other stage works beside the smoke run', () => {
+  const phase = plan(root, ['test']).phases.find((lanes) => lanes.flat().some(({ name }) => name === 'runs'));
+  expect(phase).toHaveLength(1);
+  expect(stagesOf('test', join(root, 'tests/runs/smoke.integration.test.ts'))).toEqual([['tools'], ['runs']]);
+});
+
+test('`npm run check` obtains no program', () => {
+  expect(stagesOf('check')).toEqual([['lint', 'types'], ['unit']]);
+});
+
+test('a file that needs no program gets none', () => {
+  expect(stagesOf('test', join(root, 'services/kv/node.integration.test.ts'))).toEqual([['integration']]);
+});
+
+test('a test that needs a quiet machine runs alone, after all others', () => {
+  expect(stagesOf('ci').at(-1)).toEqual(['runs', 'long', 'alone']);
+  expect(stagesOf('test', join(root, 'tests/runs/sabotage.long.test.ts'))).toEqual([['tools'], ['alone']]);
+});
+
+test.each([
+  ['examples/etcd/member', undefined],
+  ['orchestrator/backends/processes/regions', undefined],
+  ['orchestrator/faults/link_effect', undefined],
+  ['orchestrator/faults/links', undefined],
+  ['services/counter/node', undefined],
+  ['services/kv/core/raft/random', undefined],
+  ['orchestrator/search/valid_trials', undefined],
+  ['orchestrator/search/generator', undefined],
+  ['services/avalanche/model/modes', undefined],
+  ['benchmarks/gate/resample', undefined],
+  ['simulator/kv/seeds', undefined],
+  ['tests/runs/interruption', expect.arrayContaining(['SIGTERM while a link is cut'])],
+  // Packing checks the types of dev/packaging/tsconfig.json.
+  ['dev/packaging/install', expect.arrayContaining(['packing'])],
+])('a pull request runs %s, for which `npm test` has no substitute', (name, titles) => {
+  const runs = ofPullRequest.filter(({ path }) => path === `${name}.long.test.ts`);
+  expect(runs.map((file) => file.titles)).toEqual([titles]);
+});
+
+test('--without leaves out the files that have the need, and says so', () => {
+  const { files, notes } = plan(root, ['full', '--without', 'fast-machine']);
+  expect(files.filter(({ machine }) => machine === 'fast-machine')).toEqual([]);
+  expect(notes).toEqual([expect.stringMatching(/^left out by --without fast-machine: \d+ files$/)]);
+});

@@ -1,0 +1,160 @@
+/**
+ * What the README and the commands promise, each with the shortest tests that fail when the promise is broken. `npm run test:ci` runs
+ * them. `promises.test.ts` checks that no command or bold claim of the README is missing here.
+ */
+
+export interface Guard {
+  /** A test file, from the root. */
+  readonly path: string;
+  /** A part of the title of the tests to run. Absent: the whole file. */
+  readonly title?: string;
+}
+
+export interface ReadmePromise {
+  /** The words of the README, or of another page that `promises.test.ts` names. */
+  readonly quotes: readonly string[];
+  readonly guards: readonly Guard[];
+}
+
+const long = (name: string, ...titles: string[]): Guard[] => {
+  const path = `${name}.long.test.ts`;
+  return titles.length === 0 ? [{ path }] : titles.map((title) => ({ path, title }));
+};
+const SMOKE: Guard = { path: 'tests/runs/smoke.integration.test.ts' };
+
+export const PROMISES: readonly ReadmePromise[] = [
+  {
+    quotes: ['npm start', 'Alert rules decide whether the run passed'],
+    guards: long(
+      'tests/systems/game_day',
+      'it passes',
+      'the missing node was noticed',
+      'every query',
+      'the reports are there',
+    ),
+  },
+  { quotes: ['npm test'], guards: long('dev/checks/run') },
+  {
+    quotes: ['npm install -g .', 'You need Node 20.18.1 or later'],
+    guards: long(
+      'dev/packaging/install',
+      'packing',
+      'tests a cluster',
+      'every example',
+      'every link',
+      'drills an alert',
+      'npm install -g',
+    ),
+  },
+  { quotes: ['pnpm', 'Yarn'], guards: long('dev/packaging/install', 'pnpm.mjs installs it', 'under Yarn 4') },
+  {
+    quotes: [
+      'gameday init my-redis --from redis',
+      'cd my-redis',
+      'gameday run failover',
+      'gameday init my-shop --from shop',
+      'cd my-shop',
+      'gameday run --dependencies',
+      'gameday run leader-dies.yaml',
+    ],
+    guards: long('docs/readme'),
+  },
+  {
+    quotes: ['`--from postgres` loses commits', '`--from nats` loses messages'],
+    guards: long('tests/examples/failover', 'postgres loses', 'nats loses'),
+  },
+  {
+    quotes: ['[several kinds of nodes]', '[shards]', '[upgrade it]', '[add, remove or replace a member]'],
+    guards: [
+      ...long('tests/runs/groups', 'starts each group'),
+      ...long('tests/runs/shards', 'a replica is compared with its own shard'),
+      ...long('tests/runs/upgrades', 'moves nodes in turn and back'),
+      ...long('tests/runs/membership', 'add: node fails the run'),
+    ],
+  },
+  { quotes: ['gameday search'], guards: long('orchestrator/search/search', 'finds a defect') },
+  { quotes: ['crash points'], guards: long('tests/runs/crash_points', 'a kill before a rename finds a log') },
+  {
+    quotes: ['gameday init    #', 'gameday run     #'],
+    guards: long('orchestrator/backends/compose/named_services', 'passes when it is healthy', 'fails with 40 % errors'),
+  },
+  {
+    quotes: ['your own stack stays untouched'],
+    guards: long('orchestrator/backends/compose/own_copy', 'changes nothing of the original'),
+  },
+  {
+    quotes: ['leads to a found loss and a pass'],
+    guards: long('docs/guides/tutorials', 'your-own-system.md'),
+  },
+  { quotes: ['gameday init'], guards: long('orchestrator/init/home') },
+  { quotes: ['The report puts'], guards: long('orchestrator/report/report') },
+  {
+    quotes: ['gameday list', 'gameday report', 'gameday open', 'gameday down'],
+    guards: [SMOKE, { path: 'tests/runs/without_load.integration.test.ts' }],
+  },
+  {
+    quotes: ['Correctness is checked, too'],
+    guards: [
+      ...long('tests/systems/kv', 'a leader that is cut off'),
+      ...long('tests/runs/workloads', 'set names exactly', 'register fails'),
+      ...long('tests/runs/readers', 'a follower that guesses'),
+    ],
+  },
+  {
+    quotes: ['gameday run kv/soak --observe', 'gameday up'],
+    guards: long('orchestrator/run/observe/observe', 'run --observe shows the run', 'starts Grafana without'),
+  },
+  {
+    quotes: ['Ctrl-C judges the run so far'],
+    guards: [...long('tests/runs/soak_end'), ...long('tests/runs/interruption', 'SIGTERM while a link is cut')],
+  },
+  {
+    quotes: ['gameday report --bundle'],
+    guards: [...long('tests/runs/bundle'), ...long('tests/runs/secrets_engines', 'a run of a Compose project')],
+  },
+  {
+    quotes: ['gameday watch', 'turns red when a forbidden alert fires'],
+    guards: [...long('orchestrator/commands/watch/command'), ...long('orchestrator/report/live/page', 'turns red')],
+  },
+  { quotes: ['gameday fault'], guards: long('orchestrator/commands/fault/command', 'faults are listed') },
+  { quotes: ['gameday history check'], guards: long('orchestrator/commands/history/command') },
+  { quotes: ['gameday simulate'], guards: long('simulator/command/command', 'pass with 0') },
+  {
+    quotes: ['gameday scale'],
+    guards: long('services/avalanche/commands/scale/command', 'one run of the catalogue'),
+  },
+  {
+    // Only `npm run test:kubernetes` has a real cluster, which takes 20 minutes to build.
+    quotes: ['as pods of Kubernetes'],
+    guards: [
+      ...long('orchestrator/backends/kubernetes/outages'),
+      ...long('orchestrator/commands/kubernetes/generated'),
+    ],
+  },
+  {
+    quotes: ['gameday plan'],
+    guards: long('services/avalanche/commands/plan/command', 'plans the target'),
+  },
+  { quotes: ['gameday drill KvDiskFull'], guards: long('orchestrator/commands/drill/command') },
+  { quotes: ['gameday rules export'], guards: long('orchestrator/commands/rules/export') },
+  { quotes: ['gameday dashboards'], guards: [{ path: 'orchestrator/commands/dashboards/command.test.ts' }] },
+  { quotes: ['gameday gate --base main'], guards: long('orchestrator/commands/gate/scripts', 'each scenario runs') },
+  { quotes: ['gameday doctor'], guards: long('orchestrator/commands/doctor') },
+  { quotes: ['A pass needs evidence'], guards: long('tests/runs/sabotage', 'checks.js') },
+  {
+    quotes: ['Faults from outside need Linux'],
+    guards: [
+      ...long('tests/runs/namespaces', 'cuts UDP broadcasts'),
+      ...long('tests/runs/disk', 'power_failure: all says'),
+    ],
+  },
+  {
+    quotes: ['The first run obtains k6 and Prometheus'],
+    guards: [...long('tools/obtain'), ...long('tools/k6/self_test')],
+  },
+  {
+    quotes: ['Four systems come with it'],
+    guards: [...long('tests/systems/counter'), ...long('tests/systems/graph'), ...long('tests/systems/avalanche')],
+  },
+  { quotes: ['A later release opens what an earlier one wrote'], guards: long('dev/packaging/first_release') },
+];
