@@ -1,8 +1,8 @@
 /** The progress events that a run emits for display. */
 import type { ToolProgress } from '../../tools/obtain.ts';
+import type { LiveViewEvent } from '../model/firing.ts';
 import type { Notification } from '../model/paging.ts';
 import type { FaultRecord, PhaseName, RunRecord } from '../model/record.ts';
-import type { LiveViewEvent } from '../report/index.ts';
 
 export type RunEvent =
   | LiveViewEvent

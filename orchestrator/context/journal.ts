@@ -4,6 +4,7 @@ import { availableParallelism, cpus, totalmem } from 'node:os';
 import type { SystemManifest } from '../../api/system.ts';
 import { knownSecrets } from '../../basics/secrets/mask.ts';
 import { keepSecretDigests } from '../files/secret_digests.ts';
+import { projectVersion } from '../inputs/project.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
 import { groupsOf } from '../model/groups.ts';
 import { type FaultRecord, injectionName, type PhaseName, plannedInjections, type RunRecord } from '../model/record.ts';
@@ -51,27 +52,15 @@ export class Journal {
   }
 }
 
-export interface NewRecordOptions extends Required<Pick<RunRecord, 'backend' | 'arguments'>> {
-  readonly directory: RunDirectory;
+export interface NewRecordOptions extends Pick<RunRecord, 'arguments' | 'manifestFile' | 'repeat' | 'seed'> {
+  /** The root of Gameday's own files. */
+  readonly root: string;
   readonly loaded: LoadedScenario;
-  readonly manifestFile: string | undefined;
-  readonly repeat?: string;
-  readonly seed: number;
-  readonly gamedayVersion: string;
-  readonly startedAt: Date;
+  readonly backend: { readonly name: string };
 }
 
-export function newRecord({
-  directory,
-  loaded,
-  manifestFile,
-  backend,
-  arguments: words,
-  repeat,
-  seed,
-  gamedayVersion,
-  startedAt,
-}: NewRecordOptions): RunRecord {
+export function newRecord(directory: RunDirectory, options: NewRecordOptions, startedAt = new Date()): RunRecord {
+  const { root, loaded, manifestFile, backend, repeat, seed } = options;
   const { scenario } = loaded;
   return {
     version: 1,
@@ -82,13 +71,13 @@ export function newRecord({
     home: loaded.home,
     files: loaded.manifest.files,
     manifestFile,
-    backend,
-    arguments: words,
+    backend: backend.name,
+    arguments: options.arguments,
     repeat,
     ...(loaded.manifest.metrics && { scrapeIntervalMs: scrapeTimes(loaded.manifest.metrics).intervalMs }),
     ...jobsOf(loaded.manifest),
     seed,
-    gamedayVersion,
+    gamedayVersion: projectVersion(root),
     tools: {},
     runtime: {
       node: process.version,

@@ -6,9 +6,9 @@ import type { RunRecord } from '../model/record.ts';
 import type { Routes } from '../programs/alertmanager/routes.ts';
 import type { ProcessRegistry } from '../programs/process/registry.ts';
 import type { Endpoint } from '../programs/prometheus/endpoint.ts';
-import type { KilledRun } from '../run/resume/killed_run.ts';
 import type { RunDirectories, RunDirectory } from './directory.ts';
 import type { RunEvent } from './events.ts';
+import type { KilledRun } from './killed_run.ts';
 
 export type Tools = ReadonlyMap<ToolName, ObtainedTool>;
 

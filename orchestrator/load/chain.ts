@@ -6,6 +6,7 @@
 import { addAbortListener } from 'node:events';
 import { join } from 'node:path';
 import { systemClock, untilOrSkipped } from '../context/clock.ts';
+import type { KilledRun } from '../context/killed_run.ts';
 import { WARM_UP_MS } from '../context/pause.ts';
 import { loadTimeMaxMs } from '../inputs/scenario/load_plan.ts';
 import { scriptFile } from '../inputs/scenario/script_file.ts';
@@ -13,7 +14,6 @@ import { formatDuration } from '../model/duration.ts';
 import { loadedMs, RUN_FILES } from '../model/record.ts';
 import type { Segment } from '../model/segment.ts';
 import type { K6, LoadProgress } from '../programs/k6/k6.ts';
-import type { KilledRun } from '../run/resume/killed_run.ts';
 import { addressing } from './addressing.ts';
 import { fitToCapacity } from './capacity.ts';
 import { connectedNodes } from './connected_nodes.ts';

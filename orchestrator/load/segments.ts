@@ -3,6 +3,7 @@
 import { appendFile, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { plannedOperations } from '../../loadtests/profiles.ts';
+import type { KilledRun } from '../context/killed_run.ts';
 import { toolPaths } from '../inputs/manifest/systems.ts';
 import { RUN_FILES } from '../model/record.ts';
 import type { LoadPlan } from '../model/scenario.ts';
@@ -10,7 +11,6 @@ import { historyFile, k6Name, loadFiles, type Segment } from '../model/segment.t
 import { type LoadEnvironmentOptions, loadEnvironment, loadInput } from '../programs/k6/environment.ts';
 import { K6 } from '../programs/k6/k6.ts';
 import type { ExitStatus } from '../programs/process/exit_status.ts';
-import type { KilledRun } from '../run/resume/killed_run.ts';
 import type { LoadContext } from './context.ts';
 import { LoadFiles } from './files.ts';
 import { k6Options } from './k6_options.ts';

@@ -16,7 +16,7 @@ export {
   spanText,
 } from './input.ts';
 export { noteFault } from './live/faults_by_hand.ts';
-export { LiveView, type LiveViewEvent } from './live/run_view.ts';
+export { LiveView } from './live/run_view.ts';
 export { standingPage } from './live/standing_page.ts';
 export { firingName } from './live/state.ts';
 export {

@@ -5,6 +5,7 @@ import type { SystemManifest } from '../../api/system.ts';
 import type { ToolName } from '../../tools/catalogue.ts';
 import type { ObtainOptions } from '../../tools/obtain.ts';
 import type { RunDirectory } from '../context/directory.ts';
+import type { KilledRun } from '../context/killed_run.ts';
 import type { Tools } from '../context/options.ts';
 import type { RunContext } from '../context/run_context.ts';
 import type { Faults } from '../faults/types.ts';
@@ -15,7 +16,6 @@ import type { Cluster, ClusterNode, ClusterOptions } from '../members/types.ts';
 import type { FaultKind } from '../model/fault_kinds.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { Namespace } from '../programs/namespaces/own.ts';
-import type { KilledRun } from './resume/killed_run.ts';
 
 /** The features that a backend may have. Each text is a row of the table in the manual. */
 export const FEATURES = {
@@ -65,8 +65,8 @@ export interface Backend<Flags = object> {
   obstacle?(loaded: LoadedScenario): string | undefined;
   /** Called for every scenario before the first one runs. It may check the surroundings, but must create nothing. */
   prepare(loaded: LoadedScenario, flags: Flags, host: Host): Source | Promise<Source>;
-  /** Finds the remains of a killed run for `gameday resume`, or says why it cannot be resumed. */
-  findKilledRun?(run: StoredRun): Promise<KilledRun | string>;
+  /** Finds the remains of a killed run for `gameday resume`, or says why it cannot be resumed. `cluster` adopts its nodes. */
+  findKilledRun?(run: StoredRun): Promise<(KilledRun & { cluster: ClusterDriver['start'] }) | string>;
   /**
    * For `gameday down --all`: removes the leftovers of a run that is no longer in progress, other than local processes.
    * @returns a sentence on what was removed or deliberately kept; undefined if there were no leftovers
@@ -110,8 +110,8 @@ export interface Source {
   obtain?(options: ObtainOptions): Promise<unknown>;
   /** Writes rules, series and `run.json` to the run directory, and removes everything else that it created. */
   gather(run: RunContext): Promise<void>;
-  /** Calls `use` with the driver of the nodes, and then removes what it created for them. Only a source with this can run trials. */
-  drive?(run: RunContext, use: (driver: ClusterDriver) => Promise<void>): Promise<void>;
+  /** Present if this process starts the nodes itself. Trials and the gate need it. */
+  readonly driver?: ClusterDriver;
 }
 
 /** The part of a live run that differs between backends. `liveSource` makes a source of it. */
@@ -120,6 +120,10 @@ export interface ClusterDriver {
   readonly tools?: readonly ToolName[];
   /** Resolves when every node is ready. If it rejects, nothing is left running. */
   start(options: ClusterOptions, run: RunContext): Promise<Cluster>;
+  /** Removes what `start` has made around the nodes, such as their network. It is called last, also if `start` has failed. */
+  close?(): Promise<void>;
+  /** Whether no other process can reach the nodes. The run then serves their statuses, for `gameday watch`. */
+  readonly hidesNodes?: boolean;
   /** The injectors that replace the usual ones. */
   faults?(nodes: readonly ClusterNode[]): Partial<Faults>;
 }

@@ -3,33 +3,29 @@
  * happens on the way, `run.json` says how far the run came.
  */
 
-import { join } from 'node:path';
 import { mask } from '../../basics/secrets/mask.ts';
 import { withTimeLimit } from '../../basics/time_limit.ts';
 import type { ToolName } from '../../tools/catalogue.ts';
 import { type ObtainOptions, obtain } from '../../tools/obtain.ts';
 import { obtainPrograms } from '../../tools/programs/obtain.ts';
-import { lockDirectory, type RunDirectory } from '../context/directory.ts';
 import type { RunEvent } from '../context/events.ts';
-import { Journal, newRecord } from '../context/journal.ts';
+import { newRecord } from '../context/journal.ts';
 import type { RunOptions, StageInput, Tools } from '../context/options.ts';
 import type { RunContext } from '../context/run_context.ts';
 import { programsOf } from '../inputs/manifest/programs.ts';
 import type { Systems } from '../inputs/manifest/systems.ts';
-import { limitsOfSystem, projectVersion, rulesOf } from '../inputs/project.ts';
+import { limitsOfSystem, rulesOf } from '../inputs/project.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
 import { keepOwnFiles } from '../inputs/system_files.ts';
 import { lackOfCores } from '../model/cores.ts';
 import { errorRecord } from '../model/error.ts';
-import { interruptedBy } from '../model/interruption.ts';
-import { RUN_FILES } from '../model/record.ts';
 import { upgradedValues } from '../model/upgrades.ts';
-import { ProcessRegistry, type RegisteredProcess } from '../programs/process/registry.ts';
 import { LiveView, reportRun } from '../report/index.ts';
 import { judgeRun } from '../verdict/index.ts';
 import type { Backend, Source, StoredRun } from './backend.ts';
-import { EarlyEnd, type EarlyEndOptions } from './early_end.ts';
+import type { EarlyEndOptions } from './early_end.ts';
 import { recordSetup } from './kept_setup.ts';
+import { attempt, openRun } from './open_run.ts';
 import { pageStretched } from './stretched_pages.ts';
 
 /** A scenario that a backend is ready to run. */
@@ -63,51 +59,39 @@ const PARTIAL_REPORT_MS = 2500;
 /** Conducts the run. A failure or an interruption inside the run does not reject: it is stored in the record. */
 export async function conduct(options: ConductOptions): Promise<StoredRun> {
   const startedAt = new Date();
-  const { directories, loaded, backend, killedRun, root } = options;
+  const { directories, loaded, backend, killedRun, systems } = options;
   const directory = killedRun
     ? { id: killedRun.record.id, path: killedRun.path }
     : directories.create(loaded.scenario.id, startedAt, options.keep);
-  const unlock = lockDirectory(directory.path);
+  // The stored record has masks in place of the scenario's secrets.
+  const record = killedRun
+    ? { ...killedRun.record, scenario: loaded.scenario }
+    : newRecord(directory, { ...options, manifestFile: systems.manifestFile }, startedAt);
+  const isLive = backend.features.includes('live');
   let view: LiveView | undefined;
-  let earlyEnd: EarlyEnd | undefined;
+  const emit = (event: RunEvent) => {
+    options.emit(event);
+    if (view) updateView(view, event);
+  };
+  const warn = (message: string) => emit({ type: 'warning', message });
+  const run = openRun(
+    { ...options, emit, ...(!isLive && { takeCtrlC: undefined, failFast: false }) },
+    directory,
+    record,
+  );
   try {
-    // The stored record has masks in place of the scenario's secrets.
-    const record =
-      (killedRun && { ...killedRun.record, scenario: loaded.scenario }) ??
-      newRecord({
-        directory,
-        loaded,
-        startedAt,
-        manifestFile: options.systems.manifestFile,
-        backend: backend.name,
-        arguments: options.arguments,
-        repeat: options.repeat,
-        seed: options.seed,
-        gamedayVersion: projectVersion(root),
-      });
-    const journal = new Journal(directory, record);
-    options.emit({ type: 'created', record: journal.record, directory: directory.path });
     const lack = lackOfCores(record);
-    if (lack !== undefined) options.emit({ type: 'warning', message: `${lack}: the run cannot pass` });
-    const emit = (event: RunEvent) => {
-      options.emit(event);
-      earlyEnd?.follow(event);
-      if (view) updateView(view, event);
-    };
-    if (backend.features.includes('live')) {
-      earlyEnd = new EarlyEnd(options, journal);
-      view = new LiveView({ ...options, emit }, journal);
-      await view.start();
-    }
-    const registry = runRegistry(directory, killedRun?.processes);
-    const cutShort = options.takeCtrlC || options.failFast ? earlyEnd?.signal : undefined;
-    await perform({ options: { ...options, emit, cutShort }, journal, registry, tools: new Map() });
+    if (lack !== undefined) warn(`${lack}: the run cannot pass`);
+    if (isLive) view = new LiveView(run.options, run.journal);
+    else if (options.failFast)
+      warn(`--fail-fast only skips later scenarios: the backend ${backend.name} evaluates alerts after the run`);
+    await view?.start();
+    await perform({ ...run, options: { ...options, ...run.options } });
     // The result may go to a process that has not learnt this run's secrets.
-    return { record: mask(journal.record), directory };
+    return { record: mask(run.journal.record), directory };
   } finally {
     await view?.stop();
-    earlyEnd?.[Symbol.dispose]();
-    unlock();
+    run[Symbol.dispose]();
     directories.prune();
   }
 }
@@ -117,21 +101,20 @@ async function perform(withoutTools: ConductedRun): Promise<void> {
   const { options, journal, registry } = withoutTools;
   const setup = recordSetup(withoutTools);
   let run = withoutTools;
-  try {
+  const prepare = async () => {
     if (options.backend.features.includes('realNodes')) await reportLimits(run);
     await options.killedRun?.lastSeen();
     run = { ...run, tools: await obtainRunTools(run, options, judgingTools(options)) };
+  };
+  // If this fails, nothing was taken over, and the run can still be resumed.
+  if (options.killedRun !== undefined) await prepare();
+  await attempt(run, async () => {
+    if (options.killedRun === undefined) await prepare();
     await options.source.gather(run);
     enterJudging(run);
     journal.update({ verdict: await judgeRun(stageInput(run, options.signal)) });
     await pageStretched(options, journal, registry, run.tools);
-  } catch (error) {
-    // Nothing was taken over yet, so the run can still be resumed.
-    if (options.killedRun !== undefined && run === withoutTools) throw error;
-    const signal = interruptedBy(options.signal);
-    if (signal === undefined) journal.update({ error: errorRecord(error) });
-    else journal.update({ interrupted: journal.record.interrupted ?? { signal, at: Date.now() } });
-  }
+  });
   setup.followCommands();
   if (!options.withoutReport) await writeReport(run);
   setup.keep();
@@ -212,9 +195,4 @@ function stageInput({ options, journal, registry, tools }: ConductedRun, signal:
     signal,
     onProgress,
   };
-}
-
-/** Returns the registry of the processes that work on a run directory. */
-export function runRegistry({ id, path }: RunDirectory, inherited?: readonly RegisteredProcess[]): ProcessRegistry {
-  return new ProcessRegistry({ file: join(path, RUN_FILES.processes), runId: id, runDirectory: path, inherited });
 }

@@ -5,7 +5,8 @@ import type { Journal } from '../context/journal.ts';
 import type { PhaseName } from '../model/record.ts';
 
 export interface EarlyEndOptions {
-  readonly failFast?: boolean | undefined;
+  /** Whether a forbidden alert ends the run, or the names of those that do. */
+  readonly failFast?: boolean | readonly string[] | undefined;
   /** Hands the first Ctrl-C to the listener. Without it, Ctrl-C ends the run without a verdict. */
   readonly takeCtrlC?: ((listener: () => void) => Disposable) | undefined;
   readonly emit: (event: RunEvent) => void;
@@ -49,7 +50,9 @@ export class EarlyEnd implements Disposable {
   #noteForbidden(alert: string): void {
     const { forbiddenAlerts = [] } = this.#journal.record;
     if (!forbiddenAlerts.includes(alert)) this.#journal.update({ forbiddenAlerts: [...forbiddenAlerts, alert] });
-    if (!this.#options.failFast || !this.#isLoading) return;
+    const { failFast } = this.#options;
+    const endsRun = typeof failFast === 'object' ? failFast.includes(alert) : failFast;
+    if (!endsRun || !this.#isLoading) return;
     this.#say('stop', `--fail-fast: ${STEPS}`);
     this.#journal.update({ cutShort: { at: Date.now(), alert } });
     this.#controller.abort();

@@ -8,7 +8,9 @@ import { programFolders } from '../../tools/programs/obtain.ts';
 import type { CheckerMetrics } from '../checking/metrics.ts';
 import { runCheckers } from '../checking/stage.ts';
 import { faultStep } from '../context/events.ts';
+import type { KilledRun } from '../context/killed_run.ts';
 import { WARM_UP_MS, withPause } from '../context/pause.ts';
+import type { ResumeState } from '../context/resume_state.ts';
 import type { RunContext } from '../context/run_context.ts';
 import { RunFaults } from '../faults/run_faults.ts';
 import { faultSchedule } from '../faults/schedule.ts';
@@ -49,12 +51,13 @@ import { watchProcessors } from '../programs/process/processors.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
 import type { ClusterDriver } from './backend.ts';
 import { ClockWatch } from './machine/clock_watch.ts';
-import type { KilledRun } from './resume/killed_run.ts';
-import type { ResumeState } from './resume/state.ts';
 
 /** The hooks by which a live run monitors an experiment. A trial leaves most of them out. */
 export interface Watcher {
-  readonly checkers: CheckerMetrics;
+  /** `check` needs them. */
+  readonly checkers?: CheckerMetrics;
+  /** Called before the members start, or before the faults of a killed run are undone. */
+  beforeStart?(): Promise<void>;
   /** Set to get `observations`. */
   readonly isObserving?: true;
   phase?(phase: 'starting' | 'loading' | 'settling'): void;
@@ -62,7 +65,7 @@ export interface Watcher {
   /** Called when a node has become a member, or has ceased to be one. */
   members?(): void;
   /** Stops answering scrapes, for the fault `silence`. */
-  silence(): Heal;
+  silence?(): Heal;
   /** Returns the Prometheus to which k6 sends its metrics. */
   prometheusUrl?(): string;
   prometheusApi?(): PromApi;
@@ -72,18 +75,7 @@ export interface Watcher {
   keep?(state: Pick<ResumeState, 'plan' | 'segment' | 'earlierSegments' | 'toxiproxyUrl' | 'clockSteps'>): void;
 }
 
-/** Runs every step even if an earlier one fails, since a full disk must not leave a process behind. Rejects with the first error. */
-export async function runEveryStep(steps: readonly (() => unknown)[]): Promise<void> {
-  const errors: unknown[] = [];
-  for (const step of steps) {
-    await Promise.resolve()
-      .then(step)
-      .catch((error: unknown) => errors.push(error));
-  }
-  if (errors.length > 0) throw errors[0];
-}
-
-/** Call `start` or `takeOver`, `load`, `recover` and `check` in this order. `heal` and then `stop` or `discard` are safe at any time. */
+/** Only `runExperiment` makes, starts and cleans up one. In between, call `load`, `recover` and `check` in this order. */
 export class Experiment {
   readonly #context: RunContext;
   readonly #driver: ClusterDriver;
@@ -113,7 +105,7 @@ export class Experiment {
       runDirectory: journal.directory.path,
       overrides: driver.faults,
       isObserving: watcher.isObserving,
-      silencers: { orchestrator: () => watcher.silence(), load: () => this.#load!.pause() },
+      silencers: { orchestrator: () => watcher.silence?.() ?? (async () => {}), load: () => this.#load!.pause() },
       onChange: (outcome) => this.#faultChanged(outcome),
       onMembers: () => {
         this.#noteNodes();
@@ -122,7 +114,7 @@ export class Experiment {
     });
   }
 
-  /** The cluster exists once `start` or `takeOver` has resolved. */
+  /** The cluster exists once `start` has resolved. */
   get cluster(): Cluster {
     return this.#cluster!;
   }
@@ -148,23 +140,23 @@ export class Experiment {
 
   /** Resolves when all nodes are ready. */
   async start(): Promise<void> {
+    const { killedRun } = this.#context.options;
+    if (killedRun !== undefined) return this.#takeOver(killedRun);
+    await this.#watcher.beforeStart?.();
     this.#cluster = await this.#driver.start(this.#clusterOptions(), this.#context);
     this.#noteNodes();
   }
 
-  /**
-   * Takes over the nodes and proxies of a killed orchestrator.
-   * @param startWatching called once the pause is recorded, and before the faults in force are undone
-   */
-  async takeOver(killedRun: KilledRun, startWatching: () => Promise<void>): Promise<void> {
+  /** Takes over the nodes and proxies of a killed orchestrator. */
+  async #takeOver(killedRun: KilledRun): Promise<void> {
     const { journal } = this.#context;
     this.#faults.adopt(killedRun.toxiproxy(), killedRun.state.plan!.links);
     this.#clock.seen.push(...killedRun.state.clockSteps);
     const paused = withPause(journal.record, await killedRun.lastSeen(), Date.now() + WARM_UP_MS);
     // The faults stay in the record until they are undone, in case this process is killed too.
     journal.update({ pauses: paused.pauses });
-    await startWatching();
-    this.#cluster = await killedRun.cluster(this.#clusterOptions());
+    await this.#watcher.beforeStart?.();
+    this.#cluster = await this.#driver.start(this.#clusterOptions(), this.#context);
     journal.update(paused);
   }
 
@@ -249,7 +241,7 @@ export class Experiment {
       signal,
       runDirectory: path,
       runId: id,
-      metrics: this.#watcher.checkers,
+      metrics: this.#watcher.checkers!,
       ...files,
       step: journal.record.capacity && CAPACITY_FILES,
       isClosed,
@@ -267,28 +259,19 @@ export class Experiment {
     return this.#clock.stop();
   }
 
-  /** Heals all faults. A fault that cannot be healed has the error in its record, and this does not reject. */
-  heal(): Promise<void> {
-    this.#exits.close();
-    return runEveryStep([() => this.#faults.heal(), () => this.#noteNodes()]);
-  }
-
-  /** Stops every child process. */
-  stop(graceMs: number): Promise<void> {
-    return this.#end(graceMs, async () => this.#cluster?.stop(graceMs));
-  }
-
-  /** Kills every child process at once. The data of the nodes may be lost. */
-  discard(): Promise<void> {
-    return this.#end(0, async () => this.#cluster?.discard?.() ?? this.#cluster?.stop(0));
-  }
-
-  #end(graceMs: number, endNodes: () => Promise<void>): Promise<void> {
-    return runEveryStep([
-      () => this.#clock.stop(),
-      () => Promise.all([this.#load?.stop(graceMs), this.#load?.meter?.stop(), endNodes()]),
-      () => this.#faults.stop(graceMs),
-    ]);
+  /** Returns the steps that heal all faults and stop every child process. Without a grace period, the members' data may be lost. */
+  cleanUp(graceMs: number) {
+    const cluster = this.#cluster;
+    return {
+      heal: [() => this.#exits.close(), () => this.#faults.heal(), () => this.#noteNodes()],
+      stop: [
+        () => this.#clock.stop(),
+        () => this.#load?.stop(graceMs),
+        () => this.#load?.meter?.stop(),
+        () => (graceMs === 0 && cluster?.discard ? cluster.discard() : cluster?.stop(graceMs)),
+      ],
+      afterStop: [() => this.#faults.stop(graceMs)],
+    };
   }
 
   /**

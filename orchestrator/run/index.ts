@@ -8,9 +8,10 @@ export {
   type Source,
   type StoredRun,
 } from './backend.ts';
-export { conduct, type PlannedRun, runRegistry } from './conductor.ts';
+export { conduct, type PlannedRun } from './conductor.ts';
 export { readConfinedRecord } from './confinement.ts';
 export { learnProjectFiles } from './kept_setup.ts';
+export { runExperiment } from './lifecycle.ts';
 export { liveSource, runLive } from './live_run.ts';
 export { examineMachine, type MachineFinding } from './machine/doctor.ts';
 export { createRunMetrics, type MetricPhase, type RunMetrics } from './metrics.ts';
@@ -22,6 +23,7 @@ export { serveRun } from './observe/finished_run.ts';
 export { RunObserver } from './observe/run_observer.ts';
 export { removeAbandonedServerFolders } from './observe/server_folder.ts';
 export { Viewer, type ViewerHost } from './observe/viewer.ts';
+export { attempt, openRun, runRegistry } from './open_run.ts';
 export { backfill, writeRules } from './prometheus/backfill.ts';
 export { changesOfFiles } from './prometheus/changes.ts';
 export { commandRules, type Firing, firingRules } from './prometheus/command_rules.ts';
@@ -29,7 +31,5 @@ export { judgeByCurrentRules } from './prometheus/current_rules.ts';
 export { currentState, livePrometheus } from './prometheus/current_state.ts';
 export { type TargetGroup, writePrometheusFiles, writeTargets } from './prometheus/files.ts';
 export { delayRules, memberTarget } from './prometheus/scrape.ts';
-export type { KilledRun } from './resume/killed_run.ts';
-export { type ResumeState, readResumeState } from './resume/state.ts';
 export { whyNoCrashPoints } from './trial/crash_points.ts';
 export { runTrial } from './trial/trial.ts';

@@ -10,6 +10,7 @@ import { expectedCheckers } from '../checking/stage.ts';
 import { systemClock, untilOrSkipped } from '../context/clock.ts';
 import type { Journal } from '../context/journal.ts';
 import type { RunOptions, Tools } from '../context/options.ts';
+import { removeResumeState, writeResumeState } from '../context/resume_state.ts';
 import type { RunContext } from '../context/run_context.ts';
 import { isProbed } from '../inputs/manifest/connected.ts';
 import { ruleFilesOfRun } from '../inputs/manifest/systems.ts';
@@ -20,6 +21,7 @@ import { measureIntakes } from '../load/intake.ts';
 import { noteStrain, watchBridge } from '../members/bridge/in_run.ts';
 import { LogClock } from '../members/log_clock.ts';
 import { MemberWatch } from '../members/member_watch.ts';
+import { serveStatuses } from '../members/node_statuses.ts';
 import { releaseOf } from '../members/releases.ts';
 import { processesOf } from '../model/hosting.ts';
 import { absencesOf, changesMembers } from '../model/membership.ts';
@@ -34,8 +36,9 @@ import type { ProcessRegistry } from '../programs/process/registry.ts';
 import { type Prometheus, startPrometheus } from '../programs/prometheus/server.ts';
 import { trustForGo } from '../programs/trust.ts';
 import type { ClusterDriver, Source } from './backend.ts';
-import { Experiment, runEveryStep, type Watcher } from './experiment.ts';
+import type { Experiment } from './experiment.ts';
 import { measureHealthy } from './healthy_values.ts';
+import { type Procedure, runExperiment } from './lifecycle.ts';
 import { MachineWatch } from './machine/machine_watch.ts';
 import { createRunMetrics, type RunMetrics } from './metrics.ts';
 import { MetricsServer } from './metrics_server.ts';
@@ -50,46 +53,27 @@ import { unboundedSeries } from './prometheus/series_growth.ts';
 import { renamedMetrics } from './prometheus/taken_names.ts';
 import { TeamScrapes } from './prometheus/team_scrapes.ts';
 import { explainRefusal, targetChanges, untilTeamScraped, withDead } from './prometheus/team_start.ts';
-import type { KilledRun } from './resume/killed_run.ts';
-import { removeResumeState, writeResumeState } from './resume/state.ts';
 import { scrapeBeforeLoad } from './scrapes_before_load.ts';
 
 /** Checking this many operations can block scrapes of the orchestrator, which would make the run inconclusive. */
 const LONG_HISTORY = 100_000;
-/** How long child processes get to exit before they are killed. An interrupted run has seven seconds in total. */
-const GRACE_MS = { normal: 8000, interrupted: 1500 };
 
 export function liveSource(driver: ClusterDriver): Source {
   return {
     tools: ['k6', ...(driver.tools ?? [])],
     gather: (run) => runLive(run, driver),
-    drive: (_, use) => use(driver),
+    driver,
   };
 }
 
 export async function runLive(context: RunContext, driver: ClusterDriver): Promise<void> {
-  const { killedRun, signal } = context.options;
-  const run = new LiveRun(context, driver);
-  try {
-    if (killedRun === undefined) {
-      await run.startNodes();
-      await run.startPrometheus();
-      await run.awaitFirstScrapes();
-    } else await run.takeOver(killedRun);
-    await run.experiment.load();
-    await run.settle();
-  } finally {
-    try {
-      run.experiment.enter('stopping', 0);
-    } finally {
-      await run.stop(signal.aborted ? GRACE_MS.interrupted : GRACE_MS.normal);
-    }
-  }
+  await runExperiment(context, driver, new LiveRun(context).procedure(driver));
   await noteAsked(context.journal);
 }
 
 class LiveRun {
-  readonly experiment: Experiment;
+  /** Set once the members are ready. */
+  experiment!: Experiment;
   readonly #options: RunOptions;
   readonly #journal: Journal;
   readonly #tools: Tools;
@@ -101,6 +85,7 @@ class LiveRun {
   /** Set with `--remote-write`. */
   readonly #copy: RemoteCopy | undefined;
   readonly #rehearsal: Rehearsal | undefined;
+  #statuses: Awaited<ReturnType<typeof serveStatuses>> | undefined;
   #server: MetricsServer | undefined;
   #prometheus: Prometheus | undefined;
   /** The system's rule files as they were before the load. A checkout may change or remove them during a run. */
@@ -112,7 +97,7 @@ class LiveRun {
   #measuringHealthy: Promise<void> | undefined;
   #spans: SpanReceiver | undefined;
 
-  constructor(context: RunContext, driver: ClusterDriver) {
+  constructor(context: RunContext) {
     const { options, journal, registry, tools } = context;
     const { scenario } = options.loaded;
     this.#options = options;
@@ -146,7 +131,7 @@ class LiveRun {
       now: systemClock.now,
       healthy: () => journal.record.healthy,
       peak: () => journal.record.peak,
-      speed: (seconds) => this.experiment.meter?.recent(seconds),
+      speed: (seconds) => this.experiment?.meter?.recent(seconds),
     });
     const cores = scenario.load.hasOwnCore ? splitCores()?.others : undefined;
     this.#machine = new MachineWatch({
@@ -155,13 +140,22 @@ class LiveRun {
       pids: () => (cores ? pidsExceptK6(registry) : [...registry.processes.map(({ pid }) => pid), process.pid]),
       probeFile: join(journal.directory.path, 'fsync-probe'),
     });
-    this.experiment = new Experiment(context, driver, this.#watcher());
   }
 
-  #watcher(): Watcher {
-    const { traceShare } = this.#options;
+  procedure({ hidesNodes }: ClusterDriver): Procedure<void> {
+    const { traceShare, killedRun } = this.#options;
     const prometheusUrl = () => this.#prometheus!.url;
     return {
+      beforeStart: () => this.#startWatching(),
+      steps: async (experiment) => {
+        this.experiment = experiment;
+        if (hidesNodes) await this.#serveStatuses();
+        await watchBridge(experiment.cluster, this.#metrics.metrics, this.#journal);
+        await (killedRun === undefined ? this.#startMonitoring() : this.#resumeMonitoring());
+        await experiment.load();
+        await this.#settle();
+      },
+      cleanUp: (graceMs) => this.#cleanUp(graceMs),
       checkers: this.#metrics.checkers,
       phase: (phase) => {
         this.#metrics.phase(phase);
@@ -190,22 +184,25 @@ class LiveRun {
     };
   }
 
-  /** Starts what receives the nodes' telemetry, and then the nodes. Resolves when all of them are ready. */
-  async startNodes(): Promise<void> {
-    const { loaded, signal, emit } = this.#options;
-    emit({ type: 'phase', phase: 'starting', expectedMs: 0 });
-    await this.#startWatching();
-    if (this.#rehearsal) emit({ type: 'alertmanager', url: await this.#rehearsal.start() });
-    await this.experiment.start();
+  async #serveStatuses(): Promise<void> {
+    const { loaded, emit } = this.#options;
+    this.#statuses = await serveStatuses(this.experiment.cluster.nodes, Object.keys(loaded.manifest.roles ?? {}));
+    this.#journal.update({ nodeStatusUrl: this.#statuses.url });
+    emit({ type: 'nodeStatus', url: this.#statuses.url });
+  }
+
+  async #startMonitoring(): Promise<void> {
+    const { loaded, signal } = this.#options;
     const { cluster } = this.experiment;
-    await watchBridge(cluster, this.#metrics.metrics, this.#journal);
     const { release } = loaded.manifest;
     if (release !== undefined)
       this.#journal.update({ release: await releaseOf(remainingNodes(cluster.nodes), release, signal) });
+    await this.#startPrometheus();
+    await this.#awaitFirstScrapes();
   }
 
   /** Prometheus starts after the nodes, so that no rule sees them start. */
-  async startPrometheus(): Promise<void> {
+  async #startPrometheus(): Promise<void> {
     const { root, loaded, signal, emit } = this.#options;
     const { home, manifest, scenario } = loaded;
     const { path } = this.#journal.directory;
@@ -261,7 +258,7 @@ class LiveRun {
   }
 
   /** Fails the run unless every node is scraped, because the rules about an unscraped node would all be silent. */
-  async awaitFirstScrapes(): Promise<void> {
+  async #awaitFirstScrapes(): Promise<void> {
     const { loaded, signal, emit } = this.#options;
     const { api } = this.#prometheus!;
     if (this.#team !== undefined) await this.#awaitTeamScrapes(this.#team);
@@ -273,29 +270,29 @@ class LiveRun {
     this.#journal.update(await scrapeBeforeLoad(api, loaded.scenario, intervalMs, signal));
   }
 
-  /** Takes over the processes of a killed orchestrator. */
-  async takeOver(killedRun: KilledRun): Promise<void> {
+  async #resumeMonitoring(): Promise<void> {
     const { home, manifest } = this.#options.loaded;
-    this.#prometheus = killedRun.prometheus();
-    this.#options.emit({ type: 'prometheus', url: this.#prometheus.url });
-    await this.experiment.takeOver(killedRun, () => this.#startWatching(killedRun.state.plan!.otlpEndpoint));
     this.#ownRules = await readOwnRules(home, manifest.files.rules);
-    await watchBridge(this.experiment.cluster, this.#metrics.metrics, this.#journal);
     for (const fault of this.#journal.record.faults) this.#metrics.fault(fault);
     this.#writeTargets();
   }
 
-  /** @param otlpEndpoint where nodes that are already running send their spans */
-  async #startWatching(otlpEndpoint?: string): Promise<void> {
-    const { traceShare, emit } = this.#options;
+  /** Starts what receives the nodes' telemetry. */
+  async #startWatching(): Promise<void> {
+    const { traceShare, emit, killedRun } = this.#options;
+    this.#prometheus = killedRun?.prometheus();
+    if (this.#prometheus) emit({ type: 'prometheus', url: this.#prometheus.url });
+    else emit({ type: 'phase', phase: 'starting', expectedMs: 0 });
     this.#logClock.start();
     this.#server = await MetricsServer.start(this.#metrics);
     await this.#machine.start();
+    if (this.#rehearsal) emit({ type: 'alertmanager', url: await this.#rehearsal.start() });
     // With these variables, the nodes send their spans to the user's own collector.
     if (!traceShare || process.env.OTEL_EXPORTER_OTLP_ENDPOINT || process.env.OTEL_EXPORTER_OTLP_TRACES_ENDPOINT)
       return;
     const onLoss = (message: string) => emit({ type: 'warning', message });
     const file = join(this.#journal.directory.path, RUN_FILES.spans);
+    const otlpEndpoint = killedRun?.state.plan?.otlpEndpoint;
     const port = otlpEndpoint === undefined ? 0 : Number(new URL(otlpEndpoint).port);
     this.#spans = await receiveSpans({ file, port, onLoss }).catch(
       (error) => void onLoss(`spans are not stored: ${messageOf(error)}`),
@@ -303,7 +300,7 @@ class LiveRun {
   }
 
   /** Waits for recoveries, checkers and the last scrapes. */
-  async settle(): Promise<void> {
+  async #settle(): Promise<void> {
     const { experiment } = this;
     const { loaded, signal } = this.#options;
     const { settleMs, judge, criteria } = loaded.scenario;
@@ -336,7 +333,7 @@ class LiveRun {
 
   /** Parsing large rule files keeps this thread from answering scrapes, so this runs after the judged window. */
   async #noteChanges(): Promise<void> {
-    if (this.#options.signal.aborted || this.experiment.loadStartedAt === 0 || this.#prometheus!.hasEnded()) return;
+    if (this.#options.signal.aborted || !this.experiment?.loadStartedAt || this.#prometheus!.hasEnded()) return;
     const { manifest } = this.#options.loaded;
     const { jobs, teamIntervals, startedAt } = this.#journal.record;
     const system = {
@@ -384,29 +381,29 @@ class LiveRun {
     for (const message of found.concat(growth ?? [])) this.#options.emit({ type: 'warning', message });
   }
 
-  /** Heals all faults and stops every child process. Safe to call at any time, even after a failed start. */
-  stop(graceMs: number): Promise<void> {
-    return runEveryStep([
-      () => this.#logClock.stop(),
-      () => this.#members?.stop(),
-      () => this.experiment.heal(),
-      () => this.#measuringHealthy,
-      () => drainCopy(this.#copy, this.#prometheus, this.#journal, this.#options),
-      () => this.#noteChanges(),
-      () => this.#team?.freeze(),
-      () =>
-        Promise.all([this.#prometheus?.stop(graceMs), this.experiment.stop(graceMs), this.#rehearsal?.stop(graceMs)]),
-      () => this.#server?.stop(),
-      () => this.#team?.stop(),
-      () => this.#options.killedRun?.cleanUpLeftovers(this.#registry.processes, graceMs),
-      () => removeResumeState(this.#journal.directory.path),
-      () => this.#spans?.stop(),
-      () => this.#machine.stop(),
-      // The credentials go first: the last step may wait for a receiver, and a second Ctrl-C cuts it short.
-      () => removeScrapeCredentials(this.#journal.directory.path),
-      () => this.#copy?.remove(),
-      () => this.#endCopy(),
-    ]);
+  #cleanUp(graceMs: number) {
+    return {
+      beforeHeal: [() => this.#logClock.stop(), () => this.#members?.stop()],
+      afterHeal: [
+        () => this.#measuringHealthy,
+        () => drainCopy(this.#copy, this.#prometheus, this.#journal, this.#options),
+        () => this.#noteChanges(),
+        () => this.#team?.freeze(),
+      ],
+      withStop: [() => this.#prometheus?.stop(graceMs), () => this.#rehearsal?.stop(graceMs)],
+      afterStop: [
+        () => this.#statuses?.stop(),
+        () => this.#server?.stop(),
+        () => this.#team?.stop(),
+        () => removeResumeState(this.#journal.directory.path),
+        () => this.#spans?.stop(),
+        () => this.#machine.stop(),
+        // The credentials go first: the last step may wait for a receiver, and a second Ctrl-C cuts it short.
+        () => removeScrapeCredentials(this.#journal.directory.path),
+        () => this.#copy?.remove(),
+        () => this.#endCopy(),
+      ],
+    };
   }
 
   async #endCopy(): Promise<void> {

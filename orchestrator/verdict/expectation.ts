@@ -3,6 +3,7 @@
 import { whyUnjudged } from '../inputs/rules/catalogue.ts';
 import { judgedSpan, type RuleSet } from '../inputs/rules/rule_set.ts';
 import { fitsInto } from '../inputs/rules/stretch/traits.ts';
+import type { Expectation } from '../model/firing.ts';
 import { isAutomatic, isOwnRule } from '../model/other_alerts.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { Criterion } from '../model/scenario.ts';
@@ -11,12 +12,6 @@ import { faultWindows } from './facts.ts';
 import { losingFault, windowsFor } from './permanent_faults.ts';
 import { ruleFacts } from './rule_queries.ts';
 import { Scope } from './scope.ts';
-
-export interface Expectation {
-  readonly kind: 'forbidden' | 'expected' | 'allowed' | 'not judged';
-  /** The scenario's reason, such as `it must fire during leader-dies`. */
-  readonly because: string;
-}
 
 /** One evaluation at which an alert was firing. */
 interface FiringSample {

@@ -1,5 +1,5 @@
 /** Judges a stored run by its alert rules. */
-export { type Expectation, judgeFiring, reportsLastingDamage } from './expectation.ts';
+export { judgeFiring, reportsLastingDamage } from './expectation.ts';
 export { judgeRun } from './judge.ts';
 export { judgedExpression, materialise } from './materialise.ts';
 export { inOrder } from './order.ts';

@@ -38,22 +38,18 @@ export async function obtainFilter({ scenario }: Subject, options: ObtainOptions
   return join((await obtainOwnProgram(LINK_FILTER, undefined, options)).folder, LINK_FILTER.name);
 }
 
-/** Calls `use` with a driver that starts the nodes of `driver` in namespaces, and injects the faults of their network. */
-export async function inNamespaces(
-  run: RunContext,
-  driver: ClusterDriver,
-  use: (driver: ClusterDriver) => Promise<void>,
-): Promise<void> {
-  if (!isInOwn('network'))
-    throw new GamedayError(
-      'USAGE',
-      'its nodes need network namespaces, which only `run`, `start`, `drill` and `search` make',
-    );
+/** Returns a driver that starts the nodes of `driver` in namespaces, and injects the faults of their network. */
+export function inNamespaces(driver: ClusterDriver): ClusterDriver {
   let network: NodeNetwork | undefined;
   let spans: Entrance | undefined;
   let delays: Delays | undefined;
-  const warn = (message: string) => run.options.emit({ type: 'warning', message });
-  const start = async (options: ClusterOptions): Promise<Cluster> => {
+  const start = async (options: ClusterOptions, run: RunContext): Promise<Cluster> => {
+    if (!isInOwn('network'))
+      throw new GamedayError(
+        'USAGE',
+        'its nodes need network namespaces, which only `run`, `start`, `drill` and `search` make',
+      );
+    const warn = (message: string) => run.options.emit({ type: 'warning', message });
     const members = withPorts(options);
     network = await NodeNetwork.create(members.length);
     const filter = await obtainFilter(run.options.loaded, { signal: options.signal });
@@ -77,13 +73,12 @@ export async function inNamespaces(
     const filters = filterFaults(network!);
     return { ...driver.faults?.(nodes), ...filters, ...delays?.faults(filters.partition) };
   };
-  try {
-    await use({ start, faults });
-  } finally {
+  const close = async () => {
     spans?.close();
     await delays?.stop();
     await network?.close();
-  }
+  };
+  return { ...driver, start, faults, close, hidesNodes: true };
 }
 
 /** Returns the name and ports of each member, by position. */

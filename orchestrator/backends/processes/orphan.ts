@@ -4,7 +4,9 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterPlan } from '../../../api/system.ts';
 import { FAILED_TEST } from '../../../tools/k6/interface.ts';
+import type { KilledRun } from '../../context/killed_run.ts';
 import { whyNotResumable } from '../../context/pause.ts';
+import { type ResumeState, readResumeState } from '../../context/resume_state.ts';
 import { tidyAway } from '../../files/housekeeping.ts';
 import { waitUntilReady } from '../../members/readiness.ts';
 import type { ClusterNode, ClusterOptions } from '../../members/types.ts';
@@ -22,7 +24,6 @@ import { type RegisteredProcess, readRegistry } from '../../programs/process/reg
 import { PromApi } from '../../programs/prometheus/api.ts';
 import type { Prometheus } from '../../programs/prometheus/server.ts';
 import { ToxiproxyApi } from '../../programs/toxiproxy.ts';
-import { type KilledRun, type ResumeState, readResumeState } from '../../run/index.ts';
 import { ProcessCluster } from './cluster.ts';
 
 /** Matches the folders with the credentials of `--remote-write`, the judge's copies, and the `.hold-*` of earlier versions. */

@@ -5,11 +5,10 @@ import { needsLinks } from '../../faults/run_faults.ts';
 import { systemTools } from '../../inputs/manifest/systems.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { obtainCallWatcher } from '../../programs/call_watcher/availability.ts';
-import { type ClusterDriver, liveSource, runLive, type Source } from '../../run/index.ts';
+import { type ClusterDriver, liveSource, type Source } from '../../run/index.ts';
 import { ProcessCluster } from './cluster.ts';
 import { inNamespaces, isIsolated, obtainFilter } from './isolated.ts';
 import { assertOwnMounts, ownDiskBytes } from './own_disks.ts';
-import { watchable } from './watchable.ts';
 import { needsCallWatcher } from './watched_calls.ts';
 
 export function processSource(loaded: LoadedScenario): Source {
@@ -26,14 +25,8 @@ export function processSource(loaded: LoadedScenario): Source {
       return ProcessCluster.start({ ...options, diskBytes, callWatcher, earlier: await earlierManifest(run) });
     },
   };
-  const live = liveSource(driver);
-  const isolated: Pick<Source, 'gather' | 'drive'> = {
-    gather: (run) => inNamespaces(run, driver, (inside) => watchable(run, inside, (watched) => runLive(run, watched))),
-    drive: (run, use) => inNamespaces(run, driver, use),
-  };
   return {
-    ...live,
-    ...(hasOwnNetwork && isolated),
+    ...liveSource(hasOwnNetwork ? inNamespaces(driver) : driver),
     async obtain(options) {
       if (hasOwnNetwork) await obtainFilter(loaded, options);
       if (watchesCalls) await obtainCallWatcher(options);

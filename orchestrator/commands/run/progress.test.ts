@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
+import type { Firing } from '../../model/firing.ts';
 import type { FaultRecord, RunRecord } from '../../model/record.ts';
-import type { Firing } from '../../report/live/alert_watch.ts';
 import { createTerminal } from '../cli/terminal.ts';
 import { RunProgress } from './progress.ts';
 

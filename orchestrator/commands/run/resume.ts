@@ -8,6 +8,7 @@ import { GamedayError } from '../../model/error.ts';
 import type { ExitCode } from '../../model/exit_code.ts';
 import { backendOf } from '../../model/repetition.ts';
 import { findLeftovers } from '../../programs/process/leftovers.ts';
+import { liveSource } from '../../run/index.ts';
 import { hostOf } from '../cli/backend_choice.ts';
 import { type Context, programName } from '../cli/context.ts';
 import { oneSystem } from '../cli/system_choice.ts';
@@ -43,7 +44,8 @@ export async function resumeCommand(command: Context, word: string | undefined, 
   };
   recallSecrets(directory.path);
   learnScenario(loaded.scenario, loaded.manifest, loaded.home);
-  const source = await backend!.prepare(loaded, {}, hostOf(context));
+  const { driver } = await backend!.prepare(loaded, {}, hostOf(context));
+  const source = liveSource({ ...driver, start: (options, run) => killedRun.cluster(options, run) });
   const result = await runOne(
     context,
     { loaded, backend: backend!, source, arguments: record.arguments ?? [] },

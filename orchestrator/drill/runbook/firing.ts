@@ -3,6 +3,7 @@
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { RunEvent } from '../../context/events.ts';
+import { readResumeState } from '../../context/resume_state.ts';
 import type { RunContext } from '../../context/run_context.ts';
 import { manifestOfServers, urlOfPlace } from '../../model/groups.ts';
 import { RUN_FILES, type RunRecord } from '../../model/record.ts';
@@ -10,7 +11,6 @@ import { type KnownCluster, runbookVariables } from '../../model/runbook_variabl
 import type { Criterion } from '../../model/scenario.ts';
 import { QUERY_OFFSET_MS } from '../../model/scrape_times.ts';
 import { type ActiveAlert, PromApi } from '../../programs/prometheus/api.ts';
-import { readResumeState } from '../../run/index.ts';
 import { runCommands } from './commands.ts';
 import type { StepResult } from './result.ts';
 import type { Command } from './steps.ts';

@@ -3,7 +3,7 @@
 import { expect, test } from '@jest/globals';
 import { temporaryFolder } from '../../../basics/testing/folders.ts';
 import { obtain } from '../../../tools/obtain.ts';
-import { runRegistry } from '../../run/conductor.ts';
+import { runRegistry } from '../../run/open_run.ts';
 import { root } from '../../testing/cli.ts';
 import { firingFigures } from './rule.ts';
 import { suspects } from './sequence.ts';

@@ -4,29 +4,8 @@
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { groupBy } from '../../../basics/group_by.ts';
+import type { Expectation, Firing, FiringStep } from '../../model/firing.ts';
 import type { ActiveAlert, PromApi } from '../../programs/prometheus/api.ts';
-import type { Expectation } from '../../verdict/index.ts';
-
-/** One uninterrupted firing of an alert, whatever its labels. */
-export interface Firing {
-  readonly alert: string;
-  readonly severity: string;
-  /** The first evaluation at which it fired, and the last one so far. */
-  readonly from: number;
-  readonly last: number;
-  /** When the alert stopped firing. Absent while it fires. */
-  readonly resolvedAt?: number;
-  readonly nodes: readonly string[];
-  /** The rule's annotations, as Prometheus last filled them in; empty if it had resolved before it was seen. */
-  readonly summary: string;
-  readonly description: string;
-  /** What the scenario says of the firing. Absent for a standing cluster. Once a firing is forbidden, it stays so. */
-  readonly expectation?: Expectation;
-  readonly forbiddenAt?: number;
-}
-
-/** A change of a firing. `forbidden` means that the alert has outlasted the time in which the scenario allows it. */
-export type FiringStep = 'fired' | 'forbidden' | 'resolved';
 
 export interface AlertWatchOptions {
   readonly api: Pick<PromApi, 'samples' | 'alerts'>;

@@ -1,5 +1,6 @@
 /** Queries the series of the live page: its large charts, and the panels of a dashboard. */
 
+import type { Firing } from '../../model/firing.ts';
 import { injectionName } from '../../model/record.ts';
 import type { Span } from '../../model/verdict.ts';
 import type { DashboardModel, PanelModel, Target } from '../dashboards.ts';
@@ -17,7 +18,6 @@ import {
   type RangeQueries,
   withoutEmptyPanels,
 } from '../panels.ts';
-import type { Firing } from './alert_watch.ts';
 import type { LiveCharts, LivePanel, Tile } from './data.ts';
 import type { Subject } from './subject.ts';
 import { LATE_MS, latencyQuery, QUANTILES, type Traffic } from './traffic.ts';

@@ -1,7 +1,9 @@
 /** Shows a run while it is under way: serves its live page, and reports its alerts as events. */
+
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { messageOf } from '../../../basics/message_of.ts';
+import type { LiveViewEvent } from '../../model/firing.ts';
 import { describeNodes } from '../../model/hosting.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { SCRAPE_MS } from '../../model/scrape_times.ts';
@@ -9,15 +11,10 @@ import { PromApi } from '../../programs/prometheus/api.ts';
 import { judgeFiring, reportsLastingDamage } from '../../verdict/index.ts';
 import { formatLoad } from '../load_sentence.ts';
 import { type ReportedRun, reportOptions, requestsDashboard } from '../run_options.ts';
-import { AlertWatch, ANSWER_MS, type Firing, type FiringStep } from './alert_watch.ts';
+import { AlertWatch, ANSWER_MS } from './alert_watch.ts';
 import { LivePage } from './server.ts';
 import { watchedRules } from './subject.ts';
 import { trafficOfLoad } from './traffic.ts';
-
-export type LiveViewEvent =
-  | { readonly type: 'live'; readonly url: string }
-  | { readonly type: 'alert'; readonly step: FiringStep; readonly firing: Firing; readonly loadStartedAt: number }
-  | { readonly type: 'warning'; readonly message: string };
 
 interface LiveViewOptions {
   /** The root of Gameday's own files. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import type { Firing } from './alert_watch.ts';
+import type { Firing } from '../../model/firing.ts';
 import { liveState, type StateInput } from './state.ts';
 import { firingOf, forbiddenFiring, runningRecord } from './testing/invented.ts';
 

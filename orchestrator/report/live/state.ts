@@ -1,11 +1,11 @@
 /** Builds the texts of the live page: the headline, and the lists of alerts and faults. Pure. */
 import { counted } from '../../../basics/counted.ts';
 import { groupBy } from '../../../basics/group_by.ts';
+import type { Firing } from '../../model/firing.ts';
 import { formatClock, formatOffset, formatSeconds } from '../../model/format.ts';
 import { describeFaultRecord, type FaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
 import { clientsText, recoveryOf, recoveryText } from '../../model/recovery.ts';
 import { progressText } from '../input.ts';
-import type { Firing } from './alert_watch.ts';
 import type { Entry, Headline, LiveState, Tone } from './data.ts';
 import { type Readings, tilesOfReadings } from './readings.ts';
 import type { Monitoring } from './subject.ts';

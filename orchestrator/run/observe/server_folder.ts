@@ -12,7 +12,7 @@ import { RUN_FILES } from '../../model/record.ts';
 import { isRunning } from '../../programs/process/identity.ts';
 import { ProcessTree } from '../../programs/process/process_tree.ts';
 import { type ProcessRegistry, readRegistry } from '../../programs/process/registry.ts';
-import { runRegistry } from '../conductor.ts';
+import { runRegistry } from '../open_run.ts';
 
 /** `gameday watch` keeps its Prometheus there, too. */
 const FOLDER = 'watch';

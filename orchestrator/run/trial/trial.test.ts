@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import type { RunRecord } from '../../model/record.ts';
 import { trialResult } from './result.ts';
-import { perform } from './trial.ts';
+import { Trial } from './trial.ts';
 
 /** Performs a trial that breaks off after its only node has ended with that line. */
 async function breakOff(cause: string, load: object | null) {
@@ -15,13 +15,13 @@ async function breakOff(cause: string, load: object | null) {
   };
   const manifest = { nodes: { default: 1 } };
   const options = { loaded: { scenario: { nodes: 1 }, manifest }, signal: new AbortController().signal };
-  const nothing = async () => {};
   const experiment = {
-    ...{ start: nothing, enter: nothing, heal: nothing, discard: nothing },
     cluster: { nodes: [], all: [{ index: 0, name: 'node 0' }] },
     load: () => Promise.reject(new Error('the proxy has ended')),
   };
-  await perform({ options, journal } as never, experiment as never, nothing);
+  const trial = new Trial({ options, journal } as never);
+  await trial.steps(experiment as never).catch((error) => trial.failed(error));
+  for (const step of Object.values(trial.cleanUp()).flat()) await step();
   return trialResult(record, new Set());
 }
 

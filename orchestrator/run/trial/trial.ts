@@ -4,16 +4,15 @@
  */
 
 import { join } from 'node:path';
-import type { SystemManifest } from '../../../api/system.ts';
 import { mask } from '../../../basics/secrets/mask.ts';
+import type { CheckerMetrics } from '../../checking/metrics.ts';
 import { expectedCheckers } from '../../checking/stage.ts';
-import { lockDirectory, type RunDirectories, type RunDirectory } from '../../context/directory.ts';
-import { Journal, newRecord } from '../../context/journal.ts';
+import type { RunDirectories } from '../../context/directory.ts';
+import { newRecord } from '../../context/journal.ts';
 import type { RunOptions } from '../../context/options.ts';
 import type { RunContext } from '../../context/run_context.ts';
 import { tidyAway } from '../../files/housekeeping.ts';
 import { CHECKER_NAMES } from '../../inputs/checkers/list.ts';
-import { projectVersion } from '../../inputs/project.ts';
 import { recordLateBreakdowns } from '../../members/aftermath.ts';
 import { LogClock } from '../../members/log_clock.ts';
 import { recordCalls } from '../../members/node_calls.ts';
@@ -23,11 +22,13 @@ import { errorRecord, GamedayError } from '../../model/error.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import type { TrialResult } from '../../model/trial.ts';
 import { askBridge } from '../../programs/bridge_api.ts';
-import { obtainRunTools, type PlannedRun, runRegistry } from '../conductor.ts';
-import { Experiment, runEveryStep, type Watcher } from '../experiment.ts';
+import { obtainRunTools, type PlannedRun } from '../conductor.ts';
+import type { Experiment } from '../experiment.ts';
 import { learnProjectFiles } from '../kept_setup.ts';
+import { type Procedure, runExperiment } from '../lifecycle.ts';
+import { openRun } from '../open_run.ts';
 import { keepData } from './kept_data.ts';
-import { type Observed, observedIn } from './observed.ts';
+import { observedIn } from './observed.ts';
 import { trialResult } from './result.ts';
 
 export interface TrialOptions {
@@ -59,141 +60,111 @@ const nothing = () => {};
  * Any other failure is the result's `problem`.
  */
 export async function runTrial(given: TrialOptions): Promise<TrialResult> {
-  const { directories, plan, signal } = given;
+  const { directories, plan, signal, manifestFile } = given;
   assertMakesTrials(plan);
   signal.throwIfAborted();
   const began = performance.now();
-  const directory = directories.create(plan.loaded.scenario.id, new Date(), false);
-  // The trial has its own signal, so that its listeners are freed when it ends. On the caller's signal they would pile
-  // up.
-  const own = new AbortController();
-  const abort = () => own.abort(signal.reason);
-  const unlock = lockDirectory(directory.path);
-  signal.addEventListener('abort', abort);
-  try {
-    given.onDirectory?.(directory.path);
-    const run = await prepare({ ...given, signal: own.signal }, directory).catch((error: unknown) => {
-      tidyAway(directory.path);
-      throw error;
-    });
-    const notAsked = new Set(unavailableCheckers(plan.loaded.manifest));
-    let capabilities: Capabilities & Observed = {};
-    let kept: Awaited<ReturnType<typeof keepData>>;
-    const keep = async (cluster: Cluster) => {
-      const { record } = run.journal;
-      const isWanted = given.keepsData && !signal.aborted && trialResult(record, notAsked).objections.length > 0;
-      // A finding counts even if its data cannot be kept.
-      if (isWanted) kept = await keepData(cluster.all).catch(() => undefined);
-    };
-    await plan.source.drive!(run, async (driver) => {
-      capabilities = await perform(run, new Experiment(run, driver, unaskedCheckerWatcher(notAsked)), keep);
-    });
-    run.journal.enter('done');
-    tidyAway(...(signal.aborted ? [directory.path] : (kept?.surplus ?? [join(directory.path, RUN_FILES.nodes)])));
-    signal.throwIfAborted();
-    const seconds = (performance.now() - began) / 1000;
-    return {
-      ...trialResult(mask(run.journal.record), notAsked),
-      ...capabilities,
-      ...(kept && { data: kept.data }),
-      seconds,
-      directory: directory.path,
-    };
-  } finally {
-    signal.removeEventListener('abort', abort);
-    unlock();
-  }
+  const loaded = { ...plan.loaded, scenario: { ...plan.loaded.scenario, judge: 'safety' as const } };
+  const options = { ...given, ...plan, loaded, emit: nothing };
+  learnProjectFiles(loaded, manifestFile);
+  const directory = directories.create(loaded.scenario.id, new Date(), false);
+  given.onDirectory?.(directory.path);
+  using run = openRun(options, directory, newRecord(directory, options));
+  const tools = await obtainRunTools(run, plan).catch((error: unknown) => {
+    tidyAway(directory.path);
+    throw error;
+  });
+  const trial = new Trial(run, given.keepsData);
+  await runExperiment({ ...run, tools }, plan.source.driver!, trial);
+  const result = signal.aborted ? undefined : await trial.result();
+  run.journal.enter('done');
+  tidyAway(...(signal.aborted ? [directory.path] : (trial.kept?.surplus ?? [join(directory.path, RUN_FILES.nodes)])));
+  signal.throwIfAborted();
+  return { ...result!, seconds: (performance.now() - began) / 1000, directory: directory.path };
 }
 
 /** @throws USAGE */
 export function assertMakesTrials({ source, backend }: PlannedRun): void {
-  if (source.drive !== undefined) return;
+  if (source.driver !== undefined) return;
   throw new GamedayError('USAGE', `the backend ${backend.name} makes no trials`, {
     hint: 'they need nodes that Gameday starts as processes or containers of this machine, or reaches by hooks',
   });
 }
 
-async function prepare(given: TrialOptions, directory: RunDirectory): Promise<RunContext> {
-  const { root, directories, plan, seed, signal, manifestFile } = given;
-  const loaded = { ...plan.loaded, scenario: { ...plan.loaded.scenario, judge: 'safety' as const } };
-  const record = newRecord({
-    directory,
-    loaded,
-    seed,
-    manifestFile,
-    startedAt: new Date(),
-    backend: plan.backend.name,
-    arguments: plan.arguments,
-    gamedayVersion: projectVersion(root),
-  });
-  learnProjectFiles(loaded, manifestFile);
-  const journal = new Journal(directory, record);
-  const options: RunOptions = {
-    root,
-    directories,
-    loaded,
-    seed,
-    signal,
-    emit: nothing,
-    recordsCalls: given.recordsCalls,
+export class Trial implements Procedure<void> {
+  readonly discards = true;
+  readonly isObserving = true;
+  readonly checkers: CheckerMetrics = {
+    concluded: nothing,
+    gaveUp: nothing,
+    notAsked: ({ name }) => void this.#notAsked.add(name),
   };
-  const tools = await obtainRunTools({ options, journal }, plan);
-  return { options, journal, tools, registry: runRegistry(directory) };
-}
+  kept: Awaited<ReturnType<typeof keepData>>;
+  readonly #run: RunContext;
+  readonly #keepsData: boolean;
+  /** The checkers that have nothing to judge, or that need a function which the manifest lacks. */
+  readonly #notAsked: Set<string>;
+  readonly #logDirectory: string;
+  readonly #logClock: LogClock;
+  #experiment: Experiment | undefined;
+  #capabilities: Capabilities = {};
 
-/** Lists the checkers that cannot run, because the manifest lacks a function that they need. */
-function unavailableCheckers(manifest: SystemManifest): string[] {
-  const expected = expectedCheckers(manifest);
-  return CHECKER_NAMES.filter((name) => !expected.includes(name));
-}
+  constructor(run: RunContext, keepsData = false) {
+    const expected = expectedCheckers(run.options.loaded.manifest);
+    this.#run = run;
+    this.#keepsData = keepsData;
+    this.#notAsked = new Set(CHECKER_NAMES.filter((name) => !expected.includes(name)));
+    this.#logDirectory = join(run.journal.directory.path, RUN_FILES.logs);
+    this.#logClock = new LogClock(this.#logDirectory);
+  }
 
-/** Returns a watcher that asks for observations, and collects the names of the checkers which have nothing to judge. */
-function unaskedCheckerWatcher(notAsked: Set<string>): Watcher {
-  return {
-    checkers: { concluded: nothing, gaveUp: nothing, notAsked: ({ name }) => void notAsked.add(name) },
-    isObserving: true,
-    silence: () => async () => {},
-  };
-}
-
-/** Runs the experiment, and records its failure if it has one. Rejects only if it cannot be stopped. */
-export async function perform(
-  { options, journal }: RunContext,
-  experiment: Experiment,
-  keep: (cluster: Cluster) => Promise<void>,
-): Promise<Capabilities & Observed> {
-  const logDirectory = join(journal.directory.path, RUN_FILES.logs);
-  const logClock = new LogClock(logDirectory);
-  let capabilities: Capabilities = {};
-  let members: Cluster['all'] = [];
-  try {
-    await experiment.start();
+  async steps(experiment: Experiment): Promise<void> {
+    const { options, journal } = this.#run;
     const { cluster } = experiment;
-    members = cluster.all;
-    logClock.start();
-    capabilities = await askCapabilities(cluster, options);
+    this.#experiment = experiment;
+    this.#logClock.start();
+    this.#capabilities = await askCapabilities(cluster, options);
     const endRecord = options.recordsCalls ? await recordCalls(cluster.all) : undefined;
     await experiment.load();
-    if (journal.record.scenario.load.sendTo === 'leader') capabilities = { ...capabilities, hasLeader: true };
+    if (journal.record.scenario.load.sendTo === 'leader')
+      this.#capabilities = { ...this.#capabilities, hasLeader: true };
     await experiment.recover();
-    if (endRecord !== undefined) capabilities = { ...capabilities, calls: await endRecord() };
+    if (endRecord !== undefined) this.#capabilities = { ...this.#capabilities, calls: await endRecord() };
     await experiment.check();
     await cluster.bridge?.verify();
-  } catch (error) {
-    if (!options.signal.aborted) journal.update({ error: errorRecord(error) });
-  } finally {
-    logClock.stop();
-    await runEveryStep([
-      () => experiment.enter('stopping', 0),
-      () => experiment.heal(),
-      // A crash counts even if the trial has broken off. It may be the very cause.
-      () => journal.record.error && recordLateBreakdowns(members, { options, journal }),
-      () => keep(experiment.cluster),
-      () => experiment.discard(),
-    ]);
   }
-  if (options.signal.aborted) return capabilities;
-  return { ...capabilities, ...(await observedIn(journal.record, experiment.observations, members, logDirectory)) };
+
+  failed(error: unknown): void {
+    if (!this.#run.options.signal.aborted) this.#run.journal.update({ error: errorRecord(error) });
+  }
+
+  cleanUp() {
+    // A crash counts even if the trial has broken off. It may be the very cause.
+    const recordCrashes = () => this.#run.journal.record.error && recordLateBreakdowns(this.#members, this.#run);
+    return { beforeHeal: [() => this.#logClock.stop()], afterHeal: [recordCrashes, () => this.#keepData()] };
+  }
+
+  async result(): Promise<Omit<TrialResult, 'seconds' | 'directory'>> {
+    const { record } = this.#run.journal;
+    return {
+      ...trialResult(mask(record), this.#notAsked),
+      ...this.#capabilities,
+      ...(await observedIn(record, this.#experiment?.observations, this.#members, this.#logDirectory)),
+      ...(this.kept && { data: this.kept.data }),
+    };
+  }
+
+  get #members(): Cluster['all'] {
+    return this.#experiment?.cluster.all ?? [];
+  }
+
+  async #keepData(): Promise<void> {
+    const { options, journal } = this.#run;
+    if (!this.#keepsData || options.signal.aborted) return;
+    // A finding counts even if its data cannot be kept.
+    if (trialResult(journal.record, this.#notAsked).objections.length > 0)
+      this.kept = await keepData(this.#members).catch(() => undefined);
+  }
 }
 
 async function askCapabilities({ nodes, bridge }: Cluster, { loaded, signal }: RunOptions): Promise<Capabilities> {

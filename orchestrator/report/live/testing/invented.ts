@@ -1,8 +1,9 @@
 /** An invented run in progress, for tests of the live page. */
+
+import type { Firing } from '../../../model/firing.ts';
 import type { FaultRecord, RunRecord } from '../../../model/record.ts';
 import type { Grid } from '../../../model/verdict.ts';
 import { syntheticRecord } from '../../testdata/synthetic.ts';
-import type { Firing } from '../alert_watch.ts';
 import type { Monitoring, Subject } from '../subject.ts';
 import { trafficOfLoad } from '../traffic.ts';
 

@@ -1,7 +1,7 @@
 // @needs prometheus
 
 import { afterAll, expect, test } from '@jest/globals';
-import { runRegistry } from '../../../../orchestrator/run/conductor.ts';
+import { runRegistry } from '../../../../orchestrator/run/open_run.ts';
 import { firingRules } from '../../../../orchestrator/run/prometheus/command_rules.ts';
 import { Playground, root } from '../../../../orchestrator/testing/cli.ts';
 import { obtain } from '../../../../tools/obtain.ts';

@@ -1,14 +1,13 @@
 /** The parts of a killed run that another orchestrator takes over. */
 
-import type { Cluster, ClusterOptions } from '../../members/types.ts';
-import type { RunRecord } from '../../model/record.ts';
-import type { Segment } from '../../model/segment.ts';
-import type { K6 } from '../../programs/k6/k6.ts';
-import type { NodeProcess } from '../../programs/process/adopted.ts';
-import type { RegisteredProcess } from '../../programs/process/registry.ts';
-import type { Prometheus } from '../../programs/prometheus/server.ts';
-import type { ToxiproxyApi } from '../../programs/toxiproxy.ts';
-import type { ResumeState } from './state.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { Segment } from '../model/segment.ts';
+import type { K6 } from '../programs/k6/k6.ts';
+import type { NodeProcess } from '../programs/process/adopted.ts';
+import type { RegisteredProcess } from '../programs/process/registry.ts';
+import type { Prometheus } from '../programs/prometheus/server.ts';
+import type { ToxiproxyApi } from '../programs/toxiproxy.ts';
+import type { ResumeState } from './resume_state.ts';
 
 export interface KilledRun {
   /** The run directory. */
@@ -26,8 +25,6 @@ export interface KilledRun {
   toxiproxy(): { readonly child: NodeProcess; readonly api: ToxiproxyApi } | undefined;
   /** Returns the segment's k6 process, which may have ended meanwhile. */
   k6(segment: Segment): K6;
-  /** Adopts the nodes, and undoes the faults that were in force. */
-  cluster(options: ClusterOptions): Promise<Cluster>;
   /** Ends the processes that were not taken over, and deletes the run's credentials. */
   cleanUpLeftovers(processes: readonly RegisteredProcess[], graceMs: number): Promise<void>;
 }

@@ -4,12 +4,12 @@
  */
 import { renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ClusterPlan } from '../../../api/system.ts';
-import { tidyAway } from '../../files/housekeeping.ts';
-import { jsonOrUndefined } from '../../files/or_undefined.ts';
-import type { Scenario } from '../../model/scenario.ts';
-import type { Segment } from '../../model/segment.ts';
-import { isInNamespaces } from '../../programs/namespaces/own.ts';
+import type { ClusterPlan } from '../../api/system.ts';
+import { tidyAway } from '../files/housekeeping.ts';
+import { jsonOrUndefined } from '../files/or_undefined.ts';
+import type { Scenario } from '../model/scenario.ts';
+import type { Segment } from '../model/segment.ts';
+import { isInNamespaces } from '../programs/namespaces/own.ts';
 
 const FILE = 'resume.json';
 
