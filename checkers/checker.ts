@@ -14,7 +14,7 @@ export interface Explainer<R = unknown> {
   readonly models?: readonly Model[];
   summary(result: R): Summary;
   /** Says what is wrong. Returns null if nothing is. */
-  finding(result: R): Finding | null;
+  finding(result: R): CheckerFinding | null;
   /** Describes the first cases that are wrong. */
   examples?(result: R): Examples;
 }
@@ -82,7 +82,7 @@ export interface Summary {
   readonly seconds?: number;
 }
 
-export interface Finding {
+export interface CheckerFinding {
   /** A clause: `at least 13 acknowledged writes are lost`. */
   readonly text: string;
   /** The number of cases. */
@@ -97,7 +97,7 @@ export interface Dated {
   /** What the operations are, if they are not the cases themselves: `node 2 lacks 36 writes`. */
   readonly subject?: string;
   /** The beginning of the finding's text, if the times belong only to that, and the number of cases that it names. */
-  readonly lead?: Pick<Finding, 'text' | 'count'>;
+  readonly lead?: Pick<CheckerFinding, 'text' | 'count'>;
   /** What happened at those times, as a participle: `acknowledged`. */
   readonly verb: string;
   /** The clause with a time in it: `at least 13 writes acknowledged in the 2 s before kill are lost`. */

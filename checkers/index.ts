@@ -37,10 +37,11 @@ export { withValue } from './algorithms/ledger.ts';
 export { type ExpectedBank, expectedBanks } from './bank/final_state.ts';
 export {
   appliesTo,
+  type CheckerFinding,
+  type CheckerFinding as Finding,
   type Dated,
   type Examples,
   type Explainer,
-  type Finding,
   type HistoryChecker,
   type HistoryInput,
   type NoResult,

@@ -2,7 +2,7 @@
 import { counted } from '../../basics/counted.ts';
 import { listText } from '../../basics/list_text.ts';
 import { impliedSettings } from './implied.ts';
-import { type Answer, type Finding, noteOn, placeOf } from './model.ts';
+import { type Answer, type ModelFinding, noteOn, placeOf } from './model.ts';
 import { lackingModel } from './models/lacking.ts';
 import { functionOf, MODELS, obviousModel } from './models/list.ts';
 import type { Call } from './reading/calls.ts';
@@ -21,7 +21,7 @@ export interface Judgement {
   readonly claim: string | null;
   /** The operations of clients; an invocation and its completion are one. */
   readonly operations: number;
-  readonly findings: readonly Finding[];
+  readonly findings: readonly ModelFinding[];
   readonly notes: readonly string[];
 }
 

@@ -18,7 +18,7 @@ export interface ModelInput {
 }
 
 /** Something that the model forbids. */
-export interface Finding {
+export interface ModelFinding {
   /** The kind of finding, such as `not-linearizable`, `G-single` or `lost`. */
   readonly type: string;
   readonly text: string;
@@ -30,7 +30,7 @@ export interface Finding {
 
 /** A history is valid if it has neither a finding nor a doubt. */
 export interface Answer {
-  readonly findings: readonly Finding[];
+  readonly findings: readonly ModelFinding[];
   /** Why finding nothing does not make the history valid. */
   readonly doubt?: string | undefined;
   /** What was left out or assumed. */
@@ -92,7 +92,7 @@ export interface Case {
  * Combines all cases of a kind into one finding, with the first ones as examples. Returns no finding if there is no
  * case.
  */
-export function summarizeCases(type: string, cases: readonly Case[], one: string, many: string): Finding[] {
+export function summarizeCases(type: string, cases: readonly Case[], one: string, many: string): ModelFinding[] {
   if (cases.length === 0) return [];
   const shown = cases.slice(0, EXAMPLES_MAX);
   const details = shown.map((each) => each.describe());

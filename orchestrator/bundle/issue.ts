@@ -103,7 +103,7 @@ function steps(record: RunRecord): string[] {
   const more = events.length - ITEMS_MAX;
   return [
     start,
-    `Send load with k6: ${loadName(scenario.load)}, ${formatLoad(scenario.load, scenario.judge)}. ${WORKLOADS[scenario.load.workload ?? ''] ?? ''}`,
+    `Send load with k6: ${loadName(scenario.load)}, ${formatLoad(scenario.load)}. ${WORKLOADS[scenario.load.workload ?? ''] ?? ''}`,
     ...events.slice(0, ITEMS_MAX).map(({ at, text }) => `At ${timeText(record, at!)}, ${text}.`),
     ...(more > 0 ? [`Go on with ${counted(more, 'more such step')}, which the report shows.`] : []),
     ...(checkers === undefined

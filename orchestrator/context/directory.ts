@@ -11,6 +11,7 @@ import { jsonOrUndefined } from '../files/or_undefined.ts';
 import { replaceFile } from '../files/replace_file.ts';
 import { GamedayError } from '../model/error.ts';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
+import { withTerms } from '../model/terms.ts';
 import { identify, isRunning, type ProcessIdentity } from '../programs/process/identity.ts';
 import { holdsRuns, runsBelow } from './artifact.ts';
 
@@ -198,7 +199,7 @@ export function readRecord(directory: RunDirectory): RunRecord {
   if (missing.length > 0) {
     throw new GamedayError('RUN_FOREIGN', `${file} is not the record of a run: it lacks ${missing.join(', ')}`);
   }
-  return record;
+  return { ...record, scenario: withTerms(record.scenario) };
 }
 
 /** Lists the required fields that the record lacks. Later stages use them without checking. */

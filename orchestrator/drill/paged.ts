@@ -5,7 +5,7 @@ import type { CriterionResult } from '../model/verdict.ts';
 import type { DrillOutcome } from './outcome.ts';
 
 type Labels = RoutedAlert['labels'];
-type Finding = Pick<DrillOutcome, 'result' | 'reason'>;
+type PageOutcome = Pick<DrillOutcome, 'result' | 'reason'>;
 
 /** Messages leave out the alert's name, and the labels that a run's Prometheus adds to every alert. */
 const NOT_SHOWN = new Set(['alertname', 'run_id', 'dashboard_base', 'runbook_base']);
@@ -51,7 +51,7 @@ function deliveredFingerprints(alerts: readonly RoutedAlert[]): Set<string> {
   return delivered;
 }
 
-function whyNotDelivered(alert: RoutedAlert, all: readonly RoutedAlert[]): Finding {
+function whyNotDelivered(alert: RoutedAlert, all: readonly RoutedAlert[]): PageOutcome {
   const start = `${firedText(alert.labels)}, but nobody was notified`;
   const sources = all.filter(({ fingerprint }) => alert.inhibitedBy.includes(fingerprint));
   const [source] = sources;
@@ -68,7 +68,7 @@ function whyNotDelivered(alert: RoutedAlert, all: readonly RoutedAlert[]): Findi
   return { result: 'fail', reason: `${start}: ${cause}, ${fate}` };
 }
 
-function unsent(labels: Labels): Finding {
+function unsent(labels: Labels): PageOutcome {
   const reason = `${firedText(labels)}, but did not reach Alertmanager: see logs/prometheus.log`;
   return { result: 'inconclusive', reason };
 }

@@ -4,7 +4,7 @@ import type { FaultPlan } from '../model/scenario.ts';
 import { errorsOf, plan, setUp } from './testing/scheduler.ts';
 import type { Fault, Faults } from './types.ts';
 
-const SAFETY = { probed: true, judge: 'safety' } as const;
+const SAFETY = { probed: true, isRapid: true } as const;
 const repeat = { everyMs: 2000, count: 3 };
 const NAP = plan({ name: 'nap', kind: 'pause', target: 'node:0', healAfterMs: 500, repeat });
 const BLOW = plan({
@@ -121,7 +121,7 @@ test.each([
   ['safety', 50_000],
   [undefined, 60_000],
 ] as const)('with the judge %s, the wait for a node that has died ends at %d', async (judge, endsAt) => {
-  const { clock, cluster, run } = setUp([plan()], undefined, { probed: true, judge });
+  const { clock, cluster, run } = setUp([plan()], undefined, { probed: true, isRapid: judge && true });
   await clock.drive(run(), { 9100: () => Object.assign(cluster.nodes[1]!, { state: 'stopped' }) });
   expect(clock.now()).toBe(endsAt);
 });

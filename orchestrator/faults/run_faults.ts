@@ -143,8 +143,7 @@ export class RunFaults {
           membership: {
             onMembers: this.#options.onMembers,
             cutShort: schedule.cutShort,
-            excuse:
-              scenario.judge === 'safety' ? excusedByFaults(() => this.#scheduler!.outcomes, schedule) : undefined,
+            excuse: scenario.examinesMembers ? excusedByFaults(() => this.#scheduler!.outcomes, schedule) : undefined,
           },
           remedy: { links: notPrepared, nodes: notPrepared },
         }),
@@ -155,7 +154,6 @@ export class RunFaults {
       hasLeaders: manifest.roles?.leader !== undefined,
       hasShards: isSharded(manifest),
       readyTimeoutMs: readyTimeoutMs(manifest),
-      judge: scenario.judge,
       random: new Prng(seed).fork('faults'),
       onChange,
     });

@@ -57,7 +57,7 @@ const LATE_MS_MIN = 250;
 const REST_MS_MAX = 500;
 /** A fault with `calm` is left out unless this much of the load follows its heal. */
 const CALM_TAIL_MS = 1000;
-/** With `judge: safety`, it waits no longer than this for a minority that is slow to return. */
+/** A rapid fault waits no longer than this for a minority that is slow to return. */
 const STRAGGLER_MS = 1500;
 
 export class FaultScheduler {
@@ -73,7 +73,7 @@ export class FaultScheduler {
     this.#recovery = new RecoveryWatch(options.clock, () => this.#remaining());
     this.#striking = new Striking(options, this.#injections, this.#recovery);
     const isCalm = (plan: FaultPlan, waitedMs: number) => {
-      const needed = options.judge === 'safety' && waitedMs >= STRAGGLER_MS && !takesCopy(plan) ? 'most' : 'all';
+      const needed = plan.isRapid && waitedMs >= STRAGGLER_MS && !takesCopy(plan) ? 'most' : 'all';
       return !this.#striking.isHealing && options.watch!.isServing(this.#remaining(), needed);
     };
     this.#calm = new CalmTurns(options.plans, options.clock, isCalm);
@@ -179,8 +179,8 @@ export class FaultScheduler {
 
   /** Pauses before an overdue round. Otherwise rounds would follow each other with no write in between, so that none could be lost. */
   async #rest({ plan, round }: Injection, { loadEndsAt }: Schedule, signal: AbortSignal): Promise<void> {
-    const { clock, judge } = this.#options;
-    if (judge !== 'safety' || round === 0 || plan.after?.isEachTime) return;
+    const { clock } = this.#options;
+    if (!plan.isRapid || round === 0 || plan.after?.isEachTime) return;
     const restMs = Math.min(REST_MS_MAX, (plan.repeat!.everyMs - plan.healAfterMs) / 2);
     await clock.until(Math.min(clock.now() + restMs, loadEndsAt), signal);
   }
@@ -198,7 +198,7 @@ export class FaultScheduler {
   }
 
   async #runOne(injection: Injection, plannedAt: number, schedule: Schedule, signal: AbortSignal): Promise<void> {
-    const { clock, judge } = this.#options;
+    const { clock } = this.#options;
     const { name, plan } = injection;
     const { loadEndsAt } = schedule;
     await untilOrSkipped(clock, plannedAt, signal, schedule.cutShort);
@@ -233,7 +233,7 @@ export class FaultScheduler {
     if (isGradual && inForceAt > Math.max(injected.injectedAt, lastAt))
       this.#injections.fail(name, 'it took so long to inject that the load covered less than half of it');
     // A fault after the load tests no safety, and only delays the checkers.
-    const healAt = Math.min(inForceAt + plan.healAfterMs, judge === 'safety' ? loadEndsAt : Number.POSITIVE_INFINITY);
+    const healAt = Math.min(inForceAt + plan.healAfterMs, plan.isRapid ? loadEndsAt : Number.POSITIVE_INFINITY);
     if (hasMissed) await this.#striking.heal(injection);
     else if (!plan.isPermanent) await this.#healAt(injection, healAt, signal, schedule.cutShort);
     injection.step?.onStarted();
@@ -289,9 +289,9 @@ export class FaultScheduler {
   }
 
   #givesUp({ loadEndsAt, giveUpAt }: Schedule): boolean {
-    const { clock, judge } = this.#options;
+    const { clock } = this.#options;
     if (clock.now() >= giveUpAt) return true;
-    if (judge !== 'safety' || clock.now() < loadEndsAt) return false;
+    if (!this.#options.plans.some(({ isRapid }) => isRapid) || clock.now() < loadEndsAt) return false;
     const lost = lostNodes(this.outcomes);
     const isDead = ({ index, state }: ClusterNode) => state === 'stopped' && !lost.has(index);
     return !this.#striking.isHealing && this.#injections.expected().some(isDead);

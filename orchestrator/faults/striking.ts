@@ -9,7 +9,7 @@ import { changesNode } from '../model/overlap.ts';
 import { roundingOf } from '../model/process_share.ts';
 import type { FaultRecord } from '../model/record.ts';
 import { NOT_HEALED } from '../model/safety.ts';
-import type { FaultPlan, Scenario } from '../model/scenario.ts';
+import type { FaultPlan } from '../model/scenario.ts';
 import { namesServices, quorumOf } from '../model/targets.ts';
 import { type Aim, lossFields, targetFields } from './aim.ts';
 import { Aiming } from './aiming.ts';
@@ -30,8 +30,6 @@ export interface StrikingOptions {
   readonly probed: boolean;
   /** Whether the manifest has the role `leader`. */
   readonly hasLeaders?: boolean;
-  /** With `safety`, clients get some time between two rounds, and nobody waits for a dead node once the load is over. */
-  readonly judge?: Scenario['judge'];
   /** Faults with `when` need it. */
   readonly watch?: ClusterWatch | undefined;
 }
@@ -141,9 +139,9 @@ export class Striking {
   }
 
   async #noteAim({ name, plan }: Injection, aim: Aim, signal: AbortSignal): Promise<void> {
-    const { clock, nodes, judge, watch } = this.#options;
+    const { clock, nodes, watch } = this.#options;
     const injections = this.#injections;
-    const isRapid = judge === 'safety' || plan.after?.isEachTime;
+    const isRapid = plan.isRapid || plan.after?.isEachTime;
     const isBusy = injections.outcomes.some(
       ({ injectedAt, healthAfter, error }) => injectedAt && !(healthAfter ?? error),
     );

@@ -45,7 +45,7 @@ export class ExitLog {
       options.emit({ type: 'nodeEnded', name, how: details.how ?? unexpectedText(status) });
     const { scenario } = options.loaded;
     // Where only safety is judged, no alert reports a node that crashes during a stall.
-    const mayBeForStall = scenario.judge !== 'safety' || isAnswerToStall(endingOfExit({ how, cause: details.cause }));
+    const mayBeForStall = !scenario.examinesMembers || isAnswerToStall(endingOfExit({ how, cause: details.cause }));
     const ending = faults.filter((fault) => isEnding(fault, member.index, processesOf(scenario), at));
     if (ending.some(({ kind }) => kind !== 'disk_stall' || mayBeForStall)) return;
     const record = () => this.#record(member, { ...details, name, at, how });

@@ -7,6 +7,7 @@ import type { ParameterValues } from '../../api/system.ts';
 import { describePoint, type PointParameters } from './crash_points.ts';
 import type { FaultEvent } from './fault_events.ts';
 import type { FaultKind } from './fault_kinds.ts';
+import type { FindingKind } from './findings.ts';
 import { describeValues } from './parameters.ts';
 import type { DeclaredDependence } from './speed.ts';
 
@@ -53,6 +54,10 @@ export interface Scenario {
    * k6's thresholds are off, the clients have to be served as before the fault, and the load ends when they are.
    */
   readonly judge?: 'safety' | 'recovery';
+  /** The kinds of findings that do not count. It follows from `judge`. */
+  readonly ignores?: readonly FindingKind[];
+  /** Set if no alert watches the members. After the faults, those that have ended are started again and examined. */
+  readonly examinesMembers?: true;
   /** Set if a run with `judge: recovery` may pass although the clients did not notice the fault. */
   readonly mayGoUnnoticed?: true;
   /** The criteria from the file, followed by the default criteria for all other alerts. */
@@ -105,6 +110,8 @@ export interface LoadPlan {
   readonly valueBytes?: number;
   /** The weights of a workload's kinds of operation, by name. If absent, the workload's defaults apply. */
   readonly mix?: Readonly<Record<string, number>>;
+  /** Set if the load ends as soon as the clients are served again after the fault. */
+  readonly endsAtRecovery?: true;
   /** The times in which no client of a workload begins an operation. */
   readonly idle?: readonly { readonly atMs: number; readonly forMs: number }[];
   /**
@@ -244,6 +251,8 @@ export interface FaultPlan {
   readonly healAfterMs: number;
   /** Set for `heal_after: never`: the fault is undone only after the judged time. */
   readonly isPermanent?: true;
+  /** Set if injections may come faster than the system recovers. Single ones may then miss, and none outlasts the load. */
+  readonly isRapid?: true;
   /** For a repeated fault: the time between the starts of two injections, and the total number of injections. */
   readonly repeat?: { readonly everyMs: number; readonly count: number };
   /**

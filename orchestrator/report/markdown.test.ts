@@ -2,6 +2,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from '@jest/globals';
 import { Marked } from 'marked';
 import type { RunRecord } from '../model/record.ts';
+import { withTerms } from '../model/terms.ts';
 import { CRITERIA_COLUMNS } from './criteria_table.ts';
 import { loadDashboards } from './dashboards.ts';
 import { renderMarkdown } from './markdown.ts';
@@ -46,7 +47,7 @@ test('with `judge: recovery`, the service is back when its clients are', () => {
     healedAt: fault.injectedAt!,
     clientsServedAt: fault.injectedAt! + 9000,
   }));
-  const scenario = { ...record.scenario, judge: 'recovery' as const };
+  const scenario = withTerms({ ...record.scenario, judge: 'recovery' });
   const text = renderMarkdown({ record: { ...record, scenario, faults }, ...rest });
   expect(text).toContain('served again 9 s after the heal');
   expect(text).toMatch(/for at most \d+ s/);

@@ -182,7 +182,7 @@ export function renderMarkdown(input: ReportInput): string {
   const headline = alertHeadline(record);
   const from = startedFromText(record);
   const setup = setupWords(record).map((word) => `, ${asWritten(word)}`);
-  const load = `${describeNodes(scenario)}${from === false ? '' : ` ${asWritten(from)}`}${setup.join('')}, ${record.observed === undefined ? formatLoad(scenario.load, scenario.judge) : 'an existing system'}`;
+  const load = `${describeNodes(scenario)}${from === false ? '' : ` ${asWritten(from)}`}${setup.join('')}, ${record.observed === undefined ? formatLoad(scenario.load) : 'an existing system'}`;
   return [
     `### ${emoji} ${word}: ${asWritten(scenario.title)}`,
     '',

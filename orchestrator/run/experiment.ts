@@ -250,7 +250,7 @@ export class Experiment {
       onProgress: (what) => emit({ type: 'checking', what }),
     });
     journal.update({ checkers });
-    if (loaded.scenario.judge === 'safety') recordLateBreakdowns(this.cluster.all, this.#context);
+    if (loaded.scenario.examinesMembers) recordLateBreakdowns(this.cluster.all, this.#context);
     emit({ type: 'checked', checkers });
   }
 
@@ -288,7 +288,7 @@ export class Experiment {
     const unfinished = unfinishedChanges(faults).find(
       (fault) => fault.kind !== 'add' && this.cluster.all[struckMembers(fault)[0]!]!.isOutside,
     );
-    const toCheck = scenario.judge === 'safety' ? await recordAftermath(this.cluster, this.#context) : { nodes };
+    const toCheck = scenario.examinesMembers ? await recordAftermath(this.cluster, this.#context) : { nodes };
     if (unfinished === undefined) return toCheck;
     return { nodes, unreadable: `"${unfinished.name}" failed halfway, and its node may hold what the others lack` };
   }

@@ -303,11 +303,11 @@ class LiveRun {
   async #settle(): Promise<void> {
     const { experiment } = this;
     const { loaded, signal } = this.#options;
-    const { settleMs, judge, criteria } = loaded.scenario;
+    const { settleMs, ignores, criteria } = loaded.scenario;
     // If only the checkers judge, no rule needs time to settle, and a slow bridge does not affect the result.
-    const judgesOnlyCheckers = judge === 'safety' && criteria.every(({ byDefault }) => byDefault);
+    const judgesOnlyCheckers = ignores?.includes('objective') && criteria.every(({ byDefault }) => byDefault);
     // A load that has waited for the recovery leaves nothing to settle: the rules only have to see its end.
-    const hasWaited = judge === 'recovery' && loaded.manifest.checkers === undefined;
+    const hasWaited = loaded.scenario.load.endsAtRecovery && loaded.manifest.checkers === undefined;
     const settledAt = Date.now() + (judgesOnlyCheckers || hasWaited ? 0 : settleMs);
     await experiment.recover();
     if (!this.#prometheus!.hasEnded()) await experiment.noteComeback(this.#prometheus!.api);

@@ -3,7 +3,7 @@
  * there is no result. Pure.
  */
 
-import type { Finding } from '../../checkers/index.ts';
+import type { CheckerFinding } from '../../checkers/index.ts';
 import { CHECKERS, type Checker, recordedResult } from '../inputs/checkers/list.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { CriterionResult } from '../model/verdict.ts';
@@ -40,7 +40,7 @@ function withProblems(
   return { ...criterion, reason: `${because} (${criterion.reason})` };
 }
 
-function recordedFinding({ checkers }: RunRecord, checker: Checker): Finding | null {
+function recordedFinding({ checkers }: RunRecord, checker: Checker): CheckerFinding | null {
   const result = recordedResult(checkers, checker);
   return result == null ? null : checker.finding(result);
 }
@@ -53,7 +53,7 @@ const FIRING = /\bfired (?!.* allowed$).*$/s;
 /** Matches a finding as older versions worded it. They dated it by its first few cases. */
 const OLDER_FINDING = /(at least )?\d+ [a-z ]+, the first at .*$/s;
 
-function withFinding(record: RunRecord, criterion: CriterionResult, finding: Finding): CriterionResult {
+function withFinding(record: RunRecord, criterion: CriterionResult, finding: CheckerFinding): CriterionResult {
   const loading = record.phases.find(({ name }) => name === 'loading');
   const faults = faultWindows(record, criterion.window.to);
   const text = loading ? findingText(finding, faults, { from: loading.from, to: loading.from }) : finding.text;

@@ -1,7 +1,7 @@
 /** Says when the cases that a checker found happened, measured against the faults. Pure. */
 import { groupBy } from '../../basics/group_by.ts';
 import { listText } from '../../basics/list_text.ts';
-import type { Dated, Finding, Moment } from '../../checkers/index.ts';
+import type { CheckerFinding, Dated, Moment } from '../../checkers/index.ts';
 import { formatDuration } from '../model/duration.ts';
 import type { Span } from '../model/verdict.ts';
 import type { FaultWindow } from './inputs.ts';
@@ -22,7 +22,7 @@ interface CasesBeforeFault {
 }
 
 /** Returns a text such as `at least 173 writes acknowledged in the 2.1 s before the fault "node-dies" are lost` */
-export function findingText(finding: Finding, faults: readonly FaultWindow[], loading: Span): string {
+export function findingText(finding: CheckerFinding, faults: readonly FaultWindow[], loading: Span): string {
   const { text, count, dated } = finding;
   if (dated === undefined) return text;
   const { moments } = dated.occurrences;
@@ -47,7 +47,7 @@ export function findingText(finding: Finding, faults: readonly FaultWindow[], lo
     : withTime(finding, dated, only!.count, only!.when);
 }
 
-function withTime({ text, count }: Finding, { verb }: Dated, some: number, when: string): string {
+function withTime({ text, count }: CheckerFinding, { verb }: Dated, some: number, when: string): string {
   return `${text}, ${some < count ? `${some} of them ` : ''}${verb} ${when}`;
 }
 

@@ -44,7 +44,7 @@ export async function simulateCommand(context: Context, system: string, flags: S
 }
 
 /** A failing seed, as it is reported. */
-interface Finding {
+interface ShrunkFailure {
   readonly found: Found;
   readonly shrunk: Shrunk<Plan> | null;
 }
@@ -139,7 +139,7 @@ class Simulation {
   /** @param outcome the outcome of a single seed; null for many */
   async #conclude(tally: Tally, elapsedMs: number, outcome: Outcome | null): Promise<ExitCode> {
     const interruption = interruptedBy(this.#context.signals.signal);
-    const findings: Finding[] = [];
+    const findings: ShrunkFailure[] = [];
     for (const found of tally.failures) findings.push({ found, shrunk: await this.#shrink(found) });
     const concluded = findings.length > 0 ? EXIT.fail : tally.seeds === 0 ? EXIT.inconclusive : EXIT.pass;
     const exitCode = interruption ? EXIT[interruption] : concluded;
@@ -184,7 +184,7 @@ class Simulation {
     return withProgramNames(this.#context, command);
   }
 
-  async #show({ found, shrunk }: Finding): Promise<void> {
+  async #show({ found, shrunk }: ShrunkFailure): Promise<void> {
     const { outColors: colors } = this.#context.terminal;
     const { seed } = found;
     const reduction = shrunk?.reduction ?? this.#reduction;
@@ -235,7 +235,7 @@ class Simulation {
     return `${verdict}: ${work}${rate}${interruption ? colors.yellow(`; interrupted by ${interruption}`) : ''}`;
   }
 
-  #document(tally: Tally, elapsedMs: number, findings: readonly Finding[], outcome: Outcome | null) {
+  #document(tally: Tally, elapsedMs: number, findings: readonly ShrunkFailure[], outcome: Outcome | null) {
     const { seeds, messages, events, simulatedUs, stats } = tally;
     const { from, seed } = this.#flags;
     return {

@@ -19,9 +19,9 @@ import {
   byKey,
   type Case,
   describeCaller,
-  type Finding,
   keyPrefix,
   linesOf,
+  type ModelFinding,
   type ModelInput,
   placeOf,
   summarizeCases,
@@ -107,7 +107,7 @@ class Audit {
   }
 
   /** Whatever the total is, reads that differ in it cannot all be right. */
-  disagreement(): Finding[] {
+  disagreement(): ModelFinding[] {
     const totals = this.#firstReadByTotal();
     if (this.total !== undefined || totals.size < 2) return [];
     const shown = [...totals].slice(0, TOTALS_SHOWN);

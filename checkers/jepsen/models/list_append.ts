@@ -5,7 +5,7 @@ import { FINAL_READER } from '../../history/final_reads.ts';
 import { checkListAppend } from '../../transactions/check.ts';
 import { ANOMALIES, forbids, LEVELS } from '../../transactions/levels.ts';
 import type { Anomaly, ListItem, ListStep, Transaction, Turn } from '../../types/transactions.ts';
-import { type Answer, type Finding, type ModelInput, valueError } from '../model.ts';
+import { type Answer, type ModelFinding, type ModelInput, valueError } from '../model.ts';
 import type { Call } from '../reading/calls.ts';
 import { isVector, nameOf, textOf, type Value } from '../reading/value.ts';
 import { DEFAULTS } from '../settings.ts';
@@ -80,7 +80,7 @@ function toItem(value: Value): ListItem {
   return typeof value === 'string' && value.startsWith('"') ? value.slice(1, -1) : textOf(value);
 }
 
-function toFinding({ type, count, example: { sentences } }: Anomaly): Finding {
+function toFinding({ type, count, example: { sentences } }: Anomaly): ModelFinding {
   const named = sentences.flatMap((sentence) => [...sentence.matchAll(/\bT(\d+)\b/g)].map(([, line]) => Number(line)));
   return {
     type,

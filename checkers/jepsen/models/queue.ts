@@ -10,8 +10,8 @@ import {
   byKey,
   type Case,
   describeCaller,
-  type Finding,
   keyPrefix,
+  type ModelFinding,
   type ModelInput,
   noteOn,
   placeOf,
@@ -107,7 +107,7 @@ function leavesEmpty({ f, outcome, result, error }: Call): boolean {
 }
 
 /** If dequeues of unknown outcome explain a part of the missing messages, nothing shows which of them are lost. */
-function lossIn({ cases: { lost }, missing, counts, isLossOpen }: Inspection, input: ModelInput): Finding[] {
+function lossIn({ cases: { lost }, missing, counts, isLossOpen }: Inspection, input: ModelInput): ModelFinding[] {
   const many = isLossOpen ? `messages are missing; ${certainText(lost.length, counts.excused)}` : 'messages are lost';
   return summarizeCases('lost', casesWithAppend(isLossOpen ? missing : lost, input), 'message is lost', many);
 }

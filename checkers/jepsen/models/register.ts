@@ -7,9 +7,9 @@ import {
   type Answer,
   byKey,
   describeCaller,
-  type Finding,
   keyPrefix,
   linesOf,
+  type ModelFinding,
   type ModelInput,
   noteOn,
   placeOf,
@@ -225,7 +225,7 @@ function tally(calls: readonly Call[]) {
   return counts;
 }
 
-function explained(violation: Violation, input: ModelInput, initial: string): Finding {
+function explained(violation: Violation, input: ModelInput, initial: string): ModelFinding {
   const { calls, unit } = input;
   const window = violation.window.flatMap(({ node }) => calls[node] ?? []);
   const blamed = calls[violation.window[violation.impossible]!.node] ?? window.at(-1)!;

@@ -36,7 +36,6 @@ export class RunProgress {
   #live = false;
   #obtaining = false;
   /** Whether the load ends when the clients are served again, after which nothing has to settle. */
-  #endsEarly = false;
   #lastLoadLineMs = 0;
   readonly #faults = new Map<string, FaultRecord>();
 
@@ -52,7 +51,6 @@ export class RunProgress {
         this.#startedAt = this.#now();
         this.#scenario = event.record.scenario;
         this.#runId = event.record.id;
-        this.#endsEarly = event.record.scenario.judge === 'recovery';
         this.#paged = { home: event.record.home, directory: event.directory };
         this.#title(event.record.scenario.id, event.record.scenario.title);
         if (event.record.scenario.parameters)
@@ -165,11 +163,11 @@ export class RunProgress {
     this.#endTools();
     if (phase === 'loading') {
       this.#loadStartedAt = this.#now();
-      const time = `${this.#endsEarly ? 'at most ' : ''}${durationLiteral(expectedMs)}`;
+      const time = `${this.#scenario?.load.endsAtRecovery ? 'at most ' : ''}${durationLiteral(expectedMs)}`;
       const pace = expectedMs === 0 ? 'as fast as the system answers' : `running for ${time}`;
       this.#line('load', `${pace} ${this.#since()}`);
     }
-    if (phase === 'settling' && !this.#endsEarly)
+    if (phase === 'settling' && !this.#scenario?.load.endsAtRecovery)
       this.#line('settle', `waiting ${durationLiteral(expectedMs)} for the last metrics and checks`);
     if (phase === 'stopping') this.#temporary('stop', 'stopping nodes, k6 and Prometheus');
     if (phase === 'judging') this.#line('judge', 'evaluating the alert rules on the stored metrics');

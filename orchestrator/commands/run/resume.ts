@@ -7,6 +7,7 @@ import { learnScenario } from '../../inputs/secrets/system.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { ExitCode } from '../../model/exit_code.ts';
 import { backendOf } from '../../model/repetition.ts';
+import { withTerms } from '../../model/terms.ts';
 import { findLeftovers } from '../../programs/process/leftovers.ts';
 import { liveSource } from '../../run/index.ts';
 import { hostOf } from '../cli/backend_choice.ts';
@@ -36,7 +37,7 @@ export async function resumeCommand(command: Context, word: string | undefined, 
   }
   const { context, name } = await oneSystem(command, record.manifestFile ?? record.system);
   const loaded = {
-    scenario: killedRun.state.scenario ?? record.scenario,
+    scenario: withTerms(killedRun.state.scenario ?? record.scenario),
     file: record.scenarioPath,
     manifest: await context.systems.manifest(name),
     home: context.systems.home,

@@ -10,7 +10,7 @@ import type { FaultPlan } from '../../model/scenario.ts';
 import { errorsOf, plan, setUp } from '../testing/scheduler.ts';
 import type { Faults } from '../types.ts';
 
-const SAFETY = { probed: true, judge: 'safety' } as const;
+const SAFETY = { probed: true, isRapid: true } as const;
 const LEADS: FaultEvent = { type: 'role', role: 'leader' };
 const following = (fault: string, waitMs = 0) => ({ after: { fault, waitMs } });
 const on = (event: FaultEvent, change: Partial<FaultPlan> = {}, waitMs = 0) =>
@@ -214,7 +214,7 @@ describe('faults with `calm`', () => {
   ] as const)('with judge %s, wait for a node that is slow to return until %d ms', async (judge, atMs) => {
     const { clock, cluster, scheduler, run } = setUp([plan({ calmMs: 0 }), calm('next')], undefined, {
       probed: true,
-      judge,
+      isRapid: judge && true,
     });
     const slow = cluster.nodes[1]!;
     const start = slow.start.bind(slow);

@@ -154,7 +154,9 @@ export const plan = (change: Partial<FaultPlan> = {}): FaultPlan => ({
 export function setUp(
   plans: readonly FaultPlan[],
   change: (faults: Faults, clock: Clock) => Partial<Faults> = () => ({}),
-  options: Pick<SchedulerOptions, 'probed' | 'judge' | 'hasShards'> = { probed: true },
+  { isRapid, ...options }: Pick<SchedulerOptions, 'probed' | 'hasShards'> & Pick<FaultPlan, 'isRapid'> = {
+    probed: true,
+  },
 ) {
   const clock = new FakeClock();
   const cluster = new FakeCluster(clock);
@@ -167,7 +169,7 @@ export function setUp(
   const nodes = cluster.nodes as unknown as ClusterNode[];
   const watch = new ClusterWatch(nodes, ['leader'], clock);
   const scheduler = new FaultScheduler({
-    plans,
+    plans: plans.map((each) => ({ ...each, isRapid })),
     nodes,
     watch,
     faults: { ...faults, ...change(faults, clock) },

@@ -7,7 +7,7 @@ export function* idleProblems({ scenario, source, at }: CheckInput): Iterable<Pr
   const { idle = [], clients, durationMs } = scenario.load;
   if (idle.length === 0) return;
   const refusal = (message: string) => at.problemOfName(['load', 'idle'], message);
-  if (scenario.judge !== 'safety')
+  if (!scenario.ignores?.includes('objective'))
     yield refusal('objectives and alerts on rates cannot be judged while the clients are idle: add `judge: safety`');
   if (clients === undefined)
     yield refusal('only the clients of a closed loop can be idle: give the load `concurrency` and `duration`');

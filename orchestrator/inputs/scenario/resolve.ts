@@ -8,6 +8,7 @@ import { FAULT_KINDS, type FaultKind } from '../../model/fault_kinds.ts';
 import { type ClusterSize, type Member, positionsNamed, sizeOfScenario } from '../../model/groups.ts';
 import { processesOf } from '../../model/hosting.ts';
 import type { FaultGroup, FaultParameters, FaultPlan, Objective, Scenario } from '../../model/scenario.ts';
+import { withTerms } from '../../model/terms.ts';
 import { parseDataRate, parseObjective, parseOffset, parsePercent, parseRelativeObjective } from '../../model/units.ts';
 import { type Size, withAddedNodes } from './added_nodes.ts';
 import { pointParameters } from './crash_points.ts';
@@ -107,7 +108,7 @@ export function resolveScenario(
     });
   });
   const fitted = durationMs === undefined ? faults : fitFaults(source.id, faults, writtenMs, durationMs);
-  const scenario: Scenario = {
+  const scenario = withTerms({
     version: source.version,
     id: source.id,
     title: source.title,
@@ -131,7 +132,7 @@ export function resolveScenario(
     settleMs: duration(overlay.settle ?? source.settle),
     overlay: options.ci && source.ci !== undefined ? 'ci' : 'none',
     timeScale: options.timeScale,
-  };
+  });
   if (options.simulator === false || !isSimulated) return scenario;
   const { sample, ...own } = source.simulator ?? {};
   const share = sample === undefined || scenario.overlay === 'ci' ? undefined : parsed(sample, parsePercent);

@@ -122,9 +122,12 @@ const ONE_THREAD_PER_SECOND_MAX = 500;
  * Returns the variables with which a ready-made workload takes less of the processor. It uses no extension, and k6's search for
  * them transpiles the script once more. Under a light load whose latency is not judged, further threads only wake each other.
  */
-function savings({ load, judge }: Scenario): Record<string, string> {
+function savings({ load, ignores }: Scenario): Record<string, string> {
   if (load.workload === undefined) return {};
   const isLight =
     load.clients !== undefined && load.ratePerSecond > 0 && load.ratePerSecond <= ONE_THREAD_PER_SECOND_MAX;
-  return { K6_AUTO_EXTENSION_RESOLUTION: 'false', ...(isLight && judge === 'safety' && { GOMAXPROCS: '1' }) };
+  return {
+    K6_AUTO_EXTENSION_RESOLUTION: 'false',
+    ...(isLight && ignores?.includes('objective') && { GOMAXPROCS: '1' }),
+  };
 }

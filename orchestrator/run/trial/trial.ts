@@ -20,6 +20,7 @@ import type { Cluster } from '../../members/types.ts';
 import { type ConnectionMethods, LEADER } from '../../model/bridge.ts';
 import { errorRecord, GamedayError } from '../../model/error.ts';
 import { RUN_FILES } from '../../model/record.ts';
+import { withTerms } from '../../model/terms.ts';
 import type { TrialResult } from '../../model/trial.ts';
 import { askBridge } from '../../programs/bridge_api.ts';
 import { obtainRunTools, type PlannedRun } from '../conductor.ts';
@@ -64,7 +65,7 @@ export async function runTrial(given: TrialOptions): Promise<TrialResult> {
   assertMakesTrials(plan);
   signal.throwIfAborted();
   const began = performance.now();
-  const loaded = { ...plan.loaded, scenario: { ...plan.loaded.scenario, judge: 'safety' as const } };
+  const loaded = { ...plan.loaded, scenario: withTerms({ ...plan.loaded.scenario, judge: 'safety' }) };
   const options = { ...given, ...plan, loaded, emit: nothing };
   learnProjectFiles(loaded, manifestFile);
   const directory = directories.create(loaded.scenario.id, new Date(), false);

@@ -2,28 +2,27 @@
  * Evidence of what the struck nodes were asked. A node that is cut off can give a stale answer only if a read reaches
  * it, so a run without such reads says nothing about them.
  */
+
 import { counted } from '../../../basics/counted.ts';
 import { type AskedNode, askedClauses } from '../../model/asked.ts';
 import { formatDuration } from '../../model/duration.ts';
-import type { Finding } from '../../model/evidence.ts';
 import { injectionName, type RunRecord } from '../../model/record.ts';
 import type { FaultPlan } from '../../model/scenario.ts';
-import { missing, shown } from './inputs.ts';
+import { missing, type RawFinding, shown } from './inputs.ts';
 
 /** Reads have to cover this share of the time in which the claim needs them. */
 const COVERED_MIN = 0.5;
 /** In a shorter time, a reader may not have its turn. */
 const NEEDED_MS_MIN = 1000;
 
-export function askedFindings({ name }: FaultPlan, record: RunRecord): Finding[] {
+export function askedFindings({ name, isRapid }: FaultPlan, record: RunRecord): RawFinding[] {
   const injections = record.faults.filter((fault) => fault.name === name && fault.asked !== undefined);
   const all = injections.flatMap(({ asked }) => asked!);
   if (all.length === 0) return [];
-  // Where only safety is judged, single injections may miss.
-  const cases =
-    record.scenario.judge === 'safety'
-      ? [{ name, asked: all }]
-      : injections.flatMap((fault) => fault.asked!.map((node) => ({ name: injectionName(fault), asked: [node] })));
+  // Single injections of a rapid fault may miss.
+  const cases = isRapid
+    ? [{ name, asked: all }]
+    : injections.flatMap((fault) => fault.asked!.map((node) => ({ name: injectionName(fault), asked: [node] })));
   const unread = cases.filter(({ asked }) => isUnread(asked));
   if (unread.length > 0) return [missing(unreadText(unread[0]!, unread.length - 1, record))];
   const during = injections.length === 1 ? name : `${counted(injections.length, 'injection')} of ${name}`;

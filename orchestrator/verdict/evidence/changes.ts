@@ -2,14 +2,15 @@
  * Lists everything that Gameday changed or left out. A change that affects the meaning of a judged alert makes the run
  * inconclusive.
  */
+
 import { listText } from '../../../basics/list_text.ts';
-import { type Finding, PLACEHOLDERS } from '../../model/evidence.ts';
+import { PLACEHOLDERS } from '../../model/evidence.ts';
 import { injectionName } from '../../model/record.ts';
 import { ADDRESS_TAG } from '../../model/traffic.ts';
 import type { CriterionResult } from '../../model/verdict.ts';
-import { type EvidenceInput, isLeftOpen, missing, shown } from './inputs.ts';
+import { type EvidenceInput, isLeftOpen, missing, type RawFinding, shown } from './inputs.ts';
 
-export function changeFindings({ record, results, load }: EvidenceInput): Finding[] {
+export function changeFindings({ record, results, load }: EvidenceInput): RawFinding[] {
   const isAsked = (name: string) => results.some(({ alert }) => alert === name);
   const byFactor = results.filter(({ stretch, stretched }) => stretch !== undefined && stretched === undefined);
   const texts = [

@@ -2,12 +2,11 @@
 
 import { sawText } from '../../model/clients.ts';
 import { formatDuration } from '../../model/duration.ts';
-import type { Finding } from '../../model/evidence.ts';
 import { type FaultRecord, injectionName } from '../../model/record.ts';
 import { starvation } from '../machine.ts';
-import { type EvidenceInput, missing, shown } from './inputs.ts';
+import { type EvidenceInput, missing, type RawFinding, shown } from './inputs.ts';
 
-export function clientFindings({ record }: EvidenceInput): Finding[] {
+export function clientFindings({ record }: EvidenceInput): RawFinding[] {
   const { clients, faults, scenario } = record;
   if (clients === undefined) return [missing('the load ended before the fault was healed')];
   if (clients.noBaseline !== undefined) return [missing(clients.noBaseline)];
@@ -26,7 +25,7 @@ function isLeftUnserved({ impact, recoveredAt, serviceRecoveredAt }: FaultRecord
 }
 
 /** Returns what speaks against the recovery from a fault. */
-export function comebackFindings(fault: FaultRecord, { record, machine }: EvidenceInput): Finding[] {
+export function comebackFindings(fault: FaultRecord, { record, machine }: EvidenceInput): RawFinding[] {
   const { kind, target, healedAt = 0, clientsServedAt = healedAt, notBack } = fault;
   const { judge, objectives } = record.scenario;
   const subject = `the fault "${injectionName(fault)}" (${kind} ${target})`;

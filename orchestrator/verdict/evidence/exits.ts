@@ -1,12 +1,11 @@
 /** Fails a run in which a process or a container has ended although no fault has ended it. */
 
-import type { Finding } from '../../model/evidence.ts';
 import type { ExitRecord } from '../../model/exits.ts';
 import { injectionName, loadedMs, type RunRecord } from '../../model/record.ts';
 import { durationLiteral } from '../../model/units.ts';
-import { shown } from './inputs.ts';
+import { type RawFinding, shown } from './inputs.ts';
 
-export function exitFindings(record: RunRecord): Finding[] {
+export function exitFindings(record: RunRecord): RawFinding[] {
   const { exits = [], scenario, casualties, breakdowns = [] } = record;
   // Where only safety is judged, each end was looked into. An excused one is a casualty, which keeps the run from passing.
   const isSafety = scenario.judge === 'safety';

@@ -1,7 +1,7 @@
 /** Finds failures outside faults that no objective, alert or threshold judges. */
+
 import { counted, grouped } from '../../../basics/counted.ts';
 import { groupBy } from '../../../basics/group_by.ts';
-import type { Finding } from '../../model/evidence.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { LoadCheck, LoadSummary } from '../../programs/k6/summary.ts';
 import { operationsOf, totalOf, usesLibrary } from '../../programs/k6/totals.ts';
@@ -15,6 +15,7 @@ import {
   isWaived,
   type Load,
   missing,
+  type RawFinding,
   shown,
   wasJudged,
 } from './inputs.ts';
@@ -48,7 +49,7 @@ function isTooMany(failed: number, of: number, load: Load, most: number): boolea
   return failed - share * of > (1 - share) * of * most;
 }
 
-export function exceptionFindings(load: Load): Finding[] {
+export function exceptionFindings(load: Load): RawFinding[] {
   const { summary, thrown, exception } = load;
   const iterations = totalOf(summary, 'iterations');
   // The library does not throw during faults. A plain script throws when it cannot connect or parse a response.
@@ -63,14 +64,14 @@ export function exceptionFindings(load: Load): Finding[] {
   ];
 }
 
-export function loopFindings(load: Load): Finding[] {
+export function loopFindings(load: Load): RawFinding[] {
   const { summary, redirectLoops } = load;
   if (redirectLoops <= FAILED_FEW || !isTooMany(redirectLoops, totalOf(summary, 'iterations'), load, FAILED_MAX))
     return [];
   return [missing(`k6 gave up ${redirectLoops} requests after too many redirects: see its log`)];
 }
 
-export function failureFindings(input: EvidenceInput, load: Load): Finding[] {
+export function failureFindings(input: EvidenceInput, load: Load): RawFinding[] {
   const { record } = input;
   if (isDrill(record)) return [];
   const { availability } = record.scenario.objectives;
@@ -106,7 +107,7 @@ function isRead(input: EvidenceInput, selector: RegExp): boolean {
   return readers.some(({ name }) => wasJudged(input, name) || isWaived(input, name));
 }
 
-function failedOperations(load: Load, most: number, next: string): Finding[] {
+function failedOperations(load: Load, most: number, next: string): RawFinding[] {
   const { summary } = load;
   const { all: operations, failed } = operationsOf(summary);
   const hasThreshold = summary.thresholds.some((each) => /^operations\{/.test(each.metric) && canFail(each));
@@ -118,7 +119,12 @@ function failedOperations(load: Load, most: number, next: string): Finding[] {
   ];
 }
 
-function failedRequests(all: readonly Requests[], { summary, traffic }: Load, most: number, next: string): Finding[] {
+function failedRequests(
+  all: readonly Requests[],
+  { summary, traffic }: Load,
+  most: number,
+  next: string,
+): RawFinding[] {
   const rejectedMax = checksOfLoad(summary).length > 0 ? INTENDED_MAX : most;
   const selected = (rows: readonly Requests[]) => sum(rows.filter(({ hasThreshold }) => hasThreshold));
   // A threshold that selects mostly requests of setup() says little about the load.
@@ -153,7 +159,7 @@ function failedRequests(all: readonly Requests[], { summary, traffic }: Load, mo
  * Finds nodes that served nothing after the last fault. Failures in the seconds after a recovery are excused, and those
  * seconds may be all that is left of the load.
  */
-function deadAfterFaults(all: readonly Requests[]): Finding[] {
+function deadAfterFaults(all: readonly Requests[]): RawFinding[] {
   const rows = all.filter(({ hasThreshold }) => !hasThreshold);
   return [...groupBy(rows, ({ address }) => address)]
     .filter(([, some]) => sum(some, 'late') > FAILED_FEW && sum(served(some), 'late') === 0)
@@ -165,7 +171,7 @@ function deadAfterFaults(all: readonly Requests[]): Finding[] {
 }
 
 /** Judges each check separately, so that one that always fails cannot hide among others that pass. */
-function failedChecks(load: Load, most: number): Finding[] {
+function failedChecks(load: Load, most: number): RawFinding[] {
   const { summary } = load;
   const limited = new Set(summary.thresholds.filter(canFail).map(({ metric }) => metric));
   const checks = checksOfLoad(summary);

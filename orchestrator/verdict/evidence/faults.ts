@@ -2,8 +2,9 @@
  * Evidence that each fault had its effect while it lasted. The code that injects a fault verifies the effect and stores
  * it in the fault's record.
  */
+
 import { listText } from '../../../basics/list_text.ts';
-import { type Finding, PLACEHOLDERS } from '../../model/evidence.ts';
+import { PLACEHOLDERS } from '../../model/evidence.ts';
 import { processesOf } from '../../model/hosting.ts';
 import { type FaultRecord, injectionName } from '../../model/record.ts';
 import type { FaultPlan } from '../../model/scenario.ts';
@@ -11,7 +12,7 @@ import { durationLiteral } from '../../model/units.ts';
 import { askedFindings } from './asked.ts';
 import { comebackFindings } from './clients.ts';
 import { exitFindings } from './exits.ts';
-import { type EvidenceInput, missing, shown } from './inputs.ts';
+import { type EvidenceInput, missing, type RawFinding, shown } from './inputs.ts';
 import { membershipFindings } from './membership.ts';
 import { rollFindings } from './rolls.ts';
 import { safetyFaultFindings } from './safety.ts';
@@ -20,7 +21,7 @@ import { shardFindings } from './shards.ts';
 /** More lost nodes than this are counted instead of named. */
 const NAMED_MAX = 5;
 
-export function faultFindings(input: EvidenceInput): Finding[] {
+export function faultFindings(input: EvidenceInput): RawFinding[] {
   const { record } = input;
   const { faults: plans } = record.scenario;
   const exits = exitFindings(record);
@@ -38,7 +39,7 @@ export function faultFindings(input: EvidenceInput): Finding[] {
   return [...exits, shown(record.observed ? PLACEHOLDERS.noInjection : PLACEHOLDERS.noFaults)];
 }
 
-function effectFindings({ name, repeat, containers }: FaultPlan, input: EvidenceInput): Finding[] {
+function effectFindings({ name, repeat, containers }: FaultPlan, input: EvidenceInput): RawFinding[] {
   const { faults, scenario, cutShort } = input.record;
   const nodes = processesOf(scenario);
   const injections = faults.filter((fault) => fault.name === name);

@@ -1,11 +1,11 @@
 /** The input of the evidence checks, and predicates that several of them share. */
 
-import type { Finding } from '../../model/evidence.ts';
+import type { Finding } from '../../model/findings.ts';
 import { OTHERS } from '../../model/other_alerts.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { objectiveMetricName } from '../../model/scenario.ts';
 import type { SpeedDependence } from '../../model/speed.ts';
-import type { CriterionResult } from '../../model/verdict.ts';
+import type { CriterionResult, Span } from '../../model/verdict.ts';
 import type { MachineSeries } from '../inputs.ts';
 import type { K6Output } from '../k6_output.ts';
 import type { Traffic } from '../traffic.ts';
@@ -34,8 +34,27 @@ export interface EvidenceInput {
   readonly machine?: MachineSeries;
 }
 
-export const shown = (text: string): Finding => ({ result: 'pass', text });
-export const missing = (text: string): Finding => ({ result: 'inconclusive', text });
+/** What a failure was measured by. The excuses tell from it whether something other than the system may be the cause. */
+export interface Measure {
+  /** k6's name of the metric, such as `operations`. Without one, the clients were served too slowly in `span`. */
+  readonly metric?: string;
+  /** The condition of a threshold. */
+  readonly expression?: string;
+  /** The duration that was too long, if the metric is one. */
+  readonly seconds?: number;
+  /** The time that it covers; by default the whole load. */
+  readonly span?: Span;
+}
+
+/** A finding as its producer sees it, before any excuse. Its kind is by default that of the producer. */
+export interface RawFinding extends Omit<Finding, 'kind'> {
+  readonly kind?: Finding['kind'];
+  readonly measure?: Measure;
+  readonly criterion?: CriterionResult;
+}
+
+export const shown = (text: string): RawFinding => ({ result: 'pass', text });
+export const missing = (text: string): RawFinding => ({ result: 'inconclusive', text });
 
 /** The alerts that compare with the objective. */
 export function alertsOnObjective({ alerts, record }: EvidenceInput, name: string): AlertFacts[] {

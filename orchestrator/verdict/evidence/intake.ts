@@ -1,11 +1,11 @@
 /** Evidence that a service behind a proxy got load. A proxy may answer every request by itself. */
+
 import { grouped } from '../../../basics/counted.ts';
 import { listText } from '../../../basics/list_text.ts';
-import type { Finding } from '../../model/evidence.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { type Intake, routeOf } from '../../model/routes.ts';
 import type { Traffic } from '../traffic.ts';
-import { missing, shown } from './inputs.ts';
+import { missing, type RawFinding, shown } from './inputs.ts';
 import { sum } from './requests.ts';
 
 /** If this share of the requests went straight to the tested services, k6's own counts are the evidence. */
@@ -32,7 +32,7 @@ export function idleServices(record: RunRecord, traffic: Traffic): string[] {
   });
 }
 
-export function intakeFindings(record: RunRecord, traffic: Traffic): Finding[] {
+export function intakeFindings(record: RunRecord, traffic: Traffic): RawFinding[] {
   const { routes, faults } = record;
   if (routes === undefined) return [];
   const { tested, intakes } = routes;

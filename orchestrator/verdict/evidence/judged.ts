@@ -2,20 +2,20 @@
  * Evidence that the run was monitored to its end, and that the criteria, the system's own alerts and the objectives
  * were judged.
  */
+
 import { counted } from '../../../basics/counted.ts';
 import { listText } from '../../../basics/list_text.ts';
-import type { Finding } from '../../model/evidence.ts';
 import { sentenceOf } from '../../model/reasons.ts';
 import type { CriterionResult } from '../../model/verdict.ts';
 import { runReasons } from '../facts.ts';
 import { canFail } from '../thresholds.ts';
-import { type EvidenceInput, isLeftOpen, isUndecided, missing, shown, wasJudged } from './inputs.ts';
+import { type EvidenceInput, isLeftOpen, isUndecided, missing, type RawFinding, shown, wasJudged } from './inputs.ts';
 import { objectiveFindings, relativeFindings } from './objectives.ts';
 import { safetyFindings } from './safety.ts';
 
 const ALERTS_SHOWN = 3;
 
-export function judgedFindings(input: EvidenceInput): Finding[] {
+export function judgedFindings(input: EvidenceInput): RawFinding[] {
   const { record, results, alerts } = input;
   const ofRun = runReasons(record).map(missing);
   // No rule was evaluated, and the reasons say why.
@@ -39,7 +39,7 @@ export function watchesTest({ byDefault, annotations }: CriterionResult): boolea
   return byDefault === true && annotations.watches !== undefined;
 }
 
-function writtenCriteria(results: readonly CriterionResult[]): Finding[] {
+function writtenCriteria(results: readonly CriterionResult[]): RawFinding[] {
   const written = results.filter(({ byDefault }) => byDefault === undefined);
   if (written.length === 0 || written.some(({ result }) => result === 'inconclusive')) return [];
   return [shown(`${counted(written.length, 'criterion', 'criteria')} from the scenario`)];
@@ -58,7 +58,7 @@ function ownAlertsText(judged: readonly string[], total: number): string {
   return `the system's ${total === 1 ? 'alert' : 'alerts'} ${listText(judged)}`;
 }
 
-function ownAlerts(input: EvidenceInput): Finding[] {
+function ownAlerts(input: EvidenceInput): RawFinding[] {
   const { alerts, results } = input;
   const own = alerts.filter(({ isOwn }) => isOwn).map(({ name }) => name);
   const asked = results.filter(({ alert }) => own.includes(alert));

@@ -2,11 +2,11 @@
 import { EVIDENCE_TITLES, type Evidence, type EvidenceKind, type Finding } from '../../model/evidence.ts';
 import { changeFindings } from './changes.ts';
 import { faultFindings } from './faults.ts';
-import { type EvidenceInput, missing } from './inputs.ts';
+import { type EvidenceInput, missing, type RawFinding } from './inputs.ts';
 import { judgedFindings } from './judged.ts';
 import { loadFindings } from './load.ts';
 
-const EVIDENCE: Readonly<Record<EvidenceKind, (input: EvidenceInput) => Finding[]>> = {
+const EVIDENCE: Readonly<Record<EvidenceKind, (input: EvidenceInput) => RawFinding[]>> = {
   load: loadFindings,
   faults: faultFindings,
   judged: judgedFindings,
@@ -19,6 +19,6 @@ export function gatherEvidence(input: EvidenceInput): Evidence[] {
     const found = EVIDENCE[kind](input);
     const findings = found.length > 0 ? found : [missing(`there is no evidence for "${EVIDENCE_TITLES[kind]}"`)];
     const worst = (['fail', 'inconclusive'] as const).find((bad) => findings.some(({ result }) => result === bad));
-    return { kind, result: worst ?? 'pass', findings };
+    return { kind, result: worst ?? 'pass', findings: findings as Finding[] };
   });
 }

@@ -7,7 +7,6 @@ import { counted } from '../../../basics/counted.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { formatDuration } from '../../model/duration.ts';
 import { earlyEndText, wasLoadStopped } from '../../model/early_end.ts';
-import type { Finding } from '../../model/evidence.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { LoadPlan } from '../../model/scenario.ts';
 import { intersect, lengthOf } from '../../model/spans.ts';
@@ -16,7 +15,7 @@ import { EXIT_CODE_THRESHOLDS, faultWindows, hasLoaded } from '../facts.ts';
 import { thresholdsWithoutSamples } from '../thresholds.ts';
 import { clientFindings } from './clients.ts';
 import { checksOfLoad, exceptionFindings, failureFindings, loopFindings } from './failures.ts';
-import { type EvidenceInput, isDrill, type Load, missing, shown } from './inputs.ts';
+import { type EvidenceInput, isDrill, type Load, missing, type RawFinding, shown } from './inputs.ts';
 import { intakeFindings } from './intake.ts';
 import { peakFindings } from './peak.ts';
 import { addressFindings, placesText, requestFindings, unpushed } from './requests.ts';
@@ -28,7 +27,7 @@ const DIFFERENCE_MAX = 0.2;
 const SHORTER_MS_MAX = 1000;
 const SHORTER_MAX = 0.1;
 
-export function loadFindings(input: EvidenceInput): Finding[] {
+export function loadFindings(input: EvidenceInput): RawFinding[] {
   const { record, load } = input;
   if (record.observed !== undefined)
     return [shown('no load was generated: a running system was judged by its own metrics')];
@@ -39,12 +38,12 @@ export function loadFindings(input: EvidenceInput): Finding[] {
     ...peakFindings(record, load),
     ...exceptionFindings(load),
     ...loopFindings(load),
-    ...(record.scenario.judge === 'recovery' ? clientFindings(input) : wholeLoadFindings(input, load)),
+    ...(record.scenario.load.endsAtRecovery ? clientFindings(input) : wholeLoadFindings(input, load)),
   ];
 }
 
 /** Findings for a load that runs to its planned end, with its thresholds. */
-function wholeLoadFindings(input: EvidenceInput, load: Load): Finding[] {
+function wholeLoadFindings(input: EvidenceInput, load: Load): RawFinding[] {
   return [
     ...failureFindings(input, load),
     ...thresholdsWithoutSamples(load.summary).map((threshold) =>
@@ -69,7 +68,7 @@ function whyUnknown(record: RunRecord): string {
  * Findings for a script that uses Gameday's k6 library. Addresses are checked too: the library takes them from the run,
  * but a user's client may ignore them.
  */
-function operationFindings(record: RunRecord, { summary, traffic }: Load): Finding[] {
+function operationFindings(record: RunRecord, { summary, traffic }: Load): RawFinding[] {
   const { all, failed } = operationsOf(summary);
   const astray = addressFindings(record, traffic);
   if (failed === all)
@@ -85,7 +84,7 @@ function operationFindings(record: RunRecord, { summary, traffic }: Load): Findi
   return [shown(`${counted(all, 'operation')}: ${outcome} served${attempts}`), ...astray];
 }
 
-function plainFindings(record: RunRecord, load: Load): Finding[] {
+function plainFindings(record: RunRecord, load: Load): RawFinding[] {
   const checks = checksOfLoad(load.summary);
   const passed = checks.reduce((total, { passes }) => total + passes, 0);
   const made = checks.reduce((total, { fails }) => total + fails, passed);
@@ -100,7 +99,7 @@ function plainFindings(record: RunRecord, load: Load): Finding[] {
  * The finding for a protocol whose requests k6 does not count, such as that of Redis. The only evidence is k6's
  * connections and the script's checks.
  */
-function otherProtocolFinding(record: RunRecord, { summary }: Load, checksPassed: number): Finding {
+function otherProtocolFinding(record: RunRecord, { summary }: Load, checksPassed: number): RawFinding {
   const nodes = (record.load!.connectedNodes ?? []).map((index) => `node ${index}`);
   const iterations = counted(totalOf(summary, 'iterations'), 'iteration');
   const none = `the ${iterations} made no HTTP request, gRPC call or WebSocket connection`;

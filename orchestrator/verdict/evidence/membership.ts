@@ -1,13 +1,12 @@
 /** Evidence that the members changed under load, and that the data of each new node were looked at. */
 
-import type { Finding } from '../../model/evidence.ts';
 import { changesMembers, unfinishedChanges } from '../../model/membership.ts';
 import { lostNodes } from '../../model/permanent_faults.ts';
 import { type FaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
 import { holdersOf, knowsHolders } from '../../model/shards.ts';
-import { missing, shown } from './inputs.ts';
+import { missing, type RawFinding, shown } from './inputs.ts';
 
-export function membershipFindings(record: RunRecord): Finding[] {
+export function membershipFindings(record: RunRecord): RawFinding[] {
   const changes = record.faults.filter(changesMembers);
   const done = changes.filter(({ healedAt }) => healedAt !== undefined);
   const lost = lostNodes(record.faults);
@@ -21,7 +20,7 @@ export function membershipFindings(record: RunRecord): Finding[] {
 }
 
 /** With `judge: safety` one injection of several may miss, but none may leave the cluster between two configurations. */
-function halfDone(changes: readonly FaultRecord[], { scenario }: RunRecord): Finding[] {
+function halfDone(changes: readonly FaultRecord[], { scenario }: RunRecord): RawFinding[] {
   if (scenario.judge !== 'safety') return [];
   return unfinishedChanges(changes)
     .filter(({ injection = 1 }) => injection > 1)
@@ -29,7 +28,7 @@ function halfDone(changes: readonly FaultRecord[], { scenario }: RunRecord): Fin
 }
 
 /** Of a fault that repeats, it is enough that one change was complete while the load ran. */
-function afterLoad(done: readonly FaultRecord[], { load }: RunRecord): Finding[] {
+function afterLoad(done: readonly FaultRecord[], { load }: RunRecord): RawFinding[] {
   const firsts = done.filter((fault) => done.find(({ name }) => name === fault.name) === fault);
   return firsts
     .filter(({ healedAt }) => healedAt! > (load?.to ?? healedAt!))
@@ -38,7 +37,7 @@ function afterLoad(done: readonly FaultRecord[], { load }: RunRecord): Finding[]
     );
 }
 
-function comparison(node: number, record: RunRecord): Finding[] {
+function comparison(node: number, record: RunRecord): RawFinding[] {
   const { checkers } = record;
   // The final reads of logs ask every node for its copy, and say which could not be read.
   if (checkers?.model === 'log' && checkers.finalReads?.includes(`node ${node} could not be read`) !== true) return [];

@@ -2,10 +2,10 @@
  * Evidence that each objective was judged: by an alert that compares with it or, failing that, by the counts of k6 and
  * the orchestrator.
  */
+
 import { counted, grouped } from '../../../basics/counted.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { formatDuration } from '../../model/duration.ts';
-import type { Finding } from '../../model/evidence.ts';
 import { absoluteObjective } from '../../model/fault_objectives.ts';
 import { injectionName } from '../../model/record.ts';
 import { slowestRecovery } from '../../model/recovery.ts';
@@ -14,11 +14,20 @@ import { operationsOf, totalOf, usesLibrary } from '../../programs/k6/totals.ts'
 import { machineCause } from '../machine.ts';
 import type { Period } from '../traffic.ts';
 import { unattendedCause } from '../unattended.ts';
-import { alertsOnObjective, type EvidenceInput, isWaived, type Load, missing, shown, wasJudged } from './inputs.ts';
+import {
+  alertsOnObjective,
+  type EvidenceInput,
+  isWaived,
+  type Load,
+  missing,
+  type RawFinding,
+  shown,
+  wasJudged,
+} from './inputs.ts';
 import { nodeResponses, served, sum } from './requests.ts';
 import { starvedClients } from './starved_clients.ts';
 
-export function objectiveFindings(input: EvidenceInput): Finding[] {
+export function objectiveFindings(input: EvidenceInput): RawFinding[] {
   const objectives = Object.entries(input.record.scenario.objectives);
   // The run ended before any rule was read, so it is unknown which alerts compare with the objectives.
   if (input.alerts.length === 0 && input.load === null && objectives.length > 0) {
@@ -42,7 +51,7 @@ export function objectiveFindings(input: EvidenceInput): Finding[] {
 }
 
 /** Names the limits of the objectives that faults state as multiples. Without a healthy value there was no limit. */
-export function relativeFindings({ record: { scenario, healthy } }: EvidenceInput): Finding[] {
+export function relativeFindings({ record: { scenario, healthy } }: EvidenceInput): RawFinding[] {
   return Object.keys(scenario.healthyMeasures ?? {}).map((name) => {
     const seconds = healthy?.[name];
     if (seconds === undefined)
@@ -65,7 +74,7 @@ function why(readers: readonly string[], { results }: EvidenceInput): string {
 }
 
 /** Judges an objective directly from counts and times; undefined if there are none. */
-function byCounts(name: string, { value }: Objective, input: EvidenceInput): Finding | undefined {
+function byCounts(name: string, { value }: Objective, input: EvidenceInput): RawFinding | undefined {
   if (name === 'recovery') return recovery(value * 1000, input);
   if (input.load === null) return undefined;
   if (name === 'availability') return availability(value, input, input.load);
@@ -73,11 +82,11 @@ function byCounts(name: string, { value }: Objective, input: EvidenceInput): Fin
 }
 
 /** The finding for a missed objective: a failure, or inconclusive if something other than the system caused it. */
-function missed(text: string, cause: string | null | undefined): Finding {
+function missed(text: string, cause: string | null | undefined): RawFinding {
   return cause ? missing(`${text}; but ${cause}`) : { result: 'fail', text };
 }
 
-function recovery(limitMs: number, { record }: EvidenceInput): Finding | undefined {
+function recovery(limitMs: number, { record }: EvidenceInput): RawFinding | undefined {
   if (record.scenario.faults.length === 0) return shown('recovery: there was no fault to recover from');
   const slowest = slowestRecovery(record.faults);
   if (slowest === undefined || (!slowest.isOver && slowest.judgedMs <= limitMs)) return undefined;
@@ -87,7 +96,7 @@ function recovery(limitMs: number, { record }: EvidenceInput): Finding | undefin
 }
 
 /** Judges `availability` over the whole load, faults included. */
-function availability(wanted: number, input: EvidenceInput, load: Load): Finding | undefined {
+function availability(wanted: number, input: EvidenceInput, load: Load): RawFinding | undefined {
   const { record } = input;
   const hasLibrary = usesLibrary(load.summary);
   const { all, failed } = hasLibrary ? operationsOf(load.summary) : requestTotals(input, load);
@@ -112,7 +121,7 @@ function servedShare(all: number, failed: number): string {
   return percent(Math.floor((1e4 * (all - failed)) / all) / 1e4);
 }
 
-function availabilityIn({ fault, span, wanted, all, failed }: Period, input: EvidenceInput): Finding {
+function availabilityIn({ fault, span, wanted, all, failed }: Period, input: EvidenceInput): RawFinding {
   const when = fault === undefined ? 'outside the faults that state it' : `during "${fault}"`;
   if (all === 0)
     return missing(
@@ -140,7 +149,12 @@ function requestTotals({ record }: EvidenceInput, { summary, traffic, thrown }: 
   return { all: sum(rows) + uncounted, failed: failed + uncounted };
 }
 
-function latency(name: string, seconds: number, { record, machine }: EvidenceInput, load: Load): Finding | undefined {
+function latency(
+  name: string,
+  seconds: number,
+  { record, machine }: EvidenceInput,
+  load: Load,
+): RawFinding | undefined {
   const [, operation, digits = ''] = LATENCY_OBJECTIVE.exec(name)!;
   const { timed = 0, inTime = 0 } = load.traffic.latencies[name] ?? {};
   if (timed === 0) return undefined;

@@ -1,11 +1,11 @@
 /** Evidence that a load with `of_peak` reached the multiple of the measured peak that the scenario asks for. */
+
 import { counted } from '../../../basics/counted.ts';
-import type { Finding } from '../../model/evidence.ts';
 import { capacityText, fastestPeak, speedRatio } from '../../model/peak.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { percent } from '../../model/scenario.ts';
 import { totalOf } from '../../programs/k6/totals.ts';
-import { type Load, missing, shown } from './inputs.ts';
+import { type Load, missing, type RawFinding, shown } from './inputs.ts';
 
 /** The share of the planned operations that k6 must start. */
 const STARTED_MIN = 0.95;
@@ -17,7 +17,7 @@ const REACHED_MIN = 0.9;
  */
 const SPEED_MIN = 0.6;
 
-export function peakFindings({ scenario, peak, capacity, load }: RunRecord, { summary }: Load): Finding[] {
+export function peakFindings({ scenario, peak, capacity, load }: RunRecord, { summary }: Load): RawFinding[] {
   const { ofPeak, durationMs, hasOwnCore } = scenario.load;
   const steps = capacity === undefined ? (peak?.steps ?? []) : [capacity.step];
   const wrong = steps.find(({ wrongAnswers }) => wrongAnswers !== undefined);

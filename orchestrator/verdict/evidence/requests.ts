@@ -1,13 +1,13 @@
 /** Checks where the requests of the load went, and whether the nodes served them. */
+
 import { counted } from '../../../basics/counted.ts';
 import { groupBy } from '../../../basics/group_by.ts';
 import { listText } from '../../../basics/list_text.ts';
-import type { Finding } from '../../model/evidence.ts';
 import { nodeFinder } from '../../model/node_finder.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { totalOf } from '../../programs/k6/totals.ts';
 import type { Outcome, Protocol, Requests, Traffic } from '../traffic.ts';
-import { type Load, missing, shown } from './inputs.ts';
+import { type Load, missing, type RawFinding, shown } from './inputs.ts';
 
 export const NOUNS: Readonly<Record<Protocol, string>> = {
   HTTP: 'HTTP request',
@@ -84,7 +84,7 @@ function destinationsText(
 }
 
 /** Findings about requests that went to no node. Requests without a recorded address are left to the caller. */
-export function addressFindings(record: RunRecord, traffic: Traffic): Finding[] {
+export function addressFindings(record: RunRecord, traffic: Traffic): RawFinding[] {
   const known = traffic.requests.filter(({ address }) => address !== undefined);
   const own = new Set(atNodes(record, traffic));
   const elsewhere = known.filter((row) => !own.has(row));
@@ -105,7 +105,7 @@ export function addressFindings(record: RunRecord, traffic: Traffic): Finding[] 
 }
 
 /** Findings for a script without Gameday's library: one for each protocol, plus any missing evidence. */
-export function requestFindings(record: RunRecord, load: Load): Finding[] {
+export function requestFindings(record: RunRecord, load: Load): RawFinding[] {
   const { traffic } = load;
   const unknown = traffic.requests.filter(({ address, outcome }) => address === undefined || outcome === 'unknown');
   // Older versions, whose records have no `segmentEnds`, did not tag named requests.
@@ -129,7 +129,7 @@ function protocolFinding(
   protocol: Protocol,
   rows: readonly Requests[],
   answers: readonly Requests[],
-): Finding {
+): RawFinding {
   const what = `${counted(sum(rows), NOUNS[protocol])} to ${destinationsText(rows, nodeFinder(record))}`;
   const count = sum(served(rows.filter((row) => answers.includes(row))));
   if (count === sum(rows)) return shown(`${what}: all served`);
@@ -147,7 +147,7 @@ function protocolFinding(
 }
 
 /** Reports HTTP requests that are missing from Prometheus. k6 does not retry a failed push. */
-export function unpushed({ summary, traffic }: Load): Finding[] {
+export function unpushed({ summary, traffic }: Load): RawFinding[] {
   const made = totalOf(summary, 'http_reqs');
   const stored = sum(traffic.requests.filter(({ protocol }) => protocol === 'HTTP')) + sum(traffic.outsideLoad);
   if (made - stored <= made * UNPUSHED_MAX + UNPUSHED_FEW) return [];

@@ -1,12 +1,12 @@
 /** Evidence that an upgrade has moved each of its targets, and what they run now. */
+
 import { groupBy } from '../../../basics/group_by.ts';
 import { listText } from '../../../basics/list_text.ts';
-import type { Finding } from '../../model/evidence.ts';
 import { injectionName, type RunRecord } from '../../model/record.ts';
 import type { FaultPlan } from '../../model/scenario.ts';
-import { missing, shown } from './inputs.ts';
+import { missing, type RawFinding, shown } from './inputs.ts';
 
-export function rollFindings({ name, kind, target }: FaultPlan, { faults }: RunRecord): Finding[] {
+export function rollFindings({ name, kind, target }: FaultPlan, { faults }: RunRecord): RawFinding[] {
   const steps = faults.filter((fault) => fault.name === name);
   const failed = steps.find(({ error, upgraded }) => error !== undefined || upgraded === undefined);
   if (failed !== undefined)

@@ -2,21 +2,21 @@
  * The evidence of a run with `judge: safety`. Its faults repeat quickly, so single injections may miss. But each fault
  * must take effect at least once, the nodes must come back, and the checkers need enough operations to judge.
  */
+
 import { counted } from '../../../basics/counted.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { CHECKERS, recordedResult } from '../../inputs/checkers/list.ts';
-import type { Finding } from '../../model/evidence.ts';
 import { injectionName, type RunRecord } from '../../model/record.ts';
 import { hasFailedToHeal, lastingDamage, tookEffect } from '../../model/safety.ts';
 import type { FaultPlan } from '../../model/scenario.ts';
 import { operationsOf } from '../../programs/k6/totals.ts';
-import { type EvidenceInput, missing, shown } from './inputs.ts';
+import { type EvidenceInput, missing, type RawFinding, shown } from './inputs.ts';
 
 /** With fewer acknowledged operations, finding nothing wrong says nothing. */
 const OPERATIONS_MIN = 20;
 
 /** Says how often the fault took effect, and why the first injection without one had none. */
-export function safetyFaultFindings({ name, kind, target }: FaultPlan, { faults }: RunRecord): Finding[] {
+export function safetyFaultFindings({ name, kind, target }: FaultPlan, { faults }: RunRecord): RawFinding[] {
   const injections = faults.filter((fault) => fault.name === name);
   const unhealed = injections.filter(hasFailedToHeal);
   if (unhealed.length > 0)
@@ -32,7 +32,7 @@ export function safetyFaultFindings({ name, kind, target }: FaultPlan, { faults 
 }
 
 /** Says that only safety was judged, and by what. Empty for any other scenario. */
-export function safetyFindings({ record, load }: EvidenceInput): Finding[] {
+export function safetyFindings({ record, load }: EvidenceInput): RawFinding[] {
   const { scenario, checkers } = record;
   if (scenario.judge !== 'safety') return [];
   // `exitFindings` has the breakdowns.

@@ -1,9 +1,9 @@
 /** Evidence that each fault in a system with shards met data of the load. One that struck only other shards tested nothing. */
+
 import { listText } from '../../../basics/list_text.ts';
-import type { Finding } from '../../model/evidence.ts';
 import type { FaultRecord, RunRecord } from '../../model/record.ts';
 import { knowsHolders, type ShardMap, shardsText } from '../../model/shards.ts';
-import { missing, shown } from './inputs.ts';
+import { missing, type RawFinding, shown } from './inputs.ts';
 
 /** A call that a fault holds up may fail this long after the heal. */
 const AFTER_HEAL_MS = 2000;
@@ -13,7 +13,7 @@ interface Meeting {
   readonly text: string;
 }
 
-export function shardFindings({ shards, scenario, faults, checkers, members }: RunRecord): Finding[] {
+export function shardFindings({ shards, scenario, faults, checkers, members }: RunRecord): RawFinding[] {
   if (shards === undefined) return [];
   return scenario.faults.flatMap(({ name, kind, target }) => {
     const injected = faults.filter(

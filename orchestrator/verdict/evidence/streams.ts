@@ -1,8 +1,8 @@
 /** Checks that the messages of WebSockets and gRPC streams were answered. */
-import type { Finding } from '../../model/evidence.ts';
+
 import { totalOf } from '../../programs/k6/totals.ts';
 import { disturbedShare } from './failures.ts';
-import { type Load, missing, shown } from './inputs.ts';
+import { type Load, missing, type RawFinding, shown } from './inputs.ts';
 
 /** For each kind of stream, k6's metrics of opened streams, sent messages and received messages. */
 const STREAMS = [
@@ -14,7 +14,7 @@ const STREAMS = [
  * Checks that streams were answered, since a server may accept one and do nothing else. Outside faults, at least half
  * of the streams on which something was sent need an answer.
  */
-export function streamFindings(load: Load): Finding[] {
+export function streamFindings(load: Load): RawFinding[] {
   const { summary } = load;
   return STREAMS.flatMap(([what, openedMetric, sentMetric, receivedMetric]) => {
     const opened = totalOf(summary, openedMetric);

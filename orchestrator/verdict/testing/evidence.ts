@@ -1,10 +1,10 @@
 /** Builds evidence input for tests: a run of 120 iterations in 6 s on one node, healthy by default. */
 
-import type { Finding } from '../../model/evidence.ts';
 import type { FaultRecord, LoadRecord, RunRecord } from '../../model/record.ts';
+import { withTerms } from '../../model/terms.ts';
 import type { CriterionResult } from '../../model/verdict.ts';
 import { parseLoadSummary } from '../../programs/k6/summary.ts';
-import type { AlertFacts, EvidenceInput } from '../evidence/inputs.ts';
+import type { AlertFacts, EvidenceInput, RawFinding } from '../evidence/inputs.ts';
 import type { Requests, Traffic } from '../traffic.ts';
 
 export interface Given {
@@ -51,7 +51,13 @@ export function inputOf(given: Given = {}): EvidenceInput {
     ...given.traffic,
   };
   const record = {
-    scenario: { load: { durationMs: 6000 }, objectives: {}, faults, criteria: alerts, ...given.scenario },
+    scenario: withTerms({
+      load: { durationMs: 6000 },
+      objectives: {},
+      faults,
+      criteria: alerts,
+      ...given.scenario,
+    } as never),
     phases: [{ name: 'settling', from: 7200, to: 9000 }],
     nodes: [{ index: 0, url: NODE_URL, ports: { http: 8080, grpc: 9090 } }],
     load: { planned: 120, exitCode: 0, from: 1000, to: 7200, logPath: 'logs/k6.log', ...given.load },
@@ -80,6 +86,6 @@ export function inputOf(given: Given = {}): EvidenceInput {
 }
 
 /** The texts of the findings that do not pass. */
-export function objections(findings: readonly Finding[]): string[] {
+export function objections(findings: readonly RawFinding[]): string[] {
   return findings.filter(({ result }) => result !== 'pass').map(({ text }) => text);
 }

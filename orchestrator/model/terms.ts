@@ -1,0 +1,15 @@
+/** Translates a scenario's `judge` into what it means. Nothing after this reads that field. */
+import type { Scenario } from './scenario.ts';
+
+/** It is idempotent, and also completes the scenarios of stored runs. */
+export function withTerms(scenario: Scenario): Scenario {
+  const { judge, load, faults } = scenario;
+  if (judge === 'recovery') return { ...scenario, ignores: ['threshold'], load: { ...load, endsAtRecovery: true } };
+  if (judge !== 'safety') return scenario;
+  return {
+    ...scenario,
+    ignores: ['threshold', 'script', 'objective', 'recovery'],
+    examinesMembers: true,
+    faults: faults.map((fault) => ({ ...fault, isRapid: true })),
+  };
+}
