@@ -26,6 +26,7 @@ export const ROOMS: Readonly<Record<string, readonly string[]>> = {
   gate: [...LOWER_ROOMS, 'run'],
   search: [...LOWER_ROOMS, 'run'],
   drill: [...LOWER_ROOMS, 'run'],
+  dependencies: [...LOWER_ROOMS, 'report', 'run'],
   standing: [...LOWER_ROOMS, 'report', 'run', 'backends'],
   commands: [
     ...LOWER_ROOMS,
@@ -38,6 +39,7 @@ export const ROOMS: Readonly<Record<string, readonly string[]>> = {
     'gate',
     'search',
     'drill',
+    'dependencies',
     'standing',
   ],
 };

@@ -7,8 +7,8 @@ import type { ErrorDocument } from '../../orchestrator/commands/cli/error_docume
 import type { ClusterState } from '../../orchestrator/commands/explain/clusters.ts';
 import type { FileJudgement } from '../../orchestrator/commands/history/check.ts';
 import type { Headline } from '../../orchestrator/commands/operations/summary_report.ts';
-import type { DependencyRow } from '../../orchestrator/commands/run/dependencies/rows.ts';
 import type { ListedRun } from '../../orchestrator/commands/runs/list.ts';
+import type { DependencyRow } from '../../orchestrator/dependencies/rows.ts';
 import type { DrillOutcome } from '../../orchestrator/drill/index.ts';
 import type { GateRecord, Trial } from '../../orchestrator/gate/index.ts';
 import type { CatalogueEntry } from '../../orchestrator/inputs/scenario/catalogue.ts';

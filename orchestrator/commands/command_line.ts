@@ -5,7 +5,7 @@ import { type Command, CommanderError } from 'commander';
 import { printable } from '../../basics/printable.ts';
 import { mask } from '../../basics/secrets/mask.ts';
 import { VERSION } from '../../basics/version.ts';
-import { EXIT, type ExitCode } from '../model/exit_code.ts';
+import { EXIT, type ExitCode, QuietExit } from '../model/exit_code.ts';
 import type { Cli } from './cli/cli.ts';
 import { createTerminal } from './cli/terminal.ts';
 
@@ -46,6 +46,7 @@ export async function runCommandLine(createProgram: CreateProgram): Promise<Exit
   } catch (error) {
     // This is how commander ends after it has shown the help or the version.
     if (error instanceof CommanderError && error.exitCode === 0) return EXIT.pass;
+    if (error instanceof QuietExit) return error.exitCode;
     if (lacksDependency(error)) throw error;
     return (await import('./cli/error_document.ts')).showError(cli, error, flags);
   }

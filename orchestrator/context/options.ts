@@ -25,8 +25,8 @@ export interface StageInput {
   readonly program?: string;
 }
 
-/** The images that the runs of one command share. The first run that builds any sets `kept`, and the command removes them. */
-export interface SharedImages {
+/** What a backend has built for the first of several runs of one system. That run sets `kept`, and their planner removes it. */
+export interface SharedBuilds {
   kept?: { readonly name: string; remove(): Promise<void> };
 }
 
@@ -42,8 +42,8 @@ export interface RunOptions {
   readonly routes?: Routes;
   /** The share of the operations that are traced; none when absent. */
   readonly traceShare?: number;
-  /** If set, the images of a Compose project are built only by the first run. */
-  readonly images?: SharedImages;
+  /** If set, only the first run builds the system. */
+  readonly builds?: SharedBuilds;
   /** Starts the nodes under the call watcher even if no fault needs it. */
   readonly recordsCalls?: boolean | undefined;
   /** If set, this run is continued, and no new one is started. */

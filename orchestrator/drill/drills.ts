@@ -1,8 +1,8 @@
 /** Finds the drills of alerts, and runs them. */
+
 import { type Alerts, readAlerts } from '../inputs/alerts.ts';
 import { readRules } from '../inputs/rules/catalogue.ts';
 import { GamedayError } from '../model/error.ts';
-import type { ExitCode } from '../model/exit_code.ts';
 import { expectedRunMs } from '../model/expected_time.ts';
 import type { RunRecord } from '../model/record.ts';
 import { type Routes, readRoutes } from '../programs/alertmanager/routes.ts';
@@ -10,7 +10,7 @@ import { commandRules, conductEach, type PlannedRun } from '../run/index.ts';
 import { DrillHomes, type HomeScenario } from './homes.ts';
 import type { DrillHost } from './host.ts';
 import { DrillLedger } from './ledger.ts';
-import { type DrillOutcome, describeCause, describeFault, drillOutcome } from './outcome.ts';
+import { type DrillOutcome, describeCause, describeFault, drillOutcome, falseAlarm } from './outcome.ts';
 import { withPaging } from './paged.ts';
 import { healthyBeside, planDrills } from './plan.ts';
 import { DrilledRunbooks } from './runbook/drilled.ts';
@@ -30,6 +30,8 @@ export interface DrillOptions {
   readonly healthy: boolean;
   /** Whether the marked commands and queries of the runbooks are run. */
   readonly runbook: boolean;
+  /** Whether to stop at the first alert that fails its drill or fires without a fault. */
+  readonly failFast?: boolean;
   /** The path of an Alertmanager configuration through which the alerts are sent. */
   readonly routesFile?: string;
   /** Is called before the first run, when all scenarios have been checked. */
@@ -46,6 +48,8 @@ export interface ExpectedRun {
 export interface DrillResults {
   readonly outcomes: readonly DrillOutcome[];
   readonly runs: readonly RunRecord[];
+  /** The number of planned runs that an interruption or `failFast` has left out. */
+  readonly skipped: number;
 }
 
 /** A scenario, and the chosen alerts that must fire in it. A healthy run has none. */
@@ -96,24 +100,30 @@ export class Drills {
     );
   }
 
-  /**
-   * Runs the healthy scenarios and then the drills, and stores the outcomes for `explain`.
-   * @returns the results, or an exit code with which the command must end without further output: see `conductEach`
-   */
-  async run(options: DrillOptions): Promise<DrillResults | ExitCode> {
+  /** Runs the healthy scenarios and then the drills, and stores the outcomes for `explain`. */
+  async run(options: DrillOptions): Promise<DrillResults> {
     const host = this.#host;
     const all = [...(options.healthy ? await this.#healthyRuns() : []), ...this.#drills];
     const routes = options.routesFile === undefined ? undefined : readRoutes(options.routesFile);
     const plans = await this.#plan(all);
     options.onPlan(all.map(expectedRun));
-    const finished = await conductEach(host.launcher, plans, { tools: routes && ['alertmanager'] }, (plan) =>
-      this.#runOne(all[plans.indexOf(plan)]!, plan, options, routes),
+    const finished = await conductEach(
+      host.launcher,
+      plans,
+      { tools: routes && ['alertmanager'] },
+      (plan) => this.#runOne(all[plans.indexOf(plan)]!, plan, options, routes),
+      ({ record }, soFar) =>
+        options.failFast &&
+        ((record.error ?? record.cutShort) !== undefined || this.#judge(soFar).some(({ result }) => result === 'fail')),
     );
-    if (typeof finished === 'number') return finished;
-    const byName = new Map(finished.map((run) => [run.name, run]));
-    const outcomes = this.#drills.flatMap((drill) => judgeDrill(drill, byName));
+    const outcomes = this.#judge(finished);
     new DrillLedger(host.directories.data.own).record(outcomes);
-    return { outcomes, runs: [...byName.values()].map(({ record }) => record) };
+    return { outcomes, runs: finished.map(({ record }) => record), skipped: all.length - finished.length };
+  }
+
+  #judge(finished: readonly FinishedRun[]): DrillOutcome[] {
+    const byName = new Map(finished.map((run) => [run.name, run]));
+    return this.#drills.flatMap((drill) => judgeDrill(drill, byName));
   }
 
   #healthyRuns(): Promise<Drill[]> {
@@ -134,15 +144,19 @@ export class Drills {
   async #runOne(
     { name, home, alerts }: Drill,
     plan: PlannedRun,
-    { runbook }: DrillOptions,
+    { runbook, failFast }: DrillOptions,
     routes: Routes | undefined,
   ): Promise<FinishedRun> {
     const runbooks = new DrilledRunbooks(plan, runbook ? alerts : [], this.#alerts);
-    const stored = await this.#host.run(runbooks.plan(), home, routes);
+    // Other alerts do not count in a drill, so only the chosen ones end a healthy run early.
+    const silent = this.#drills.flatMap((drill) => (healthyBeside(drill.name) === name ? drill.alerts : []));
+    const stored = await this.#host.run(runbooks.plan(), home, { routes, failFast: failFast && silent });
     const { record } = stored;
     // All other runs would end the same way.
     if (record.error?.code === 'ROUTES_INVALID') throw new GamedayError('USAGE', record.error.message);
-    return { name, record, runbooks: await runbooks.results(stored) };
+    // An early heal changes what the steps of a runbook show.
+    const { signal } = this.#host.launcher.signals;
+    return { name, record, runbooks: record.cutShort ? new Map() : await runbooks.results(stored, signal) };
   }
 }
 
@@ -172,12 +186,12 @@ function expectedRun({ name, alerts, loaded: { scenario } }: Drill): ExpectedRun
   return { scenario: name, expectedMs: expectedRunMs(scenario), description };
 }
 
-/** Returns the outcome of each alert of the drill, or none if an interruption came before its run. */
+/** Returns the outcome of each alert of the drill. Before its run, only an alert that has fired without a fault has one. */
 function judgeDrill({ name, alerts }: Drill, finished: ReadonlyMap<string, FinishedRun>): DrillOutcome[] {
   const run = finished.get(name);
-  if (run === undefined) return [];
-  const { record, runbooks } = run;
   const healthy = finished.get(healthyBeside(name))?.record;
+  if (run === undefined) return alerts.flatMap((alert) => (healthy && falseAlarm(alert, name, healthy)) ?? []);
+  const { record, runbooks } = run;
   return alerts.map((alert) => {
     const outcome = drillOutcome(alert, name, record, healthy);
     return withRunbook(withPaging(outcome, record.paging, record.verdict?.criteria ?? []), runbooks.get(alert));

@@ -5,8 +5,7 @@ import type { Systems } from '../inputs/manifest/systems.ts';
 import type { ScenarioCatalogue } from '../inputs/scenario/catalogue.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
 import type { ScenarioOptions } from '../inputs/scenario/resolve.ts';
-import type { Routes } from '../programs/alertmanager/routes.ts';
-import type { Launcher, PlannedRun, StoredRun } from '../run/index.ts';
+import type { ConductOptions, Launcher, PlannedRun, StoredRun } from '../run/index.ts';
 
 /** The systems of a home, and their scenarios. */
 export interface Home {
@@ -29,5 +28,5 @@ export interface DrillHost extends Home {
   refusal(loaded: LoadedScenario, systems: Systems): Promise<string | undefined>;
   plan(loaded: LoadedScenario): Promise<PlannedRun>;
   /** Makes one run, and shows its progress. */
-  run(plan: PlannedRun, home: Home, routes: Routes | undefined): Promise<StoredRun>;
+  run(plan: PlannedRun, home: Home, options: Pick<ConductOptions, 'routes' | 'failFast'>): Promise<StoredRun>;
 }

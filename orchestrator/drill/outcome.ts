@@ -1,5 +1,6 @@
 /** The outcome of an alert's drill: whether and how fast it fired, whether it resolved, and whether it was silent in a healthy run. */
 
+import { earlyEndText } from '../model/early_end.ts';
 import type { FaultRecord, RunRecord } from '../model/record.ts';
 import { describeParameters, type Scenario } from '../model/scenario.ts';
 import type { CriterionResult, Result, Span } from '../model/verdict.ts';
@@ -26,6 +27,8 @@ export interface DrillOutcome {
   /** Why the alert does not resolve by itself, from the rule's annotation `stays`. */
   readonly staysBecause?: string;
   readonly stretch?: number;
+  /** Set if the command ended before the scenario was run. The outcome is then that of the healthy run. */
+  readonly isSkipped?: true;
   /** With `--page`: the receivers that were notified, and the alerts or time intervals that suppressed the alert. */
   readonly paged?: { readonly notified: readonly string[]; readonly heldBackBy: readonly string[] };
   /** The commands and queries of its runbook; absent if it has none, and with `--no-runbook`. */
@@ -63,10 +66,18 @@ export function drillOutcome(alert: string, scenario: string, run: RunRecord, he
   return {
     ...common,
     ...verdict,
+    ...(run.cutShort && common.healthy !== 'fail' && { result: 'inconclusive', reason: earlyEndText(run)! }),
     ...times,
     staysBecause: because,
     stretch: criterion.stretch,
   };
+}
+
+/** Returns the outcome of an alert whose own scenario was not run, if it has fired in the healthy run. */
+export function falseAlarm(alert: string, scenario: string, healthy: RunRecord): DrillOutcome | undefined {
+  if (healthResult(alert, healthy) !== 'fail') return undefined;
+  const reason = `in the run without a fault: ${healthReason(alert, healthy)}`;
+  return { ...drillOutcome(alert, scenario, healthy, healthy), fault: '', result: 'fail', reason, isSkipped: true };
 }
 
 /** Describes the cause of the alert: the fault, or without a fault the load. */

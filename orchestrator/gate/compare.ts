@@ -1,5 +1,6 @@
 /** Compares two versions of one system. */
 
+import { counted } from '../../basics/counted.ts';
 import { writeHomeLibrary } from '../files/home_library.ts';
 import { tidyAway } from '../files/housekeeping.ts';
 import type { Systems } from '../inputs/manifest/systems.ts';
@@ -7,6 +8,7 @@ import type { LoadedScenario } from '../inputs/scenario/load.ts';
 import { traceShare } from '../load/trace_share.ts';
 import { GamedayError, hasCode } from '../model/error.ts';
 import { describeNodes } from '../model/hosting.ts';
+import { interruptedBy } from '../model/interruption.ts';
 import type { RunRecord } from '../model/record.ts';
 import { conduct } from '../run/index.ts';
 import type { GateContext } from './context.ts';
@@ -17,6 +19,7 @@ import type { SystemResult, Trial, Trials } from './record.ts';
 import { decideOutcome, withDoubts } from './regression/outcome.ts';
 import { firingFigures } from './regression/rule.ts';
 import { measureRounds, type SequenceOptions } from './regression/sequence.ts';
+import { compareFigures, mergeRounds } from './regression/statistics.ts';
 import { pairText } from './report.ts';
 import { readTrial, type StoredSystem } from './stored.ts';
 import type { Checkouts } from './versions/difference.ts';
@@ -37,21 +40,33 @@ export function unmeasured(system: string, result: 'skipped' | 'error', reason: 
   return { system, result, reason, rounds: [], figures: [] };
 }
 
+/** Returns the pairs that were complete at an interruption. They decide nothing, since the user chose when to stop. */
+export function interrupted(system: string, signal: AbortSignal, rounds: readonly Trials[] = []): SystemResult {
+  const count = rounds.flatMap(({ head }) => head).length;
+  const reason = `interrupted by ${interruptedBy(signal)} after ${counted(count, rounds[0]?.isPaired === false ? 'trial' : 'pair')}`;
+  // Bounds need two trials.
+  const figures = count < 2 ? [] : compareFigures(mergeRounds(rounds));
+  return { system, result: 'inconclusive', reason, doubts: [reason], rounds, figures };
+}
+
 export async function compare(comparison: Comparison, context: GateContext): Promise<SystemResult> {
   const { loaded, built, stored } = comparison;
   const { pairs } = context.options;
   const { system } = loaded.scenario;
   if (!built.head.names().includes(system)) return unmeasured(system, 'error', 'the head does not have it');
   if (built.base?.names().includes(system) === false) return unmeasured(system, 'skipped', 'the base does not have it');
-  const onPair = (trials: Trials, isRepeat: boolean) =>
+  const soFar: Trials[] = [];
+  const onPair = (trials: Trials, isRepeat: boolean) => {
+    soFar[Number(isRepeat)] = trials;
     context.say(system, `${isRepeat ? 'repeat, ' : ''}${pairText(trials)}`);
+  };
   try {
     const { measure, doubts, ...about } = await chooseMethod(comparison, context);
     const rounds = await measureRounds({ measure, stored: stored?.trials, pairs, onPair });
     const outcome = decideOutcome(rounds, await firingFigures({ system, rounds }, context));
     return { system, ...withDoubts(outcome, doubts()), ...about, rounds };
   } catch (error) {
-    context.signal.throwIfAborted();
+    if (context.signal.aborted) return interrupted(system, context.signal, soFar);
     if (hasCode(error, 'USAGE', 'GATE_FAILED')) return unmeasured(system, 'error', error.message);
     throw error;
   }
@@ -113,7 +128,7 @@ async function repeatRun(
     signal: context.signal,
     loaded: onHead,
     backend: context.backend,
-    source: context.source(onHead),
+    source: await context.source(onHead),
     arguments: scenario.overlay === 'ci' ? ['--ci'] : [],
     seed,
     keep: false,

@@ -5,7 +5,6 @@ import type { Tools } from '../context/options.ts';
 import type { Systems } from '../inputs/manifest/systems.ts';
 import type { ScenarioCatalogue } from '../inputs/scenario/catalogue.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
-import type { Cluster, ClusterOptions } from '../members/types.ts';
 import type { ProcessRegistry } from '../programs/process/registry.ts';
 import type { Backend, Source } from '../run/index.ts';
 import type { GateOptions } from './options.ts';
@@ -19,14 +18,12 @@ export interface GateHost {
   readonly systems: Systems;
   readonly catalogue: ScenarioCatalogue;
   readonly directories: RunDirectories;
-  /** The backend, and its source for a scenario. The gate uses them to repeat a stored run. */
+  /** Its nodes must be processes of this machine, because the gate reads their CPU time. */
   readonly backend: Backend;
-  readonly source: (loaded: LoadedScenario) => Source;
-  /** Starts nodes as processes of this machine, because the gate reads their CPU time. The cluster must have a `plan`. */
-  readonly startCluster: (options: ClusterOptions) => Promise<Cluster>;
+  readonly source: (loaded: LoadedScenario) => Source | Promise<Source>;
   readonly obtainTools: (names: readonly ToolName[]) => Promise<Tools>;
-  /** Obtains a manifest's `programs`, and returns their folders. */
-  readonly programFolders: (manifest: SystemManifest, parameters: ParameterValues | undefined) => Promise<string[]>;
+  /** Obtains a manifest's `programs`, and shows the progress. */
+  readonly obtainPrograms: (manifest: SystemManifest, parameters: ParameterValues | undefined) => Promise<unknown>;
   readonly signal: AbortSignal;
   /** Names the directory whose processes are killed when the gate is stopped by force. */
   readonly watch: (directory: string) => void;

@@ -15,8 +15,8 @@ import type { LoadedScenario } from '../inputs/scenario/load.ts';
 import { hasCode } from '../model/error.ts';
 import { RUN_FILES } from '../model/record.ts';
 import { sendSeries } from '../programs/prometheus/send.ts';
-import { learnProjectFiles, runRegistry } from '../run/index.ts';
-import { compare, unmeasured } from './compare.ts';
+import { inTurn, learnProjectFiles, runRegistry } from '../run/index.ts';
+import { compare, interrupted, unmeasured } from './compare.ts';
 import type { GateContext, GateHost } from './context.ts';
 import { machineText } from './measure/machine.ts';
 import type { GateOptions } from './options.ts';
@@ -107,12 +107,19 @@ async function measure(
       borrowed: baseBuild?.borrowed ?? [],
       building: { from, to: Date.now() },
     };
-    const results: SystemResult[] = [];
-    for (const loaded of scenarios) {
+    const { signal, options } = context;
+    const compareOne = (loaded: LoadedScenario) => {
       const stored = 'tree' in base ? undefined : base.systems.get(loaded.scenario.system);
-      results.push(await compare({ loaded, built, checkouts, stored }, context));
-    }
-    return results;
+      return compare({ loaded, built, checkouts, stored }, context);
+    };
+    const isLast = ({ result }: SystemResult) =>
+      options.failFast && (result === 'error' || (result === 'fail' && plan.expected === undefined));
+    const results = await inTurn(scenarios, signal, compareOne, isLast);
+    const leftOut = (system: string) =>
+      signal.aborted
+        ? interrupted(system, signal)
+        : unmeasured(system, 'skipped', `--fail-fast stopped the gate after ${results.at(-1)!.system}`);
+    return scenarios.map(({ scenario }, index) => results[index] ?? leftOut(scenario.system));
   } catch (error) {
     if (!hasCode(error, 'USAGE', 'GATE_FAILED')) throw error;
     return scenarios.map(({ scenario }) => unmeasured(scenario.system, 'error', error.message));
@@ -124,12 +131,12 @@ async function store(
   { record, directory }: GateResult,
   { repository, head }: GatePlan,
   options: GateOptions,
-  { workingDirectory, directories, say }: GateHost,
+  { workingDirectory, directories, say, signal }: GateHost,
 ): Promise<void> {
   keepSecretDigests(directory.path);
   writeFileSync(join(directory.path, GATE_FILE), `${JSON.stringify(record, null, 2)}\n`);
   const historyFile = resolve(workingDirectory, options.history ?? join(directories.data.own, GATES, 'history.ndjson'));
-  const isMain = await repository.isMain(head);
+  const isMain = !signal.aborted && (await repository.isMain(head));
   const warn = (what: string) => (error: unknown) => say('warning', `${what}: ${messageOf(error)}`);
   // A commit that git does not know counts as part of the base: it was rewritten, or is beyond a shallow clone.
   const isInBase = async (commit: string) =>

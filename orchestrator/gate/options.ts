@@ -15,6 +15,8 @@ export interface GateOptions {
   readonly build?: string;
   /** A fixed number of pairs for each round. */
   readonly pairs?: number;
+  /** Whether the first system that fails or cannot be measured is the last one. */
+  readonly failFast?: boolean;
   readonly perfRegressionExpected: boolean;
   /** The file for the results of the main branch. */
   readonly history?: string;

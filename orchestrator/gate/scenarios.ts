@@ -1,8 +1,11 @@
 /** Chooses the scenario from which the gate takes a system's load script and nodes. */
+
 import { IS_CLONE } from '../../basics/installation.ts';
+import type { Systems } from '../inputs/manifest/systems.ts';
 import { scenarioLoader } from '../inputs/project.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
 import { GamedayError } from '../model/error.ts';
+import { changedParameters, parameterValues } from '../model/parameters.ts';
 import type { GateHost } from './context.ts';
 import type { GateOptions } from './options.ts';
 
@@ -49,4 +52,13 @@ export async function loadScenario(file: string, { root, systems }: GateHost): P
     'USAGE',
     `the gate starts both versions itself, so the manifest of ${loaded.manifest.name} needs \`start\``,
   );
+}
+
+/** Returns the scenario as one version runs it: with its own manifest, on loopback, and without faults. */
+export async function scenarioOfSide(loaded: LoadedScenario, systems: Systems): Promise<LoadedScenario> {
+  const manifest = { ...(await systems.manifest(loaded.scenario.system)), network: undefined };
+  // Each side keeps its own defaults, since a changed default may be what is compared.
+  const parameters = parameterValues(manifest, {}, changedParameters(loaded.manifest, loaded.scenario.parameters));
+  const scenario = { ...loaded.scenario, parameters, faults: [], startFrom: undefined };
+  return { ...loaded, scenario, manifest, home: systems.home };
 }

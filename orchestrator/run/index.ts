@@ -8,17 +8,15 @@ export {
   type Source,
   type StoredRun,
 } from './backend.ts';
-export { conduct, type PlannedRun } from './conductor.ts';
+export { type ConductOptions, conduct, obtainRunTools, type PlannedRun } from './conductor.ts';
 export { readConfinedRecord } from './confinement.ts';
 export { learnProjectFiles } from './kept_setup.ts';
-export { runExperiment } from './lifecycle.ts';
+export { type Procedure, runExperiment } from './lifecycle.ts';
 export { liveSource, runLive } from './live_run.ts';
 export { examineMachine, type MachineFinding } from './machine/doctor.ts';
 export { createRunMetrics, type MetricPhase, type RunMetrics } from './metrics.ts';
 export { ParentLink, scenarioOfChild } from './namespaces/child.ts';
-export { conductEach } from './namespaces/each_run.ts';
 export type { Launcher } from './namespaces/parent.ts';
-export { enterTrialNamespaces } from './namespaces/trials.ts';
 export { serveRun } from './observe/finished_run.ts';
 export { RunObserver } from './observe/run_observer.ts';
 export { removeAbandonedServerFolders } from './observe/server_folder.ts';
@@ -31,5 +29,6 @@ export { judgeByCurrentRules } from './prometheus/current_rules.ts';
 export { currentState, livePrometheus } from './prometheus/current_state.ts';
 export { type TargetGroup, writePrometheusFiles, writeTargets } from './prometheus/files.ts';
 export { delayRules, memberTarget } from './prometheus/scrape.ts';
+export { conductEach, conductOne, hasFailed, inTurn } from './series.ts';
 export { whyNoCrashPoints } from './trial/crash_points.ts';
-export { runTrial } from './trial/trial.ts';
+export { assertMakesTrials, runTrial } from './trial/trial.ts';

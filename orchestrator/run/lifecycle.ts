@@ -1,6 +1,7 @@
 /** The one place where an experiment starts and ends. Runs, trials, the gate and the runner on Kubernetes all use it. */
 
 import type { RunContext } from '../context/run_context.ts';
+import type { ClusterOptions } from '../members/types.ts';
 import type { ClusterDriver } from './backend.ts';
 import { Experiment, type Watcher } from './experiment.ts';
 
@@ -10,6 +11,8 @@ type Step = () => unknown;
 export interface Procedure<Result> extends Watcher {
   /** Runs once all members are ready. */
   steps(experiment: Experiment): Promise<Result>;
+  /** Replaces some of the options that the scenario and the run's folder give the driver. */
+  readonly clusterOptions?: Partial<ClusterOptions>;
   /** Whether the members are killed at the end, which is quicker and may lose their data. */
   readonly discards?: boolean;
   /** If present, it gets the error of the start or the steps. The experiment then rejects only if it cannot clean up. */
@@ -36,7 +39,8 @@ export async function runExperiment<Result>(
   driver: ClusterDriver,
   procedure: Procedure<Result>,
 ): Promise<Result> {
-  const experiment = new Experiment(run, driver, procedure);
+  const start = (options: ClusterOptions) => driver.start({ ...options, ...procedure.clusterOptions }, run);
+  const experiment = new Experiment(run, { ...driver, start }, procedure);
   try {
     await experiment.start();
     return await procedure.steps(experiment);

@@ -72,10 +72,10 @@ export interface Origin {
   /** The kept folder of the first trial. */
   readonly directory: string;
   /** All findings of the search. */
-  readonly all: readonly Finding[];
+  readonly all: readonly Bug[];
 }
 
-export class Finding {
+export class Bug {
   readonly firstTrial: FailedTrial;
   /** The objection that defines its kind. */
   readonly first: Objection;
@@ -158,7 +158,7 @@ export class Finding {
   }
 }
 
-export function findingResult(finding: Finding): FindingResult {
+export function findingResult(finding: Bug): FindingResult {
   const { firstTrial, counterexample, hasRepeated = null, reproduction, steps, isSmallest, report = null } = finding;
   const { checker, alert, text, anomaly } = counterexample.objection;
   const { data } = firstTrial.result;

@@ -1,7 +1,7 @@
 /** The findings of a search, one for each kind of objection. */
 import type { FaultKind } from '../model/fault_kinds.ts';
 import type { SearchContext } from './context.ts';
-import { type FailedTrial, Finding, findingResult } from './finding.ts';
+import { Bug, type FailedTrial, findingResult } from './finding.ts';
 import { isSameKind } from './kinds.ts';
 
 /** A kind that was found so often is known, and should no longer hide others. */
@@ -9,7 +9,7 @@ const KNOWN_FROM = 2;
 
 export class Findings {
   /** In the order in which they were found. */
-  readonly all: Finding[] = [];
+  readonly all: Bug[] = [];
   readonly #context: SearchContext;
   readonly #keepsGoing: boolean;
 
@@ -33,7 +33,7 @@ export class Findings {
   add(failed: FailedTrial): string | undefined {
     const { folder, progress } = this.#context;
     const { objections } = failed.result;
-    const counted = new Set<Finding>();
+    const counted = new Set<Bug>();
     let directory: string | undefined;
     for (const objection of objections) {
       const known = this.all.find(({ first }) => isSameKind(first, objection));
@@ -43,7 +43,7 @@ export class Findings {
       const suffix = this.all.length === 0 ? '' : `-${this.all.length + 1}`;
       directory ??= folder.keep(`original${suffix}`, failed.result);
       const origin = { objections: this.#keepsGoing ? [objection] : objections, suffix, directory, all: this.all };
-      const finding = new Finding(failed, origin, this.#context);
+      const finding = new Bug(failed, origin, this.#context);
       this.all.push(finding);
       counted.add(finding);
       progress.found(finding.scenario);

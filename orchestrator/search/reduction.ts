@@ -6,7 +6,7 @@ import { Prng } from '../../basics/prng.ts';
 import type { Objection } from '../model/trial.ts';
 import type { SearchContext } from './context.ts';
 import { type Design, designText } from './design.ts';
-import type { Counterexample, Finding, Reproduction } from './finding.ts';
+import type { Bug, Counterexample, Reproduction } from './finding.ts';
 import { outcomeText } from './outcome.ts';
 import { doubled, type Evidence, type Step, stepsFrom } from './steps.ts';
 
@@ -30,7 +30,7 @@ interface Measured extends Counterexample {
 
 export class Reduction {
   readonly #context: SearchContext;
-  readonly #finding: Finding;
+  readonly #finding: Bug;
   readonly #seeds: Prng;
   readonly #budgetMs: number;
   readonly #startedAt: number;
@@ -41,7 +41,7 @@ export class Reduction {
   /** When the faults struck in the trial of each objection. */
   readonly #struckAtMs = new WeakMap<Objection, Evidence['struckAtMs']>();
 
-  constructor(finding: Finding, context: SearchContext, budgetMs: number) {
+  constructor(finding: Bug, context: SearchContext, budgetMs: number) {
     this.#context = context;
     this.#finding = finding;
     this.#seeds = new Prng(context.seed).fork('reduction');

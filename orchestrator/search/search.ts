@@ -7,7 +7,7 @@ import type { Capabilities } from './capabilities.ts';
 import type { SearchContext } from './context.ts';
 import type { Coverage } from './coverage.ts';
 import { Exploration, type Incident } from './exploration.ts';
-import { type Finding, type FindingResult, findingResult } from './finding.ts';
+import { type Bug, type FindingResult, findingResult } from './finding.ts';
 import { Findings } from './findings.ts';
 import { Reduction } from './reduction.ts';
 import type { Space } from './space.ts';
@@ -91,7 +91,7 @@ export async function search(context: SearchContext, budgets: Budgets, signal: A
 }
 
 /** Each finding gets an equal share of the time that is left. The rare ones go first, as they are less likely to be known. */
-async function reduceAll(findings: readonly Finding[], context: SearchContext, budgetMs: number): Promise<void> {
+async function reduceAll(findings: readonly Bug[], context: SearchContext, budgetMs: number): Promise<void> {
   const { runner, progress } = context;
   let leftMs = budgetMs;
   for (const [place, finding] of findings.toSorted((a, b) => a.count - b.count).entries()) {

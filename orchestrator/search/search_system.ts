@@ -1,19 +1,21 @@
 /** Prepares the search of a system, and runs it. */
+
 import { randomBytes, randomInt } from 'node:crypto';
 import { join } from 'node:path';
 import type { ParameterValues, SystemManifest } from '../../api/system.ts';
+import { mask } from '../../basics/secrets/mask.ts';
 import { runId } from '../context/directory.ts';
 import { checkPromises } from '../inputs/manifest/claims.ts';
 import { forWorkloads } from '../inputs/manifest/connected.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
 import { GamedayError } from '../model/error.ts';
-import type { ExitCode } from '../model/exit_code.ts';
+import { QuietExit } from '../model/exit_code.ts';
 import type { FaultKind } from '../model/fault_kinds.ts';
 import { describeValues, parameterValues } from '../model/parameters.ts';
 import { whatRootLacks } from '../programs/capabilities.ts';
 import { THIS_MACHINE } from '../programs/namespaces/availability.ts';
 import { isInNamespaces } from '../programs/namespaces/own.ts';
-import { enterTrialNamespaces, whyNoCrashPoints } from '../run/index.ts';
+import { conductOne, whyNoCrashPoints } from '../run/index.ts';
 import { Capabilities, type Restrictions } from './capabilities.ts';
 import { SEARCHES, SearchFolder } from './folder.ts';
 import { Generator, type Strategy } from './generator.ts';
@@ -22,6 +24,7 @@ import { serveTrials, workerPlace } from './jobs/worker.ts';
 import { scriptLoads } from './script_loads.ts';
 import { type SearchResult, search } from './search.ts';
 import type { Space } from './space.ts';
+import { planTrials } from './trial_plan.ts';
 import { LiveTrialRunner, type SearchHost } from './trial_runner.ts';
 
 const WAITING_FOR_CALLS: readonly FaultKind[] = ['kill', 'power_failure', 'io_error'];
@@ -33,24 +36,19 @@ export interface SearchOptions extends Restrictions {
   readonly shrinkMinutes: number;
   readonly seed?: number;
   readonly keepGoing?: boolean;
+  readonly failFast?: boolean;
   readonly jobs?: number;
   readonly strategy?: Strategy;
 }
 
 /**
  * Runs random trials until a safety checker objects, and shrinks the finding.
- * @returns the result, or only an exit code if a child process in namespaces has made the search and printed its result,
- * or if this process is a worker
  * @throws USAGE if the system allows no trial
  */
-export async function searchSystem(
-  host: SearchHost,
-  system: string,
-  options: SearchOptions,
-): Promise<SearchResult | ExitCode> {
+export async function searchSystem(host: SearchHost, system: string, options: SearchOptions): Promise<SearchResult> {
   const { systems, directories, launcher, progress } = host;
   const place = workerPlace();
-  if (place !== undefined) return serveTrials(host, system, place);
+  if (place !== undefined) throw new QuietExit(await serveTrials(host, system, place));
   const manifest = forWorkloads(await systems.manifest(system));
   await checkPromises(manifest, parameterValues(manifest, options.set));
   const capabilities = new Capabilities(manifest, options, scriptLoads(host.catalogue, systems.home, system));
@@ -68,21 +66,22 @@ export async function searchSystem(
       await launcher.obtainPrograms(manifest, parameters);
   const wanted = capabilities.kindsOfFaults();
   const recordsCalls = await prepareCrashPoints(host, plain, capabilities, options);
-  const entered = await enterTrialNamespaces(launcher, plain, (loaded) => host.plan(loaded), wanted);
-  if ('exitCode' in entered) return entered.exitCode;
-  capabilities.exclude(entered.unavailable);
+  const { plan, unavailable } = await planTrials(launcher, plain, (loaded) => host.plan(loaded), wanted);
+  capabilities.exclude(unavailable);
 
   const { minutes, shrinkMinutes, keepGoing: keepsGoing, strategy, jobs = defaultJobs(manifest) } = options;
-  progress.started(openingText(system, capabilities, { ...options, jobs }, seed));
-  const budgets = { searchMs: minutes * 60_000, shrinkMs: shrinkMinutes * 60_000, keepsGoing };
-  const pool = jobs === 1 ? undefined : new TrialPool(jobs, runner, host, folder.path);
-  const context = { system, seed, strategy, recordsCalls, capabilities, runner: pool ?? runner, folder, progress };
-  try {
-    return await search(context, budgets, host.signals.signal);
-  } finally {
-    await pool?.close();
-    folder.close();
-  }
+  return conductOne(launcher, plan, async () => {
+    progress.started(openingText(system, capabilities, { ...options, jobs }, seed));
+    const budgets = { searchMs: minutes * 60_000, shrinkMs: options.failFast ? 0 : shrinkMinutes * 60_000, keepsGoing };
+    const pool = jobs === 1 ? undefined : new TrialPool(jobs, runner, host, folder.path);
+    const context = { system, seed, strategy, recordsCalls, capabilities, runner: pool ?? runner, folder, progress };
+    try {
+      return mask(await search(context, budgets, host.signals.signal));
+    } finally {
+      await pool?.close();
+      folder.close();
+    }
+  });
 }
 
 /** Obtains what watches the nodes' calls, and returns whether trials should record them. */

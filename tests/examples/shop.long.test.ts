@@ -6,7 +6,7 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, test } from '@jest/globals';
 import { describeWith } from '../../basics/testing/needs.ts';
-import type { DependencyRow } from '../../orchestrator/commands/run/dependencies/rows.ts';
+import type { DependencyRow } from '../../orchestrator/dependencies/rows.ts';
 import { Playground } from '../../orchestrator/testing/cli.ts';
 import { canMakeStandIns, StandInImages } from './testing/stand_in_images.ts';
 

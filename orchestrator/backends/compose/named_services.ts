@@ -5,13 +5,17 @@ import type { Elsewhere, SystemManifest } from '../../../api/system.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { within } from '../../../basics/within.ts';
 import type { RunContext } from '../../context/run_context.ts';
+import { dependenciesOf } from '../../inputs/compose/dependencies.ts';
 import { isSameReplica, type ReplicaPort } from '../../inputs/compose/hosts.ts';
 import { LABELLED_FILE, labelledTargets, readLabelledLayout } from '../../inputs/compose/labels.ts';
 import { type Layout, readLayout, replicaPorts } from '../../inputs/compose/layout.ts';
 import { containersOf } from '../../inputs/compose/members.ts';
 import { healthRequest } from '../../inputs/compose/services.ts';
+import { serviceTargets } from '../../inputs/scenario/check_services.ts';
 import type { Cluster, ClusterOptions } from '../../members/types.ts';
 import type { WithContainers } from '../../model/containers.ts';
+import { serviceTarget } from '../../model/containers.ts';
+import type { WithDependencies } from '../../model/dependencies.ts';
 import { readyPath } from '../../model/older_forms.ts';
 import { reservePorts } from '../../programs/process/ports.ts';
 import type { ClusterDriver } from '../../run/index.ts';
@@ -50,7 +54,10 @@ const HOOKS = ['up', 'kill', 'stop', 'start', 'pause', 'resume', 'disconnect', '
  * to them; addresses and containers exist only in a run.
  * @throws USAGE
  */
-export async function withContainers(manifest: SystemManifest, home: string): Promise<WithContainers> {
+export async function withContainers(
+  manifest: SystemManifest,
+  home: string,
+): Promise<WithContainers & WithDependencies> {
   const layout = await layoutFor(manifest, home);
   const notStarted = () => Promise.reject(new Error('the containers have not been started'));
   const elsewhere: Elsewhere = {
@@ -63,6 +70,12 @@ export async function withContainers(manifest: SystemManifest, home: string): Pr
     ...rest,
     elsewhere,
     containers: containersOf(layout),
+    dependencies:
+      manifest.compose &&
+      ((completed) => ({
+        ...dependenciesOf(layout),
+        targetOf: (name) => serviceTargets(completed).find((target) => target === serviceTarget(name, completed)),
+      })),
     readyWithinSeconds: manifest.readyWithinSeconds ?? READY_SECONDS,
     environment: { ...(layout.labelled ? {} : scriptVariables(layout)), ...manifest.environment },
   };
@@ -117,7 +130,7 @@ async function startCopy(
     assertBuildsStayApart(exposed, built, running);
     for (const message of outsideReach(exposed, mounts)) run.options.emit({ type: 'warning', message });
     if (built.length > 0)
-      await obtainImages(place, run.options.images, async () => {
+      await obtainImages(place, run.options.builds, async () => {
         say(`building ${listText(built)}`);
         for (const base of bases) await copy!.compose('build', base);
         await copy!.compose('build');
@@ -151,7 +164,7 @@ async function saveLogsAndRemove(
   // A container whose log cannot be read must be removed all the same.
   const limitMs = signal.aborted ? LOGS_MS.interrupted : LOGS_MS.normal;
   await within(limitMs, 'saving the logs', async () => copy?.saveLogs()).catch(() => undefined);
-  const keepsImages = run.options.images?.kept?.name === place.name && !signal.aborted;
+  const keepsImages = run.options.builds?.kept?.name === place.name && !signal.aborted;
   await removeCopy(place, { keepsImages });
 }
 

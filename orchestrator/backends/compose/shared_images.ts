@@ -1,12 +1,12 @@
 /** Lets the runs of one command build their images once. The first run's images stay, and the others give them their own tags. */
 
-import type { SharedImages } from '../../context/options.ts';
+import type { SharedBuilds } from '../../context/options.ts';
 import { docker } from '../../programs/docker.ts';
 import { type CopyPlace, helperImage } from './copy_place.ts';
 import { removeCopy } from './removal.ts';
 
 /** @param build builds the images of the copy */
-export async function obtainImages(place: CopyPlace, shared: SharedImages | undefined, build: () => Promise<void>) {
+export async function obtainImages(place: CopyPlace, shared: SharedBuilds | undefined, build: () => Promise<void>) {
   const from = shared?.kept?.name;
   if (from === undefined) {
     await build();

@@ -3,6 +3,7 @@
 import { CommanderError } from 'commander';
 import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
+import { interruptedBy } from '../../model/interruption.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { Verdict } from '../../model/verdict.ts';
 
@@ -22,8 +23,11 @@ export function exitCodeOfVerdict({ result }: Verdict, warnInconclusive: boolean
   return result === 'fail' ? EXIT.fail : EXIT.pass;
 }
 
-/** Returns the most severe of the exit codes of several runs. */
-export function worstExitCode(codes: readonly ExitCode[]): ExitCode {
+/** Returns the most severe of the exit codes of several runs, and of the signal if it has interrupted the command. */
+export function worstExitCode(ofRuns: readonly ExitCode[], signal?: AbortSignal): ExitCode {
+  // A signal may come too late to interrupt a run, and still keep the next one from starting.
+  const interruption = signal && interruptedBy(signal);
+  const codes = interruption === undefined ? ofRuns : [...ofRuns, EXIT[interruption]];
   const order: readonly ExitCode[] = [
     EXIT.SIGHUP,
     EXIT.SIGINT,

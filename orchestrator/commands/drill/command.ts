@@ -28,6 +28,7 @@ export interface DrillFlags extends SystemFlags, SetFlags, BackendFlagValues {
   /** False with `--no-runbook`. */
   readonly runbook: boolean;
   readonly page: boolean;
+  readonly failFast?: boolean;
   /** An Alertmanager configuration to use instead of Gameday's. */
   readonly routes?: string;
   readonly seed?: number;
@@ -58,7 +59,7 @@ export async function drillCommand(command: Context, names: readonly string[], f
     routesFile: flags.page ? resolve(context.workingDirectory, routes) : undefined,
     onPlan: (runs) => showPlan(context, runs),
   });
-  return typeof results === 'number' ? results : conclude(context, results, flags);
+  return conclude(context, results, flags);
 }
 
 function drillHost(context: Context, choice: BackendChoice, { set, page, seed, keep }: DrillFlags): DrillHost {
@@ -71,7 +72,7 @@ function drillHost(context: Context, choice: BackendChoice, { set, page, seed, k
     refusal: (loaded, systems) => choice.refusal(loaded, systems, needs),
     plan: (loaded) => choice.plan(loaded, ['--ci', ...setWords(set)]),
     // The runs of every home are stored in the same data directory, and never inside the installation.
-    run: (plan, home, routes) => runOne({ ...context, ...home }, plan, { keep, seed, routes }),
+    run: (plan, home, options) => runOne({ ...context, ...home }, plan, { keep, seed, ...options }),
   };
 }
 
@@ -96,15 +97,20 @@ function showPlan(context: Context, runs: readonly ExpectedRun[]): void {
 }
 
 /** The exit code depends on the chosen alerts and on runs that reached no verdict, not on the scenarios' other criteria. */
-function conclude(context: Context, { outcomes, runs }: DrillResults, { json }: DrillFlags): ExitCode {
+function conclude(context: Context, { outcomes, runs, skipped }: DrillResults, { json }: DrillFlags): ExitCode {
   const broken = runs.filter(({ error, interrupted }) => error !== undefined || interrupted !== undefined);
-  const exitCode = worstExitCode([
-    ...outcomes.map(({ result }) => EXIT[result]),
-    ...broken.map((record) => exitCodeOfRun(record, false)),
-  ]);
+  const exitCode = worstExitCode(
+    [
+      ...outcomes.map(({ result }) => EXIT[result]),
+      ...broken.map((record) => exitCodeOfRun(record, false)),
+      ...(skipped > 0 ? [EXIT.inconclusive] : []),
+    ],
+    context.signals.signal,
+  );
   const directories = runs.map(({ id }) => join(context.directories.base, 'runs', id));
   if (json) printJson(context, { exitCode, drills: outcomes, directories });
   else if (outcomes.length > 0) print(context, `\n${drillTable(outcomes, context.terminal.outColors)}`);
-  if (context.signals.signal.aborted && !json) note(context, 'interrupted: not all drills have run');
+  const cause = context.signals.signal.aborted ? 'interrupted' : '--fail-fast';
+  if (skipped > 0 && !json) note(context, `${cause}: not all drills have run`);
   return exitCode;
 }

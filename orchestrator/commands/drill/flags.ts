@@ -15,6 +15,7 @@ export function declareDrill(command: Command, cli: Cli): void {
     .option('--list', 'List alerts with the fault that makes them fire, and run nothing', false)
     .option('--no-healthy', 'Skip the run without a fault')
     .option('--no-runbook', 'Skip the commands and queries of the runbooks')
+    .option('--fail-fast', 'Stop at the first alert that fails its drill, or fires without a fault')
     .option('--page', 'Send the alerts through Alertmanager to this terminal; nobody else is notified', false)
     .addOption(
       new Option('--routes <file>', 'Like --page, with your own Alertmanager configuration').implies({ page: true }),

@@ -17,7 +17,7 @@ export function drillTable(outcomes: readonly DrillOutcome[], colors: Colors): s
     outcome.alert,
     outcome.fault || '–',
     'firing',
-    outcome.detectMs === null ? 'never' : withStretch(outcome.detectMs, outcome),
+    outcome.detectMs === null ? (outcome.isSkipped ? 'not run' : 'never') : withStretch(outcome.detectMs, outcome),
     resolved(outcome),
     outcome.healthy === null ? 'not run' : outcome.healthy === 'pass' ? 'silent' : outcome.healthy,
     ...(isPaged ? [notified(outcome)] : []),
@@ -41,6 +41,7 @@ export function drillTable(outcomes: readonly DrillOutcome[], colors: Colors): s
 /** Describes an outcome in one line, for `explain`. */
 export function drillText(drill: DrillOutcome): string {
   const when = new Date(drill.at).toISOString().slice(0, 16).replace('T', ' ');
+  if (drill.isSkipped) return `${when} UTC: fail, ${drill.reason}`;
   if (drill.detectMs === null) return `${when} UTC, ${drill.fault}: did not fire (${drill.reason})`;
   const runbook = drill.runbook === undefined ? '' : `, runbook: ${runbookText(drill)}`;
   return `${when} UTC, ${drill.fault}: ${drill.result}, fired after ${withStretch(drill.detectMs, drill)}, resolved: ${resolved(drill)}${runbook}`;

@@ -1,10 +1,11 @@
 /** `gate`: compares the performance of two versions, and prints the result. */
 
 import { join } from 'node:path';
-import { ProcessCluster, processes, processSource } from '../../backends/index.ts';
+import { processes } from '../../backends/index.ts';
 import { type GateOptions, type GateRecord, resultTable, runGate, verdictText } from '../../gate/index.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { RUN_FILES } from '../../model/record.ts';
+import { hostOf } from '../cli/backend_choice.ts';
 import { type Context, note, pathWord, print, printJson } from '../cli/context.ts';
 import { worstExitCode } from '../cli/exit_code.ts';
 import { obtainProgramFolders, obtainTools } from '../cli/obtain_tools.ts';
@@ -25,21 +26,20 @@ export async function gateCommand(command: Context, flags: GateFlags): Promise<E
   const { record, directory } = await runGate(options, {
     ...context,
     backend: processes,
-    source: processSource,
-    startCluster: (cluster) => ProcessCluster.start(cluster),
+    source: (loaded) => processes.prepare(loaded, {}, hostOf(context)),
     obtainTools: (names) => obtainTools(context, names),
-    programFolders: (manifest, parameters) => obtainProgramFolders(context, manifest, parameters),
+    obtainPrograms: (manifest, parameters) => obtainProgramFolders(context, manifest, parameters),
     signal: context.signals.signal,
     watch: (path) => context.signals.watch(path),
     say: (topic, text) => note(context, `${context.terminal.errColors.dim(topic.padEnd(10))} ${text}`),
   });
-  const exitCode = gateExitCode(record, flags);
+  const exitCode = gateExitCode(record, flags, context.signals.signal);
   if (flags.json) printJson(context, { exitCode, directory: directory.path, record });
   else printResult(context, record, directory.path);
   return exitCode;
 }
 
-function gateExitCode(record: GateRecord, flags: GateFlags): ExitCode {
+function gateExitCode(record: GateRecord, flags: GateFlags, signal: AbortSignal): ExitCode {
   const codes = {
     pass: EXIT.pass,
     skipped: EXIT.pass,
@@ -47,7 +47,10 @@ function gateExitCode(record: GateRecord, flags: GateFlags): ExitCode {
     fail: record.expected === undefined ? EXIT.fail : EXIT.pass,
     inconclusive: flags.inconclusive === 'warn' ? EXIT.pass : EXIT.inconclusive,
   };
-  return worstExitCode(record.systems.map(({ result }) => codes[result]));
+  return worstExitCode(
+    record.systems.map(({ result }) => codes[result]),
+    signal,
+  );
 }
 
 function printResult(context: Context, record: GateRecord, path: string): void {

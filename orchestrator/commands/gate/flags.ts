@@ -21,6 +21,7 @@ export function declareGate(command: Command, cli: Cli): void {
     .option('--scenario <name>', 'Take the load script and the nodes from it (default: gate, or else smoke)')
     .option('--build <command>', 'Run this in the root of each version first')
     .option('--pairs <count>', 'Measure exactly this many pairs (default: 4 to 10)', integerFrom(2))
+    .option('--fail-fast', 'Measure no further system after one has failed')
     .option('--perf-regression-expected', 'Record a regression, but exit with 0', false)
     .option('--history <file>', 'Where results of the main branch are kept (default: .gameday/gates/history.ndjson)')
     .option('--remote-write <url>', 'Send results of the main branch to a Prometheus')

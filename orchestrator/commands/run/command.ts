@@ -7,14 +7,12 @@ import { messageOf } from '../../../basics/message_of.ts';
 import { isCi } from '../../../tools/surroundings.ts';
 import type { BackendChoice, BackendFlagValues } from '../../backends/index.ts';
 import type { RunEvent } from '../../context/events.ts';
-import type { RunOptions } from '../../context/options.ts';
 import { scenarioLoader } from '../../inputs/project.ts';
 import type { CatalogueEntry } from '../../inputs/scenario/catalogue.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { traceShare } from '../../load/trace_share.ts';
 import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
-import { interruptedBy } from '../../model/interruption.ts';
 import { setWords } from '../../model/parameters.ts';
 import { formatProblem } from '../../model/problems.ts';
 import { RUN_FILES } from '../../model/record.ts';
@@ -23,8 +21,10 @@ import { durationLiteral } from '../../model/units.ts';
 import { isInNamespaces } from '../../programs/namespaces/own.ts';
 import { findLeftovers } from '../../programs/process/leftovers.ts';
 import {
+  type ConductOptions,
   conduct,
   conductEach,
+  hasFailed,
   ParentLink,
   type PlannedRun,
   RunObserver,
@@ -81,22 +81,29 @@ async function defaultScenarios({ systems }: Context): Promise<string[]> {
   return (await systems.manifests()).map((manifest) => manifest.defaultScenario);
 }
 
-/** Without `words`, runs the default scenario of the chosen system. */
-export async function runCommand(called: Context, named: readonly string[], given: RunFlags): Promise<ExitCode> {
+/**
+ * Chooses the backend, and finds the named scenarios, or else the default one of the chosen system.
+ * @param advice the error if there is neither a scenario nor a system
+ */
+export async function findScenarios(called: Context, named: readonly string[], given: RunFlags, advice: string) {
   const { context: command, words, flags } = await withScriptScenarios(called, named, given);
   if (words.length === 0 && flags.system === undefined && manifestHere(command) === undefined)
-    throw new GamedayError('USAGE', `name a scenario: \`${programName(command)} list\` shows them`);
+    throw new GamedayError('USAGE', advice);
   const { context, choice } = await chooseBackend(command, flags, { scenarios: words });
-  const remoteWrite = remoteWriteOf(flags);
   const wanted = words.length > 0 ? words : await chosenDefaultScenario(context, flags.system);
-  const entries = context.catalogue
-    .find(wanted, context.workingDirectory)
-    .filter(({ file }) => file === (scenarioOfChild() ?? file));
+  return { context, choice, flags, entries: context.catalogue.find(wanted, context.workingDirectory) };
+}
+
+export async function runCommand(called: Context, named: readonly string[], given: RunFlags): Promise<ExitCode> {
+  const advice = `name a scenario: \`${programName(called)} list\` shows them`;
+  const { context, choice, flags, entries: found } = await findScenarios(called, named, given, advice);
+  const remoteWrite = remoteWriteOf(flags);
+  const entries = found.filter(({ file }) => file === (scenarioOfChild() ?? file));
   // All are checked before the first is run: a mistake in the last one should not show after an hour.
   const scenarios = await loadAll(context, choice, entries, flags);
   const plans: PlannedRun[] = [];
   for (const loaded of scenarios) plans.push(await choice.plan(loaded, recordedArguments(flags)));
-  if (!isInNamespaces()) warnOfLeftovers(context);
+  warnOfLeftovers(context);
   await using observer =
     flags.observe && !isInNamespaces() ? await RunObserver.start(viewerHost(context), plans) : undefined;
   const runAndShow = async (plan: PlannedRun) => {
@@ -105,7 +112,6 @@ export async function runCommand(called: Context, named: readonly string[], give
       seed: flags.seed,
       keep: flags.keep,
       failFast: flags.failFast,
-      judgesAtCtrlC: true,
       remoteWrite,
       traceShare: flags.traces ?? traceShare(plan.loaded.scenario.load),
     });
@@ -113,16 +119,11 @@ export async function runCommand(called: Context, named: readonly string[], give
   };
   const isLast = (run: StoredRun) => flags.failFast === true && hasFailed(run);
   const results = await conductEach(createLauncher(context), plans, { remoteWrite, observer }, runAndShow, isLast);
-  if (typeof results === 'number') return results;
   const skipped = plans.length - results.length;
   if (skipped > 0) note(context, `\n${counted(skipped, 'scenario')} of ${plans.length} did not run`);
   const exitCode = conclude(context, results, flags);
   if (observer !== undefined) await keepObserving(context, observer, results, flags);
   return exitCode;
-}
-
-function hasFailed({ record }: StoredRun): boolean {
-  return record.verdict?.result === 'fail' || record.error !== undefined || record.cutShort !== undefined;
 }
 
 /** Keeps showing one of the runs until Ctrl-C. Returns at once if no person is there to press it. */
@@ -157,6 +158,7 @@ export async function loadAll(
   const { ci, timeScale, nodes, hostNodes, set, duration, rate } = flags;
   const options = choice.scenarioOptions({ ci, timeScale, nodes, hostNodes, set, durationMs: duration, rate });
   const needs = {
+    realNodes: flags.dependencies ? '--dependencies' : undefined,
     load: duration === undefined ? rate && '--rate' : '--duration',
     traces: flags.traces ? '--traces' : undefined,
     remoteWrite: flags.remoteWrite && '--remote-write',
@@ -195,9 +197,7 @@ export function conclude(
   flags: Pick<RunFlags, 'json' | 'inconclusive'>,
 ): ExitCode {
   const codes = results.map(({ record }) => exitCodeOfRun(record, flags.inconclusive === 'warn'));
-  // A signal may come too late to interrupt a run, and still keep the next one from starting.
-  const signal = interruptedBy(context.signals.signal);
-  const exitCode = worstExitCode(signal === undefined ? codes : [...codes, EXIT[signal]]);
+  const exitCode = worstExitCode(codes, context.signals.signal);
   const { stream, ...page } = outputPage(context, flags);
   if (results.length > 1) stream.write(`\n${suiteTable(context, results, page)}\n`);
   if (flags.json)
@@ -206,17 +206,15 @@ export function conclude(
 }
 
 /** `word` selects one of Gameday's own systems. With a user's manifest there is only one system. */
-export async function chosenDefaultScenario({ systems }: Context, word: string | undefined): Promise<string[]> {
+async function chosenDefaultScenario({ systems }: Context, word: string | undefined): Promise<string[]> {
   const name = systems.names().find((known) => known === word) ?? systems.names()[0]!;
   return [(await systems.manifest(name)).defaultScenario];
 }
 
 interface OneRunOptions
-  extends Pick<RunFlags, 'seed' | 'keep' | 'failFast'>,
-    Pick<RunOptions, 'remoteWrite' | 'routes' | 'traceShare' | 'killedRun' | 'images'> {
+  extends Pick<RunFlags, 'seed' | 'keep'>,
+    Pick<ConductOptions, 'failFast' | 'remoteWrite' | 'routes' | 'traceShare' | 'killedRun' | 'builds'> {
   readonly observer?: RunObserver;
-  /** Whether the first Ctrl-C leads to a verdict on what has run. */
-  readonly judgesAtCtrlC?: boolean;
   /** The kinds of events that the progress leaves out. */
   readonly unshown?: readonly RunEvent['type'][];
 }
@@ -225,7 +223,7 @@ interface OneRunOptions
 export async function runOne(
   context: Context,
   plan: PlannedRun,
-  { observer, unshown = [], judgesAtCtrlC, ...options }: OneRunOptions,
+  { observer, unshown = [], ...options }: OneRunOptions,
 ): Promise<StoredRun> {
   const progress = new RunProgress(context.terminal);
   using parent = ParentLink.open(progress.show);
@@ -247,7 +245,7 @@ export async function runOne(
     seed,
     repeat: plan.backend.features.includes('load') ? commandToRepeat(context, plan, seed) : undefined,
     signal: context.signals.signal,
-    takeCtrlC: judgesAtCtrlC ? (listener) => context.signals.takeCtrlC(listener) : undefined,
+    takeCtrlC: (listener) => context.signals.takeCtrlC(listener),
     emit,
     program: programName(context),
   });
@@ -274,6 +272,7 @@ export function summary({ record, directory }: StoredRun, exitCode: ExitCode) {
 }
 
 export function warnOfLeftovers(context: Context): void {
+  if (isInNamespaces()) return;
   const { leftovers } = findLeftovers(context.directories.base);
   const orphans = leftovers.filter((leftover) => !leftover.runId.startsWith('up-'));
   if (orphans.length === 0) return;

@@ -61,8 +61,8 @@ function withDependencyFlags(command: Command): Command {
     .addOption(
       new Option(
         '--dependencies',
-        'Pause, kill and slow each Compose service that yours depends on; fail if yours does not come back',
-      ).conflicts(['timeScale', 'observe', 'nodes', 'hostNodes', 'traces', 'duration', 'rate', 'failFast']),
+        'Pause, kill and slow each service that yours depends on; fail if yours does not come back',
+      ).conflicts(['timeScale', 'observe', 'nodes', 'hostNodes', 'traces', 'duration', 'rate']),
     )
     .addOption(
       new Option('--only <services>', 'With --dependencies: the services to break, such as redis,postgres')

@@ -38,7 +38,6 @@ export async function searchCommand(called: Context, flags: SearchFlags): Promis
     run: (plan, seed) => runOne(context, plan, { seed, keep: true, traceShare: 0 }),
   };
   const result = await searchSystem(host, system, flags).finally(() => progress.clear());
-  if (typeof result === 'number') return result;
   show(context, result, flags);
   return result.exitCode;
 }

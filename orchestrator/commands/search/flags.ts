@@ -27,6 +27,12 @@ export function declareSearch(command: Command, cli: Cli): void {
       10,
     )
     .option('--keep-going', 'Go on after a finding until the time is over, and list each kind of finding once', false)
+    .addOption(
+      new Option('--fail-fast', 'Stop at the first finding, and do not shrink it').conflicts([
+        'keepGoing',
+        'shrinkMinutes',
+      ]),
+    )
     .option('--jobs <count>', 'Trials to run side by side (default: one for every three cores, at most 8)', jobs)
     .option('--faults <kinds>', 'Kinds of fault to try, such as kill,partition, or none', (text) =>
       text === 'none' ? [] : parseNames(text, TRIAL_FAULTS),

@@ -18,6 +18,9 @@ test.each([
   const plan = { backend, loaded: { home, manifest: { name: 'kv', files: { runbooks: '.' } } } };
   const criteria = [{ alert: 'Down', expect: 'firing', firing: [{ from: 0, to: 1, labels: {} }] }];
   const drilled = new DrilledRunbooks(plan as unknown as PlannedRun, ['Down'], new Map());
-  const results = await drilled.results({ record: { verdict: { criteria } } } as unknown as StoredRun);
+  const results = await drilled.results(
+    { record: { verdict: { criteria } } } as unknown as StoredRun,
+    new AbortController().signal,
+  );
   expect(results.get('Down')!.steps).toMatchObject([{ text: 'true', result }]);
 });

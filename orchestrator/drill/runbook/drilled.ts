@@ -74,8 +74,8 @@ export class DrilledRunbooks {
   }
 
   /** Returns the results by alert. Call it when the run is over. */
-  async results(stored: StoredRun): Promise<Map<string, RunbookResult>> {
-    const queries = await this.#queryResults(stored);
+  async results(stored: StoredRun, signal: AbortSignal): Promise<Map<string, RunbookResult>> {
+    const queries = await this.#queryResults(stored, signal);
     const results = this.#runbooks.map((runbook): [string, RunbookResult] => {
       const { alert, file } = runbook;
       const hasFired = firedCriterion(stored.record, alert) !== undefined;
@@ -92,15 +92,15 @@ export class DrilledRunbooks {
     return new Map(results);
   }
 
-  async #queryResults(stored: StoredRun): Promise<Map<string, StepResult[]>> {
+  async #queryResults(stored: StoredRun, signal: AbortSignal): Promise<Map<string, StepResult[]>> {
     const due = this.#runbooks.filter(
       ({ alert, queries }) => queries.length > 0 && firedCriterion(stored.record, alert),
     );
     const results = new Map<string, StepResult[]>();
     if (due.length === 0) return results;
-    const { tools, registry, options } = this.#run!;
+    const { tools, registry } = this.#run!;
     try {
-      const series = await openRunSeries({ directory: stored.directory, tools, registry, signal: options.signal });
+      const series = await openRunSeries({ directory: stored.directory, tools, registry, signal });
       try {
         for (const runbook of due) results.set(runbook.alert, await this.#checkQueries(runbook, stored, series.api));
       } finally {

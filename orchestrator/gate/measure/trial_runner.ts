@@ -2,17 +2,18 @@
 
 import { realpathSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { deferred } from '../../../basics/deferred.ts';
 import { messageOf } from '../../../basics/message_of.ts';
-import { type Systems, toolPaths } from '../../inputs/manifest/systems.ts';
+import { newRecord } from '../../context/journal.ts';
+import type { Systems } from '../../inputs/manifest/systems.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
-import { readyTimeoutMs } from '../../members/readiness.ts';
 import type { Cluster } from '../../members/types.ts';
 import { GamedayError } from '../../model/error.ts';
-import { processesOf } from '../../model/hosting.ts';
-import { changedParameters, parameterValues } from '../../model/parameters.ts';
 import { RUN_FILES } from '../../model/record.ts';
+import { obtainRunTools, openRun, type Procedure, runExperiment } from '../../run/index.ts';
 import type { GateContext } from '../context.ts';
 import type { GateLoad, Side, Trial } from '../record.ts';
+import { scenarioOfSide } from '../scenarios.ts';
 import { type Checkouts, whySameProgram } from '../versions/difference.ts';
 import { identifyProgram, type Program } from '../versions/program.ts';
 import { servingChain } from '../versions/serving.ts';
@@ -155,43 +156,48 @@ export class TrialRunner {
     });
   }
 
+  /** Runs an experiment for each side at once. They end together, when `work` has ended or one of them has not started. */
   async #onClusters<T>(sides: readonly Side[], work: (all: readonly Running[]) => Promise<T>): Promise<T> {
     const all = sides.map((side, turn): Running => ({ side, turn }));
+    const over = deferred<void>();
+    const ends: Promise<void>[] = [];
+    const start = (one: Running) =>
+      new Promise<void>((ready, fail) => {
+        const end = this.#experiment(one, ({ cluster }) => {
+          one.cluster = cluster;
+          ends.push(end);
+          ready();
+          return over.promise;
+        });
+        end.catch(fail);
+      });
     try {
-      await this.#each(all, (one) => this.#start(one));
+      await this.#each(all, start);
       if (this.#programs.head === undefined) await this.#comparePrograms(all);
       return await work(all);
     } finally {
-      await Promise.all(all.map(({ cluster }) => cluster?.stop(0)));
+      over.resolve();
+      await Promise.all(ends);
       for (const side of sides) rmSync(join(this.#context.scratch, side), { recursive: true, force: true });
     }
   }
 
-  async #start(one: Running): Promise<void> {
-    const { scenario } = this.#loaded;
-    const { scratch, registry, tools, signal } = this.#context;
-    const systems = this.#built[one.side]!;
-    const manifest = await systems.manifest(scenario.system);
-    // Each side keeps its own defaults, since a changed default may be what is compared.
-    const parameters = parameterValues(manifest, {}, changedParameters(this.#loaded.manifest, scenario.parameters));
-    one.cluster = await this.#context.startCluster({
-      manifest,
-      home: systems.home,
-      registry,
-      signal,
-      onReady: () => {},
-      dataDirectory: join(scratch, one.side, RUN_FILES.nodes),
-      logDirectory: this.#logFolder(one.side),
-      count: processesOf(scenario),
-      hostNodes: scenario.hostNodes,
-      backing: scenario.backing,
-      groups: scenario.groups,
-      tools: toolPaths(this.#loaded.manifest, tools),
-      parameters,
-      programFolders: await this.#context.programFolders(manifest, parameters),
-      readyTimeoutMs: readyTimeoutMs(manifest),
-      onUnexpectedExit: (node, { code, signal: by }) => {
-        one.crash ??= `${node.name} crashed with ${by ?? `exit code ${code}`}`;
+  async #experiment(one: Running, steps: Procedure<void>['steps']): Promise<void> {
+    const { root, directories, backend, scratch, registry, signal } = this.#context;
+    const loaded = await scenarioOfSide(this.#loaded, this.#built[one.side]!);
+    await this.#context.obtainPrograms(loaded.manifest, loaded.scenario.parameters);
+    const plan = { loaded, backend, source: await this.#context.source(loaded), arguments: [] };
+    const options = { ...plan, root, directories, signal, seed: 0, emit: () => {} };
+    const directory = { id: this.#context.directory.id, path: join(scratch, one.side) };
+    using run = openRun(options, directory, newRecord(directory, options));
+    await runExperiment({ ...run, registry, tools: await obtainRunTools(run, plan) }, plan.source.driver!, {
+      steps,
+      discards: true,
+      clusterOptions: {
+        logDirectory: this.#logFolder(one.side),
+        onUnexpectedExit: (node, { code, signal: by }) => {
+          one.crash ??= `${node.name} crashed with ${by ?? `exit code ${code}`}`;
+        },
       },
     });
   }

@@ -1,24 +1,17 @@
 /** Tells the services on which the tested one depends from the other services of a Compose project. */
 
+import type { Dependencies } from '../../model/dependencies.ts';
 import type { Layout } from './layout.ts';
 import type { ComposeProject, Service } from './project.ts';
 import { hasBackingName, isBacking, isProxy } from './roles.ts';
 import { hostNamesOf, mainPort, programOf } from './services.ts';
-
-export interface Dependencies {
-  /** The services that answer the load: the one that takes it, or those behind it if it is a proxy. */
-  readonly tested: readonly string[];
-  readonly names: readonly string[];
-  /** The other started services, each with the reason why it is no dependency. */
-  readonly others: readonly { readonly name: string; readonly reason: string }[];
-}
 
 const EXPORTER = /exporter|^(promtail|fluent-?(d|bit)|filebeat|telegraf|dozzle|loki)$/;
 const ADMIN_PAGE =
   /^(adminer|pgadmin\d?|pgweb|phpmyadmin|cloudbeaver|redis-?insight|redis-commander|mongo-express|kibana|kafdrop|akhq|tabix|portainer.*|flower|.*[-_](ui|dashboards?))$/;
 const JOB = /(^|[-_])(migrat(e|ions?|or)|seed(er|s)?|init|setup|bootstrap|flyway|liquibase)([-_]|$)/;
 
-export function dependenciesOf({ project, started, entry, nodes }: Layout): Dependencies {
+export function dependenciesOf({ project, started, entry, nodes }: Layout): Omit<Dependencies, 'targetOf'> {
   const { services } = project;
   const isTool = (name: string) => whyTool(project, name) !== undefined;
   const hasProxy = isProxy(entry.service, services[entry.service]!) && services[entry.service]!.build === undefined;

@@ -3,6 +3,7 @@
  * terminal. This is the parent, which stays outside. It obtains the tools, forwards signals, lets k6 fetch the modules
  * of a script, and publishes the servers of the run on the machine's loopback.
  */
+
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import type { Server } from 'node:http';
@@ -12,13 +13,14 @@ import type { ToolName } from '../../../tools/catalogue.ts';
 import type { ObtainOptions } from '../../../tools/obtain.ts';
 import type { RunEvent } from '../../context/events.ts';
 import { GamedayError } from '../../model/error.ts';
-import type { ExitCode } from '../../model/exit_code.ts';
+import { EXIT, type ExitCode, QuietExit } from '../../model/exit_code.ts';
 import { upgradedValues } from '../../model/upgrades.ts';
 import { answerReading, type ReadingRequest } from '../../programs/k6/reading.ts';
 import { inOwn } from '../../programs/namespaces/own.ts';
 import type { Endpoint } from '../../programs/prometheus/endpoint.ts';
 import { type Entrance, openEntrance } from '../../programs/relay.ts';
 import type { PlannedRun } from '../conductor.ts';
+import { scenarioOfChild, sendResult } from './child.ts';
 import { createForwarder } from './forwarder.ts';
 import { SCENARIO_VARIABLE, type ToChild, type ToParent } from './messages.ts';
 
@@ -47,16 +49,13 @@ export interface ParentOptions {
   readonly observer?: { follow(event: RunEvent): string | undefined };
 }
 
-export function needsNamespaces({ source }: PlannedRun): boolean {
-  return (source.namespaces ?? []).length > 0;
-}
-
 /** Obtains the tools and programs of a run in advance, because nothing can be downloaded inside a network namespace. */
 export async function obtainForChild(
   launcher: Launcher,
   { loaded, source }: PlannedRun,
-  { tools = [] }: ParentOptions,
+  { tools = [] }: ParentOptions = {},
 ): Promise<void> {
+  if (!source.namespaces?.length || scenarioOfChild() !== undefined) return;
   for (const parameters of [loaded.scenario.parameters, ...upgradedValues(loaded.scenario)])
     await launcher.obtainPrograms(loaded.manifest, parameters);
   if (source.obtain) await launcher.withProgress(source.obtain);
@@ -64,14 +63,22 @@ export async function obtainForChild(
 }
 
 /**
- * Runs this command again for one plan, in its namespaces. A child that ends without a result has already printed the
- * reason.
+ * Runs `work` in the namespaces that the plan needs. Call `obtainForChild` first. If it needs any, the command starts again in
+ * them and comes to this same call, where it does the work and ends.
+ * @param work its result may be sent to another process, so it must be plain data with masked secrets
+ * @throws QuietExit in the child, and if the child has ended without a result and has printed the reason
  */
 export async function runInNamespaces<Result>(
   launcher: Launcher,
   { loaded, source: { namespaces = [] } }: PlannedRun,
-  options: ParentOptions,
-): Promise<{ readonly result: Result } | { readonly exitCode: ExitCode }> {
+  work: () => Promise<Result>,
+  options: ParentOptions = {},
+): Promise<Result> {
+  if (scenarioOfChild() !== undefined) {
+    await sendResult(await work());
+    throw new QuietExit(EXIT.pass);
+  }
+  if (namespaces.length === 0) return work();
   const { command, signals } = launcher;
   if (command === undefined) throw new Error('a command that is no process of its own cannot enter namespaces');
   const { words, environment } = inOwn(namespaces, command);
@@ -83,8 +90,8 @@ export async function runInNamespaces<Result>(
   using childLink = new ChildLink(child, namespaces.includes('network'), options, signals.signal);
   // The last message may come after the event `exit`, but not after `close`.
   const [code, signal] = await signals.passOn((received) => child.kill(received), once(child, 'close'));
-  if (childLink.result !== undefined) return { result: childLink.result as Result };
-  if (code !== null) return { exitCode: code as ExitCode };
+  if (childLink.result !== undefined) return childLink.result as Result;
+  if (code !== null) throw new QuietExit(code as ExitCode);
   // A signal that arrives while the process starts ends it at once.
   signals.signal.throwIfAborted();
   throw new GamedayError(

@@ -1,9 +1,10 @@
 /** Faults that wait for a rare call or line of the log. They take no turn, and strike in whichever chain that comes. */
-import { nextLine, nextRarePoint } from './ambushes.ts';
+
 import { isCore } from './moves.ts';
 import { evenly } from './sampler.ts';
 import { between, briefMs } from './settings.ts';
 import type { Drawing, Timeline } from './timeline.ts';
+import { nextLine, nextRarePoint } from './triggers.ts';
 
 const POINT_EVERY_MS = 3000;
 const LINE_EVERY_MS = 8000;

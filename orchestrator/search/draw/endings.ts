@@ -1,11 +1,11 @@
 /** The last faults of a trial. No chain begins after them that could repair what they have left. */
 import type { FaultKind } from '../../model/fault_kinds.ts';
 import { type Fault, type Load, TAIL_MS, wholeSeconds } from '../design.ts';
-import { catchUpPoints } from './ambushes.ts';
 import { CUTS, drawCrash, hasChange } from './moves.ts';
 import { oneIn, type Weights } from './sampler.ts';
 import { between, briefMs } from './settings.ts';
 import type { Drawing } from './timeline.ts';
+import { catchUpPoints } from './triggers.ts';
 
 export interface Ending {
   /** They have fixed times. The other faults should be over by the first. */

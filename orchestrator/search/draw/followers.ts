@@ -2,13 +2,13 @@
 import { FAULTS } from '../../model/fault_kinds.ts';
 import { whyNotDuring } from '../../model/overlap.ts';
 import { type Fault, wholeSeconds } from '../design.ts';
-import { FREQUENT_MS, nextPoint } from './ambushes.ts';
 import { CRASHES, keepsNode, type Move } from './moves.ts';
 import type { Times } from './observations.ts';
 import { evenly } from './sampler.ts';
 import { between } from './settings.ts';
 import { ANY_NODE, fits, type Target } from './targets.ts';
 import type { Drawing, Drawn, Start, Timeline } from './timeline.ts';
+import { FREQUENT_MS, nextPoint } from './triggers.ts';
 
 type Relation = 'during' | 'at its end' | 'on return' | 'ready' | 'elected';
 
@@ -26,16 +26,16 @@ export function drawFollower(
   const { observations, sampler, random } = drawing;
   const relation = sampler.draw(`relation to ${before.fault.kind}`, evenly(relationsTo(before, observations.times)));
   const start = startAfter(before, relation, drawing);
-  const ambush = move.isAtCall ? nextPoint(move.kind, FREQUENT_MS, observations, sampler) : undefined;
-  if (move.isAtCall && ambush === undefined) return undefined;
+  const trigger = move.isAtCall ? nextPoint(move.kind, FREQUENT_MS, observations, sampler) : undefined;
+  if (move.isAtCall && trigger === undefined) return undefined;
   const aims = aimsAfter(before, move, start, mayDisturb, timeline, drawing);
   if (aims.length === 0) return undefined;
   const aim = random.pick(aims);
   const isAway = aim.target === 'same' && overlaps(before, start) && !keepsNode(before.fault.kind);
   // What follows is lost with a fault that finds no leader, so that waits for an election.
   const withinMs =
-    start.withinMs ?? (aim.target === 'leader' && !ambush ? longestWaitMs(observations.times.recoveryMs) : undefined);
-  return timeline.draw(move, aim, { ...start, withinMs }, { ambush, isAway, pace: mayDisturb ? 'sudden' : 'brief' });
+    start.withinMs ?? (aim.target === 'leader' && !trigger ? longestWaitMs(observations.times.recoveryMs) : undefined);
+  return timeline.draw(move, aim, { ...start, withinMs }, { trigger, isAway, pace: mayDisturb ? 'sudden' : 'brief' });
 }
 
 function longestWaitMs(usualMs: number): number {

@@ -4,7 +4,6 @@
  */
 import type { FaultKind } from '../../model/fault_kinds.ts';
 import { TAIL_MS } from '../design.ts';
-import { FREQUENT_MS, nextPoint } from './ambushes.ts';
 import { addAsides } from './asides.ts';
 import type { Changes } from './changes.ts';
 import type { Ending } from './endings.ts';
@@ -26,6 +25,7 @@ import { drawSequel } from './sequels.ts';
 import { between, briefMs, type Pace } from './settings.ts';
 import { ANY_NODE, SCOPES, type Scope, targetsOf } from './targets.ts';
 import { type Drawing, type Drawn, type Start, Timeline } from './timeline.ts';
+import { FREQUENT_MS, nextPoint } from './triggers.ts';
 
 /** The mean time between two faults. While a trial is behind, fewer chains cost an election, and recoveries are disturbed. */
 const PACE_MS = 1200;
@@ -158,10 +158,10 @@ export class Sequence {
     const scopes: Weights<Scope> = possible.map((each) => [each, CUTS.includes(move.kind) ? SCOPES_OF_CUTS[each] : 1]);
     const scope = mayDisturb ? sampler.draw(`scope of ${move.kind} ${move.isAtCall}`, scopes) : possible[0]!;
     const everyMsMax = scope === 'many' ? MANY_WAIT_MS : FREQUENT_MS;
-    const ambush = move.isAtCall ? nextPoint(move.kind, everyMsMax, observations, sampler) : undefined;
-    if (move.isAtCall && ambush === undefined) return undefined;
+    const trigger = move.isAtCall ? nextPoint(move.kind, everyMsMax, observations, sampler) : undefined;
+    if (move.isAtCall && trigger === undefined) return undefined;
     const aim = sampler.draw(`target of ${move.kind} ${scope}`, evenly(targetsOf(move, scope, processes, choices)));
-    return this.#timeline.draw(move, aim, turn, { ambush, pace: paceOf(move, mayDisturb, processes) });
+    return this.#timeline.draw(move, aim, turn, { trigger, pace: paceOf(move, mayDisturb, processes) });
   }
 
   /** In a trial with changes, two of three chains begin with one, and half of these with two. Returns the last. */

@@ -3,13 +3,13 @@ import type { Prng } from '../../../basics/prng.ts';
 import { FAULTS } from '../../model/fault_kinds.ts';
 import { type Fault, type Load, TAIL_MS } from '../design.ts';
 import type { Choices } from '../space.ts';
-import type { Ambush } from './ambushes.ts';
 import { Forecast } from './forecast.ts';
 import { keepsNode, type Move } from './moves.ts';
 import type { Observations } from './observations.ts';
 import type { Sampler } from './sampler.ts';
 import { drawLength, drawSettings, type Pace } from './settings.ts';
 import type { Target } from './targets.ts';
+import type { Trigger } from './triggers.ts';
 
 /** What the faults of a trial are drawn from. */
 export interface Drawing {
@@ -37,7 +37,7 @@ export interface Drawn {
 
 interface Manner {
   readonly pace: Pace;
-  readonly ambush?: Ambush | undefined;
+  readonly trigger?: Trigger | undefined;
   /** Whether the fault before it has taken its nodes away already. */
   readonly isAway?: boolean;
 }
@@ -55,17 +55,17 @@ export class Timeline {
   }
 
   /** Draws the settings and the length of a fault, and adds it. Returns undefined if it does not fit into the load. */
-  draw(move: Move, aim: Target, start: Start, { pace, ambush, isAway }: Manner): Drawn | undefined {
+  draw(move: Move, aim: Target, start: Start, { pace, trigger, isAway }: Manner): Drawn | undefined {
     const { sampler, random, durationMs, observations } = this.#drawing;
     const { kind } = move;
-    const strikesAtMs = Math.round(start.atMs + (ambush?.expectedMs ?? 0));
+    const strikesAtMs = Math.round(start.atMs + (trigger?.expectedMs ?? 0));
     const leftMs = Math.floor((durationMs - TAIL_MS - strikesAtMs) / 10) * 10;
     if (leftMs < LEFT_MS_MIN) return undefined;
     const pool = `${kind} ${aim.hasLeader} ${aim.nodes}`;
     const lastsMs = Math.min(leftMs, drawLength(kind, pace, pool, observations.times, sampler, random));
     // The wait for an event has the same limit, and holds up the next chain.
-    const waiting = ambush && { withinMs: Math.min(leftMs, start.withinMs ?? ambush.withinMs) };
-    const settings = { ...drawSettings(move, random), ...ambush?.settings };
+    const waiting = trigger && { withinMs: Math.min(leftMs, start.withinMs ?? trigger.withinMs) };
+    const settings = { ...drawSettings(move, random), ...trigger?.settings };
     const fault = this.add({ kind, target: aim.target, settings, lastsMs, ...start, ...waiting });
     if (!keepsNode(kind)) {
       const restarts = FAULTS[kind].restartsNode === true;

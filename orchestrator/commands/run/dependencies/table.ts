@@ -5,12 +5,12 @@ import { groupBy } from '../../../../basics/group_by.ts';
 import { listText } from '../../../../basics/list_text.ts';
 import { printableLine } from '../../../../basics/printable.ts';
 import { wrap } from '../../../../basics/wrap.ts';
+import type { DependencyRow } from '../../../dependencies/index.ts';
 import { shareText } from '../../../model/clients.ts';
 import { formatDuration } from '../../../model/duration.ts';
 import { OUTCOMES, type Outcome } from '../../../report/index.ts';
 import { columns, resultPaints } from '../../cli/terminal.ts';
 import type { Page } from '../ending.ts';
-import type { DependencyRow } from './rows.ts';
 
 const HEAD = ['', 'service', 'fault', 'failed', 'p95', 'first alert, if it lasted', 'came back'];
 /** Takes the place of the tick in a row that passes with a finding, such as a missing alert. */

@@ -3,6 +3,7 @@
  * what the process holds afterwards. For tests, and to measure what a trial costs besides its load.
  * Usage: trials.ts --system <name or path> [--set name=value] [--times N] <file…>
  */
+
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -10,8 +11,9 @@ import { Command } from 'commander';
 import { readRecord } from '../../../context/directory.ts';
 import { scenarioLoader } from '../../../inputs/project.ts';
 import { EXIT, type ExitCode } from '../../../model/exit_code.ts';
-import { enterTrialNamespaces } from '../../../run/namespaces/trials.ts';
+import { conductOne } from '../../../run/index.ts';
 import { runTrial } from '../../../run/trial/trial.ts';
+import { planTrials } from '../../../search/trial_plan.ts';
 import { chooseBackend } from '../../cli/backend_choice.ts';
 import { type Context, print } from '../../cli/context.ts';
 import { type SetFlags, setOption, withSystem } from '../../cli/flags.ts';
@@ -31,36 +33,39 @@ async function trials(called: Context, files: readonly string[], flags: Flags): 
   const loader = scenarioLoader(root, context.systems);
   const options = choice.scenarioOptions({ ci: false, timeScale: 1, set: flags.set });
   const scenarios = await Promise.all(files.map((file) => loader.load(resolve(file), options)));
-  const entered = await enterTrialNamespaces(createLauncher(context), scenarios[0]!, (loaded) =>
-    choice.plan(loaded, []),
-  );
-  if ('exitCode' in entered) return entered.exitCode;
-  print(context, JSON.stringify(entered));
-  for (let seed = 1; seed <= flags.times; seed += 1) {
-    for (const loaded of scenarios) {
-      const plan = await choice.plan(loaded, []);
-      const onDirectory = (path: string) => signals.watch(path);
-      const before = processorTimes();
-      const result = await runTrial({
-        root,
-        directories,
-        plan,
-        seed,
-        signal: signals.signal,
-        onDirectory,
-        recordsCalls: flags.calls,
-      });
-      const [own, children] = processorTimes().map((ms, place) => ms - before[place]!);
-      const { phases } = readRecord({ id: '', path: result.directory });
-      const phasesMs = Object.fromEntries(phases.map(({ name, from, to = from }) => [name, to - from]));
-      const overheadMs = Math.round(result.seconds * 1000) - loaded.scenario.load.durationMs;
-      if (!flags.keep) rmSync(result.directory, { recursive: true });
-      // Node closes the handle of a child that has just ended at the end of this turn of the event loop.
-      await delay(0);
-      print(context, JSON.stringify({ ...result, phasesMs, overheadMs, processorMs: { own, children }, held: held() }));
+  const launcher = createLauncher(context);
+  const { plan: ofAll, ...faults } = await planTrials(launcher, scenarios[0]!, (loaded) => choice.plan(loaded, []));
+  return conductOne(launcher, ofAll, async () => {
+    print(context, JSON.stringify(faults));
+    for (let seed = 1; seed <= flags.times; seed += 1) {
+      for (const loaded of scenarios) {
+        const plan = await choice.plan(loaded, []);
+        const onDirectory = (path: string) => signals.watch(path);
+        const before = processorTimes();
+        const result = await runTrial({
+          root,
+          directories,
+          plan,
+          seed,
+          signal: signals.signal,
+          onDirectory,
+          recordsCalls: flags.calls,
+        });
+        const [own, children] = processorTimes().map((ms, place) => ms - before[place]!);
+        const { phases } = readRecord({ id: '', path: result.directory });
+        const phasesMs = Object.fromEntries(phases.map(({ name, from, to = from }) => [name, to - from]));
+        const overheadMs = Math.round(result.seconds * 1000) - loaded.scenario.load.durationMs;
+        if (!flags.keep) rmSync(result.directory, { recursive: true });
+        // Node closes the handle of a child that has just ended at the end of this turn of the event loop.
+        await delay(0);
+        print(
+          context,
+          JSON.stringify({ ...result, phasesMs, overheadMs, processorMs: { own, children }, held: held() }),
+        );
+      }
     }
-  }
-  return EXIT.pass;
+    return EXIT.pass;
+  });
 }
 
 /** The milliseconds of processor time that this process and its ended children have used. Linux only. */

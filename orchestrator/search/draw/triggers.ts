@@ -5,7 +5,7 @@ import type { Fault } from '../design.ts';
 import type { CallPlace, Observations } from './observations.ts';
 import { evenly, oneIn, type Sampler } from './sampler.ts';
 
-export interface Ambush extends Pick<Fault, 'settings'> {
+export interface Trigger extends Pick<Fault, 'settings'> {
   readonly withinMs: number;
   /** When it will probably strike. */
   readonly expectedMs: number;
@@ -29,7 +29,7 @@ export function nextPoint(
   everyMsMax: number,
   observations: Observations,
   sampler: Sampler,
-): Ambush | undefined {
+): Trigger | undefined {
   const { calls, times } = observations;
   const running = () => calls.next(({ place, everyMs }) => place.during === undefined && everyMs <= everyMsMax);
   const starting = () =>

@@ -1,11 +1,11 @@
 /** Derives the scenario of one row, which is one fault on one dependency, from the scenario that has the load. */
 
 import { stringify } from 'yaml';
-import type { ScenarioSource } from '../../../inputs/scenario/document.ts';
-import { CALM_MS } from '../../../model/clients.ts';
-import { parseDuration } from '../../../model/duration.ts';
-import { OTHERS } from '../../../model/other_alerts.ts';
-import { durationLiteral } from '../../../model/units.ts';
+import type { ScenarioSource } from '../inputs/scenario/document.ts';
+import { CALM_MS } from '../model/clients.ts';
+import { parseDuration } from '../model/duration.ts';
+import { OTHERS } from '../model/other_alerts.ts';
+import { durationLiteral } from '../model/units.ts';
 
 /** `pause` comes first: no client that uses a service can miss it, so it shows whether the load does. */
 export const BREAKS = ['pause', 'kill', 'slow'] as const;
@@ -24,9 +24,9 @@ const FAULT_MS = 8000;
 /** Packets are delayed in both directions, so a round trip takes half a second longer. */
 const DELAY = '250ms';
 const RECOVERY = '30s';
-/** Docker takes time to inject and to heal. */
+/** A backend takes time to inject and to heal. */
 const SLACK_MS = 8000;
-/** The most that a row takes if the service comes back at once, with an ordinary start of its containers. */
+/** The most that a row takes if the service comes back at once, with an ordinary start of its members. */
 export const ROW_MS = 45_000;
 
 export function rowName({ service, fault }: Attempt): string {
@@ -59,6 +59,10 @@ export function rowScenario(base: ScenarioSource, attempt: Attempt, options: Row
     id: `${base.system}-${rowName(attempt)}`.slice(-64).replace(/^-/, ''),
     title: `${service} is ${STATES[fault]} for ${times.heal_after}`,
     system: base.system,
+    nodes: (ci ? base.ci?.nodes : undefined) ?? base.nodes,
+    host_nodes: base.host_nodes,
+    backing: base.backing,
+    groups: base.groups,
     parameters: base.parameters,
     load: { ...base.load, rate, segment: undefined, duration: durationLiteral(durationMs) },
     faults: [{ name: rowName(attempt), ...strike, ...times }],

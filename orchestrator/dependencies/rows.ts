@@ -1,12 +1,12 @@
 /** Reads from the record of a run what its row says. Pure. */
 
-import { counted } from '../../../../basics/counted.ts';
-import { listText } from '../../../../basics/list_text.ts';
-import { type ClientsRecord, sawText } from '../../../model/clients.ts';
-import { reasonsOf } from '../../../model/reasons.ts';
-import type { RunRecord } from '../../../model/record.ts';
-import type { AlertIfFaultLasted } from '../../../model/verdict.ts';
-import { explainOutcome, type Outcome, outcomeOf } from '../../../report/index.ts';
+import { counted } from '../../basics/counted.ts';
+import { listText } from '../../basics/list_text.ts';
+import { type ClientsRecord, sawText } from '../model/clients.ts';
+import { reasonsOf } from '../model/reasons.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { AlertIfFaultLasted } from '../model/verdict.ts';
+import { explainOutcome, type Outcome, outcomeOf } from '../report/index.ts';
 import { type Attempt, STATES } from './scenarios.ts';
 
 export interface DependencyRow extends Attempt {
@@ -109,7 +109,7 @@ function alertsIfLasting({ verdict, scenario, faults }: RunRecord, subject: Subj
 function awaySentence({ service, fault }: Attempt, record: RunRecord, { tested }: Subject): string | undefined {
   const { notBack, recoveredAt } = record.faults[0]!;
   if (notBack?.result !== 'fail' || record.verdict!.result !== 'fail') return undefined;
-  // Unless all containers were ready again, the dependency itself may be what has not come back.
+  // Unless all members were ready again, the dependency itself may be what has not come back.
   const headline =
     recoveredAt === undefined
       ? 'the system did not come back'

@@ -1,22 +1,15 @@
-/**
- * A command that makes many trials starts itself again only once, in all namespaces that its system's faults may need.
- */
+/** Plans all trials of a search at once, so that it enters the namespaces that their faults may need only once. */
 
-import type { ParameterValues } from '../../../api/system.ts';
-import { loopbackLossAvailable } from '../../faults/loopback_loss.ts';
-import { searchSpaceOf, upgradesOf } from '../../inputs/manifest/claims.ts';
-import { supportedFaults } from '../../inputs/scenario/fault_support.ts';
-import type { LoadedScenario } from '../../inputs/scenario/load.ts';
-import type { ExitCode } from '../../model/exit_code.ts';
-import { FAULTS, type FaultKind } from '../../model/fault_kinds.ts';
-import { membersOf, sizeOfScenario } from '../../model/groups.ts';
-import { hasLinks } from '../../model/links.ts';
-import { TRIAL_FAULTS } from '../../model/trial_faults.ts';
-import type { Backend } from '../backend.ts';
-import type { PlannedRun } from '../conductor.ts';
-import { assertMakesTrials } from '../trial/trial.ts';
-import { scenarioOfChild } from './child.ts';
-import { type Launcher, needsNamespaces, obtainForChild, runInNamespaces } from './parent.ts';
+import type { ParameterValues } from '../../api/system.ts';
+import { loopbackLossAvailable } from '../faults/loopback_loss.ts';
+import { searchSpaceOf, upgradesOf } from '../inputs/manifest/claims.ts';
+import { supportedFaults } from '../inputs/scenario/fault_support.ts';
+import type { LoadedScenario } from '../inputs/scenario/load.ts';
+import { FAULTS, type FaultKind } from '../model/fault_kinds.ts';
+import { membersOf, sizeOfScenario } from '../model/groups.ts';
+import { hasLinks } from '../model/links.ts';
+import { TRIAL_FAULTS } from '../model/trial_faults.ts';
+import { assertMakesTrials, type Backend, type Launcher, type PlannedRun, scenarioOfChild } from '../run/index.ts';
 
 export interface TrialFaults {
   /** The kinds that the system supports, and that this user can inject on this machine. */
@@ -26,21 +19,20 @@ export interface TrialFaults {
 }
 
 /**
- * Call it before the command prints anything, because the command may start again.
+ * Returns the faults that trials can have, and a plan that stands for all of them.
  * @param loaded any scenario of the system; its own faults do not matter
  * @param wanted the kinds that the trials may use; nothing is obtained for the others
- * @returns in the process that makes the trials, the faults that they can have; in its parent, its exit code
  */
-export async function enterTrialNamespaces(
+export async function planTrials(
   launcher: Launcher,
   loaded: LoadedScenario,
   planRun: (loaded: LoadedScenario) => Promise<PlannedRun>,
   wanted: readonly FaultKind[] = TRIAL_FAULTS,
-): Promise<{ readonly exitCode: ExitCode } | TrialFaults> {
+): Promise<TrialFaults & { readonly plan: PlannedRun }> {
   const plain = await planRun(withFaults(loaded, []));
   assertMakesTrials(plain);
   const found = trialFaults(plain.backend, loaded);
-  if (scenarioOfChild() !== undefined) return found;
+  if (scenarioOfChild() !== undefined) return { ...found, plan: plain };
   // A system that prefers namespaces does without them for faults that only proxies inject, so the namespaces of both
   // plans are needed.
   const faulty = await planRun(withFaults(loaded, found.faults));
@@ -49,12 +41,7 @@ export async function enterTrialNamespaces(
   if (tried.includes('upgrade'))
     for (const parameters of valuesOfUpgrades(loaded)) await launcher.obtainPrograms(loaded.manifest, parameters);
   const { obtain } = (await planRun(withFaults(loaded, tried))).source;
-  const plan: PlannedRun = { ...faulty, source: { ...faulty.source, namespaces, obtain } };
-  if (!needsNamespaces(plan)) return found;
-  await obtainForChild(launcher, plan, {});
-  const ended = await runInNamespaces(launcher, plan, {});
-  if (!('exitCode' in ended)) throw new Error('the process of the trials has sent the result of a single run');
-  return ended;
+  return { ...found, plan: { ...faulty, source: { ...faulty.source, namespaces, obtain } } };
 }
 
 /** Returns the values that a node has before or after one of `search.upgrades`, also if a trial varies a parameter. */

@@ -1,11 +1,11 @@
 import { expect, test } from '@jest/globals';
-import { createColors } from '../../../../basics/text_stream.ts';
-import type { ClientsRecord } from '../../../model/clients.ts';
-import type { RunRecord } from '../../../model/record.ts';
-import type { AlertIfFaultLasted, Result } from '../../../model/verdict.ts';
-import { commandLine } from '../../testing/command_line.ts';
+import { createColors } from '../../basics/text_stream.ts';
+import { dependencyTable } from '../commands/run/dependencies/table.ts';
+import { commandLine } from '../commands/testing/command_line.ts';
+import type { ClientsRecord } from '../model/clients.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { AlertIfFaultLasted, Result } from '../model/verdict.ts';
 import { hasFailedEarly, readRow, unrunRow } from './rows.ts';
-import { dependencyTable } from './table.ts';
 
 const attempt = { service: 'redis', fault: 'kill' } as const;
 const served = { requests: 100, failed: 0, unanswered: 0, p95Ms: 5, checks: 0, failedChecks: 0 };
@@ -143,7 +143,7 @@ test('a reason that all rows give is said once', () => {
 });
 
 test.each([
-  [['kv/smoke', '--dependencies'], 'kv does not run from one'],
+  [['kv/smoke', '--dependencies'], 'no service that kv depends on'],
   [['kv', '--only', 'redis'], 'takes the load of one scenario'],
   [['--dependencies'], 'name a k6 script'],
   [['kv/smoke', '--dependencies', '--observe'], 'cannot be used with'],

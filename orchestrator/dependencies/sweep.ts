@@ -1,0 +1,170 @@
+/** Pauses, kills and slows each service that the tested one depends on, each time in a run of its own. */
+
+import { addAbortListener } from 'node:events';
+import { join, resolve } from 'node:path';
+import { listText } from '../../basics/list_text.ts';
+import { messageOf } from '../../basics/message_of.ts';
+import { suggestion } from '../../basics/suggestion.ts';
+import type { RunDirectories } from '../context/directory.ts';
+import type { SharedBuilds } from '../context/options.ts';
+import { makeFolder } from '../files/data_directory.ts';
+import { replaceFile } from '../files/replace_file.ts';
+import { rulesOf } from '../inputs/project.ts';
+import type { ScenarioSource } from '../inputs/scenario/document.ts';
+import type { LoadedScenario } from '../inputs/scenario/load.ts';
+import { ALL_ALIASES, parseYamlText, readYamlText } from '../inputs/scenario/yaml_text.ts';
+import { type Dependencies, findDependencies } from '../model/dependencies.ts';
+import { GamedayError, hasCode } from '../model/error.ts';
+import { isOwnRule } from '../model/other_alerts.ts';
+import type { Endpoint } from '../programs/prometheus/endpoint.ts';
+import {
+  conductOne,
+  hasFailed,
+  inTurn,
+  type Launcher,
+  type PlannedRun,
+  type StoredRun,
+  scenarioOfChild,
+} from '../run/index.ts';
+import { type DependencyRow, hasFailedEarly, readRow, type Subject, unrunRow } from './rows.ts';
+import { type Attempt, BREAKS, ROW_MS, rowName, rowScenario } from './scenarios.ts';
+
+/** What the command provides. */
+export interface SweepHost {
+  /** The root of Gameday's own files. */
+  readonly root: string;
+  readonly directories: RunDirectories;
+  readonly launcher: Launcher;
+  /** Reads and checks a scenario file. */
+  plan(file: string): Promise<PlannedRun>;
+  /** Makes one run, and shows its progress. */
+  run(plan: PlannedRun, builds: SharedBuilds): Promise<StoredRun>;
+  note(text: string): void;
+}
+
+export interface SweepOptions {
+  /** The scenario that has the load. */
+  readonly base: LoadedScenario;
+  readonly only?: readonly string[];
+  readonly ci: boolean;
+  readonly failFast?: boolean;
+  readonly remoteWrite?: Endpoint | undefined;
+}
+
+interface Sweep extends SweepHost, SweepOptions {
+  readonly found: Dependencies;
+  readonly subject: Subject;
+  readonly builds: SharedBuilds;
+}
+
+/** A row that was not run has no `run`. */
+export interface RowResult {
+  readonly row: DependencyRow;
+  readonly run?: StoredRun;
+}
+
+/** Returns a result for every row, also after an interruption. Throws USAGE if there is no dependency. */
+export async function sweepDependencies(host: SweepHost, options: SweepOptions): Promise<RowResult[]> {
+  const { base, only } = options;
+  const found = findDependencies(base.manifest);
+  const services = chosenServices(found, only);
+  const subject = { tested: found.tested, alerts: await ownAlerts(host, base) };
+  const sweep = { ...host, ...options, found, subject, builds: {} };
+  // A process in namespaces makes the run of one row, and ends there.
+  const ownRow = scenarioOfChild();
+  if (ownRow !== undefined) await conduct(sweep, await host.plan(resolve(base.home, ownRow)));
+  const attempts = services.flatMap((service) => BREAKS.map((fault) => ({ service, fault })));
+  const minutes = Math.ceil((attempts.length * ROW_MS) / 60_000);
+  host.note(`pausing, killing and slowing ${listText(services)}: ${attempts.length} runs, about ${minutes} min`);
+  for (const { name, reason } of only === undefined ? found.others : []) host.note(`  not ${name}: ${reason}`);
+  const results = await runRows(sweep, attempts);
+  return attempts.map((attempt, index) => results[index] ?? { row: unrunRow(attempt) });
+}
+
+function chosenServices({ tested, names, others, targetOf }: Dependencies, only?: readonly string[]): string[] {
+  const all = [...names, ...others.map(({ name }) => name)].filter(targetOf);
+  const none = `there is no service that ${listText(tested)} depends on`;
+  if (all.length === 0)
+    throw usage(
+      `${none}: give its manifest a group with \`takesLoad: false\`, or let \`gameday search\` try faults on its nodes`,
+    );
+  const unknown = only?.find((service) => !all.includes(service));
+  if (unknown !== undefined)
+    throw usage(`--only ${unknown}: a fault can strike ${listText(all)}${suggestion(unknown, all)}`);
+  const services = [...new Set(only ?? names.filter(targetOf))];
+  if (services.length > 0) return services;
+  const reasons = others.map(({ name, reason }) => `\n  not ${name}: ${reason}`).join('');
+  throw usage(`${none}: name one with --only${reasons}`);
+}
+
+function usage(message: string): GamedayError {
+  return new GamedayError('USAGE', message);
+}
+
+async function ownAlerts({ root }: SweepHost, base: LoadedScenario): Promise<string[]> {
+  const { alerts } = await rulesOf(root, base);
+  const alwaysFires = (expr: string) => /^\s*vector\(\d+\)\s*$/.test(expr);
+  return [...alerts]
+    .filter(([, rules]) => rules.some((rule) => isOwnRule(rule) && !alwaysFires(rule.expression.text)))
+    .map(([name]) => name);
+}
+
+async function runRows(sweep: Sweep, attempts: readonly Attempt[]): Promise<RowResult[]> {
+  const { signal } = sweep.launcher.signals;
+  let removal: Promise<void> | undefined;
+  const removeBuilds = () => {
+    removal ??= sweep.builds.kept?.remove().catch((error: unknown) => sweep.note(`warning: ${messageOf(error)}`));
+    return removal;
+  };
+  const perform = async (attempt: Attempt, earlier: readonly RowResult[]) => {
+    // An interrupted command has only seconds, so this overlaps the end of the row. The first row removes its own builds.
+    using _ = earlier.length > 0 ? addAbortListener(signal, removeBuilds) : undefined;
+    sweep.note(`\n${earlier.length + 1} of ${attempts.length}`);
+    return await runRow(sweep, attempt, earlier);
+  };
+  const isLast = ({ run }: RowResult, { length }: readonly RowResult[]) => {
+    // A system that does not start, or does not serve its load, would do the same in every row.
+    const isUnusable = length === 1 && (run!.record.error ?? run!.record.clients?.noBaseline) !== undefined;
+    return isUnusable || (sweep.failFast && run && hasFailed(run));
+  };
+  return inTurn(attempts, signal, perform, isLast).finally(removeBuilds);
+}
+
+async function runRow(sweep: Sweep, attempt: Attempt, earlier: readonly RowResult[]): Promise<RowResult> {
+  const isUsed = earlier.some(({ row }) => row.service === attempt.service && row.clients?.isNoticed);
+  const file = writeScenario(sweep, attempt, isUsed);
+  let plan: PlannedRun;
+  try {
+    plan = await sweep.plan(file);
+  } catch (error) {
+    // A fault that one service cannot take must not cost the results of the others.
+    if (earlier.length === 0 || !hasCode(error, 'SCENARIO_INVALID', 'USAGE', 'FAULT_UNAVAILABLE')) throw error;
+    return { row: unrunRow(attempt, [`${attempt.service} ${attempt.fault}: ${error.message}`]) };
+  }
+  let run = await conduct(sweep, plan);
+  if (!run.record.cutShort && !sweep.launcher.signals.signal.aborted && hasFailedEarly(run.record)) {
+    sweep.note(
+      '\nan alert would fire if the system stayed as it was after the heal: running again with more time to recover',
+    );
+    run = await conduct(sweep, await sweep.plan(writeScenario(sweep, attempt, isUsed, true)));
+  }
+  return { run, row: { ...readRow(attempt, run.record, sweep.subject), scenario: file } };
+}
+
+function conduct({ launcher, run, builds, remoteWrite }: Sweep, plan: PlannedRun): Promise<StoredRun> {
+  return conductOne(launcher, plan, () => run(plan, builds), { remoteWrite });
+}
+
+function writeScenario(sweep: Sweep, attempt: Attempt, isUsed: boolean, isPatient = false): string {
+  const { base, ci, found } = sweep;
+  const { data } = sweep.directories;
+  const { document } = parseYamlText(readYamlText(resolve(base.home, base.file)));
+  const target = found.targetOf(attempt.service)!;
+  const text = rowScenario(document!.toJS(ALL_ALIASES) as ScenarioSource, attempt, { target, isUsed, ci, isPatient });
+  const folder = join(data.base, 'dependencies');
+  const file = join(folder, `${rowName(attempt)}.yaml`);
+  data.make();
+  makeFolder(folder);
+  replaceFile(file, text);
+  return file;
+}

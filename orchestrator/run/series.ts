@@ -1,0 +1,61 @@
+/** Runs the experiments of a command in turn, and decides when no further one starts. */
+
+import { GamedayError } from '../model/error.ts';
+import type { StoredRun } from './backend.ts';
+import type { PlannedRun } from './conductor.ts';
+import { scenarioOfChild } from './namespaces/child.ts';
+import { type Launcher, obtainForChild, type ParentOptions, runInNamespaces } from './namespaces/parent.ts';
+
+/** Whether the remaining steps are skipped after the last of these results, as with `--fail-fast`. */
+type IsLast<Result> = (result: Result, results: readonly Result[]) => boolean | undefined;
+
+/** Returns the results of the steps that were performed. None starts after Ctrl-C or another signal. */
+export async function inTurn<Step, Result>(
+  steps: readonly Step[],
+  signal: AbortSignal,
+  perform: (step: Step, earlier: readonly Result[]) => Promise<Result>,
+  isLast?: IsLast<Result>,
+): Promise<Result[]> {
+  const results: Result[] = [];
+  for (const step of steps) {
+    if (signal.aborted) break;
+    results.push(await perform(step, results));
+    if (isLast?.(results.at(-1)!, results)) break;
+  }
+  return results;
+}
+
+/** Conducts runs in turn. Only a run that needs namespaces gets them, so a scenario runs in a suite as it does alone. */
+export async function conductEach<Result>(
+  launcher: Launcher,
+  plans: readonly PlannedRun[],
+  options: ParentOptions,
+  conduct: (plan: PlannedRun) => Promise<Result>,
+  isLast?: IsLast<Result>,
+): Promise<Result[]> {
+  const perform = (plan: PlannedRun) => runInNamespaces(launcher, plan, () => conduct(plan), options);
+  const file = scenarioOfChild();
+  if (file !== undefined) {
+    const plan = plans.findLast(({ loaded }) => loaded.file === file);
+    if (plan === undefined) throw new GamedayError('SCENARIO_UNKNOWN', `${file} was removed before its turn`);
+    return [await perform(plan)];
+  }
+  for (const plan of plans) await obtainForChild(launcher, plan, options);
+  return inTurn(plans, launcher.signals.signal, perform, isLast);
+}
+
+/** Does the work of one plan in its namespaces. See `runInNamespaces`. */
+export async function conductOne<Result>(
+  launcher: Launcher,
+  plan: PlannedRun,
+  work: () => Promise<Result>,
+  options: ParentOptions = {},
+): Promise<Result> {
+  await obtainForChild(launcher, plan, options);
+  return runInNamespaces(launcher, plan, work, options);
+}
+
+/** Whether `--fail-fast` skips the runs after this one. */
+export function hasFailed({ record }: StoredRun): boolean {
+  return record.verdict?.result === 'fail' || record.error !== undefined || record.cutShort !== undefined;
+}
