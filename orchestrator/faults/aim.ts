@@ -12,8 +12,8 @@ export type Aim = Pick<Strike, 'nodes' | 'groups' | 'silenced'>;
 export function targetFields({ nodes, groups, silenced }: Aim): Partial<FaultRecord> {
   if (silenced !== undefined) return {};
   // The target already names the services of a Compose project.
-  const servers = nodes.flatMap(({ service, isOtherContainer, index, name }) =>
-    service === undefined || isOtherContainer ? [] : [{ position: index, name }],
+  const servers = nodes.flatMap(({ service, isAuxiliary, index, name }) =>
+    service === undefined || isAuxiliary ? [] : [{ position: index, name }],
   );
   const ofServers = servers.length === 0 ? {} : { servers };
   if (groups !== undefined) return { groups, ...ofServers };

@@ -51,7 +51,7 @@ async function corrupt(
   report(damage.description);
   await node.start();
   const healing = new AbortController();
-  const ended = node.endsWithin!(UNTIL_HEALED_MS, healing.signal);
+  const ended = node.endsWithin(UNTIL_HEALED_MS, healing.signal);
   // A node that refuses its data takes no other fault.
   await nodeState.restarted(node).catch((error: unknown) => node.state === 'running' && Promise.reject(error));
   return async () => {

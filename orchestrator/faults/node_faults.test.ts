@@ -34,6 +34,7 @@ class ObedientNode {
   resume(): void {
     this.state = 'running';
   }
+  readonly member = {};
   async endsWithin(): Promise<string | undefined> {
     await null;
     const dies =

@@ -247,7 +247,7 @@ export function nodeFaults({ nodeState, available }: NodeFaultsOptions): Readonl
 
 /** Injects `torn_write`. Resolves once the torn write has killed the process. */
 async function tearWrite(nodeState: NodeFaultState, strike: Strike, node: ClusterNode) {
-  const ended = node.endsWithin!(TORN_MS_MAX, strike.signal);
+  const ended = node.endsWithin(TORN_MS_MAX, strike.signal);
   // The node may die before it responds.
   const request = nodeState.add(node, strike.name, partOf('torn_write', {})).catch((error: unknown) => error);
   const exit = await ended;
@@ -276,7 +276,7 @@ async function flipBit(nodeState: NodeFaultState, strike: Strike, node: ClusterN
   await node.kill();
   strike.struck();
   await node.start();
-  if ((await node.endsWithin!(REFUSED_MS_MAX, strike.signal)) === undefined) {
+  if ((await node.endsWithin(REFUSED_MS_MAX, strike.signal)) === undefined) {
     await nodeState.restarted(node).catch(() => undefined);
     throw new GamedayError(
       'FAULT_NOT_IN_FORCE',
@@ -284,7 +284,7 @@ async function flipBit(nodeState: NodeFaultState, strike: Strike, node: ClusterN
     );
   }
   return async () => {
-    await node.rejoin!();
+    await node.rejoin();
     await nodeState.restarted(node);
   };
 }

@@ -55,23 +55,22 @@ export function processFaults(
       strike.note({ effect });
     };
   };
-  const restart = async (strike: Strike, whileDown?: (node: ClusterNode) => void) => {
+  const restart = async (strike: Strike, whileDown?: (node: ClusterNode) => unknown) => {
     const killed: ClusterNode[] = [];
     const heal = await takeOutOfService(strike, async (node) => {
-      if ((await node.terminate(node.stopTimeout?.ms ?? stopTimeoutMs, strike.signal)) === 'killed') {
+      if (
+        (await node.terminate(node.member.supervisor?.stopTimeout?.ms ?? stopTimeoutMs, strike.signal)) === 'killed'
+      ) {
         killed.push(node);
         strike.note({ deviation: describeKills(killed, strike.signal.aborted ? undefined : stopTimeoutMs) });
       }
-      whileDown?.(node);
+      await whileDown?.(node);
       return () => start(node);
     });
     strike.note({ effect: effectOn(strike, killed.length === 0 ? 'ended after SIGTERM' : 'ended') });
     return heal;
   };
-  const upgrade = (strike: Strike) => {
-    const { to } = strike.parameters;
-    return restart(strike, (node) => (to === undefined ? node.upgrade!() : node.upgrades!.moveTo(to)));
-  };
+  const upgrade = (strike: Strike) => restart(strike, (node) => node.upgrades!.moveTo(strike.parameters.to));
   const available = () => true as const;
   return {
     kill: { kind: 'kill', available, inject: kill },
@@ -94,9 +93,9 @@ export function processFaults(
  * stopped answering.
  */
 function effectOn({ nodes }: Strike, what: string): string {
-  if (nodes.every(({ containerName }) => containerName !== undefined))
-    return `${nodes.length === 1 ? 'its container' : `the ${nodes.length} containers`} ${what}`;
-  const count = nodes.reduce((sum, { processCount = 0 }) => sum + processCount, 0);
+  const noun = nodes[0]!.member.supervisor?.noun;
+  if (noun !== undefined) return `${nodes.length === 1 ? `its ${noun}` : `the ${nodes.length} ${noun}s`} ${what}`;
+  const count = nodes.reduce((sum, { member }) => sum + (member.processes?.affected ?? 0), 0);
   if (count === 0) return `${nodes.length === 1 ? 'the node' : `the ${nodes.length} nodes`} stopped answering`;
   if (count === 1) return `its process ${what}`;
   return `${nodes.length === 1 ? 'its' : 'their'} ${count} processes ${what}`;
@@ -107,8 +106,9 @@ function describeKills(nodes: readonly ClusterNode[], waitedMs: number | undefin
   const names = listText(nodes.map(({ name }) => name));
   const killed = nodes.length === 1 ? 'was killed' : 'were killed';
   if (waitedMs === undefined) return `${names} had not ended after SIGTERM when Gameday was interrupted, and ${killed}`;
-  const times = new Set(nodes.map(({ stopTimeout }) => `${(stopTimeout?.ms ?? waitedMs) / 1000} s`));
-  const setting = nodes[0]!.stopTimeout?.setting ?? '`stopWithinSeconds` in the manifest';
+  const own = nodes.map(({ member }) => member.supervisor?.stopTimeout);
+  const times = new Set(own.map((timeout) => `${(timeout?.ms ?? waitedMs) / 1000} s`));
+  const setting = own[0]?.setting ?? '`stopWithinSeconds` in the manifest';
   return `${names} did not end within ${listText([...times])} of SIGTERM and ${killed}: ${setting} sets that time`;
 }
 

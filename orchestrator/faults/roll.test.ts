@@ -51,7 +51,7 @@ function addVersions(test: ReturnType<typeof setUp>) {
       },
       isAffectedBy: () => true,
       moveTo(to) {
-        parameters = to;
+        parameters = to!;
       },
       running: async () => ({
         parameters,

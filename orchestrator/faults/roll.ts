@@ -80,12 +80,12 @@ export class Roll {
           this.#joiners = this.#host.outsiders().filter((node) => this.#wouldBeTarget(node));
         }
         this.#followMembers();
-        if (this.#left.length === 0) return this.#finish();
+        if (this.#left.length === 0) return await this.#finish();
         const startedAt = clock.now();
         if (!(await this.#perform(step))) return undefined;
         this.#followMembers();
         const mayGrow = this.#joiners.length > 0 && this.#host.changes().length > 0;
-        if (this.#left.length === 0 && !mayGrow) return this.#finish();
+        if (this.#left.length === 0 && !mayGrow) return await this.#finish();
         nextAt = Math.max(startedAt + this.#plan.roll!.everyMs, clock.now() + ROLL_REST_MS);
       } catch (error) {
         this.#signal.throwIfAborted();
@@ -96,8 +96,8 @@ export class Roll {
   }
 
   /** A node that joins after its whole group was upgraded starts with the new values. */
-  #finish(): readonly ClusterNode[] {
-    for (const node of this.#joiners) node.upgrades!.moveTo(this.#plan.parameters.to!);
+  async #finish(): Promise<readonly ClusterNode[]> {
+    for (const node of this.#joiners) await node.upgrades!.moveTo(this.#plan.parameters.to!);
     return this.#moved;
   }
 
@@ -108,7 +108,7 @@ export class Roll {
     if (to === undefined || hasValues(node.upgrades!.parameters, to)) return false;
     if (target === 'all') return node.service === undefined || node.upgrades!.isAffectedBy(to);
     const { group, pick = 'all' } = parseGroupTarget(target);
-    return group === groupOf(node) && pick === 'all';
+    return group === node.group && pick === 'all';
   }
 
   /** Adds the targets that have joined the cluster, and drops those that have left it. */
@@ -195,9 +195,8 @@ export class Roll {
 
   /** Goes through the groups in turn. In each a leader goes last, so that the roll causes as few elections as it can. */
   async #next(): Promise<ClusterNode> {
-    const group = this.#left.filter((node) => groupOf(node) === groupOf(this.#left[0]!));
-    // A node without roles rejects.
-    for (const node of group) if (!(await node.hasRole('leader').catch(() => false))) return node;
+    const group = this.#left.filter((node) => node.group === this.#left[0]!.group);
+    for (const node of group) if (!(await node.hasRole('leader'))) return node;
     return group[0]!;
   }
 
@@ -252,7 +251,7 @@ export class Roll {
 }
 
 async function versionOf(node: ClusterNode): Promise<RunningVersion | undefined> {
-  return node.upgrades?.running();
+  return node.upgrades && { ...(await node.upgrades.running()), release: await node.reportedVersion() };
 }
 
 /** Throws, with the cause from its log, if a node or a sidecar has ended by itself. */
@@ -265,10 +264,6 @@ async function whyNotReady(nodes: readonly ClusterNode[]): Promise<string> {
   return nodes
     .flatMap((node, place) => (answers[place] === true ? [] : `${node.name}: ${answers[place]}${causeFromLog(node)}`))
     .join('; ');
-}
-
-function groupOf({ service, place }: ClusterNode): string | undefined {
-  return service ?? place.group;
 }
 
 function namesOf(nodes: readonly ClusterNode[]): string {

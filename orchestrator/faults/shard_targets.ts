@@ -8,7 +8,7 @@ import { entriesAtBridge, shardsAtBridge } from '../programs/bridge_api.ts';
 const TARGETS = [LEADER, 'follower', 'followers', 'any'];
 const FIRST_ENTRY_MS = 500;
 
-type Node = Pick<ClusterNode, 'index' | 'state' | 'bridgeUrl'>;
+type Node = Pick<ClusterNode, 'index' | 'state'> & Partial<Pick<ClusterNode, 'bridgeUrl'>>;
 
 /**
  * Returns undefined if shards make no difference to the target, and nothing if no node matches now.

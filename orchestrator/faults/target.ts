@@ -11,12 +11,10 @@ import type { FaultGroup, FaultPlan } from '../model/scenario.ts';
 import { parseGroupTarget, type QuorumTarget, quorumOf, quorumSize, SAME, type Targeted } from '../model/targets.ts';
 import { shardTargets } from './shard_targets.ts';
 
-export type TargetNode = Pick<
-  ClusterNode,
-  'index' | 'service' | 'isOtherContainer' | 'isOutside' | 'state' | 'hasRole' | 'bridgeUrl'
-> & {
-  readonly place?: Pick<ClusterNode['place'], 'group'>;
-};
+export type TargetNode = Pick<ClusterNode, 'index' | 'state' | 'hasRole'> &
+  Partial<Pick<ClusterNode, 'service' | 'isAuxiliary' | 'isOutside' | 'bridgeUrl'>> & {
+    readonly place?: Pick<ClusterNode['place'], 'group'>;
+  };
 
 /**
  * Resolves a target: `leader` (or another role of the manifest), `follower`, `followers`, `any`, `all`,
@@ -35,9 +33,7 @@ export async function chooseTargets<N extends TargetNode>(
 ): Promise<readonly N[]> {
   const { group, pick: which = 'all' } = parseGroupTarget(target);
   // A container is named through `FaultPlan.containers`, so that a service called `all` does not change what `all` means.
-  const named = members.filter(
-    (member) => (member.service ?? member.place?.group) === group && !member.isOtherContainer,
-  );
+  const named = members.filter((member) => (member.service ?? member.place?.group) === group && !member.isAuxiliary);
   if (named.length === 0 || group === NODE_GROUP)
     return chooseAmong(
       members.filter(({ service }) => service === undefined),
@@ -136,7 +132,7 @@ export async function groupsAt<N extends TargetNode>(
     .map((node) => ({ node, rank: random.float() + (isRunning(node) && !lost.has(node.index) ? 0 : 1) }))
     .sort((one, other) => one.rank - other.rank)
     .map(({ node }) => node.index);
-  const all = positions(members.filter(({ isOtherContainer }) => !isOtherContainer));
+  const all = positions(members.filter(({ isAuxiliary }) => !isAuxiliary));
   const filled = fillGroups(groups, named, drawn, all);
   const isSound = filled?.[0]?.length && separatesAny(filled) && all.every((each) => filled.flat().includes(each));
   return isSound ? filled.filter((group) => group.length > 0) : undefined;

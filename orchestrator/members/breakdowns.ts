@@ -15,11 +15,8 @@ import type { ClusterNode } from './types.ts';
 const POLL_MS = 100;
 const STARTS_MAX = 3;
 
-export type Patient = Pick<
-  ClusterNode,
-  'index' | 'name' | 'containerName' | 'hasFinished' | 'isOutside' | 'state' | 'exitStatus'
-> &
-  Pick<ClusterNode, 'logTail' | 'readiness' | 'start' | 'processIds'>;
+export type Patient = Pick<ClusterNode, 'index' | 'name' | 'state' | 'exitStatus' | 'logTail' | 'readiness' | 'start'> &
+  Partial<Pick<ClusterNode, 'label' | 'isSupervised' | 'hasFinished' | 'isOutside' | 'processIds'>>;
 
 export interface Examination {
   readonly members: readonly Patient[];
@@ -102,12 +99,12 @@ export function isBreakdown(casualty: Casualty): casualty is Breakdown {
 function listEnded(given: Findable, expected: readonly Patient[]): Ended[] {
   const { members, mayExit } = given;
   const exits = given.exits();
-  const isOf = (member: Patient, { name }: ExitRecord) => name === member.name || name === member.containerName;
+  const isOf = (member: Patient, { name }: ExitRecord) => name === member.name || name === member.label;
   const ofMembers = members.flatMap((member): Ended[] => {
     const exit = exits.find((each) => isOf(member, each));
     const isDown = expected.includes(member) && hasEnded(member);
     if (exit === undefined && !isDown) return [];
-    const isSupervised = isDown && member.containerName === undefined;
+    const isSupervised = isDown && !member.isSupervised;
     const first = isSupervised || exit === undefined ? endingOfNode(member) : endingOfExit(exit);
     const name = exit?.name ?? member.name;
     const isAllowed = mayExit(member);
@@ -195,7 +192,7 @@ function judgeEnded(ended: Ended, excuses: Excuses, { arePeersAway = false, isUn
   if (obstacle !== undefined) return describe(first, ` and could not be started (${obstacle})`, 'crash', forEnd);
   if (last === undefined) {
     if (isAllowed) return [];
-    const runs = member?.state === 'running' && (starts > 0 || member.containerName !== undefined);
+    const runs = member?.state === 'running' && (starts > 0 || member.isSupervised);
     const sequel = isUnready ? ' and was started again, but was not ready yet' : ' and ran when it was started again';
     return describe(first, runs ? sequel : '', 'crash', forEnd);
   }

@@ -20,10 +20,8 @@ const PROBE_MS = 2000;
 /** A node is asked at least this often, even after the time for its recovery, because it may miss one request on a busy machine. */
 const TRIES_MIN = 3;
 
-type Member = Pick<
-  ClusterNode,
-  'index' | 'name' | 'service' | 'hasFinished' | 'state' | 'exitStatus' | 'logTail' | 'readiness' | 'hasRole' | 'serves'
->;
+type Member = Pick<ClusterNode, 'index' | 'name' | 'state' | 'logTail' | 'readiness' | 'hasRole' | 'serves'> &
+  Partial<Pick<ClusterNode, 'service' | 'hasFinished' | 'exitStatus'>>;
 
 export interface FinalHealth<Node> {
   /** A sentence for each node or backing server that has ended by itself, or is not ready. */

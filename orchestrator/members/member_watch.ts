@@ -1,9 +1,11 @@
 /** Records the state and the role of each member of the cluster, for its lane in the timeline. */
+
 import { relative } from 'node:path';
 import type { SystemManifest } from '../../api/system.ts';
 import type { Journal } from '../context/journal.ts';
 import { orUndefined } from '../files/or_undefined.ts';
 import { LEADER } from '../model/bridge.ts';
+import { fileNameOf } from '../model/groups.ts';
 import type { MemberState } from '../model/members.ts';
 import { shardRolesText } from '../model/shards.ts';
 import { isLeaderAtBridge } from '../programs/bridge_api.ts';
@@ -47,7 +49,8 @@ export class MemberWatch {
     )
       return;
     const members = this.#cluster.all.map((node, position) => {
-      const log = node.containerLog && relative(directory.path, node.containerLog);
+      const isNamedAlike = node.logFile?.endsWith(`/${fileNameOf(node)}.log`) ?? true;
+      const log = isNamedAlike ? undefined : relative(directory.path, node.logFile!);
       const known = record.members?.[position] ?? { name: node.name, log, states: [] };
       const last = known.states.at(-1);
       const next: MemberState =

@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { MemberChange } from './membership.ts';
-import type { ClusterNode, NodeMembership } from './types.ts';
+import type { NodeMembership } from './membership_hooks.ts';
+import type { ClusterNode } from './types.ts';
 
 /** A stopped node of a system that has all hooks but `join`. `steps` lists what is done to it. */
 function stoppedNode({ isListed = true, hasOthers = true }) {
@@ -16,7 +17,15 @@ function stoppedNode({ isListed = true, hasOthers = true }) {
     start: async () => void Object.assign(node, { state: 'running' }),
   };
   const isReady = async () => true;
-  const node = { name: 'node 1', state: 'stopped', isOutside: false, membership: own, isReady, readiness: isReady };
+  const node = {
+    name: 'node 1',
+    state: 'stopped',
+    isOutside: false,
+    sidecars: [],
+    membership: own,
+    isReady,
+    readiness: isReady,
+  };
   return { node, steps, change: new MemberChange(node as unknown as ClusterNode, new AbortController().signal) };
 }
 
@@ -39,7 +48,6 @@ function failingLeave({ takesEffect = false, isExcused = true }) {
   const own: Partial<NodeMembership> = {
     withinMs: 60_000,
     has: () => true,
-    allowExit() {},
     isMember: async () => isListed,
     setOutside: async (isOutside) => void Object.assign(node, { isOutside }),
     async run() {
@@ -52,6 +60,7 @@ function failingLeave({ takesEffect = false, isExcused = true }) {
     name: 'node 1',
     state: 'running',
     membership: own,
+    allowExit() {},
     terminate: async () => {},
     async outOfService() {},
   };
@@ -85,9 +94,9 @@ test.each([
   ['error: connection refused', true],
 ])('a node that joins under another fault and ends with "%s" may do so: %s', async (log, expected) => {
   const { node } = stoppedNode({ isListed: false });
-  const allowed: Parameters<NodeMembership['allowExit']>[0][] = [];
+  const allowed: Parameters<ClusterNode['allowExit']>[0][] = [];
   const ended = { exitStatus: { code: 2, signal: null }, logTail: () => log };
-  node.membership.allowExit = (mayEnd) => void allowed.push(mayEnd);
+  Object.assign(node, { allowExit: allowed.push.bind(allowed) });
   await new MemberChange(node as unknown as ClusterNode, new AbortController().signal, undefined, () => true).add();
   expect(allowed[0]!(ended as unknown as ClusterNode)).toBe(expected);
 });

@@ -5,8 +5,9 @@ import { messageOf } from '../../basics/message_of.ts';
 import { MEMBERS_FRESH_MS } from '../../loadtests/profiles.ts';
 import { GamedayError, hasCode } from '../model/error.ts';
 import { endingOfNode, givesUpJoining } from './endings.ts';
+import type { MembershipStep, NodeMembership } from './membership_hooks.ts';
 import { assertRunning, exitText, waitUntilReady } from './readiness.ts';
-import type { ClusterNode, MembershipStep, NodeMembership } from './types.ts';
+import type { ClusterNode } from './types.ts';
 
 const POLL_MS = 100;
 /** The pause before a step is made again. */
@@ -82,7 +83,7 @@ export class MemberChange {
   async #leave(isDead: boolean): Promise<string> {
     const node = this.#node;
     const own = this.#own;
-    own.allowExit(() => true);
+    node.allowExit(() => true);
     try {
       if (isDead && node.state !== 'stopped') await node.kill();
       if (isDead) await this.#setOutside(true);
@@ -97,7 +98,7 @@ export class MemberChange {
     } finally {
       // A hook may fail after the node has left and ended.
       if (node.state === 'stopped') await this.#setOutside(true);
-      own.allowExit(undefined);
+      node.allowExit(undefined);
     }
   }
 
@@ -107,7 +108,7 @@ export class MemberChange {
     const signal = this.#signal;
     // A new node may give up if other faults keep it from the members.
     let triedAt = Date.now();
-    const allow = () => own.allowExit(this.#excuse!(triedAt) ? hasGivenUp : undefined);
+    const allow = () => node.allowExit(this.#excuse!(triedAt) ? hasGivenUp : undefined);
     const watch = this.#excuse && setInterval(allow, POLL_MS);
     try {
       await this.#run('beforeJoin', true);
@@ -127,7 +128,7 @@ export class MemberChange {
       throw error;
     } finally {
       clearInterval(watch);
-      if (this.#excuse) own.allowExit(undefined);
+      if (this.#excuse) node.allowExit(undefined);
     }
     await this.#setOutside(false);
     return `started empty and became ready${own.has('isMember') ? ', and the other members count it' : ''}`;
@@ -172,7 +173,7 @@ export class MemberChange {
   async #untilListening(): Promise<void> {
     const { readyTimeoutMs } = this.#own;
     const deadline = performance.now() + readyTimeoutMs;
-    while (!(await this.#own.listens())) {
+    while (!(await this.#node.listens())) {
       assertRunning([this.#node]);
       if (performance.now() > deadline)
         throw failure(`${this.#node.name} did not listen on its first port within ${readyTimeoutMs / 1000} s`);

@@ -2,14 +2,12 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { CallCount } from '../model/crash_points.ts';
 import { mergeCounts } from '../programs/call_watcher/file_patterns.ts';
-import { CallWatcher } from '../programs/call_watcher/watcher.ts';
+import type { CallWatcher } from '../programs/call_watcher/watcher.ts';
 
 /** How often a node that starts is asked whether it is ready. */
 export const READY_POLL_MS = 100;
 
 interface Watched {
-  readonly name: string;
-  readonly place: { readonly dataDirectory: string };
   readonly state: string;
   isReady(): Promise<boolean>;
 }
@@ -22,9 +20,8 @@ export class NodeCalls {
   /** Stands for the start that is being recorded. */
   #start: object | undefined;
 
-  /** @param program the path of the watcher */
-  constructor(program: string, node: Watched) {
-    this.watcher = new CallWatcher(program, node.name, node.place.dataDirectory);
+  constructor(watcher: CallWatcher, node: Watched) {
+    this.watcher = watcher;
     this.#node = node;
   }
 
@@ -40,16 +37,14 @@ export class NodeCalls {
     return recorded;
   }
 
-  /** Calls `launch` with the words that put the node's command under the watcher. */
-  async start<T>(launch: (prefix: readonly string[]) => Promise<T>): Promise<T> {
-    const prefix = await this.watcher.prefix();
-    if (this.#recorded === undefined) return launch(prefix);
+  /** Starts the node by `launch`, and records its calls until it is ready as those of a start. */
+  async start(launch: () => Promise<void>): Promise<void> {
+    if (this.#recorded === undefined) return launch();
     const start = {};
     await this.#turnTo(start);
-    const launched = await launch(prefix);
+    await launch();
     // A watcher that has ended is reported through its `failure`.
     this.#followStart(start).catch(() => undefined);
-    return launched;
   }
 
   async #followStart(start: object): Promise<void> {

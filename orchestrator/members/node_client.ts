@@ -77,7 +77,7 @@ export class NodeClient {
     // A server has none of the manifest's roles, but its connection may say that it leads.
     const isAtBridge = role === LEADER && this.#bridgeUrl !== undefined;
     const test = this.#manifest.roles?.[role] ?? (isAtBridge ? isLeaderAtBridge : undefined);
-    if (test === undefined) throw new Error(`${this.#manifest.name} has no role "${role}"`);
+    if (test === undefined) return false;
     const url = test === isLeaderAtBridge ? this.#bridgeUrl : this.#url;
     if (url === undefined) return false;
     return within(ROLE_MS, `roles.${role}`, () => test(url)).catch(() => false);

@@ -6,7 +6,22 @@ import { explainStartFailure } from '../../tools/start_failure.mjs';
 import { GamedayError } from '../model/error.ts';
 import type { ExitStatus } from '../programs/process/exit_status.ts';
 import { causeIn } from '../programs/process/log_cause.ts';
-import type { ClusterNode, ReadyOptions } from './types.ts';
+import type { Member } from './member.ts';
+import type { ReadyOptions } from './options.ts';
+
+/** What the waits need of a `ClusterNode`. */
+interface Starting extends Pick<Member, 'name' | 'state'> {
+  readonly index: number;
+  readonly exitStatus: ExitStatus | undefined;
+  readonly sidecars: readonly Starting[];
+  readonly isInBackground: boolean;
+  readonly pid: number | undefined;
+  readonly logFile: string | undefined;
+  logTail(lines: number): string;
+  processIds(): readonly number[];
+  isReady(): Promise<boolean>;
+  readiness(): Promise<true | string>;
+}
 
 const READY_SECONDS = 30;
 const POLL_MS = 50;
@@ -27,7 +42,7 @@ export function readyTimeoutMs({ readyWithinSeconds = READY_SECONDS }: SystemMan
  * @throws CLUSTER_START
  */
 export async function waitUntilReady(
-  nodes: readonly ClusterNode[],
+  nodes: readonly Starting[],
   { signal, readyTimeoutMs, onReady, onMissing }: ReadyOptions,
   advice = '',
 ): Promise<void> {
@@ -50,8 +65,29 @@ export async function waitUntilReady(
   }
 }
 
+/** Returns the options for a wait that shows no progress, and in which no member may be missing. */
+export function unreported<Options extends ReadyOptions>(options: Options): Options {
+  return { ...options, onReady() {}, onMissing: undefined };
+}
+
+/** @throws CLUSTER_START if a node has ended */
+export async function areReadyWithin(
+  nodes: readonly Starting[],
+  waitMs: number,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const deadline = performance.now() + waitMs;
+  for (;;) {
+    signal.throwIfAborted();
+    assertRunning(nodes);
+    if ((await Promise.all(nodes.map((node) => node.isReady()))).every(Boolean)) return true;
+    if (performance.now() >= deadline) return false;
+    await delay(POLL_MS);
+  }
+}
+
 /** @throws CLUSTER_START when a node or one of its sidecars has ended */
-export function assertRunning(nodes: readonly ClusterNode[]): void {
+export function assertRunning(nodes: readonly Starting[]): void {
   assertInForeground(nodes);
   assertSidecarsRun(nodes);
   const dead = nodes.find(({ state }) => state === 'stopped');
@@ -59,12 +95,15 @@ export function assertRunning(nodes: readonly ClusterNode[]): void {
 }
 
 /** A sidecar may end because its node did. Then the node's end is the cause to report. */
-function assertSidecarsRun(nodes: readonly ClusterNode[]): void {
-  for (const { state, sidecarFailure } of nodes) if (state !== 'stopped' && sidecarFailure) throw sidecarFailure;
+function assertSidecarsRun(nodes: readonly Starting[]): void {
+  const sidecars = nodes.flatMap(({ state, sidecars }) => (state === 'stopped' ? [] : sidecars));
+  // How a sidecar of an earlier command has ended is not known.
+  const ended = sidecars.find(({ exitStatus }) => (exitStatus?.code ?? exitStatus?.signal ?? null) !== null);
+  if (ended !== undefined) throw failedStart(ended);
 }
 
 /** @throws CLUSTER_START when the command of a node has left its server in the background */
-export function assertInForeground(nodes: readonly ClusterNode[]): void {
+export function assertInForeground(nodes: readonly Starting[]): void {
   const node = nodes.find(({ isInBackground }) => isInBackground);
   if (node === undefined) return;
   throw new GamedayError(
@@ -77,8 +116,8 @@ export function assertInForeground(nodes: readonly ClusterNode[]): void {
  * Like `assertInForeground`, for nodes that are not checked again later. It waits first, because a command such as
  * `pg_ctl` exits only once its server is ready.
  */
-export async function staysInForeground(nodes: readonly ClusterNode[]): Promise<void> {
-  if (nodes.some((node) => node.processIds?.().some((pid) => pid !== node.pid))) await delay(LAUNCHER_EXIT_MS);
+export async function staysInForeground(nodes: readonly Starting[]): Promise<void> {
+  if (nodes.some((node) => node.processIds().some((pid) => pid !== node.pid))) await delay(LAUNCHER_EXIT_MS);
   assertInForeground(nodes);
   assertSidecarsRun(nodes);
 }
@@ -90,7 +129,7 @@ export function exitText(status: ExitStatus | undefined): string {
 }
 
 /** Returns the error for a node or a sidecar that ended during the start. */
-export function failedStart(node: Pick<ClusterNode, 'name' | 'exitStatus' | 'logFile' | 'logTail'>): GamedayError {
+export function failedStart(node: Pick<Starting, 'name' | 'exitStatus' | 'logFile' | 'logTail'>): GamedayError {
   const status = node.exitStatus;
   const hint = status?.code === 0 ? `\n  Does it put itself into the background? ${FOREGROUND_ADVICE}` : '';
   const message = `${node.name} ${exitText(status)} before it was ready${causeFromLog(node)}${hint}`;
@@ -104,7 +143,7 @@ export function failedStart(node: Pick<ClusterNode, 'name' | 'exitStatus' | 'log
 }
 
 /** Returns the error that says why each node is not ready. */
-export async function notReady(nodes: readonly ClusterNode[], timeoutMs: number, advice = ''): Promise<GamedayError> {
+export async function notReady(nodes: readonly Starting[], timeoutMs: number, advice = ''): Promise<GamedayError> {
   const answers = await Promise.all(nodes.map((node) => node.readiness()));
   const lacking = nodes.flatMap((node, index) => {
     const answer = answers[index]!;
@@ -118,7 +157,7 @@ export async function notReady(nodes: readonly ClusterNode[], timeoutMs: number,
 }
 
 /** Returns the end of an error message: the cause found in the node's log, and the log's path. */
-export function causeFromLog(node: Pick<ClusterNode, 'logFile' | 'logTail'>): string {
+export function causeFromLog(node: Pick<Starting, 'logFile' | 'logTail'>): string {
   const cause = causeIn(node.logTail(LOG_LINES));
   const log = node.logFile === undefined ? '' : `\n  log: ${node.logFile}`;
   return `${cause === undefined ? '' : `: ${cause}`}${log}`;

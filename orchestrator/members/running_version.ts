@@ -10,9 +10,9 @@ export interface NodeUpgrades {
   readonly parameters: ParameterValues;
   /** Whether the values would change the node's commands, their files, or a program that it uses. */
   isAffectedBy(to: ParameterValues): boolean;
-  /** Makes later starts of the stopped node use these values. */
-  moveTo(to: ParameterValues): void;
-  /** Looks at the running node. Rejects if it reports a version that the manifest does not accept. */
+  /** Makes later starts of the stopped node use these values, or without any the version under test instead of the previous release. */
+  moveTo(to: ParameterValues | undefined): void | Promise<void>;
+  /** Looks at the running node. */
   running(): Promise<RunningVersion>;
 }
 

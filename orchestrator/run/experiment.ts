@@ -204,7 +204,7 @@ export class Experiment {
     const { scenario, manifest } = options.loaded;
     const { load, faults } = journal.record;
     // Other backends may run the nodes of a manifest with `compose`.
-    const isProject = manifest.compose !== undefined && this.cluster.nodes[0]!.containerName !== undefined;
+    const isProject = manifest.compose !== undefined && this.cluster.nodes[0]!.isSupervised;
     const usesCounts = isProject && scenario.judge === undefined && faults.length > 0;
     const seen = usesCounts ? { tallies: await readTallies(api, load!), until: load!.to! } : this.#sampled;
     if (seen === undefined) return;
@@ -369,6 +369,7 @@ export class Experiment {
       ...sizeOfScenario(loaded.scenario),
       hostNodes: loaded.scenario.hostNodes,
       changesMembers: loaded.scenario.faults.some(changesMembers),
+      followsLogs: loaded.scenario.faults.some(({ when }) => when?.event.type === 'log'),
       added: loaded.scenario.faults.flatMap(({ added = [] }) => added),
       registry,
       dataDirectory: join(path, RUN_FILES.nodes),

@@ -85,7 +85,7 @@ export class StandingNodes {
       await Promise.all(started().map((node) => node.terminate(STOP_GRACE_MS)));
       throw error;
     }
-    for (const node of stopped) node.release();
+    for (const node of stopped) node.member.release();
     return started().map(({ index }) => index);
   }
 
@@ -95,7 +95,7 @@ export class StandingNodes {
     const node = this.nodes[index]!;
     if (isReplaced && node.membership?.has('isMember')) await new MemberChange(node, signal).replaceStopped();
     else await this.#launch(node, isReplaced);
-    node.release();
+    node.member.release();
     await this.#untilReady([node], { signal, onReady() {} });
   }
 
@@ -134,7 +134,7 @@ export class StandingNodes {
   #adopt(): void {
     for (const node of this.cluster.all) {
       const process = node.state === 'stopped' ? this.#findProcess(node.name, node.place.dataDirectory) : undefined;
-      if (process !== undefined) node.adopt(new AdoptedProcess(process));
+      if (process !== undefined) node.member.adopt(new AdoptedProcess(process));
     }
   }
 

@@ -5,20 +5,16 @@ import type { RunContext } from '../../context/run_context.ts';
 import { labelledTargets } from '../../inputs/compose/labels.ts';
 import type { Layout } from '../../inputs/compose/layout.ts';
 import { containersOf, isJob, isMeantToLast } from '../../inputs/compose/members.ts';
-import { untilWritable } from '../../members/bridge/first_write.ts';
-import { NodeClient } from '../../members/node_client.ts';
-import { waitUntilReady } from '../../members/readiness.ts';
-import type { Cluster, ClusterNode, ClusterOptions } from '../../members/types.ts';
+import { identitiesOf } from '../../members/addresses.ts';
+import { connectCluster } from '../../members/cluster.ts';
+import type { Supervisor } from '../../members/member.ts';
+import type { Cluster, ClusterOptions } from '../../members/types.ts';
 import type { ContainerName } from '../../model/containers.ts';
 import { mayExit } from '../../model/exits.ts';
-import { manifestOfServers } from '../../model/groups.ts';
-import { baseUrl, urlOf } from '../../model/node_address.ts';
-import { placeOf } from '../elsewhere/cluster.ts';
-import { startBridge } from '../elsewhere/source.ts';
 import { ContainerExits } from './container_exits.ts';
-import { type Access, ContainerNode } from './container_node.ts';
+import { ContainerNode } from './container_node.ts';
 import { serviceOfReplica } from './own_copy.ts';
-import { expectationsOf, type Needed, ProbedClient, untilContainersReady } from './readiness.ts';
+import { expectationsOf, type Needed, servesAt, untilContainersReady } from './readiness.ts';
 import type { ContainerState, RunningCopy } from './running_copy.ts';
 
 export interface ReadyCopy {
@@ -46,92 +42,63 @@ export async function labelledCluster(
   return containerCluster({ layout, copy, ...labelledTargets(layout), needed: [] }, options, run);
 }
 
-export async function containerCluster(ready: ReadyCopy, given: ClusterOptions, run: RunContext): Promise<Cluster> {
-  const { layout, copy, targets, backing = [], needed } = ready;
-  const manifest = { ...given.manifest, elsewhere: { targets, backing } };
-  const options = { ...given, manifest };
-  const places = targets.map((target, index) => placeOf(target, index, manifest));
-  const nodeUrls = targets.map((target) => baseUrl(urlOf(target)));
-  const bridge = await startBridge(options, places);
-  const accessOf = (index: number, probe: Needed['probe'] | undefined): Access => {
-    const url = nodeUrls[index]!;
-    const bridgeUrl = bridge?.urlOf(index);
-    const client = probe ? new ProbedClient(manifest, url, probe) : new NodeClient(manifest, url, bridgeUrl);
-    return { url, bridgeUrl, place: places[index]!, client, roles: Object.keys(manifest.roles ?? {}), nodeUrls };
-  };
-  const servers = backing.map((target, index): Access => {
-    const ofServers = manifestOfServers(manifest);
-    const url = baseUrl(urlOf(target));
-    return {
-      url,
-      place: placeOf(target, index, ofServers),
-      client: new NodeClient(ofServers, url),
-      roles: [],
-      nodeUrls,
-    };
-  });
-  const exits = new ContainerExits(options.onUnexpectedExit);
-  const stop = async () => void (await Promise.all([exits.flush(), bridge?.stop()]));
-  try {
-    const states = await copy.states();
-    const { members } = containersOf(layout);
-    const all = members.map((container, index) => {
-      const { service } = container;
-      const initial = states.find((state) => state.service === serviceOfReplica(container))!;
-      const own = needed.find((each) => each.service === initial.service);
-      const isNode = index < targets.length;
-      const containerName = nameOf(container, members);
-      const server = servers[index - targets.length];
-      const group = server === undefined ? service : manifest.backing!.name;
-      const name = isNode ? `node ${index}` : server === undefined ? containerName : `${group} ${server.place.index}`;
-      const access = isNode ? accessOf(index, own?.probe) : server;
-      const hasOwnTest =
-        access !== undefined && (own === undefined || own.isHealthCheck || manifest.paths?.ready !== undefined);
-      const node = new ContainerNode({
-        index,
-        name,
-        container,
-        containerName,
-        log: copy.logFile(initial.service),
-        service: isNode ? undefined : group,
-        initial,
-        setConnected: (isConnected) =>
-          copy.setConnected(initial.service, isConnected, layout.labelled && 'gameday.partition'),
-        runHooks: (kind) => copy.runHooks(initial.service, kind),
-        stopTimeout: stopTimeoutOf(initial, manifest),
-        access,
-        needsHealth: initial.health === 'healthy' && initial.healthCheck !== undefined && !hasOwnTest,
-        // A service that shows nothing of its purpose is taken for a job if it ends before the load, and else for a worker.
-        isJobNow: () => isJob(service, layout) || (!isMeantToLast(service, layout) && run.journal.record.load === null),
-        mayExit: mayExit({ index, name }, run.options.loaded.scenario, given.manifest),
-        signal: options.signal,
-      });
-      copy.events.listen(initial.id, (event) => exits.hear(node, event));
-      return node;
-    });
+export async function containerCluster(ready: ReadyCopy, options: ClusterOptions, run: RunContext): Promise<Cluster> {
+  const { layout, copy } = ready;
+  const members = await containersAsMembers(ready, options, run);
+  const exits = new ContainerExits();
+  const begin = async () => {
+    for (const member of members)
+      copy.events.listen(serviceOfReplica(member.container), (event) => exits.hear(member, event));
     // Docker is asked again now that the events are heard, so that no end falls between the two.
     for (const { id, status, exitCode } of await copy.states())
-      if (status !== 'running')
-        exits.hear(all.find(({ container }) => container.id === id)!, { action: 'die', exitCode });
-    for (const { name, container, hasDoneItsJob } of all)
+      if (status !== 'running') exits.hear(members.find((each) => each.id === id)!, { action: 'die', exitCode });
+    for (const { name, container, hasDoneItsJob } of members) {
+      const text = `${name} has ended with code 0, and counts as a job`;
       if (hasDoneItsJob && !isJob(container.service, layout))
-        run.options.emit({
-          type: 'backend',
-          label: 'compose',
-          text: `${name} has ended with code 0, and counts as a job`,
-        });
-    const nodes = all.slice(0, targets.length);
-    await waitUntilReady(all.slice(0, nodes.length + servers.length), bridge?.guard(options) ?? options);
-    await untilWritable(bridge, nodes, options);
-    return { nodes, all, bridge, stop };
-  } catch (error) {
-    await stop();
-    throw error;
-  }
+        run.options.emit({ type: 'backend', label: 'compose', text });
+    }
+  };
+  return connectCluster(members, options, { begin, stop: () => exits.flush() });
+}
+
+async function containersAsMembers(ready: ReadyCopy, { manifest, signal }: ClusterOptions, run: RunContext) {
+  const { layout, copy, targets, needed } = ready;
+  const identities = identitiesOf(manifest, ready);
+  const states = await copy.states();
+  const { members } = containersOf(layout);
+  return members.map((container, index) => {
+    const { service } = container;
+    const initial = states.find((state) => state.service === serviceOfReplica(container))!;
+    const own = needed.find((each) => each.service === initial.service);
+    const label = nameOf(container, members);
+    const { name = label, group = service, address } = identities[index] ?? {};
+    const probe = address && own?.probe;
+    const hasOwnTest = address && (own === undefined || own.isHealthCheck || manifest.paths?.ready !== undefined);
+    return new ContainerNode({
+      name,
+      label,
+      group,
+      address,
+      container,
+      log: { file: copy.logFile(initial.service) },
+      initial,
+      setConnected: (isConnected) =>
+        copy.setConnected(initial.service, isConnected, layout.labelled && 'gameday.partition'),
+      runHooks: (kind) => copy.runHooks(initial.service, kind),
+      stopTimeout: stopTimeoutOf(initial, manifest),
+      probe,
+      serves: probe && manifest.paths?.probe ? servesAt(address.url + manifest.paths.probe) : undefined,
+      needsHealth: initial.health === 'healthy' && initial.healthCheck !== undefined && !hasOwnTest,
+      // A service that shows nothing of its purpose is taken for a job if it ends before the load, and else for a worker.
+      isJobNow: () => isJob(service, layout) || (!isMeantToLast(service, layout) && run.journal.record.load === null),
+      mayStayDown: index >= targets.length && mayExit({ index, name }, run.options.loaded.scenario, manifest),
+      signal,
+    });
+  });
 }
 
 /** A container has the time that `docker compose stop` gives it, unless the manifest sets one. */
-function stopTimeoutOf({ stopGraceMs }: ContainerState, manifest: SystemManifest): ClusterNode['stopTimeout'] {
+function stopTimeoutOf({ stopGraceMs }: ContainerState, manifest: SystemManifest): Supervisor['stopTimeout'] {
   if (manifest.stopWithinSeconds !== undefined) return undefined;
   return { ms: stopGraceMs, setting: '`stop_grace_period` in the Compose file' };
 }

@@ -16,7 +16,7 @@ export interface ContainerEvent {
 
 interface Printed {
   readonly Action: string;
-  readonly Actor: { readonly ID: string; readonly Attributes: { readonly exitCode?: string } };
+  readonly Actor: { readonly Attributes: Readonly<Record<string, string>> };
   readonly timeNano: number;
 }
 
@@ -46,9 +46,9 @@ export class ContainerEvents {
     child.once('close', () => this.#isClosed || onLost());
   }
 
-  /** Calls the listener with each further event of the container. */
-  listen(id: string, listener: (event: ContainerEvent) => void): void {
-    this.#listeners.set(id, listener);
+  /** Calls the listener with each further event of the service's container. */
+  listen(service: string, listener: (event: ContainerEvent) => void): void {
+    this.#listeners.set(service, listener);
   }
 
   close(): void {
@@ -62,6 +62,10 @@ export class ContainerEvents {
     if (printed?.Actor === undefined) return;
     const { Action: action, Actor, timeNano } = printed;
     const exitCode = Number(Actor.Attributes.exitCode);
-    this.#listeners.get(Actor.ID)?.({ action, exitCode, dockerTime: (timeNano / 1e9).toFixed(6) });
+    this.#listeners.get(Actor.Attributes['com.docker.compose.service']!)?.({
+      action,
+      exitCode,
+      dockerTime: (timeNano / 1e9).toFixed(6),
+    });
   }
 }

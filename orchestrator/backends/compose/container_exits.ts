@@ -1,6 +1,5 @@
 /** Reports each container that ends by itself, with its exit code and the cause from its log. */
 
-import type { ClusterOptions } from '../../members/types.ts';
 import { docker } from '../../programs/docker.ts';
 import { CRASH_LINES, causeOfEnd } from '../../programs/process/crash_line.ts';
 import type { ContainerEvent } from './container_events.ts';
@@ -17,15 +16,10 @@ interface State {
 }
 
 export class ContainerExits {
-  readonly #report: ClusterOptions['onUnexpectedExit'];
   /** The reports that wait for Docker's answers. They are made in order. */
   #reported: Promise<void> = Promise.resolve();
   /** The containers that have just run out of memory, each with what reports it if the container goes on running. */
   readonly #outOfMemory = new Map<ContainerNode, { readonly timer: NodeJS.Timeout; readonly report: () => void }>();
-
-  constructor(report: ClusterOptions['onUnexpectedExit']) {
-    this.#report = report;
-  }
 
   hear(node: ContainerNode, event: ContainerEvent): void {
     if (event.action === 'oom') this.#noteOutOfMemory(node, event.dockerTime);
@@ -38,7 +32,8 @@ export class ContainerExits {
       const [cause, state] = await Promise.all([causeOf(node, dockerTime), stateOf(node)]);
       const how = `${isOutOfMemory || state.OOMKilled ? 'ran out of memory and ' : ''}exited with code ${exitCode}`;
       const wasRestarted = state.Status === 'running' || state.Status === 'restarting';
-      this.#report(node, { code: exitCode, signal: null }, { name: node.containerName, at, how, cause, wasRestarted });
+      for (const listener of node.listeners)
+        listener({ code: exitCode, signal: null }, { at, how, cause, wasRestarted });
     });
   }
 
@@ -50,11 +45,12 @@ export class ContainerExits {
 
   #noteOutOfMemory(node: ContainerNode, dockerTime: string | undefined): void {
     if (this.#outOfMemory.has(node)) return;
-    const details = { name: node.containerName, at: Date.now(), how: 'ran out of memory and lost a process' };
+    const details = { at: Date.now(), how: 'ran out of memory and lost a process' };
     const report = () => {
       this.#forgetOutOfMemory(node);
       this.#enqueue(async () => {
-        this.#report(node, { code: null, signal: 'SIGKILL' }, { ...details, cause: await causeOf(node, dockerTime) });
+        const cause = await causeOf(node, dockerTime);
+        for (const listener of node.listeners) listener({ code: null, signal: 'SIGKILL' }, { ...details, cause });
       });
     };
     this.#outOfMemory.set(node, { timer: setTimeout(report, OOM_TO_END_MS), report });
@@ -74,15 +70,15 @@ export class ContainerExits {
 }
 
 /** Reads the log up to the container's end, because Docker may have started it again. */
-async function causeOf({ container }: ContainerNode, dockerTime: string | undefined): Promise<string | undefined> {
+async function causeOf({ id }: ContainerNode, dockerTime: string | undefined): Promise<string | undefined> {
   // Docker takes the last lines first and applies the time to them, so the lines of a new start must fit in as well.
   const until = dockerTime === undefined ? [] : ['--until', dockerTime];
-  const log = await logTail(container.id, CRASH_LINES, until).catch(() => '');
+  const log = await logTail(id, CRASH_LINES, until).catch(() => '');
   return causeOfEnd({ logTail: () => log });
 }
 
-function stateOf({ container }: ContainerNode): Promise<State> {
-  return docker(['inspect', '--format', '{{json .State}}', container.id]).then(
+function stateOf({ id }: ContainerNode): Promise<State> {
+  return docker(['inspect', '--format', '{{json .State}}', id]).then(
     (text) => JSON.parse(text) as State,
     () => ({}),
   );

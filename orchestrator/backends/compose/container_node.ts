@@ -1,16 +1,16 @@
 /** A container as a member of the cluster. Docker's commands inject its faults, and Docker's events say when it ends. */
 
-import type { NodeFaultSet, NodePlace } from '../../../api/system.ts';
 import { withTimeLimit } from '../../../basics/time_limit.ts';
 import { within } from '../../../basics/within.ts';
+import type { EndListener, Ends, Member, Supervisor } from '../../members/member.ts';
 import type { NodeClient } from '../../members/node_client.ts';
-import type { ClusterNode, NodeState } from '../../members/types.ts';
+import type { NodeState } from '../../members/types.ts';
 import type { ContainerName } from '../../model/containers.ts';
 import { docker, stopContainer } from '../../programs/docker.ts';
-import type { ExitStatus } from '../../programs/process/exit_status.ts';
 import type { Ending } from '../../programs/process/process_tree.ts';
 import type { ContainerEvent } from './container_events.ts';
 import type { HookKind } from './hooks.ts';
+import type { Probe } from './readiness.ts';
 import type { ContainerState } from './running_copy.ts';
 
 const COMMAND_MS = 30_000;
@@ -20,50 +20,42 @@ const COMMAND_INTERRUPTED_MS = 1500;
 const HEALTH_PAUSE_MS = 300;
 const DOCKER_STATUS = { stopped: 'exited', paused: 'paused' } as const;
 
-export interface ContainerOptions {
-  readonly index: number;
-  readonly name: string;
+export interface ContainerOptions extends Pick<Member, 'name' | 'label' | 'group' | 'address' | 'log' | 'serves'> {
   readonly container: ContainerName;
-  readonly containerName: string;
-  readonly log?: string;
-  /** See `ClusterNode.service`. */
-  readonly service: string | undefined;
   /** The container as it was when all were ready. */
   readonly initial: ContainerState;
   /** Takes the container off the networks that a partition cuts, or puts it back. */
   readonly setConnected: (isConnected: boolean) => Promise<void>;
   readonly runHooks: (kind: HookKind) => Promise<void>;
-  /** See `ClusterNode.stopTimeout`. */
-  readonly stopTimeout: ClusterNode['stopTimeout'];
-  /** How Gameday reaches a node or a backing server. Other containers need no port. */
-  readonly access?: Access | undefined;
+  readonly stopTimeout: Supervisor['stopTimeout'];
+  /** Takes the place of the manifest's test of readiness. */
+  readonly probe?: Probe | undefined;
   /** Whether the container is ready only if its health check passes. */
   readonly needsHealth: boolean;
   /** Whether an end with code 0 at this moment is that of a job. */
   readonly isJobNow: () => boolean;
-  /** Whether the scenario lets it end. */
-  readonly mayExit: boolean;
+  /** Whether nobody waits for it after an end of its own. */
+  readonly mayStayDown: boolean;
   readonly signal: AbortSignal;
 }
 
-export interface Access extends Pick<ClusterNode, 'url' | 'bridgeUrl' | 'place'> {
-  readonly client: NodeClient;
-  readonly roles: readonly string[];
-  readonly nodeUrls: readonly string[];
-}
-
-export class ContainerNode implements ClusterNode {
-  readonly index: number;
-  readonly service: string | undefined;
+export class ContainerNode implements Member {
   readonly name: string;
-  /** Empty for a container that is neither a node nor a backing server. */
-  readonly url: string;
-  readonly bridgeUrl: string | undefined;
-  readonly place: NodePlace;
-  /** The service and the replica in the user's project, and Docker's id. */
-  readonly container: ContainerName & { readonly id: string };
-  readonly containerName: string;
-  readonly startMs: number;
+  readonly label: string | undefined;
+  readonly group: string;
+  readonly address: Member['address'];
+  readonly log: Member['log'];
+  readonly serves: Member['serves'];
+  readonly supervisor: Supervisor;
+  readonly listeners: EndListener[] = [];
+  readonly ends: Ends = {
+    status: () => (this.#exitCode === undefined ? undefined : { code: this.#exitCode, signal: null }),
+    listen: (listener) => this.listeners.push(listener),
+  };
+  /** The service and the replica in the user's project. */
+  readonly container: ContainerName;
+  /** Docker's id. An upgrade changes it. */
+  id: string;
   readonly #options: ContainerOptions;
   /** The state in which a fault holds the container. */
   #held: 'stopped' | 'paused' | undefined;
@@ -77,47 +69,27 @@ export class ContainerNode implements ClusterNode {
   #healthCheck: Promise<void> | undefined;
 
   constructor(options: ContainerOptions) {
-    const { index, container, initial, access } = options;
+    const { initial, stopTimeout, mayStayDown } = options;
     this.#options = options;
-    this.index = index;
-    this.service = options.service;
     this.name = options.name;
-    this.url = access?.url ?? '';
-    this.bridgeUrl = access?.bridgeUrl;
-    this.place = access?.place ?? { index: container.replica, host: container.service, ports: {}, dataDirectory: '' };
-    this.container = { ...container, id: initial.id };
-    this.startMs = Math.max(0, Date.now() - initial.startedAt);
-    this.containerName = options.containerName;
+    this.label = options.label;
+    this.group = options.group;
+    this.address = options.address;
+    this.log = options.log;
+    this.serves = options.serves;
+    this.container = options.container;
+    this.id = initial.id;
+    const hasFinished = () => this.#exitCode !== undefined && (this.#hasDoneItsJob || mayStayDown);
+    this.supervisor = { noun: 'container', startedAt: initial.startedAt, stopTimeout, hasFinished };
   }
 
   get state(): NodeState {
     return this.#held ?? (this.#exitCode === undefined ? 'running' : 'stopped');
   }
 
-  get stopTimeout(): ClusterNode['stopTimeout'] {
-    return this.#options.stopTimeout;
-  }
-
-  get containerLog(): string | undefined {
-    return this.#options.log;
-  }
-
-  get isOtherContainer(): boolean {
-    return this.#options.access === undefined;
-  }
-
-  get exitStatus(): ExitStatus | undefined {
-    return this.#exitCode === undefined ? undefined : { code: this.#exitCode, signal: null };
-  }
-
   /** Whether it has ended as a job does. */
   get hasDoneItsJob(): boolean {
     return this.#hasDoneItsJob;
-  }
-
-  get hasFinished(): boolean {
-    const mayBeDown = this.#hasDoneItsJob || (this.#options.mayExit && this.service !== undefined);
-    return this.#exitCode !== undefined && mayBeDown;
   }
 
   /** Takes note of an event of the container, and returns whether it is a new end that no fault has ordered. */
@@ -144,7 +116,7 @@ export class ContainerNode implements ClusterNode {
   }
 
   async terminate(graceMs: number, interruption?: AbortSignal): Promise<Ending> {
-    const stop = () => stopContainer(this.container.id, graceMs);
+    const stop = () => stopContainer(this.id, graceMs);
     const isRunning = this.state === 'running';
     const ending = await this.#end(async () => {
       if (isRunning) await this.#options.runHooks('pre_stop');
@@ -195,9 +167,10 @@ export class ContainerNode implements ClusterNode {
     if (lapse !== undefined) throw new Error(`${lapse} before the heal: something other than Gameday has changed it`);
   }
 
-  async outOfService(): Promise<void> {
+  async verifyDown(): Promise<true> {
     const lapse = await this.#whyNotHeld();
     if (lapse !== undefined) throw new Error(lapse);
+    return true;
   }
 
   async #whyNotHeld(): Promise<string | undefined> {
@@ -215,9 +188,9 @@ export class ContainerNode implements ClusterNode {
     return this.#options.setConnected(true);
   }
 
-  async readiness(): Promise<true | string> {
+  async readiness(client: Pick<NodeClient, 'readiness'>): Promise<true | string> {
     if (this.state !== 'running') return `its container is ${this.state}`;
-    const answer = (await this.#options.access?.client.readiness()) ?? true;
+    const answer = await (this.#options.probe?.() ?? client.readiness());
     if (answer !== true || !this.#options.needsHealth || this.#isHealthy) return answer;
     this.#healthCheck ??= this.#checkHealth();
     await this.#healthCheck;
@@ -229,7 +202,7 @@ export class ContainerNode implements ClusterNode {
     const { initial, signal } = this.#options;
     const { command, timeoutMs } = initial.healthCheck!;
     const limit = withTimeLimit(signal, timeoutMs + HEALTH_PAUSE_MS);
-    this.#isHealthy = await docker(['exec', initial.id, ...command], { signal: limit }).then(
+    this.#isHealthy = await docker(['exec', this.id, ...command], { signal: limit }).then(
       () => true,
       () => false,
     );
@@ -239,35 +212,8 @@ export class ContainerNode implements ClusterNode {
     setTimeout(allowNext, HEALTH_PAUSE_MS).unref();
   }
 
-  async isReady(): Promise<boolean> {
-    return (await this.readiness()) === true;
-  }
-
-  async serves(timeoutMs: number, signal?: AbortSignal): Promise<boolean> {
-    return (await this.#options.access?.client.serves(timeoutMs, signal)) ?? false;
-  }
-
-  async hasRole(role: string): Promise<boolean> {
-    const { access } = this.#options;
-    return access?.roles.includes(role) === true && this.state === 'running' && (await access.client.hasRole(role));
-  }
-
-  async operate(name: string): Promise<void> {
-    const { access } = this.#options;
-    if (access === undefined) throw new Error(`${this.name} is no node, so it has no operations`);
-    await access.client.operate(name, access.nodeUrls);
-  }
-
-  async applyFaults(): Promise<NodeFaultSet> {
-    throw new Error(`${this.name} runs in a container and cannot be told to misbehave`);
-  }
-
-  logTail(): string {
-    return '';
-  }
-
   #docker(...words: string[]): Promise<string> {
     const limitMs = this.#options.signal.aborted ? COMMAND_INTERRUPTED_MS : COMMAND_MS;
-    return within(limitMs, `\`docker ${words[0]}\` of ${this.name}`, () => docker([...words, this.container.id]));
+    return within(limitMs, `\`docker ${words[0]}\` of ${this.name}`, () => docker([...words, this.id]));
   }
 }

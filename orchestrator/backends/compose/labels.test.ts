@@ -126,7 +126,7 @@ test('a fault that Docker does not show in force is an error, at its start and a
   const node = container();
   await node.kill();
   answer('inspect', 'running\n');
-  await expect(node.outOfService()).rejects.toThrow('Docker says that db is running');
+  await expect(node.verifyDown()).rejects.toThrow('Docker says that db is running');
   await expect(node.start()).rejects.toThrow('db is running before the heal');
 });
 

@@ -5,10 +5,9 @@ import { createServer as createHttpServer } from 'node:http';
 import { createServer as createTlsServer } from 'node:https';
 import { type AddressInfo, createServer } from 'node:net';
 import { expect, test } from '@jest/globals';
-import type { SystemManifest } from '../../../api/system.ts';
 import { describeWith } from '../../../basics/testing/needs.ts';
 import { healthRequest } from '../../inputs/compose/services.ts';
-import { ProbedClient, succeeds } from './readiness.ts';
+import { servesAt, succeeds } from './readiness.ts';
 
 describeWith('openssl', spawnSync('openssl', ['version']).status === 0)('a port with only TLS', () => {
   test.each([
@@ -30,8 +29,8 @@ describeWith('openssl', spawnSync('openssl', ['version']).status === 0)('a port 
     );
     await once(server.listen(0, '127.0.0.1'), 'listening');
     const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-    const client = new ProbedClient({ paths: { probe: '/ready' } } as SystemManifest, url, succeeds(`${url}/ready`));
-    const answers = [await client.readiness(), await client.serves(10_000), await succeeds(`${url}/other`)()];
+    const ready = `${url}/ready`;
+    const answers = [await succeeds(ready)(), await servesAt(ready)(10_000), await succeeds(`${url}/other`)()];
     server.close();
     expect(answers).toEqual([true, true, expect.stringContaining('answered 503')]);
   });

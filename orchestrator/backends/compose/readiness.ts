@@ -3,11 +3,10 @@
 import { connect } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
 import { connect as connectTls } from 'node:tls';
-import type { SystemManifest } from '../../../api/system.ts';
 import type { Layout } from '../../inputs/compose/layout.ts';
 import { containersOf, isAwaitedJob } from '../../inputs/compose/members.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
-import { NodeClient } from '../../members/node_client.ts';
+import type { Member } from '../../members/member.ts';
 import type { ReadyOptions } from '../../members/types.ts';
 import { GamedayError } from '../../model/error.ts';
 import { mayExit } from '../../model/exits.ts';
@@ -68,24 +67,9 @@ export function answers(address: string, path = '/'): Probe {
   return async () => (await answersPlainly()) || (await answersTls()) || `no answer at ${address}`;
 }
 
-/** The client of a node in the run's copy of a project. */
-export class ProbedClient extends NodeClient {
-  readonly #probe: Probe;
-  readonly #probeUrl: string | undefined;
-
-  constructor(manifest: SystemManifest, url: string, probe: Probe) {
-    super(manifest, url);
-    this.#probe = probe;
-    this.#probeUrl = manifest.paths?.probe && url + manifest.paths.probe;
-  }
-
-  override readiness(): Promise<true | string> {
-    return this.#probe();
-  }
-
-  override async serves(timeoutMs: number, signal?: AbortSignal): Promise<boolean> {
-    return this.#probeUrl !== undefined && isSuccess(await answerAt(this.#probeUrl, timeoutMs, signal));
-  }
+/** Returns the manifest's probe for a port that may have TLS. */
+export function servesAt(url: string): NonNullable<Member['serves']> {
+  return async (timeoutMs, signal) => isSuccess(await answerAt(url, timeoutMs, signal));
 }
 
 /** A container that the run needs: a node, or the one that takes the load. */

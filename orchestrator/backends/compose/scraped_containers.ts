@@ -19,8 +19,8 @@ export async function withScrapedContainers(
   folder: string,
 ): Promise<Cluster> {
   if (layout.scrapeSources.file === undefined) return cluster;
-  const members = cluster.all.filter((member) => member instanceof ContainerNode);
-  const lines = await docker(['inspect', '--format', ADDRESSES, ...members.map(({ container }) => container.id)]);
+  const members = cluster.all.map(({ member }) => member).filter((member) => member instanceof ContainerNode);
+  const lines = await docker(['inspect', '--format', ADDRESSES, ...members.map(({ id }) => id)]);
   const ips = lines.split('\n').map((line) => /[\d.]+/.exec(line)?.[0]);
   return {
     ...cluster,

@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
+import { storedSecret } from '../../members/stored_secret.ts';
 import { COMPOSE_SECRET } from '../../model/secret.ts';
-import { storedSecret } from '../stored_secret.ts';
 import type { OwnCopy } from './own_copy.ts';
 import { withSecret } from './secret.ts';
 

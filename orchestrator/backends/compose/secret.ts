@@ -1,8 +1,8 @@
 /** Gives the services of a Compose file the run's secret, where their `environment` names its variable. */
 
+import { ensureSecret } from '../../members/stored_secret.ts';
 import { GamedayError } from '../../model/error.ts';
 import { COMPOSE_SECRET } from '../../model/secret.ts';
-import { ensureSecret } from '../stored_secret.ts';
 import type { OwnCopy } from './own_copy.ts';
 
 /**

@@ -17,10 +17,10 @@ test('a node that something else starts again was not down for as long as the fa
   const { nodes } = await connectElsewhere({
     manifest: manifest as unknown as SystemManifest,
     readyTimeoutMs: 1000,
-    logDirectory: '',
+    dataDirectory: '',
     signal: new AbortController().signal,
     onReady: () => {},
-  });
+  } as never);
   const node = nodes[0]!;
   try {
     await node.kill();

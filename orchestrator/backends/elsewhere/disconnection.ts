@@ -13,13 +13,13 @@ export const disconnection: Fault = {
   available: () => true,
   inject: (strike) =>
     injectWithEffect({ ...strike, nodes: cutOff(strike) }, effectOn(strike), async (node) => {
-      await node.disconnect!();
-      return () => node.connect!();
+      await node.member.disconnect!();
+      return () => node.member.connect!();
     }),
 };
 
 function effectOn({ nodes }: Strike): string {
-  return nodes[0]?.containerName === undefined ? EFFECT : EFFECT_ON_CONTAINERS;
+  return !nodes[0]?.isSupervised ? EFFECT : EFFECT_ON_CONTAINERS;
 }
 
 /** The nodes to disconnect. Throws for a group of several, since disconnected nodes cannot reach each other either. */

@@ -37,8 +37,8 @@ async function inject(
     readyTimeoutMs: 1000,
     signal,
     onReady: () => {},
-    logDirectory: '',
-  });
+    dataDirectory: '',
+  } as never);
   let struck = 0;
   const faults = processFaults(new NodeFaultState(), 30_000);
   const found: Finding = {};

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { SystemManifest } from '../../../api/system.ts';
-import { placeOf } from './cluster.ts';
+import { identitiesOf } from '../../members/addresses.ts';
 import { atTargets } from './targets.ts';
 
 const ports = [
@@ -37,6 +37,6 @@ test('with groups, the targets are the one that takes load', async () => {
   const group = (takesLoad: boolean) => ({ takesLoad, ports, nodes: { default: 3, min: 3, max: 3 } });
   const moved = await at({ groups: { controller: group(false), broker: group(true) } }, ['http://a:1']);
   expect(moved.groups).toEqual({ broker: { ...group(true), nodes: { default: 1, min: 1, max: 1 } } });
-  expect(placeOf('http://a:1', 0, moved)).toMatchObject({ group: 'broker', id: 0 });
+  expect(identitiesOf(moved, moved.elsewhere!)[0]!.address.place).toMatchObject({ group: 'broker', id: 0 });
   await expect(at({ groups: { a: group(true), b: group(true) } }, ['http://a:1'])).rejects.toThrow('a and b take load');
 });

@@ -138,7 +138,7 @@ describe('a node', () => {
     await node.pause();
     expect(await node.serves(200)).toBe(false);
     await expect(node.pause()).rejects.toThrow('node 0 is paused and cannot be paused');
-    node.resume();
+    await node.resume();
     expect(await node.serves(2000)).toBe(true);
   });
 
@@ -147,7 +147,7 @@ describe('a node', () => {
     await node.pause();
     process.kill(node.pid, 'SIGCONT');
     await eventually(() => node.serves(200));
-    expect(() => node.resume()).toThrow('node 0 was resumed too early');
+    await expect(node.resume()).rejects.toThrow('node 0 was resumed too early');
     expect(node.state).toBe('running');
   });
 

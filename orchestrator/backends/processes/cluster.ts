@@ -1,12 +1,17 @@
 /** Nodes as processes of this machine: starts those that a manifest describes, and stops them. */
 
-import { mkdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterPlan, LinkPlan, NodePlace } from '../../../api/system.ts';
 import { Bridge } from '../../members/bridge/bridge.ts';
-import { untilWritable } from '../../members/bridge/first_write.ts';
 import type { HookProcess } from '../../members/bridge/hook.ts';
-import { staysInForeground, waitUntilReady } from '../../members/readiness.ts';
+import { assemble, planOf, untilServing } from '../../members/cluster.ts';
+import { hasClusterSetUp } from '../../members/cluster_set_up.ts';
+import { membershipHooks } from '../../members/membership_hooks.ts';
+import { staysInForeground } from '../../members/readiness.ts';
+import { Roster } from '../../members/roster.ts';
+import { startGroups } from '../../members/start_groups.ts';
+import { ensureSecret } from '../../members/stored_secret.ts';
 import type { Cluster, ClusterOptions } from '../../members/types.ts';
 import { GamedayError, hasCode } from '../../model/error.ts';
 import { fileNameOf, groupsOf, membersOf } from '../../model/groups.ts';
@@ -15,17 +20,15 @@ import { dialledLinks } from '../../model/links.ts';
 import { remainingNodes } from '../../model/permanent_faults.ts';
 import { forAll, forEachDisk } from '../../programs/disk/node_disks.ts';
 import { type PortReservation, reservePorts } from '../../programs/process/ports.ts';
-import { ensureSecret, storedSecret } from '../stored_secret.ts';
-import { ClusterSetUp } from './cluster_set_up.ts';
-import { membershipHooks, ProcessMembership } from './membership.ts';
-import { ProcessNode } from './node.ts';
-import { Roster } from './roster.ts';
-import { startGroups } from './start_groups.ts';
+import { ProcessMember, type ProcessNode } from './node.ts';
+import { startInOrder } from './start_order.ts';
 
 /** The options that new and adopted clusters share. */
 type NodesOptions = Omit<ClusterOptions, 'readyTimeoutMs' | 'signal' | 'onReady' | 'onMissing' | 'ports' | 'openLinks'>;
 
 const HOST = '127.0.0.1';
+/** Exists from the first start of a new cluster until it serves. The data of a cluster that has it are half set up. */
+const UNFINISHED = '.gameday-set-up-unfinished';
 const STARTS_MAX = 3;
 const OTHER_PORT_HINT =
   'the ports in `node.ports` were free, so the command seems to use another one, which belongs to a running server: let it listen only on `node.ports`';
@@ -34,8 +37,8 @@ export class ProcessCluster implements Cluster {
   readonly nodes: readonly ProcessNode[];
   /** The members of the groups that take no load. */
   readonly backing: readonly ProcessNode[];
-  /** The first members of each group, in the order in which the groups start. */
-  readonly groups: ReadonlyMap<string, readonly ProcessNode[]>;
+  /** The first members, in the order in which their groups start. */
+  readonly inStartOrder: readonly ProcessNode[];
   readonly all: readonly ProcessNode[];
   readonly plan: ClusterPlan;
   readonly roster: Roster;
@@ -45,19 +48,17 @@ export class ProcessCluster implements Cluster {
   constructor(options: NodesOptions, plan: ClusterPlan, bridge: Bridge | undefined) {
     this.roster = new Roster(plan, options.added);
     this.hooks = membershipHooks(options, plan);
-    const all = makeNodes(options, plan, this, bridge);
+    const shared = { ...options, plan, roster: this.roster, hooks: this.hooks };
+    const members = membersOf(options.manifest, options).map((member) => new ProcessMember(member, shared));
+    const { all, nodes } = assemble(members, { ...options, bridge, changes: shared });
     this.bridge = bridge;
     this.plan = plan;
     this.all = all;
-    this.nodes = all.filter(({ service }) => service === undefined);
+    this.nodes = nodes;
     this.backing = all.filter(({ service }) => service !== undefined);
-    const members = membersOf(options.manifest, options);
-    const named = (name: string) => remainingNodes(all).filter(({ index }) => members[index]!.group.name === name);
-    this.groups = new Map(groupsOf(options.manifest).map(({ name }) => [name, named(name)]));
-  }
-
-  get inStartOrder(): ProcessNode[] {
-    return [...this.groups.values()].flat();
+    this.inStartOrder = groupsOf(options.manifest).flatMap(({ name }) =>
+      remainingNodes(all).filter(({ group }) => group === name),
+    );
   }
 
   /** Resolves when every node is ready. Nothing is left running when it rejects. */
@@ -81,7 +82,7 @@ export class ProcessCluster implements Cluster {
     options: NodesOptions & Pick<ClusterPlan, 'links'>,
     ports: readonly Readonly<Record<string, number>>[],
   ): ProcessCluster {
-    return new ProcessCluster(options, planOf(options, ports, options.links), Bridge.adopt(options));
+    return new ProcessCluster(options, planOn(options, ports, options.links), Bridge.adopt(options));
   }
 
   get running(): boolean {
@@ -95,7 +96,7 @@ export class ProcessCluster implements Cluster {
 
   /** Lets the nodes keep running after the orchestrator ends. */
   release(): void {
-    for (const node of this.all) node.release();
+    for (const node of this.all) node.member.release();
     this.bridge?.release();
   }
 
@@ -136,12 +137,12 @@ async function startOnce(options: ClusterOptions): Promise<ProcessCluster> {
   const onUnexpectedExit: ClusterOptions['onUnexpectedExit'] = (...ended) => up && options.onUnexpectedExit(...ended);
   ensureSecret(options.dataDirectory);
   const ports = options.ports ?? portsByNode(reservation!, names);
-  const places = planOf(options, ports, undefined);
+  const places = planOn(options, ports, undefined);
   const links = await options.openLinks?.(dialledLinks(options.manifest, places)).catch(async (error: unknown) => {
     await reservation?.release();
     throw error;
   });
-  const plan = planOf(options, ports, links);
+  const plan = planOn(options, ports, links);
   await reservation?.release();
   const bridge = await Bridge.start(options, plan);
   const guarded = bridge?.guard(options) ?? options;
@@ -151,26 +152,24 @@ async function startOnce(options: ClusterOptions): Promise<ProcessCluster> {
     if (options.changesMembers && groupsOf(options.manifest).some(({ membership }) => membership))
       await cluster.hooks.keep();
     for (const position of options.added ?? []) await cluster.all[position]!.membership!.setOutside(true);
-    const { onMissing: _, ...strict } = guarded;
-    const silent = { ...strict, onReady: () => undefined };
-    const setUp = new ClusterSetUp(cluster.all, cluster.roster.planFor(), guarded);
-    const nodes = remainingNodes(cluster.nodes);
-    await startGroups(cluster.groups, setUp, silent);
-    await waitUntilReady(nodes, guarded);
-    await untilWritable(bridge, nodes, options);
-    // The servers may now be replicating what the nodes created on them.
-    await waitUntilReady(remainingNodes(cluster.backing), silent);
+    const mark = join(options.dataDirectory, UNFINISHED);
+    if (existsSync(mark)) for (const { member } of cluster.all) member.discardData();
+    const needsSetUp = hasClusterSetUp(options.manifest) && cluster.all.every(({ member }) => member.isBlank);
+    rmSync(mark, { force: true });
+    if (needsSetUp) writeFileSync(mark, '', { flag: 'wx' });
+    await startGroups(cluster.all, needsSetUp ? cluster.roster.planFor() : undefined, guarded, startInOrder);
+    await untilServing(cluster, options);
     // After this sync, a power failure loses only what was written under load, however long the kernel keeps unsynced data.
     await forEachDisk(cluster.all, (disk) => disk.sync());
     // A sidecar may fail just after its node has become ready.
     if (groupsOf(options.manifest).some(({ sidecars }) => sidecars)) await staysInForeground(cluster.all);
-    for (const node of cluster.nodes) if (node.state === 'stopped') node.discardSetUp();
-    setUp.finish();
+    for (const node of cluster.nodes) if (node.state === 'stopped') node.member.discardSetUp();
+    rmSync(mark, { force: true });
     up = true;
     return cluster;
   } catch (error) {
     await cluster.stop(500);
-    for (const node of cluster.all) node.discardSetUp();
+    for (const node of cluster.all) node.member.discardSetUp();
     throw error;
   }
 }
@@ -180,12 +179,12 @@ function portsByNode({ ports }: PortReservation, names: readonly (readonly strin
   return names.map((own) => Object.fromEntries(own.map((name) => [name, ports[taken++]!])));
 }
 
-function planOf(
+function planOn(
   options: NodesOptions,
   ports: readonly Readonly<Record<string, number>>[],
   links: readonly LinkPlan[] | undefined,
 ): ClusterPlan {
-  const { dataDirectory, faultToken, tools = {}, manifest, count, hostNodes, otlpEndpoint, traceRatio } = options;
+  const { dataDirectory, manifest } = options;
   const places = membersOf(manifest, options).map(
     (member): NodePlace => ({
       index: member.index,
@@ -195,53 +194,5 @@ function planOf(
       dataDirectory: join(dataDirectory, fileNameOf(member)),
     }),
   );
-  return {
-    parameters: options.parameters,
-    programFolders: options.programFolders,
-    nodes: places.slice(0, count),
-    hostNodes,
-    backing: places.length > count ? places.slice(count) : undefined,
-    sharedDirectory: dataDirectory,
-    secret: storedSecret(dataDirectory),
-    tools,
-    links,
-    faultToken,
-    otlpEndpoint,
-    traceRatio,
-  };
-}
-
-function makeNodes(
-  options: NodesOptions,
-  plan: ClusterPlan,
-  { roster, hooks }: Pick<ProcessCluster, 'roster' | 'hooks'>,
-  bridge: Bridge | undefined,
-): ProcessNode[] {
-  const { manifest, earlier, registry, onUnexpectedExit, logDirectory, network, diskBytes } = options;
-  const common = {
-    manifest,
-    plan,
-    roster,
-    registry,
-    network,
-    diskBytes,
-    callWatcher: options.callWatcher,
-    onUnexpectedExit,
-    workingDirectory: options.home,
-  };
-  const places = [...plan.nodes, ...(plan.backing ?? [])];
-  const all: ProcessNode[] = membersOf(manifest, options).map((member) => {
-    const { group, position } = member;
-    return new ProcessNode({
-      ...common,
-      member,
-      versions: options.versions,
-      place: places[position]!,
-      earlier: group.takesLoad ? earlier : undefined,
-      bridgeUrl: group.connect && bridge?.urlOf(position),
-      logFile: join(logDirectory, `${fileNameOf(member)}.log`),
-      membership: (node) => new ProcessMembership(node, { ...options, member, roster, hooks, bridge, all: () => all }),
-    });
-  });
-  return all;
+  return { ...planOf(places, options), links };
 }

@@ -177,7 +177,7 @@ describe('a cluster under faults', () => {
 
   test('the node whose log was damaged is another member now, and its old data are kept as evidence', async () => {
     const { node } = outcomes.get('rotten')!;
-    const log = readFileSync(cluster.nodes[node!]!.logFile, 'utf8');
+    const log = readFileSync(cluster.nodes[node!]!.logFile!, 'utf8');
     expect(log).toMatch(/damage|CRC|corrupt/i);
     expect(existsSync(join(directory, 'nodes', `node_${node}.damaged-1`))).toBe(true);
     const status = (await (await fetch(`${cluster.nodes[node!]!.url}/status`)).json()) as { node_id: number };

@@ -9,9 +9,8 @@ import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import type { System } from '../../../api/system.ts';
 import { describeOnLinux } from '../../../basics/testing/needs.ts';
 import { until } from '../../../basics/until.ts';
-import { membersOf } from '../../model/groups.ts';
+import { ProcessCluster } from './cluster.ts';
 import { listeningPorts } from './listening.ts';
-import { ProcessNode } from './node.ts';
 import { ShortClusters, server } from './testing/short_cluster.ts';
 
 let clusters: ShortClusters;
@@ -52,17 +51,14 @@ describeOnLinux('a node that listens on another port', () => {
   ])('%s', async (_, change, given) => {
     const { directory, registry } = clusters;
     const manifest = clusters.manifest({ ...change, start: () => server(0) });
-    const place = { index: 0, host: '127.0.0.1', ports: { http: given() }, dataDirectory: clusters.path('node_0') };
-    const node = new ProcessNode({
-      manifest,
-      member: membersOf(manifest, { count: 1 })[0]!,
-      place,
-      plan: { nodes: [place], sharedDirectory: directory, tools: {} },
-      registry,
-      workingDirectory: directory,
-      logFile: clusters.path('node_0.log'),
-      onUnexpectedExit: () => undefined,
-    });
+    const folders = { home: directory, dataDirectory: directory, logDirectory: directory };
+    const plan = {
+      nodes: [{ index: 0, host: '127.0.0.1', ports: { http: given() }, dataDirectory: clusters.path('node_0') }],
+      sharedDirectory: directory,
+      tools: {},
+    };
+    const options = { ...folders, manifest, registry, count: 1, onUnexpectedExit() {} };
+    const node = new ProcessCluster(options, plan, undefined).nodes[0]!;
     await node.start();
     try {
       const other = await until(() => listeningPorts([node.pid])?.[0]);

@@ -1,9 +1,9 @@
 /** Gives the commands that a hook of the manifest returns a folder for their `files`, and a way to start. */
+
 import { mkdirSync, rmSync } from 'node:fs';
 import type { ClusterPlan, NodeCommand } from '../../../api/system.ts';
-import type { ClusterOptions } from '../../members/types.ts';
+import type { ClusterNode, ClusterOptions } from '../../members/types.ts';
 import { launcher } from './launcher.ts';
-import type { ProcessNode } from './node.ts';
 import { NodeData } from './node_data.ts';
 import type { SetUpOptions } from './set_up.ts';
 
@@ -11,7 +11,7 @@ export interface CommandPlace extends Pick<ClusterOptions, 'registry' | 'network
   /** The folder, which lies beside the data directories. */
   readonly directory: string;
   /** The member in whose network namespace the commands run. */
-  readonly host: Pick<ProcessNode, 'index' | 'place'>;
+  readonly host: Pick<ClusterNode, 'index' | 'place'>;
   readonly plan: ClusterPlan;
 }
 

@@ -1,193 +1,145 @@
-/** A node that runs as processes of this machine. */
+/** A member that runs as processes of this machine. */
 
-import { setTimeout as delay } from 'node:timers/promises';
-import type { ClusterPlan, NodeFaultSet, NodePlace, SystemManifest } from '../../../api/system.ts';
+import { join } from 'node:path';
+import type { ClusterPlan, NodeCommand, NodePlace } from '../../../api/system.ts';
 import { portOwner } from '../../../basics/port_owner.ts';
-import { NodeCalls } from '../../members/node_calls.ts';
-import { NodeClient } from '../../members/node_client.ts';
-import { untilOutOfService } from '../../members/out_of_service.ts';
-import type { ClusterNode, ClusterOptions, NodeMembership, NodeNetwork, NodeState } from '../../members/types.ts';
-import type { GamedayError } from '../../model/error.ts';
-import { type Member, manifestOfGroup, urlOfPlace } from '../../model/groups.ts';
+import { setUpOrder } from '../../members/cluster_set_up.ts';
+import type { Address, Ends, LocalProcesses, Log, Member, MemberData, NodeState, Shell } from '../../members/member.ts';
+import type { NodeClient } from '../../members/node_client.ts';
+import { moveDataAside } from '../../members/replacement.ts';
+import type { Roster } from '../../members/roster.ts';
+import type { ClusterNode, ClusterOptions } from '../../members/types.ts';
+import { fileNameOf, manifestOfGroup, type Member as PlannedMember, urlOfPlace } from '../../model/groups.ts';
 import { readyPath } from '../../model/older_forms.ts';
 import { hasSecret } from '../../model/secret.ts';
+import { sidecarName } from '../../model/sidecar_name.ts';
 import { REMAINS_GRACE_MS } from '../../model/stop_timeout.ts';
+import { CallWatcher } from '../../programs/call_watcher/watcher.ts';
 import { Disk } from '../../programs/disk/disk.ts';
 import { AdoptedProcess, type NodeProcess } from '../../programs/process/adopted.ts';
-import type { Child } from '../../programs/process/child.ts';
-import { causeOfEnd } from '../../programs/process/crash_line.ts';
-import type { ExitStatus } from '../../programs/process/exit_status.ts';
 import { isRunning } from '../../programs/process/identity.ts';
 import { Incarnation } from '../../programs/process/incarnation.ts';
 import type { ProcessTable } from '../../programs/process/process_table.ts';
 import type { Ending } from '../../programs/process/process_tree.ts';
-import type { ProcessRegistry } from '../../programs/process/registry.ts';
+import { prepareCommands } from './hook_commands.ts';
 import { type Launch, launcher } from './launcher.ts';
 import { listeningPorts } from './listening.ts';
 import { type Commands, commandsOf, lastingOf } from './node_commands.ts';
 import { NodeData } from './node_data.ts';
-import { PortSearch, type StrayPort, whyPortIsNotHeld } from './own_port.ts';
+import { PortSearch, whyPortIsNotHeld } from './own_port.ts';
 import { untilPidFilesAreStale } from './pid_files.ts';
-import { moveDataAside } from './replacement.ts';
-import { Roster } from './roster.ts';
+import { RunningCommand } from './running_command.ts';
 import { holdsSecret } from './secret_use.ts';
 import { runSetUp } from './set_up.ts';
-import { Sidecars } from './sidecars.ts';
 import { ProcessUpgrades } from './upgrades.ts';
 
-export interface NodeOptions {
-  readonly manifest: SystemManifest;
-  readonly member: Member;
-  /** The manifest of an earlier version, which starts the node until `upgrade` is called. */
-  readonly earlier?: SystemManifest;
-  readonly versions?: ClusterOptions['versions'];
-  readonly place: NodePlace;
-  readonly plan: ClusterPlan;
-  /** Without it, every place of the plan holds a member. */
-  readonly roster?: Roster;
-  readonly membership?: (node: ProcessNode) => NodeMembership;
-  readonly registry: ProcessRegistry;
-  readonly workingDirectory: string;
-  readonly logFile: string;
-  readonly network?: NodeNetwork | undefined;
-  readonly diskBytes?: number | undefined;
-  readonly callWatcher?: string | undefined;
-  readonly bridgeUrl?: string | undefined;
-  readonly onUnexpectedExit: ClusterOptions['onUnexpectedExit'];
-}
+export type ProcessNode = ClusterNode<ProcessMember>;
 
-/** A running node answers within this time, so a paused one is not waited for longer. */
-const ANSWER_MS = 300;
+type MemberOptions = Pick<
+  ClusterOptions,
+  'manifest' | 'earlier' | 'versions' | 'registry' | 'home' | 'logDirectory' | 'network' | 'diskBytes' | 'callWatcher'
+> & { readonly plan: ClusterPlan; readonly roster: Roster };
 
-export class ProcessNode implements ClusterNode {
-  readonly index: number;
-  readonly service: string | undefined;
+export class ProcessMember implements Member, LocalProcesses, MemberData {
   readonly name: string;
-  readonly url: string;
-  readonly bridgeUrl: string | undefined;
-  readonly place: NodePlace;
-  readonly logFile: string;
+  readonly group: string;
+  readonly address: Address;
+  readonly ends: Ends;
+  readonly log: Log;
+  readonly processes: LocalProcesses = this;
+  readonly data: MemberData = this;
+  readonly sidecars: readonly RunningCommand[];
   readonly disk: Disk | undefined;
-  readonly calls: NodeCalls | undefined;
-  readonly membership: NodeMembership | undefined;
-  readonly #options: NodeOptions & { readonly roster: Roster };
-  readonly #client: NodeClient;
-  readonly #portSearch = new PortSearch(() => this.#client.listens());
+  readonly calls: CallWatcher | undefined;
+  readonly upgrades: ProcessUpgrades;
+  readonly #options: MemberOptions & { readonly place: NodePlace; readonly logFile: string };
+  readonly #position: number;
+  readonly #server: RunningCommand;
+  /** The server and the sidecars. Whatever Gameday does to the member, it does to each. */
+  readonly #all: readonly RunningCommand[];
   readonly #launch: Launch;
   readonly #data: NodeData;
-  readonly #sidecars: Sidecars;
-  readonly upgrades: ProcessUpgrades;
+  #portSearch: PortSearch | undefined;
   /** True between a set-up and the start that follows it. A set-up may leave the directory empty. */
   #isSetUp = false;
   /** Whether this process has filled the data directory by a set-up or with files. */
   #hasPreparedData = false;
   /** The commands for the next start. The manifest is asked once for each start. */
   #next: Commands | undefined;
+  #started: Commands | undefined;
   /** Ends the set-up in progress. */
   #stopSetUp: (() => Promise<void>) | undefined;
-  /** The incarnation that was seen to listen on the node's first port. */
-  #listening: Incarnation | undefined;
-  /** The current incarnation. It is kept until its last process is gone, which may be long after its command has ended. */
-  #incarnation: Incarnation | undefined;
-  #processCount: number | undefined;
-  #upgraded = false;
-  /** The incarnation that Gameday is stopping. */
-  #ending: Incarnation | undefined;
-  /** The incarnation that a fault expects to exit by itself. */
-  #endExpected: Incarnation | undefined;
-  /** Set while the node leaves or joins the cluster, when its processes may end. */
-  #mayEnd: ((node: ClusterNode) => boolean) | undefined;
-  #lastStarted: Child | undefined;
+  /** The process that was seen to listen on the first port. */
+  #listeningPid: number | undefined;
   /** The id under which the node rejoined after losing its data. Undefined if it never did. */
   #rejoinedAs: number | undefined;
 
-  constructor(options: NodeOptions) {
-    const { member, place } = options;
-    const manifest = manifestOfGroup(options.manifest, member.group);
-    this.#options = { ...options, manifest, roster: options.roster ?? new Roster(options.plan) };
-    this.place = place;
-    this.index = member.position;
-    this.service = member.group.takesLoad ? undefined : member.group.name;
-    this.name = member.name;
-    this.logFile = options.logFile;
-    this.disk = options.diskBytes === undefined ? undefined : new Disk(place.dataDirectory, options.diskBytes);
-    this.calls = options.callWatcher === undefined ? undefined : new NodeCalls(options.callWatcher, this);
-    this.url = urlOfPlace(manifest, place);
-    this.bridgeUrl = options.bridgeUrl;
-    this.#client = new NodeClient(manifest, this.url, this.bridgeUrl);
-    const { network, registry, logFile, onUnexpectedExit } = options;
-    const wrap = network && ((words: readonly string[]) => network.wrap(this.index, words));
-    this.#launch = launcher({ ...options, wrap, ownValues: () => this.upgrades.values });
-    const servers = [...options.plan.nodes, ...(options.plan.backing ?? [])];
+  constructor({ name, group, position }: PlannedMember, options: MemberOptions) {
+    const { plan, network, registry, diskBytes, callWatcher } = options;
+    const manifest = manifestOfGroup(options.manifest, group);
+    const places = [...plan.nodes, ...(plan.backing ?? [])];
+    const place = places[position]!;
+    const logFile = join(options.logDirectory, `${fileNameOf({ name })}.log`);
+    this.#options = { ...options, manifest, place, logFile, earlier: group.takesLoad ? options.earlier : undefined };
+    this.#position = position;
+    this.name = name;
+    this.group = group.name;
+    this.address = { url: urlOfPlace(manifest, place), place };
+    this.disk = diskBytes === undefined ? undefined : new Disk(place.dataDirectory, diskBytes);
+    this.calls = callWatcher === undefined ? undefined : new CallWatcher(callWatcher, name, place.dataDirectory);
+    const wrap = network && ((words: readonly string[]) => network.wrap(position, words));
+    const ownValues = () => this.upgrades.values;
+    this.#launch = launcher({ place, plan, registry, workingDirectory: options.home, wrap, ownValues });
     this.#data = new NodeData(
       place.dataDirectory,
-      servers.map(({ dataDirectory }) => dataDirectory),
+      places.map(({ dataDirectory }) => dataDirectory),
     );
     this.upgrades = new ProcessUpgrades({
-      node: this,
-      first: options.plan,
+      processes: this,
+      first: plan,
       versions: options.versions,
-      release: member.group.takesLoad ? manifest.release : undefined,
       data: this.#data,
       commandsWith: (values) => lastingOf(this.#askManifest(values)),
     });
-    this.#sidecars = new Sidecars({
-      node: this.name,
-      names: Object.keys(manifest.sidecars ?? {}),
-      launch: this.#launch,
-      registry,
-      logFile,
-      onUnexpectedExit: (name, status, cause) =>
-        this.#mayEnd !== undefined || onUnexpectedExit({ index: this.index, name }, status, { cause }),
+    const launch = async () => this.#launch(name, this.#started!.server, logFile, await this.calls?.prefix());
+    this.#server = new RunningCommand({ name, group: group.name, logFile, registry, launch });
+    this.ends = this.#server.ends;
+    this.log = this.#server.log;
+    this.sidecars = Object.keys(manifest.sidecars ?? {}).map((sidecar) => this.#makeSidecar(sidecar));
+    this.#all = [this.#server, ...this.sidecars];
+  }
+
+  #makeSidecar(group: string): RunningCommand {
+    return new RunningCommand({
+      name: sidecarName(group, this.name),
+      group,
+      logFile: this.log.file.replace(/\.log$/, `.${group}.log`),
+      registry: this.#options.registry,
+      launch: (name, file) => this.#launch(name, (this.#started ?? this.#askManifest()).sidecars.get(group)!, file),
     });
-    this.membership = options.membership?.(this);
   }
 
-  get isOutside(): boolean {
-    return this.#options.roster.isOutside(this.index);
-  }
-
-  /** A node runs as long as its command does. */
+  /** A member runs as long as its server's command does. */
   get state(): NodeState {
-    const incarnation = this.#incarnation;
-    if (incarnation === undefined || incarnation === this.#ending || incarnation.command.status !== undefined)
-      return 'stopped';
-    return incarnation.isPaused ? 'paused' : 'running';
+    return this.#server.state;
   }
 
-  /** The process id of the node's command. 0 before the first start, and after Gameday has ended it. */
   get pid(): number {
-    return this.#incarnation?.command.pid ?? 0;
+    return this.#server.pid;
   }
 
-  get exitStatus(): ExitStatus | undefined {
-    return this.#incarnation?.command.status;
-  }
-
-  get processCount(): number | undefined {
-    return this.#processCount;
-  }
-
-  processIds(table?: ProcessTable): number[] {
-    return this.#incarnations.flatMap((incarnation) => incarnation.processes(table).map(({ pid }) => pid));
-  }
-
-  /** The incarnations of the command and of the sidecars. */
-  get #incarnations(): Incarnation[] {
-    return [...(this.#incarnation ? [this.#incarnation] : []), ...this.#sidecars.incarnations];
+  get affected(): number {
+    return this.#all.reduce((sum, { affected }) => sum + affected, 0);
   }
 
   get isInBackground(): boolean {
-    const isOnPurpose =
-      this.#mayEnd !== undefined || this.#incarnation === this.#ending || this.#incarnation === this.#endExpected;
-    return !isOnPurpose && this.exitStatus?.code === 0 && this.#incarnation!.processes().length > 0;
+    return this.#server.isInBackground;
   }
 
-  get sidecarFailure(): GamedayError | undefined {
-    return this.#sidecars.failure;
+  ids(table?: ProcessTable): number[] {
+    return this.#all.flatMap((command) => command.ids(table));
   }
 
-  /** Whether the manifest has commands that must prepare the data directory before the next start. */
   get needsSetUp(): boolean {
     return this.#options.manifest.setUp !== undefined && this.#data.isBlank && this.#commands().setUp.length > 0;
   }
@@ -197,13 +149,6 @@ export class ProcessNode implements ClusterNode {
     return this.#data.isBlank;
   }
 
-  /** Whether it is known to serve when it is ready. Otherwise only its port is open. */
-  get showsService(): boolean {
-    const { connect, paths } = this.#options.manifest;
-    return (connect ?? paths?.ready) !== undefined;
-  }
-
-  /** Prepares a blank data directory ahead of `start`, which otherwise does so itself. */
   async setUp(signal: AbortSignal): Promise<void> {
     await this.#prepare(this.#commands(), signal);
     this.#isSetUp = true;
@@ -222,7 +167,7 @@ export class ProcessNode implements ClusterNode {
   /** Starts the command and the sidecars once all their earlier processes are gone. Does not wait for readiness. */
   async start(): Promise<void> {
     if (this.state !== 'stopped') throw new Error(`${this.name} is ${this.state} and cannot be started`);
-    const { place, registry, logFile } = this.#options;
+    const { place, registry } = this.#options;
     await this.#endLeftovers();
     await this.disk?.prepare();
     await untilPidFilesAreStale(place.dataDirectory);
@@ -232,28 +177,13 @@ export class ProcessNode implements ClusterNode {
     await this.#prepare(commands);
     this.#isSetUp = false;
     this.#next = undefined;
-    const launch = (prefix?: readonly string[]) => this.#launch(this.name, commands.server, logFile, prefix);
-    const child = await (this.calls?.start(launch) ?? launch());
-    const incarnation = new Incarnation(child, registry);
-    this.#incarnation = incarnation;
-    this.#lastStarted = child;
-    this.#watchCommand();
-    await this.#sidecars.start(commands.sidecars);
+    this.#started = commands;
+    for (const command of this.#all) await command.start();
   }
 
-  /** Reports it if an adopted command or sidecar ends by itself. They are polled, which keeps this process alive. */
+  /** Reports it if an adopted command ends by itself. */
   watchForExit(): void {
-    this.#watchCommand();
-    for (const name of Object.keys(this.#options.manifest.sidecars ?? {})) this.#sidecars.watchForExit(name);
-  }
-
-  #watchCommand(): void {
-    const incarnation = this.#incarnation!;
-    void incarnation.command.exited.then((status) => {
-      incarnation.commandEnded();
-      if (incarnation !== this.#ending && incarnation !== this.#endExpected && !this.#mayEnd?.(this))
-        this.#options.onUnexpectedExit(this, status, { cause: causeOfEnd(this) });
-    });
+    for (const command of this.#all) command.watchForExit();
   }
 
   #commands(): Commands {
@@ -263,8 +193,8 @@ export class ProcessNode implements ClusterNode {
 
   #askManifest(values = this.upgrades.values): Commands {
     const { manifest, earlier, roster } = this.#options;
-    const starts = { manifest, earlier: this.#upgraded ? undefined : earlier, rejoinedAs: this.#rejoinedAs };
-    return commandsOf(roster.placeAt(this.index), { ...roster.planFor(this.index), ...values }, starts);
+    const starts = { manifest, earlier: this.upgrades.isCurrent ? undefined : earlier, rejoinedAs: this.#rejoinedAs };
+    return commandsOf(roster.placeAt(this.#position), { ...roster.planFor(this.#position), ...values }, starts);
   }
 
   /** If the data directory is blank, runs the set-up and then writes the files of the server and the sidecars. */
@@ -284,18 +214,10 @@ export class ProcessNode implements ClusterNode {
     const { manifest, registry, logFile } = this.#options;
     const stopper = new AbortController();
     const signal = AbortSignal.any([stopper.signal, ...(interruption ? [interruption] : [])]);
-    const withinSeconds = manifest.setUpWithinSeconds;
     data.begin(server.user);
     if (setUp.length > 0 || lasting.some(holdsSecret)) data.makePrivate();
-    const done = runSetUp(setUp, {
-      name: this.name,
-      data,
-      launch: this.#launch,
-      registry,
-      logFile,
-      withinSeconds,
-      signal,
-    });
+    const order = setUpOrder('setUp', manifest, { name: this.name, logFile, signal });
+    const done = runSetUp(setUp, { ...order, data, launch: this.#launch, registry });
     this.#stopSetUp = async () => {
       stopper.abort(new Error(`${this.name} was stopped during its set-up`));
       await done.catch(() => undefined);
@@ -313,101 +235,61 @@ export class ProcessNode implements ClusterNode {
   async #endLeftovers(): Promise<void> {
     const { registry } = this.#options;
     // The sidecars of a node that another command has started meanwhile are no leftovers.
-    if (!registry.sharedAs(this.name).some(isRunning)) this.#sidecars.adopt();
+    if (!registry.sharedAs(this.name).some(isRunning)) this.#adoptSidecars();
     await this.terminate(REMAINS_GRACE_MS);
     for (const entry of registry.sharedAs(this.name))
       if (!isRunning(entry)) await new Incarnation(new AdoptedProcess(entry), registry).terminate(REMAINS_GRACE_MS);
   }
 
-  /** Makes later starts use the version under test instead of the earlier one. */
-  upgrade(): void {
-    this.#upgraded = true;
-  }
-
-  async operate(name: string): Promise<void> {
-    const { manifest, roster } = this.#options;
-    await this.#client.operate(
-      name,
-      roster.planFor().nodes.map((place) => urlOfPlace(manifest, place)),
-    );
-  }
-
-  /** Takes over a process that an earlier command started. */
+  /** Takes over a process that an earlier command started, and its sidecars. */
   adopt(process: NodeProcess): void {
     if (this.state !== 'stopped') throw new Error(`${this.name} is ${this.state} and has a process`);
-    this.#incarnation = new Incarnation(process, this.#options.registry);
-    this.#sidecars.adopt();
+    this.#server.adopt(process);
+    this.#adoptSidecars();
   }
 
-  /** Sends SIGKILL, and resolves when all processes are gone. A disk stall ends only after the signal, so blocked writes never happen. */
+  #adoptSidecars(): void {
+    const { registry } = this.#options;
+    for (const sidecar of this.sidecars) {
+      const { name, pid } = sidecar;
+      const entry = registry.sharedAs(name).at(-1) ?? registry.processes.findLast((each) => each.name === name);
+      if (entry !== undefined && entry.pid !== pid) sidecar.adopt(new AdoptedProcess(entry));
+    }
+  }
+
+  /** A disk stall ends only after the signal, so blocked writes never happen. */
   async kill(): Promise<void> {
-    const incarnation = this.#requireIncarnation('be killed');
-    this.#ending = incarnation;
-    const killing = [incarnation.kill(), this.#sidecars.end((sidecar) => sidecar.kill())] as const;
-    const [own, others] = await Promise.all([...killing, this.disk?.endStall()]);
-    this.#processCount = others.reduce((sum, count) => sum + count, own);
-    this.#incarnation = undefined;
+    if (this.state === 'stopped') throw new Error(`${this.name} is stopped and cannot be killed`);
+    await Promise.all([...this.#all.map((command) => command.kill()), this.disk?.endStall()]);
   }
 
-  /** Sends SIGTERM, and SIGKILL after `graceMs`. Resolves when all processes are gone, including those that a stopped node left behind. */
   async terminate(graceMs: number, interruption?: AbortSignal): Promise<Ending> {
     if (this.#stopSetUp !== undefined) await this.#stopSetUp();
-    if (this.#incarnations.length === 0) return 'in order';
-    const incarnation = this.#incarnation;
-    this.#ending = incarnation;
-    this.#processCount = this.processIds().length;
-    this.calls?.watcher.release(this.pid);
-    const end = (each: Incarnation) => each.terminate(graceMs, interruption);
-    const ending = Promise.all([incarnation && end(incarnation), this.#sidecars.end(end)]);
+    if (this.#all.every(({ pid }) => pid === 0)) return 'in order';
+    this.calls?.release(this.pid);
+    const ending = Promise.all(this.#all.map((command) => command.terminate(graceMs, interruption)));
     const [endings] = await Promise.all([ending, this.disk?.endStall()]);
-    if (this.#incarnation === incarnation) this.#incarnation = undefined;
-    return endings.flat().includes('killed') ? 'killed' : 'in order';
+    return endings.includes('killed') ? 'killed' : 'in order';
   }
 
-  /** Lets the node keep running after the orchestrator ends. */
+  /** Lets the member keep running after the orchestrator ends. */
   release(): void {
-    for (const { command } of this.#incarnations) command.release();
+    for (const command of this.#all) command.release();
   }
 
-  /** Sends SIGSTOP, and resolves when all processes are stopped. */
   async pause(): Promise<void> {
-    if (this.state === 'paused') throw new Error(`${this.name} is paused and cannot be paused`);
-    this.#requireIncarnation('be paused');
-    const paused = await Promise.allSettled(this.#incarnations.map((incarnation) => incarnation.pause()));
-    this.#processCount = paused.reduce((sum, result) => sum + (result.status === 'fulfilled' ? result.value : 0), 0);
+    if (this.state !== 'running') throw new Error(`${this.name} is ${this.state} and cannot be paused`);
+    const paused = await Promise.allSettled(this.#all.map((command) => command.pause()));
     const failed = paused.find((result) => result.status === 'rejected');
     if (failed === undefined) return;
-    for (const incarnation of this.#incarnations) incarnation.resume();
+    for (const command of this.#all) command.continue();
     throw failed.reason;
   }
 
-  /** Sends SIGCONT. Then throws if something else had resumed a process earlier, since the pause was incomplete. */
   resume(): void {
-    const hasHeld = this.#incarnations.map((incarnation) => incarnation.resume()).every(Boolean);
-    this.#requireIncarnation('be resumed');
-    if (!hasHeld) throw new Error(`${this.name} was resumed too early, by something other than Gameday`);
+    this.#server.resume(this.sidecars);
   }
 
-  /** Waits for an expected exit, and describes it. Undefined if the node still runs after `timeoutMs`. */
-  async endsWithin(timeoutMs: number, signal: AbortSignal): Promise<string | undefined> {
-    const incarnation = this.#incarnation;
-    if (incarnation === undefined) throw new Error(`${this.name} is stopped and cannot end`);
-    this.#endExpected = incarnation;
-    const status = await incarnation.exitWithin(timeoutMs, signal);
-    if (status === undefined) this.#endExpected = undefined;
-    return status && (status.signal ? `ended by ${status.signal}` : `exit code ${status.code}`);
-  }
-
-  /** Moves the data aside, as evidence, and starts an empty node that takes this one's place in the cluster. */
-  async rejoin(): Promise<void> {
-    const { manifest } = this.#options;
-    if (manifest.rejoin === undefined)
-      throw new Error(`${manifest.name} cannot replace a damaged node: its manifest has no \`membership\``);
-    await this.renew('damaged');
-    await this.start();
-  }
-
-  /** Moves the data of the stopped node aside, so that its next start is that of a new member. */
   async renew(why: 'damaged' | 'replaced'): Promise<void> {
     const { manifest, place, plan } = this.#options;
     await this.#endLeftovers();
@@ -417,61 +299,35 @@ export class ProcessNode implements ClusterNode {
     await this.disk?.prepare();
   }
 
-  allowExit(mayEnd: ((node: ClusterNode) => boolean) | undefined): void {
-    this.#mayEnd = mayEnd;
+  openShell(commands: readonly NodeCommand[], directory: string, plan: ClusterPlan): Shell {
+    const { place, registry } = this.#options;
+    const host = { index: this.#position, place };
+    const prepared = prepareCommands(commands, { ...this.#options, directory, host, plan });
+    return (some, order) => runSetUp(some, { ...order, ...prepared, registry });
   }
 
-  async applyFaults(set: NodeFaultSet): Promise<NodeFaultSet> {
-    const { manifest, plan } = this.#options;
-    if (manifest.nodeFaults === undefined || plan.faultToken === undefined)
-      throw new Error(`${this.name} was started without fault endpoints`);
-    await manifest.nodeFaults.apply(this.url, plan.faultToken, set);
-    return manifest.nodeFaults.read(this.url, plan.faultToken);
-  }
-
-  async isReady(): Promise<boolean> {
-    const isSought = this.#options.manifest.connect !== undefined && this.#listening !== this.#incarnation;
-    if (this.state === 'running' && isSought && !(await this.#portSearch.isDue())) return false;
-    return this.state === 'running' && this.#obstacle() === undefined && (await this.#client.isReady());
-  }
-
-  /** Whether its first port is open, which may be long before it is ready. */
-  async listens(): Promise<boolean> {
-    return (await this.#client.listens()) || this.isReady();
-  }
-
-  /** True if the node is ready, otherwise the reason why it is not. */
-  async readiness(): Promise<true | string> {
-    if (this.state !== 'running') return this.#client.readiness();
-    const answer = this.#obstacle() ?? (await this.#client.readiness());
-    if (answer === true || this.#options.manifest.connect !== undefined) return answer;
-    const stray = this.#whyPortIsNotHeld();
+  /** The manifest's `connect` chooses its own address and may reach another server, so it is asked once the node holds its port. */
+  async readiness(client: Pick<NodeClient, 'readiness' | 'listens'>, needsReason: boolean): Promise<true | string> {
+    if (this.state !== 'running') return client.readiness();
+    const { manifest, place } = this.#options;
+    const findStrayPort = () => whyPortIsNotHeld(this.ids(), place, manifest.ports[0]!.name);
+    if (manifest.connect !== undefined && this.#listeningPid !== this.pid) {
+      this.#portSearch ??= new PortSearch(() => client.listens());
+      if (!needsReason && !(await this.#portSearch.isDue())) return 'it does not listen';
+      const stray = findStrayPort();
+      if (stray !== undefined) return stray.reason;
+      this.#listeningPid = this.pid;
+    }
+    const answer = await client.readiness();
+    if (answer === true || manifest.connect !== undefined || !needsReason) return answer;
+    const stray = findStrayPort();
     return stray?.isElsewhere ? `${answer}; ${stray.reason}` : answer;
   }
 
-  /**
-   * Why the running node is not ready, whatever it answers. The manifest's `connect` chooses its own address and may reach
-   * another server, so its answer counts only once the node holds its port.
-   */
-  #obstacle(): string | undefined {
-    const missing = this.#sidecars.whatIsMissing;
-    if (missing !== undefined || this.#options.manifest.connect === undefined) return missing;
-    if (this.#listening === this.#incarnation) return undefined;
-    const stray = this.#whyPortIsNotHeld();
-    if (stray === undefined) this.#listening = this.#incarnation;
-    return stray?.reason;
-  }
-
-  #whyPortIsNotHeld(): StrayPort | undefined {
-    return whyPortIsNotHeld(this.processIds(), this.place, this.#options.manifest.ports[0]!.name);
-  }
-
-  /** Waits until the node stops answering. A signal misses a server that does not descend from the command, as in a container. */
-  async outOfService(signal: AbortSignal): Promise<void> {
-    if (this.state === 'paused' && this.#isPortPaused()) return;
-    const readiness = () => Promise.race([this.#client.readiness(), delay(ANSWER_MS, 'no answer')]);
-    const what = `its process was ${this.state}: the command in the manifest has to be the node itself`;
-    return untilOutOfService({ name: this.name, readiness }, what, signal);
+  /** A signal misses a server that does not descend from the command, as in a container. */
+  async verifyDown(): Promise<true | string> {
+    if (this.state === 'paused' && this.#isPortPaused()) return true;
+    return `its process was ${this.state}: the command in the manifest has to be the node itself`;
   }
 
   /**
@@ -480,31 +336,11 @@ export class ProcessNode implements ClusterNode {
    */
   #isPortPaused(): boolean {
     const { paths, ports } = this.#options.manifest;
-    const port = this.place.ports[ports[0]!.name]!;
+    const port = this.address.place.ports[ports[0]!.name]!;
     // `portOwner` does not see into a node's network namespace.
-    if (listeningPorts(this.processIds())?.includes(port)) return true;
+    if (listeningPorts(this.ids())?.includes(port)) return true;
     if (readyPath({ paths }) !== undefined) return false;
     const owner = portOwner(port);
-    return owner !== undefined && this.processIds().includes(owner.pid);
-  }
-
-  /** Whether a client's request through this node succeeds, which needs a working cluster. */
-  serves(timeoutMs: number, signal?: AbortSignal): Promise<boolean> {
-    return this.#client.serves(timeoutMs, signal);
-  }
-
-  async hasRole(role: string): Promise<boolean> {
-    return this.state === 'running' && (await this.#client.hasRole(role));
-  }
-
-  /** The last lines logged since this orchestrator last started the node. */
-  logTail(lines: number): string {
-    return this.#lastStarted?.logTail(lines) ?? '';
-  }
-
-  #requireIncarnation(what: string): Incarnation {
-    if (this.#incarnation === undefined || this.state === 'stopped')
-      throw new Error(`${this.name} is stopped and cannot ${what}`);
-    return this.#incarnation;
+    return owner !== undefined && this.ids().includes(owner.pid);
   }
 }

@@ -15,8 +15,8 @@ import {
 import { dirname, join, normalize } from 'node:path';
 import type { NodeCommand } from '../../../api/system.ts';
 import { giveTree } from '../../files/owned_tree.ts';
+import { SECRET_FILE } from '../../members/stored_secret.ts';
 import { GamedayError } from '../../model/error.ts';
-import { SECRET_FILE } from '../stored_secret.ts';
 import { type Account, accountOf } from './account.ts';
 
 /** The group may write, and the sticky bit keeps it from renaming or removing the files of others. */

@@ -112,11 +112,11 @@ export class Orphan implements KilledRun {
     await this.toxiproxy()?.api.reset();
     for (const node of cluster.inStartOrder) {
       const child = this.#process(node.name);
-      if (child !== undefined) node.adopt(child);
+      if (child !== undefined) node.member.adopt(child);
       // Resume even if the command is not paused: the orchestrator may have died after pausing only some of the processes.
       if (node.state !== 'stopped') {
-        node.resume();
-        node.watchForExit();
+        node.member.resume();
+        node.member.watchForExit();
       }
       if (!this.#wasEnded(node)) continue;
       // A node that still runs may be in the middle of its shutdown.

@@ -2,8 +2,9 @@
 
 import { appendFileSync } from 'node:fs';
 import type { NodeCommand } from '../../../api/system.ts';
+import type { ShellOrder } from '../../members/member.ts';
 import { exitText, LOG_LINES } from '../../members/readiness.ts';
-import { GamedayError } from '../../model/error.ts';
+import type { GamedayError } from '../../model/error.ts';
 import { shellWord } from '../../model/shell_word.ts';
 import { REMAINS_GRACE_MS } from '../../model/stop_timeout.ts';
 import type { Child } from '../../programs/process/child.ts';
@@ -14,23 +15,10 @@ import type { ProcessRegistry } from '../../programs/process/registry.ts';
 import type { Launch } from './launcher.ts';
 import type { NodeData } from './node_data.ts';
 
-/** The `reason` of the error for a command that ended with a failure. */
-export const STEP_FAILED = 'set-up failed';
-export const WITHIN_SECONDS = 120;
-
-export interface SetUpOptions {
-  /** What is set up, such as `node 0`. */
-  readonly name: string;
-  /** The manifest's field that has the commands; `setUp` when absent. */
-  readonly field?: string;
-  /** Makes the error for commands that are no set-up. */
-  readonly failure?: (why: string, isLate: boolean) => GamedayError;
+export interface SetUpOptions extends ShellOrder {
   readonly data: NodeData;
   readonly launch: Launch;
   readonly registry: ProcessRegistry;
-  readonly logFile: string;
-  readonly withinSeconds: number | undefined;
-  readonly signal: AbortSignal;
 }
 
 /**
@@ -38,7 +26,7 @@ export interface SetUpOptions {
  * @throws CLUSTER_START, PROCESS_START
  */
 export async function runSetUp(steps: readonly NodeCommand[], options: SetUpOptions): Promise<void> {
-  const { name, data, launch, registry, logFile, signal, withinSeconds = WITHIN_SECONDS } = options;
+  const { name, data, launch, registry, logFile, signal, withinSeconds } = options;
   const started: Incarnation[] = [];
   try {
     for (const step of steps) {
@@ -64,19 +52,9 @@ function stepError(
   status: ExitStatus | undefined,
   options: SetUpOptions,
 ): GamedayError {
-  const { withinSeconds = WITHIN_SECONDS } = options;
+  const { withinSeconds } = options;
   const how = status === undefined ? `did not end within ${withinSeconds} s` : exitText(status);
   const cause = causeIn(child.logTail(LOG_LINES));
   const why = `${command} ${how}${cause ? `: ${cause}` : ''}`;
-  return options.failure?.(why, status === undefined) ?? setUpError(options, why, status === undefined);
-}
-
-export function setUpError(
-  { name, field = 'setUp', logFile }: Pick<SetUpOptions, 'name' | 'field' | 'logFile'>,
-  why: string,
-  isLate = false,
-): GamedayError {
-  const message = `the set-up of ${name} failed: ${why}\n  log: ${logFile}`;
-  const hint = `a command of \`${field}\` must end by itself; if it needs more time, raise \`setUpWithinSeconds\``;
-  return new GamedayError('CLUSTER_START', message, isLate ? { hint } : { reason: STEP_FAILED });
+  return options.failure(why, status === undefined);
 }

@@ -33,10 +33,10 @@ test('a sidecar has its own log, and is paused, killed, started and stopped with
   await until(() => clusters.read('logs/node_0.watch.log') === 'watching\n');
   await node.pause();
   expect(isStopped(readProcess(first)!)).toBe(true);
-  node.resume();
+  await node.resume();
   expect(isStopped(readProcess(first)!)).toBe(false);
   await node.kill();
-  expect([identify(first), node.processCount]).toEqual([undefined, 2]);
+  expect([identify(first), node.member.affected]).toEqual([undefined, 2]);
   await node.start();
   const second = sidecarIn();
   await cluster.stop(60_000);
@@ -81,7 +81,7 @@ test('a later command finds the sidecars that `up` left running', async () => {
   const first = sidecarIn(standing.running('short'));
   await attached().pause();
   expect(isStopped(readProcess(first)!)).toBe(true);
-  attached().resume();
+  await attached().resume();
   const node = attached();
   await node.kill();
   expect(identify(first)).toBeUndefined();

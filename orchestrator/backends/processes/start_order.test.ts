@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
+import { STEP_FAILED } from '../../members/cluster_set_up.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { ProcessNode } from './node.ts';
-import { STEP_FAILED } from './set_up.ts';
 import { startInOrder } from './start_order.ts';
 
 interface Behaviour {
@@ -23,7 +23,14 @@ async function eventsOf({ isReady, failures = [], paths = { ready: '/' }, readyT
       if (++tries <= (failures[index] ?? 0)) throw new GamedayError('CLUSTER_START', 'failed', { reason: STEP_FAILED });
     };
     const start = async () => events.push(`start ${index}`);
-    return { state: 'running', needsSetUp: true, showsService, isReady: async () => isReady(events), setUp, start };
+    return {
+      state: 'running',
+      member: { needsSetUp: true, setUp },
+      sidecars: [],
+      showsService,
+      isReady: async () => isReady(events),
+      start,
+    };
   });
   const options = { readyTimeoutMs, signal: new AbortController().signal };
   await startInOrder(nodes as unknown as ProcessNode[], options).catch(({ message }: Error) => events.push(message));

@@ -4,20 +4,15 @@
  * That wait is limited: in a system with a quorum, the first node is not ready until others run. And without a path or a connection,
  * "ready" means only that a port is open. So a set-up that fails while the earlier nodes are not known to serve is tried again.
  */
+
 import { setTimeout as delay } from 'node:timers/promises';
-import { assertRunning } from '../../members/readiness.ts';
+import { PAUSES_MS, STEP_FAILED, WAIT_SHARE } from '../../members/cluster_set_up.ts';
+import { areReadyWithin } from '../../members/readiness.ts';
 import type { ClusterOptions } from '../../members/types.ts';
 import { hasCode } from '../../model/error.ts';
 import type { ProcessNode } from './node.ts';
-import { STEP_FAILED } from './set_up.ts';
 
 type Options = Pick<ClusterOptions, 'readyTimeoutMs' | 'signal'>;
-
-/** The pauses between the tries of a set-up. */
-export const PAUSES_MS = [250, 500, 1000, 2000, 4000];
-/** Each try waits for the earlier nodes for this share of the readiness timeout. */
-export const WAIT_SHARE = 0.1;
-const POLL_MS = 50;
 
 /** Resolves when all nodes have started, which is before they are ready. @param started the nodes of earlier groups */
 export async function startInOrder(
@@ -28,7 +23,7 @@ export async function startInOrder(
   let needsQuorum = false;
   for (const [position, node] of nodes.entries()) {
     options.signal.throwIfAborted();
-    if (node.needsSetUp)
+    if (node.member.needsSetUp)
       needsQuorum = !(await setUpAfter([...started, ...nodes.slice(0, position)], node, needsQuorum, options));
     await node.start();
   }
@@ -50,7 +45,7 @@ async function setUpAfter(
     const waitMs = needsQuorum && tries === 0 ? 0 : readyTimeoutMs * WAIT_SHARE;
     const wereReady = await areReadyWithin(earlier, waitMs, signal);
     try {
-      await node.setUp(signal);
+      await node.member.setUp(signal);
       return wereReady;
     } catch (error) {
       const couldBeEarly = earlier.length > 0 && !(wereReady && showsService);
@@ -58,21 +53,5 @@ async function setUpAfter(
       if (!hasFailed || !couldBeEarly || tries === PAUSES_MS.length) throw error;
     }
     await delay(PAUSES_MS[tries], undefined, { signal }).catch(() => signal.throwIfAborted());
-  }
-}
-
-/** @throws CLUSTER_START if a node has ended */
-export async function areReadyWithin(
-  nodes: readonly ProcessNode[],
-  waitMs: number,
-  signal: AbortSignal,
-): Promise<boolean> {
-  const deadline = performance.now() + waitMs;
-  for (;;) {
-    signal.throwIfAborted();
-    assertRunning(nodes);
-    if ((await Promise.all(nodes.map((node) => node.isReady()))).every(Boolean)) return true;
-    if (performance.now() >= deadline) return false;
-    await delay(POLL_MS);
   }
 }

@@ -1,13 +1,13 @@
 /** The values of the parameters that one node is started with, which an upgrade changes, and the programs that go with them. */
+
 import { readdirSync, readlinkSync, realpathSync } from 'node:fs';
 import { delimiter, join, sep } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import type { ClusterPlan, NodeCommand, ParameterValues, SystemRelease } from '../../../api/system.ts';
+import type { ClusterPlan, NodeCommand, ParameterValues } from '../../../api/system.ts';
 import { type Program, programFolders } from '../../../tools/programs/obtain.ts';
 import { orUndefined, textOrEmpty } from '../../files/or_undefined.ts';
-import { releaseOf } from '../../members/releases.ts';
+import type { LocalProcesses } from '../../members/member.ts';
 import type { NodeUpgrades, RunningVersion } from '../../members/running_version.ts';
-import type { ClusterNode } from '../../members/types.ts';
 import { describeValues } from '../../model/parameters.ts';
 import { hasSecret } from '../../model/secret.ts';
 import { hasValues, type NodeVersion } from '../../model/upgrades.ts';
@@ -19,16 +19,17 @@ import { installationOf } from './reach.ts';
 export type OwnValues = Pick<ClusterPlan, 'parameters' | 'programFolders'>;
 
 export interface UpgradesOptions {
-  readonly node: Pick<ClusterNode, 'index' | 'url' | 'processIds'>;
+  readonly processes: LocalProcesses;
   readonly first: OwnValues;
   readonly versions: readonly NodeVersion[] | undefined;
-  readonly release: SystemRelease | undefined;
   readonly data: NodeData;
   /** Asks the manifest for the commands of the node and its sidecars. */
   commandsWith(values: OwnValues): readonly NodeCommand[];
 }
 
 export class ProcessUpgrades implements NodeUpgrades {
+  /** Whether it has left the previous release, if it started from that. */
+  isCurrent = false;
   readonly #options: UpgradesOptions;
   #values: OwnValues;
 
@@ -54,7 +55,9 @@ export class ProcessUpgrades implements NodeUpgrades {
     return this.#programsInUse(commands).some(({ folder }) => !later.programFolders?.includes(folder));
   }
 
-  moveTo(to: ParameterValues): void {
+  async moveTo(to: ParameterValues | undefined): Promise<void> {
+    this.isCurrent ||= to === undefined;
+    if (to === undefined) return;
     const { commandsWith, data } = this.#options;
     const later = this.#with(to);
     if (!data.isBlank) rewriteFiles(data, commandsWith(this.#values), commandsWith(later));
@@ -62,14 +65,12 @@ export class ProcessUpgrades implements NodeUpgrades {
   }
 
   async running(): Promise<RunningVersion> {
-    const { node, release, commandsWith } = this.#options;
-    const commands = commandsWith(this.#values);
+    const commands = this.#options.commandsWith(this.#values);
     return {
       parameters: this.parameters,
       commands,
       namedFolders: this.#values.programFolders ?? [],
       programs: this.#programsInUse(commands),
-      release: release && (await releaseOf([node], release)),
     };
   }
 
@@ -82,11 +83,11 @@ export class ProcessUpgrades implements NodeUpgrades {
 
   /** Returns those of the run's own programs, of any version, that the node was started with or whose files its processes use. */
   #programsInUse(commands: readonly NodeCommand[]): Program[] {
-    const { node, versions = [] } = this.#options;
+    const { processes, versions = [] } = this.#options;
     const folders = this.#values.programFolders ?? [];
     // A script that executes something else is no longer among the processes' files.
     const called = commands.map(({ command }) => findProgram(command, folders.join(delimiter), sep) ?? '');
-    const paths = [...called, ...(node.processIds?.() ?? []).flatMap(pathsOf)].join('\n');
+    const paths = [...called, ...processes.ids().flatMap(pathsOf)].join('\n');
     const isUsed = ({ folder }: Program) =>
       installationOf(folder)
         .flatMap((root) => [root, orUndefined(() => realpathSync(root)) ?? root])

@@ -1,14 +1,17 @@
 /** A `Cluster` of simulated nodes. */
 
-import type { NodeFaultSet, NodePlace, SystemCheckers, SystemManifest } from '../../../api/system.ts';
+import type { NodeFaultSet, SystemCheckers, SystemManifest } from '../../../api/system.ts';
 import type { Machines } from '../../../simulator/cluster/machines.ts';
 import { START_SPREAD_US } from '../../../simulator/cluster/steady.ts';
 import type { ModelProcess } from '../../../simulator/cluster/types.ts';
 import { createFaults } from '../../faults/injectors.ts';
 import { struckLinks } from '../../faults/struck_links.ts';
 import type { Fault, Faults } from '../../faults/types.ts';
+import { assemble } from '../../members/cluster.ts';
+import type { Address, Member } from '../../members/member.ts';
 import type { Cluster, ClusterNode, NodeState } from '../../members/types.ts';
 import type { FaultKind } from '../../model/fault_kinds.ts';
+import { NODE_GROUP } from '../../model/groups.ts';
 import type { Link } from '../../model/links.ts';
 import type { FaultParameters } from '../../model/scenario.ts';
 import type { Ending } from '../../programs/process/process_tree.ts';
@@ -17,8 +20,8 @@ import type { Page } from './scraper.ts';
 const NOT_SIMULATED = 'the simulator cannot do this';
 
 export class SimulatedCluster implements Cluster {
-  readonly nodes: readonly SimulatedNode[];
-  readonly all: readonly SimulatedNode[];
+  readonly nodes: readonly ClusterNode<SimulatedNode>[];
+  readonly all: readonly ClusterNode<SimulatedNode>[];
   readonly faults: Faults;
   readonly checkers: SystemCheckers;
 
@@ -26,7 +29,16 @@ export class SimulatedCluster implements Cluster {
   constructor(manifest: SystemManifest, machines: Machines, processes: readonly ModelProcess[], startUs: number) {
     const random = machines.fork('starts');
     const delayUs = () => startUs + random.integer(0, START_SPREAD_US);
-    this.nodes = processes.map((model, index) => new SimulatedNode(index, machines, model, delayUs));
+    const members = processes.map((model, index) => new SimulatedNode(index, machines, model, delayUs));
+    const memberAt = (url: string) => members.find(({ address }) => address.url === url)!;
+    const nodeFaults = manifest.nodeFaults && {
+      ...manifest.nodeFaults,
+      apply: async (url: string, _token: string, set: NodeFaultSet) => memberAt(url).applyFaults(set),
+      read: async (url: string) => memberAt(url).faults,
+    };
+    // The manifest's other functions would send real requests.
+    const simulated = { ...manifest, nodeFaults, groups: undefined, roles: undefined, operations: undefined };
+    this.nodes = assemble(members, { manifest: simulated, faultToken: '', onUnexpectedExit() {} }).nodes;
     this.all = this.nodes;
     this.faults = {
       ...createFaults({ manifest, hasFaultEndpoints: true, remedy: { links: NOT_SIMULATED, nodes: NOT_SIMULATED } }),
@@ -38,7 +50,7 @@ export class SimulatedCluster implements Cluster {
         }),
       ),
     };
-    const at = (url: string) => processes[this.nodes.findIndex((node) => node.url === url)]!;
+    const at = (url: string) => processes[memberAt(url).index]!;
     this.checkers = {
       model: manifest.checkers!.model,
       async *readAll(url) {
@@ -67,22 +79,23 @@ export class SimulatedCluster implements Cluster {
   }
 }
 
-class SimulatedNode implements ClusterNode {
+class SimulatedNode implements Member {
   readonly index: number;
   readonly name: string;
-  readonly url: string;
-  readonly place: NodePlace;
+  readonly group = NODE_GROUP;
+  readonly address: Address;
+  readonly ends = { status: () => undefined, listen() {} };
   readonly #machines: Machines;
   readonly #model: ModelProcess;
   readonly #delayUs: () => number;
-  #faults: NodeFaultSet = {};
+  faults: NodeFaultSet = {};
   state: NodeState = 'stopped';
 
   constructor(index: number, machines: Machines, model: ModelProcess, delayUs: () => number) {
     this.index = index;
     this.name = `node ${index}`;
-    this.url = `simulated-${index}`;
-    this.place = { index, host: this.url, ports: {}, dataDirectory: '' };
+    const url = `simulated-${index}`;
+    this.address = { url, place: { index, host: url, ports: {}, dataDirectory: '' } };
     this.#machines = machines;
     this.#model = model;
     this.#delayUs = delayUs;
@@ -112,7 +125,7 @@ class SimulatedNode implements ClusterNode {
   async kill(): Promise<void> {
     this.#machines.stop(this.index);
     this.#model.crash();
-    this.#faults = {};
+    this.faults = {};
     this.state = 'stopped';
   }
 
@@ -131,21 +144,17 @@ class SimulatedNode implements ClusterNode {
     if (this.state === 'paused') this.state = 'running';
   }
 
-  async applyFaults(set: NodeFaultSet): Promise<NodeFaultSet> {
-    this.#faults = set;
+  applyFaults(set: NodeFaultSet): void {
+    this.faults = set;
     if (this.#machines.isUp(this.index)) this.#activateFaults();
-    return set;
   }
 
   #activateFaults(): void {
-    this.#machines.links.messageFaults[this.index] = this.#faults.messages;
-    this.#model.obey(this.#faults);
+    this.#machines.links.messageFaults[this.index] = this.faults.messages;
+    this.#model.obey(this.faults);
   }
 
   readiness = async () => (await this.isReady()) || 'is not ready';
   serves = this.isReady;
-  hasRole = async () => false;
-  outOfService = async () => {};
-  logTail = () => '';
-  operate = () => Promise.reject(new Error(NOT_SIMULATED));
+  verifyDown = async () => true as const;
 }

@@ -252,7 +252,7 @@ class SimulatedRun {
     own.record(at, page);
     load.record(at, this.#load?.page() ?? new Map());
     all.record(at, parsePage((await metrics.exposition()).body, unmodelled));
-    for (const node of this.#cluster.nodes) nodes[node.index]!.record(at, node.scrape());
+    for (const node of this.#cluster.nodes) nodes[node.index]!.record(at, node.member.scrape());
   }
 
   async #flush(): Promise<void> {

@@ -102,7 +102,7 @@ export async function faultHealCommand(context: Context, flags: FaultFlags): Pro
   for (const node of cluster.inStartOrder) {
     // Resume every running node: a child process may be paused although the main process is not.
     if (node.state === 'stopped') await node.start();
-    else node.resume();
+    else await node.resume();
   }
   const deadline = performance.now() + READY_MS_MAX;
   // Clear the nodes' own faults. A node that has just started may not answer yet, so this retries.

@@ -83,6 +83,9 @@ class FakeNode {
   readonly name: string;
   readonly url = 'http://node';
   readonly log: string[] = [];
+  readonly group = 'node';
+  readonly member = {};
+  readonly sidecars = [];
   state: 'stopped' | 'running' | 'paused' = 'running';
   failsToStart = false;
   readyAt = 0;
@@ -117,9 +120,7 @@ class FakeNode {
     return undefined;
   }
   async rejoin(): Promise<void> {}
-  upgrade(): void {
-    this.log.push('upgrade');
-  }
+  async reportedVersion(): Promise<undefined> {}
   async operate(name: string): Promise<void> {
     this.log.push(name);
   }

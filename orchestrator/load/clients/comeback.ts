@@ -31,7 +31,7 @@ export async function unreadyOf(members: readonly ClusterNode[]): Promise<Unread
     .filter(({ state }) => state === 'running')
     .map(async (member) => {
       const reason = await member.readiness();
-      return reason === true ? [] : [{ name: member.containerName ?? member.name, startMs: member.startMs, reason }];
+      return reason === true ? [] : [{ name: member.label, startMs: member.startMs, reason }];
     });
   return { at: Date.now(), members: (await Promise.all(found)).flat() };
 }

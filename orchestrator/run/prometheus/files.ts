@@ -3,6 +3,7 @@
  * targets, and copies of the rule files. With the copies, later edits in the project do not change how the run is
  * judged.
  */
+
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { type Document, parseDocument } from 'yaml';
@@ -10,6 +11,7 @@ import { readText } from '../../files/read_text.ts';
 import { replaceFile } from '../../files/replace_file.ts';
 import { type RuleSource, readRuleFile } from '../../inputs/rules/file.ts';
 import { withHeartbeats } from '../../inputs/rules/heartbeat.ts';
+import type { TargetGroup } from '../../members/scraping.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { ruleOfRun } from './run_rules.ts';
 import { relabelNodes, restoreNodeLabel } from './taken_names.ts';
@@ -17,11 +19,7 @@ import { relabelNodes, restoreNodeLabel } from './taken_names.ts';
 const TEMPLATE = 'prometheus/prometheus.yml';
 const TARGETS = 'targets/run.json';
 
-/** One group of targets in the format of `file_sd`. */
-export interface TargetGroup {
-  readonly targets: readonly string[];
-  readonly labels: Readonly<Record<string, string>>;
-}
+export type { TargetGroup };
 
 export interface PrometheusFiles {
   readonly configFile: string;

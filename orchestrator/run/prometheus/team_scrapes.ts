@@ -2,19 +2,20 @@
  * Scrapes a Compose project as the team's `prometheus.yml` says. The series get no label of Gameday. The jobs hold
  * secrets, so they are written to a folder that is removed with the containers.
  */
+
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Document, stringify } from 'yaml';
 import type { SystemMetrics } from '../../../api/system.ts';
 import { groupBy } from '../../../basics/group_by.ts';
 import { replaceFile } from '../../files/replace_file.ts';
-import { Hosts, type Replica, type ReplicaPort } from '../../inputs/compose/hosts.ts';
-import type { Layout } from '../../inputs/compose/layout.ts';
+import { Hosts, type ReplicaPort } from '../../inputs/compose/hosts.ts';
 import { timesAtHome } from '../../inputs/compose/scrape_file.ts';
 import type { TeamTarget } from '../../inputs/compose/scrape_jobs.ts';
 import { instanceName, planScrapes, type Scrape, type ScrapePlan } from '../../inputs/compose/scrape_plan.ts';
 import { type Fields, isFields } from '../../inputs/compose/yaml_file.ts';
 import type { FileRule } from '../../inputs/rules/file.ts';
+import type { ScrapedContainers } from '../../members/scraping.ts';
 import { parsePrometheusDuration } from '../../model/duration.ts';
 import type { NodeRecord, RunRecord } from '../../model/record.ts';
 import { pathLabels } from '../../model/scrape_targets.ts';
@@ -24,17 +25,6 @@ import type { TargetGroup } from './files.ts';
 import { proxiedAddress, type ScrapeProxy, startScrapeProxy } from './scrape_proxy.ts';
 import { relabelTaken } from './taken_names.ts';
 import { type JobContext, jobOfRun, requestSettings } from './team_jobs.ts';
-
-/** The containers of a run whose manifest names a `prometheus.yml`. */
-export interface ScrapedContainers {
-  readonly layout: Layout;
-  /** A folder that only the user can read, and that does not outlive the containers. */
-  readonly folder: string;
-  /** Returns the port on loopback that leads to a container's port. */
-  publishedPort(place: ReplicaPort): number | undefined;
-  ipOf(container: Replica): string | undefined;
-  isStopped(container: Replica): boolean;
-}
 
 /** A target that Prometheus is given. */
 export interface Listed {

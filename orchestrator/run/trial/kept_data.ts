@@ -9,18 +9,18 @@ import type { KeptData } from '../../model/trial.ts';
 export const KEPT_BYTES_MAX = 2 ** 30;
 const BLOCK_BYTES = 512;
 
-type Holder = Pick<ClusterNode, 'name' | 'containerName' | 'place' | 'state' | 'disk' | 'kill'>;
+type Holder = Pick<ClusterNode, 'name' | 'place' | 'state' | 'disk' | 'kill'>;
 
 /**
  * Kills the nodes, so that no shutdown changes their files, and turns the disks of those that fit the limit into plain
- * folders. The nodes that have ended come first. Returns undefined if the data are in containers.
+ * folders. The nodes that have ended come first. Returns undefined if the data are not on this machine.
  * @returns also the folders that do not fit, which the caller deletes once their disks are gone
  */
 export async function keepData(
   members: readonly Holder[],
   bytesMax = KEPT_BYTES_MAX,
 ): Promise<{ readonly data: KeptData; readonly surplus: readonly string[] } | undefined> {
-  if (members.some(({ containerName }) => containerName !== undefined)) return undefined;
+  if (members.some(({ place }) => place.dataDirectory === '')) return undefined;
   const ended = members.filter(({ state }) => state === 'stopped');
   const others = members.filter((member) => !ended.includes(member));
   await Promise.all(others.map((member) => member.kill()));

@@ -4,9 +4,8 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { messageOf } from '../../../../basics/message_of.ts';
 import type { RunEvent } from '../../../context/events.ts';
-import { waitUntilReady } from '../../../members/readiness.ts';
+import { connectCluster } from '../../../members/cluster.ts';
 import type { Cluster, ClusterOptions } from '../../../members/types.ts';
-import { manifestOfServers } from '../../../model/groups.ts';
 import type { ClusterDriver } from '../../../run/index.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { podsOf } from '../layout.ts';
@@ -31,7 +30,12 @@ const LOGS_AT_ONCE = 8;
 export function podDriver(pods: PodOptions): ClusterDriver {
   return {
     start: (options) => connect(pods, options),
-    faults: (nodes) => networkFaults(pods.kubectl, pods.mark, nodes as readonly PodNode[]),
+    faults: (nodes) =>
+      networkFaults(
+        pods.kubectl,
+        pods.mark,
+        nodes.map(({ member }) => member as PodNode),
+      ),
   };
 }
 
@@ -45,17 +49,12 @@ async function connect(
     { processes: count, backing: options.backing ?? manifest.backing?.count.default ?? 0 },
     domain,
   );
-  const nodeUrls = places.nodes.map(({ url }) => url);
   const all = [...places.nodes, ...places.servers].map((place, index) => {
     const service = index < count ? undefined : manifest.backing!;
     return new PodNode({
       kubectl,
       place,
-      index,
-      faultToken,
-      nodeUrls,
       service: service?.name,
-      manifest: service === undefined ? manifest : manifestOfServers(manifest),
       logFile: join(logDirectory, `${service?.name ?? 'node'}_${place.index}.log`),
     });
   });
@@ -67,7 +66,8 @@ async function connect(
     for (const [index, node] of all.entries()) {
       const end = await seen[index]!(byName.get(node.place.pod));
       if (typeof end === 'string') onLost(node.name, end);
-      else if (end !== undefined) options.onUnexpectedExit(node, { code: end.code, signal: null }, end);
+      else if (end !== undefined)
+        for (const listener of node.listeners) listener({ code: end.code, signal: null }, end);
     }
   };
   const ended = new AbortController();
@@ -88,16 +88,13 @@ async function connect(
           emit({ type: 'warning', message: `could not stop the pods of ${set}: ${messageOf(error)}` }),
         );
   };
-  try {
+  const begin = async () => {
     for (const set of sets) await holdNewPods(kubectl, set);
     await poll();
-    await waitUntilReady(all, options, ': their pods are ready, so check DNS and network policies');
-  } catch (error) {
-    await stop();
-    throw error;
-  }
-  watching = repeat(poll, ended.signal);
-  return { nodes: all.slice(0, count), all, stop };
+    watching = repeat(poll, ended.signal);
+  };
+  const advice = ': their pods are ready, so check DNS and network policies';
+  return connectCluster(all, options, { begin, stop, advice, plan: { faultToken } });
 }
 
 /** A StatefulSet replaces a deleted pod at once. With a scheduling gate the new one waits until the runner lets it start. */

@@ -1,11 +1,9 @@
 /** A node that runs as a pod of a StatefulSet. */
 
-import type { NodeFaultSet, SystemManifest } from '../../../../api/system.ts';
 import { until } from '../../../../basics/until.ts';
 import { appendStampedLog } from '../../../files/log_marks.ts';
-import { NodeClient } from '../../../members/node_client.ts';
-import { untilOutOfService } from '../../../members/out_of_service.ts';
-import type { ClusterNode, ExitDetails, NodeState } from '../../../members/types.ts';
+import type { Address, EndListener, Ends, Log, Member } from '../../../members/member.ts';
+import type { ExitDetails, NodeState } from '../../../members/types.ts';
 import { causeIn } from '../../../programs/process/log_cause.ts';
 import type { Ending } from '../../../programs/process/process_tree.ts';
 import type { Kubectl } from '../kubectl.ts';
@@ -20,14 +18,9 @@ type Crash = ExitDetails & { readonly code: number };
 
 export interface PodNodeOptions {
   readonly kubectl: Kubectl;
-  readonly manifest: SystemManifest;
   readonly place: PodPlace;
-  /** Position in the cluster. */
-  readonly index: number;
   /** The name of the backing service, if this is one of its servers. */
   readonly service: string | undefined;
-  readonly nodeUrls: readonly string[];
-  readonly faultToken: string | undefined;
   readonly logFile: string;
 }
 
@@ -41,16 +34,15 @@ const REPLACED_MS_MAX = 60_000;
 const POLL_MS = 500;
 const LOG_MS_MAX = 60_000;
 
-export class PodNode implements ClusterNode {
-  readonly index: number;
-  readonly service: string | undefined;
+export class PodNode implements Member {
   readonly name: string;
-  readonly url: string;
+  readonly group: string;
+  readonly address: Address;
   readonly place: PodPlace;
-  readonly logFile: string;
-  readonly #options: PodNodeOptions;
+  readonly log: Log;
+  readonly listeners: EndListener[] = [];
+  readonly ends: Ends = { status: () => undefined, listen: (listener) => this.listeners.push(listener) };
   readonly #kubectl: Kubectl;
-  readonly #client: NodeClient;
   #state: NodeState = 'running';
   #incarnation: Incarnation | undefined;
   /** The pod that replaces a deleted one, and waits at its scheduling gate. */
@@ -58,15 +50,12 @@ export class PodNode implements ClusterNode {
 
   constructor(options: PodNodeOptions) {
     const { place, service } = options;
-    this.#options = options;
     this.#kubectl = options.kubectl;
-    this.index = options.index;
-    this.service = service;
-    this.name = `${service ?? 'node'} ${place.index}`;
-    this.url = place.url;
+    this.group = service ?? 'node';
+    this.name = `${this.group} ${place.index}`;
+    this.address = { url: place.url, place };
     this.place = place;
-    this.logFile = options.logFile;
-    this.#client = new NodeClient(options.manifest, place.url);
+    this.log = { file: options.logFile };
   }
 
   get state(): NodeState {
@@ -108,9 +97,9 @@ export class PodNode implements ClusterNode {
     this.#state = 'running';
   }
 
-  async outOfService(signal: AbortSignal): Promise<void> {
+  async verifyDown(): Promise<string> {
     if (this.#state === 'stopped') await this.#replaced;
-    await untilOutOfService(this, `its pod was ${this.#state}`, signal);
+    return `its pod was ${this.#state}`;
   }
 
   /**
@@ -149,37 +138,7 @@ export class PodNode implements ClusterNode {
       AbortSignal.timeout(withinMs),
     );
     child.stderr.resume();
-    await appendStampedLog(this.logFile, child.stdout.setEncoding('utf8')).catch(() => undefined);
-  }
-
-  logTail(): string {
-    return '';
-  }
-
-  readiness(): Promise<true | string> {
-    return this.#client.readiness();
-  }
-
-  async isReady(): Promise<boolean> {
-    return this.#state === 'running' && (await this.#client.isReady());
-  }
-
-  serves(timeoutMs: number, signal?: AbortSignal): Promise<boolean> {
-    return this.#client.serves(timeoutMs, signal);
-  }
-
-  async hasRole(role: string): Promise<boolean> {
-    return this.#state === 'running' && (await this.#client.hasRole(role));
-  }
-
-  operate(name: string): Promise<void> {
-    return this.#client.operate(name, this.#options.nodeUrls);
-  }
-
-  async applyFaults(set: NodeFaultSet): Promise<NodeFaultSet> {
-    const { manifest, faultToken } = this.#options;
-    await manifest.nodeFaults!.apply(this.url, faultToken!, set);
-    return manifest.nodeFaults!.read(this.url, faultToken!);
+    await appendStampedLog(this.log.file, child.stdout.setEncoding('utf8')).catch(() => undefined);
   }
 
   /** Signals every process of the pod except process 1, which holds its namespaces. */
@@ -199,7 +158,7 @@ export class PodNode implements ClusterNode {
     ]);
     const ended = Promise.all([this.#saveLog(['--follow'], graceSeconds * 1000 + LOG_MS_MAX), deletion]);
     this.#replaced = ended.then(() => this.#replacement());
-    // `outOfService` and `start` report a failure.
+    // `verifyDown` and `start` report a failure.
     this.#replaced.catch(() => undefined);
     return ended;
   }

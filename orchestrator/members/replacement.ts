@@ -1,8 +1,8 @@
 /** A node is replaced by an empty one at the same place. The folders of the earlier nodes stay, and count the replacements. */
 import { mkdirSync, readdirSync, renameSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
-import type { NodePlace } from '../../../api/system.ts';
-import { orUndefined } from '../../files/or_undefined.ts';
+import type { NodePlace } from '../../api/system.ts';
+import { orUndefined } from '../files/or_undefined.ts';
 
 /** Returns how often the node at the place was replaced. */
 export function generationAt({ dataDirectory }: NodePlace): number {

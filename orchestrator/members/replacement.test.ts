@@ -1,7 +1,7 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
-import { folderForEachTest } from '../../../tools/testing/folders.ts';
+import { folderForEachTest } from '../../tools/testing/folders.ts';
 import { generationAt, moveDataAside } from './replacement.ts';
 
 const folder = folderForEachTest();

@@ -1,5 +1,5 @@
 /** Says which places of a cluster hold members now, and how the manifest sees the cluster then. */
-import type { ClusterPlan, NodePlace } from '../../../api/system.ts';
+import type { ClusterPlan, NodePlace } from '../../api/system.ts';
 import { generationAt } from './replacement.ts';
 
 export class Roster {

@@ -1,32 +1,40 @@
-/** Runs the manifest's `membership` for a node that is processes of this machine. */
+/** Runs the manifest's `membership` for one node. */
+
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ClusterPlan, NodeCommand } from '../../../api/system.ts';
-import type { Bridge } from '../../members/bridge/bridge.ts';
-import { HookProcess } from '../../members/bridge/hook.ts';
-import { readyTimeoutMs } from '../../members/readiness.ts';
-import type { ClusterOptions, MembershipStep, NodeMembership } from '../../members/types.ts';
-import { GamedayError } from '../../model/error.ts';
-import type { Member } from '../../model/groups.ts';
-import type { HookAnswer } from '../../model/hook.ts';
-import { stopTimeoutMs } from '../../model/stop_timeout.ts';
-import { prepareCommands } from './hook_commands.ts';
-import type { ProcessNode } from './node.ts';
+import type { ClusterPlan, NodeCommand, NodeGroup } from '../../api/system.ts';
+import { GamedayError } from '../model/error.ts';
+import type { HookAnswer } from '../model/hook.ts';
+import { stopTimeoutMs } from '../model/stop_timeout.ts';
+import type { Bridge } from './bridge/bridge.ts';
+import { HookProcess } from './bridge/hook.ts';
+import type { Address, Member } from './member.ts';
+import type { ClusterOptions } from './options.ts';
+import { readyTimeoutMs } from './readiness.ts';
 import type { Roster } from './roster.ts';
-import { runSetUp } from './set_up.ts';
 
 const LOG = 'membership.log';
 const WITHIN_SECONDS = 60;
 const TIME_ADVICE = 'which `membership.withinSeconds` sets';
 
-export interface MembershipOptions
-  extends Pick<ClusterOptions, 'manifest' | 'registry' | 'network' | 'home' | 'dataDirectory' | 'logDirectory'> {
-  readonly member: Member;
+export type MembershipStep = 'beforeJoin' | 'join' | 'leave';
+
+export interface MembershipOptions extends Pick<ClusterOptions, 'dataDirectory' | 'logDirectory'> {
   readonly roster: Roster;
   readonly hooks: HookProcess;
-  readonly bridge: Bridge | undefined;
-  /** Returns the nodes at all places. */
-  readonly all: () => readonly ProcessNode[];
+}
+
+/** What the hooks need of a `ClusterNode`. */
+interface Peer extends Pick<Member, 'name' | 'group' | 'state' | 'disk' | 'start'>, Address {
+  readonly member: Member;
+  readonly index: number;
+  readonly isOutside: boolean;
+  readonly bridgeUrl: string | undefined;
+}
+
+interface Options extends MembershipOptions, Pick<ClusterOptions, 'manifest'> {
+  readonly all: readonly Peer[];
+  readonly bridge?: Bridge | undefined;
 }
 
 /** Returns the process for the hooks of all members of a cluster. It does not run yet. */
@@ -37,22 +45,25 @@ export function membershipHooks(
   return new HookProcess({ name: 'membership', manifest, plan, registry, home, logFile: join(logDirectory, LOG) });
 }
 
-export class ProcessMembership implements NodeMembership {
+export class NodeMembership {
+  /** The time for each hook, and for `isMember` to show a change. */
   readonly withinMs: number;
   readonly readyTimeoutMs: number;
   readonly stopTimeoutMs: number;
-  readonly #node: ProcessNode;
-  readonly #options: MembershipOptions;
+  readonly #node: Peer;
+  readonly #group: NodeGroup;
+  readonly #options: Options;
   readonly #logFile: string;
   /** Holds the `files` of the hooks' commands. */
   readonly #directory: string;
   /** After each failure of a hook another member comes first, since the one before may be cut off. */
   #failures = 0;
 
-  constructor(node: ProcessNode, options: MembershipOptions) {
+  constructor(node: Peer, group: NodeGroup, options: Options) {
+    this.#group = group;
     this.#node = node;
     this.#options = options;
-    this.withinMs = 1000 * (options.member.group.membership?.withinSeconds ?? WITHIN_SECONDS);
+    this.withinMs = 1000 * (group.membership?.withinSeconds ?? WITHIN_SECONDS);
     this.readyTimeoutMs = readyTimeoutMs(options.manifest);
     this.stopTimeoutMs = stopTimeoutMs(options.manifest);
     this.#logFile = join(options.logDirectory, LOG);
@@ -60,7 +71,7 @@ export class ProcessMembership implements NodeMembership {
   }
 
   has(hook: MembershipStep | 'isMember'): boolean {
-    return this.#options.member.group.membership?.[hook] !== undefined;
+    return this.#group.membership?.[hook] !== undefined;
   }
 
   hasOthers(): boolean {
@@ -86,32 +97,26 @@ export class ProcessMembership implements NodeMembership {
     if (bridgeUrl !== undefined) await bridge!.setOutside(index, isOutside);
   }
 
-  allowExit(mayEnd: Parameters<NodeMembership['allowExit']>[0]): void {
-    this.#node.allowExit(mayEnd);
-  }
-
+  /** Moves the data of the stopped node aside. Its next start is that of a new member. */
   renew(): Promise<void> {
-    return this.#node.renew('replaced');
+    return this.#node.member.data!.renew('replaced');
   }
 
+  /** Runs the set-up of an empty node, and starts it. */
   async start(signal: AbortSignal): Promise<void> {
-    if (this.#node.needsSetUp) await this.#node.setUp(signal);
+    const data = this.#node.member.data!;
+    if (data.needsSetUp) await data.setUp(signal);
     signal.throwIfAborted();
     await this.#node.start();
     // A power failure must not take what the set-up has written.
     await this.#node.disk?.sync();
   }
 
-  listens(): Promise<boolean> {
-    return this.#node.listens();
-  }
-
-  #others(): ProcessNode[] {
+  #others(): Peer[] {
     const node = this.#node;
-    const isPeer = ({ service, place }: ProcessNode) => service === node.service && place.group === node.place.group;
-    const others = this.#options
-      .all()
-      .filter((other) => other !== node && isPeer(other) && !other.isOutside && other.state === 'running');
+    const others = this.#options.all.filter(
+      (other) => other !== node && other.group === node.group && !other.isOutside && other.state === 'running',
+    );
     return others.map((_, place) => others[(place + this.#failures) % others.length]!);
   }
 
@@ -138,15 +143,12 @@ export class ProcessMembership implements NodeMembership {
     return answer;
   }
 
-  /** The commands run in the network namespace of a member, since that of the node may be cut off. */
+  /** The commands run beside another member, since the node may be cut off. */
   async #runCommands(step: MembershipStep, commands: readonly NodeCommand[], signal: AbortSignal): Promise<void> {
-    const { registry, roster } = this.#options;
     const [host = this.#node] = this.#others();
-    const place = { ...this.#options, directory: this.#directory, host, plan: roster.planFor(this.#node.index) };
-    await runSetUp(commands, {
-      ...prepareCommands(commands, place),
+    const shell = host.member.openShell!(commands, this.#directory, this.#options.roster.planFor(this.#node.index));
+    await shell(commands, {
       name: this.#node.name,
-      registry,
       signal,
       logFile: this.#logFile,
       withinSeconds: this.withinMs / 1000,

@@ -1,0 +1,142 @@
+/** All that a backend writes: one member of a cluster. `ClusterNode` builds everything else on it. */
+
+import type { ClusterPlan, NodeCommand, NodePlace } from '../../api/system.ts';
+import type { GamedayError } from '../model/error.ts';
+import type { ExitRecord } from '../model/exits.ts';
+import type { CallWatcher } from '../programs/call_watcher/watcher.ts';
+import type { Disk } from '../programs/disk/disk.ts';
+import type { ExitStatus } from '../programs/process/exit_status.ts';
+import type { ProcessTable } from '../programs/process/process_table.ts';
+import type { Ending } from '../programs/process/process_tree.ts';
+import type { NodeClient } from './node_client.ts';
+import type { NodeUpgrades } from './running_version.ts';
+
+export type NodeState = 'stopped' | 'running' | 'paused';
+
+/** A node, a server, a sidecar, or anything else that runs beside them, such as the database of a Compose project. */
+export interface Member extends Capabilities {
+  /** Such as `node 0`, `nats 0` or `worker:1`. */
+  readonly name: string;
+  /** The name by which its owners know it, if that is another: `api` for `node 0`. */
+  readonly label?: string;
+  /** Its group in the manifest, or else the name of its service or sidecar. */
+  readonly group: string;
+  /** Absent if the manifest has no group for it. */
+  readonly address?: Address | undefined;
+  readonly state: NodeState;
+
+  /** Resolves when it has started, which is before it is ready. */
+  start(): Promise<void>;
+  kill(): Promise<void>;
+  /** Stops it gracefully, and kills it after `graceMs`. An interruption may shorten the wait. */
+  terminate(graceMs: number, interruption?: AbortSignal): Promise<Ending>;
+  pause(): Promise<void>;
+  resume(): void | Promise<void>;
+  /**
+   * Looks whether the last stop or pause is in force, and rejects if it is not. Without proof it says what was done, as in
+   * "still answers after …", and the member is then asked until it stops answering.
+   */
+  verifyDown(): Promise<true | string>;
+
+  /** Adds what the backend knows to the answer of `client`, such as a health check. A reason may be vague unless it is needed. */
+  readiness?(client: Pick<NodeClient, 'readiness' | 'listens'>, needsReason: boolean): Promise<true | string>;
+  /** Takes the place of the manifest's probe. */
+  readonly serves?: NodeClient['serves'] | undefined;
+}
+
+/** What only some places offer. The table of capabilities refuses the scenarios that need one which is absent. */
+interface Capabilities {
+  /** Without it, the member is known only by its answers. */
+  readonly ends?: Ends;
+  readonly log?: Log;
+  readonly processes?: LocalProcesses;
+  readonly supervisor?: Supervisor;
+  /** They start, stop and pause with the member. */
+  readonly sidecars?: readonly Member[];
+  /** Set if the data directory is a file system of its own. */
+  readonly disk?: Disk | undefined;
+  /** Set if it starts under the call watcher. */
+  readonly calls?: CallWatcher | undefined;
+  readonly upgrades?: NodeUpgrades;
+  readonly data?: MemberData;
+  /** Prepares `directory` for the `files` of a hook's commands, which then run with the member's view of the network. */
+  openShell?(commands: readonly NodeCommand[], directory: string, plan: ClusterPlan): Shell;
+  disconnect?(): Promise<void>;
+  connect?(): Promise<void>;
+}
+
+export interface Address {
+  /** Base URL of the first port. */
+  readonly url: string;
+  readonly place: NodePlace;
+}
+
+/** The ends that Gameday has not ordered. */
+export interface Ends {
+  /** Set while the member is down after such an end. */
+  status(): ExitStatus | undefined;
+  listen(listener: EndListener): void;
+}
+
+export type EndListener = (status: ExitStatus, details?: ExitDetails) => void;
+
+/** What a backend knows about an end, in addition to its status or in place of the usual words. */
+export interface ExitDetails extends Partial<Pick<ExitRecord, 'name' | 'at' | 'how'>> {
+  readonly cause?: string | undefined;
+  readonly wasRestarted?: boolean;
+}
+
+export interface Log {
+  /** It is complete when the cluster has stopped. */
+  readonly file: string;
+  /** Returns the last lines since the member's last start. */
+  tail?(lines: number): string;
+  /** Brings the file up to date, and keeps it so. Absent if it always is. */
+  follow?(): Promise<void>;
+}
+
+/** The processes of a member that runs on this machine. */
+export interface LocalProcesses {
+  /** That of its command. 0 before the first start, and after Gameday has ended it. */
+  readonly pid: number;
+  /** The number of processes that the last pause or stop affected. */
+  readonly affected: number;
+  /** Whether its command exited with code 0 and left processes running. */
+  readonly isInBackground: boolean;
+  ids(table?: ProcessTable): number[];
+}
+
+/** What has started the member, and decides whether it runs again after an end of its own, as Docker's restart policy does. */
+export interface Supervisor {
+  /** What it calls a member, such as `container`. */
+  readonly noun: string;
+  /** The time of the first start, in epoch milliseconds. */
+  readonly startedAt?: number;
+  /** Its time from SIGTERM to SIGKILL, and where the user sets that. */
+  readonly stopTimeout?: { readonly ms: number; readonly setting: string } | undefined;
+  /** Whether the member has ended and may do so, as a migration does. Nobody waits for it. */
+  hasFinished?(): boolean;
+}
+
+/** The data directory of a member, on this machine. */
+export interface MemberData {
+  /** Moves the data of the stopped member aside, so that its next start is that of a new member. */
+  renew(why: 'damaged' | 'replaced'): Promise<void>;
+  /** Whether the manifest has commands that must prepare the directory before the next start. */
+  readonly needsSetUp: boolean;
+  /** Runs them ahead of `start`, which otherwise does so itself. */
+  setUp(signal: AbortSignal): Promise<void>;
+}
+
+/** Runs commands one after another, and rejects with the order's `failure` for the first that fails. */
+export type Shell = (commands: readonly NodeCommand[], order: ShellOrder) => Promise<void>;
+
+export interface ShellOrder {
+  /** What is set up, such as `node 0`. */
+  readonly name: string;
+  readonly logFile: string;
+  /** The time for each command. */
+  readonly withinSeconds: number;
+  readonly signal: AbortSignal;
+  failure(why: string, isLate: boolean): GamedayError;
+}

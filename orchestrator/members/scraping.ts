@@ -1,0 +1,21 @@
+/** What a backend tells Prometheus, if it is not to scrape each node as the manifest's `metrics` says. */
+
+import type { Replica, ReplicaPort } from '../inputs/compose/hosts.ts';
+import type { Layout } from '../inputs/compose/layout.ts';
+
+/** One group of targets in the format of `file_sd`. */
+export interface TargetGroup {
+  readonly targets: readonly string[];
+  readonly labels: Readonly<Record<string, string>>;
+}
+
+/** The containers of a run whose manifest names a `prometheus.yml`. */
+export interface ScrapedContainers {
+  readonly layout: Layout;
+  /** A folder that only the user can read, and that does not outlive the containers. */
+  readonly folder: string;
+  /** Returns the port on loopback that leads to a container's port. */
+  publishedPort(place: ReplicaPort): number | undefined;
+  ipOf(container: Replica): string | undefined;
+  isStopped(container: Replica): boolean;
+}
