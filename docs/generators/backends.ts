@@ -1,40 +1,48 @@
 /** The tables of backends and of fault kinds. */
+
+import type { NodeFaults } from '../../api/system.ts';
 import { listText } from '../../basics/list_text.ts';
 import { BACKENDS } from '../../orchestrator/backends/list.ts';
+import { FEATURES, type Feature, type Place, whyNot, whyNotInjected } from '../../orchestrator/model/capabilities.ts';
 import { FAULT_KINDS, FAULTS, type FaultFamily, type FaultKind } from '../../orchestrator/model/fault_kinds.ts';
-import { NAMESPACE_FAULTS } from '../../orchestrator/model/isolation.ts';
-import { type Backend, FEATURES, type Feature } from '../../orchestrator/run/backend.ts';
+import type { Backend } from '../../orchestrator/run/backend.ts';
 import { code, list, page, table } from './markdown.ts';
 
 export function backendsPage(): string {
-  const row = (label: string, has: (backend: Backend) => boolean) => [
+  const reasons: string[] = [];
+  const row = (label: string, whyNotOn: (place: Place) => string | undefined) => [
     label,
-    BACKENDS.filter(has)
-      .map(({ name }) => code(name))
-      .join(', '),
+    ...BACKENDS.map(whyNotOn).map((reason) => {
+      if (reason === undefined) return 'yes';
+      if (!reasons.includes(reason)) reasons.push(reason);
+      return `no (${reasons.indexOf(reason) + 1})`;
+    }),
   ];
-  const features = Object.entries(FEATURES).map(([feature, label]) =>
-    row(label, (backend) => backend.features.includes(feature as Feature)),
+  const names = BACKENDS.map(({ name }) => code(name));
+  const features = Object.entries(FEATURES).map(([feature, [label]]) =>
+    row(label, (place) => whyNot(place, feature as Feature)),
   );
+  const faults = FAULT_KINDS.flatMap((kind) => {
+    const nodeFaults = { kinds: [kind] } as NodeFaults;
+    const usual = row(code(kind), (place) => whyNotInjected(place, kind, {}));
+    if (!FAULTS[kind].yieldsToNode) return [usual];
+    return [
+      usual,
+      row(`${code(kind)} in \`nodeFaults.kinds\``, (place) => whyNotInjected(place, kind, { nodeFaults })),
+    ];
+  });
   return page('Backends', 'orchestrator/backends/', [
     'A backend decides where the nodes of a run are. `run`, `start`, `check` and `drill` take `--backend`.',
     list(BACKENDS.map(describeBackend)),
     "If the command line chooses none, a manifest with `compose` and without `start` runs on `compose`. Otherwise a scenario with a `simulator` section runs on `simulator`, a system without `start` on `elsewhere`, and all else on `processes`. Another backend's flags are refused.",
+    '`gameday check --backend NAME` refuses a scenario that needs what these tables deny, as a run does. A number gives [the reason](#reasons).',
     '## Features',
-    table(
-      ['Feature', 'Backends'],
-      [
-        ...features,
-        row('`gameday resume`', ({ findKilledRun }) => findKilledRun !== undefined),
-        row('`gameday down --all` removes more than local processes', ({ cleanUp }) => cleanUp !== undefined),
-      ],
-    ),
+    table(['Feature', ...names], features),
     '## Faults',
-    'The manifest must [support the fault](faults.md), too. A backend that makes no load leaves the faults of a scenario out.',
-    table(
-      ['Backend', 'Faults'],
-      BACKENDS.map(({ name, faults }) => [code(name), listFaults(faults)]),
-    ),
+    'The manifest must [support the fault](faults.md), too, and on `elsewhere` have its hooks. A backend that makes no load leaves the faults of a scenario out.',
+    table(['Fault', ...names], faults),
+    '## Reasons',
+    reasons.map((reason, index) => `${index + 1}. ${reason[0]!.toUpperCase()}${reason.slice(1)}.`).join('\n'),
   ]);
 }
 
@@ -43,18 +51,12 @@ function describeBackend({ name, description, flags }: Backend): string {
   return `${code(name)}: ${description}${choosing ? ` It is also chosen by ${choosing}.` : ''}`;
 }
 
-function listFaults(faults: readonly FaultKind[]): string {
-  const kinds = FAULT_KINDS.filter((kind) => faults.includes(kind));
-  if (kinds.length === 0) return 'none';
-  return kinds.length === FAULT_KINDS.length ? 'all' : kinds.map(code).join(', ');
-}
-
 const MANIFEST_NEEDS: Readonly<Record<FaultFamily, string>> = {
   process: 'the kind in `faults`',
-  link: '`links`',
-  network: '`links`',
+  link: 'nothing',
+  network: 'nothing',
   node: 'the kind in `nodeFaults.kinds`',
-  disk: '`start`',
+  disk: 'nothing',
   operator: '`operations`',
   membership: '[`membership`](../guides/membership.md)',
   gameday: 'nothing',
@@ -64,7 +66,7 @@ export function faultsPage(): string {
   const needs = [...new Set(FAULT_KINDS.map(manifestNeeds))];
   const kinds = (has: (kind: FaultKind) => boolean) => listText(FAULT_KINDS.filter(has).map(code));
   return page('Kinds of faults', 'orchestrator/model/fault_kinds.ts', [
-    '[Write a scenario](../../scenarios/README.md#faults) has the syntax, and [Backends](backends.md#faults) says where each kind can be injected. Parameters in brackets are optional. A manifest with `compose` needs nothing more for `partition` and `latency`.',
+    '[Write a scenario](../../scenarios/README.md#faults) has the syntax, and [Backends](backends.md#faults) says where each kind can be injected. Parameters in brackets are optional. Network faults between processes need [Linux, or `links`](../guides/network.md).',
     ...needs.flatMap((need) => [
       `## The manifest needs ${need}`,
       table(
@@ -79,9 +81,7 @@ export function faultsPage(): string {
 }
 
 function manifestNeeds(kind: FaultKind): string {
-  return NAMESPACE_FAULTS.includes(kind)
-    ? '`start` on [Linux](../guides/network.md), or `links`'
-    : MANIFEST_NEEDS[FAULTS[kind].family];
+  return kind === 'stall' ? '`links`' : MANIFEST_NEEDS[FAULTS[kind].family];
 }
 
 function faultRow(kind: FaultKind): string[] {

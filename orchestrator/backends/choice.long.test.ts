@@ -3,22 +3,21 @@ import { Systems } from '../inputs/manifest/systems.ts';
 import { PROJECT_ROOT, scenarioLoader } from '../inputs/project.ts';
 import type { RunRecord } from '../model/record.ts';
 import { repeatCommand } from '../model/repetition.ts';
-import type { Backend, Host } from '../run/backend.ts';
+import type { Host } from '../run/backend.ts';
 import { BackendChoice } from './choice.ts';
-import { processes } from './processes/backend.ts';
 
 const host = { root: PROJECT_ROOT, workingDirectory: '/here', environment: {} } as Host;
 const SMOKE = 'scenarios/kv/smoke.yaml';
 const SIMULATED = 'scenarios/avalanche/scale/CT-004.yaml';
 
-async function chosen(flags: object, file = SMOKE, backends?: readonly Backend[]) {
-  const choice = new BackendChoice(flags, host, backends);
+async function chosen(flags: object, file = SMOKE) {
+  const choice = new BackendChoice(flags, host);
   const systems = choice.systems(await Systems.project(PROJECT_ROOT));
   const loaded = await scenarioLoader(PROJECT_ROOT, systems).load(
     file,
     choice.scenarioOptions({ ci: true, timeScale: 1 }),
   );
-  return { choice, loaded, name: choice.backendFor(loaded).name, refusal: await choice.refusal(loaded, systems) };
+  return { choice, loaded, name: choice.backendFor(loaded).name, refusal: await choice.refusal(loaded) };
 }
 
 const targets = ['http://me:my s3cret@a:1', 'http://b:1', 'http://c:1'];
@@ -44,12 +43,7 @@ test.each([
 });
 
 test('--backend processes does not run the simulator', async () => {
-  expect((await chosen({ backend: 'processes' }, SIMULATED)).refusal).toMatch(/is written for the simulator$/);
-});
-
-test('a backend injects only the kinds that it lists', async () => {
-  const { refusal } = await chosen({}, 'scenarios/kv/leader-kill.yaml', [{ ...processes, faults: ['pause'] }]);
-  expect(refusal).toMatch(/is of the kind kill: it injects only pause$/);
+  expect((await chosen({ backend: 'processes' }, SIMULATED)).refusal).toMatch(/only the simulator has virtual time/);
 });
 
 test('the command that repeats a run has all its flags, and no password', async () => {

@@ -2,16 +2,14 @@
 
 import type { Option } from 'commander';
 import type { SystemManifest } from '../../api/system.ts';
-import { listText } from '../../basics/list_text.ts';
 import type { Systems } from '../inputs/manifest/systems.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
 import type { ScenarioOptions } from '../inputs/scenario/resolve.ts';
-import { waitsForCall } from '../model/crash_points.ts';
+import { type Feature, refusalText, type Subject, supports, whyNot } from '../model/capabilities.ts';
 import { GamedayError } from '../model/error.ts';
 import type { RunRecord } from '../model/record.ts';
 import { backendOf, flagWords } from '../model/repetition.ts';
-import type { Scenario } from '../model/scenario.ts';
-import type { Backend, Feature, Host, PlannedRun } from '../run/index.ts';
+import type { Backend, Host, PlannedRun } from '../run/index.ts';
 import { BACKENDS } from './list.ts';
 
 /** `--backend`, and the flags of all backends by their names in commander. */
@@ -61,14 +59,22 @@ export class BackendChoice {
 
   /** The options for reading a scenario, with those that the backend sets. */
   scenarioOptions(options: ScenarioOptions): ScenarioOptions {
-    const withoutLoad = this.#chosen?.features.includes('load') === false;
+    const withoutLoad = this.#chosen !== undefined && !supports(this.#chosen, 'load');
+    // A backend without load leaves the faults out, so it refuses none.
+    const placeOf = withoutLoad ? undefined : (subject: Subject) => this.backendFor(subject);
     const obtainTools = this.#host.obtain;
-    return { ...options, withoutLoad, obtainTools, ...this.#chosen?.scenarioOptions?.(this.#flags, this.#host) };
+    return {
+      ...options,
+      withoutLoad,
+      placeOf,
+      obtainTools,
+      ...this.#chosen?.scenarioOptions?.(this.#flags, this.#host),
+    };
   }
 
-  backendFor(loaded: LoadedScenario): Backend {
-    const asked = this.#backendOf(loaded.manifest);
-    return asked ?? this.#allowed.find((backend) => backend.isDefaultFor?.(loaded)) ?? this.#allowed[0]!;
+  backendFor(subject: Subject): Backend {
+    const asked = this.#backendOf(subject.manifest);
+    return asked ?? this.#allowed.find((backend) => backend.isDefaultFor?.(subject)) ?? this.#allowed[0]!;
   }
 
   /** The backend that the command line chooses, else the one that the manifest asks for. */
@@ -76,11 +82,17 @@ export class BackendChoice {
     return this.#chosen ?? this.#allowed.find((backend) => backend.isAskedForBy?.(manifest));
   }
 
-  /** The reason why the scenario cannot run on its backend, as a sentence. Contacts nothing. */
-  async refusal(loaded: LoadedScenario, systems: Systems, needs: Needs = {}): Promise<string | undefined> {
+  /** Says why the backend cannot run a scenario that has passed its checks, or not as the command asks. Contacts nothing. */
+  async refusal(loaded: LoadedScenario, needs: Needs = {}): Promise<string | undefined> {
     const backend = this.backendFor(loaded);
-    const reason = missingAbility(backend, loaded.scenario, needs) ?? (await backend.refusal?.(loaded, systems));
-    return reason && `the backend ${backend.name} cannot run ${loaded.scenario.id}: ${reason}`;
+    for (const [feature, askedBy] of Object.entries(needs) as [Feature, string | undefined][]) {
+      const lack = askedBy && whyNot(backend, feature);
+      if (lack) return refusalText(backend, loaded.scenario, `it does not support ${askedBy}, since ${lack}`);
+    }
+    const reason =
+      (loaded.scenario.simulator && whyNot(backend, 'virtualTime')) ??
+      (await backend.refusal?.(loaded, this.#flags, this.#host));
+    return reason && refusalText(backend, loaded.scenario, reason);
   }
 
   /** Lets the backend prepare a scenario that it has not refused. */
@@ -109,25 +121,6 @@ export class BackendChoice {
   #choosingFlag(backend: Backend): string | undefined {
     return this.#given(backend).find(({ long }) => backend.flags!.choosing?.includes(long!))?.long;
   }
-}
-
-function missingAbility(
-  { features, faults, faultAdvice }: Backend,
-  scenario: Scenario,
-  needs: Needs,
-): string | undefined {
-  if (scenario.simulator !== undefined && !features.includes('virtualTime'))
-    return 'the scenario is written for the simulator';
-  for (const [feature, askedBy] of Object.entries(needs) as [Feature, string | undefined][])
-    if (askedBy !== undefined && !features.includes(feature)) return `it does not support ${askedBy}`;
-  const fault = features.includes('load') ? scenario.faults.find(({ kind }) => !faults.includes(kind)) : undefined;
-  const point = features.includes('load') && !features.includes('calls') && scenario.faults.find(waitsForCall);
-  if (point)
-    return `the fault "${point.name}" waits for a call, which Gameday sees only in processes that it starts: use the backend processes`;
-  if (fault === undefined) return undefined;
-  const advice =
-    faultAdvice?.[fault.kind] ?? (faults.length === 0 ? 'it injects no faults' : `it injects only ${listText(faults)}`);
-  return `the fault "${fault.name}" is of the kind ${fault.kind}: ${advice}`;
 }
 
 /** The backend of a stored run. Undefined if another version of Gameday ran it on one that this version lacks. */

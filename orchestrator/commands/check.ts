@@ -48,7 +48,7 @@ export async function checkCommand(called: Context, named: readonly string[], gi
       const problems = await loader.load(file, choice.scenarioOptions({ ci, timeScale: 1, set: flags.set })).then(
         async (loaded) => {
           if (loaded.scenario.version === 1) version1Files.add(file);
-          return [...loaded.warnings, ...(await backendProblems(loaded, choice, context))];
+          return [...loaded.warnings, ...(await backendProblems(loaded, choice))];
         },
         (error: unknown) => {
           if (hasCode(error, 'SCENARIO_INVALID')) return error.details.problems!;
@@ -85,12 +85,8 @@ export async function checkCommand(called: Context, named: readonly string[], gi
   return errors === 0 ? EXIT.pass : EXIT.usage;
 }
 
-async function backendProblems(
-  loaded: LoadedScenario,
-  choice: BackendChoice,
-  { systems }: Context,
-): Promise<Problem[]> {
-  const message = await choice.refusal(loaded, systems);
+async function backendProblems(loaded: LoadedScenario, choice: BackendChoice): Promise<Problem[]> {
+  const message = await choice.refusal(loaded);
   if (message === undefined) return obstacleWarnings(loaded, choice);
   // A scenario that chooses its backend has a section of that name.
   const line = lineContaining(resolve(loaded.home, loaded.file), `${choice.backendFor(loaded).name}:`);

@@ -1,8 +1,8 @@
 /** Nodes in the containers of a Compose file. A run starts its own copy of the project. */
 
 import { LABELLED_FILE } from '../../inputs/compose/labels.ts';
-import { type Backend, LIVE_FEATURES, liveSource } from '../../run/index.ts';
-import { elsewhere } from '../elsewhere/backend.ts';
+import { each, REAL_MEMBERS } from '../../model/capabilities.ts';
+import { type Backend, liveSource } from '../../run/index.ts';
 import { copyLeftBy } from './copy_place.ts';
 import { withLinkFaults } from './links/driver.ts';
 import { copyDriver, withContainers } from './named_services.ts';
@@ -12,8 +12,20 @@ import { removeCopy } from './removal.ts';
 export const compose: Backend = {
   name: 'compose',
   description: `Starts the nodes in containers: the services that the manifest's \`compose\` names, else those of \`${LABELLED_FILE}\`.`,
-  features: LIVE_FEATURES,
-  faults: [...elsewhere.faults, 'latency'],
+  abilities: {
+    ...REAL_MEMBERS,
+    ...each(['local', 'logs', 'freshClusters', 'parameters', 'versions', 'clients', 'drop', 'delay', 'loss'], true),
+    checkouts: 'containers run the images that the Compose file names: use the backend processes',
+    adoption: 'a copy of the project belongs to one run: remove it with `gameday down --all`, and run again',
+    newMembers: 'the Compose file says which containers there are: use `kill`, or the backend processes',
+    faultEndpoints: 'the Compose file starts the nodes, without fault endpoints: use the backend processes',
+    ...each(['files', 'disks'], 'Docker owns the volumes of containers: use `kill`, or the backend processes'),
+    calls: 'Docker starts the programs, so Gameday does not see their calls: use the backend processes',
+    ...each(
+      ['rate', 'reset', 'stall'],
+      'the filters between containers only drop and delay packets: use `partition`, `latency` or `packet_loss`',
+    ),
+  },
   isAskedForBy: (manifest) => manifest.compose !== undefined && manifest.start === undefined,
   manifest: (manifest, _flags, home) => withContainers(manifest, home),
 

@@ -2,10 +2,11 @@
 
 import { Option } from 'commander';
 import { mask } from '../../../basics/secrets/mask.ts';
+import { missingHooks } from '../../inputs/scenario/fault_support.ts';
+import { each, REAL_MEMBERS } from '../../model/capabilities.ts';
 import { GamedayError } from '../../model/error.ts';
-import { FAULT_KINDS, FAULTS } from '../../model/fault_kinds.ts';
 import { commaSeparated } from '../../model/flag_values.ts';
-import { type Backend, LIVE_FEATURES, liveSource } from '../../run/index.ts';
+import { type Backend, liveSource } from '../../run/index.ts';
 import { hookDriver } from './source.ts';
 import { atTargets } from './targets.ts';
 
@@ -17,8 +18,27 @@ export interface ElsewhereFlags {
 export const elsewhere: Backend<ElsewhereFlags> = {
   name: 'elsewhere',
   description: "Uses nodes that are already running. The hooks in the manifest's `elsewhere` inject the faults.",
-  features: LIVE_FEATURES,
-  faults: [...FAULT_KINDS.filter((kind) => FAULTS[kind].hooks !== undefined), 'operate', 'silence'],
+  abilities: {
+    ...REAL_MEMBERS,
+    ...each(['local', 'clients', 'drop'], true),
+    logs: 'the logs stay where the nodes run: wait for `ready` or a role',
+    parameters: 'Gameday does not start these nodes: set it where they start',
+    ...each(
+      ['freshClusters', 'versions'],
+      'Gameday does not start these nodes: give the manifest `start` or `compose`',
+    ),
+    ...each(
+      ['checkouts', 'adoption', 'newMembers', 'faultEndpoints', 'calls'],
+      'Gameday does not start these nodes: use the backend processes',
+    ),
+    ...each(['files', 'disks'], "the nodes' disks are somebody else's: use `kill`, or the backend processes"),
+    ...each(
+      ['delay', 'loss', 'rate', 'reset', 'stall'],
+      "the network is somebody else's, and hooks only cut it: use `partition`, or the backend processes",
+    ),
+  },
+  missingFields: (kind, manifest) =>
+    (missingHooks(kind, manifest.elsewhere) ?? []).map((hook) => `\`elsewhere.${hook}\``),
   flags: {
     heading: 'On nodes that are already running:',
     options: () => [targetsOption()],
@@ -26,7 +46,7 @@ export const elsewhere: Backend<ElsewhereFlags> = {
     recorded: ({ targets }) => ({ targets: targets?.map(recordedTarget).join(',') }),
   },
   alsoChosenBy: 'processes',
-  isDefaultFor: ({ manifest, scenario }) => manifest.start === undefined && scenario.simulator === undefined,
+  isDefaultFor: ({ manifest, scenario }) => manifest.start === undefined && scenario?.simulator === undefined,
   manifest: (manifest, { targets }) => (targets === undefined ? manifest : atTargets(manifest, targets)),
   prepare({ manifest }) {
     if (manifest.elsewhere === undefined) {

@@ -1,41 +1,33 @@
 /** Nodes as pods of a Kubernetes cluster. A runner pod makes the load and the faults, and the run is judged here. */
 
 import { Option } from 'commander';
+import { each, REAL_MEMBERS } from '../../model/capabilities.ts';
 import { duration } from '../../model/flag_values.ts';
 import { durationLiteral } from '../../model/units.ts';
 import type { Backend } from '../../run/index.ts';
 import { imageOf, imageOption, type KubernetesFlags, namespaceOption, overlayName } from './flags.ts';
-import { conflictOfFaults, needOfOwnDisks, unreadParameters, unsentFile } from './limits.ts';
+import { conflictOfFaults, unsentFile } from './limits.ts';
 import { inPods } from './manifest.ts';
-import { NETWORK_CHAOS_KINDS } from './network_chaos.ts';
 
 const PODS_MAX = 1000;
 export const kubernetes: Backend<KubernetesFlags> = {
   name: 'kubernetes',
   description: 'Deploys the nodes as pods. Chaos Mesh injects the faults of the network.',
-  features: ['load', 'realNodes', 'remoteWrite'],
-  faults: [
-    'kill',
-    'pause',
-    'restart',
-    ...NETWORK_CHAOS_KINDS,
-    'message_loss',
-    'message_duplication',
-    'message_reordering',
-    'disk_full',
-    'slow_fsync',
-    'lying_fsync',
-    'clock_skew',
-    'misbehave',
-    'operate',
-    'silence',
-  ],
-  faultAdvice: {
-    upgrade: 'all pods run one image',
-    reset: 'Chaos Mesh cannot reset connections',
-    stall: 'use `packet_loss`, which it stands in for',
-    torn_write: 'Kubernetes starts the node again at once',
-    flipped_bit: 'a damaged node cannot be replaced there',
+  abilities: {
+    ...REAL_MEMBERS,
+    ...each(['logs', 'freshClusters', 'faultEndpoints', 'clients', 'drop', 'delay', 'loss', 'rate'], true),
+    local: 'the load and Prometheus run in a pod of the cluster: use the backend processes or compose',
+    parameters: 'the overlay says how the pods start: set it there',
+    ...each(['versions', 'checkouts'], 'all pods run one image: use the backend processes'),
+    adoption: 'the runner pod finishes the run by itself: copy its results, and use `gameday recheck`',
+    newMembers: 'a StatefulSet decides which pods there are: use `kill`, or the backend processes',
+    files:
+      'Kubernetes owns the volumes, and starts a node that ends again at once: use `kill`, or the backend processes',
+    disks:
+      "the volumes are the cluster's: use the backend processes, or a fault that the manifest lists in `nodeFaults.kinds`",
+    calls: 'Kubernetes starts the programs, so Gameday does not see their calls: use the backend processes',
+    reset: 'Chaos Mesh cannot reset connections: use `partition`',
+    stall: 'no proxy stands between pods: use `packet_loss`, which it stands in for',
   },
   flags: {
     heading: 'On Kubernetes:',
@@ -61,9 +53,7 @@ export const kubernetes: Backend<KubernetesFlags> = {
   refusal(loaded) {
     if (loaded.manifest.connect !== undefined)
       return "its pods have no bridge for the manifest's `connect`: run it with processes";
-    return (
-      needOfOwnDisks(loaded) ?? unreadParameters(loaded) ?? unsentFile(loaded) ?? conflictOfFaults(loaded.scenario)
-    );
+    return unsentFile(loaded) ?? conflictOfFaults(loaded.scenario);
   },
   // These are imported late, because they need the package `tar`.
   prepare: async (loaded, flags, host) => (await import('./connection.ts')).prepareRun(loaded, flags, host),

@@ -3,7 +3,6 @@ import { ScenarioCatalogue } from '../../inputs/scenario/catalogue.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { type FaultKind, faultOfOwnDisks } from '../../model/fault_kinds.ts';
 import { root } from '../../testing/cli.ts';
-import { needOfOwnDisks } from '../kubernetes/limits.ts';
 import { assertOwnMounts } from './own_disks.ts';
 
 function loaded(kind: FaultKind, listed: readonly string[]): LoadedScenario {
@@ -20,11 +19,6 @@ test.each([
 ] as const)('%s, where the nodes implement %j, needs disks: %s', (kind, listed, expected) => {
   const { scenario, manifest } = loaded(kind, listed);
   expect(faultOfOwnDisks(scenario.faults, manifest) !== undefined).toBe(expected);
-});
-
-test('pods take only the disk_full that the nodes implement', () => {
-  expect(needOfOwnDisks(loaded('disk_full', ['disk_full']))).toBeUndefined();
-  expect(needOfOwnDisks(loaded('disk_full', []))).toContain('only if the manifest lists disk_full');
 });
 
 test('no disk is mounted outside a namespace that Gameday has made', () => {

@@ -5,8 +5,7 @@ import { Systems } from '../../inputs/manifest/systems.ts';
 import { scenarioLoader } from '../../inputs/project.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { whyNoCallWatcher } from '../../programs/call_watcher/availability.ts';
-import { type Host, whyNoCrashPoints } from '../../run/index.ts';
-import { BackendChoice } from '../choice.ts';
+import { whyNoCrashPoints } from '../../run/index.ts';
 import { elsewhere } from '../elsewhere/backend.ts';
 import { callObstacle } from './watched_calls.ts';
 
@@ -35,10 +34,8 @@ test('on macOS only a scenario with a crash point is refused', () => {
   expect(callObstacle(plain, lack)).toBeUndefined();
 });
 
-test('a backend that kills nodes but sees no calls refuses a crash point', async () => {
-  const choice = new BackendChoice({ backend: 'kubernetes' }, {} as Host);
-  expect(await choice.refusal(loaded, systems)).toMatch(/waits for a call, .*: use the backend processes$/);
-  expect(await whyNoCrashPoints(elsewhere)).toBe('the backend elsewhere does not see the calls of nodes');
+test('a search has no crash points on a backend that sees no calls', async () => {
+  expect(await whyNoCrashPoints(elsewhere)).toMatch(/^Gameday does not start these nodes/);
 });
 
 test('a run with a crash point is not resumed', () => {

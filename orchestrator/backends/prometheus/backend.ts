@@ -2,6 +2,7 @@
 
 import { InvalidArgumentError, Option } from 'commander';
 import type { LabelMatcher } from '../../inputs/rules/expression.ts';
+import { ABILITIES, each } from '../../model/capabilities.ts';
 import { GamedayError } from '../../model/error.ts';
 import { duration } from '../../model/flag_values.ts';
 import { durationLiteral } from '../../model/units.ts';
@@ -26,8 +27,7 @@ const SINCE_MS = 600_000;
 export const prometheus: Backend<PrometheusFlags> = {
   name: 'prometheus',
   description: 'Judges a running system by the series in its own Prometheus. It starts, loads and breaks nothing.',
-  features: [],
-  faults: [],
+  abilities: each(ABILITIES, 'it only reads stored series: leave `--prometheus` out'),
   flags: {
     heading: 'Judge an existing system:',
     options: () => [

@@ -4,6 +4,7 @@ import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { Option } from 'commander';
 import type { SimulatorOptions } from '../../inputs/scenario/virtual_time.ts';
+import { ABILITIES, each } from '../../model/capabilities.ts';
 import { share } from '../../model/flag_values.ts';
 import type { Backend, Host } from '../../run/index.ts';
 
@@ -12,18 +13,14 @@ type SimulatorFlags = Pick<SimulatorOptions, 'network' | 'mode' | 'sample'>;
 export const simulator: Backend<SimulatorFlags> = {
   name: 'simulator',
   description: 'Runs up to 10,000 nodes in virtual time, if the manifest has a `model`.',
-  features: ['load', 'virtualTime'],
-  faults: [
-    'kill',
-    'pause',
-    'restart',
-    'partition',
-    'latency',
-    'message_loss',
-    'message_duplication',
-    'message_reordering',
-    'misbehave',
-  ],
+  abilities: {
+    ...each(ABILITIES, 'simulated nodes are no real programs: use the backend processes'),
+    ...each(['load', 'virtualTime', 'faultEndpoints', 'drop', 'delay'], true),
+    ...each(
+      ['clients', 'loss', 'rate', 'reset', 'stall'],
+      'the simulated network carries only whole messages between nodes: use `message_loss`, or the backend processes',
+    ),
+  },
   flags: {
     heading: 'In virtual time:',
     options: () => [
@@ -39,7 +36,7 @@ export const simulator: Backend<SimulatorFlags> = {
     choosing: ['--network', '--mode', '--sample'],
     recorded: ({ network }, host) => ({ network: networkName(network, host) }),
   },
-  isDefaultFor: ({ scenario }) => scenario.simulator !== undefined,
+  isDefaultFor: ({ scenario }) => scenario?.simulator !== undefined,
   scenarioOptions: ({ network, mode, sample }, host) => ({
     simulator: { network: networkName(network, host), mode, sample },
   }),

@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { Command } from 'commander';
 import type { SystemManifest } from '../../../api/system.ts';
+import { elsewhere } from '../../backends/elsewhere/backend.ts';
 import { load, manifest, mistakes, VALID } from '../../inputs/scenario/testing/scenario.ts';
 import { setWords } from '../../model/parameters.ts';
 import type { RunRecord } from '../../model/record.ts';
@@ -45,8 +46,10 @@ test('--set refuses a name that the manifest lacks', async () => {
 
 test('a parameter that nothing reads keeps its default', async () => {
   const running = system({ start: undefined, elsewhere: { targets: ['a', 'b', 'c'] } });
-  expect(await mistakes(VALID, { set: { sync: 'on' } }, running)).toContain('"sync" would have no effect');
-  expect(await mistakes(VALID, { set: { sync: 'off' } }, running)).not.toContain('no effect');
+  expect(await mistakes(VALID, { set: { sync: 'on' }, placeOf: () => elsewhere }, running)).toContain(
+    '"sync" would have no effect',
+  );
+  expect(await mistakes(VALID, { set: { sync: 'off' }, placeOf: () => elsewhere }, running)).not.toContain('no effect');
 });
 
 test('a run on nodes elsewhere warns that only `connect` reads a parameter', async () => {
@@ -54,7 +57,9 @@ test('a run on nodes elsewhere warns that only `connect` reads a parameter', asy
   const running = system({ start: undefined, elsewhere: { targets: ['a', 'b', 'c'] }, connect });
   const text = VALID.replace(/^faults:[\s\S]*/m, 'criteria: [{ alert: KvNoLeader, expect: silent }]');
   const warningsWith = async (sync: string) =>
-    (await load(text, { set: { sync } }, running)).warnings.map(({ message }) => message).join();
+    (await load(text, { set: { sync }, placeOf: () => elsewhere }, running)).warnings
+      .map(({ message }) => message)
+      .join();
   expect(await warningsWith('on')).toContain('"sync" reaches only `connect`');
   expect(await warningsWith('off')).not.toContain('"sync"');
 });

@@ -18,7 +18,7 @@ test.each([
   ['run kv/smoke --backend kubernetes --namespace My_Test', 'lower-case letters, digits and dashes'],
   [
     'run kv/stall --backend kubernetes',
-    /kubernetes cannot run .*: the fault .* is of the kind stall: use `packet_loss`/,
+    /kubernetes cannot run .*: the fault .* is of the kind stall: no proxy stands between pods: use `packet_loss`/,
   ],
   ['run counter/region-lost --backend kubernetes', 'after "server-dies" a new pod starts during "distance"'],
   ['run kv/smoke --backend kubernetes --nodes 9', 'kv can have 1 to 7'],

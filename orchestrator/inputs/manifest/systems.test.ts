@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
 import type { SystemManifest } from '../../../api/system.ts';
+import { elsewhere } from '../../backends/elsewhere/backend.ts';
 import { missingFor, supportedFaults } from '../scenario/fault_support.ts';
 import { loadScripts, ruleFiles, ruleFilesOfRun, SHARED_RULES, Systems } from './systems.ts';
 
@@ -49,11 +50,12 @@ describe('nodes elsewhere', () => {
       links: { port: 'http' },
       elsewhere: { targets: ['http://a:1'], start: hook, stop: hook, resume: hook },
     } as unknown as SystemManifest).manifest('x');
-    expect(supportedFaults(manifest)).toEqual(['restart', 'silence']);
-    const lacks = ['kill', 'pause', 'upgrade', 'partition', 'disk_full', 'operate'] as const;
-    expect(lacks.map((kind) => missingFor(kind, manifest))).toEqual([
-      ...['`elsewhere.kill`', '`elsewhere.pause`', '`start`', '`start`'],
-      ...['`start`', '`operations`'],
+    expect(supportedFaults(manifest, elsewhere)).toEqual(['restart', 'silence']);
+    const lacks = ['kill', 'pause', 'operate'] as const;
+    expect(lacks.map((kind) => missingFor(kind, manifest, elsewhere))).toEqual([
+      '`elsewhere.kill`',
+      '`elsewhere.pause`',
+      '`operations`',
     ]);
   });
 });

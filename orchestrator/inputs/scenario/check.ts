@@ -11,6 +11,7 @@ import { describeNodes, hostingMistake, processesOf } from '../../model/hosting.
 import type { Problem } from '../../model/problems.ts';
 import { percent } from '../../model/scenario.ts';
 import { durationLiteral, parseRate } from '../../model/units.ts';
+import { CAPABILITY_CHECKS } from './check_capabilities.ts';
 import { CRITERION_CHECKS } from './check_criteria.ts';
 import { FAULT_CHECKS } from './check_faults.ts';
 import { groupSizes } from './check_groups.ts';
@@ -40,6 +41,7 @@ export function checkScenario(input: CheckInput): Problem[] {
     loadSize,
     historySize,
     objectiveValues,
+    ...CAPABILITY_CHECKS,
     ...FAULT_CHECKS,
     ...FAULT_OBJECTIVE_CHECKS,
     allowedExits,

@@ -26,12 +26,9 @@ export function* eventProblems({ scenario, manifest, at }: CheckInput): Iterable
   }
 }
 
-function eventMistake(event: FaultEvent, { name, roles = {}, start }: CheckInput['manifest']): string | undefined {
+function eventMistake(event: FaultEvent, { name, roles = {} }: CheckInput['manifest']): string | undefined {
   if (event.type === 'ready') return undefined;
-  if (event.type === 'log')
-    return start === undefined
-      ? `Gameday follows only the logs of processes that it starts, and ${name} has no \`start\`: wait for \`ready\` or a role`
-      : patternMistake(event.pattern);
+  if (event.type === 'log') return patternMistake(event.pattern);
   const known = [...new Set([...Object.keys(roles), ...(LEADER in roles ? ['follower'] : [])])];
   if (known.length === 0)
     return `${name} has no roles: give its manifest \`roles\`, or wait for \`ready\` or a \`log\` line`;

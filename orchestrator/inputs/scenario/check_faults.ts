@@ -1,4 +1,4 @@
-/** Checks that the system supports a scenario's faults, that their targets exist, and that they end before the load does. */
+/** Checks that the targets of a scenario's faults exist, and that the faults end before the load does. */
 
 import { OBSERVERS, type SystemManifest } from '../../../api/system.ts';
 import { listText } from '../../../basics/list_text.ts';
@@ -7,7 +7,6 @@ import { FAULTS, familyOf, PARAMETER_NAMES, type ParameterName } from '../../mod
 import { fillGroups, isDrawnPick, isRolePick, picksOf, REST, separatesAny } from '../../model/group_picks.ts';
 import { groupNames, type Member, membersOf, positionsNamed, sizeOfScenario } from '../../model/groups.ts';
 import { processesOf } from '../../model/hosting.ts';
-import { canBeIsolated } from '../../model/isolation.ts';
 import { withOthers } from '../../model/other_alerts.ts';
 import type { Problem } from '../../model/problems.ts';
 import { processesIn, roundingOf, shareOf } from '../../model/process_share.ts';
@@ -25,14 +24,12 @@ import { serviceMistake, serviceTargets, shadowedService } from './check_service
 import { UPGRADE_CHECKS } from './check_upgrades.ts';
 import { pointProblems } from './crash_points.ts';
 import type { FaultSource, Path, ScenarioSource } from './document.ts';
-import { missingFor, supportedFaults } from './fault_support.ts';
 import { injectionCount, lastHealMs } from './planned_faults.ts';
 
 const RECOVERY_OBJECTIVE = 'gameday_objective_recovery_seconds';
 
 export const FAULT_CHECKS: readonly Check[] = [
   names,
-  kinds,
   ...UPGRADE_CHECKS,
   targets,
   shares,
@@ -67,19 +64,6 @@ function* names({ scenario, at }: CheckInput): Iterable<Problem> {
 function isInjectionOf(plan: FaultPlan, name: string): boolean {
   if (plan.roll?.isOneByOne) return name.replace(/-\d+$/, '-N') === `${plan.name}-N`;
   return plan.repeat !== undefined && plannedInjections(plan).map(injectionName).includes(name);
-}
-
-function* kinds({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
-  const supported = supportedFaults(manifest);
-  for (const [index, { kind }] of scenario.faults.entries()) {
-    if (supported.includes(kind)) continue;
-    const needsProxies = FAULTS[kind].family === 'link' && canBeIsolated(manifest);
-    const why = needsProxies ? ': only proxies inject it, network namespaces do not' : '';
-    yield at.problemOfName(
-      ['faults', index, kind],
-      `${manifest.name} does not support the fault "${kind}", which needs ${missingFor(kind, manifest)} in its manifest${why}. It supports ${supported.join(', ')}`,
-    );
-  }
 }
 
 /** Lists the targets that a manifest allows, other than `node:N`. */

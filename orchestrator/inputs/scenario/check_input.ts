@@ -1,5 +1,6 @@
 /** The types that all checks of a scenario share. */
 import type { SystemManifest } from '../../../api/system.ts';
+import type { Place } from '../../model/capabilities.ts';
 import type { Problem } from '../../model/problems.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import type { Locator, ScenarioSource } from './document.ts';
@@ -28,6 +29,8 @@ export interface AlertShape {
 
 export interface CheckContext {
   readonly manifest: SystemManifest;
+  /** Where the scenario is to run. */
+  readonly place: Place;
   /** Whether the system is none of Gameday's own. */
   readonly isUsers?: boolean;
   /** The rules of the system and those that all systems share. */

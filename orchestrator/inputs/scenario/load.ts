@@ -4,6 +4,7 @@ import { isAbsolute, join } from 'node:path';
 import type { SystemManifest } from '../../../api/system.ts';
 import { PROJECT_ROOT } from '../../../basics/installation.ts';
 import { nearest, suggestion } from '../../../basics/suggestion.ts';
+import { ANYWHERE } from '../../model/capabilities.ts';
 import { containersNamed } from '../../model/containers.ts';
 import { hasCode, problemsError } from '../../model/error.ts';
 import { defaultNodes, membersOf } from '../../model/groups.ts';
@@ -133,6 +134,7 @@ export class ScenarioLoader {
       scenario,
       at,
       manifest,
+      place: options.placeOf?.({ manifest, scenario }) ?? ANYWHERE,
       isUsers: this.#surroundings.home !== PROJECT_ROOT,
       alerts,
       evaluationIntervalMs: this.#surroundings.evaluationIntervalMs,

@@ -1,0 +1,172 @@
+/**
+ * The table of capabilities. A backend declares what its members and their network can do. Which faults and features work
+ * there follows from this table, which `check`, the commands, the search and the manual all read.
+ */
+
+import type { SystemManifest } from '../../api/system.ts';
+import { type FaultKind, familyOf } from './fault_kinds.ts';
+import type { Scenario } from './scenario.ts';
+
+/** What the members of a place and their network may be able to do. */
+export const ABILITIES = [
+  /** Members take load, and can be killed, stopped, paused and started. */
+  'load',
+  /** Members are real programs. */
+  'realTime',
+  'virtualTime',
+  /** The load and Prometheus run on this machine. */
+  'local',
+  /** A member's output can be followed while it runs. */
+  'logs',
+  /** Each run starts an empty cluster. */
+  'freshClusters',
+  /** Members start with the scenario's parameters. */
+  'parameters',
+  /** A member can start again on its data in another version. */
+  'versions',
+  /** Members can start from another checkout of the source. */
+  'checkouts',
+  /** Members can be taken over from an orchestrator that was killed. */
+  'adoption',
+  /** Members can be added and removed. */
+  'newMembers',
+  /** Members start with the endpoints through which they inject faults themselves. */
+  'faultEndpoints',
+  /** A member that has ended stays down, and its files can be changed. */
+  'files',
+  /** Each member can have a file system that Gameday controls. */
+  'disks',
+  /** A member's system calls can be held and failed. */
+  'calls',
+  /** The network can drop what clients send to a member. */
+  'clients',
+  /** What it can do to the links between members. */
+  'drop',
+  'delay',
+  'loss',
+  'rate',
+  'reset',
+  'stall',
+] as const;
+export type Ability = (typeof ABILITIES)[number];
+
+/** Where members run. */
+export interface Place {
+  /** The value of `--backend`, and of `backend` in `run.json`. */
+  readonly name: string;
+  /** Each ability is true, or else a sentence: why this place lacks it, and what to do instead. */
+  readonly abilities: Readonly<Record<Ability, true | string>>;
+  /** The fields that the manifest lacks for a fault in this place, besides those that every place needs. */
+  missingFields?(kind: FaultKind, manifest: SystemManifest): string[];
+}
+
+/** What decides the place, if the command line does not. */
+export interface Subject {
+  readonly manifest: SystemManifest;
+  readonly scenario?: Pick<Scenario, 'simulator'>;
+}
+
+/** Gives several abilities the same entry. */
+export function each<A extends Ability>(abilities: readonly A[], entry: true | string): Record<A, true | string> {
+  return Object.fromEntries(abilities.map((ability) => [ability, entry])) as Record<A, true | string>;
+}
+
+/** Stands for the place while none is chosen, so that only the manifest sets limits. */
+export const ANYWHERE: Place = { name: 'any', abilities: each(ABILITIES, true) };
+
+/** What all places with real programs have in common. */
+export const REAL_MEMBERS = {
+  load: true,
+  realTime: true,
+  virtualTime: 'only the simulator has virtual time: use `--backend simulator`',
+} as const;
+
+/** Each feature's row in the manual, and the abilities that it needs. */
+export const FEATURES = {
+  load: ['Load and faults', 'load'],
+  connect: ['`connect`', 'realTime'],
+  groups: ['Groups', 'realTime'],
+  crashPoints: ['Crash points', 'calls'],
+  logLines: ['Faults on log lines', 'logs'],
+  search: ['`gameday search`', 'realTime', 'freshClusters', 'local'],
+  gate: ['`gameday gate`', 'checkouts'],
+  dependencies: ['`--dependencies`', 'realTime', 'freshClusters', 'delay'],
+  resume: ['`gameday resume`', 'adoption'],
+  earlyVerdict: ['A verdict at Ctrl-C', 'realTime'],
+  failFast: ['`--fail-fast` ends a run early', 'realTime'],
+  live: ['The live page', 'realTime'],
+  clientRecovery: ['Whether the clients came back', 'realTime'],
+  clientCuts: ['A partition that cuts clients off', 'clients'],
+  parameters: ['Parameters and `--set`', 'parameters'],
+  previousRelease: ['`start_from: previous`', 'checkouts'],
+  drill: ['`gameday drill`', 'realTime'],
+  runbooks: ["A drill runs the runbook's commands", 'realTime', 'local'],
+  paging: ['`gameday drill --page`', 'realTime', 'local'],
+  traces: ['`--traces`', 'realTime', 'local'],
+  remoteWrite: ['`--remote-write`', 'realTime'],
+  virtualTime: ['Virtual time', 'virtualTime'],
+} as const satisfies Record<string, readonly [label: string, ...needs: Ability[]]>;
+export type Feature = keyof typeof FEATURES;
+
+const IN_REAL_NODE = ['faultEndpoints', 'realTime'] as const;
+
+const FAULT_NEEDS: Readonly<Record<FaultKind, readonly Ability[]>> = {
+  kill: ['load'],
+  pause: ['load'],
+  restart: ['load'],
+  upgrade: ['versions'],
+  partition: ['drop'],
+  latency: ['delay'],
+  bandwidth: ['rate'],
+  reset: ['reset'],
+  stall: ['stall'],
+  packet_loss: ['loss'],
+  message_loss: ['faultEndpoints'],
+  message_duplication: ['faultEndpoints'],
+  message_reordering: ['faultEndpoints'],
+  disk_full: ['disks'],
+  disk_stall: ['disks'],
+  power_failure: ['disks'],
+  corrupt_file: ['files'],
+  io_error: ['calls'],
+  slow_fsync: IN_REAL_NODE,
+  lying_fsync: IN_REAL_NODE,
+  torn_write: ['faultEndpoints', 'files'],
+  flipped_bit: ['faultEndpoints', 'files', 'newMembers'],
+  clock_skew: IN_REAL_NODE,
+  misbehave: ['faultEndpoints'],
+  operate: ['realTime'],
+  add: ['newMembers'],
+  remove: ['newMembers'],
+  replace: ['newMembers'],
+  silence: ['realTime'],
+};
+
+/** Says why the place lacks the feature. Undefined if it has it. */
+export function whyNot(place: Place, feature: Feature): string | undefined {
+  const [, ...needs] = FEATURES[feature];
+  return firstLack(place, needs);
+}
+
+export function supports(place: Place, feature: Feature): boolean {
+  return whyNot(place, feature) === undefined;
+}
+
+/** Says why the place cannot inject the fault into this system. Undefined if it can. */
+export function whyNotInjected(
+  place: Place,
+  kind: FaultKind,
+  manifest: Pick<SystemManifest, 'nodeFaults'>,
+): string | undefined {
+  const isLeftToNode = familyOf(kind, manifest) !== familyOf(kind, {});
+  return firstLack(place, isLeftToNode ? IN_REAL_NODE : FAULT_NEEDS[kind]);
+}
+
+/** The sentence with which a place refuses a scenario. */
+export function refusalText(place: Place, scenario: { readonly id: string }, reason: string): string {
+  return `the backend ${place.name} cannot run ${scenario.id}: ${reason}`;
+}
+
+function firstLack({ abilities }: Place, needs: readonly Ability[]): string | undefined {
+  return needs.map((ability) => abilities[ability]).find((entry) => entry !== true);
+}
