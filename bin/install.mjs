@@ -156,10 +156,8 @@ async function installNode() {
   } catch (error) {
     if (controller.signal.aborted) process.exit();
     if (error.remedy) refuse(`cannot obtain Node: ${error.message}.\nWhat to do: ${error.remedy}.`);
-    const isReadOnly = ['EACCES', 'EPERM', 'EROFS'].includes(error.code);
     refuse(
-      `cannot obtain Node: ${error.message}. ${isReadOnly ? 'Set XDG_CACHE_HOME to a folder that you can write to, or install' : 'Install'} ` +
-        'a current Node (https://nodejs.org), or set GAMEDAY_NODE to one.',
+      `cannot obtain Node: ${error.message}. Install a current Node (https://nodejs.org), or set GAMEDAY_NODE to one.`,
     );
   } finally {
     show.end();

@@ -1,25 +1,24 @@
-/** Builds programs from Go modules, such as those that are pinned in this folder. */
+/** Builds programs from Go modules: the pinned tools, those that a manifest names, and Gameday's own. */
+import { mkdir } from 'node:fs/promises';
 import { join, sep } from 'node:path';
-import type { GoDistribution, ToolName } from './catalogue.ts';
+import type { GoDistribution } from './catalogue.ts';
 import { runClient } from './client.ts';
 import { Deadline } from './deadline.ts';
-import type { Go } from './go_compiler.ts';
-import type { Surroundings } from './surroundings.ts';
+import type { Environment } from './distribution.ts';
+import { chooseGo, type Go, needOfModule } from './go_compiler.ts';
+import type { InstallContext } from './programs/types.ts';
 
-export interface BuildOptions {
-  readonly surroundings: Surroundings;
-  readonly signal: AbortSignal;
-  /** Reports the progress in words, at least once a second while Go compiles. */
-  readonly onStep: (step: string) => void;
-}
-
-/** The packages to compile, and the module that pins them. */
-export interface Compilation extends Omit<GoDistribution['build'], 'module'> {
+/** A module, with the Go that builds it. */
+export interface GoModule extends InstallContext {
   /** The folder with `go.mod`. */
   readonly folder: string;
-  readonly packages: readonly string[];
-  /** The binary of one package, or the directory for those of several. */
-  readonly output: string;
+  readonly go: Go;
+}
+
+export interface Compilation extends Partial<Omit<GoDistribution['build'], 'module'>> {
+  /** The main package of each binary, by the binary's name. */
+  readonly binaries: Readonly<Record<string, string>>;
+  readonly directory: string;
 }
 
 const STEP_INTERVAL_MS = 1000;
@@ -48,43 +47,30 @@ export class Builds {
   #startedAt = 0;
   #last: Promise<void> = Promise.resolve();
 
-  /** Builds tools of one distribution into `directory`. Throws an Error that says why it cannot; the caller removes the directory. */
-  build(
-    go: Go,
-    distribution: GoDistribution,
-    tools: readonly ToolName[],
-    directory: string,
-    options: BuildOptions,
-  ): Promise<void> {
-    const packages = tools.map((tool) => distribution.tools[tool]?.goPackage ?? '');
+  /** Builds the binaries into their directory. Throws an Error that says why it cannot; the caller removes the directory. */
+  async build(module: GoModule, compilation: Compilation): Promise<void> {
+    const { binaries, directory, tags = [], ldflags = '-s -w', cgo, unoptimised = [] } = compilation;
+    const packages = Object.values(binaries);
     // With several packages `-o` must be a directory and binaries take the package's name; with one it is the file.
-    const output = packages.length > 1 ? directory + sep : join(directory, tools[0] ?? '');
-    return this.compile(go, { ...distribution.build, folder: moduleOf(distribution), packages, output }, options);
-  }
-
-  /** Compiles the packages. Throws an Error with the reason if that fails. */
-  async compile(go: Go, compilation: Compilation, options: BuildOptions): Promise<void> {
-    const { folder, packages, output, tags, ldflags, cgo, unoptimised = [] } = compilation;
+    const output = packages.length > 1 ? directory + sep : join(directory, Object.keys(binaries)[0]!);
+    await mkdir(directory, { recursive: true });
     // The binaries hold no debugging information, so the compiler need not write any.
     const flags = ['-mod=readonly', '-trimpath', '-buildvcs=false', '-gcflags=all=-dwarf=false', `-tags=${tags}`];
     // There are enough of these to keep all cores busy, and a compiler with one thread needs less processor time.
     flags.push(...unoptimised.map((pattern) => `-gcflags=${pattern}=-dwarf=false -N -l -c=1`));
-    const run = (parameters: readonly string[], onLine: (line: string) => void) =>
-      runGo(go, parameters, { cwd: folder, cgo }, onLine, options);
 
     const template = '{{if .Stale}}{{.ImportPath}}{{end}}';
-    const onDownload = (module: string) => options.onStep(`from source, ${module}`);
-    const stale = await run(['list', '-deps', '-f', template, ...flags, ...packages], onDownload);
+    const stale = await runGo(module, ['list', '-deps', '-f', template, ...flags, ...packages], cgo);
     // Another build may have compiled some of them meanwhile.
     for (const name of stale) if (!this.#compiled.has(name)) this.#missing.add(name);
 
     const turn = this.#last.then(async () => {
       this.#startedAt ||= Date.now();
       const seconds = () => (Date.now() - this.#startedAt) / 1000;
-      const show = () => options.onStep(describeBuild(this.#compiled, this.#missing, seconds()));
+      const show = () => module.onStep('building', describeBuild(this.#compiled, this.#missing, seconds()));
       const timer = setInterval(show, STEP_INTERVAL_MS);
       try {
-        await run(['build', '-v', ...flags, '-ldflags', ldflags, '-o', output, ...packages], (name) => {
+        await runGo(module, ['build', '-v', ...flags, '-ldflags', ldflags, '-o', output, ...packages], cgo, (name) => {
           this.#count(name);
           show();
         });
@@ -100,6 +86,20 @@ export class Builds {
   #count(name: string): void {
     if (this.#missing.delete(name)) this.#compiled.add(name);
   }
+}
+
+/**
+ * Finds or obtains the Go that the module in `folder` asks for. Throws `Unobtainable`.
+ * @param variables replace the user's
+ */
+export async function openModule(
+  folder: string,
+  context: InstallContext,
+  variables: Environment = {},
+): Promise<GoModule> {
+  const surroundings = { ...context.surroundings, environment: { ...context.surroundings.environment, ...variables } };
+  const own = { ...context, surroundings };
+  return { ...own, folder, go: await chooseGo(needOfModule(folder), own) };
 }
 
 /** Returns the folder of the module that pins the distribution. */
@@ -124,11 +124,10 @@ function weightedCount(packages: ReadonlySet<string>): number {
  * that it compiles. Throws an Error with Go's message.
  */
 export async function runGo(
-  go: Go,
+  { go, folder: cwd, surroundings, signal, onStep }: GoModule,
   parameters: readonly string[],
-  { cwd, cgo }: { readonly cwd: string; readonly cgo?: boolean | undefined },
-  onLine: (line: string) => void,
-  { surroundings, signal }: BuildOptions,
+  cgo = false,
+  onLine = (line: string) => onStep('building', `from source, ${line}`),
 ): Promise<readonly string[]> {
   const limit = surroundings.limits.build;
   using deadline = new Deadline(signal, limit, `not built within ${limit / 60_000} minutes`);

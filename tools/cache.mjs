@@ -1,11 +1,37 @@
-/** Locks the tool cache for writing. This is plain JavaScript, because a clone needs it to obtain the Node that runs TypeScript. */
+/** Writes to the tool cache. This is plain JavaScript, because a clone needs it to obtain the Node that runs TypeScript. */
 import { mkdir, mkdtemp, open, readdir, rename, rm, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { cacheDirectory } from './places.mjs';
-import { explainStartFailure, isOnNoexecMount, noexecFailure } from './start_failure.mjs';
+import { explainStartFailure, isOnNoexecMount, noexecFailure, StartFailure } from './start_failure.mjs';
 
 const TEMPORARY = '.tmp-';
+
+/** @type {typeof import('./cache.d.mts').fillCache} */
+export async function fillCache(entry, environment, signal, onWait) {
+  let lock;
+  try {
+    lock = await lockCache(entry, environment, signal, () => onWait('for another run, which is obtaining it'));
+    const meanwhile = await entry.find();
+    if (meanwhile !== undefined) return meanwhile;
+    // If no program can run from the cache, none is downloaded or built in vain.
+    const sample = join(lock.workDirectory, 'sample');
+    await writeFile(sample, '', { mode: 0o700 });
+    if (isOnNoexecMount(sample)) throw noexecFailure(dirname(lock.workDirectory));
+    await rm(sample);
+    return await entry.install(lock);
+  } catch (error) {
+    const directory = cacheDirectory(environment);
+    const isOfCache = lock === undefined || error.path?.startsWith(directory) || error.code === 'ENOSPC';
+    if (signal?.aborted || error instanceof StartFailure || !isOfCache) throw error;
+    throw new StartFailure(
+      `cannot write ${directory}: ${error.message}`,
+      'make that directory writable, or set XDG_CACHE_HOME to one that is',
+    );
+  } finally {
+    await lock?.[Symbol.asyncDispose]();
+  }
+}
 
 /**
  * Takes the lock that two runs share when they want the same distribution, and waits for it as long as `signal` allows. The
@@ -34,13 +60,6 @@ export async function lockCache({ name, version }, environment, signal, onWait) 
     const workDirectory = await mkdtemp(join(home, TEMPORARY));
     return {
       workDirectory,
-      assertExecutable: async () => {
-        const sample = join(workDirectory, 'sample');
-        await writeFile(sample, '', { mode: 0o700 });
-        const isRefused = isOnNoexecMount(sample);
-        await rm(sample);
-        if (isRefused) throw noexecFailure(home);
-      },
       clear: async () => {
         await rm(workDirectory, { recursive: true });
         await mkdir(workDirectory);

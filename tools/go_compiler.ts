@@ -3,8 +3,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { withTimeLimit } from '../basics/time_limit.ts';
 import { runClient } from './client.ts';
+import { fromConda } from './conda.ts';
 import { findOnPath } from './locate.ts';
-import { type InstallContext, type Program, Unobtainable } from './programs/types.ts';
+import { type InstallContext, Unobtainable } from './programs/types.ts';
 
 export interface Go {
   readonly path: string;
@@ -46,15 +47,8 @@ export async function findGo(
   return `${path} is Go ${version}, older than ${need.version}`;
 }
 
-/**
- * @param install obtains the newest Go of conda-forge whose version begins with these numbers
- * @throws Unobtainable
- */
-export async function chooseGo(
-  need: GoNeed,
-  context: InstallContext,
-  install: (version: string) => Promise<Program>,
-): Promise<Go> {
+/** Returns a Go that is new enough. Throws `Unobtainable`. */
+export async function chooseGo(need: GoNeed, context: InstallContext): Promise<Go> {
   const installed = await findGo(need, context);
   if (typeof installed !== 'string') return installed;
   const refusal = (cause: string) =>
@@ -62,6 +56,10 @@ export async function chooseGo(
       `${installed}, and none came from conda-forge: ${cause}`,
       `install Go ${need.version} or later (https://go.dev/dl)`,
     );
+  const onStep: InstallContext['onStep'] = (step, detail) =>
+    context.onStep(step, step === 'installing' ? `Go ${detail}` : detail);
+  // This package brings no C compiler.
+  const install = (version: string) => fromConda({ name: 'go-nocgo', version }, { ...context, onStep });
   // The newest Go stays in the cache, so it may have become too old.
   for (const wanted of ['1', need.version.replace(/^(\d+\.\d+)\.0$/, '$1')]) {
     const { folder, version = '' } = await install(wanted).catch((error: unknown) => {

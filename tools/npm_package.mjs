@@ -9,7 +9,7 @@ import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { lockCache } from './cache.mjs';
+import { fillCache } from './cache.mjs';
 import { addLibrary } from './debian_library.mjs';
 import { cacheDirectory, cachedNode, pinnedVersion } from './places.mjs';
 import { debianPackageOf, explainStartFailure, StartFailure } from './start_failure.mjs';
@@ -55,20 +55,19 @@ export async function obtainNode({ environment, signal, onStep }) {
     if (found !== `v${version}`) throw new Error(`${path} is ${found}, expected v${version}`);
     return true;
   };
-  const lock = await lockCache({ name: 'node', version }, environment, signal, () =>
-    onStep('another run is obtaining it'),
-  );
-  try {
+  const find = async () => {
     const cached = cachedNode(environment);
-    if (cached && (await isWhole(cached).catch(() => false))) return cached;
-    await lock.assertExecutable();
+    return cached && (await isWhole(cached).catch(() => false)) ? cached : undefined;
+  };
+  const install = async (lock) => {
     await installPackage('node', lock.workDirectory, { environment, signal, onStep });
     await isWhole(join(lock.workDirectory, 'node'));
     await lock.place();
     return join(cacheDirectory(environment), 'node', version, 'node');
-  } finally {
-    await lock[Symbol.asyncDispose]();
-  }
+  };
+  return fillCache({ name: 'node', version, find, install }, environment, signal, (detail) =>
+    onStep(`waiting ${detail}`),
+  );
 }
 
 /** @type {typeof import('./npm_package.d.mts').installPackage} */

@@ -1,7 +1,8 @@
+import { copyFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import satisfies from 'semver/functions/satisfies.js';
-import { Builds, moduleOf } from './build.ts';
-import { lockCache } from './cache.mjs';
+import { Builds, moduleOf, openModule } from './build.ts';
+import { type CacheLock, fillCache } from './cache.mjs';
 import {
   allDistributions,
   type CondaDistribution,
@@ -18,24 +19,12 @@ import {
   type ToolName,
   variableOf,
 } from './catalogue.ts';
-import { type CondaClient, findConda, installFromConda, micromambaClient } from './conda.ts';
+import { installFromConda } from './conda.ts';
 import { Deadline } from './deadline.ts';
-import { chooseGo, type Go, type GoNeed, needOfModule } from './go_compiler.ts';
-import {
-  type Attempt,
-  type Flaw,
-  type LocatedTool,
-  type Location,
-  locate,
-  locateInCache,
-  probe,
-  type Source,
-} from './locate.ts';
+import { chooseGo, type Go, type GoNeed } from './go_compiler.ts';
+import { type Attempt, type Flaw, type LocatedTool, locate, locateInCache, probe, type Source } from './locate.ts';
 import { installPackage } from './npm_package.mjs';
-import { cacheDirectory } from './places.mjs';
-import { fromConda } from './programs/conda.ts';
-import type { CondaName } from './programs/name.ts';
-import { type InstallContext, type Program, Unobtainable } from './programs/types.ts';
+import { type InstallContext, Unobtainable } from './programs/types.ts';
 import type { ToolProgress } from './progress.ts';
 import { StartFailure } from './start_failure.mjs';
 import { isSkippedInCi, type Surroundings, siteOf, thisMachine } from './surroundings.ts';
@@ -94,16 +83,14 @@ export async function obtainAvailable(
   names: readonly ToolName[],
   options: ObtainOptions = {},
 ): Promise<{ tools: Map<ToolName, ObtainedTool>; failures: ToolFailure[] }> {
-  const obtainer = new Obtainer(
-    options.surroundings ?? thisMachine(),
-    options.signal ?? new AbortController().signal,
-    options.onProgress ?? (() => {}),
-  );
+  const builds = new Builds();
   const wanted = allDistributions
     .map((distribution) => ({ distribution, tools: names.filter((name) => distributionOf(name) === distribution) }))
     .filter(({ tools }) => tools.length > 0);
   const results = await Promise.allSettled(
-    wanted.map(({ distribution, tools }) => obtainer.obtain(distribution, tools)),
+    wanted.map(({ distribution, tools }) =>
+      obtainDistribution(distribution, tools, installContext(tools.join(' + '), options), builds),
+    ),
   );
   options.signal?.throwIfAborted();
   const failures: ToolFailure[] = [];
@@ -116,44 +103,27 @@ export async function obtainAvailable(
   return { tools, failures };
 }
 
-/** A client of conda: the user's own, or else the micromamba that Gameday obtains. */
-export async function obtainConda(options: ObtainOptions): Promise<CondaClient | ToolFailure> {
-  const { surroundings = thisMachine() } = options;
-  const own = await findConda(surroundings);
-  if (own !== undefined) return { path: own, variables: {} };
-  const { tools, failures } = await obtainAvailable(['micromamba'], options);
-  return failures[0] ?? micromambaClient(tools.get('micromamba')!, surroundings);
-}
-
-/** Obtains a package of conda-forge with its environment. Throws `Unobtainable`. */
-export function obtainCondaPackage(wanted: CondaName, context: InstallContext): Promise<Program> {
-  return fromConda(wanted, context, async () => {
-    const onProgress = ({ step, detail }: ToolProgress) => step === 'downloading' && context.onStep(step, detail);
-    const client = await obtainConda({ ...context, onProgress });
-    if ('remedy' in client) throw new Unobtainable(whyNoConda(client), client.remedy);
-    return client;
-  });
+/** Returns what every source of programs needs. @param label what the progress calls the program */
+export function installContext(label: string, options: ObtainOptions): InstallContext {
+  const { surroundings = thisMachine(), signal = new AbortController().signal, onProgress } = options;
+  const micromamba = async () => {
+    const { tools, failures } = await obtainAvailable(['micromamba'], options);
+    const [failure] = failures;
+    if (failure === undefined) return tools.get('micromamba')!.path;
+    throw new Unobtainable(`micromamba cannot be had: ${failure.attempts.at(-1)?.reason}`, failure.remedy);
+  };
+  return {
+    surroundings,
+    signal,
+    micromamba,
+    onStep: (step, detail, size) => onProgress?.({ label, step, detail, ...size }),
+  };
 }
 
 /** Returns a Go that is new enough: the user's own, or else that of conda-forge. Throws `Unobtainable`. */
-export function obtainGo(need: GoNeed, options: Partial<InstallContext> = {}): Promise<Go> {
-  const { surroundings = thisMachine(), signal = new AbortController().signal } = options;
-  const context: InstallContext = {
-    surroundings,
-    signal,
-    onStep: (step, detail) => options.onStep?.(step, step === 'installing' ? `Go ${detail}` : detail),
-  };
-  // This package brings no C compiler.
-  return chooseGo(need, context, (version) =>
-    obtainCondaPackage({ from: 'conda', name: 'go-nocgo', version }, context),
-  );
+export function obtainGo(need: GoNeed, options: ObtainOptions = {}): Promise<Go> {
+  return chooseGo(need, installContext('go', options));
 }
-
-function whyNoConda({ attempts }: ToolFailure): string {
-  return `micromamba cannot be had: ${attempts.at(-1)?.reason}`;
-}
-
-type Outcome = readonly ObtainedTool[] | ToolFailure;
 
 /** One way to fill a directory with a distribution. */
 interface Way {
@@ -164,189 +134,133 @@ interface Way {
 }
 
 /** A request to obtain some of a distribution's tools. */
-interface Order<D extends Distribution = Distribution> {
-  readonly distribution: D;
+interface Order extends InstallContext {
   readonly names: readonly ToolName[];
-  readonly label: string;
+  readonly builds: Builds;
   /** The failed attempts so far. */
   readonly tried: Attempt[];
 }
 
-class Obtainer {
-  readonly #surroundings: Surroundings;
-  readonly #signal: AbortSignal;
-  readonly #onProgress: (line: ToolProgress) => void;
-  readonly #builds = new Builds();
-
-  constructor(surroundings: Surroundings, signal: AbortSignal, onProgress: (line: ToolProgress) => void) {
-    this.#surroundings = surroundings;
-    this.#signal = signal;
-    this.#onProgress = onProgress;
-  }
-
-  async obtain(distribution: Distribution, names: readonly ToolName[]): Promise<Outcome> {
-    const label = names.join(' + ');
-    const locations = await Promise.all(names.map((name) => locate(name, this.#surroundings, this.#signal)));
-    this.#explainSelfTests(label, distribution, locations);
-    const found = locations.flatMap(({ tool }) => (tool ? [withoutRange(tool)] : []));
-    const missing = names.filter((_, index) => !locations[index]?.tool);
-    const tried = locations.filter(({ tool }) => !tool).flatMap((location) => location.attempts);
-    const outcome = this.#isFinal(locations)
-      ? fail(distribution, missing, tried)
-      : missing.length > 0
-        ? await this.#fill({ distribution, names: missing, label, tried })
-        : [];
-    if ('remedy' in outcome) {
-      this.#onProgress({ label, step: 'failed', detail: outcome.attempts.at(-1)?.reason ?? '' });
-      return outcome;
-    }
-    const tools = [...found, ...outcome];
-    const detail = tools.map(({ name, version, source }) => `${name} ${version} (${source})`).join(', ');
-    this.#onProgress({ label, step: 'ready', detail });
-    return tools;
-  }
-
-  #explainSelfTests(label: string, { version }: Distribution, locations: readonly Location[]): void {
-    const attempts = locations.filter(({ final }) => !final).flatMap((location) => location.attempts);
-    for (const { reason } of attempts.filter(({ hasFailedSelfTest }) => hasFailedSelfTest))
-      this.#onProgress({
-        label,
-        step: 'explaining',
-        detail: `${reason}. Gameday takes the tested version ${version}.`,
-      });
-  }
-
-  /** An environment variable names a binary that does not work: asked for, so nothing else will do. */
-  #isFinal(locations: readonly Location[]): boolean {
-    return locations.some(({ tool, final }) => final && !tool);
-  }
-
-  /** Puts what is missing into the cache, by the first way that works. */
-  async #fill(order: Order): Promise<Outcome> {
-    const { distribution, names, label, tried } = order;
-    if (isSkippedInCi(distribution, this.#surroundings))
-      return fail(distribution, names, [...tried, { way: 'release', reason: NOT_IN_CI }]);
-    try {
-      const detail = 'another run is obtaining it';
-      await using lock = await lockCache(distribution, this.#surroundings.environment, this.#signal, () =>
-        this.#onProgress({ label, step: 'waiting', detail }),
-      );
-      const meanwhile = await this.#fromCache(distribution, names);
-      if (meanwhile) return meanwhile;
-      await lock.assertExecutable();
-      for (const way of this.#waysTo(order)) {
-        const flaw = await way.take(lock.workDirectory).then(() => this.#verify(order, lock.workDirectory), flawOf);
-        this.#signal.throwIfAborted();
-        if (flaw === undefined) {
-          await lock.place();
-          return (await this.#fromCache(distribution, names, way.source)) ?? fail(distribution, names, tried);
-        }
-        tried.push({ way: way.name, ...flaw });
-        await lock.clear();
-      }
-    } catch (error) {
-      this.#signal.throwIfAborted();
-      const directory = cacheDirectory(this.#surroundings.environment);
-      if (error instanceof StartFailure) tried.push({ way: 'cache', ...flawOf(error) });
-      else tried.push({ way: 'cache', reason: `${UNWRITABLE} ${directory}: ${(error as Error).message}` });
-    }
+async function obtainDistribution(
+  distribution: Distribution,
+  wanted: readonly ToolName[],
+  context: InstallContext,
+  builds: Builds,
+): Promise<readonly ObtainedTool[] | ToolFailure> {
+  const { surroundings, signal, onStep } = context;
+  const locations = await Promise.all(wanted.map((name) => locate(name, surroundings, signal)));
+  for (const { reason, hasFailedSelfTest } of locations.flatMap(({ final, attempts }) => (final ? [] : attempts)))
+    if (hasFailedSelfTest) onStep('explaining', `${reason}. Gameday takes the tested version ${distribution.version}.`);
+  const tools = locations.flatMap(({ tool }) => (tool ? [withoutRange(tool)] : []));
+  const names = wanted.filter((_, index) => !locations[index]?.tool);
+  const tried = locations.flatMap(({ tool, attempts }) => (tool ? [] : attempts));
+  // If an environment variable names a binary that does not work, no other will do.
+  const isFinal = locations.some(({ tool, final }) => final && !tool);
+  if (names.length > 0 && !isFinal) tools.push(...(await fill(distribution, { ...context, names, builds, tried })));
+  if (tools.length < wanted.length) {
+    onStep('failed', tried.at(-1)?.reason ?? '');
     return fail(distribution, names, tried);
   }
+  onStep('ready', tools.map(({ name, version, source }) => `${name} ${version} (${source})`).join(', '));
+  return tools;
+}
 
-  #waysTo(order: Order): Way[] {
-    const { distribution } = order;
-    const ways: Way[] = [];
-    if (isReleased(distribution)) {
-      const take = (directory: string) => this.#release({ ...order, distribution }, directory);
-      ways.push({ name: 'release', source: 'release', take });
+/** Puts the tools into the cache, by the first way that works. If none does, it returns no tool, and `tried` says why. */
+async function fill(distribution: Distribution, order: Order): Promise<ObtainedTool[]> {
+  const { names, tried, surroundings, signal, onStep } = order;
+  if (isSkippedInCi(distribution, surroundings)) {
+    tried.push({ way: 'release', reason: NOT_IN_CI });
+    return [];
+  }
+  const find = async (source: Source = 'cache') => {
+    const cached = await Promise.all(names.map((name) => locateInCache(name, distribution, surroundings)));
+    return cached.every((tool) => 'path' in tool) ? cached.map((tool) => withoutRange({ ...tool, source })) : undefined;
+  };
+  const install = async ({ workDirectory, place, clear }: CacheLock) => {
+    for (const way of waysTo(distribution, order)) {
+      const flaw = await way.take(workDirectory).then(() => verify(distribution, names, workDirectory), flawOf);
+      signal.throwIfAborted();
+      if (flaw === undefined) {
+        await place();
+        return (await find(way.source)) ?? [];
+      }
+      tried.push({ way: way.name, ...flaw });
+      await clear();
     }
-    if (isConda(distribution)) {
-      const take = (directory: string) => this.#conda({ ...order, distribution }, directory);
-      ways.push({ name: 'conda-forge', source: 'conda-forge', take });
-    } else if (isGo(distribution)) {
-      const take = (directory: string) => this.#build({ ...order, distribution }, directory);
-      ways.push({ name: 'go build', source: 'built', take });
-    } else if (!isReleased(distribution)) {
-      ways.push({ name: 'npm', source: 'npm', take: (directory) => this.#install(order, directory) });
-    }
-    return ways;
-  }
+    return [];
+  };
+  const onWait = (detail: string) => onStep('waiting', detail);
+  return fillCache({ ...distribution, find, install }, surroundings.environment, signal, onWait).catch((error) => {
+    signal.throwIfAborted();
+    tried.push({ way: 'cache', ...flawOf(error) });
+    return [];
+  });
+}
 
-  async #conda({ distribution, label }: Order<CondaDistribution>, directory: string): Promise<void> {
-    const client = await obtainConda({
-      surroundings: this.#surroundings,
-      signal: this.#signal,
-      onProgress: this.#onProgress,
-    });
-    if ('remedy' in client) throw new Error(whyNoConda(client));
-    this.#onProgress({ label, step: 'installing', detail: `from conda-forge with ${client.path}` });
-    await installFromConda(client, distribution, directory, { surroundings: this.#surroundings, signal: this.#signal });
-  }
+function* waysTo(distribution: Distribution, order: Order): Iterable<Way> {
+  if (isReleased(distribution))
+    yield { name: 'release', source: 'release', take: (directory) => download(distribution, order, directory) };
+  if (isConda(distribution))
+    yield { name: 'conda-forge', source: 'conda-forge', take: (directory) => copyOut(distribution, order, directory) };
+  else if (isGo(distribution))
+    yield { name: 'go build', source: 'built', take: (directory) => build(distribution, order, directory) };
+  else if (!isReleased(distribution))
+    yield { name: 'npm', source: 'npm', take: (directory) => fromNpm(distribution, order, directory) };
+}
 
-  async #install({ distribution, label }: Order, directory: string): Promise<void> {
-    const { environment, platform, limits } = this.#surroundings;
-    const complaint = `npm did not end within ${limits.download / 60_000} minutes`;
-    using deadline = new Deadline(this.#signal, limits.download, complaint);
-    const onStep = (detail: string) => this.#onProgress({ label, step: 'installing', detail });
-    await installPackage(distribution.name, directory, { environment, platform, signal: deadline.signal, onStep });
-  }
+/** The binaries are linked statically, so the environment that they come in is removed. */
+async function copyOut({ conda }: CondaDistribution, order: Order, directory: string): Promise<void> {
+  const prefix = join(directory, 'environment');
+  await installFromConda(conda, prefix, order);
+  for (const tool of order.names) await copyFile(join(prefix, 'bin', tool), join(directory, tool));
+  await rm(prefix, { recursive: true });
+}
 
-  async #release({ distribution, names, label }: Order<ReleasedDistribution>, directory: string): Promise<void> {
-    if (isOptional(distribution)) {
-      const detail = `downloading some hundred MB, once. To do without it, set ${variableOf(names[0]!)}=off.`;
-      this.#onProgress({ label, step: 'explaining', detail });
-    }
-    // Its libraries take a tenth of a second to load, and most commands find every tool in the cache.
-    const { fetchRelease } = await import('./release.ts');
-    await fetchRelease(distribution, directory, {
-      surroundings: this.#surroundings,
-      signal: this.#signal,
-      onBytes: (file, bytes, totalBytes) =>
-        this.#onProgress({ label, step: 'downloading', detail: file, bytes, totalBytes }),
-    });
-  }
+async function fromNpm({ name }: Distribution, order: Order, directory: string): Promise<void> {
+  const { environment, platform, limits } = order.surroundings;
+  const complaint = `npm did not end within ${limits.download / 60_000} minutes`;
+  using deadline = new Deadline(order.signal, limits.download, complaint);
+  const onStep = (detail: string) => order.onStep('installing', detail);
+  await installPackage(name, directory, { environment, platform, signal: deadline.signal, onStep });
+}
 
-  async #build({ distribution, names, label, tried }: Order<GoDistribution>, directory: string): Promise<void> {
-    const surroundings = this.#surroundings;
-    const go = await obtainGo(needOfModule(moduleOf(distribution)), {
-      surroundings,
-      signal: this.#signal,
-      onStep: (step, detail) => this.#onProgress({ label, step, detail }),
-    });
-    const [cause, ways] = isReleased(distribution)
-      ? [`the download failed (${tried.at(-1)?.reason})`, 'set HTTPS_PROXY or GAMEDAY_MIRROR, or put it on the PATH']
-      : [`no version ${distribution.accepts} is on the PATH`, 'put it there'];
-    const why = `${cause}, so it is built from source, once`;
-    const faster = `To avoid that, ${ways}.`;
-    this.#onProgress({ label, step: 'explaining', detail: `${why}. ${faster}` });
-    const onStep = (detail: string) => this.#onProgress({ label, step: 'building', detail });
-    await this.#builds.build(go, distribution, names, directory, { surroundings, signal: this.#signal, onStep });
-  }
+async function download(distribution: ReleasedDistribution, order: Order, directory: string): Promise<void> {
+  const { names, surroundings, signal, onStep } = order;
+  if (isOptional(distribution))
+    onStep('explaining', `downloading some hundred MB, once. To do without it, set ${variableOf(names[0]!)}=off.`);
+  // Its libraries take a tenth of a second to load, and most commands find every tool in the cache.
+  const { fetchRelease } = await import('./release.ts');
+  await fetchRelease(distribution, directory, {
+    surroundings,
+    signal,
+    onBytes: (file, bytes, totalBytes) => onStep('downloading', file, { bytes, totalBytes }),
+  });
+}
 
-  /** The reason why what a way has brought is not the pinned version; undefined if it is. */
-  async #verify({ distribution, names }: Order, directory: string): Promise<Flaw | undefined> {
-    for (const tool of names) {
-      const result = await probe(distribution, tool, join(directory, placeOf(distribution, tool)));
-      if ('reason' in result) return result;
-      if (!satisfies(result.version, distribution.version))
-        return { reason: `${tool} is version ${result.version}, expected ${distribution.version}` };
-    }
-    return undefined;
-  }
+async function build(distribution: GoDistribution, order: Order, directory: string): Promise<void> {
+  const { names, tried, builds, onStep } = order;
+  const module = await openModule(moduleOf(distribution), order);
+  const [cause, ways] = isReleased(distribution)
+    ? [`the download failed (${tried.at(-1)?.reason})`, 'set HTTPS_PROXY or GAMEDAY_MIRROR, or put it on the PATH']
+    : [`no version ${distribution.accepts} is on the PATH`, 'put it there'];
+  onStep('explaining', `${cause}, so it is built from source, once. To avoid that, ${ways}.`);
+  const binaries = Object.fromEntries(names.map((name) => [name, distribution.tools[name]!.goPackage]));
+  await builds.build(module, { ...distribution.build, binaries, directory });
+}
 
-  async #fromCache(
-    distribution: Distribution,
-    names: readonly ToolName[],
-    source: Source = 'cache',
-  ): Promise<ObtainedTool[] | undefined> {
-    const tools: ObtainedTool[] = [];
-    for (const name of names) {
-      const cached = await locateInCache(name, distribution, this.#surroundings);
-      if ('reason' in cached) return undefined;
-      tools.push({ ...withoutRange(cached), source });
-    }
-    return tools;
+/** The reason why what a way has brought is not the pinned version; undefined if it is. */
+async function verify(
+  distribution: Distribution,
+  names: readonly ToolName[],
+  directory: string,
+): Promise<Flaw | undefined> {
+  for (const tool of names) {
+    const result = await probe(distribution, tool, join(directory, placeOf(distribution, tool)));
+    if ('reason' in result) return result;
+    if (!satisfies(result.version, distribution.version))
+      return { reason: `${tool} is version ${result.version}, expected ${distribution.version}` };
   }
+  return undefined;
 }
 
 function withoutRange({ name, version, path, source }: LocatedTool): ObtainedTool {
@@ -357,7 +271,6 @@ function flawOf(error: Error): Flaw {
   return { reason: error.message, ...(error instanceof StartFailure && { remedy: error.remedy }) };
 }
 
-const UNWRITABLE = 'cannot write';
 const NOT_IN_CI = 'it is not downloaded where the variable CI is set';
 
 function fail(distribution: Distribution, tools: readonly ToolName[], attempts: readonly Attempt[]): ToolFailure {
@@ -367,9 +280,7 @@ function fail(distribution: Distribution, tools: readonly ToolName[], attempts: 
   const wasTried = attempts.some(({ way }) => ['release', 'conda-forge', 'go build', 'npm'].includes(way));
   let remedy = `${accessTo(distribution)}, or ${own}`;
   const toStart = attempts.findLast((attempt) => attempt.remedy !== undefined)?.remedy;
-  if (attempts.some(({ reason }) => reason.startsWith(UNWRITABLE)))
-    remedy = `make that directory writable, or set XDG_CACHE_HOME to one that is, or ${own}`;
-  else if (toStart !== undefined) remedy = `${toStart}, or ${own} that runs here`;
+  if (toStart !== undefined) remedy = `${toStart}, or ${own} that runs here`;
   else if (attempts.some(({ reason }) => reason === NOT_IN_CI)) remedy = `install it, or unset CI, or ${own}`;
   else if (!wasTried && attempts.some(({ hasFailedSelfTest }) => hasFailedSelfTest))
     remedy = `unset ${variables}, and Gameday takes the tested version ${distribution.version}`;

@@ -1,30 +1,31 @@
-/** Builds a program from a Go module, once. */
+/** Finds the Go module behind a name in a manifest's `programs`. `build.ts` builds it. */
 import { createHash } from 'node:crypto';
-import { mkdir, writeFile } from 'node:fs/promises';
+import { writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { type BuildOptions, Builds, runGo } from '../build.ts';
+import { Builds, type GoModule, openModule, runGo } from '../build.ts';
 import { catalogue, distributionOf, isGo, type ToolName, toolNames } from '../catalogue.ts';
-import type { Go } from '../go_compiler.ts';
 import { locate, locateInCache } from '../locate.ts';
-import { obtainAvailable, obtainGo } from '../obtain.ts';
+import { obtainAvailable } from '../obtain.ts';
+import { cachedProgram, findProgram } from '../receipts.ts';
 import type { GoName } from './name.ts';
-import { ProgramCache } from './program_cache.ts';
 import { type InstallContext, type Program, Unobtainable } from './types.ts';
 
 /** From this version on, Go refuses a module that needs a later one, and names that. */
 const GO_VERSION_MIN = '1.21';
 
 export async function fromGo(wanted: GoName, context: InstallContext): Promise<Program> {
-  const cache = new ProgramCache('go', context);
   // Two modules may have binaries of one name.
   const hash = createHash('sha256').update(wanted.name).digest('hex').slice(0, 8);
-  const key = `${binaryName(wanted)}+${wanted.version}+${hash}`;
-  const kept = (await cache.find(key)) ?? (await fromCatalogue(wanted, context));
+  const key = `go/${binaryName(wanted)}+${wanted.version}+${hash}` as const;
+  const kept = (await findProgram(key, context.surroundings)) ?? (await fromCatalogue(wanted, context));
   if (kept !== undefined) return kept;
-  const buildWith = async (version: string) => {
-    const go = await obtainGo({ version }, context);
-    return cache.add(key, (folder, scratch) => build(go, wanted, { folder, scratch }, context));
-  };
+  const buildWith = (goVersion: string) =>
+    cachedProgram(key, context, async (folder, scratch) => {
+      await writeFile(join(scratch, 'go.mod'), `module gameday/program\n\ngo ${goVersion}\n`);
+      // Go fetches no other toolchain unless the user asks for that.
+      const { GOTOOLCHAIN = 'local' } = context.surroundings.environment;
+      return build(wanted, await openModule(scratch, context, { GOTOOLCHAIN }), folder);
+    });
   return buildWith(GO_VERSION_MIN).catch((error: Error) => {
     const needed = /requires go >= (\d+(?:\.\d+)+)/.exec(error.message)?.[1];
     if (needed === undefined) throw error;
@@ -70,45 +71,22 @@ async function fromCatalogue(
 }
 
 /** Builds the package as a dependency of an empty module, since `go install` refuses a module with `replace` directives. */
-async function build(
-  go: Go,
-  wanted: GoName,
-  { folder, scratch }: { readonly folder: string; readonly scratch: string },
-  { surroundings, signal, onStep }: InstallContext,
-): Promise<Program> {
-  const options: BuildOptions = {
-    // Go fetches no other toolchain unless the user asks for that.
-    surroundings: { ...surroundings, environment: { GOTOOLCHAIN: 'local', ...surroundings.environment } },
-    signal,
-    onStep: (detail) => onStep('building', detail),
-  };
-  options.onStep('from source, once');
-  await writeFile(join(scratch, 'go.mod'), `module gameday/program\n\ngo ${GO_VERSION_MIN}\n`);
-  const version = await resolve(go, wanted, scratch, options);
+async function build(wanted: GoName, module: GoModule, folder: string): Promise<Program> {
+  module.onStep('building', 'from source, once');
+  const version = await resolve(wanted, module);
   const name = binaryName(wanted);
-  await mkdir(folder);
-  const compilation = {
-    folder: scratch,
-    packages: [wanted.name],
-    output: join(folder, name),
-    tags: [],
-    ldflags: '-s -w',
-  };
   await new Builds()
-    .compile(go, compilation, options)
-    .catch(refusal(scratch, `choose a version that this Go can build, or put ${name} on the PATH and name it so`));
+    .build(module, { binaries: { [name]: wanted.name }, directory: folder })
+    .catch(
+      refusal(module.folder, `choose a version that this Go can build, or put ${name} on the PATH and name it so`),
+    );
   return { name, version: version.replace(/^v/, ''), source: 'go', folder };
 }
 
-/** Adds the package to the module in `scratch`, and returns the version that Go has chosen. */
-async function resolve(go: Go, { name, version }: GoName, scratch: string, options: BuildOptions): Promise<string> {
-  const run = (...words: string[]) =>
-    runGo(go, words, { cwd: scratch }, (line) => options.onStep(`from source, ${line}`), options).catch(
-      refusal(
-        scratch,
-        'check the package, the version and the network: `go list -m -versions MODULE` lists the versions',
-      ),
-    );
+/** Adds the package to the module, and returns the version that Go has chosen. */
+async function resolve({ name, version }: GoName, module: GoModule): Promise<string> {
+  const remedy = 'check the package, the version and the network: `go list -m -versions MODULE` lists the versions';
+  const run = (...words: string[]) => runGo(module, words).catch(refusal(module.folder, remedy));
   await run('get', `${name}@${version}`);
   const [line = ''] = await run('list', '-f', '{{.Name}} {{.Module.Version}}', name);
   const [packageName, chosen = version] = line.split(' ');

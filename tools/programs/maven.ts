@@ -2,10 +2,10 @@
 import { createHash } from 'node:crypto';
 import { chmod, copyFile, mkdir, stat, writeFile } from 'node:fs/promises';
 import { basename, delimiter, dirname, join } from 'node:path';
+import { cachedProgram } from '../receipts.ts';
 import { findJava, type Java, releaseNeededBy, remedyForJava } from './java.ts';
 import { resolveJars } from './maven_client.ts';
 import type { MavenName } from './name.ts';
-import { ProgramCache } from './program_cache.ts';
 import { type InstallContext, type Program, Unobtainable } from './types.ts';
 
 /**
@@ -31,8 +31,7 @@ export async function fromMaven(
     await refuseOldJava(wanted, jars, java);
     return { name, version, source: 'maven', folder: await fill(place, jars, java) };
   };
-  const cache = new ProgramCache('maven', context);
-  const { folder } = (await cache.find(key)) ?? (await cache.add(key, install));
+  const { folder } = await cachedProgram(`maven/${key}`, context, install);
   return { name, version, source: 'maven', folder, java: { version: java.version, folder: dirname(java.path) } };
 }
 

@@ -1,6 +1,7 @@
 /** Obtains the programs that a manifest names: from conda-forge, from Go modules, from Maven, or from the PATH. */
 import { delimiter } from 'node:path';
-import { type ObtainOptions, obtainCondaPackage } from '../obtain.ts';
+import { fromConda } from '../conda.ts';
+import { installContext, type ObtainOptions } from '../obtain.ts';
 import { StartFailure } from '../start_failure.mjs';
 import { thisMachine } from '../surroundings.ts';
 import { binaryName, fromGo } from './go.ts';
@@ -34,9 +35,7 @@ export async function obtainPrograms(texts: readonly string[], options: ObtainOp
   const programs: Program[] = [];
   for (const { text, name } of wanted) {
     if (name.from === 'conda')
-      programs.push(
-        await obtainOne({ text, label: name.name }, (context) => obtainCondaPackage(name, context), options),
-      );
+      programs.push(await obtainOne({ text, label: name.name }, (context) => fromConda(name, context), options));
     if (name.from === 'go')
       programs.push(await obtainOne({ text, label: binaryName(name) }, (context) => fromGo(name, context), options));
   }
@@ -86,18 +85,13 @@ async function obtainOne(
   options: ObtainOptions,
 ): Promise<Program> {
   const { text, label } = names;
-  const { surroundings = thisMachine(), signal = new AbortController().signal, onProgress } = options;
-  const context: InstallContext = {
-    surroundings,
-    signal,
-    onStep: (step, detail) => onProgress?.({ label, step, detail }),
-  };
+  const context = installContext(label, options);
   try {
     const program = await install(context);
     context.onStep('ready', `${program.name} ${program.version ?? 'of an unknown version'} (${program.source})`);
     return program;
   } catch (error) {
-    signal.throwIfAborted();
+    context.signal.throwIfAborted();
     if (!(error instanceof Unobtainable || error instanceof StartFailure)) throw error;
     context.onStep('failed', '');
     throw new ProgramUnavailableError(`cannot obtain ${text}: ${error.message}\nWhat to do: ${error.remedy}.`);

@@ -1,13 +1,11 @@
 /** Builds Gameday's own programs in Go, which run next to containers or nodes, once for each version of their source. */
 import { createHash } from 'node:crypto';
-import { mkdir, readdir, readFile } from 'node:fs/promises';
+import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { messageOf } from '../../basics/message_of.ts';
-import { Builds } from '../build.ts';
+import { Builds, openModule } from '../build.ts';
 import { findGo, needOfModule } from '../go_compiler.ts';
-import { obtainGo } from '../obtain.ts';
+import { cachedProgram, findProgram } from '../receipts.ts';
 import { thisMachine } from '../surroundings.ts';
-import { ProgramCache } from './program_cache.ts';
 import { type InstallContext, type Program, Unobtainable } from './types.ts';
 
 export interface OwnProgram {
@@ -42,36 +40,21 @@ const GO_ARCHITECTURES: Readonly<Record<string, string>> = { x64: 'amd64', ia32:
 export async function buildOwn(own: OwnProgram, wanted: string | undefined, context: InstallContext): Promise<Program> {
   const { name } = own;
   const { source, architecture, version, key } = await identify(own, wanted);
-  const cache = new ProgramCache('go', context);
-  const kept = await cache.find(key);
-  if (kept !== undefined) return kept;
-  const go = await obtainGo(needOfModule(source), context);
-  return cache.add(key, async (folder) => {
-    const { surroundings, signal, onStep } = context;
-    const environment = { ...surroundings.environment, GOOS: 'linux', GOARCH: architecture };
-    const output = join(folder, name);
-    await mkdir(folder);
-    await new Builds()
-      .compile(
-        go,
-        { folder: source, packages: ['.'], output, tags: [], ldflags: '-s -w' },
-        { surroundings: { ...surroundings, environment }, signal, onStep: (detail) => onStep('building', detail) },
-      )
-      .catch((error: unknown) => {
-        throw new Unobtainable(
-          messageOf(error),
-          `check the settings that \`${go.path} env\` shows, or install Go again (https://go.dev/dl)`,
-        );
-      });
+  return cachedProgram(key, context, async (folder) => {
+    const module = await openModule(source, context, { GOOS: 'linux', GOARCH: architecture });
+    await new Builds().build(module, { binaries: { [name]: '.' }, directory: folder }).catch((error: Error) => {
+      const remedy = `check the settings that \`${module.go.path} env\` shows, or install Go again (https://go.dev/dl)`;
+      throw new Unobtainable(error.message, remedy);
+    });
     return { name, version, source: 'go', folder };
   });
 }
 
 /** Whether the program can be had without a download: it is in the cache, or the Go on the PATH builds it. */
 export async function isAtHand(own: OwnProgram, signal: AbortSignal): Promise<boolean> {
-  const context = { surroundings: thisMachine(), signal, onStep: () => {} };
+  const context = { surroundings: thisMachine(), signal };
   const { source, key } = await identify(own, undefined);
-  if (await new ProgramCache('go', context).find(key)) return true;
+  if (await findProgram(key, context.surroundings)) return true;
   return typeof (await findGo(needOfModule(source), context)) !== 'string';
 }
 
@@ -81,5 +64,5 @@ async function identify({ name, folder }: OwnProgram, wanted: string | undefined
   const files = (await readdir(source)).sort();
   const texts = await Promise.all(files.map((file) => readFile(join(source, file), 'utf8')));
   const version = createHash('sha256').update(texts.join('')).digest('hex').slice(0, 8);
-  return { source, architecture, version, key: `${name}+${version}+${architecture}` };
+  return { source, architecture, version, key: `go/${name}+${version}+${architecture}` as const };
 }

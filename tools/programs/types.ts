@@ -1,4 +1,4 @@
-/** The types that the sources of a manifest's programs share. */
+/** The types that all sources of programs share. */
 import type { ToolProgress } from '../progress.ts';
 import type { Surroundings } from '../surroundings.ts';
 
@@ -17,7 +17,13 @@ export interface Program {
 export interface InstallContext {
   readonly surroundings: Surroundings;
   readonly signal: AbortSignal;
-  readonly onStep: (step: ToolProgress['step'], detail: string) => void;
+  readonly onStep: (
+    step: ToolProgress['step'],
+    detail: string,
+    size?: Pick<ToolProgress, 'bytes' | 'totalBytes'>,
+  ) => void;
+  /** Obtains micromamba for a machine without a client of conda, and returns its path. Throws `Unobtainable`. */
+  readonly micromamba: () => Promise<string>;
 }
 
 /** Why a program cannot be had, and the next step. */
