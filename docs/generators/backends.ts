@@ -23,7 +23,7 @@ export function backendsPage(): string {
     row(label, (place) => whyNot(place, feature as Feature)),
   );
   const faults = FAULT_KINDS.flatMap((kind) => {
-    const nodeFaults = { kinds: [kind] } as NodeFaults;
+    const nodeFaults = { kinds: [kind] } as unknown as NodeFaults;
     const usual = row(code(kind), (place) => whyNotInjected(place, kind, {}));
     if (!FAULTS[kind].yieldsToNode) return [usual];
     return [

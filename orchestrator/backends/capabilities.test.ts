@@ -7,6 +7,7 @@ import { Capabilities } from '../search/capabilities.ts';
 import { fakeManifest } from '../search/testing/fake_search.ts';
 import { BACKENDS } from './list.ts';
 
+const nodeFaults = { kinds: ['disk_full'] } as unknown as SystemManifest['nodeFaults'];
 const place = (name: string) => BACKENDS.find((backend) => backend.name === name)!;
 
 function check(backend: string, fault: string, fields: Partial<SystemManifest> = {}): Promise<string> {
@@ -29,7 +30,7 @@ test.each([
 });
 
 test('pods take the disk_full that the nodes implement', async () => {
-  expect(await check('kubernetes', 'disk_full: any', { nodeFaults: { kinds: ['disk_full'] } })).toBe('no mistake');
+  expect(await check('kubernetes', 'disk_full: any', { nodeFaults })).toBe('no mistake');
 });
 
 test('the manifest is asked for a field only where that would help', async () => {
@@ -40,9 +41,7 @@ test('the manifest is asked for a field only where that would help', async () =>
 });
 
 test('the simulator has the faults of its model', () => {
-  const kinds = FAULT_KINDS.filter(
-    (kind) => !whyNotInjected(place('simulator'), kind, { nodeFaults: { kinds: ['disk_full'] } }),
-  );
+  const kinds = FAULT_KINDS.filter((kind) => !whyNotInjected(place('simulator'), kind, { nodeFaults }));
   expect(kinds.join(' ')).toBe(
     'kill pause restart partition latency message_loss message_duplication message_reordering misbehave',
   );

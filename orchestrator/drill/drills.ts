@@ -132,8 +132,8 @@ export class Drills {
   }
 
   async #plan(drills: readonly Drill[]): Promise<PlannedRun[]> {
-    for (const { home, loaded } of drills) {
-      const refusal = await this.#host.refusal(loaded, home.systems);
+    for (const { loaded } of drills) {
+      const refusal = await this.#host.refusal(loaded);
       if (refusal !== undefined) throw new GamedayError('USAGE', refusal);
     }
     const plans: PlannedRun[] = [];

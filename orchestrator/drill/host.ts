@@ -25,7 +25,7 @@ export interface DrillHost extends Home {
   /** Adapts the manifests of another home to the chosen backend. */
   onBackend(systems: Systems): Systems;
   /** Says why the backend cannot run the scenario as a drill. */
-  refusal(loaded: LoadedScenario, systems: Systems): Promise<string | undefined>;
+  refusal(loaded: LoadedScenario): Promise<string | undefined>;
   plan(loaded: LoadedScenario): Promise<PlannedRun>;
   /** Makes one run, and shows its progress. */
   run(plan: PlannedRun, home: Home, options: Pick<ConductOptions, 'routes' | 'failFast'>): Promise<StoredRun>;

@@ -99,7 +99,7 @@ export const FEATURES = {
   clientCuts: ['A partition that cuts clients off', 'clients'],
   parameters: ['Parameters and `--set`', 'parameters'],
   previousRelease: ['`start_from: previous`', 'checkouts'],
-  drill: ['`gameday drill`', 'realTime'],
+  realNodes: ['Real nodes, as `gameday drill` needs', 'realTime'],
   runbooks: ["A drill runs the runbook's commands", 'realTime', 'local'],
   paging: ['`gameday drill --page`', 'realTime', 'local'],
   traces: ['`--traces`', 'realTime', 'local'],

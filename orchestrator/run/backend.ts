@@ -9,44 +9,20 @@ import type { KilledRun } from '../context/killed_run.ts';
 import type { Tools } from '../context/options.ts';
 import type { RunContext } from '../context/run_context.ts';
 import type { Faults } from '../faults/types.ts';
-import type { Systems } from '../inputs/manifest/systems.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
 import type { ScenarioOptions } from '../inputs/scenario/resolve.ts';
 import type { Cluster, ClusterNode, ClusterOptions } from '../members/types.ts';
-import type { FaultKind } from '../model/fault_kinds.ts';
+import type { Place, Subject } from '../model/capabilities.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { Namespace } from '../programs/namespaces/own.ts';
-
-/** The features that a backend may have. Each text is a row of the table in the manual. */
-export const FEATURES = {
-  load: 'Makes the load and injects faults',
-  realNodes: 'Runs real nodes, as `gameday drill` needs',
-  virtualTime: 'Runs scenarios that have a `simulator` section in virtual time',
-  calls: 'Crash points',
-  live: 'Live page and `gameday watch`',
-  traces: '`--traces`',
-  remoteWrite: '`--remote-write`',
-  paging: '`gameday drill --page`',
-} as const;
-export type Feature = keyof typeof FEATURES;
-
-/** The features of a backend whose source is a `liveSource`. */
-export const LIVE_FEATURES: readonly Feature[] = ['load', 'realNodes', 'live', 'traces', 'remoteWrite', 'paging'];
 
 /**
  * A place for a run's nodes and a way to gather its series. `Flags` is the type of the backend's own flag values.
  * `check` and the help load every backend, so a large package that only a run needs is imported in `prepare`.
  */
-export interface Backend<Flags = object> {
-  /** The value of `--backend`, and of `backend` in `run.json`. */
-  readonly name: string;
+export interface Backend<Flags = object> extends Place {
   /** Describes the backend in one line of the manual. */
   readonly description: string;
-  readonly features: readonly Feature[];
-  /** The kinds of faults that it injects. With the feature `load`, a scenario with any other kind is refused. */
-  readonly faults: readonly FaultKind[];
-  /** Explains why it does not inject a kind of fault, or names the kind to use instead. */
-  readonly faultAdvice?: Readonly<Partial<Record<FaultKind, string>>>;
   readonly flags?: BackendFlags<Flags>;
   /** Another value of `--backend` under which this one may still be chosen, by its flags or by the manifest. */
   readonly alsoChosenBy?: string;
@@ -54,13 +30,13 @@ export interface Backend<Flags = object> {
   /** Returns whether the manifest asks for this backend. It is then used unless the command line chooses another one. */
   isAskedForBy?(manifest: SystemManifest): boolean;
   /** Whether it runs the scenario when the command line chooses no backend. */
-  isDefaultFor?(loaded: LoadedScenario): boolean;
+  isDefaultFor?(subject: Subject): boolean;
   /** Adapts the manifest to this backend. Scenarios are checked against the result. */
   manifest?(manifest: SystemManifest, flags: Flags, home: string): SystemManifest | Promise<SystemManifest>;
   /** Changes how scenarios are read. */
   scenarioOptions?(flags: Flags, host: Host): Partial<ScenarioOptions>;
-  /** Returns any further reason why it cannot run the scenario. `gameday check` calls it too, so it must not contact anything. */
-  refusal?(loaded: LoadedScenario, systems: Systems): string | undefined | Promise<string | undefined>;
+  /** Returns a reason against the scenario that no ability expresses. `gameday check` calls it too, so it must not contact anything. */
+  refusal?(loaded: LoadedScenario, flags: Flags, host: Host): string | undefined | Promise<string | undefined>;
   /** Says what this machine lacks for the scenario, such as root. `gameday check` shows it as a warning, and `prepare` must throw. */
   obstacle?(loaded: LoadedScenario): string | undefined;
   /** Called for every scenario before the first one runs. It may check the surroundings, but must create nothing. */

@@ -6,6 +6,7 @@ import { afterAll, expect, test } from '@jest/globals';
 import { RunDirectories, readRecord } from '../context/directory.ts';
 import { Systems } from '../inputs/manifest/systems.ts';
 import { PROJECT_ROOT, scenarioLoader } from '../inputs/project.ts';
+import { ABILITIES, each } from '../model/capabilities.ts';
 import type { Backend, Source } from './backend.ts';
 import { conduct } from './conductor.ts';
 
@@ -21,7 +22,7 @@ async function conductWith(gather: Source['gather']) {
     directories: new RunDirectories(directory),
     signal: new AbortController().signal,
     emit: () => undefined,
-    backend: { name: 'test', features: [] } as unknown as Backend,
+    backend: { name: 'test', abilities: each(ABILITIES, 'it has no nodes') } as unknown as Backend,
     source: { tools: [], gather },
   });
   expect(existsSync(join(run.path, 'report.html'))).toBe(true);

@@ -17,6 +17,7 @@ import type { Systems } from '../inputs/manifest/systems.ts';
 import { limitsOfSystem, rulesOf } from '../inputs/project.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
 import { keepOwnFiles } from '../inputs/system_files.ts';
+import { supports } from '../model/capabilities.ts';
 import { lackOfCores } from '../model/cores.ts';
 import { errorRecord } from '../model/error.ts';
 import { upgradedValues } from '../model/upgrades.ts';
@@ -67,7 +68,7 @@ export async function conduct(options: ConductOptions): Promise<StoredRun> {
   const record = killedRun
     ? { ...killedRun.record, scenario: loaded.scenario }
     : newRecord(directory, { ...options, manifestFile: systems.manifestFile }, startedAt);
-  const isLive = backend.features.includes('live');
+  const isLive = supports(backend, 'live');
   let view: LiveView | undefined;
   const emit = (event: RunEvent) => {
     options.emit(event);
@@ -102,7 +103,7 @@ async function perform(withoutTools: ConductedRun): Promise<void> {
   const setup = recordSetup(withoutTools);
   let run = withoutTools;
   const prepare = async () => {
-    if (options.backend.features.includes('realNodes')) await reportLimits(run);
+    if (supports(options.backend, 'realNodes')) await reportLimits(run);
     await options.killedRun?.lastSeen();
     run = { ...run, tools: await obtainRunTools(run, options, judgingTools(options)) };
   };
@@ -153,7 +154,7 @@ export async function obtainRunTools(
   };
   const { manifest, scenario } = options.loaded;
   // The programs come first, because a wrong version should not show only after Prometheus was built.
-  const hasNodes = backend.features.includes('realNodes');
+  const hasNodes = supports(backend, 'realNodes');
   const wanted = hasNodes ? programsOf(manifest, scenario.parameters) : [];
   if (wanted.length > 0) journal.update({ programs: await obtainPrograms(wanted, obtaining) });
   for (const parameters of hasNodes ? upgradedValues(scenario) : []) {
@@ -167,7 +168,7 @@ export async function obtainRunTools(
 
 function enterJudging({ options, journal }: ConductedRun): void {
   // Without the feature `live`, the run's phases have past times, and a phase at the current time would not fit.
-  if (options.backend.features.includes('live')) journal.enter('judging');
+  if (supports(options.backend, 'live')) journal.enter('judging');
   options.emit({ type: 'phase', phase: 'judging', expectedMs: 0 });
 }
 

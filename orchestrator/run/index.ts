@@ -1,12 +1,10 @@
 /** Makes a run: nodes, load, faults, series and checkers. */
-export {
-  type Backend,
-  type ClusterDriver,
-  type Feature,
-  type Host,
-  LIVE_FEATURES,
-  type Source,
-  type StoredRun,
+export type {
+  Backend,
+  ClusterDriver,
+  Host,
+  Source,
+  StoredRun,
 } from './backend.ts';
 export { type ConductOptions, conduct, obtainRunTools, type PlannedRun } from './conductor.ts';
 export { readConfinedRecord } from './confinement.ts';

@@ -1,12 +1,13 @@
-/** What a search can try on a system. It is read from the manifest and the flags, and learnt from the trials. */
+/** What a search can try on a system. It is read from the place, the manifest and the flags, and learnt from the trials. */
 
 import type { ParameterValues, SystemManifest } from '../../api/system.ts';
 import { counted } from '../../basics/counted.ts';
+import { groupBy } from '../../basics/group_by.ts';
 import { isOffered, kindNamed, kindsOffered, WORKLOADS, type Workload } from '../../loadtests/workloads/list.ts';
 import { claimsOf, searchSpaceOf, upgradesOf } from '../inputs/manifest/claims.ts';
-import { missingFor } from '../inputs/scenario/fault_support.ts';
+import { missingFor, supportedFaults } from '../inputs/scenario/fault_support.ts';
 import { type ConnectionMethods, LEADER } from '../model/bridge.ts';
-import type { WithContainers } from '../model/containers.ts';
+import { ANYWHERE, type Place, whyNot, whyNotInjected } from '../model/capabilities.ts';
 import { GamedayError } from '../model/error.ts';
 import { FAULTS, type FaultKind, familyOf } from '../model/fault_kinds.ts';
 import { groupsOf } from '../model/groups.ts';
@@ -62,7 +63,9 @@ export interface Unavailable {
 }
 
 export class Capabilities {
-  readonly #manifest: WithContainers;
+  readonly #manifest: SystemManifest;
+  readonly #place: Place;
+  readonly #supported: readonly FaultKind[];
   readonly #restrictions: Restrictions;
   readonly #scripts: readonly Load[];
   readonly #varied: Space['varied'];
@@ -79,8 +82,10 @@ export class Capabilities {
   readonly #sizes = new Map<number, true | string>();
 
   /** @throws USAGE if the system cannot be searched, or not as the flags ask */
-  constructor(manifest: SystemManifest, restrictions: Restrictions, scripts: readonly Load[]) {
+  constructor(manifest: SystemManifest, restrictions: Restrictions, scripts: readonly Load[], place = ANYWHERE) {
+    this.#place = place;
     this.#manifest = manifest;
+    this.#supported = supportedFaults(manifest, place);
     this.#restrictions = restrictions;
     this.#scripts = manifest.connect === undefined ? scripts : [];
     const given = parameterValues(manifest, restrictions.set) ?? {};
@@ -179,37 +184,30 @@ export class Capabilities {
 
   /** Lists what cannot be tried, each with the reason. */
   leftOut(): string[] {
-    const wanted = this.#wantedFaults(this.#parameters);
-    const unwanted = TRIAL_FAULTS.filter((kind) => !wanted.includes(kind) && this.#isSupported(kind));
-    const unsupported = TRIAL_FAULTS.filter((kind) => !this.#isSupported(kind));
-    const unavailable = this.#unavailable.filter(({ kind }) => wanted.includes(kind) && this.#isSupported(kind));
     const { sizes } = this.space();
-    const ofKinds = (kinds: readonly string[], why: string) =>
-      kinds.length === 0 ? [] : `${kinds.join(', ')}: ${why}`;
+    const byReason = groupBy(TRIAL_FAULTS, (kind) => this.#whyLeftOut(kind));
     return [
       this.hasFaults() ? [] : 'every fault: none can be tried, so only the load was searched',
-      [...new Set(unavailable.map(({ reason }) => reason))].flatMap((reason) =>
-        ofKinds(
-          unavailable.filter((each) => each.reason === reason).map(({ kind }) => kind),
-          reason,
-        ),
-      ),
-      ofKinds(
-        unwanted,
-        this.#restrictions.faults ? 'not in --faults' : 'neither `search.faults` nor --faults names them',
-      ),
+      [...byReason].flatMap(([reason, kinds]) => (reason === undefined ? [] : `${kinds.join(', ')}: ${reason}`)),
       this.#whyNoCrashPoints === undefined ? [] : `crash points: ${this.#whyNoCrashPoints}`,
-      ofKinds(unsupported, 'the manifest does not support them'),
       this.#lacks(),
       [...this.#sizes].flatMap(([size, why]) => (sizes.includes(size) ? [] : `${counted(size, 'node')}: ${why}`)),
     ].flat();
   }
 
+  #whyLeftOut(kind: FaultKind): string | undefined {
+    if (!this.#isSupported(kind))
+      return whyNotInjected(this.#place, kind, this.#manifest) ?? 'the manifest does not support them';
+    if (this.#wantedFaults(this.#parameters).includes(kind))
+      return this.#unavailable.find((each) => each.kind === kind)?.reason;
+    return this.#restrictions.faults ? 'not in --faults' : 'neither `search.faults` nor --faults names them';
+  }
+
   #refusal(): string | undefined {
     const manifest = this.#manifest;
-    const { name, start, compose, checkers, connect } = manifest;
-    if (start === undefined && compose === undefined)
-      return `a search starts a new cluster for each trial, and the nodes of ${name} run elsewhere: give its manifest \`start\` or \`compose\`, or write a scenario for \`gameday run\``;
+    const { name, checkers, connect } = manifest;
+    const lack = whyNot(this.#place, 'search');
+    if (lack !== undefined) return `a search starts a new cluster of ${name} for each trial, but ${lack}`;
     if (checkers === undefined)
       return `${name} has no checker, so nothing could object: give its manifest \`connect\` or \`checkers\``;
     if (connect === undefined && this.#restrictions.workloads !== undefined)
@@ -221,9 +219,10 @@ export class Capabilities {
     if (this.#restrictions.faults?.includes('upgrade') && this.space().upgrades.length === 0)
       return `--faults: "upgrade" needs \`search.upgrades\` in the manifest of ${name}, with an earlier release`;
     const unsupported = this.#restrictions.faults?.find((kind) => !this.#isSupported(kind));
-    return (
-      unsupported && `--faults: "${unsupported}" needs ${missingFor(unsupported, manifest)} in the manifest of ${name}`
-    );
+    if (unsupported === undefined) return undefined;
+    const reason = whyNotInjected(this.#place, unsupported, manifest);
+    if (reason !== undefined) return `--faults ${unsupported}: ${reason}`;
+    return `--faults: "${unsupported}" needs ${missingFor(unsupported, manifest, this.#place)} in the manifest of ${name}`;
   }
 
   #choices(parameters: ParameterValues): Choices {
@@ -241,7 +240,7 @@ export class Capabilities {
 
   #isSupported(kind: FaultKind): boolean {
     if (kind === 'upgrade' && upgradesOf(this.#manifest, this.#parameters).length === 0) return false;
-    return missingFor(kind, this.#manifest) === undefined;
+    return this.#supported.includes(kind);
   }
 
   #namedFaults(parameters: ParameterValues): readonly string[] | undefined {

@@ -51,7 +51,8 @@ export async function searchSystem(host: SearchHost, system: string, options: Se
   if (place !== undefined) throw new QuietExit(await serveTrials(host, system, place));
   const manifest = forWorkloads(await systems.manifest(system));
   await checkPromises(manifest, parameterValues(manifest, options.set));
-  const capabilities = new Capabilities(manifest, options, scriptLoads(host.catalogue, systems.home, system));
+  const scripts = scriptLoads(host.catalogue, systems.home, system);
+  const capabilities = new Capabilities(manifest, options, scripts, host.scenarioOptions.placeOf?.({ manifest }));
   const seed = options.seed ?? randomInt(2 ** 32);
   directories.data.make();
   const id = runId(system, new Date(), randomBytes(2).toString('hex'));

@@ -59,7 +59,7 @@ function valuesOfUpgrades({ manifest, scenario: { parameters = {} } }: LoadedSce
 }
 
 function trialFaults(backend: Backend, loaded: LoadedScenario): TrialFaults {
-  const kinds = supportedFaults(loaded.manifest).filter((kind) => TRIAL_FAULTS.includes(kind));
+  const kinds = supportedFaults(loaded.manifest, backend).filter((kind) => TRIAL_FAULTS.includes(kind));
   const asked = kinds.map((kind) => ({ kind, reason: whyUnavailable(kind, backend, loaded) }));
   return {
     faults: asked.filter(({ reason }) => reason === undefined).map(({ kind }) => kind),
@@ -69,8 +69,6 @@ function trialFaults(backend: Backend, loaded: LoadedScenario): TrialFaults {
 
 function whyUnavailable(kind: FaultKind, backend: Backend, loaded: LoadedScenario): string | undefined {
   const { manifest, scenario } = loaded;
-  if (!backend.faults.includes(kind))
-    return backend.faultAdvice?.[kind] ?? `the backend ${backend.name} does not inject it`;
   if (kind === 'upgrade' && valuesOfUpgrades(loaded).length === 0)
     return "the manifest's `search.upgrades` names no versions for these parameters";
   if ((kind === 'add' || kind === 'remove') && scenario.hostNodes !== undefined)

@@ -1,5 +1,4 @@
 import { expect, test } from '@jest/globals';
-import type { Systems } from '../../inputs/manifest/systems.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { prometheus, windowOf } from './backend.ts';
 
@@ -30,7 +29,8 @@ test('a scenario that asks about faults only has nothing to judge', async () => 
   const refusal = (criteria: object[]) =>
     prometheus.refusal!(
       { scenario: { criteria, faults: [{ name: 'f' }] } } as unknown as LoadedScenario,
-      {} as Systems,
+      {},
+      {} as never,
     );
   const during = { alert: 'A', expect: 'firing', during: 'f' };
   expect(await refusal([during])).toMatch(/^nothing to judge: .*A firing during f/);

@@ -63,13 +63,13 @@ export async function drillCommand(command: Context, names: readonly string[], f
 }
 
 function drillHost(context: Context, choice: BackendChoice, { set, page, seed, keep }: DrillFlags): DrillHost {
-  const needs = { realNodes: 'drills, which need real nodes', paging: page ? '--page' : undefined };
+  const needs = { realNodes: 'drills', paging: page ? '--page' : undefined };
   return {
     ...context,
     launcher: createLauncher(context),
     scenarioOptions: choice.scenarioOptions({ ci: true, timeScale: 1, set }),
     onBackend: (systems) => choice.systems(systems),
-    refusal: (loaded, systems) => choice.refusal(loaded, systems, needs),
+    refusal: (loaded) => choice.refusal(loaded, needs),
     plan: (loaded) => choice.plan(loaded, ['--ci', ...setWords(set)]),
     // The runs of every home are stored in the same data directory, and never inside the installation.
     run: (plan, home, options) => runOne({ ...context, ...home }, plan, { keep, seed, ...options }),

@@ -11,6 +11,7 @@ import { scenarioLoader } from '../../inputs/project.ts';
 import type { CatalogueEntry } from '../../inputs/scenario/catalogue.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { traceShare } from '../../load/trace_share.ts';
+import { supports } from '../../model/capabilities.ts';
 import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { setWords } from '../../model/parameters.ts';
@@ -158,7 +159,7 @@ export async function loadAll(
   const { ci, timeScale, nodes, hostNodes, set, duration, rate } = flags;
   const options = choice.scenarioOptions({ ci, timeScale, nodes, hostNodes, set, durationMs: duration, rate });
   const needs = {
-    realNodes: flags.dependencies ? '--dependencies' : undefined,
+    dependencies: flags.dependencies ? '--dependencies' : undefined,
     load: duration === undefined ? rate && '--rate' : '--duration',
     traces: flags.traces ? '--traces' : undefined,
     remoteWrite: flags.remoteWrite && '--remote-write',
@@ -169,7 +170,7 @@ export async function loadAll(
     // The warnings are about the scenario's schedule, which only a run with a load follows.
     const warnings = options.withoutLoad || isInNamespaces() ? [] : loaded.warnings;
     for (const warning of warnings) note(context, formatProblem(warning));
-    const refusal = await choice.refusal(loaded, context.systems, needs);
+    const refusal = await choice.refusal(loaded, needs);
     if (refusal !== undefined) throw new GamedayError('USAGE', refusal);
     scenarios.push(loaded);
   }
@@ -243,7 +244,7 @@ export async function runOne(
     ...options,
     remoteWrite: (await parent?.reach(options.remoteWrite)) ?? options.remoteWrite,
     seed,
-    repeat: plan.backend.features.includes('load') ? commandToRepeat(context, plan, seed) : undefined,
+    repeat: supports(plan.backend, 'load') ? commandToRepeat(context, plan, seed) : undefined,
     signal: context.signals.signal,
     takeCtrlC: (listener) => context.signals.takeCtrlC(listener),
     emit,

@@ -52,7 +52,11 @@ describe('a search is refused', () => {
   test.each([
     ['unchecked', STARTS, /has no checker, so nothing could object/],
     ['unloaded', `${STARTS} checkers: { model: 'set', async *readAll() {} }`, /has no load to search with/],
-    ['remote', "elsewhere: { targets: ['http://127.0.0.1:9'] }, connect: () => ({})", /nodes of remote run elsewhere/],
+    [
+      'remote',
+      "elsewhere: { targets: ['http://127.0.0.1:9'] }, connect: () => ({})",
+      /Gameday does not start these nodes/,
+    ],
     ['unclaimed', `${CONNECTS} search: { workloads: ['list-append'] }`, /no workload can run: .*claims.isolation/],
   ])('for the system %s', async (name, fields, message) => {
     expect(await refusal('--system', manifestWith(name, fields))).toMatch(message);

@@ -33,7 +33,7 @@ export async function searchCommand(called: Context, flags: SearchFlags): Promis
     progress,
     launcher: createLauncher(context),
     scenarioOptions: choice.scenarioOptions({ ci: false, timeScale: 1 }),
-    refusal: async (loaded) => (await choice.refusal(loaded, systems)) ?? choice.backendFor(loaded).obstacle?.(loaded),
+    refusal: async (loaded) => (await choice.refusal(loaded)) ?? choice.backendFor(loaded).obstacle?.(loaded),
     plan: (loaded) => choice.plan(loaded, []),
     run: (plan, seed) => runOne(context, plan, { seed, keep: true, traceShare: 0 }),
   };

@@ -6,6 +6,7 @@ import type { RunEvent } from '../../context/events.ts';
 import type { RunContext } from '../../context/run_context.ts';
 import { RUNBOOKS } from '../../inputs/project.ts';
 import type { RuleSet } from '../../inputs/rules/rule_set.ts';
+import { supports } from '../../model/capabilities.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { runbookFor } from '../../model/runbook_text.ts';
 import { runbookVariables } from '../../model/runbook_variables.ts';
@@ -65,7 +66,7 @@ export class DrilledRunbooks {
 
   /** On Kubernetes, the nodes and their Prometheus answer only inside the cluster. */
   #reachesNodes(): boolean {
-    return this.#plan.backend.features.includes('live');
+    return supports(this.#plan.backend, 'runbooks');
   }
 
   #notSeen(text: string, hasFired: boolean): StepResult {

@@ -1,7 +1,9 @@
 /** Parses a fault from the command line, with the same checks as in a scenario. */
 import type { SystemManifest } from '../../../api/system.ts';
+import { ANYWHERE } from '../../model/capabilities.ts';
 import type { FaultPlan } from '../../model/scenario.ts';
 import { ownTargets } from '../../model/targets.ts';
+import { CAPABILITY_CHECKS } from './check_capabilities.ts';
 import { FAULT_CHECKS } from './check_faults.ts';
 import { parseScenario } from './document.ts';
 import { resolveScenario } from './resolve.ts';
@@ -41,8 +43,9 @@ export function parseLoneFault(
     alerts: new Map(),
     evaluationIntervalMs: 0,
     loadScripts: [],
+    place: ANYWHERE,
   };
-  const problems = FAULT_CHECKS.flatMap((check) => [...check(input)]);
+  const problems = [...CAPABILITY_CHECKS, ...FAULT_CHECKS].flatMap((check) => [...check(input)]);
   return problems.length === 0
     ? { ok: true, plan: resolved.faults[0]! }
     : { ok: false, mistakes: problems.map(({ message }) => message) };

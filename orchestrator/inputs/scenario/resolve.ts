@@ -2,6 +2,7 @@
 
 import type { ParameterValues } from '../../../api/system.ts';
 import type { ObtainedTool, ToolName } from '../../../tools/obtain.ts';
+import type { Place, Subject } from '../../model/capabilities.ts';
 import { parseDuration } from '../../model/duration.ts';
 import type { FaultEvent } from '../../model/fault_events.ts';
 import { FAULT_KINDS, type FaultKind } from '../../model/fault_kinds.ts';
@@ -26,6 +27,8 @@ import { inVirtualTime, type SimulatorOptions } from './virtual_time.ts';
 export interface ScenarioOptions {
   /** Set if the run judges a load from elsewhere, so that k6 does not run. */
   readonly withoutLoad?: boolean;
+  /** Says where the scenario is to run. Without it, the scenario is checked only against the manifest. */
+  readonly placeOf?: (subject: Subject) => Place;
   /** Apply the `ci` overlay. */
   readonly ci: boolean;
   /** The factor for every duration in the schedule, in (0, 1]. Objectives and rules are never scaled. */

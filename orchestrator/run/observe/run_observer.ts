@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { RunEvent } from '../../context/events.ts';
 import type { StageInput } from '../../context/options.ts';
+import { supports } from '../../model/capabilities.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { scrapeTimes } from '../../model/scrape_times.ts';
 import { dashboardLink } from '../../programs/grafana/server.ts';
@@ -27,7 +28,7 @@ export class RunObserver implements AsyncDisposable {
 
   /** Grafana is ready before the first run begins, so that its start takes no CPU time from the nodes. */
   static async start(host: ViewerHost, plans: readonly PlannedRun[]): Promise<RunObserver> {
-    const isLive = plans.every(({ backend }) => backend.features.includes('live'));
+    const isLive = plans.every(({ backend }) => supports(backend, 'live'));
     const observer = new RunObserver(host, await Viewer.start(host, 'observe'), isLive);
     if (!isLive) {
       host.note('--observe: with this backend, Grafana can show a run only when it is over');
