@@ -5,6 +5,7 @@ import type { Tools } from '../context/options.ts';
 import type { Systems } from '../inputs/manifest/systems.ts';
 import type { ScenarioCatalogue } from '../inputs/scenario/catalogue.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
+import type { Place } from '../model/capabilities.ts';
 import type { ProcessRegistry } from '../programs/process/registry.ts';
 import type { Backend, Source } from '../run/index.ts';
 import type { GateOptions } from './options.ts';
@@ -20,6 +21,8 @@ export interface GateHost {
   readonly directories: RunDirectories;
   /** Its nodes must be processes of this machine, because the gate reads their CPU time. */
   readonly backend: Backend;
+  /** Says where the scenario's nodes run if no flag chooses a backend. */
+  readonly placeOf: (loaded: LoadedScenario) => Place;
   readonly source: (loaded: LoadedScenario) => Source | Promise<Source>;
   readonly obtainTools: (names: readonly ToolName[]) => Promise<Tools>;
   /** Obtains a manifest's `programs`, and shows the progress. */

@@ -4,6 +4,7 @@ import { IS_CLONE } from '../../basics/installation.ts';
 import type { Systems } from '../inputs/manifest/systems.ts';
 import { scenarioLoader } from '../inputs/project.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
+import { whyNot } from '../model/capabilities.ts';
 import { GamedayError } from '../model/error.ts';
 import { changedParameters, parameterValues } from '../model/parameters.ts';
 import type { GateHost } from './context.ts';
@@ -38,7 +39,7 @@ export async function findScenarios(
 }
 
 /** Throws USAGE for a scenario that the gate cannot measure. */
-export async function loadScenario(file: string, { root, systems }: GateHost): Promise<LoadedScenario> {
+export async function loadScenario(file: string, { root, systems, placeOf }: GateHost): Promise<LoadedScenario> {
   const loaded = await scenarioLoader(root, systems).load(file, { ci: true, timeScale: 1 });
   if (loaded.scenario.simulator !== undefined)
     throw new GamedayError('USAGE', `${loaded.scenario.id} runs in the simulator, and the gate measures real nodes`);
@@ -47,10 +48,12 @@ export async function loadScenario(file: string, { root, systems }: GateHost): P
       'USAGE',
       `${loaded.manifest.name} has \`connect\`: the gate would measure the bridge, not the nodes`,
     );
-  if (loaded.manifest.start !== undefined) return loaded;
+  const lack = whyNot(placeOf(loaded), 'gate');
+  if (lack === undefined) return loaded;
   throw new GamedayError(
     'USAGE',
     `the gate starts both versions itself, so the manifest of ${loaded.manifest.name} needs \`start\``,
+    { hint: `without it, ${lack}` },
   );
 }
 

@@ -1,7 +1,7 @@
 /** `gate`: compares the performance of two versions, and prints the result. */
 
 import { join } from 'node:path';
-import { processes } from '../../backends/index.ts';
+import { BackendChoice, processes } from '../../backends/index.ts';
 import { type GateOptions, type GateRecord, resultTable, runGate, verdictText } from '../../gate/index.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { RUN_FILES } from '../../model/record.ts';
@@ -26,6 +26,7 @@ export async function gateCommand(command: Context, flags: GateFlags): Promise<E
   const { record, directory } = await runGate(options, {
     ...context,
     backend: processes,
+    placeOf: (loaded) => new BackendChoice({}, hostOf(context)).backendFor(loaded),
     source: (loaded) => processes.prepare(loaded, {}, hostOf(context)),
     obtainTools: (names) => obtainTools(context, names),
     obtainPrograms: (manifest, parameters) => obtainProgramFolders(context, manifest, parameters),
