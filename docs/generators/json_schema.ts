@@ -52,6 +52,10 @@ const OPEN_ENDED = [
   'record.programs.source',
   'record.checkers.model',
   'record.verdict.evidence.kind',
+  'record.verdict.findings.kind',
+  'record.verdict.findings.excuse',
+  'record.verdict.criteria.excuse',
+  'record.scenario.ignores',
   'record.interrupted.signal',
   'plan.clouds.name',
 ];

@@ -52,12 +52,9 @@ function recordedFailures(record: RunRecord): Failure[] {
       ...(error ? [general(error.message, 'The test runs to its end.')] : []),
     ];
   const reasons = withCausesOnce(reasonsOf(verdict)).filter(({ result }) => result === verdict.result);
-  return reasons.map(({ text, criterion, result }) => {
+  return reasons.map(({ kind, text, criterion, result }) => {
     if (result === 'inconclusive') return general(text, 'The test has a result. This run was inconclusive.');
-    if (criterion === undefined) {
-      const isThreshold = /\bthreshold\b/.test(text);
-      return general(text, isThreshold ? THRESHOLDS_HOLD : KEEPS_RUNNING);
-    }
+    if (criterion === undefined) return general(text, kind === 'threshold' ? THRESHOLDS_HOLD : KEEPS_RUNNING);
     const found = ofCheckers.get(criterion.alert);
     return found === undefined ? alertFailure(criterion) : { ...found, seen: criterion.reason };
   });

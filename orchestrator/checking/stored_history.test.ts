@@ -3,36 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import type { RunRecord } from '../model/record.ts';
-import type { Verdict } from '../model/verdict.ts';
-import { recheckHistory, withCompletedCheckers, withStoredHistory } from './stored_history.ts';
-
-const pass: Verdict = { result: 'pass', criteria: [], reasons: [], judgedAt: 1 };
-const same = { text: 'checked 9 stored operations again: 0 impossible reads, as recorded', same: true };
-const found = {
-  text: 'checked 9 stored operations again: 1 impossible reads, but …',
-  same: false,
-  result: 'fail',
-} as const;
-
-test('a violation in the stored history fails a run that had passed', () => {
-  expect(withStoredHistory(pass, [same, found])).toEqual({
-    ...pass,
-    result: 'fail',
-    failures: 1,
-    reasons: [found.text],
-  });
-  const fewer = { ...found, result: 'inconclusive' } as const;
-  expect(withStoredHistory(pass, [fewer]).result).toBe('inconclusive');
-  expect(withStoredHistory({ ...pass, result: 'fail', reasons: ['A: fired'] }, [fewer])).toMatchObject({
-    result: 'fail',
-    reasons: ['A: fired', fewer.text],
-  });
-});
-
-test('a history that says the same, or that was deleted, changes nothing', () => {
-  expect(withStoredHistory(pass, [same])).toBe(pass);
-  expect(withStoredHistory(pass, [{ text: 'its history was deleted', same: false }])).toBe(pass);
-});
+import { recheckHistory, withCompletedCheckers } from './stored_history.ts';
 
 test('what is found again is compared, and half a history says nothing', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'stored-history-'));

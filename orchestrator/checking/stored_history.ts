@@ -9,7 +9,6 @@ import { CHECKERS, recordedResult } from '../inputs/checkers/list.ts';
 import { readRunHistory } from '../inputs/history/files.ts';
 import type { CheckerName, OwnCheckersSource } from '../model/checkers.ts';
 import type { RunRecord } from '../model/record.ts';
-import type { Verdict } from '../model/verdict.ts';
 import { FINAL_FILE } from './final_reads.ts';
 
 export interface StoredHistoryResult {
@@ -27,24 +26,6 @@ export interface StoredHistoryResult {
 export function withCompletedCheckers(record: RunRecord, results: readonly StoredHistoryResult[]): RunRecord {
   if (record.checkers === undefined) return record;
   return { ...record, checkers: Object.assign({}, record.checkers, ...results.map(({ completed }) => completed)) };
-}
-
-/** Worsens the verdict where the new results contradict the recorded ones. */
-export function withStoredHistory(verdict: Verdict, results: readonly StoredHistoryResult[]): Verdict {
-  const textsOf = (wanted: Verdict['result']) =>
-    results.filter(({ result }) => result === wanted).map(({ text }) => text);
-  const failing = textsOf('fail');
-  const open = textsOf('inconclusive');
-  if (failing.length + open.length === 0) return verdict;
-  const fails = verdict.result === 'fail' || failing.length > 0;
-  const failures = (verdict.failures ?? 0) + failing.length;
-  // Failures come first in `reasons`.
-  return {
-    ...verdict,
-    result: fails ? 'fail' : 'inconclusive',
-    failures,
-    reasons: [...failing, ...verdict.reasons, ...open],
-  };
 }
 
 /**

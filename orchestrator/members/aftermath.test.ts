@@ -1,7 +1,5 @@
 import { expect, test } from '@jest/globals';
 import type { RunRecord } from '../model/record.ts';
-import { lastingDamage } from '../model/safety.ts';
-import { objectionsIn } from '../run/trial/objections.ts';
 import { trialResult } from '../run/trial/result.ts';
 import { recordAftermath } from './aftermath.ts';
 import { examineOutage, type Outage } from './no_service.ts';
@@ -9,6 +7,8 @@ import { examineOutage, type Outage } from './no_service.ts';
 const CUT = { kind: 'partition', node: 0, injectedAt: 1000, healedAt: 2000 };
 const CONNECTS = { connect() {} };
 const OUTSIDE = { isOutside: true };
+const resultOf = (record: object) =>
+  trialResult({ ...record, scenario: { examinesMembers: true } } as never, new Set());
 const removal = (node: number) => ({ ...CUT, kind: 'remove', node });
 
 function nodes(...traits: readonly object[]) {
@@ -40,14 +40,14 @@ async function aftermath(
 test('ready nodes that serve nobody are a finding', async () => {
   const { record } = await aftermath({}, 40_000);
   expect(record).toMatchObject({ servesNobody: true, breakdowns: [{ kind: 'no service' }] });
-  expect(objectionsIn(record)).toMatchObject([{ checker: 'crash', anomaly: 'no service' }]);
+  expect(resultOf(record).objections).toMatchObject([{ checker: 'crash', anomaly: 'no service' }]);
 });
 
 test('an outage with an excuse is no finding and no loss of a node, and says why', async () => {
   const { record } = await aftermath({}, 40_000, { isBusy: true });
   expect([record.casualties, record.breakdowns]).toEqual([undefined, undefined]);
-  expect(lastingDamage(record)).toEqual([expect.stringContaining('as the machine was too busy')]);
-  expect(trialResult(record, new Set()).isLeftBroken).toBe(true);
+  expect(resultOf(record).problem).toContain('as the machine was too busy');
+  expect(resultOf(record).isLeftBroken).toBe(true);
 });
 
 test('an excused outage gets the whole time, and damaged data explain one', async () => {
@@ -71,7 +71,7 @@ test('damaged data of one node in three explain the state of that node alone', a
 });
 
 test('two leaders in the end spoil a run whose faults had all been recovered from', () => {
-  expect(lastingDamage({ faults: [], isLeftBroken: true })).toEqual([expect.stringContaining('several nodes')]);
+  expect(resultOf({ faults: [], isLeftBroken: true }).problem).toContain('several nodes');
 });
 
 test('a service that comes back after `settle` is waited for', async () => {

@@ -90,7 +90,9 @@ test.each([
   ['error: the lease is over', 'safety', false],
   ['panic: bad wal', undefined, false],
 ])('"%s" during a stall, with the judge %s, is recorded: %s', (cause, judge, isRecorded) => {
-  const { log, record } = setUp({ judge }, [{ kind: 'disk_stall', node: 0, healthBefore: '2/2' }]);
+  const { log, record } = setUp({ examinesMembers: judge === 'safety' }, [
+    { kind: 'disk_stall', node: 0, healthBefore: '2/2' },
+  ]);
   log.note(NODE, CRASH, { cause });
   expect(record.exits !== undefined).toBe(isRecorded);
 });

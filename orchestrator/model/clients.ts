@@ -1,12 +1,12 @@
 /** What the clients saw of a fault, and whether they were served again. */
 import { formatDuration } from './duration.ts';
-import type { Finding } from './evidence.ts';
+import type { Statement } from './evidence.ts';
 
 /** The clients are back when they have been served as before the fault for this long. */
 export const CALM_MS = 4000;
 
 /** What had not come back after a heal, be it the clients or a container. */
-export interface NotBack extends Finding {
+export interface NotBack extends Statement {
   /** Set if the clients were only served slowly, which a busy machine may explain. */
   readonly isSlow?: true;
 }

@@ -1,4 +1,5 @@
 /** The evidence that a run needs in order to pass. */
+import type { Finding, FindingKind } from './findings.ts';
 
 /** The heading of each kind of evidence, in the order in which they are shown. */
 export const EVIDENCE_TITLES = {
@@ -10,21 +11,30 @@ export const EVIDENCE_TITLES = {
 
 export type EvidenceKind = keyof typeof EVIDENCE_TITLES;
 
-export interface Finding {
-  /** `inconclusive`: something is missing. `fail`: an objective was missed. */
+/** The kind of evidence under which findings are shown. The other findings stand only among the criteria and the reasons. */
+export const EVIDENCE_KINDS: Readonly<Partial<Record<FindingKind, EvidenceKind>>> = {
+  load: 'load',
+  fault: 'faults',
+  exit: 'faults',
+  breakdown: 'faults',
+  recovery: 'faults',
+  coverage: 'judged',
+  run: 'judged',
+  objective: 'judged',
+  change: 'changes',
+};
+
+/** A finding as the evidence shows it. */
+export interface Statement extends Pick<Finding, 'text' | 'isDetail'> {
   readonly result: 'pass' | 'fail' | 'inconclusive';
-  /** A description of the evidence or, if it is missing, the reason and the next step. */
-  readonly text: string;
-  /** Set if the finding is too plain for the terminal, such as that a dead node answered nothing. */
-  readonly isDetail?: true;
 }
 
 export interface Evidence {
   readonly kind: EvidenceKind;
   /** The worst result among the findings. */
-  readonly result: Finding['result'];
+  readonly result: Statement['result'];
   /** There is at least one finding. */
-  readonly findings: readonly Finding[];
+  readonly findings: readonly Statement[];
 }
 
 /** The findings of a kind that has nothing to report. Stored runs have these texts, so they must not change. */
@@ -34,6 +44,6 @@ export const PLACEHOLDERS = {
   noInjection: 'no fault was injected',
 } as const;
 
-export function isPlaceholder({ result, text }: Finding): boolean {
+export function isPlaceholder({ result, text }: Pick<Finding, 'result' | 'text'>): boolean {
   return result === 'pass' && Object.values<string>(PLACEHOLDERS).includes(text);
 }

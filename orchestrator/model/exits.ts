@@ -16,7 +16,7 @@ export interface ExitRecord {
   readonly how: string;
   /** The line of its log that most likely says why. */
   readonly cause?: string;
-  /** Set if Docker started it again. */
+  /** Set if its supervisor started it again. */
   readonly wasRestarted?: true;
   /** How often it ended in all. */
   readonly count: number;

@@ -1,6 +1,8 @@
 /** The verdict of a run and its reasons. Times are epoch milliseconds, durations are milliseconds. */
+
 import type { Moment } from '../../checkers/index.ts';
 import type { Evidence } from './evidence.ts';
+import type { Excuse, Finding } from './findings.ts';
 import type { AlertNotJudged } from './scenario.ts';
 import type { SlowTraces } from './traces.ts';
 
@@ -30,6 +32,8 @@ export interface Interval extends Span {
 
 export interface Verdict {
   readonly result: Result;
+  /** All that the run found, the gravest first. The other fields follow from it. Absent in the records of older versions. */
+  readonly findings?: readonly Finding[];
   readonly criteria: readonly CriterionResult[];
   /** Alerts that say nothing about the run: left out by the scenario, or not named in it and unable to fire. */
   readonly notJudged?: readonly AlertLeftOut[];
@@ -108,6 +112,8 @@ export interface CriterionResult {
   /** False for an inconclusive criterion whose rule could not have fired in this run. */
   readonly couldFire?: false;
   readonly result: Result;
+  /** Set if a cause outside the system made it inconclusive. */
+  readonly excuse?: Excuse;
   /** One sentence that explains the result. */
   readonly reason: string;
   /** The label sets of the firings that `reason` is about; absent if it is about none, and in older records. */

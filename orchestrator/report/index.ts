@@ -38,5 +38,5 @@ export { renderTable } from './page/table.ts';
 export { readWorst } from './requests/worst.ts';
 export { environmentFacts, setupFacts } from './setup_facts.ts';
 export { compareStoredRuns, reportRun } from './stored_run.ts';
-export { whatWasTested } from './tested.ts';
+export { blindSpots, whatWasTested } from './tested.ts';
 export { describeSlowTraces } from './waterfall.ts';

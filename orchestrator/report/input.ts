@@ -3,11 +3,12 @@
 import { expandTemplate, labelsText } from '../inputs/rules/text.ts';
 import { noVerdictText } from '../model/early_end.ts';
 import { formatOffset } from '../model/format.ts';
-import { compareReasons, type Reason, reasonsOf, withCausesOnce } from '../model/reasons.ts';
+import { type Reason, reasonsOf, withCausesOnce } from '../model/reasons.ts';
 import { loadedMs, type RunRecord } from '../model/record.ts';
 import { union } from '../model/spans.ts';
 import type { CriterionResult, Interval, Result, Span } from '../model/verdict.ts';
 import type { LoadSummary } from '../programs/k6/summary.ts';
+import { compareFindings } from '../verdict/index.ts';
 import type { FailedAttempts } from './attempts.ts';
 import type { Figures } from './figures.ts';
 import type { Panels } from './panels.ts';
@@ -88,7 +89,7 @@ export function reasonsOfRun(record: RunRecord): readonly Reason[] {
     ...inconclusive.map((text) => [text, text] as const),
   ];
   const unsaid = besides.filter(([core]) => !judged.some(({ text }) => text.includes(core)));
-  return [...judged, ...unsaid.map(([, text]) => ({ text, result: 'inconclusive' as const }))];
+  return [...judged, ...unsaid.map(([, text]) => ({ kind: 'run', text, result: 'inconclusive' }) as const)];
 }
 
 /** Returns one sentence that says why the run ended as it did. */
@@ -113,17 +114,12 @@ export function furtherReasons(record: RunRecord): readonly Reason[] {
   return withCausesOnce(reasonsOfRun(record)).slice(1);
 }
 
-const ORDER: Readonly<Record<Result, number>> = { fail: 0, inconclusive: 1, pass: 2 };
-
 /** Returns the failed criteria, then the inconclusive and the passed ones, each with the most severe first. */
 export function sortedCriteria(record: RunRecord): readonly CriterionResult[] {
-  const reasonOf = (criterion: CriterionResult): Reason | null =>
-    criterion.result === 'pass' ? null : { text: criterion.reason, result: criterion.result, criterion };
-  return [...(record.verdict?.criteria ?? [])].sort((a, b) => {
-    const one = reasonOf(a);
-    const other = reasonOf(b);
-    return ORDER[a.result] - ORDER[b.result] || (one && other ? compareReasons(one, other) : 0);
-  });
+  return (record.verdict?.criteria ?? [])
+    .map((criterion) => ({ kind: 'alert' as const, result: criterion.result, text: criterion.reason, criterion }))
+    .sort(compareFindings)
+    .map(({ criterion }) => criterion);
 }
 
 /** Returns the alerts that fired without having a criterion. They did not affect the verdict. */

@@ -22,7 +22,7 @@ function criterionCase(criterion: CriterionResult, { result }: Verdict): Case {
   return {
     name: `${criterion.alert} ${expectationText(criterion)}`,
     seconds: (criterion.window.to - criterion.window.from) / 1000,
-    // A failed criterion takes the run's result, which is inconclusive if the machine has too few cores.
+    // Older releases left a criterion failed in a run that too few cores made inconclusive.
     outcome: criterion.result === 'fail' ? result : criterion.result,
     message: criterion.reason,
     text: `${criterion.reason}\n\nexpr: ${criterion.expr}\nfor: ${criterion.for / 1000}s\nfaults in force: ${criterion.faultsActive.join(', ') || 'none'}`,

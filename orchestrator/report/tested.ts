@@ -3,15 +3,14 @@
 import { counted } from '../../basics/counted.ts';
 import { type Evidence, isPlaceholder } from '../model/evidence.ts';
 import type { RunRecord } from '../model/record.ts';
-import { type AlertLeftOut, blindSpotsOf } from '../model/verdict.ts';
+import { blindSpotsOf } from '../model/verdict.ts';
 import { checkerRows } from './checkers.ts';
 
 /** Returns the evidence that is worth reading, with the checkers that passed. */
 export function whatWasTested(record: RunRecord): Evidence[] {
   const passed = passedCheckers(record);
-  // Where only safety is judged, the stored evidence names the checkers.
-  const isNamed = passed.length === 0 || record.scenario.judge === 'safety';
-  const checkers = isNamed ? [] : [{ result: 'pass', text: `checkers passed: ${passed.join(', ')}` } as const];
+  const checkers =
+    passed.length === 0 ? [] : [{ result: 'pass', text: `checkers passed: ${passed.join(', ')}` } as const];
   return (record.verdict?.evidence ?? [])
     .map((evidence) => {
       const findings = evidence.findings.filter((finding) => !isPlaceholder(finding));
@@ -22,7 +21,7 @@ export function whatWasTested(record: RunRecord): Evidence[] {
 
 /** Sums up a run that passed: its criteria, faults, checkers and blind spots. */
 export function passText(record: RunRecord): string {
-  const { verdict, faults, scenario } = record;
+  const { verdict, faults } = record;
   const injected = faults.filter(({ injectedAt }) => injectedAt !== undefined);
   const kinds = [...new Set(injected.map(({ kind }) => kind))].join(', ');
   const under =
@@ -30,18 +29,18 @@ export function passText(record: RunRecord): string {
   const sentences = [`${metText(verdict?.criteria.length ?? 0)}, with ${under}.`];
   const passed = passedCheckers(record);
   if (passed.length > 0) sentences.push(`Checkers passed: ${passed.join(', ')}.`);
-  const blind = blindSpotsOf(verdict).length;
-  if (scenario.judge === 'safety') sentences.push('Only safety was judged.');
-  else if (blind > 0) sentences.push(`${counted(blind, 'alert was', 'alerts were')} not judged.`);
-  return sentences.join(' ');
+  const { alerts, sentence } = blindSpots(record);
+  return [...sentences, ...(alerts.length > 0 ? [sentence] : [])].join(' ');
 }
 
-/** Returns the alerts that apply to the run but were not judged, with a heading. */
-export function blindSpots({ verdict, scenario }: RunRecord): { title: string; alerts: readonly AlertLeftOut[] } {
+/** Returns the alerts that apply to the run but were not judged, with a heading, a sentence and a few words on them. */
+export function blindSpots({ verdict, scenario }: RunRecord) {
   const alerts = blindSpotsOf(verdict);
-  const title =
-    scenario.judge === 'safety' ? 'Only safety was judged' : `${counted(alerts.length, 'alert')} not judged`;
-  return { title, alerts };
+  if (scenario.ignores?.includes('objective'))
+    return { alerts, title: 'Only safety was judged', sentence: 'Only safety was judged.', words: 'safety only' };
+  const title = `${counted(alerts.length, 'alert')} not judged`;
+  const sentence = `${counted(alerts.length, 'alert was', 'alerts were')} not judged.`;
+  return { alerts, title, sentence, words: verdict?.criteria.length ? `${alerts.length} not judged` : title };
 }
 
 function metText(criteria: number): string {

@@ -7,6 +7,7 @@ import type { CheckerFinding } from '../../checkers/index.ts';
 import { CHECKERS, type Checker, recordedResult } from '../inputs/checkers/list.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { CriterionResult } from '../model/verdict.ts';
+import { watchesTest } from './evidence/inputs.ts';
 import { faultWindows } from './facts.ts';
 import { findingText } from './finding_text.ts';
 import { activeFaults } from './sentence.ts';
@@ -19,7 +20,7 @@ export function withCheckerReasons(record: RunRecord, criteria: readonly Criteri
   return criteria.map((criterion) => {
     const checkers = CHECKERS.filter(({ name }) => waitsFor(criterion.expr, name));
     const missing = CHECKERS.filter(({ name }) => criterion.firing.some(({ labels }) => labels.checker === name));
-    if (criterion.result === 'inconclusive')
+    if (criterion.result === 'inconclusive' || (criterion.result === 'fail' && watchesTest(criterion)))
       return withProblems(record, criterion, checkers.length > 0 ? checkers : missing);
     const found =
       criterion.firing.length === 0 ? [] : checkers.flatMap((checker) => recordedFinding(record, checker) ?? []);

@@ -10,7 +10,12 @@ function conclude(changes: Partial<RunRecord>, results: readonly CriterionResult
   const input = inputOf();
   const alerts = results.map(({ alert }) => ({ name: alert, selectors: [], isOwn: false }));
   const load = { ...input.load!, crossed };
-  return concludeRun({ record: { ...input.record, ...changes }, results, alerts, load });
+  return concludeRun({
+    record: { ...input.record, ...changes },
+    results: results.map((each) => ({ ...each, firing: [] })),
+    alerts,
+    load,
+  });
 }
 
 test('a run whose criteria are met does not pass without the evidence of its load', () => {
@@ -157,7 +162,20 @@ test('what k6 found counts beside what the script said, and is open where the ma
     'the load script marked the test as failed (`exec.test.fail()`): see logs/k6.log',
   ]);
   expect(judge(99, slow).result).toBe('fail');
-  expect(judge(99, { ...slow, because: 'the disk was slow' }).result).toBe('inconclusive');
+  const input = inputOf();
+  const machine = { waiting: [], others: [], fsync: [[2000, 0.2] as const], timerDelay: [] };
+  const { result, findings } = concludeRun({ ...input, machine, load: { ...input.load!, crossed: [slow] } });
+  expect([result, findings![0]]).toMatchObject(['inconclusive', { kind: 'threshold', excuse: 'busy machine' }]);
+});
+
+test.each<[Result, Result, Result]>([
+  ['fail', 'pass', 'fail'],
+  ['inconclusive', 'pass', 'inconclusive'],
+  ['inconclusive', 'fail', 'fail'],
+])('a stored history that says %s, beside an alert that says %s: %s', (ofHistory, ofAlert, result) => {
+  const input = inputOf({ alerts: [{ alert: 'A', result: ofAlert, reason: 'fired' }] });
+  const verdict = concludeRun({ ...input, history: [{ result: ofHistory, text: 'it differs' }] });
+  expect([verdict.result, verdict.reasons.at(-1)]).toEqual([result, 'it differs']);
 });
 
 test('reasons begin with what failed', () => {

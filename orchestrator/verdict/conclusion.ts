@@ -1,99 +1,108 @@
-/** The verdict of a run from its criteria and its evidence. Pure. */
+/** Makes the one list of findings of a run, and derives the verdict from it. Pure. */
 
-import { lackOfCores } from '../model/cores.ts';
-import { sentenceOf } from '../model/reasons.ts';
-import { speedDependence } from '../model/speed.ts';
-import type { AlertLeftOut, CriterionResult, Verdict } from '../model/verdict.ts';
-import { bridgedCriterion, bridgedThreshold } from './bridge.ts';
-import { cutShortCriterion, cutShortEvidence, isFinal, withCaveat } from './cut_short.ts';
-import { exitFindings } from './evidence/exits.ts';
-import { type EvidenceInput, isLeftOpen } from './evidence/inputs.ts';
-import { watchesTest } from './evidence/judged.ts';
-import { gatherEvidence } from './evidence/list.ts';
-import { starvedClients } from './evidence/starved_clients.ts';
-import { EXIT_CODE_CALLED_FAILED, EXIT_CODE_THRESHOLDS, runReasons } from './facts.ts';
-import { type CrossedThreshold, countsWrongAnswers, thresholdReasons, withMachine } from './thresholds.ts';
-import { unattendedCriterion, unattendedThreshold } from './unattended.ts';
+import { EVIDENCE_KINDS, EVIDENCE_TITLES, type Evidence, type EvidenceKind, isPlaceholder } from '../model/evidence.ts';
+import { type Finding, type FindingKind, resultOf } from '../model/findings.ts';
+import { isReason, reasonsOf } from '../model/reasons.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { Verdict } from '../model/verdict.ts';
+import { withCheckerReasons } from './checker_reasons.ts';
+import { alertFindings, alertsLeftOut, checkerFindings, findingOfCriterion } from './evidence/alerts.ts';
+import { changeFindings } from './evidence/changes.ts';
+import { damageFindings, exitFindings } from './evidence/exits.ts';
+import { faultFindings, unhealedFindings } from './evidence/faults.ts';
+import { type EvidenceInput, missing, type RawFinding } from './evidence/inputs.ts';
+import { judgedFindings, runFindings } from './evidence/judged.ts';
+import { scriptFindings, thresholdFindings } from './evidence/k6.ts';
+import { loadFindings } from './evidence/load.ts';
+import { excused, excusedCriterion } from './excuses.ts';
+import { inOrder } from './order.ts';
 
-/**
- * Returns the verdict. A run fails if a criterion fails, an objective was missed, or k6 crossed a threshold that it was
- * not meant to cross. Otherwise it passes only if it has every kind of evidence. A run that ended early can fail,
- * but never passes.
- */
+type Found = RawFinding & Finding;
+type Producer = readonly [kind: FindingKind, produce: (input: EvidenceInput) => readonly RawFinding[]];
+
+const PRODUCERS: readonly Producer[] = [
+  ['run', runFindings],
+  ['alert', alertFindings],
+  ['threshold', thresholdFindings],
+  ['script', scriptFindings],
+  ['load', loadFindings],
+  ['exit', exitFindings],
+  ['fault', faultFindings],
+  ['breakdown', damageFindings],
+  ['coverage', judgedFindings],
+  ['change', changeFindings],
+  ['history', ({ history = [] }) => history],
+];
+
+/** The producers that need only the record. In a run, the first is a part of `alertFindings`, and the last of `faultFindings`. */
+const PRODUCERS_OF_RECORD: readonly Producer[] = [
+  ['checker', ({ record }) => checkerFindings(record)],
+  ['exit', exitFindings],
+  ['breakdown', damageFindings],
+  ['fault', ({ record }) => unhealedFindings(record.faults)],
+];
+
 export function concludeRun(given: EvidenceInput): Verdict {
-  const { record } = given;
-  const results = given.results.map((result) =>
-    bridgedCriterion(record, unattendedCriterion(record, excuseMonitoringGap(cutShortCriterion(record, result)))),
-  );
-  const criteria = results.filter((result) => !isLeftOpen(result));
-  const leftOpen = results.filter(isLeftOpen).map(({ alert, reason }): AlertLeftOut => {
-    const known = record.scenario.inapplicable?.find((each) => each.alert === alert);
-    return known === undefined ? { alert, reason } : { ...known, applies: false };
-  });
-  const notJudged = [...(record.scenario.notJudged ?? []), ...leftOpen];
-  const evidence = gatherEvidence({ ...given, results }).map((each) => cutShortEvidence(record, each));
-  const texts = (wanted: 'fail' | 'inconclusive') =>
-    evidence.flatMap(({ findings }) => findings.filter(({ result }) => result === wanted).map(({ text }) => text));
-  const k6Reasons = foundByK6(given, criteria);
-  const failing = criteria.filter(({ result }) => result === 'fail');
-  // Two criteria on one alert may fail by the same firing.
-  const missed = [...new Set(failing.map(sentenceOf)), ...k6Reasons.failed, ...texts('fail')];
-  const crashes = exitFindings(record).flatMap(({ result, text }) => (result === 'fail' ? [text] : []));
-  const lack = lackOfCores(record);
-  // A machine with too few cores excuses slow and refused requests. It excuses neither wrong answers, crashes nor critical
-  // alerts on anything else.
-  const broken = [...new Set(failing.filter(isBroken).map(sentenceOf)), ...k6Reasons.broken, ...crashes];
-  const failed = lack === undefined ? missed : broken;
-  const excused = lack === undefined ? [] : [lack, ...missed.filter((reason) => !failed.includes(reason))];
-  // The run's own reasons come first, because whatever ended the run explains the others.
-  const open = [...new Set([...runReasons(record), ...excused, ...texts('inconclusive'), ...k6Reasons.open])];
-  const otherwise = open.length > 0 ? 'inconclusive' : 'pass';
+  // The alerts pass the excuses first, since other producers ask which of them were judged.
+  const input = { ...given, results: given.results.map((criterion) => excusedCriterion(criterion, given)) };
+  const found = find(PRODUCERS, input);
+  const kinds = Object.keys(EVIDENCE_TITLES) as EvidenceKind[];
+  for (const kind of kinds.filter((each) => evidenceOf(each, found).findings.length === 0)) {
+    const lacking = PRODUCERS.find(([each]) => EVIDENCE_KINDS[each] === kind)![0];
+    found.push({ ...missing(`there is no evidence for "${EVIDENCE_TITLES[kind]}"`), kind: lacking });
+  }
   return {
-    result: failed.length > 0 ? 'fail' : otherwise,
-    criteria,
-    notJudged: notJudged.length === 0 ? undefined : notJudged,
-    evidence,
-    reasons: [...failed, ...open],
-    failures: failed.length,
+    result: resultOf(found),
+    ...listed(found),
+    criteria: found.flatMap(({ criterion }) => criterion ?? []),
+    notJudged: alertsLeftOut(found),
+    evidence: kinds.map((kind) => evidenceOf(kind, found)),
     judgedAt: Date.now(),
   };
 }
 
-function isBroken(result: CriterionResult): boolean {
-  return result.expect === 'silent' && result.labels.severity === 'critical' && speedDependence(result) === 'never';
+/** Returns what the record shows without any rule, for a trial or a run that is under way. */
+export function findingsSoFar(record: RunRecord): Finding[] {
+  return find(PRODUCERS_OF_RECORD, { record, results: [], alerts: [], load: null });
 }
 
-function excuseMonitoringGap(result: CriterionResult): CriterionResult {
-  return result.result === 'fail' && watchesTest(result) ? { ...result, result: 'inconclusive' } : result;
+/** Gives the verdict of an older release its findings, with those of the checkers counted and dated. Its result stays. */
+export function withFindings(record: RunRecord): RunRecord {
+  const { verdict } = record;
+  if (verdict === undefined || verdict.findings !== undefined) return record;
+  const criteria = withCheckerReasons(record, verdict.criteria);
+  const reasons = reasonsOf(verdict).map(({ criterion, ...reason }) => {
+    const dated = criterion && criteria[verdict.criteria.indexOf(criterion)];
+    return dated ? { ...findingOfCriterion(dated, record), result: reason.result } : reason;
+  });
+  const others = alertFindings({ record, results: criteria }).filter((finding) => !isReason(finding));
+  return { ...record, verdict: { ...verdict, criteria, ...listed([...reasons, ...others]) } };
 }
 
-/**
- * The reasons that come from k6: crossed thresholds and `exec.test.fail()`. A threshold is `open` rather than `failed`
- * if the system did not cause it. `broken` are the failures that slowness does not explain. There are none where only
- * safety is judged.
- */
-function foundByK6(input: EvidenceInput, criteria: readonly CriterionResult[]) {
-  const { record, load, machine } = input;
-  if (record.scenario.judge === 'safety') return { failed: [], broken: [], open: [] };
-  const { from = 0, to = from, exitCode, logPath } = record.load ?? {};
-  const starved = (metric: string) => starvedClients(input, metric);
-  const crossed = withMachine(load?.crossed ?? [], machine, { from, to }, starved).map((threshold) =>
-    bridgedThreshold(record, unattendedThreshold(record, threshold)),
-  );
-  const reasons = (some: readonly CrossedThreshold[]) => thresholdReasons(some, criteria, record.scenario.notJudged);
-  const ofSystem = crossed.filter(({ because }) => because === undefined);
-  const unexcused = ofSystem.filter((threshold) => isFinal(record, threshold));
-  const premature = reasons(ofSystem.filter((threshold) => !isFinal(record, threshold))).map(withCaveat);
-  const failed = reasons(unexcused);
-  if (exitCode === EXIT_CODE_THRESHOLDS && crossed.length === 0)
-    failed.push(`k6 crossed a threshold that comes from the objectives: see ${logPath}`);
-  const called =
-    exitCode === EXIT_CODE_CALLED_FAILED
-      ? [`the load script marked the test as failed (\`exec.test.fail()\`): see ${logPath}`]
-      : [];
+function find(producers: readonly Producer[], input: EvidenceInput): Found[] {
+  const { ignores = [] } = input.record.scenario;
+  return producers
+    .flatMap(([kind, produce]) => produce(input).map((finding): Found => ({ kind, ...finding })))
+    .map((finding) => {
+      if (ignores.includes(finding.kind)) return { ...finding, result: 'not judged' };
+      return finding.criterion === undefined ? excused(finding, input) : finding;
+    });
+}
+
+function listed(found: readonly Found[]): Pick<Verdict, 'findings' | 'reasons' | 'failures'> {
+  const findings = inOrder(found.filter((each) => !isPlaceholder(each)));
   return {
-    failed: [...failed, ...called],
-    broken: [...reasons(unexcused.filter(countsWrongAnswers)), ...called],
-    open: [...premature, ...reasons(crossed.filter(({ because }) => because !== undefined))],
+    findings: findings.map(({ criterion, measure, ...finding }) => finding),
+    reasons: findings.filter(isReason).map(({ text }) => text),
+    failures: findings.filter(({ result }) => result === 'fail').length,
   };
+}
+
+/** An alert counts as evidence only where it is missing, that is, inconclusive. */
+function evidenceOf(kind: EvidenceKind, found: readonly Finding[]): Evidence {
+  const findings = found.flatMap(({ result, text, isDetail, ...finding }) => {
+    const own = finding.alert !== undefined && result === 'inconclusive' ? 'judged' : EVIDENCE_KINDS[finding.kind];
+    return own === kind && result !== 'not judged' ? [{ result, text, isDetail }] : [];
+  });
+  return { kind, result: resultOf(findings), findings };
 }

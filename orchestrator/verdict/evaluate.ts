@@ -14,7 +14,7 @@ import type { NoRuleData, RuleData, RuleFacts, RunFacts } from './inputs.ts';
 import { commonStall, gapCause, machineReason, starvationOf } from './machine.ts';
 import { permanenceNote, seenBy } from './permanent_faults.ts';
 import { Scope } from './scope.ts';
-import { activeFaults, at, describeMissing } from './sentence.ts';
+import { activeFaults, at, describeMissing, excusedBy } from './sentence.ts';
 
 /**
  * How long a rule's inputs may be absent, on top of its reaction time. k6 needs a few seconds to deliver its first
@@ -26,6 +26,7 @@ interface Conclusion {
   readonly result: Result;
   readonly reason: string;
   readonly couldFire?: false;
+  readonly excuse?: CriterionResult['excuse'];
   /** The rule that the conclusion refers to, if the alert has several. */
   readonly rule?: RuleFacts;
   readonly subjects?: CriterionResult['subjects'];
@@ -56,7 +57,7 @@ export function judgeAlert(criterion: Criterion, queried: readonly QueriedRule[]
     rule === null || 'because' in data ? [] : [new Judgement(criterion, rule, ...seenBy(criterion, rule, data, run))],
   );
   const conclusion = conclude(criterion, rules, judgements);
-  const { rule = rules[0]!.rule, result, couldFire, subjects } = conclusion;
+  const { rule = rules[0]!.rule, result, excuse, couldFire, subjects } = conclusion;
   const differing = rules.length === 1 || rule === null ? '' : distinguishingLabels(rule, rules);
   const note = rules.map((each) => permanenceNote(criterion, result, each)).find(Boolean) ?? '';
   const reason = `${differing && `${differing}: `}${conclusion.reason}${note}`;
@@ -74,6 +75,7 @@ export function judgeAlert(criterion: Criterion, queried: readonly QueriedRule[]
     byDefault,
     couldFire,
     result,
+    excuse,
     reason,
     subjects,
     window,
@@ -184,10 +186,10 @@ class Judgement {
     const { loadStoppedAt = Number.POSITIVE_INFINITY } = this.#run;
     // The missing load or an early heal may be the cause, except of lasting damage.
     if (this.#rule.annotations.stays === undefined && all.every(({ from }) => from > loadStoppedAt))
-      return { ...inconclusive(`${reason}; but the load had been stopped by then`), subjects };
+      return { ...excusedBy('cut short', reason, 'the load had been stopped by then'), subjects };
     const excuse = this.#machineReason(fired);
     if (excuse === null) return { result: 'fail', reason: `${expectation}${reason}`, subjects };
-    return { ...inconclusive(`${reason}; but ${excuse}: repeat it on a quiet machine`), subjects };
+    return { ...excusedBy('busy machine', reason, excuse), subjects };
   }
 
   /** Judges a `firing` criterion: in each target window one of the rules must fire, and elsewhere none may. */
@@ -273,7 +275,7 @@ class Judgement {
     const { machine, faults } = this.#run;
     const dependence = this.#criterion.dependsOnSpeed === undefined ? 'never' : speedDependence(this.#rule);
     const excuse = machine && starvationOf(dependence, machine, target, faults);
-    return excuse ? inconclusive(`${reason}; but ${excuse}: repeat it on a quiet machine`) : { result: 'fail', reason };
+    return excuse ? excusedBy('busy machine', reason, excuse) : { result: 'fail', reason };
   }
 
   #scopeText(): string {
@@ -406,7 +408,8 @@ class Judgement {
     const { loading, machine, faults } = this.#run;
     const seen = `${what} from ${at(gap.from, loading)} to ${at(gap.to, loading)}`;
     const cause = machine === undefined ? null : (gapCause(machine, gap, faults) ?? knownCause);
-    return inconclusive(cause === null ? `${seen}: ${advice}` : `${seen}; ${cause}: repeat it on a quiet machine`);
+    if (cause === null) return { ...inconclusive(`${seen}: ${advice}`), excuse: 'monitoring gap' };
+    return { ...inconclusive(`${seen}; ${cause}: repeat it on a quiet machine`), excuse: 'busy machine' };
   }
 
   #pendingAtEnd(scope: readonly Span[]): Conclusion | null {

@@ -1,6 +1,8 @@
 /** Judges a stored run by its alert rules. */
+
+export { findingsSoFar, withFindings } from './conclusion.ts';
 export { judgeFiring, reportsLastingDamage } from './expectation.ts';
 export { judgeRun } from './judge.ts';
 export { judgedExpression, materialise } from './materialise.ts';
-export { inOrder } from './order.ts';
+export { compareFindings } from './order.ts';
 export { canFail } from './thresholds.ts';

@@ -23,28 +23,27 @@ import { type SeriesAccess, withStoredSeries } from '../programs/prometheus/stor
 import { withCheckerReasons } from './checker_reasons.ts';
 import { concludeRun } from './conclusion.ts';
 import { judgeAlert, judgeCriterion } from './evaluate.ts';
-import type { AlertFacts, Load } from './evidence/inputs.ts';
+import type { AlertFacts, EvidenceInput, Load } from './evidence/inputs.ts';
 import { idleServices } from './evidence/intake.ts';
 import { ExistingSystem } from './existing_queries.ts';
 import { faultWindows, hasLoaded, judgedPhases } from './facts.ts';
 import { readHeartbeats } from './heartbeat.ts';
 import type { MachineSeries, RunFacts } from './inputs.ts';
 import { readK6Output } from './k6_output.ts';
-import { withLacks } from './left_out.ts';
+import { findLacks } from './left_out.ts';
 import { ASSUMED_INTERVAL_MS } from './lengthen/forecast.ts';
 import { Lengthened } from './lengthen/lengthened.ts';
 import { machineSeries } from './machine.ts';
-import { inOrder } from './order.ts';
 import { RULES_AT_ONCE, RuleReader, type RuleReaderOptions, tolerated } from './rule_reader.ts';
 import { scrapeGaps } from './scrapes.ts';
-import { withShortTimeout } from './short_timeout.ts';
+import { findTimeouts, forecasts } from './short_timeout.ts';
 import { withSlowPages } from './slow_pages.ts';
 import { Stretch, storeStretched, stretchableSelectors } from './stretch.ts';
 import { slowTraces } from './traces/slowest.ts';
 import { eachSpan } from './traces/stored.ts';
 import { readTraffic } from './traffic.ts';
 
-export interface JudgeOptions {
+export interface JudgeOptions extends Pick<EvidenceInput, 'history'> {
   readonly record: RunRecord;
   /** Absolute path of `.gameday/runs/<id>`. */
   readonly runDirectory: string;
@@ -61,9 +60,11 @@ export interface JudgeOptions {
   readonly environment?: Readonly<Record<string, string>>;
 }
 
-export interface JudgedRun extends SeriesAccess, Pick<JudgeOptions, 'record' | 'rulesFiles' | 'onProgress'> {}
+export interface JudgedRun
+  extends SeriesAccess,
+    Pick<JudgeOptions, 'record' | 'rulesFiles' | 'history' | 'onProgress'> {}
 
-/** Returns the verdict as `run.json` stores it, with sorted reasons and the slowest traces. Throws like `judge`. */
+/** Returns the verdict as `run.json` stores it, with the slowest traces. Throws like `judge`. */
 export async function judgeRun({ directory, registry, ...options }: JudgedRun): Promise<Verdict> {
   const { record, signal } = options;
   const verdict = await judge({
@@ -73,7 +74,7 @@ export async function judgeRun({ directory, registry, ...options }: JudgedRun): 
     onProcess: (pid) => registry.add('prometheus (judge)', pid),
   });
   const slow = await slowTraces(verdict.criteria, record.faults, (take) => eachSpan(directory.path, take, signal));
-  return { ...inOrder({ ...record, verdict }).verdict!, slowTraces: slow.length > 0 ? slow : undefined };
+  return { ...verdict, slowTraces: slow.length > 0 ? slow : undefined };
 }
 
 /**
@@ -96,16 +97,17 @@ export async function judge(options: JudgeOptions): Promise<Verdict> {
   if (phases === null) return unjudged(record);
   const { criteria: asked } = withOthers(record.scenario, rules.alerts.keys());
   const context = { options, asked, configuration, rules, liveRules, teamRules, phases };
-  const { criteria, machine, load, ifFaultsLasted } = await onStoredSeries(options, async (api) => {
+  return onStoredSeries(options, async (api) => {
     const judged = await judgeAll(api, context);
     const load = await readLoad(api, options);
     const idle = load === null ? [] : idleServices(record, load.traffic);
-    const criteria = await withLacks(api, record, rules, judged.criteria, idle);
-    return { ...(await withShortTimeout(api, record, { ...judged, criteria })), machine: judged.machine, load };
+    const results = withSlowPages(record, withCheckerReasons(record, judged.criteria));
+    const lacks = await findLacks(api, record, rules, results, idle);
+    const timeouts = await findTimeouts(api, record);
+    const facts = { alerts: await alertFacts(rules), machine: judged.machine, history: options.history };
+    const verdict = concludeRun({ record, results, load, lacks, timeouts, ...facts });
+    return { ...verdict, ifFaultsLasted: forecasts(judged, timeouts) };
   });
-  const results = withSlowPages(record, withCheckerReasons(record, criteria));
-  const verdict = concludeRun({ record, results, alerts: await alertFacts(rules), load, machine });
-  return ifFaultsLasted === undefined ? verdict : { ...verdict, ifFaultsLasted };
 }
 
 /** Reads k6's results; null if k6 did not run to its end or left no summary. */

@@ -4,7 +4,9 @@ import { meets } from '../inputs/rules/matching.ts';
 import { parseRules } from '../inputs/rules/rule_set.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { CriterionResult } from '../model/verdict.ts';
-import { withLacks } from './left_out.ts';
+import { excusedCriterion } from './excuses.ts';
+import { findLacks } from './left_out.ts';
+import { inputOf } from './testing/evidence.ts';
 
 type Labels = Readonly<Record<string, string>>;
 
@@ -28,7 +30,7 @@ const api = {
     const isNamed = ({ __name__ }: Labels) => (name === null ? __name__ !== 'up' : __name__ === name);
     return SERIES.filter((labels) => isNamed(labels) && labelMatchers(selector!).every((each) => meets(labels, each)));
   },
-} as unknown as Parameters<typeof withLacks>[0];
+} as unknown as Parameters<typeof findLacks>[0];
 
 interface Case {
   readonly firedFor?: Labels;
@@ -48,14 +50,15 @@ async function reasonOf(expr: string, { firedFor, beside = 'jobs_total > 9', lab
     ? { result: 'fail', firing: [{ labels: firedFor }] }
     : { result: 'inconclusive', couldFire: false };
   const results = [
-    { alert: 'A', byDefault: true, firing: [], ...own },
+    { alert: 'A', byDefault: true, firing: [], annotations: {}, ...own },
     { alert: 'B', result: 'pass', firing: [] },
   ] as unknown as CriterionResult[];
   const run = { manifestFile: 'system.ts', startedAt: 0, phases: [], scenario: {}, ...record } as RunRecord;
-  const [result] = await withLacks(api, run, rules, results, idle);
-  if (result === results[0]) return undefined;
+  const lacks = await findLacks(api, run, rules, results, idle);
+  const result = excusedCriterion(results[0]!, { ...inputOf(), lacks });
+  if (result.excuse === undefined) return undefined;
   expect(result).toMatchObject({ result: 'inconclusive', couldFire: undefined });
-  return result!.reason;
+  return result.reason;
 }
 
 test.each([

@@ -1,6 +1,6 @@
 /**
  * What Gameday left out cannot pass. This finds the system's own alerts that had no series because the run lacks a job,
- * a label or a service, or that are about the requests of a service without load, and makes them undecided. A counter of
+ * a label or a service, or that are about the requests of a service without load. A counter of
  * errors that does not exist yet is no such case.
  */
 import { listText } from '../../basics/list_text.ts';
@@ -46,33 +46,37 @@ interface RuleLack extends Lack {
   readonly leavesNothing: boolean;
 }
 
-/** @param idle the services of a Compose project that got no load */
-export async function withLacks(
+/**
+ * Returns the reason for each result that is due to a lack.
+ * @param idle the services of a Compose project that got no load
+ */
+export async function findLacks(
   api: Api,
   record: RunRecord,
   rules: RuleSet,
   results: readonly CriterionResult[],
   idle: readonly string[],
-): Promise<readonly CriterionResult[]> {
+): Promise<ReadonlyMap<CriterionResult, string>> {
+  const reasons = new Map<CriterionResult, string>();
   // A run leaves nothing out of the project's own systems, nor of an existing system.
-  if (record.manifestFile === undefined || record.observed !== undefined) return results;
+  if (record.manifestFile === undefined || record.observed !== undefined) return reasons;
   const ownRules = ({ alert }: CriterionResult) => (rules.alerts.get(alert) ?? []).filter(isOwnRule);
-  if (!results.some((result) => ownRules(result).length > 0)) return results;
+  if (!results.some((result) => ownRules(result).length > 0)) return reasons;
   const readsMetrics = (rule: AlertingRule) =>
     systemSelectors(rule, rules).some(({ name }) => name !== 'up' && !rules.recordings.has(name!));
   const judged = results.filter(({ result }) => result !== 'inconclusive').flatMap(ownRules);
   const finder = await LackFinder.open(api, record, judged.length > 0 && !judged.some(readsMetrics), idle);
-  const changed: CriterionResult[] = [];
   for (const result of results) {
     const found = await tolerated(() => Promise.all(ownRules(result).map((rule) => finder.ofRule(rule, rules))));
     const applies = !record.scenario.inapplicable?.some(({ alert }) => alert === result.alert);
-    changed.push('value' in found && applies ? undecided(result, found.value) : result);
+    const reason = 'value' in found && applies && lackReason(result, found.value);
+    if (reason) reasons.set(result, reason);
   }
-  return changed;
+  return reasons;
 }
 
 /** @param ofRules the lacks of each rule of the alert */
-function undecided(result: CriterionResult, ofRules: readonly (readonly RuleLack[])[]): CriterionResult {
+function lackReason(result: CriterionResult, ofRules: readonly (readonly RuleLack[])[]): string | undefined {
   const { alert, byDefault, firing } = result;
   const lacks = ofRules.flat();
   // A firing stands unless it is the work of a lack alone, as with `absent(up{job="node"})`.
@@ -85,11 +89,10 @@ function undecided(result: CriterionResult, ofRules: readonly (readonly RuleLack
   const causes = firing.map(({ labels }) => causeOf(labels));
   const lack =
     firing.length > 0 ? causes[0] : lacks.find(({ isRequired, leavesNothing }) => isRequired || leavesNothing);
-  if (lack === undefined || causes.includes(undefined)) return result;
+  if (lack === undefined || causes.includes(undefined)) return undefined;
   const line = notJudgedLine({ alert, reason: lack.what });
   const accept = byDefault ? `add \`${line}\` to the scenario's criteria` : `write its criterion as \`${line}\``;
-  const reason = `${lack.effect ?? 'it had no series'}, since ${lack.what}${lack.detail ? ` (${lack.detail})` : ''}: ${lack.remedy}; to pass without it, ${accept}`;
-  return { ...result, result: 'inconclusive', couldFire: undefined, subjects: undefined, reason };
+  return `${lack.effect ?? 'it had no series'}, since ${lack.what}${lack.detail ? ` (${lack.detail})` : ''}: ${lack.remedy}; to pass without it, ${accept}`;
 }
 
 /** Returns the selectors of the system's series in the rule and in its recording rules. */

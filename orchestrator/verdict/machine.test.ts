@@ -1,7 +1,9 @@
 import { expect, test } from '@jest/globals';
 import type { SpeedDependence } from '../model/speed.ts';
 import { Measurements } from './alert_state.ts';
-import { starvedClients } from './evidence/starved_clients.ts';
+import { failed } from './evidence/inputs.ts';
+import { excused } from './excuses.ts';
+
 import type { MachineSeries } from './inputs.ts';
 import { machineReason } from './machine.ts';
 import { inputOf } from './testing/evidence.ts';
@@ -186,11 +188,11 @@ test("k6's count of dropped iterations is excused on the terms of its alert", ()
       faults: [{ name: 'outage', kind: 'kill', target: 'any', injectedAt: 52_000, healedAt: 53_000 }],
       alerts: [{ alert: 'LoadIterationsDropped', dependsOnSpeed }],
     });
-    return starvedClients({ ...input, machine }, 'dropped_iterations');
+    return excused(failed('crossed', { metric: 'dropped_iterations' }), { ...input, machine }).text;
   };
-  expect(resultWith('progress', STARVED)).toMatch(/^other programs used 80 %/);
-  expect(resultWith('progress', BUSY)).toBeNull();
-  expect(resultWith('progress_outside_faults', STARVED)).toBeNull();
+  expect(resultWith('progress', STARVED)).toMatch(/^crossed; but other programs used 80 %/);
+  expect(resultWith('progress', BUSY)).toBe('crossed');
+  expect(resultWith('progress_outside_faults', STARVED)).toBe('crossed');
 });
 
 test.each([

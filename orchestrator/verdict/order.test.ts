@@ -4,7 +4,7 @@ import { parse } from 'yaml';
 import { reasonsOf } from '../model/reasons.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { CriterionResult, Verdict } from '../model/verdict.ts';
-import { inOrder } from './order.ts';
+import { withFindings } from './conclusion.ts';
 
 interface Rule {
   readonly alert?: string;
@@ -35,10 +35,16 @@ function failed(alert: string, file = 'gameday'): CriterionResult {
 function runWith(criteria: readonly CriterionResult[], more: Partial<Verdict> = {}, others: Partial<RunRecord> = {}) {
   const reasons = criteria.map(({ alert, reason }) => `${alert}: ${reason}`);
   const verdict = { result: 'fail', criteria, reasons, judgedAt: 0, ...more };
-  return { phases: [{ name: 'loading', from: 0, to: 20_000 }], faults: [], ...others, verdict } as unknown as RunRecord;
+  return {
+    phases: [{ name: 'loading', from: 0, to: 20_000 }],
+    faults: [],
+    scenario: {},
+    ...others,
+    verdict,
+  } as unknown as RunRecord;
 }
 
-const alertsOf = (record: RunRecord) => inOrder(record).verdict!.reasons.map((text) => text.split(':')[0]);
+const alertsOf = (record: RunRecord) => withFindings(record).verdict!.reasons.map((text) => text.split(':')[0]);
 
 test('lost data comes before unavailability, that before latency, and the rest last', () => {
   const criteria = [
@@ -62,7 +68,7 @@ test('a lost write comes before what it explains, whichever began first', () => 
 });
 
 test('two criteria that fail by the same firing give one reason', () => {
-  const { verdict } = inOrder(runWith([failed('StaleRead'), { ...failed('StaleRead'), during: 'kill' }]));
+  const { verdict } = withFindings(runWith([failed('StaleRead'), { ...failed('StaleRead'), during: 'kill' }]));
   expect(verdict).toMatchObject({ reasons: [expect.stringMatching(/^StaleRead: /)], failures: 1, result: 'fail' });
 });
 
@@ -90,7 +96,7 @@ test('thresholds of k6 stand with the alerts that say the same', () => {
     crossed('count==0', 'stale_reads'),
     'the fault "x" of the scenario was never injected',
   ];
-  const record = inOrder(runWith([], { reasons }));
+  const record = withFindings(runWith([], { reasons }));
   expect(record.verdict!.reasons).toEqual([reasons[2], reasons[1], reasons[0], reasons[3]]);
   expect(reasonsOf(record.verdict!).map(({ result }) => result)).toEqual(['fail', 'fail', 'fail', 'inconclusive']);
 });
@@ -98,18 +104,18 @@ test('thresholds of k6 stand with the alerts that say the same', () => {
 test('a threshold of k6 does not repeat an alert that failed', () => {
   const crossed = (metric: string) => `k6 crossed the threshold \`count==0\` on ${metric}: it was 7`;
   const reasons = ['StaleRead: fired', crossed('stale_reads'), crossed('duplicate_writes')];
-  const { verdict } = inOrder(runWith([failed('StaleRead')], { reasons, failures: 3 }));
+  const { verdict } = withFindings(runWith([failed('StaleRead')], { reasons, failures: 3 }));
   expect(verdict).toMatchObject({ reasons: [reasons[0], reasons[2]], failures: 2 });
   // Nor one that a busy machine left open.
   const open = { ...failed('StaleRead'), result: 'inconclusive' as const };
-  expect(inOrder(runWith([open], { reasons, failures: 0 })).verdict!.reasons).toHaveLength(2);
+  expect(withFindings(runWith([open], { reasons, failures: 0 })).verdict!.reasons).toHaveLength(2);
 });
 
 test('what makes a run inconclusive never comes before what makes it fail; its cause comes before the criteria', () => {
   const open = { ...failed('StaleRead'), result: 'inconclusive' as const, reason: 'no data', firing: [] };
   const reasons = ['WriteLatencyHigh: fired', 'StaleRead: no data', 'the load never started'];
   const record = runWith([open, failed('WriteLatencyHigh')], { reasons, failures: 1 });
-  expect(inOrder(record).verdict!.reasons).toEqual([reasons[0], reasons[2], reasons[1]]);
+  expect(withFindings(record).verdict!.reasons).toEqual([reasons[0], reasons[2], reasons[1]]);
 });
 
 test('in a run that was interrupted nothing has made it fail', () => {
@@ -125,7 +131,7 @@ test('the record of an earlier version is dated by what proves its alerts, and t
   const operation = { process: 1, operation: 'update', start: 12_000, end: 12_400, node: 2 };
   const checkers = { problems: {}, durability: { lostWrites: 1, lost: [{ operation }] } };
   const faults = [{ name: 'kill', injectedAt: 10_000, healedAt: 13_000 }];
-  const record = inOrder(
+  const record = withFindings(
     runWith([lost], {}, { checkers, faults, scenario: { objectives: {} } } as unknown as RunRecord),
   );
   expect(record.verdict!.reasons).toEqual([
@@ -135,5 +141,5 @@ test('the record of an earlier version is dated by what proves its alerts, and t
     provenBy: { from: 12_000, to: 12_400, nodes: [2] },
     faultsActive: ['kill'],
   });
-  expect(inOrder(record)).toEqual(record);
+  expect(withFindings(record)).toEqual(record);
 });

@@ -2,10 +2,17 @@
 
 import { listText } from '../../basics/list_text.ts';
 import { formatDuration } from '../model/duration.ts';
+import type { Excuse } from '../model/findings.ts';
 import { Overlaps } from '../model/span_overlaps.ts';
 import { intersect, lengthOf } from '../model/spans.ts';
 import type { Span } from '../model/verdict.ts';
 import type { FaultWindow, RunFacts } from './inputs.ts';
+
+/** Words a failure that has a cause outside the system. */
+export function excusedBy(excuse: Excuse, failure: string, cause: string) {
+  const advice = excuse === 'busy machine' ? ': repeat it on a quiet machine' : '';
+  return { result: 'inconclusive', excuse, reason: `${failure}; but ${cause}${advice}` } as const;
+}
 
 /** Formats a time relative to the start of the load: `+31 s`. */
 export function at(time: number, loading: Span): string {

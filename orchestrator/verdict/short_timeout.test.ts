@@ -1,7 +1,9 @@
 import { expect, test } from '@jest/globals';
 import type { RunRecord } from '../model/record.ts';
 import type { Verdict } from '../model/verdict.ts';
-import { withShortTimeout } from './short_timeout.ts';
+import { excusedCriterion } from './excuses.ts';
+import { findTimeouts, forecasts } from './short_timeout.ts';
+import { inputOf } from './testing/evidence.ts';
 
 const FIRED = { result: 'fail', firing: [{}], faultsActive: ['f'], reason: '' };
 const ANSWERS = {
@@ -35,7 +37,8 @@ test.each([
     (expr.includes('>=') ? late : refusing).map((instance) => ({ labels: { instance }, value: 5, timeMs: 0 }));
   const faults = [{ name: 'f', kind, target: 'redis', injectedAt: 5000, healedAt: 13_000 }];
   const record = { teamIntervals: {}, nodes: [], faults } as unknown as RunRecord;
-  const { criteria, ifFaultsLasted } = await withShortTimeout({ query }, record, ANSWERS);
-  const outcomes = ifFaultsLasted![0]!.alerts.map(({ outcome }) => outcome);
+  const timeouts = await findTimeouts({ query }, record);
+  const criteria = ANSWERS.criteria.map((criterion) => excusedCriterion(criterion, { ...inputOf(), timeouts }));
+  const outcomes = forecasts(ANSWERS, timeouts)![0]!.alerts.map(({ outcome }) => outcome);
   expect([...criteria.map(({ result }) => result), ...outcomes]).toEqual(expected);
 });

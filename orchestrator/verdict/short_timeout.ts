@@ -1,6 +1,6 @@
 /**
  * A run gives a scrape less time than the team's Prometheus does. An exporter that only waits for a slow service then seems
- * down, and its series vanish. This takes back the answers that rest on that alone.
+ * down, and its series vanish. This finds the answers that rest on that alone.
  */
 import { listText } from '../../basics/list_text.ts';
 import { formatDuration } from '../model/duration.ts';
@@ -10,18 +10,15 @@ import type { CriterionResult, Verdict } from '../model/verdict.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
 import { BLINDED } from './lengthen/decision.ts';
 
-type Answers = Pick<Verdict, 'criteria' | 'ifFaultsLasted'>;
+/** The reason for each fault in which that happened, by the fault's name. */
+type Timeouts = ReadonlyMap<string | undefined, string>;
 
 /** The default `scrape_timeout` of Prometheus. */
 const AT_HOME_MS = 10_000;
 
-export async function withShortTimeout(
-  api: Pick<PromApi, 'query'>,
-  record: RunRecord,
-  answers: Answers,
-): Promise<Answers> {
+export async function findTimeouts(api: Pick<PromApi, 'query'>, record: RunRecord): Promise<Timeouts> {
   const { teamIntervals, scrapeIntervalMs = SCRAPE_MS } = record;
-  if (teamIntervals === undefined || scrapeIntervalMs >= AT_HOME_MS) return answers;
+  if (teamIntervals === undefined || scrapeIntervalMs >= AT_HOME_MS) return new Map();
   const reasons = new Map<string | undefined, string>();
   for (const fault of record.faults) {
     const late = await lateTargets(api, record, fault);
@@ -29,25 +26,29 @@ export async function withShortTimeout(
     const text = `in the fault "${fault.name}", ${listText(late)} seemed down only because a scrape of the run timed out, and yours may wait for ${formatDuration(AT_HOME_MS)}`;
     reasons.set(fault.name, `${text}: raise \`metrics.timeoutSeconds\`, and let the fault last for five such timeouts`);
   }
-  const readsUp = (name: string) => answers.criteria.some(({ alert, expr }) => alert === name && /\bup\b/.test(expr));
-  const undecided = (criterion: CriterionResult): CriterionResult => {
-    const { alert, expect, result, firing, faultsActive, during, reason } = criterion;
-    const isAllowed = expect === 'silent' && result === 'pass';
-    const hasFired = firing.length > 0 && readsUp(alert) && !isAllowed;
-    const why = reasons.get(hasFired ? faultsActive[0] : reason.includes(BLINDED) ? during : undefined);
-    return why === undefined ? criterion : { ...criterion, result: 'inconclusive', reason: why };
-  };
-  return {
-    criteria: answers.criteria.map(undecided),
-    ifFaultsLasted: answers.ifFaultsLasted?.map(({ fault, alerts }) => ({
-      fault,
-      alerts: alerts.map((each) => {
-        const isAffected = each.outcome === 'fires' ? readsUp(each.alert) : each.reason.includes(BLINDED);
-        const reason = reasons.get(fault);
-        return isAffected && reason !== undefined ? { alert: each.alert, outcome: 'unknown', reason } : each;
-      }),
-    })),
-  };
+  return reasons;
+}
+
+const readsUp = ({ expr }: CriterionResult) => /\bup\b/.test(expr);
+
+export function timeoutReason(criterion: CriterionResult, timeouts: Timeouts): string | undefined {
+  const { expect, result, firing, faultsActive, during, reason } = criterion;
+  const isAllowed = expect === 'silent' && result === 'pass';
+  if (firing.length > 0 && readsUp(criterion) && !isAllowed) return timeouts.get(faultsActive[0]);
+  return reason.includes(BLINDED) ? timeouts.get(during) : undefined;
+}
+
+/** Returns what the alerts would do if each fault lasted. That is unknown where it rests on a timeout. */
+export function forecasts(judged: Pick<Verdict, 'criteria' | 'ifFaultsLasted'>, timeouts: Timeouts) {
+  const onUp = judged.criteria.filter(readsUp).map(({ alert }) => alert);
+  return judged.ifFaultsLasted?.map(({ fault, alerts }) => ({
+    fault,
+    alerts: alerts.map((each) => {
+      const isAffected = each.outcome === 'fires' ? onUp.includes(each.alert) : each.reason.includes(BLINDED);
+      const reason = timeouts.get(fault);
+      return isAffected && reason !== undefined ? { alert: each.alert, outcome: 'unknown' as const, reason } : each;
+    }),
+  }));
 }
 
 /** Returns the targets whose scrapes timed out in the fault. It returns none if the fault really took a target down. */

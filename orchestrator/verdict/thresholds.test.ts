@@ -1,6 +1,11 @@
 import { describe, expect, test } from '@jest/globals';
 import type { Criterion } from '../model/scenario.ts';
-import { crossedThresholds, failureSelectors, thresholdReasons, withMachine } from './thresholds.ts';
+import { excused } from './excuses.ts';
+import { inputOf } from './testing/evidence.ts';
+import { crossedFindings, crossedThresholds, failureSelectors } from './thresholds.ts';
+
+const thresholdReasons = (...given: Parameters<typeof crossedFindings>) =>
+  crossedFindings(...given).map(({ text }) => text);
 
 const SUMMARY = JSON.stringify({
   metrics: {
@@ -53,10 +58,11 @@ describe('reasons', () => {
   test('say what the machine did, where that explains a time', () => {
     const fsync = [2, 3, 4].map((second) => [second * 1000, 0.05] as const);
     const machine = { waiting: [], others: [], fsync, timerDelay: [] };
-    const crossed = withMachine(crossedThresholds(SUMMARY), machine, { from: 0, to: 5000 }, () => null);
+    const crossed = crossedFindings(crossedThresholds(SUMMARY), []);
+    const texts = crossed.map((each) => excused(each, { ...inputOf(), machine }).text);
     const because = 'the disk was slow: an fsync of 4 KB took 50 ms';
-    expect(thresholdReasons(crossed, [])).toEqual([failed, `${write}; but ${because}: repeat it on a quiet machine`]);
-    expect(withMachine(crossed, undefined, { from: 0, to: 5000 }, () => null)).toEqual(crossed);
+    expect(texts).toEqual([failed, `${write}; but ${because}: repeat it on a quiet machine`]);
+    expect(crossed.map((each) => excused(each, inputOf()))).toEqual(crossed);
   });
   test("a threshold of the script's own comes from no objective", () => {
     const crossed = [{ metric: 'http_req_duration', expression: 'p(95)<200', value: 250 }];

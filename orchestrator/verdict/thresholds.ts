@@ -6,10 +6,7 @@
 import { tagsOfMetric } from '../model/k6_thresholds.ts';
 import { OTHERS } from '../model/other_alerts.ts';
 import type { AlertNotJudged, Criterion } from '../model/scenario.ts';
-import type { Span } from '../model/verdict.ts';
 import { type LoadMetric, type LoadSummary, type LoadThreshold, parseLoadSummary } from '../programs/k6/summary.ts';
-import type { MachineSeries } from './inputs.ts';
-import { machineCause } from './machine.ts';
 
 export interface CrossedThreshold {
   /** The metric with its tags, such as `operations{outcome:failed}`. */
@@ -18,8 +15,6 @@ export interface CrossedThreshold {
   readonly expression: string;
   /** The measured value, if the summary has it. */
   readonly value: number | null;
-  /** A cause outside the system, such as a busy machine. */
-  readonly because?: string;
 }
 
 /**
@@ -51,35 +46,6 @@ const TIME = /duration|^(?:http_req|ws)_(?!failed|sessions)/;
 /** Matches the trends of k6 and of Gameday's library. The unit of a script's own metric is unknown. */
 const IN_MILLISECONDS =
   /^(http_req_(?!failed)\w+|(iteration|group|operation|grpc_req|ws_session)_duration|ws_(connecting|ping))(\{|$)/;
-
-/** Matches the metrics that count operations that were not served in time. */
-const ON_DEADLINES = /^(?:operations\b|dropped_iterations$)/;
-
-/** Whether a threshold counts wrong answers. Any other, a check too, may be crossed because requests timed out. */
-export function countsWrongAnswers({ metric }: CrossedThreshold): boolean {
-  return /^(stale_reads|duplicate_writes)$/.test(metric);
-}
-
-/**
- * Sets `because` on the thresholds that the machine's load explains.
- * @param starved describes the lack of CPU that explains a count of failed or dropped operations
- */
-export function withMachine(
-  crossed: readonly CrossedThreshold[],
-  machine: MachineSeries | undefined,
-  load: Span,
-  starved: (metric: string) => string | null,
-): CrossedThreshold[] {
-  if (machine === undefined) return [...crossed];
-  const causeOf = ({ metric, value }: CrossedThreshold) => {
-    if (ON_DEADLINES.test(metric)) return starved(metric);
-    return value !== null && TIME.test(metric) ? machineCause(machine, load, value / 1000) : null;
-  };
-  return crossed.map((each) => {
-    const because = causeOf(each);
-    return because === null ? each : { ...each, because };
-  });
-}
 
 /** Reads the crossed thresholds from the output of `--summary-export`. Empty if the text is not a summary. */
 export function crossedThresholds(text: string): CrossedThreshold[] {
@@ -137,18 +103,18 @@ export function failureSelectors({ thresholds }: LoadSummary): string[] {
 }
 
 /**
- * Returns one sentence for each crossed threshold that counts against the run. A threshold does not count if its twin
+ * Returns a finding for each crossed threshold that counts against the run. A threshold does not count if its twin
  * was expected to fire, as in a drill, or if it is a latency threshold whose twin was judged: the criterion decides.
  * Thresholds on counts do count, since k6's totals are exact and include samples that it could no longer push.
  * @param judged the criteria that have a result
  * @param leftOut the alerts that the scenario marks `not_judged`
  */
-export function thresholdReasons(
+export function crossedFindings(
   crossed: readonly CrossedThreshold[],
   judged: readonly Pick<Criterion, 'alert' | 'expect'>[],
   leftOut: readonly AlertNotJudged[] = [],
-): string[] {
-  return crossed.flatMap(({ metric, expression, value, because }) => {
+) {
+  return crossed.flatMap(({ metric, expression, value }) => {
     const isItsTwin = ({ alert }: { readonly alert: string }) => isTwin(metric, alert);
     const decides = ({ expect }: Pick<Criterion, 'expect'>) =>
       expect === 'firing' || LATENCY.test(`${metric} ${expression}`);
@@ -158,8 +124,9 @@ export function thresholdReasons(
     if (isLeftOut || judged.filter(isItsTwin).some(decides)) return [];
     const origin = twinOf(metric) === undefined ? '' : ', which comes from the objectives';
     const was = value === null ? '' : `: ${valueText(metric, expression, value)}`;
-    const excuse = because === undefined ? '' : `; but ${because}: repeat it on a quiet machine`;
-    return [`k6 crossed the threshold \`${expression}\` on ${metric}${origin}${was}${excuse}`];
+    const text = `k6 crossed the threshold \`${expression}\` on ${metric}${origin}${was}`;
+    const seconds = value !== null && TIME.test(metric) ? value / 1000 : undefined;
+    return [{ result: 'fail', text, subject: metric, measure: { metric, expression, seconds } } as const];
   });
 }
 

@@ -1,7 +1,9 @@
 import { expect, test } from '@jest/globals';
-import { unattendedCriterion, unattendedThreshold } from './unattended.ts';
+import { failed } from './evidence/inputs.ts';
+import { excused, excusedCriterion } from './excuses.ts';
+import { inputOf } from './testing/evidence.ts';
 
-const killed = (from: number) => ({ pauses: [{ from, killedAt: 50, to: 90 }] }) as never;
+const killed = (from: number) => inputOf({ record: { pauses: [{ from, killedAt: 50, to: 90 }] } });
 
 test.each([
   ['ErrorBudgetSpent', 60, 40, 'inconclusive'],
@@ -9,14 +11,14 @@ test.each([
   ['ErrorBudgetSpent', 60, 50, 'fail'],
   ['StaleRead', 60, 40, 'fail'],
 ])('%s fires at %i, the pause begins at %i, and the kill is at 50: %s', (alert, from, pausedAt, result) => {
-  expect(unattendedCriterion(killed(pausedAt), { alert, result: 'fail', firing: [{ from }] } as never).result).toBe(
+  expect(excusedCriterion({ alert, result: 'fail', firing: [{ from }] } as never, killed(pausedAt)).result).toBe(
     result,
   );
 });
 
 test('only thresholds on failed and dropped operations are excused', () => {
-  const excused = ['operations{outcome:failed}', 'stale_reads'].filter(
-    (metric) => unattendedThreshold(killed(40), { metric } as never).because,
+  const metrics = ['operations{outcome:failed}', 'stale_reads'].filter(
+    (metric) => excused(failed('crossed', { metric }), killed(40)).excuse,
   );
-  expect(excused).toEqual(['operations{outcome:failed}']);
+  expect(metrics).toEqual(['operations{outcome:failed}']);
 });

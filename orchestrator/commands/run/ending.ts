@@ -8,7 +8,7 @@ import { counted } from '../../../basics/counted.ts';
 import { printableLine } from '../../../basics/printable.ts';
 import { wrap } from '../../../basics/wrap.ts';
 import { errorText } from '../../model/error.ts';
-import { reasonsOf, thresholdMetric, withCausesOnce } from '../../model/reasons.ts';
+import { reasonsOf, withCausesOnce } from '../../model/reasons.ts';
 import {
   describeFaultRecord,
   type FaultRecord,
@@ -20,8 +20,9 @@ import {
 import { clientsText, recoveryOf, slowestRecovery, slowestRecoveryText } from '../../model/recovery.ts';
 import { repeatCommand } from '../../model/repetition.ts';
 import { pathFrom, shellWord } from '../../model/shell_word.ts';
-import { blindSpotsOf } from '../../model/verdict.ts';
+import type { Verdict } from '../../model/verdict.ts';
 import {
+  blindSpots,
   CLUES_TITLE,
   clueLines,
   type Figures,
@@ -159,19 +160,34 @@ function longestOutage(faults: readonly FaultRecord[]): Row[] {
   return longest === slowest ? [] : [['worst outage', `${injectionName(longest)}: ${clientsText(longest)}`]];
 }
 
+/** What the headline calls the failures that no alert decided, so that a FAIL never stands beside passes alone. */
+const FAILURES = [
+  ['threshold', 'threshold', 'crossed'],
+  ['script', 'script', 'failed'],
+  ['objective', 'objective', 'missed'],
+  ['exit', 'member', 'exited'],
+  ['breakdown', 'breakdown', 'found'],
+  ['recovery', 'fault', 'not recovered from'],
+  ['history', 'checker', 'failed'],
+] as const;
+
+function failureCounts(verdict: Verdict): string[] {
+  const failures = reasonsOf(verdict).filter(({ result, excuse }) => result === 'fail' || excuse !== undefined);
+  return FAILURES.flatMap(([kind, noun, verb]) => {
+    const { length } = failures.filter((each) => each.kind === kind);
+    return length === 0 ? [] : `${counted(length, noun)} ${verb}`;
+  });
+}
+
 function headline(record: RunRecord, { colors }: Page): string {
   const { result, criteria } = record.verdict!;
-  const notJudged = blindSpotsOf(record.verdict);
   const counts = (['pass', 'fail', 'inconclusive'] as const)
     .map((each) => [each, criteria.filter((criterion) => criterion.result === each).length] as const)
     .filter(([, count]) => count > 0)
     .map(([each, count]) => `${count} ${each}`);
-  const crossed = reasonsOf(record.verdict!).filter((reason) => thresholdMetric(reason) !== undefined).length;
-  if (crossed > 0 && criteria.every((criterion) => criterion.result !== 'fail'))
-    counts.push(`${counted(crossed, 'threshold')} crossed`);
-  const unjudged = criteria.length === 0 ? counted(notJudged.length, 'alert') : notJudged.length;
-  if (record.scenario.judge === 'safety') counts.push('safety only');
-  else if (notJudged.length > 0) counts.push(`${unjudged} not judged`);
+  if (criteria.every((criterion) => criterion.result !== 'fail')) counts.push(...failureCounts(record.verdict!));
+  const { alerts, words } = blindSpots(record);
+  if (alerts.length > 0) counts.push(words);
   if (record.cutShort ?? record.interrupted) counts.push('cut short');
   const sampled = sampledText(record.scenario);
   if (sampled !== undefined) counts.push(sampled);

@@ -5,7 +5,7 @@
 import { counted } from '../../../basics/counted.ts';
 import { printableLine } from '../../../basics/printable.ts';
 import { wrap } from '../../../basics/wrap.ts';
-import type { Finding } from '../../model/evidence.ts';
+import type { Statement } from '../../model/evidence.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { durationLiteral } from '../../model/units.ts';
 import { blindSpotsOf, type CriterionResult, type Result } from '../../model/verdict.ts';
@@ -57,7 +57,7 @@ function evidence(record: RunRecord, width: number, colors: Colors): string[] {
   const paints = resultPaints(colors);
   const indent = ' '.repeat(EVIDENCE_INDENT);
   const lines = tested.flatMap(({ kind, result, findings }) => {
-    const isShown = (finding: Finding) => finding.result === 'pass' && !finding.isDetail;
+    const isShown = (finding: Statement) => finding.result === 'pass' && !finding.isDetail;
     const texts = [...findings.filter(isShown).map(({ text }) => text), ...(result === 'pass' ? [] : ['see below'])];
     const body = texts.map((text) => wrap(printableLine(text), width - EVIDENCE_INDENT, 2)).join('\n');
     const head = `${SYMBOL[result]} ${kind}`.padEnd(EVIDENCE_INDENT);

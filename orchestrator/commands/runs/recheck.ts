@@ -1,4 +1,4 @@
-import { recheckHistory, withCompletedCheckers, withStoredHistory } from '../../checking/stored_history.ts';
+import { recheckHistory, withCompletedCheckers } from '../../checking/stored_history.ts';
 import { writeRecord } from '../../context/directory.ts';
 import type { StageInput } from '../../context/options.ts';
 import { ownCheckersOf } from '../../inputs/manifest/own_checkers.ts';
@@ -40,18 +40,18 @@ export async function recheckCommand(
       input.signal,
       await ownCheckersFor(context, flags, input.record),
     );
-    const completed = { ...input, record: withCompletedCheckers(input.record, history) };
+    const contradictions = history.flatMap(({ result, text }) => (result ? [{ result, text }] : []));
+    const completed = { ...input, record: withCompletedCheckers(input.record, history), history: contradictions };
     const judged = isCurrent
       ? await byCurrentRules(context, completed)
       : { ...completed.record, verdict: await judgeRun(completed) };
-    const verdict = withStoredHistory(judged.verdict, history);
-    let record: RunRecord = { ...judged, verdict, clues: undefined };
+    let record: RunRecord = { ...judged, clues: undefined };
     if (!isCurrent) {
       record = { ...record, clues: await reportRun({ ...input, record }) };
       writeRecord(input.directory.path, record);
     }
     for (const { text, same } of history) note(context, same ? text : context.terminal.errColors.yellow(text));
-    const exitCode = exitCodeOfVerdict(verdict, flags.inconclusive === 'warn');
+    const exitCode = exitCodeOfVerdict(judged.verdict, flags.inconclusive === 'warn');
     if (flags.json) printJson(context, { exitCode, directory: input.directory.path, record });
     else {
       const run = await withFigures({ record, directory: input.directory });

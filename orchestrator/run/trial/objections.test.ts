@@ -1,6 +1,8 @@
 import { expect, test } from '@jest/globals';
-import { objectionsIn } from './objections.ts';
+import { trialResult } from './result.ts';
 
+const objectionsIn = (record: object) =>
+  trialResult({ scenario: { examinesMembers: true }, ...record } as never, new Set()).objections;
 const fault = (kind: string, injectedAt: number) => ({ kind, injectedAt, healedAt: injectedAt + 500 });
 
 test('the suspects of a loss are the faults at its time, and the next one', () => {
@@ -12,9 +14,9 @@ test('the suspects of a loss are the faults at its time, and the next one', () =
     fault('power_failure', 18_000),
     fault('kill', 19_000),
   ];
-  expect(objectionsIn({ checkers: { durability }, faults, load: { from: 0 } } as never)).toMatchObject([
-    { suspects: ['partition', 'power_failure'] },
-  ]);
+  expect(
+    objectionsIn({ checkers: { durability, problems: {}, history: {} }, faults, load: { from: 0 } }),
+  ).toMatchObject([{ suspects: ['partition', 'power_failure'] }]);
 });
 
 test('crashes are of one kind if their lines differ only in numbers, ids and paths', () => {
@@ -23,8 +25,10 @@ test('crashes are of one kind if their lines differ only in numbers, ids and pat
     'panic: index 4 of 91bc3c39 is beyond /tmp/runs/b/node_2/log',
     'panic: the term went back',
   ];
-  const breakdowns = causes.map((cause) => ({ kind: 'crash', cause }));
-  const [first, second, third] = objectionsIn({ faults: [], breakdowns } as never).map(({ anomaly }) => anomaly);
+  const breakdowns = causes.map((cause) => ({ kind: 'crash', cause, text: cause }));
+  const [first, second, third] = objectionsIn({ faults: [], breakdowns, casualties: causes }).map(
+    ({ anomaly }) => anomaly,
+  );
   expect(second).toBe(first);
   expect(third).not.toBe(first);
 });

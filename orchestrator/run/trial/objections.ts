@@ -1,10 +1,12 @@
-/** Lists what went wrong in a run: the findings of the checkers, and then the members that broke down. */
+/** Adds to a failure of a trial what the search needs: its time, its kind, and the faults that may have caused it. */
+
 import type { TransactionsResult } from '../../../checkers/index.ts';
 import { CHECKERS, recordedResult } from '../../inputs/checkers/list.ts';
 import { type Breakdown, CRASH } from '../../model/breakdowns.ts';
 import { errorPattern } from '../../model/bridge.ts';
 import type { OwnCheckersResult } from '../../model/checkers.ts';
 import type { FaultKind } from '../../model/fault_kinds.ts';
+import type { Finding } from '../../model/findings.ts';
 import type { FaultRecord, RunRecord } from '../../model/record.ts';
 import type { Objection } from '../../model/trial.ts';
 
@@ -15,27 +17,22 @@ const AFTER_MS = 3000;
 /** The end of a long line has the values of one case. */
 const PATTERN_WORDS = 12;
 
-type Recorded = Pick<RunRecord, 'checkers' | 'faults' | 'load' | 'breakdowns'>;
-
-export function objectionsIn({ checkers, faults, load, breakdowns = [] }: Recorded): Objection[] {
+export function objectionOf({ kind, subject, text }: Finding, record: RunRecord): Objection {
+  const { checkers, faults, load, breakdowns } = record;
   const struck = faults.filter(({ injectedAt }) => injectedAt !== undefined);
   const since = (at: number | undefined) => (at === undefined || !load ? {} : { firstAtMs: at - load.from });
-  const ofCheckers = CHECKERS.flatMap((checker): Objection[] => {
-    const finding =
-      recordedResult(checkers, checker) == null ? null : checker.finding(recordedResult(checkers, checker));
-    if (finding === null) return [];
-    const { name, alert } = checker;
-    const span = finding.dated?.occurrences;
-    const anomaly = anomalyOf(name, recordedResult(checkers, checker));
-    const suspects = suspectsOf(struck, span && { from: span.from - BEFORE_MS, to: nextAfter(struck, span.to) });
-    return [{ checker: name, alert, text: finding.text, ...since(span?.from), ...(anomaly && { anomaly }), suspects }];
-  });
-  const ofMembers = breakdowns.map((breakdown): Objection => {
-    const { text, at } = breakdown;
+  if (kind !== 'checker') {
+    const breakdown = breakdowns!.find((each) => each.text === text)!;
+    const { at } = breakdown;
     const suspects = suspectsOf(struck, at === undefined ? undefined : { from: at - BEFORE_MS, to: at });
     return { checker: CRASH, alert: '', text, ...since(at), anomaly: patternOf(breakdown), suspects };
-  });
-  return [...ofCheckers, ...ofMembers];
+  }
+  const checker = CHECKERS.find(({ name }) => name === subject)!;
+  const { name, alert } = checker;
+  const span = checker.finding(recordedResult(checkers, checker))!.dated?.occurrences;
+  const anomaly = anomalyOf(name, recordedResult(checkers, checker));
+  const suspects = suspectsOf(struck, span && { from: span.from - BEFORE_MS, to: nextAfter(struck, span.to) });
+  return { checker: name, alert, text, ...since(span?.from), ...(anomaly && { anomaly }), suspects };
 }
 
 /** Names the kind of finding, for the checkers that have several. */

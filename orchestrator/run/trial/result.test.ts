@@ -5,7 +5,10 @@ const LOSS = { durable: false, isExact: true, lostWrites: 3, writes: 100, lost: 
 
 function result(more: object) {
   const checkers = { history: { operations: 100 }, durability: LOSS, problems: {} };
-  return trialResult({ checkers, faults: [], load: { from: 1000 }, ...more } as never, new Set());
+  return trialResult(
+    { scenario: { examinesMembers: true }, checkers, faults: [], load: { from: 1000 }, ...more } as never,
+    new Set(),
+  );
 }
 
 test('a loss counts even if the system serves nobody in the end', () => {
@@ -21,6 +24,6 @@ test('nothing counts that was read through a bridge which had failed', () => {
 });
 
 test('a trial is not clean if a container has crashed and runs again', () => {
-  const exits = [{ name: 'api:1', how: 'exited with code 134', wasRestarted: true }];
-  expect(result({ exits }).problem).toBe('api:1 exited with code 134, and no fault had ended it');
+  const exits = [{ name: 'api:1', at: 3000, how: 'exited with code 134', wasRestarted: true }];
+  expect(result({ exits }).problem).toMatch(/^api:1 exited with code 134 2s after the load began, without a fault/);
 });

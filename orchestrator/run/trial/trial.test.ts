@@ -7,7 +7,7 @@ import { Trial } from './trial.ts';
 async function breakOff(cause: string, load: object | null) {
   const exits = [{ name: 'node 0', at: 5000, how: 'exited with code 2', cause }];
   const faults = [{ name: 'cut', kind: 'partition', node: 0, injectedAt: 4000 }];
-  const record = { faults, exits, load } as unknown as RunRecord;
+  const record = { scenario: { examinesMembers: true }, faults, exits, load } as unknown as RunRecord;
   const journal = {
     record,
     directory: { path: '/nowhere' },

@@ -12,9 +12,12 @@ const nodeOf = (coveredMs: number, neededMs = 6000, node = 2): AskedNode => ({
   reading: { neededMs, coveredMs },
 });
 
-function findingsOf(injections: readonly (readonly AskedNode[])[], judge?: string) {
+function findingsOf(injections: readonly (readonly AskedNode[])[], isRapid?: true) {
   const faults = injections.map((asked, place) => ({ name: 'cut', injection: place + 1, asked }));
-  return askedFindings({ name: 'cut' } as FaultPlan, { scenario: { judge, load: {} }, faults } as unknown as RunRecord);
+  return askedFindings(
+    { name: 'cut', isRapid } as FaultPlan,
+    { scenario: { load: {} }, faults } as unknown as RunRecord,
+  );
 }
 
 test('a node that was read throughout is evidence', () => {
@@ -31,11 +34,11 @@ test('one node that was hardly read in one injection takes the pass away', () =>
   });
 });
 
-test('where only safety is judged, the injections count together', () => {
+test('the injections of a rapid fault count together', () => {
   const resultOf = (...covered: number[]) =>
     findingsOf(
       covered.map((ms) => [nodeOf(ms)]),
-      'safety',
+      true,
     )[0]!.result;
   expect([resultOf(6000, 1200), resultOf(1200, 1200)]).toEqual(['pass', 'inconclusive']);
 });

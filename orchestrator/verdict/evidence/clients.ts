@@ -2,9 +2,8 @@
 
 import { sawText } from '../../model/clients.ts';
 import { formatDuration } from '../../model/duration.ts';
-import { type FaultRecord, injectionName } from '../../model/record.ts';
-import { starvation } from '../machine.ts';
-import { type EvidenceInput, missing, type RawFinding, shown } from './inputs.ts';
+import { type FaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
+import { type EvidenceInput, failed, missing, type RawFinding, shown } from './inputs.ts';
 
 export function clientFindings({ record }: EvidenceInput): RawFinding[] {
   const { clients, faults, scenario } = record;
@@ -25,19 +24,23 @@ function isLeftUnserved({ impact, recoveredAt, serviceRecoveredAt }: FaultRecord
 }
 
 /** Returns what speaks against the recovery from a fault. */
-export function comebackFindings(fault: FaultRecord, { record, machine }: EvidenceInput): RawFinding[] {
+export function recoveryFindings(fault: FaultRecord, { record }: EvidenceInput): RawFinding[] {
+  return objections(fault, record).map((finding) => ({ ...finding, kind: 'recovery' }));
+}
+
+function objections(fault: FaultRecord, record: RunRecord): RawFinding[] {
   const { kind, target, healedAt = 0, clientsServedAt = healedAt, notBack } = fault;
-  const { judge, objectives } = record.scenario;
+  const { load, objectives } = record.scenario;
   const subject = `the fault "${injectionName(fault)}" (${kind} ${target})`;
   if (record.clients?.noBaseline !== undefined) return [];
   if (notBack === undefined) {
     if (objectives.recovery && fault.clientsServedAt === undefined && isLeftUnserved(fault))
       return [missing(`the load ended before the clients were served again after ${subject}`)];
     // In other scenarios the alert RecoveryTooSlow judges this, as their criteria say.
-    const limitMs = judge === 'recovery' ? objectives.recovery!.value * 1000 : Number.POSITIVE_INFINITY;
+    const limitMs = load.endsAtRecovery ? objectives.recovery!.value * 1000 : Number.POSITIVE_INFINITY;
     if (clientsServedAt - healedAt <= limitMs) return [];
     const took = `the service came back ${formatDuration(clientsServedAt - healedAt)} after ${subject} was healed`;
-    return [{ result: 'fail', text: `${took}, and the objective is ${formatDuration(limitMs)}` }];
+    return [failed(`${took}, and the objective is ${formatDuration(limitMs)}`)];
   }
   if (notBack.result !== 'fail')
     return [missing(`it is open whether the service came back after ${subject}: ${notBack.text}`)];
@@ -45,6 +48,5 @@ export function comebackFindings(fault: FaultRecord, { record, machine }: Eviden
     ? ''
     : ' (if it may take longer, state the objective `recovery` and make the load longer)';
   const text = `the service did not come back after ${subject}: ${notBack.text}${advice}`;
-  const busy = notBack.isSlow && machine && starvation(machine, { from: healedAt, to: record.load!.to! }, []);
-  return [busy ? missing(`${text}; but ${busy}`) : { result: 'fail', text }];
+  return [failed(text, notBack.isSlow && { span: { from: healedAt, to: record.load!.to! } })];
 }

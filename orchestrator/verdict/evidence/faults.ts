@@ -6,16 +6,16 @@
 import { listText } from '../../../basics/list_text.ts';
 import { PLACEHOLDERS } from '../../model/evidence.ts';
 import { processesOf } from '../../model/hosting.ts';
+import { unfinishedChanges } from '../../model/membership.ts';
 import { type FaultRecord, injectionName } from '../../model/record.ts';
+import { hasFailedToHeal, tookEffect } from '../../model/safety.ts';
 import type { FaultPlan } from '../../model/scenario.ts';
 import { durationLiteral } from '../../model/units.ts';
 import { askedFindings } from './asked.ts';
-import { comebackFindings } from './clients.ts';
-import { exitFindings } from './exits.ts';
+import { recoveryFindings } from './clients.ts';
 import { type EvidenceInput, missing, type RawFinding, shown } from './inputs.ts';
 import { membershipFindings } from './membership.ts';
 import { rollFindings } from './rolls.ts';
-import { safetyFaultFindings } from './safety.ts';
 import { shardFindings } from './shards.ts';
 
 /** More lost nodes than this are counted instead of named. */
@@ -24,19 +24,37 @@ const NAMED_MAX = 5;
 export function faultFindings(input: EvidenceInput): RawFinding[] {
   const { record } = input;
   const { faults: plans } = record.scenario;
-  const exits = exitFindings(record);
-  const findings = (plan: FaultPlan) => {
-    if (plan.roll !== undefined) return rollFindings(plan, record);
-    return record.scenario.judge === 'safety' ? safetyFaultFindings(plan, record) : effectFindings(plan, input);
-  };
-  if (plans.length > 0)
-    return [
-      ...exits,
-      ...plans.flatMap((plan) => [...findings(plan), ...askedFindings(plan, record)]),
-      ...shardFindings(record),
-      ...membershipFindings(record),
-    ];
-  return [...exits, shown(record.observed ? PLACEHOLDERS.noInjection : PLACEHOLDERS.noFaults)];
+  if (plans.length === 0) return [shown(record.observed ? PLACEHOLDERS.noInjection : PLACEHOLDERS.noFaults)];
+  const ofPlans = plans.flatMap((plan) =>
+    [...planFindings(plan, input), ...askedFindings(plan, record)].map((each) => ({ ...each, subject: plan.name })),
+  );
+  return [...ofPlans, ...shardFindings(record), ...membershipFindings(record)];
+}
+
+function planFindings(plan: FaultPlan, input: EvidenceInput): RawFinding[] {
+  const injections = input.record.faults.filter(({ name }) => name === plan.name);
+  if (plan.roll === undefined) return plan.isRapid ? rapidFindings(plan, injections) : effectFindings(plan, input);
+  const unserved = injections.filter(({ notBack }) => notBack).flatMap((step) => recoveryFindings(step, input));
+  return [...unserved, ...rollFindings(plan, input.record)];
+}
+
+export function unhealedFindings(injections: readonly FaultRecord[]): RawFinding[] {
+  return injections.filter(hasFailedToHeal).map((fault) => missing(objection(fault)!));
+}
+
+/** Single injections may miss, but one must take effect, and none may leave the cluster between two configurations. */
+function rapidFindings({ name, kind, target }: FaultPlan, injections: readonly FaultRecord[]): RawFinding[] {
+  const halfDone = unfinishedChanges(injections).filter(({ injection = 1 }) => injection > 1);
+  const unfinished = [...unhealedFindings(injections), ...halfDone.map((fault) => missing(objection(fault)!))];
+  if (unfinished.length > 0) return unfinished;
+  const effective = injections.filter(tookEffect);
+  const missed = injections.filter((fault) => !tookEffect(fault));
+  const why = missed.map(({ noEffect, error }) => noEffect ?? error).find(Boolean) ?? 'it could not start in time';
+  const last = effective.at(-1);
+  if (last === undefined) return [missing(`fault "${name}" (${kind} ${target}) never took effect: ${why}`)];
+  if (injections.length === 1) return [shown(`${name}: ${last.effect}`)];
+  const rest = missed.length === 0 ? '' : ` (otherwise, for example: ${why})`;
+  return [shown(`${name}: ${effective.length} of ${injections.length} times${rest}; the last time ${last.effect}`)];
 }
 
 function effectFindings({ name, repeat, containers }: FaultPlan, input: EvidenceInput): RawFinding[] {
@@ -52,7 +70,7 @@ function effectFindings({ name, repeat, containers }: FaultPlan, input: Evidence
     ...whole.flatMap((fault) => objection(fault) ?? []),
     ...tooFew(name, repeat?.count ?? 1, injections),
   ];
-  const unserved = whole.flatMap((fault) => comebackFindings(fault, input));
+  const unserved = whole.flatMap((fault) => recoveryFindings(fault, input));
   if (objections.length + unserved.length > 0) return [...unserved, ...objections.map(missing)];
   // Older versions did not note the effect.
   const effect = injections.at(-1)!.effect ?? 'injected and healed';

@@ -1,4 +1,4 @@
-/** The input of the evidence checks, and predicates that several of them share. */
+/** The input and the output of the producers of findings, and predicates that several of them share. */
 
 import type { Finding } from '../../model/findings.ts';
 import { OTHERS } from '../../model/other_alerts.ts';
@@ -32,6 +32,12 @@ export interface EvidenceInput {
   /** Null if k6 did not run, did not finish or left no summary. */
   readonly load: Load | null;
   readonly machine?: MachineSeries;
+  /** The results that are due to a job, a label or a service which the run lacks, each with the reason. */
+  readonly lacks?: ReadonlyMap<CriterionResult, string>;
+  /** The faults in which a target seemed down only because a scrape timed out, each with the reason. */
+  readonly timeouts?: ReadonlyMap<string | undefined, string>;
+  /** Of `recheck`: where the stored history contradicts the recorded results of the checkers. */
+  readonly history?: readonly RawFinding[];
 }
 
 /** What a failure was measured by. The excuses tell from it whether something other than the system may be the cause. */
@@ -55,6 +61,15 @@ export interface RawFinding extends Omit<Finding, 'kind'> {
 
 export const shown = (text: string): RawFinding => ({ result: 'pass', text });
 export const missing = (text: string): RawFinding => ({ result: 'inconclusive', text });
+export const failed = (text: string, measure?: Measure): RawFinding => ({ result: 'fail', text, measure });
+
+/**
+ * Whether the alert reports a gap in the test's own monitoring (annotation `watches`) rather than a failure of the
+ * system. If the scenario names it, it is judged like any other alert.
+ */
+export function watchesTest({ byDefault, annotations }: CriterionResult): boolean {
+  return byDefault === true && annotations.watches !== undefined;
+}
 
 /** The alerts that compare with the objective. */
 export function alertsOnObjective({ alerts, record }: EvidenceInput, name: string): AlertFacts[] {

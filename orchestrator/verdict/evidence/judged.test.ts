@@ -1,4 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
+import { concludeRun } from '../conclusion.ts';
 import { type Given, inputOf, objections } from '../testing/evidence.ts';
 import { changeFindings } from './changes.ts';
 import { judgedFindings } from './judged.ts';
@@ -11,8 +12,8 @@ const shared = { alert: 'TargetMissing', isOwn: false };
 
 test('a written criterion that could not be judged is missing, with `outside: faults` too', () => {
   const written = { alert: 'B', ...unableToFire, byDefault: undefined, outside: 'faults' } as const;
-  expect(reasons({ alerts: [{ alert: 'A' }, written] })).toEqual(['B: too short']);
-  expect(reasons({ alerts: [{ alert: 'A' }, { ...written, byDefault: true }] })).toEqual([]);
+  expect(concludeRun(inputOf({ alerts: [{ alert: 'A' }, written] })).reasons).toEqual(['B: too short']);
+  expect(concludeRun(inputOf({ alerts: [{ alert: 'A' }, { ...written, byDefault: true }] })).reasons).toEqual([]);
 });
 
 test("one of the system's own alerts has to be judged, where it has any", () => {
@@ -33,7 +34,10 @@ describe('objectives', () => {
   test('one that only an alert can judge needs that alert, or the word of the scenario', () => {
     const scenario = stating('lag', 'seconds', 1);
     const reader = { alert: 'Lag', selectors: ['gameday_objective_lag_seconds'] };
-    expect(last({ scenario, alerts: [reader] })).toEqual({ result: 'pass', text: 'objective lag, checked by Lag' });
+    expect(last({ scenario, alerts: [reader] })).toMatchObject({
+      result: 'pass',
+      text: 'objective lag, checked by Lag',
+    });
     const alerts = [{ alert: 'A' }, { ...reader, ...unableToFire }];
     expect(reasons({ scenario, alerts })).toEqual([expect.stringMatching(/"lag" was not judged: Lag: too short/)]);
     expect(reasons({ scenario: { ...scenario, notJudged: [{ alert: 'Lag' }] }, alerts })).toEqual([]);

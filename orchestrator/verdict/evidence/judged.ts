@@ -5,25 +5,38 @@
 
 import { counted } from '../../../basics/counted.ts';
 import { listText } from '../../../basics/list_text.ts';
-import { sentenceOf } from '../../model/reasons.ts';
+import { CHECKERS, recordedResult } from '../../inputs/checkers/list.ts';
+import { lackOfCores } from '../../model/cores.ts';
 import type { CriterionResult } from '../../model/verdict.ts';
+import { operationsOf } from '../../programs/k6/totals.ts';
 import { runReasons } from '../facts.ts';
 import { canFail } from '../thresholds.ts';
-import { type EvidenceInput, isLeftOpen, isUndecided, missing, type RawFinding, shown, wasJudged } from './inputs.ts';
+import {
+  type EvidenceInput,
+  isLeftOpen,
+  isUndecided,
+  missing,
+  type RawFinding,
+  shown,
+  wasJudged,
+  watchesTest,
+} from './inputs.ts';
 import { objectiveFindings, relativeFindings } from './objectives.ts';
-import { safetyFindings } from './safety.ts';
 
 const ALERTS_SHOWN = 3;
+/** With fewer acknowledged operations, finding nothing wrong says nothing. */
+const OPERATIONS_MIN = 20;
+
+export function runFindings({ record }: EvidenceInput): RawFinding[] {
+  return [...runReasons(record), lackOfCores(record) ?? []].flat().map(missing);
+}
 
 export function judgedFindings(input: EvidenceInput): RawFinding[] {
   const { record, results, alerts } = input;
-  const ofRun = runReasons(record).map(missing);
   // No rule was evaluated, and the reasons say why.
-  if (alerts.length === 0 && ofRun.length > 0) return ofRun;
+  if (alerts.length === 0 && runReasons(record).length > 0) return [];
   return [
-    ...ofRun,
-    ...results.filter(isUndecided).map((result) => missing(sentenceOf(result))),
-    ...safetyFindings(input),
+    ...(record.scenario.ignores?.includes('objective') ? safetyFindings(input) : []),
     ...writtenCriteria(results),
     ...ownAlerts(input),
     ...objectiveFindings(input),
@@ -31,12 +44,19 @@ export function judgedFindings(input: EvidenceInput): RawFinding[] {
   ];
 }
 
-/**
- * Whether the alert reports a gap in the test's own monitoring (annotation `watches`) rather than a failure of the
- * system. If the scenario names it, it is judged like any other alert.
- */
-export function watchesTest({ byDefault, annotations }: CriterionResult): boolean {
-  return byDefault === true && annotations.watches !== undefined;
+/** Says that only safety was judged, and by what. */
+function safetyFindings({ record: { checkers }, load }: EvidenceInput): RawFinding[] {
+  const names = CHECKERS.filter((checker) => recordedResult(checkers, checker) != null).map(({ name }) => name);
+  if (names.length === 0) return [missing('only safety is judged, and no checker has a result')];
+  if (load === null) return [];
+  const { all, failed } = operationsOf(load.summary);
+  const acknowledged = counted(all - failed, 'acknowledged operation');
+  if (all - failed < OPERATIONS_MIN) {
+    const next = 'leave more time between the faults, or make the load longer';
+    return [missing(`the checkers had only ${acknowledged}, and a pass needs ${OPERATIONS_MIN}: ${next}`)];
+  }
+  const leftOut = "availability, latency, recovery and k6's thresholds were not judged";
+  return [shown(`only safety: ${acknowledged}, checked for ${listText(names)}; ${leftOut}`)];
 }
 
 function writtenCriteria(results: readonly CriterionResult[]): RawFinding[] {
@@ -47,7 +67,7 @@ function writtenCriteria(results: readonly CriterionResult[]): RawFinding[] {
 
 /** Whether a script that keeps its own executors could have failed the run, by a threshold or by `availability`. */
 function isJudgedByK6({ record: { scenario }, load }: EvidenceInput): boolean {
-  if (scenario.judge === 'recovery') return true;
+  if (scenario.load.endsAtRecovery) return true;
   if (scenario.load.own === undefined || load === null) return false;
   return scenario.objectives.availability !== undefined || load.summary.thresholds.some(canFail);
 }

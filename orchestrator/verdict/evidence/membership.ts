@@ -1,8 +1,8 @@
 /** Evidence that the members changed under load, and that the data of each new node were looked at. */
 
-import { changesMembers, unfinishedChanges } from '../../model/membership.ts';
+import { changesMembers } from '../../model/membership.ts';
 import { lostNodes } from '../../model/permanent_faults.ts';
-import { type FaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
+import type { FaultRecord, RunRecord } from '../../model/record.ts';
 import { holdersOf, knowsHolders } from '../../model/shards.ts';
 import { missing, type RawFinding, shown } from './inputs.ts';
 
@@ -12,19 +12,7 @@ export function membershipFindings(record: RunRecord): RawFinding[] {
   const lost = lostNodes(record.faults);
   const joined = new Set(done.flatMap(({ kind, node }) => (kind === 'remove' ? [] : (node ?? []))));
   const present = record.nodes.filter(({ index, isOutside }) => joined.has(index) && !isOutside && !lost.has(index));
-  return [
-    ...halfDone(changes, record),
-    ...afterLoad(done, record),
-    ...present.flatMap(({ index }) => comparison(index, record)),
-  ];
-}
-
-/** With `judge: safety` one injection of several may miss, but none may leave the cluster between two configurations. */
-function halfDone(changes: readonly FaultRecord[], { scenario }: RunRecord): RawFinding[] {
-  if (scenario.judge !== 'safety') return [];
-  return unfinishedChanges(changes)
-    .filter(({ injection = 1 }) => injection > 1)
-    .map((fault) => missing(`fault "${injectionName(fault)}" (${fault.kind} ${fault.target}): ${fault.error}`));
+  return [...afterLoad(done, record), ...present.flatMap(({ index }) => comparison(index, record))];
 }
 
 /** Of a fault that repeats, it is enough that one change was complete while the load ran. */

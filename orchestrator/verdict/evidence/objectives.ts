@@ -11,43 +11,43 @@ import { injectionName } from '../../model/record.ts';
 import { slowestRecovery } from '../../model/recovery.ts';
 import { LATENCY_OBJECTIVE, type Objective, percent } from '../../model/scenario.ts';
 import { operationsOf, totalOf, usesLibrary } from '../../programs/k6/totals.ts';
-import { machineCause } from '../machine.ts';
 import type { Period } from '../traffic.ts';
-import { unattendedCause } from '../unattended.ts';
 import {
   alertsOnObjective,
   type EvidenceInput,
   isWaived,
   type Load,
+  failed as missed,
   missing,
   type RawFinding,
   shown,
   wasJudged,
 } from './inputs.ts';
 import { nodeResponses, served, sum } from './requests.ts';
-import { starvedClients } from './starved_clients.ts';
 
 export function objectiveFindings(input: EvidenceInput): RawFinding[] {
-  const objectives = Object.entries(input.record.scenario.objectives);
+  return Object.entries(input.record.scenario.objectives).flatMap(([name, objective]) =>
+    [judged(name, objective, input)].flat().map((finding) => ({ ...finding, kind: 'objective', subject: name })),
+  );
+}
+
+function judged(name: string, objective: Objective, input: EvidenceInput): RawFinding | RawFinding[] {
   // The run ended before any rule was read, so it is unknown which alerts compare with the objectives.
-  if (input.alerts.length === 0 && input.load === null && objectives.length > 0) {
-    const counts = objectives.flatMap(([name, objective]) => byCounts(name, objective, input) ?? []);
-    const failures = counts.filter(({ result }) => result === 'fail');
-    return [...failures, missing('the objectives were not judged: the run ended too early')];
+  if (input.alerts.length === 0 && input.load === null) {
+    const counts = byCounts(name, objective, input);
+    const unjudged = missing('the objectives were not judged: the run ended too early');
+    return counts?.result === 'fail' ? [counts, unjudged] : unjudged;
   }
-  return objectives.flatMap(([name, objective]) => {
-    const periods = name === 'availability' ? input.load?.traffic.periods : undefined;
-    if (periods !== undefined) return periods.map((period) => availabilityIn(period, input));
-    const names = alertsOnObjective(input, name).map((alert) => alert.name);
-    const judges = names.filter((alert) => wasJudged(input, alert));
-    if (judges.length > 0) return shown(`objective ${name}, checked by ${listText(judges)}`);
-    // The alert may have fired, and its own reason already says why that is unknown.
-    if (input.results.some(({ alert, couldFire }) => names.includes(alert) && couldFire !== false)) return [];
-    const waived = names.filter((alert) => isWaived(input, alert));
-    if (waived.length > 0)
-      return shown(`${name} is left out: the scenario marks ${listText(waived)} as \`not_judged\``);
-    return byCounts(name, objective, input) ?? missing(`the objective "${name}" was not judged: ${why(names, input)}`);
-  });
+  const periods = name === 'availability' ? input.load?.traffic.periods : undefined;
+  if (periods !== undefined) return periods.map(availabilityIn);
+  const names = alertsOnObjective(input, name).map((alert) => alert.name);
+  const judges = names.filter((alert) => wasJudged(input, alert));
+  if (judges.length > 0) return shown(`objective ${name}, checked by ${listText(judges)}`);
+  // The alert may have fired, and its own reason already says why that is unknown.
+  if (input.results.some(({ alert, couldFire }) => names.includes(alert) && couldFire !== false)) return [];
+  const waived = names.filter((alert) => isWaived(input, alert));
+  if (waived.length > 0) return shown(`${name} is left out: the scenario marks ${listText(waived)} as \`not_judged\``);
+  return byCounts(name, objective, input) ?? missing(`the objective "${name}" was not judged: ${why(names, input)}`);
 }
 
 /** Names the limits of the objectives that faults state as multiples. Without a healthy value there was no limit. */
@@ -81,23 +81,17 @@ function byCounts(name: string, { value }: Objective, input: EvidenceInput): Raw
   return LATENCY_OBJECTIVE.test(name) ? latency(name, value, input, input.load) : undefined;
 }
 
-/** The finding for a missed objective: a failure, or inconclusive if something other than the system caused it. */
-function missed(text: string, cause: string | null | undefined): RawFinding {
-  return cause ? missing(`${text}; but ${cause}`) : { result: 'fail', text };
-}
-
 function recovery(limitMs: number, { record }: EvidenceInput): RawFinding | undefined {
   if (record.scenario.faults.length === 0) return shown('recovery: there was no fault to recover from');
   const slowest = slowestRecovery(record.faults);
   if (slowest === undefined || (!slowest.isOver && slowest.judgedMs <= limitMs)) return undefined;
   const took = `the recovery from "${injectionName(slowest.fault)}" took ${formatDuration(slowest.judgedMs)}`;
   if (slowest.judgedMs <= limitMs) return shown(`${took}, within the objective`);
-  return missed(`${took}, and the objective is ${formatDuration(limitMs)}`, record.bridge?.bottleneck);
+  return missed(`${took}, and the objective is ${formatDuration(limitMs)}`, { metric: 'gameday_recovering_seconds' });
 }
 
 /** Judges `availability` over the whole load, faults included. */
 function availability(wanted: number, input: EvidenceInput, load: Load): RawFinding | undefined {
-  const { record } = input;
   const hasLibrary = usesLibrary(load.summary);
   const { all, failed } = hasLibrary ? operationsOf(load.summary) : requestTotals(input, load);
   if (all === 0) return undefined;
@@ -105,8 +99,8 @@ function availability(wanted: number, input: EvidenceInput, load: Load): RawFind
   const share = servedShare(all, failed);
   const counts = `${grouped(failed)} of ${counted(all, hasLibrary ? 'operation' : 'request')} failed`;
   if (failed > budget) {
-    const cause = record.bridge?.bottleneck ?? unattendedCause(record) ?? starvedClients(input, 'operations');
-    return missed(`the availability was ${share}, and the objective is ${percent(wanted)}: ${counts}`, cause);
+    const text = `the availability was ${share}, and the objective is ${percent(wanted)}: ${counts}`;
+    return { ...missed(text, { metric: 'operations{outcome:failed}' }), count: failed };
   }
   const dropped = totalOf(load.summary, 'dropped_iterations');
   if (failed + dropped > budget + (1 - wanted) * dropped)
@@ -121,7 +115,7 @@ function servedShare(all: number, failed: number): string {
   return percent(Math.floor((1e4 * (all - failed)) / all) / 1e4);
 }
 
-function availabilityIn({ fault, span, wanted, all, failed }: Period, input: EvidenceInput): RawFinding {
+function availabilityIn({ fault, span, wanted, all, failed }: Period): RawFinding {
   const when = fault === undefined ? 'outside the faults that state it' : `during "${fault}"`;
   if (all === 0)
     return missing(
@@ -129,12 +123,9 @@ function availabilityIn({ fault, span, wanted, all, failed }: Period, input: Evi
     );
   const share = servedShare(all, failed);
   const counts = `${grouped(failed)} of ${counted(all, 'operation')} failed`;
-  return failed > (1 - wanted) * all + 1e-9
-    ? missed(
-        `the availability ${when} was ${share}, and the objective is ${percent(wanted)}: ${counts}`,
-        input.record.bridge?.bottleneck ?? starvedClients(input, 'operations', span),
-      )
-    : shown(`availability ${when} measured by k6: ${share} (${counts})`);
+  if (failed <= (1 - wanted) * all + 1e-9) return shown(`availability ${when} measured by k6: ${share} (${counts})`);
+  const text = `the availability ${when} was ${share}, and the objective is ${percent(wanted)}: ${counts}`;
+  return { ...missed(text, { metric: 'operations', span }), count: failed };
 }
 
 function requestTotals({ record }: EvidenceInput, { summary, traffic, thrown }: Load) {
@@ -149,12 +140,7 @@ function requestTotals({ record }: EvidenceInput, { summary, traffic, thrown }: 
   return { all: sum(rows) + uncounted, failed: failed + uncounted };
 }
 
-function latency(
-  name: string,
-  seconds: number,
-  { record, machine }: EvidenceInput,
-  load: Load,
-): RawFinding | undefined {
+function latency(name: string, seconds: number, { record }: EvidenceInput, load: Load): RawFinding | undefined {
   const [, operation, digits = ''] = LATENCY_OBJECTIVE.exec(name)!;
   const { timed = 0, inTime = 0 } = load.traffic.latencies[name] ?? {};
   if (timed === 0) return undefined;
@@ -166,8 +152,5 @@ function latency(
   const late = `${timed - inTime} of ${what}${when} took longer than ${formatDuration(seconds * 1000)}`;
   // p999 is the 99.9th percentile.
   if (inTime >= timed * Number(`0.${digits}`)) return shown(`${name} measured by k6: ${late}`);
-  const { from, to = from } = record.load!;
-  const cause =
-    record.bridge?.bottleneck ?? record.bridge?.delay ?? (machine && machineCause(machine, { from, to }, seconds));
-  return missed(`the objective "${name}" was missed: ${late}`, cause);
+  return missed(`the objective "${name}" was missed: ${late}`, { metric: 'operation_duration', seconds });
 }

@@ -17,7 +17,7 @@ function verdict(faults: readonly Partial<FaultRecord>[], { record, ...given }: 
       faults,
       alerts: [{ alert: 'AcknowledgedWriteLost', isOwn: false }],
       scenario: { judge: 'safety', faults: [KILL], notJudged: [{ alert: 'others' }] },
-      record: { checkers: { durability: {} }, ...record },
+      record: { checkers: { durability: { durable: true, lostWrites: 0, lost: [] }, problems: {} }, ...record },
       ...given,
     }),
   );
@@ -40,7 +40,7 @@ test.each<[string, Parameters<typeof verdict>]>([
   ['node 1 stopped by itself', [[STRUCK], { record: { casualties: ['node 1 stopped by itself'] } }]],
   ['had not recovered from "dies"', [[{ ...STRUCK, recoveredAt: undefined }]]],
   ['no node served a client', [[STRUCK], { record: { servesNobody: true } }]],
-  ['no checker has a result', [[STRUCK], { record: { checkers: { durability: null } } }]],
+  ['no checker has a result', [[STRUCK], { record: { checkers: { durability: null, problems: {} } } }]],
   ['only 19 acknowledged operations', [[STRUCK], {}, 19]],
 ])('no pass: %s', (reason, given) => {
   expect(verdict(...given)).toMatchObject({ result: 'inconclusive', reasons: [expect.stringContaining(reason)] });

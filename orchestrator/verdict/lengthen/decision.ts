@@ -10,7 +10,7 @@ import type { AlertIfFaultLasted, CriterionResult, Interval, Result } from '../.
 import { describeValue } from '../firing_text.ts';
 import type { RuleFacts, RunFacts } from '../inputs.ts';
 import { machineReason } from '../machine.ts';
-import { activeFaults, at } from '../sentence.ts';
+import { activeFaults, at, excusedBy } from '../sentence.ts';
 import type { Forecast } from './forecast.ts';
 import type { Fires, Outlook } from './outlook.ts';
 
@@ -26,7 +26,7 @@ export interface Answer {
   readonly late?: string;
 }
 
-export type Decision = { readonly rule: RuleFacts } & Pick<CriterionResult, 'result' | 'reason'> &
+export type Decision = { readonly rule: RuleFacts } & Pick<CriterionResult, 'result' | 'reason' | 'excuse'> &
   Partial<
     Pick<
       CriterionResult,
@@ -192,11 +192,7 @@ function blamed(
   const rule = withSpeedDependence(fires.answer.rule, declared);
   const excuse = machineReason(run.machine, { ...rule, forMs: 0, spanMs: 0 }, measured, run.faults);
   if (excuse === null) return { ...decision, reason: expectation + decision.reason };
-  return {
-    ...decision,
-    result: 'inconclusive',
-    reason: `${decision.reason}; but ${excuse}: repeat it on a quiet machine`,
-  };
+  return { ...decision, ...excusedBy('busy machine', decision.reason, excuse) };
 }
 
 function fired(fires: Case<Fires>, result: Result, run: RunFacts): Decision {

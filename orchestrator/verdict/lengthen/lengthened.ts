@@ -161,6 +161,7 @@ function toResult(asWritten: CriterionResult, decision: Decision, queried: reado
   return {
     ...asWritten,
     couldFire: undefined,
+    excuse: undefined,
     subjects: undefined,
     firing: [],
     faultsActive: [],

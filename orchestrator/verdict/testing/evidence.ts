@@ -67,7 +67,9 @@ export function inputOf(given: Given = {}): EvidenceInput {
   };
   return {
     record: record as unknown as RunRecord,
-    results: alerts.map((alert) => ({ result: 'pass', byDefault: true, annotations: {}, ...alert }) as CriterionResult),
+    results: alerts.map(
+      (alert) => ({ result: 'pass', byDefault: true, annotations: {}, firing: [], ...alert }) as CriterionResult,
+    ),
     alerts: alerts.map(({ alert, selectors = [], isOwn = true, dependsOnSpeed }) => ({
       name: alert,
       selectors,

@@ -1,0 +1,17 @@
+/** What k6 itself holds against a run: crossed thresholds, and `exec.test.fail()`. */
+import { EXIT_CODE_CALLED_FAILED, EXIT_CODE_THRESHOLDS } from '../facts.ts';
+import { crossedFindings } from '../thresholds.ts';
+import { type EvidenceInput, failed, isLeftOpen, type RawFinding } from './inputs.ts';
+
+export function thresholdFindings({ record, load, results }: EvidenceInput): RawFinding[] {
+  const { crossed = [] } = load ?? {};
+  if (record.load?.exitCode === EXIT_CODE_THRESHOLDS && crossed.length === 0)
+    return [failed(`k6 crossed a threshold that comes from the objectives: see ${record.load.logPath}`)];
+  const judged = results.filter((result) => !isLeftOpen(result));
+  return crossedFindings(crossed, judged, record.scenario.notJudged);
+}
+
+export function scriptFindings({ record: { load } }: EvidenceInput): RawFinding[] {
+  if (load?.exitCode !== EXIT_CODE_CALLED_FAILED) return [];
+  return [failed(`the load script marked the test as failed (\`exec.test.fail()\`): see ${load.logPath}`)];
+}

@@ -1,0 +1,126 @@
+/**
+ * The causes outside the system that make a finding inconclusive. Each finding passes them once, and the first that applies
+ * counts. No excuse turns anything into a pass, and nothing changes a result afterwards. Pure.
+ */
+import { LEADER_METRIC } from '../model/bridge.ts';
+import { lackOfCores } from '../model/cores.ts';
+import { endedEarlyAt, wasLoadStopped } from '../model/early_end.ts';
+import type { Excuse } from '../model/findings.ts';
+import { speedDependence } from '../model/speed.ts';
+import type { CriterionResult } from '../model/verdict.ts';
+import { type EvidenceInput, type RawFinding, watchesTest } from './evidence/inputs.ts';
+import { faultWindows } from './facts.ts';
+import { machineCause, starvation, starvationOf } from './machine.ts';
+import { excusedBy } from './sentence.ts';
+import { timeoutReason } from './short_timeout.ts';
+import { withSlowPages } from './slow_pages.ts';
+import { isTwin } from './thresholds.ts';
+
+/** Returns the cause as a clause, or true if another finding names it already. Anything else excuses nothing. */
+type Cause = (failure: RawFinding, input: EvidenceInput) => string | boolean | null | undefined;
+
+const EXCUSES: readonly (readonly [Excuse, Cause])[] = [
+  ['monitoring gap', ({ criterion }) => criterion && watchesTest(criterion)],
+  ['bridge', slowBridge],
+  ['unattended', unattendedFault],
+  ['busy machine', busyMachine],
+  ['cut short', (failure, input) => isPremature(failure, input) && 'only a part of the load ran'],
+  ['too few cores', (failure, { record }) => lackOfCores(record) !== undefined && dependsOnSpeed(failure)],
+];
+
+export function excused<Given extends RawFinding>(finding: Given, input: EvidenceInput): Given {
+  if (finding.result !== 'fail') return finding;
+  for (const [excuse, causeOf] of EXCUSES) {
+    const cause = causeOf(finding, input);
+    if (!cause) continue;
+    const text = cause === true ? finding.text : excusedBy(excuse, finding.text, cause).reason;
+    return { ...finding, result: 'inconclusive', excuse, text };
+  }
+  return finding;
+}
+
+/** An alert has two more excuses. If the run's own set-up decided it, then its silence says as little as its firing. */
+export function excusedCriterion(criterion: CriterionResult, input: EvidenceInput): CriterionResult {
+  const undecided = (change: Partial<CriterionResult>) =>
+    withSlowPages(input.record, [{ ...criterion, result: 'inconclusive', ...change }])[0]!;
+  const lack = input.lacks?.get(criterion);
+  if (lack) return undecided({ excuse: 'left out', reason: lack, couldFire: undefined, subjects: undefined });
+  const timeout = input.timeouts && timeoutReason(criterion, input.timeouts);
+  if (timeout) return undecided({ excuse: 'scrape timeout', reason: timeout });
+  const raw = { result: criterion.result, text: criterion.reason, excuse: criterion.excuse, criterion };
+  const { result, text, excuse } = excused(raw, input);
+  return { ...criterion, result, reason: text, excuse };
+}
+
+/** Matches rules and metrics on the clients' latency. */
+const ON_LATENCY = /(^|\bk6_)(operation|http_req|iteration)_(duration|waiting)/;
+/** Matches rules and metrics on failed or dropped operations, and on recoveries. */
+const ON_SERVICE = /(^|\bk6_|\brun:)(operations|attempts|dropped_iterations|http_req|checks)|\bgameday_recover/;
+
+/** Lost or wrong data always count, since the bridge acknowledges only what the driver has acknowledged. */
+function slowBridge({ criterion, measure }: RawFinding, { record: { bridge } }: EvidenceInput) {
+  const read = criterion?.expr ?? measure?.metric ?? '';
+  // A bridge that stalls misses the nodes' answers, and so may hide a second leader. It never shows one too many.
+  if (criterion?.expect === 'firing' && read.includes(LEADER_METRIC)) return bridge?.bottleneck;
+  if (ON_LATENCY.test(read)) return bridge?.bottleneck ?? bridge?.delay;
+  return ON_SERVICE.test(read) && bridge?.bottleneck;
+}
+
+/** A fault that is in force when the orchestrator is killed lasts until the run is resumed, while k6's totals keep growing. */
+function unattendedFault({ criterion, measure }: RawFinding, { record }: EvidenceInput) {
+  const since = record.pauses?.find(({ from, killedAt }) => from < killedAt)?.killedAt;
+  if (since === undefined) return false;
+  const isAffected = criterion
+    ? ['ErrorBudgetSpent', 'LoadIterationsDropped'].includes(criterion.alert) &&
+      (criterion.firing[0]?.from ?? 0) > since
+    : /^(operations\{|dropped_iterations)/.test(measure?.metric ?? '');
+  return isAffected && 'a fault stayed in force from the kill of Gameday until the run was resumed';
+}
+
+/** The range of the alerts on k6's totals. */
+const RANGE_MS = 4000;
+
+/** For an alert, `evaluate.ts` asks the machine about each firing, since one without an excuse is enough to fail. */
+function busyMachine({ measure }: RawFinding, { record, machine, alerts, results }: EvidenceInput) {
+  if (measure === undefined || machine === undefined) return false;
+  const { metric, seconds, span } = measure;
+  const { from = 0, to = from } = record.load ?? {};
+  if (metric === undefined) return starvation(machine, span ?? { from, to }, []);
+  if (!/^(operations\b|dropped_iterations$)/.test(metric))
+    return seconds !== undefined && machineCause(machine, { from, to }, seconds);
+  // A count of k6 is excused on the same terms as the alert on that count.
+  const twin = results.find(({ alert, annotations }) => isTwin(metric, alert) && annotations.depends_on_speed);
+  if (span === undefined && twin?.result === 'fail') return false;
+  const dependence = twin ? speedDependence(twin) : alerts.find(({ name }) => isTwin(metric, name))?.dependsOnSpeed;
+  const [firing] = twin?.firing ?? [];
+  const judged = span ?? (firing ? { from: firing.from - RANGE_MS, to: firing.from } : { from, to });
+  return starvationOf(dependence ?? 'progress_outside_faults', machine, judged, faultWindows(record, to));
+}
+
+/** Matches the thresholds that ask a load to reach something: a total, a throughput, an extreme, or a gauge's last value. */
+const GOAL = /^(count>|count===?[1-9]|count!=|max>|min<|value|rate>(?!=?(0?\.\d+|1(\.0+)?)$))/;
+
+/** Whether the failure may be due only to the part of the load that never ran. */
+function isPremature({ kind, criterion, measure }: RawFinding, { record }: EvidenceInput): boolean {
+  if (!wasLoadStopped(record)) return false;
+  // What `stretch: auto` predicts rests on the last seconds of the load. An alert that really fired is no prediction.
+  if (criterion?.ifLasted !== undefined) {
+    const wasForbidden = record.forbiddenAlerts?.includes(criterion.alert);
+    return !(wasForbidden && criterion.alertsSeries.some(({ from }) => from <= endedEarlyAt(record)!));
+  }
+  // Shares and percentiles of a threshold hold for the part that ran, as in k6. An objective is about the whole load.
+  if (kind === 'threshold') return GOAL.test(measure?.expression?.replaceAll(' ', '') ?? '');
+  // A signal that ended the run at once may have reached the members, too.
+  if (kind === 'exit' || kind === 'breakdown' || kind === 'recovery') return record.cutShort === undefined;
+  return kind === 'objective';
+}
+
+/** Slow and refused requests do, and so may a failed check. Wrong answers, crashes and other critical alerts do not. */
+function dependsOnSpeed({ kind, subject, criterion }: RawFinding): boolean {
+  if (criterion !== undefined) {
+    const { expect, labels } = criterion;
+    return expect !== 'silent' || labels.severity !== 'critical' || speedDependence(criterion) !== 'never';
+  }
+  if (kind === 'threshold') return subject !== 'stale_reads' && subject !== 'duplicate_writes';
+  return kind === 'objective' || kind === 'recovery';
+}
