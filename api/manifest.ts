@@ -138,8 +138,8 @@ export type ElsewhereTarget =
 /**
  * Nodes that Gameday does not start as processes. They are loaded, scraped and judged. Each hook does to the node at a position of
  * `targets` (0-based) what its name says, resolves when it is done, and rejects when it was not: the fault `kill` needs `kill` and `start`,
- * `restart` needs `stop` and `start`, `pause` needs `pause` and `resume`, `partition` needs `disconnect` and `connect`. A fault without its
- * hooks is refused, and one after which the node is ready as before has not happened.
+ * `restart` needs `stop` and `start`, `pause` needs `pause` and `resume`, `partition` needs `cut`, or `disconnect` and `connect`.
+ * A fault without its hooks is refused, and one after which the node is ready as before has not happened.
  */
 export interface Elsewhere {
   /** `--targets URL,…` replaces them. */
@@ -153,7 +153,12 @@ export interface Elsewhere {
   start?(index: number): Promise<void>;
   pause?(index: number): Promise<void>;
   resume?(index: number): Promise<void>;
-  /** Cuts the node off from all others. */
+  /**
+   * Drops all that each `from` sends to its `to`, and restores every other link, so an empty list heals. It gives `partition` every shape.
+   * `from` is `clients` only for a fault with `clients: true`.
+   */
+  cut?(links: readonly { readonly from: number | 'clients'; readonly to: number }[]): Promise<void>;
+  /** Cuts the node off from all others. It is not used if there is `cut`. */
   disconnect?(index: number): Promise<void>;
   connect?(index: number): Promise<void>;
   /** Starts all nodes before a run. They may still become ready after it. */

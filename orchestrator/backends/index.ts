@@ -7,5 +7,6 @@ export { imageOption, namespaceOption } from './kubernetes/flags.ts';
 export { BACKENDS } from './list.ts';
 export { processes } from './processes/backend.ts';
 export { ProcessCluster } from './processes/cluster.ts';
+export { ProxyNetwork } from './processes/network/proxies.ts';
 export type { ProcessNode } from './processes/node.ts';
 export { processSource } from './processes/source.ts';

@@ -3,10 +3,8 @@
 import type { RunRecord } from '../model/record.ts';
 import type { Segment } from '../model/segment.ts';
 import type { K6 } from '../programs/k6/k6.ts';
-import type { NodeProcess } from '../programs/process/adopted.ts';
 import type { RegisteredProcess } from '../programs/process/registry.ts';
 import type { Prometheus } from '../programs/prometheus/server.ts';
-import type { ToxiproxyApi } from '../programs/toxiproxy.ts';
 import type { ResumeState } from './resume_state.ts';
 
 export interface KilledRun {
@@ -22,7 +20,6 @@ export interface KilledRun {
   /** Returns the time at which Prometheus last scraped the killed orchestrator. */
   lastSeen(): Promise<number>;
   prometheus(): Prometheus;
-  toxiproxy(): { readonly child: NodeProcess; readonly api: ToxiproxyApi } | undefined;
   /** Returns the segment's k6 process, which may have ended meanwhile. */
   k6(segment: Segment): K6;
   /** Ends the processes that were not taken over, and deletes the run's credentials. */

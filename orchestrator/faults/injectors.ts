@@ -2,6 +2,7 @@
 
 import type { SystemManifest } from '../../api/system.ts';
 import { missingFor } from '../inputs/scenario/fault_support.ts';
+import type { Cluster } from '../members/types.ts';
 import { familyOf } from '../model/fault_kinds.ts';
 import { hasLinks } from '../model/links.ts';
 import { stopTimeoutMs } from '../model/stop_timeout.ts';
@@ -9,20 +10,17 @@ import { atCrashPoints } from './calls/crash_point.ts';
 import { ioError } from './calls/io_error.ts';
 import { corruptFile } from './corrupt_file.ts';
 import { diskFaults } from './disk.ts';
-import { linkFaults } from './links.ts';
-import { type LoopbackLossOptions, loopbackLoss } from './loopback_loss.ts';
 import { type MembershipOptions, membershipFaults } from './membership.ts';
 import { type Silencers, silence } from './monitoring.ts';
+import { networkFaults } from './network/faults.ts';
 import { NodeFaultState, nodeFaults } from './node_faults.ts';
 import { operate } from './operations.ts';
 import { processFaults } from './process.ts';
-import type { Faults, LinkOptions } from './types.ts';
+import type { Faults } from './types.ts';
 
 export interface FaultsOptions {
   readonly manifest: SystemManifest;
-  /** Undefined when the nodes dial each other directly. */
-  readonly links?: LinkOptions;
-  readonly loss?: LoopbackLossOptions;
+  readonly cluster?: Pick<Cluster, 'all' | 'network'>;
   /** Undefined if the cluster is not part of a run. */
   readonly silencers?: Silencers;
   /** Whether the nodes were started with a token for their fault endpoints. */
@@ -38,8 +36,7 @@ export interface FaultsOptions {
 
 export function createFaults({
   manifest,
-  links,
-  loss,
+  cluster,
   silencers,
   hasFaultEndpoints,
   hasOwnDisks = false,
@@ -64,8 +61,7 @@ export function createFaults({
     operate,
     ...membershipFaults(membership),
     silence: silence(silencers),
-    ...linkFaults(links, hasLinks(manifest) ? remedy.links : withoutLinks),
-    packet_loss: loopbackLoss(loss, manifest.links !== undefined || `the manifest of ${name} has no \`links\``),
+    ...networkFaults(cluster?.network ?? (hasLinks(manifest) ? remedy.links : withoutLinks), cluster?.all.length ?? 0),
     ...ofNodes,
     ...ofDisks,
     disk_full: familyOf('disk_full', manifest) === 'node' ? ofNodes.disk_full : ofDisks.disk_full,

@@ -2,7 +2,7 @@
 import { expect, test } from '@jest/globals';
 import { Prng } from '../../basics/prng.ts';
 import type { FaultParameters } from '../model/scenario.ts';
-import { linksBetweenAll } from './struck_links.ts';
+import { linksOf } from './network/links.ts';
 import { groupsAt, type TargetNode } from './target.ts';
 import type { Strike } from './types.ts';
 
@@ -20,7 +20,7 @@ function resolve(shape: string, nodes: readonly TargetNode[], seed = 1) {
 
 async function cutLinks(shape: string, nodes: readonly TargetNode[], parameters: FaultParameters = {}, seed = 1) {
   const strike = { nodes, parameters, groups: await resolve(shape, nodes, seed) } as unknown as Strike;
-  return linksBetweenAll(strike, nodes.length).map(({ from, to }) => `${from}>${to}`);
+  return linksOf('partition', strike, nodes.length).map(({ from, to }) => `${from}>${to}`);
 }
 
 test.each([

@@ -1,9 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 import { Prng } from '../../basics/prng.ts';
-import type { ClusterNode } from '../members/types.ts';
-import { struckLinks } from './struck_links.ts';
 import { divide, sidesOf, type TargetNode, targetsOf } from './target.ts';
-import type { Strike } from './types.ts';
 
 const node = (index: number, leads = false, state: TargetNode['state'] = 'running'): TargetNode => ({
   index,
@@ -92,37 +89,6 @@ describe('a target', () => {
     expect(divided.flat().sort()).toEqual([0, 1, 2, 3, 4]);
     const others = [5, 6, 7].map((seed) => divide([{ share: 0.5, size: 2 }], 5, new Prng(seed))[0]);
     expect(new Set(others.map(String)).size).toBeGreaterThan(1);
-  });
-});
-
-const PAIRS = [0, 1, 2].flatMap((from) => [0, 1, 2].filter((to) => to !== from).map((to) => ({ from, to })));
-
-describe('the ways between nodes', () => {
-  const ways = (strike: Partial<Strike>) =>
-    struckLinks({ nodes: [], parameters: {}, ...strike } as unknown as Strike, PAIRS).map(
-      ({ from, to }) => `${from}${to}`,
-    );
-  const zero = [{ index: 0 } as ClusterNode];
-
-  test.each([
-    ['both', ['01', '02', '10', '20']],
-    ['out', ['01', '02']],
-    ['in', ['10', '20']],
-  ] as const)('%s', (direction, expected) => {
-    expect(ways({ nodes: zero, parameters: { direction } })).toEqual(expected);
-  });
-
-  test('where only one side dials, bytes still go both ways, and only there', () => {
-    const dialled = [{ from: 0, to: 2 }];
-    const strike = { nodes: [{ index: 2 }], parameters: {} } as unknown as Strike;
-    expect(struckLinks(strike, dialled)).toEqual([
-      { from: 0, to: 2 },
-      { from: 2, to: 0 },
-    ]);
-  });
-
-  test('between groups, all that cross', () => {
-    expect(ways({ groups: [[0, 2], [1]] })).toEqual(['01', '10', '12', '21']);
   });
 });
 

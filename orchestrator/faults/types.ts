@@ -1,10 +1,8 @@
-import type { LinkPlan, Observer } from '../../api/system.ts';
+import type { Observer } from '../../api/system.ts';
 import type { ClusterNode } from '../members/types.ts';
 import type { FaultKind } from '../model/fault_kinds.ts';
 import type { FaultRecord } from '../model/record.ts';
 import type { FaultParameters } from '../model/scenario.ts';
-import type { ProcessTable } from '../programs/process/process_table.ts';
-import type { ToxiproxyApi } from '../programs/toxiproxy.ts';
 
 /** Undoes a fault. Called once; resolves when the cause is gone, which is before the system has recovered. */
 export type Heal = () => Promise<void>;
@@ -22,7 +20,7 @@ export interface Strike {
   readonly silenced?: Observer;
   /** The node positions in each group, if the target is groups. */
   readonly groups?: readonly (readonly number[])[];
-  /** If the target names services: the positions of the containers on the other side. Only the links to those are struck. */
+  /** For a pair, or a service: the positions of the members on the other side. Only the links to those are struck. */
   readonly peers?: readonly number[];
   readonly parameters: FaultParameters;
   /** The seed for random choices while the fault is active. */
@@ -67,13 +65,3 @@ export interface Fault {
 }
 
 export type Faults = Readonly<Record<FaultKind, Fault>>;
-
-/** The proxies and nodes that link faults act on. */
-export interface LinkOptions {
-  readonly api: ToxiproxyApi;
-  /** The links between the nodes. Each has a proxy. */
-  readonly dialled: readonly LinkPlan[];
-  /** The nodes and the backing servers. They are watched for connections that bypass the proxies. */
-  readonly nodes: readonly ClusterNode[];
-  readonly readProcessTable: () => ProcessTable;
-}

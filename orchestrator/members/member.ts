@@ -61,8 +61,6 @@ interface Capabilities {
   readonly data?: MemberData;
   /** Prepares `directory` for the `files` of a hook's commands, which then run with the member's view of the network. */
   openShell?(commands: readonly NodeCommand[], directory: string, plan: ClusterPlan): Shell;
-  disconnect?(): Promise<void>;
-  connect?(): Promise<void>;
 }
 
 export interface Address {

@@ -4,6 +4,7 @@ import type { ClusterPlan } from '../../api/system.ts';
 import type { Bridge } from './bridge/bridge.ts';
 import type { Front } from './front.ts';
 import type { ExitDetails, NodeState } from './member.ts';
+import type { Network } from './network.ts';
 import type { ClusterNode } from './node.ts';
 import type { ScrapedContainers, TargetGroup } from './scraping.ts';
 
@@ -18,6 +19,8 @@ export interface Cluster {
   readonly plan?: ClusterPlan;
   /** Present if the manifest has `connect`. */
   readonly bridge?: Bridge | undefined;
+  /** Absent if nothing can disturb the links between the members. */
+  readonly network?: Network;
   /** Where a script's load goes, if not simply to the nodes. */
   readonly front?: Front;
   /** What Prometheus scrapes, if not each node as the manifest's `metrics` says. */

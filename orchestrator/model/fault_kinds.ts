@@ -7,6 +7,7 @@ import { type Elsewhere, FSYNC_LIES, type FaultKind as PublishedKind, type Syste
 /** The parameters of faults, as a scenario names them. */
 export const PARAMETER_NAMES = [
   'direction',
+  'clients',
   'delay',
   'jitter',
   'rate',
@@ -26,13 +27,13 @@ export const PARAMETER_NAMES = [
 export type ParameterName = (typeof PARAMETER_NAMES)[number];
 
 /** The name of a manifest's hook that acts on one remote node. */
-export type Hook = Exclude<keyof Elsewhere, 'targets' | 'backing' | 'up' | 'down'>;
+export type Hook = Exclude<keyof Elsewhere, 'targets' | 'backing' | 'up' | 'down' | 'cut'>;
 
 /**
  * The means by which a fault is injected, which decides what the manifest must have.
  * - `process`: signals; the manifest lists the kind in `faults`.
- * - `link`: proxies between the nodes; the manifest has `links`.
- * - `network`: the kernel, on the port that `links` names.
+ * - `link`: the cluster's network; on loopback, the proxies of the manifest's `links`.
+ * - `network`: the cluster's network, but never a proxy.
  * - `node`: the node itself; the manifest lists the kind in `nodeFaults.kinds`.
  * - `disk`: the node's data directory, from outside; every system whose nodes Gameday starts supports it.
  * - `operator`: a function in the manifest's `operations`.
@@ -145,8 +146,8 @@ const TABLE = {
   partition: {
     ...LINK_FAULT,
     description:
-      'Drops every byte between the target and the others, between groups, which may overlap, or between two services. Connections stay open.',
-    takes: ['direction'],
+      'Drops every byte between the target and the others, between groups, which may overlap, or between two services. Connections stay open. Clients are cut off only with `clients: true`.',
+    takes: ['direction', 'clients'],
     takesGroups: true,
     hooks: ['disconnect', 'connect'],
     unhealed: 'useless',
@@ -179,8 +180,9 @@ const TABLE = {
   },
   packet_loss: {
     family: 'network',
-    description: 'Drops packets from other nodes to the target. With `links` it needs root and `nft`.',
+    description: 'Drops packets from other members to the target. With `links` it needs root and `nft`.',
     needs: ['probability'],
+    takesServers: true,
     unhealed: 'serving',
   },
   message_loss: {

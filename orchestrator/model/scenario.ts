@@ -273,6 +273,8 @@ export type FaultGroup =
 /** The parameters of a fault. Its kind decides which ones are required and which are accepted. */
 export interface FaultParameters extends PointParameters {
   readonly direction?: 'both' | 'in' | 'out';
+  /** Set if a partition also cuts its targets off from the clients. */
+  readonly clients?: true;
   readonly delayMs?: number;
   readonly jitterMs?: number;
   readonly bytesPerSecond?: number;
@@ -333,6 +335,7 @@ export function describeParameters(parameters: FaultParameters): string {
     parameters.call === undefined ? file : describePoint(parameters),
     share !== undefined && `${percent(share)} of the nodes`,
     direction && direction !== 'both' && `${direction} only`,
+    parameters.clients && 'clients too',
     probability !== undefined && percent(probability),
     delayMs !== undefined && `${delayMs} ms${jitterMs ? ` ± ${jitterMs} ms` : ''}`,
     bytesPerSecond !== undefined && `${bytesPerSecond / 1000} KB/s`,

@@ -8,12 +8,17 @@ import { within } from '../../basics/within.ts';
 const ANSWER_MS = 60_000;
 
 /** What happens to the packets for some addresses. */
-export interface LinkRule {
+export interface FilterRule {
   readonly name: string;
   readonly to: readonly string[];
-  readonly drops: boolean;
+  /** The share of them that is dropped. */
+  readonly loss?: number | undefined;
   readonly delayMs?: number | undefined;
   readonly jitterMs?: number | undefined;
+  /** All that arrives from these addresses is dropped. */
+  readonly from?: readonly string[];
+  /** Unless this is empty, all that arrives over IPv4 from any other address is dropped. */
+  readonly fromAllBut?: readonly string[];
 }
 
 export class LinkFilter {
@@ -37,7 +42,7 @@ export class LinkFilter {
   }
 
   /** Replaces the rules, and resolves when the kernel has taken their routes. Rejects if the filter has ended. */
-  async apply(rules: readonly LinkRule[]): Promise<void> {
+  async apply(rules: readonly FilterRule[]): Promise<void> {
     this.#child.stdin.write(`${JSON.stringify(rules)}\n`);
     const answer = await within(ANSWER_MS, 'the filter', () => this.#answers.next());
     if (answer.done) throw new Error((await this.#complaint).trim().split('\n')[0] || 'it has ended');

@@ -1,9 +1,11 @@
 /** Starts Toxiproxy and calls its HTTP API. https://github.com/Shopify/toxiproxy#http-api */
 
+import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { LinkPlan } from '../../api/system.ts';
 import { GamedayError } from '../model/error.ts';
 import type { DialledLink, Link } from '../model/links.ts';
+import type { NodeProcess } from './process/adopted.ts';
 import type { Child, ChildOptions } from './process/child.ts';
 import { freePort } from './process/ports.ts';
 import { labelsOf, samplesOf } from './prometheus/text_format.ts';
@@ -41,23 +43,23 @@ const START_MS_MAX = 10_000;
 const CALL_MS_MAX = 5000;
 const POLL_MS = 25;
 
-export interface ToxiproxyOptions {
-  readonly binary: string;
-  readonly spawn: (child: ChildOptions) => Promise<Child>;
-  readonly workingDirectory: string;
-  readonly logFile: string;
+export interface Toxiproxy {
+  readonly child: NodeProcess;
+  readonly api: ToxiproxyApi;
 }
 
+type Spawn = (child: ChildOptions) => Promise<Child>;
+
 /** Starts Toxiproxy on a free port. When the process ends, all links and their toxics end with it. */
-export async function startToxiproxy(options: ToxiproxyOptions): Promise<{ child: Child; api: ToxiproxyApi }> {
-  const { binary, workingDirectory, logFile } = options;
+export async function startToxiproxy(binary: string, logDirectory: string, spawn: Spawn): Promise<Toxiproxy> {
+  const logFile = join(logDirectory, 'toxiproxy.log');
   const apiPort = await freePort();
-  const child = await options.spawn({
+  const child = await spawn({
     name: 'toxiproxy',
     command: binary,
     arguments: ['-host', HOST, '-port', String(apiPort), '-proxy-metrics'],
     environment: { LOG_LEVEL: 'warn' },
-    workingDirectory,
+    workingDirectory: logDirectory,
     logFile,
   });
   const api = new ToxiproxyApi(`http://${HOST}:${apiPort}`);

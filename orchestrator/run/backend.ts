@@ -8,10 +8,9 @@ import type { RunDirectory } from '../context/directory.ts';
 import type { KilledRun } from '../context/killed_run.ts';
 import type { Tools } from '../context/options.ts';
 import type { RunContext } from '../context/run_context.ts';
-import type { Faults } from '../faults/types.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
 import type { ScenarioOptions } from '../inputs/scenario/resolve.ts';
-import type { Cluster, ClusterNode, ClusterOptions } from '../members/types.ts';
+import type { Cluster, ClusterOptions } from '../members/types.ts';
 import type { Place, Subject } from '../model/capabilities.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { Namespace } from '../programs/namespaces/own.ts';
@@ -100,6 +99,4 @@ export interface ClusterDriver {
   close?(): Promise<void>;
   /** Whether no other process can reach the nodes. The run then serves their statuses, for `gameday watch`. */
   readonly hidesNodes?: boolean;
-  /** The injectors that replace the usual ones. */
-  faults?(nodes: readonly ClusterNode[]): Partial<Faults>;
 }

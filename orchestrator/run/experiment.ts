@@ -91,19 +91,14 @@ export class Experiment {
   #loadStartedAt = 0;
 
   constructor(context: RunContext, driver: ClusterDriver, watcher: Watcher) {
-    const { options, journal, registry, tools } = context;
+    const { options } = context;
     this.#context = context;
     this.#driver = driver;
     this.#watcher = watcher;
     this.#exits = new ExitLog(context);
     this.#faults = new RunFaults({
       loaded: options.loaded,
-      root: options.root,
       seed: options.seed,
-      registry,
-      tools,
-      runDirectory: journal.directory.path,
-      overrides: driver.faults,
       isObserving: watcher.isObserving,
       silencers: { orchestrator: () => watcher.silence?.() ?? (async () => {}), load: () => this.#load!.pause() },
       onChange: (outcome) => this.#faultChanged(outcome),
@@ -150,7 +145,6 @@ export class Experiment {
   /** Takes over the nodes and proxies of a killed orchestrator. */
   async #takeOver(killedRun: KilledRun): Promise<void> {
     const { journal } = this.#context;
-    this.#faults.adopt(killedRun.toxiproxy(), killedRun.state.plan!.links);
     this.#clock.seen.push(...killedRun.state.clockSteps);
     const paused = withPause(journal.record, await killedRun.lastSeen(), Date.now() + WARM_UP_MS);
     // The faults stay in the record until they are undone, in case this process is killed too.
@@ -194,7 +188,7 @@ export class Experiment {
     const { loaded, cutShort } = this.#context.options;
     this.enter('settling', cutShort?.aborted ? RESULTS_SEEN_MS : loaded.scenario.settleMs);
     await this.#faults.finish();
-    this.#faults.assertLinked();
+    this.cluster.network?.assertWorking?.();
     assertWatched(this.cluster.all);
   }
 
@@ -227,7 +221,8 @@ export class Experiment {
     const { id, path } = journal.directory;
     const files = segmentFiles(journal.record.load!, loaded.scenario.load.history);
     const histories = files.historyFiles.map((file) => join(path, file));
-    const isClosed = wasLoadStopped(journal.record) && (await closeHistories(histories, signal));
+    const wasStopped = wasLoadStopped(journal.record) || loaded.scenario.load.endsAtRecovery === true;
+    const isClosed = wasStopped && (await closeHistories(histories, signal));
     const checkers = await runCheckers({
       checkers: loaded.manifest.checkers,
       clusterSize: this.cluster.nodes.length,
@@ -270,7 +265,6 @@ export class Experiment {
         () => this.#load?.meter?.stop(),
         () => (graceMs === 0 && cluster?.discard ? cluster.discard() : cluster?.stop(graceMs)),
       ],
-      afterStop: [() => this.#faults.stop(graceMs)],
     };
   }
 
@@ -329,7 +323,7 @@ export class Experiment {
       prometheusUrl: this.#watcher.prometheusUrl?.(),
       onSegment: () => this.#keepState(),
       onTick: () => {
-        this.#faults.assertLinked();
+        this.cluster.network?.assertWorking?.();
         cluster.bridge?.assertWorking();
         this.#clients?.poll();
         assertInForeground(cluster.all);
@@ -346,7 +340,7 @@ export class Experiment {
       plan: this.cluster.plan,
       segment: segments.at(-1)!,
       earlierSegments: segments.slice(0, -1),
-      toxiproxyUrl: this.#faults.toxiproxyUrl,
+      toxiproxyUrl: this.cluster.network?.controlUrl,
       clockSteps: this.#clock.seen,
     });
   }
@@ -387,7 +381,7 @@ export class Experiment {
   #startFaults(): void {
     const { options, journal } = this.#context;
     const schedule = faultSchedule(journal, this.#loadStartedAt, options.cutShort);
-    this.#faults.begin(this.cluster.all, schedule, options.signal, journal.record.faults);
+    this.#faults.begin(this.cluster, schedule, options.signal, journal.record.faults);
   }
 
   #watchImpacts(): void {

@@ -57,7 +57,6 @@ export async function runExperiment<Result>(
       ...own.heal,
       ...afterHeal,
       [...withStop, ...own.stop],
-      ...own.afterStop,
       () => driver.close?.(),
       () => run.options.killedRun?.cleanUpLeftovers(run.registry.processes, graceMs),
       ...afterStop,

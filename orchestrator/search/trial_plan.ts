@@ -1,7 +1,6 @@
 /** Plans all trials of a search at once, so that it enters the namespaces that their faults may need only once. */
 
 import type { ParameterValues } from '../../api/system.ts';
-import { loopbackLossAvailable } from '../faults/loopback_loss.ts';
 import { searchSpaceOf, upgradesOf } from '../inputs/manifest/claims.ts';
 import { supportedFaults } from '../inputs/scenario/fault_support.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
@@ -9,6 +8,7 @@ import { FAULTS, type FaultKind } from '../model/fault_kinds.ts';
 import { membersOf, sizeOfScenario } from '../model/groups.ts';
 import { hasLinks } from '../model/links.ts';
 import { TRIAL_FAULTS } from '../model/trial_faults.ts';
+import { loopbackLossAvailable } from '../programs/nftables.ts';
 import { assertMakesTrials, type Backend, type Launcher, type PlannedRun, scenarioOfChild } from '../run/index.ts';
 
 export interface TrialFaults {

@@ -88,20 +88,33 @@ func (e *exit) send(packet []byte) {
 
 // ask sends a request of rtnetlink, and returns the kernel's answer.
 func ask(kind, flags uint16, parts ...any) error {
-	socket, err := syscall.Socket(syscall.AF_NETLINK, syscall.SOCK_RAW, syscall.NETLINK_ROUTE)
-	must("open a netlink socket", err)
-	defer syscall.Close(socket)
-	body := encode(parts...)
-	flags |= syscall.NLM_F_REQUEST | syscall.NLM_F_ACK
-	header := syscall.NlMsghdr{Len: uint32(syscall.NLMSG_HDRLEN + len(body)), Type: kind, Flags: flags}
-	must("ask the kernel", syscall.Sendto(socket, encode(header, body), 0, &syscall.SockaddrNetlink{Family: syscall.AF_NETLINK}))
-	answer := make([]byte, 4096)
-	_, err = syscall.Read(socket, answer)
-	must("read the kernel's answer", err)
-	if code := int32(binary.NativeEndian.Uint32(answer[syscall.NLMSG_HDRLEN:])); code != 0 {
-		return syscall.Errno(-code)
+	_, err := exchange(syscall.NETLINK_ROUTE, message(kind, flags, encode(parts...)))
+	return err
+}
+
+// exchange sends messages of netlink, and returns all answers or the first error. The kernel handles them before sendto returns.
+func exchange(protocol int, messages []byte) (answers []byte, err error) {
+	socket, err := syscall.Socket(syscall.AF_NETLINK, syscall.SOCK_RAW, protocol)
+	if err != nil {
+		return nil, err
 	}
-	return nil
+	defer syscall.Close(socket)
+	must("ask the kernel", syscall.Sendto(socket, messages, 0, &syscall.SockaddrNetlink{Family: syscall.AF_NETLINK}))
+	for answer := make([]byte, 1<<15); ; {
+		length, _, err := syscall.Recvfrom(socket, answer, syscall.MSG_DONTWAIT)
+		if err == syscall.EAGAIN {
+			return answers, nil
+		}
+		must("read the kernel's answer", err)
+		if binary.NativeEndian.Uint16(answer[4:]) == syscall.NLMSG_ERROR {
+			return nil, syscall.Errno(-int32(binary.NativeEndian.Uint32(answer[syscall.NLMSG_HDRLEN:])))
+		}
+		answers = append(answers, answer[:length]...)
+	}
+}
+
+func message(kind, flags uint16, body []byte) []byte {
+	return encode(syscall.NlMsghdr{Len: uint32(syscall.NLMSG_HDRLEN + len(body)), Type: kind, Flags: flags | syscall.NLM_F_REQUEST}, body)
 }
 
 // attribute encodes an attribute of netlink, padded to a multiple of four bytes.

@@ -1,5 +1,6 @@
 // The link filter runs in the network namespace of a container or a node, and drops or delays the packets that are sent from there to
 // given addresses of IPv4. A route leads those packets into a device that it reads, so it needs no netem, and it strikes open connections.
+// It can also drop what arrives, which needs nf_tables.
 //
 // Each line on stdin is a JSON list of the rules that hold from now on. Once they hold, a line on stdout says how many packets
 // each rule has met so far. The filter ends with its stdin, and removes the device and its routes.
@@ -9,8 +10,10 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"math/rand"
 	"net/netip"
 	"os"
+	"slices"
 	"sync"
 	"syscall"
 	"time"
@@ -19,12 +22,11 @@ import (
 // A queue holds at most this many packets, about 100 MB. Further ones are lost, as in a router.
 const packetsMax = 65536
 
+// A rule is a FilterRule of orchestrator/programs/link_filter.ts.
 type rule struct {
-	Name     string
-	To       []netip.Addr
-	Drops    bool
-	DelayMs  float64
-	JitterMs float64
+	Name                    string
+	To, From, FromAllBut    []netip.Addr
+	Loss, DelayMs, JitterMs float64
 }
 
 type heldPacket struct {
@@ -48,16 +50,21 @@ type filter struct {
 	lock   sync.Mutex
 	peers  map[netip.Addr]*peer
 	met    map[string]int
+	// The rule of each counter in nftables.
+	incoming []string
 }
 
 func main() {
 	f := &filter{device: openDevice(), peers: map[netip.Addr]*peer{}, met: map[string]int{}}
+	// A filter that was killed has left its table. A kernel without nf_tables has none.
+	_, _ = dropIncoming(nil)
 	go f.receive()
 	input := json.NewDecoder(os.Stdin)
 	for {
 		var rules []rule
 		err := input.Decode(&rules)
 		if err == io.EOF {
+			_, _ = dropIncoming(nil)
 			removeDevice()
 			return
 		}
@@ -103,6 +110,14 @@ func (f *filter) apply(rules []rule) {
 		f.peers[address].rules = own
 		f.device.divert(address, f.peers[address].exit)
 	}
+	if f.incoming != nil {
+		countIncoming(f.incoming, f.met)
+	}
+	if f.incoming != nil || slices.ContainsFunc(rules, func(each rule) bool { return len(each.From)+len(each.FromAllBut) > 0 }) {
+		names, err := dropIncoming(rules)
+		must("add rules to nftables", err)
+		f.incoming = names
+	}
 	must("answer", json.NewEncoder(os.Stdout).Encode(f.met))
 }
 
@@ -127,12 +142,15 @@ func (f *filter) receive() {
 // treat counts a packet. The first rule that drops it hides it from all others, and delays add up.
 func (f *filter) treat(to *peer, now time.Time) (delay time.Duration, passes bool) {
 	for _, each := range to.rules {
-		if each.Drops {
+		if rand.Float64() < each.Loss {
 			f.met[each.Name]++
 			return 0, false
 		}
 	}
 	for _, each := range to.rules {
+		if each.Loss > 0 {
+			continue
+		}
 		f.met[each.Name]++
 		if to.drifts[each.Name] == nil {
 			to.drifts[each.Name] = &drift{}

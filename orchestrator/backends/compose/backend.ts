@@ -4,8 +4,8 @@ import { LABELLED_FILE } from '../../inputs/compose/labels.ts';
 import { each, REAL_MEMBERS } from '../../model/capabilities.ts';
 import { type Backend, liveSource } from '../../run/index.ts';
 import { copyLeftBy } from './copy_place.ts';
-import { withLinkFaults } from './links/driver.ts';
 import { copyDriver, withContainers } from './named_services.ts';
+import { withNetwork } from './network.ts';
 import { cleanUpOlderRun } from './older_runs.ts';
 import { removeCopy } from './removal.ts';
 
@@ -30,7 +30,7 @@ export const compose: Backend = {
   manifest: (manifest, _flags, home) => withContainers(manifest, home),
 
   async prepare({ manifest, home }) {
-    return liveSource(withLinkFaults(await copyDriver(manifest, home)));
+    return liveSource(withNetwork(await copyDriver(manifest, home)));
   },
 
   async cleanUp(run, { root }) {

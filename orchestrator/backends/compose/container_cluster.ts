@@ -82,8 +82,6 @@ async function containersAsMembers(ready: ReadyCopy, { manifest, signal }: Clust
       container,
       log: { file: copy.logFile(initial.service) },
       initial,
-      setConnected: (isConnected) =>
-        copy.setConnected(initial.service, isConnected, layout.labelled && 'gameday.partition'),
       runHooks: (kind) => copy.runHooks(initial.service, kind),
       stopTimeout: stopTimeoutOf(initial, manifest),
       probe,

@@ -24,8 +24,6 @@ export interface ContainerOptions extends Pick<Member, 'name' | 'label' | 'group
   readonly container: ContainerName;
   /** The container as it was when all were ready. */
   readonly initial: ContainerState;
-  /** Takes the container off the networks that a partition cuts, or puts it back. */
-  readonly setConnected: (isConnected: boolean) => Promise<void>;
   readonly runHooks: (kind: HookKind) => Promise<void>;
   readonly stopTimeout: Supervisor['stopTimeout'];
   /** Takes the place of the manifest's test of readiness. */
@@ -178,14 +176,6 @@ export class ContainerNode implements Member {
     if (held === undefined) return undefined;
     const status = (await this.#docker('inspect', '--format', '{{.State.Status}}')).trim();
     return status === DOCKER_STATUS[held] ? undefined : `Docker says that ${this.name} is ${status}`;
-  }
-
-  disconnect(): Promise<void> {
-    return this.#options.setConnected(false);
-  }
-
-  connect(): Promise<void> {
-    return this.#options.setConnected(true);
   }
 
   async readiness(client: Pick<NodeClient, 'readiness'>): Promise<true | string> {

@@ -10,7 +10,6 @@ import { ContainerNode, type ContainerOptions } from './container_node.ts';
 import { OwnMounts } from './mounts/own_mounts.ts';
 import { withContainers } from './named_services.ts';
 import { ownCopy } from './own_copy.ts';
-import { RunningCopy } from './running_copy.ts';
 
 const PATH = process.env.PATH;
 const manifest = { name: 'kv', start: () => ({}), backing: { name: 'nats' } } as unknown as SystemManifest;
@@ -34,7 +33,6 @@ const labelled = (label: string, number: string, published?: string) => ({
 function describe(services: object): void {
   const peers = {
     name: 'loom',
-    labels: { 'gameday.partition': 'true' },
     ipam: { config: [{ subnet: '10.9.0.0/24' }] },
   };
   answer('compose', JSON.stringify({ name: 'x', services, networks: { clients: { name: 'x_clients' }, peers } }));
@@ -88,24 +86,6 @@ test('what is missing is said: a system, a port, Docker itself', async () => {
   await expect(withContainers(manifest, directory)).rejects.toThrow(/the service kv-a publishes no port/);
   jest.replaceProperty(process.env, 'PATH', join(directory, 'nothing'));
   await expect(withContainers(manifest, directory)).rejects.toThrow(/install Docker with Compose/);
-});
-
-test('a partition cuts only the networks with the label, and fails without one', async () => {
-  const project = await copyOf({ 'kv-a': labelled('node', '0', '8080'), lone: {} });
-  const options = { onEventsLost() {} } as ConstructorParameters<typeof RunningCopy>[2];
-  const copy = new RunningCopy(project, { name: 'copy', folder: directory }, options);
-  answer('ps', 'a');
-  answer(
-    'inspect',
-    JSON.stringify([{ Id: 'a', Config: { Labels: { 'com.docker.compose.service': 'kv-a' } }, State: {} }]),
-  );
-  await copy.states();
-  for (const isConnected of [false, true]) await copy.setConnected('kv-a', isConnected, 'gameday.partition');
-  expect(asked().filter((line) => line.startsWith('network'))).toEqual([
-    'network disconnect copy_peers a',
-    expect.stringMatching(/^network connect .*--alias kv-0\.peer copy_peers a$/),
-  ]);
-  await expect(copy.setConnected('lone', false, 'gameday.partition')).rejects.toThrow(/lone is on no network with/);
 });
 
 function container(): ContainerNode {

@@ -147,25 +147,6 @@ export class RunningCopy {
     await Promise.all(saved);
   }
 
-  /**
-   * Takes a container off its networks, or puts it back.
-   * @param label restricts that to the networks on which this label is "true"
-   */
-  async setConnected(service: string, isConnected: boolean, label?: string): Promise<void> {
-    const { name, services, networks } = this.#copy;
-    const cut = Object.entries(services[service]!.networks ?? {}).filter(
-      ([key]) => label === undefined || networks[key]?.labels?.[label] === 'true',
-    );
-    const why = label === undefined ? 'has a `network_mode`' : `is on no network with the label \`${label}: "true"\``;
-    if (cut.length === 0) throw new GamedayError('COMPOSE', `the service ${service} ${why}, so it cannot be cut off`);
-    for (const [key, settings] of cut) {
-      const aliases = (settings?.aliases ?? []).flatMap((alias) => ['--alias', alias]);
-      const address = settings?.ipv4_address === undefined ? [] : ['--ip', settings.ipv4_address];
-      const words = isConnected ? ['connect', ...address, ...aliases] : ['disconnect'];
-      await docker(['network', ...words, networks[key]?.name ?? `${name}_${key}`, this.containerOf(service)]);
-    }
-  }
-
   /** An interruption ends the hooks, since the copy is then removed. Throws COMPOSE if one fails. */
   async runHooks(service: string, kind: HookKind): Promise<void> {
     const { signal } = this.#options;

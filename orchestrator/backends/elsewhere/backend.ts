@@ -7,6 +7,7 @@ import { each, REAL_MEMBERS } from '../../model/capabilities.ts';
 import { GamedayError } from '../../model/error.ts';
 import { commaSeparated } from '../../model/flag_values.ts';
 import { type Backend, liveSource } from '../../run/index.ts';
+import { shapeRefusal } from './network.ts';
 import { hookDriver } from './source.ts';
 import { atTargets } from './targets.ts';
 
@@ -39,6 +40,7 @@ export const elsewhere: Backend<ElsewhereFlags> = {
   },
   missingFields: (kind, manifest) =>
     (missingHooks(kind, manifest.elsewhere) ?? []).map((hook) => `\`elsewhere.${hook}\``),
+  refusal: shapeRefusal,
   flags: {
     heading: 'On nodes that are already running:',
     options: () => [targetsOption()],

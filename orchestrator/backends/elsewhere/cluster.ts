@@ -10,19 +10,21 @@ import type { Hook } from '../../model/fault_kinds.ts';
 import { stopTimeoutMs } from '../../model/stop_timeout.ts';
 import type { Ending } from '../../programs/process/process_tree.ts';
 import { callHook } from './hook.ts';
+import { hookNetwork } from './network.ts';
 
 const ADVICE = ': start them, or correct their addresses (--targets, or `elsewhere.targets` in the manifest)';
 
 /** Connects to the nodes of `SystemManifest.elsewhere`, and resolves when all are ready. */
-export function connectElsewhere(options: ClusterOptions): Promise<Cluster> {
+export async function connectElsewhere(options: ClusterOptions): Promise<Cluster> {
   const { manifest, signal, logDirectory } = options;
   const { up, down, ...addresses } = manifest.elsewhere!;
   const members = identitiesOf(manifest, addresses).map((each, index) => new HookedMember(each, index, options));
-  return connectCluster(members, options, {
+  const cluster = await connectCluster(members, options, {
     advice: ADVICE,
     begin: () => up?.(signal),
     stop: () => down?.(logDirectory),
   });
+  return { ...cluster, network: hookNetwork(manifest.elsewhere!, members.length) };
 }
 
 class HookedMember implements Member {
@@ -64,28 +66,20 @@ class HookedMember implements Member {
     await this.#hook('resume', 'running');
   }
 
-  async disconnect(): Promise<void> {
-    await this.#hook('disconnect');
-  }
-
-  async connect(): Promise<void> {
-    await this.#hook('connect');
-  }
-
   /** A hook may resolve without any effect. */
   async verifyDown(): Promise<string> {
     return `the hook of the manifest reported it as ${this.state}`;
   }
 
-  /** @param state the node's state afterwards, if the hook changes it */
-  async #hook(name: Hook, state?: NodeState): Promise<unknown> {
+  /** @param state the node's state afterwards */
+  async #hook(name: Hook, state: NodeState): Promise<unknown> {
     const { elsewhere } = this.#manifest;
     if (elsewhere?.[name] === undefined)
       throw new Error(`the manifest of ${this.#manifest.name} has no \`elsewhere.${name}\``);
     const work = () => elsewhere[name]!(this.#position);
     const extraMs = name === 'stop' ? stopTimeoutMs(this.#manifest) : 0;
     const result = await callHook(`elsewhere.${name}(${this.#position})`, work, this.#signal, extraMs);
-    this.state = state ?? this.state;
+    this.state = state;
     return result;
   }
 }

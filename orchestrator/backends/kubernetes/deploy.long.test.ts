@@ -52,11 +52,11 @@ testWithGroup('chaos-mesh.org').each(experiments)('the Workflow of %s is valid',
 
 testWithGroup('chaos-mesh.org').each(NETWORK_CHAOS_KINDS)('%s is a valid NetworkChaos', async (kind) => {
   const parameters = { delayMs: 40, jitterMs: 5, bytesPerSecond: 125_000, probability: 0.015 };
-  const specs = networkChaos(kind, parameters, {
-    namespace: kubectl.namespace,
-    all: ['kv-0', 'kv-1'],
-    targets: ['kv-0'],
-  });
+  const specs = networkChaos(
+    { kind, parameters, links: [{ from: 0, to: 1 }] },
+    kubectl.namespace,
+    (node) => `kv-${node}`,
+  );
   await validate(
     specs.map((spec, place) => ({
       apiVersion: 'chaos-mesh.org/v1alpha1',

@@ -1,14 +1,11 @@
 import { expect, test } from '@jest/globals';
-import { struckLinks } from '../../faults/struck_links.ts';
+import { linksOf } from '../../faults/network/links.ts';
 import type { FaultParameters } from '../../model/scenario.ts';
 import { type NetworkChaosKind, networkChaos } from './network_chaos.ts';
 
 type Selected = { selector: { pods: { n: string[] } } };
 
-const all = ['0', '1', '2', '3'];
-const dialled = all
-  .flatMap((from) => all.map((to) => ({ from: Number(from), to: Number(to) })))
-  .filter(({ from, to }) => from < to);
+const links = linksOf('latency', { nodes: [0, 1, 2].map((index) => ({ index })), parameters: {} }, 3);
 
 test.each<{ parameters: FaultParameters; targets: number[]; groups?: number[][] }>([
   { parameters: {}, targets: [1] },
@@ -26,24 +23,22 @@ test.each<{ parameters: FaultParameters; targets: number[]; groups?: number[][] 
     ],
   },
 ])('strikes the same links as between processes, each once: %j', ({ parameters, targets, groups }) => {
-  const aim = { namespace: 'n', all, targets: targets.map(String), groups: groups?.map((group) => group.map(String)) };
-  const ways = (networkChaos('partition', parameters, aim) as (Selected & { target: Selected })[]).flatMap(
-    ({ selector, target }) =>
-      selector.pods.n.flatMap((from) =>
-        target.selector.pods.n.filter((to) => to !== from).map((to) => `${from}>${to}`),
-      ),
+  const expected = linksOf('partition', { nodes: targets.map((index) => ({ index })), groups, parameters }, 4);
+  const ways = (
+    networkChaos({ kind: 'partition', parameters, links: expected }, 'n', String) as (Selected & { target: Selected })[]
+  ).flatMap(({ selector, target }) =>
+    selector.pods.n.flatMap((from) => target.selector.pods.n.map((to) => `${from}>${to}`)),
   );
-  const expected = struckLinks({ nodes: targets.map((index) => ({ index })), groups, parameters } as never, dialled);
   expect(ways.sort()).toEqual(expected.map(({ from, to }) => `${from}>${to}`));
 });
 
 test('never selects by an empty list, which would be every pod', () => {
-  expect(networkChaos('partition', {}, { namespace: 'n', all, targets: [], groups: [all, []] })).toEqual([]);
+  expect(networkChaos({ kind: 'partition', parameters: {}, links }, 'n', (member) => ['alone'][member])).toEqual([]);
 });
 
 test("parameters are in Chaos Mesh's units", () => {
   const spec = (kind: NetworkChaosKind, parameters: FaultParameters) =>
-    networkChaos(kind, parameters, { namespace: 'n', all, targets: all })[0];
+    networkChaos({ kind, parameters, links }, 'n', String)[0];
   expect(spec('packet_loss', { probability: 0.07 })).toHaveProperty('loss', { loss: '7' });
   expect(spec('latency', { delayMs: 40, jitterMs: 5 })).toHaveProperty('delay', { latency: '40ms', jitter: '5ms' });
   expect(spec('bandwidth', { bytesPerSecond: 125_000 })).toHaveProperty('bandwidth.rate', '125000bps');

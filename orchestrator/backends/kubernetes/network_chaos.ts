@@ -1,5 +1,7 @@
-/** A fault of the network as NetworkChaos of Chaos Mesh. Only traffic between the given pods suffers, not that of clients and Prometheus. */
+/** A rule on links as NetworkChaos of Chaos Mesh. */
+
 import { groupBy } from '../../../basics/group_by.ts';
+import type { LinkRule } from '../../members/network.ts';
 import type { FaultKind } from '../../model/fault_kinds.ts';
 import type { FaultParameters } from '../../model/scenario.ts';
 
@@ -33,50 +35,36 @@ export function isNetworkChaos(kind: FaultKind): kind is NetworkChaosKind {
   return kind in ACTIONS;
 }
 
-/** The pods that a network fault concerns, by name. */
-export interface PodSelection {
-  readonly namespace: string;
-  readonly all: readonly string[];
-  readonly targets: readonly string[];
-  /** Groups of pods that still reach each other. Used in place of `targets`. */
-  readonly groups?: readonly (readonly string[])[];
-}
-
-/** The `spec` of each NetworkChaos. Each disturbs the traffic from some pods to others, and no two of them overlap. */
-export function networkChaos(kind: NetworkChaosKind, parameters: FaultParameters, scope: PodSelection): object[] {
-  return routesOf(scope, parameters)
-    .filter((route) => route.every((pods) => pods.length > 0))
-    .map(([from, to]) => ({
-      ...ACTIONS[kind](parameters),
-      ...selection(scope.namespace, from),
+/**
+ * The `spec` of each NetworkChaos. Each disturbs the traffic from some pods to others, and no two of them overlap.
+ * @param podOf returns the pod at the end of a link; a link without one is left out
+ */
+export function networkChaos(
+  { kind, parameters, links }: Pick<LinkRule, 'kind' | 'parameters' | 'links'>,
+  namespace: string,
+  podOf: (end: number) => string | undefined,
+): object[] {
+  const routes = links
+    .map(({ from, to }) => ({ from: podOf(from), to: podOf(to) }))
+    .filter(({ from, to }) => from && to);
+  const all = [...new Set(routes.flatMap(({ from, to }) => [from!, to!]))];
+  const senders = [...groupBy(routes, ({ from }) => from!)].map(([pod, own]) => ({
+    pod,
+    to: own.map(({ to }) => to!),
+  }));
+  // The senders to all other pods share one object, except in a partition, which would then cut each pod from itself.
+  const alike = groupBy(senders, ({ to }) => (kind !== 'partition' && to.length === all.length - 1 ? '' : to.join()));
+  return [...alike.values()].map((same) => {
+    const from = same.map(({ pod }) => pod);
+    return {
+      ...ACTIONS[kind as NetworkChaosKind](parameters),
+      ...selection(namespace, from),
       direction: 'to',
-      target: selection(scope.namespace, to),
-    }));
+      target: selection(namespace, [...new Set(same.flatMap(({ to }) => to))]),
+    };
+  });
 }
 
 export function selection(namespace: string, pods: readonly string[]): object {
   return { mode: 'all', selector: { namespaces: [namespace], pods: { [namespace]: pods } } };
-}
-
-type Route = readonly [from: readonly string[], to: readonly string[]];
-
-function routesOf({ all, targets, groups }: PodSelection, { direction = 'both' }: FaultParameters): Route[] {
-  const without = (pods: readonly string[]) => all.filter((pod) => !pods.includes(pod));
-  if (groups !== undefined) {
-    // Groups may overlap. Pods that are in the same groups have the same route.
-    const groupsOf = (pod: string) => groups.filter((group) => group.includes(pod));
-    const alike = groupBy([...new Set(groups.flat())], (pod) => JSON.stringify(groupsOf(pod)));
-    const routes = [...alike.values()].map((pods): Route => [pods, without(groupsOf(pods[0]!).flat())]);
-    if (direction === 'both') return routes;
-    // A direction is seen from the first group.
-    const ofFirst = routes.filter(([pods]) => groups[0]!.includes(pods[0]!));
-    return direction === 'out' ? ofFirst : ofFirst.map(([pods, others]) => [others, pods]);
-  }
-  if (direction === 'in') return [[all, targets]];
-  return direction === 'out'
-    ? [[targets, all]]
-    : [
-        [targets, all],
-        [without(targets), targets],
-      ];
 }

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { obtain } from '../../../tools/obtain.ts';
+import type { RunContext } from '../../context/run_context.ts';
 import { RunFaults } from '../../faults/run_faults.ts';
 import { Systems } from '../../inputs/manifest/systems.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
@@ -14,6 +15,7 @@ import type { FaultRecord } from '../../model/record.ts';
 import type { FaultPlan } from '../../model/scenario.ts';
 import { ProcessRegistry } from '../../programs/process/registry.ts';
 import { ProcessCluster } from './cluster.ts';
+import { onLoopback } from './network/loopback.ts';
 
 const root = join(import.meta.dirname, '../../..');
 
@@ -44,6 +46,7 @@ let directory: string;
 /** What the next step is. */
 let scenario: { faults: readonly FaultPlan[]; nodes: number };
 let cluster: ProcessCluster;
+const driver = onLoopback({ start: (options) => ProcessCluster.start(options) }, true);
 let faults: RunFaults;
 const outcomes = new Map<string, FaultRecord>();
 const writes = { acknowledged: 0, failed: 0 };
@@ -63,26 +66,25 @@ beforeAll(async () => {
   const tools = await obtain(['toxiproxy-server']);
   faults = new RunFaults({
     loaded,
-    root,
-    registry,
-    tools,
     seed: 3,
-    runDirectory: directory,
     onChange: (outcome) => outcomes.set(outcome.name, outcome),
   });
-  cluster = await ProcessCluster.start({
-    manifest,
-    count: 3,
-    registry,
-    home: root,
-    readyTimeoutMs: 30_000,
-    signal: end.signal,
-    dataDirectory: join(directory, 'nodes'),
-    logDirectory: join(directory, 'logs'),
-    onReady: () => {},
-    onUnexpectedExit: (node) => outcomes.set(`node ${node.index} died`, { name: '', kind: 'kill', target: '' }),
-    ...faults.clusterOptions(),
-  });
+  cluster = (await driver.start(
+    {
+      manifest,
+      count: 3,
+      registry,
+      home: root,
+      readyTimeoutMs: 30_000,
+      signal: end.signal,
+      dataDirectory: join(directory, 'nodes'),
+      logDirectory: join(directory, 'logs'),
+      onReady: () => {},
+      onUnexpectedExit: (node) => outcomes.set(`node ${node.index} died`, { name: '', kind: 'kill', target: '' }),
+      ...faults.clusterOptions(),
+    },
+    { tools } as unknown as RunContext,
+  )) as ProcessCluster;
   load = Promise.all([write(), ...cluster.nodes.map(watch)]).then(() => {});
 });
 
@@ -91,7 +93,7 @@ afterAll(async () => {
   await load;
   await faults?.heal();
   await cluster?.stop(2000);
-  await faults?.stop(2000);
+  await driver.close!();
   rmSync(directory, { recursive: true, force: true });
 });
 
@@ -146,7 +148,7 @@ describe('a cluster under faults', () => {
       const loadStartedAt = Date.now();
       const loadEndsAt = loadStartedAt + 10_000;
       const giveUpAt = loadStartedAt + 40_000;
-      faults.begin(cluster.nodes, { loadStartedAt, loadEndsAt, giveUpAt }, end.signal);
+      faults.begin(cluster, { loadStartedAt, loadEndsAt, giveUpAt }, end.signal);
       await faults.finish();
       const broken = [...outcomes.values()].flatMap(({ error, noEffect }) => error ?? noEffect ?? []);
       expect({ broken, outcomes: step.map(({ name }) => outcomes.get(name)) }).toMatchObject({

@@ -28,8 +28,11 @@ const MANIFESTS = {
 } satisfies Record<string, SystemManifest>;
 type Name = keyof typeof MANIFESTS;
 
-function subject(name: Name, kind: FaultKind) {
-  return { manifest: MANIFESTS[name], scenario: { id: 'x', faults: [{ name: 'cut', kind }] } as unknown as Scenario };
+function subject(name: Name, kind: FaultKind, parameters = {}) {
+  return {
+    manifest: MANIFESTS[name],
+    scenario: { id: 'x', faults: [{ name: 'cut', kind, parameters }] } as unknown as Scenario,
+  };
 }
 
 test.each<[Name, FaultKind, boolean]>([
@@ -44,7 +47,7 @@ test.each<[Name, FaultKind, boolean]>([
   ['both', 'partition', true],
   ['plain', 'latency', true],
   ['links', 'latency', false],
-  ['both', 'latency', false],
+  ['both', 'latency', true],
   ['both', 'stall', false],
 ])('the manifest "%s" with the fault %s gets namespaces: %s', (name, kind, expected) => {
   expect(isIsolated(subject(name, kind), LINUX)).toBe(expected);
@@ -61,6 +64,12 @@ test('without namespaces and `links`, the refusal says what needs them, why they
     /^x cannot run here: the fault "cut" \(partition\) needs a network namespace .* this is macOS.* With `links`/,
   );
   expect(isolationObstacle(subject('isolated', 'kill'), MAC)).toContain("`network: 'isolated'` needs a network");
+});
+
+test('proxies cannot cut off clients', () => {
+  const cut = subject('links', 'partition', { clients: true });
+  expect(isIsolated(cut, LINUX)).toBe(true);
+  expect(isolationObstacle(cut, MAC)).toMatch(/^(?!.*With `links`).*needs a network namespace/);
 });
 
 test('only `stall` needs proxies', () => {

@@ -1,10 +1,9 @@
 /** The nodes of a run in network namespaces: when they get them, and how they start there. */
+
 import { join } from 'node:path';
 import type { ObtainOptions } from '../../../tools/obtain.ts';
 import { LINK_FILTER, obtainOwnProgram } from '../../../tools/programs/obtain.ts';
 import type { RunContext } from '../../context/run_context.ts';
-import { Delays } from '../../faults/delays.ts';
-import { filterFaults } from '../../faults/nftables.ts';
 import type { Cluster, ClusterOptions } from '../../members/types.ts';
 import { GamedayError } from '../../model/error.ts';
 import { membersOf } from '../../model/groups.ts';
@@ -16,6 +15,7 @@ import { isInOwn } from '../../programs/namespaces/own.ts';
 import { type Entrance, openEntrance, relayTo } from '../../programs/relay.ts';
 import type { ClusterDriver } from '../../run/index.ts';
 import { LoopbackWatch } from './loopback_watch.ts';
+import { NamespaceNetwork } from './network/namespaces.ts';
 import { isolationObstacle, networkAvailable, type Subject } from './obstacles.ts';
 
 /** A new namespace has no listeners, so all ports are free. They differ between nodes, as they do on loopback. */
@@ -38,11 +38,11 @@ export async function obtainFilter({ scenario }: Subject, options: ObtainOptions
   return join((await obtainOwnProgram(LINK_FILTER, undefined, options)).folder, LINK_FILTER.name);
 }
 
-/** Returns a driver that starts the nodes of `driver` in namespaces, and injects the faults of their network. */
+/** Returns a driver that starts the nodes of `driver` in namespaces. */
 export function inNamespaces(driver: ClusterDriver): ClusterDriver {
   let network: NodeNetwork | undefined;
   let spans: Entrance | undefined;
-  let delays: Delays | undefined;
+  let links: NamespaceNetwork | undefined;
   const start = async (options: ClusterOptions, run: RunContext): Promise<Cluster> => {
     if (!isInOwn('network'))
       throw new GamedayError(
@@ -53,7 +53,8 @@ export function inNamespaces(driver: ClusterDriver): ClusterDriver {
     const members = withPorts(options);
     network = await NodeNetwork.create(members.length);
     const filter = await obtainFilter(run.options.loaded, { signal: options.signal });
-    if (filter !== undefined) delays = await Delays.start(network, filter);
+    links = new NamespaceNetwork(network);
+    if (filter !== undefined) await links.startFilters(filter);
     if (options.otlpEndpoint !== undefined) {
       const port = Number(new URL(options.otlpEndpoint).port);
       spans = await openEntrance(GATEWAY, 0, (socket) => relayTo(port, socket));
@@ -67,18 +68,15 @@ export function inNamespaces(driver: ClusterDriver): ClusterDriver {
     const watch = new LoopbackWatch(network, members, options.registry, warn);
     const ports = members.map((member) => member.ports);
     const otlpEndpoint = spans && `http://${GATEWAY}:${spans.port}`;
-    return watch.during(driver.start({ ...options, network, ports, otlpEndpoint, openLinks: undefined }, run));
-  };
-  const faults: ClusterDriver['faults'] = (nodes) => {
-    const filters = filterFaults(network!);
-    return { ...driver.faults?.(nodes), ...filters, ...delays?.faults(filters.partition) };
+    const cluster = await watch.during(driver.start({ ...options, network, ports, otlpEndpoint }, run));
+    return Object.assign(cluster, { network: links });
   };
   const close = async () => {
     spans?.close();
-    await delays?.stop();
+    await links?.close();
     await network?.close();
   };
-  return { ...driver, start, faults, close, hidesNodes: true };
+  return { ...driver, start, close, hidesNodes: true };
 }
 
 /** Returns the name and ports of each member, by position. */

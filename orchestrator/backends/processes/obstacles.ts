@@ -1,7 +1,7 @@
 /** What this machine may lack for a scenario: namespaces, and disks of their own for the nodes. */
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { faultOfOwnDisks } from '../../model/fault_kinds.ts';
-import { isAlwaysIsolated, isolationOf, NAMESPACE_FAULTS } from '../../model/isolation.ts';
+import { isAlwaysIsolated, isBeyondProxies, isolationOf, NAMESPACE_FAULTS } from '../../model/isolation.ts';
 import { whyNoOwnDisks } from '../../programs/disk/availability.ts';
 import { type Machine, namespaceAvailable, THIS_MACHINE } from '../../programs/namespaces/availability.ts';
 import { isInOwn } from '../../programs/namespaces/own.ts';
@@ -16,8 +16,9 @@ export function isolationObstacle({ manifest, scenario }: Subject, machine = THI
   const obstacle = (asker: string) =>
     `${scenario.id} cannot run here: ${asker} needs a network namespace for each node, but ${available}`;
   if (isAlwaysIsolated(manifest)) return obstacle("`network: 'isolated'`");
-  const { name, kind } = scenario.faults.find((fault) => NAMESPACE_FAULTS.includes(fault.kind))!;
-  const proxies = kind === 'packet_loss' ? '' : '. With `links` in the manifest, proxies inject it on any machine';
+  const beyond = scenario.faults.find((fault) => isBeyondProxies(fault, manifest));
+  const { name, kind } = beyond ?? scenario.faults.find((fault) => NAMESPACE_FAULTS.includes(fault.kind))!;
+  const proxies = beyond ? '' : '. With `links` in the manifest, proxies inject it on any machine';
   return obstacle(`the fault "${name}" (${kind})`) + proxies;
 }
 

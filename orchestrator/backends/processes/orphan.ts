@@ -16,7 +16,7 @@ import { type FaultRecord, RUN_FILES, type RunRecord } from '../../model/record.
 import { k6Name, loadFiles, type Segment } from '../../model/segment.ts';
 import { stopTimeoutMs } from '../../model/stop_timeout.ts';
 import { K6 } from '../../programs/k6/k6.ts';
-import { AdoptedProcess, type NodeProcess } from '../../programs/process/adopted.ts';
+import { AdoptedProcess } from '../../programs/process/adopted.ts';
 import type { ExitStatus } from '../../programs/process/exit_status.ts';
 import { endLeftovers } from '../../programs/process/leftovers.ts';
 import { isAlive } from '../../programs/process/process_tree.ts';
@@ -25,6 +25,7 @@ import { PromApi } from '../../programs/prometheus/api.ts';
 import type { Prometheus } from '../../programs/prometheus/server.ts';
 import { ToxiproxyApi } from '../../programs/toxiproxy.ts';
 import { ProcessCluster } from './cluster.ts';
+import { loopbackNetwork } from './network/loopback.ts';
 
 /** Matches the folders with the credentials of `--remote-write`, the judge's copies, and the `.hold-*` of earlier versions. */
 const TEMPORARY_FOLDER = /^\.(remote-write|hold|judge)-/;
@@ -97,19 +98,15 @@ export class Orphan implements KilledRun {
     return { url, pid: child.pid, api, stop, hasEnded: () => child.status !== undefined };
   }
 
-  toxiproxy(): { readonly child: NodeProcess; readonly api: ToxiproxyApi } | undefined {
-    const { toxiproxyUrl } = this.state;
-    return toxiproxyUrl === undefined
-      ? undefined
-      : { child: this.#process('toxiproxy')!, api: new ToxiproxyApi(toxiproxyUrl) };
-  }
-
   /** Undoes the faults that were in force. A node that has ended without a fault, or does not get ready, is left to the rules. */
   async cluster(options: ClusterOptions): Promise<ProcessCluster> {
     const { nodes, backing = [], links, faultToken, otlpEndpoint }: ClusterPlan = this.state.plan!;
     const ports = [...nodes, ...backing].map((place) => place.ports);
     const cluster = ProcessCluster.of({ ...options, links, faultToken, otlpEndpoint }, ports);
-    await this.toxiproxy()?.api.reset();
+    const url = this.state.toxiproxyUrl;
+    const toxiproxy =
+      url === undefined ? undefined : { child: this.#process('toxiproxy')!, api: new ToxiproxyApi(url) };
+    await toxiproxy?.api.reset();
     for (const node of cluster.inStartOrder) {
       const child = this.#process(node.name);
       if (child !== undefined) node.member.adopt(child);
@@ -129,7 +126,7 @@ export class Orphan implements KilledRun {
     await Promise.allSettled(running.map(heal));
     await waitUntilReady(running, options).catch(() => options.signal.throwIfAborted());
     for (const node of running) if (await node.isReady()) await heal(node);
-    return cluster;
+    return Object.assign(cluster, { network: loopbackNetwork(cluster, options, toxiproxy) });
   }
 
   /** Whether an unhealed fault ended this node. Older records name servers only in the target: `nats`, `nats:0`. */

@@ -1,6 +1,5 @@
 // @needs toxiproxy-server nats-server
 
-/** Between NATS servers of several regions stand proxies. Servers tell each other their addresses unless they are told not to, and would connect past them. */
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -9,13 +8,15 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { until } from '../../../basics/until.ts';
 import { systems } from '../../../services/index.ts';
 import { obtain } from '../../../tools/obtain.ts';
+/** Between NATS servers of several regions stand proxies. Servers tell each other their addresses unless they are told not to, and would connect past them. */
+import type { NodeProcess } from '../../programs/process/adopted.ts';
 import { Child } from '../../programs/process/child.ts';
 import { ProcessRegistry } from '../../programs/process/registry.ts';
 import { startToxiproxy, type ToxiproxyApi } from '../../programs/toxiproxy.ts';
 import { ProcessCluster } from './cluster.ts';
 
 let directory: string;
-let child: Child | undefined;
+let child: NodeProcess | undefined;
 let cluster: ProcessCluster | undefined;
 let api: ToxiproxyApi;
 
@@ -24,12 +25,9 @@ beforeAll(async () => {
   directory = mkdtempSync(join(tmpdir(), 'gameday-regions-'));
   const file = join(directory, 'processes.json');
   const registry = new ProcessRegistry({ file, runId: 'regions', runDirectory: directory });
-  ({ child, api } = await startToxiproxy({
-    binary: tools.get('toxiproxy-server')!.path,
-    spawn: (options) => Child.start(options, registry),
-    workingDirectory: directory,
-    logFile: join(directory, 'toxiproxy.log'),
-  }));
+  ({ child, api } = await startToxiproxy(tools.get('toxiproxy-server')!.path, directory, (options) =>
+    Child.start(options, registry),
+  ));
   mkdirSync(join(directory, 'nodes'));
   cluster = await ProcessCluster.start({
     manifest: (await systems.counter!()).default,

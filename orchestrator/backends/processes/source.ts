@@ -1,13 +1,15 @@
 /** The source of a run whose nodes are processes of this machine. */
+
 import type { SystemManifest } from '../../../api/system.ts';
 import type { RunContext } from '../../context/run_context.ts';
-import { needsLinks } from '../../faults/run_faults.ts';
 import { systemTools } from '../../inputs/manifest/systems.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
+import { hasFamily } from '../../model/fault_kinds.ts';
 import { obtainCallWatcher } from '../../programs/call_watcher/availability.ts';
 import { type ClusterDriver, liveSource, type Source } from '../../run/index.ts';
 import { ProcessCluster } from './cluster.ts';
 import { inNamespaces, isIsolated, obtainFilter } from './isolated.ts';
+import { onLoopback } from './network/loopback.ts';
 import { assertOwnMounts, ownDiskBytes } from './own_disks.ts';
 import { needsCallWatcher } from './watched_calls.ts';
 
@@ -17,7 +19,7 @@ export function processSource(loaded: LoadedScenario): Source {
   const hasOwnNetwork = isIsolated(loaded);
   const watchesCalls = needsCallWatcher(loaded);
   const driver: ClusterDriver = {
-    tools: [...(needsLinks(scenario) && !hasOwnNetwork ? ['toxiproxy-server' as const] : []), ...systemTools(manifest)],
+    tools: systemTools(manifest),
     async start(options, run) {
       if (diskBytes !== undefined) assertOwnMounts();
       const isWatched = watchesCalls || run.options.recordsCalls;
@@ -26,9 +28,11 @@ export function processSource(loaded: LoadedScenario): Source {
     },
   };
   return {
-    ...liveSource(hasOwnNetwork ? inNamespaces(driver) : driver),
+    ...liveSource(hasOwnNetwork ? inNamespaces(driver) : onLoopback(driver, hasFamily(scenario.faults, 'link'))),
     async obtain(options) {
-      if (hasOwnNetwork) await obtainFilter(loaded, options);
+      // A search asks for all its kinds at once, and its trials without `stall` may have namespaces.
+      const faults = scenario.faults.filter(({ kind }) => kind !== 'stall');
+      if (isIsolated({ manifest, scenario: { ...scenario, faults } })) await obtainFilter(loaded, options);
       if (watchesCalls) await obtainCallWatcher(options);
     },
     namespaces: [

@@ -5,15 +5,12 @@ import type { Machines } from '../../../simulator/cluster/machines.ts';
 import { START_SPREAD_US } from '../../../simulator/cluster/steady.ts';
 import type { ModelProcess } from '../../../simulator/cluster/types.ts';
 import { createFaults } from '../../faults/injectors.ts';
-import { struckLinks } from '../../faults/struck_links.ts';
-import type { Fault, Faults } from '../../faults/types.ts';
+import type { Faults } from '../../faults/types.ts';
 import { assemble } from '../../members/cluster.ts';
 import type { Address, Member } from '../../members/member.ts';
+import type { Network } from '../../members/network.ts';
 import type { Cluster, ClusterNode, NodeState } from '../../members/types.ts';
-import type { FaultKind } from '../../model/fault_kinds.ts';
 import { NODE_GROUP } from '../../model/groups.ts';
-import type { Link } from '../../model/links.ts';
-import type { FaultParameters } from '../../model/scenario.ts';
 import type { Ending } from '../../programs/process/process_tree.ts';
 import type { Page } from './scraper.ts';
 
@@ -22,6 +19,7 @@ const NOT_SIMULATED = 'the simulator cannot do this';
 export class SimulatedCluster implements Cluster {
   readonly nodes: readonly ClusterNode<SimulatedNode>[];
   readonly all: readonly ClusterNode<SimulatedNode>[];
+  readonly network: Network;
   readonly faults: Faults;
   readonly checkers: SystemCheckers;
 
@@ -40,16 +38,9 @@ export class SimulatedCluster implements Cluster {
     const simulated = { ...manifest, nodeFaults, groups: undefined, roles: undefined, operations: undefined };
     this.nodes = assemble(members, { manifest: simulated, faultToken: '', onUnexpectedExit() {} }).nodes;
     this.all = this.nodes;
-    this.faults = {
-      ...createFaults({ manifest, hasFaultEndpoints: true, remedy: { links: NOT_SIMULATED, nodes: NOT_SIMULATED } }),
-      partition: this.#linkFault('partition', ({ from, to }) => machines.links.disturb(from, to, { cuts: 1 })),
-      latency: this.#linkFault('latency', ({ from, to }, { delayMs = 0, jitterMs = 0 }) =>
-        machines.links.disturb(from, to, {
-          delayUs: Math.round(1000 * delayMs),
-          jitterUs: Math.round(1000 * jitterMs),
-        }),
-      ),
-    };
+    this.network = simulatedNetwork(machines, processes.length);
+    const remedy = { links: NOT_SIMULATED, nodes: NOT_SIMULATED };
+    this.faults = createFaults({ manifest, cluster: this, hasFaultEndpoints: true, remedy });
     const at = (url: string) => processes[memberAt(url).index]!;
     this.checkers = {
       model: manifest.checkers!.model,
@@ -61,22 +52,22 @@ export class SimulatedCluster implements Cluster {
   }
 
   async stop(): Promise<void> {}
+}
 
-  #linkFault(kind: FaultKind, disturb: (link: Link, parameters: FaultParameters) => () => void): Fault {
-    const links = () =>
-      this.nodes.flatMap(({ index: from }) => this.nodes.slice(0, from).map(({ index: to }) => ({ from, to })));
-    return {
-      kind,
-      available: () => this.nodes.length > 1 || 'one process has no links',
-      inject: async (strike) => {
-        const heals = struckLinks(strike, links()).map((link) => disturb(link, strike.parameters));
-        strike.note({ effect: 'the simulator applied it to the links' });
-        return async () => {
-          for (const heal of heals) heal();
-        };
-      },
-    };
-  }
+function simulatedNetwork(machines: Machines, count: number): Network {
+  return {
+    whyNot: () => (count > 1 ? undefined : 'one process has no links'),
+    async set({ kind, links, parameters: { delayMs = 0, jitterMs = 0 } }) {
+      const delay = { delayUs: Math.round(1000 * delayMs), jitterUs: Math.round(1000 * jitterMs) };
+      const heals = links.map(({ from, to }) =>
+        machines.links.disturb(from, to, kind === 'partition' ? { cuts: 1 } : delay),
+      );
+      return async () => {
+        for (const heal of heals) heal();
+        return { reported: 'the simulator applied it to the links' };
+      };
+    },
+  };
 }
 
 class SimulatedNode implements Member {

@@ -28,7 +28,7 @@ export async function prepareForFaults(
     );
   const toxiproxy = (await obtainTools(context, flags.links ? ['toxiproxy-server'] : [])).get('toxiproxy-server');
   return {
-    openLinks: toxiproxy && linkOpener(toxiproxy.path, context.root),
+    openLinks: toxiproxy && linkOpener(toxiproxy.path),
     faultToken: flags.faults ? newFaultToken() : undefined,
   };
 }

@@ -5,6 +5,7 @@ import type { SystemManifest } from '../../../api/system.ts';
 import { Prng } from '../../../basics/prng.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
 import type { ProcessNode } from '../../backends/index.ts';
+import { ProxyNetwork } from '../../backends/index.ts';
 import { createFaults } from '../../faults/injectors.ts';
 import { NodeFaultState } from '../../faults/node_faults.ts';
 import { sidesOf, targetsOf } from '../../faults/target.ts';
@@ -16,7 +17,6 @@ import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { FAULT_KINDS, FAULTS, PARAMETER_NAMES, type ParameterName, POINT_PARAMETERS } from '../../model/fault_kinds.ts';
 import { describeParameters, type FaultPlan } from '../../model/scenario.ts';
 import { durationLiteral } from '../../model/units.ts';
-import { readProcessTable } from '../../programs/process/process_table.ts';
 import { ToxiproxyApi } from '../../programs/toxiproxy.ts';
 import { noteFault } from '../../report/index.ts';
 import type { AttachedCluster } from '../../standing/index.ts';
@@ -42,7 +42,7 @@ export async function faultListCommand(
   const attached = await attach(context, flags);
   const rows = FAULT_KINDS.map((kind) => {
     const { needs = [] } = FAULTS[kind];
-    const takes = (FAULTS[kind].takes ?? []).filter((name) => !isOfCrashPoint(kind, name));
+    const takes = (FAULTS[kind].takes ?? []).filter((name) => name !== 'clients' && !isOfCrashPoint(kind, name));
     const parameters = [...needs.map((name) => `--${name}`), ...takes.map((name) => `[--${name}]`)].join(' ');
     return { kind, available: availability(attached, kind), parameters };
   });
@@ -166,18 +166,12 @@ async function createInjectors(
   }
   const restart = (flag: string) =>
     `the cluster was started without ${flag}: run \`${commandFor(context, 'down', manifest.name)}\`, then \`${commandFor(context, 'up', manifest.name, flag)}\``;
+  const proxies = standing.links && { api: new ToxiproxyApi(standing.links.api), dialled: standing.links.plan };
   return createFaults({
     manifest,
     nodeState,
     hasFaultEndpoints: faultToken !== undefined,
-    links: standing.links
-      ? {
-          api: new ToxiproxyApi(standing.links.api),
-          dialled: standing.links.plan,
-          nodes: cluster.all,
-          readProcessTable,
-        }
-      : undefined,
+    cluster: { all: cluster.all, network: proxies && new ProxyNetwork(proxies, cluster.all) },
     remedy: { links: restart('--links'), nodes: restart('--faults') },
   });
 }

@@ -62,8 +62,8 @@ const RATE = text(
   'a data rate such as 100KB/s, or for clock_skew a factor such as 1.5',
 );
 
-/** An upgrade and a fault that waits for a call cannot be injected by hand, so their parameters have no flags. */
-type WithoutFlag = 'to' | 'one_at_a_time' | 'before_call' | 'after_call' | 'call' | 'nth' | 'during';
+/** An upgrade, a fault that waits for a call and a cut of the clients cannot be injected by hand, so their parameters have no flags. */
+type WithoutFlag = 'clients' | 'to' | 'one_at_a_time' | 'before_call' | 'after_call' | 'call' | 'nth' | 'during';
 
 const PARAMETERS: Readonly<Record<Exclude<ParameterName, WithoutFlag>, Option>> = {
   direction: new Option('--direction <direction>', 'For network faults: the traffic of the target to disturb').choices([

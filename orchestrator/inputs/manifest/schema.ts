@@ -126,6 +126,7 @@ const FIELDS = {
       start: HOOK,
       pause: HOOK,
       resume: HOOK,
+      cut: optional(callable('(links) => Promise')),
       disconnect: HOOK,
       connect: HOOK,
       up: optional(callable('(signal) => Promise')),

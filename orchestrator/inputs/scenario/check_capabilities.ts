@@ -8,7 +8,7 @@ import type { Check, CheckInput } from './check_input.ts';
 import type { Path } from './document.ts';
 import { missingFor, supportedFaults } from './fault_support.ts';
 
-export const CAPABILITY_CHECKS: readonly Check[] = [faults, previousRelease, parameters];
+export const CAPABILITY_CHECKS: readonly Check[] = [faults, clientCuts, previousRelease, parameters];
 
 function* faults(input: CheckInput): Iterable<Problem> {
   const { scenario, manifest, place, at } = input;
@@ -30,6 +30,19 @@ function* faults(input: CheckInput): Iterable<Problem> {
     } else if (waitsForCall(fault)) yield* need('crashPoints', `${subject} waits for a call`, path, input);
     if (when?.event.type === 'log')
       yield* need('logLines', `${subject} waits for a log line`, ['faults', index, 'when'], input);
+  }
+}
+
+function* clientCuts(input: CheckInput): Iterable<Problem> {
+  const { faults } = input.scenario;
+  for (const [index, { name, parameters }] of faults.entries()) {
+    if (!parameters.clients) continue;
+    const path = ['faults', index, 'clients'];
+    yield* need('clientCuts', `the fault "${name}" cuts off clients`, path, input);
+    if (parameters.direction === 'out')
+      yield input.at.problem(path, '`clients` drops what clients send to the target: use `direction: in`, or none');
+    if (faults.some(({ kind }) => kind === 'stall'))
+      yield input.at.problem(path, '`stall` needs proxies, which cannot cut off clients: use `packet_loss` instead');
   }
 }
 

@@ -104,6 +104,7 @@ export interface FaultSource extends Readonly<Partial<Record<Exclude<FaultKind, 
   readonly partition?: string | GroupsSource;
   readonly latency?: string | GroupsSource;
   readonly direction?: 'both' | 'in' | 'out';
+  readonly clients?: boolean;
   readonly delay?: string;
   readonly jitter?: string;
   /** A bandwidth (`100KB/s`), or a factor on a clock's rate. */

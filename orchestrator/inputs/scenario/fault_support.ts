@@ -15,6 +15,7 @@ export function supportedFaults(manifest: SystemManifest, place = ANYWHERE): Fau
 
 /** Returns the hooks that remote nodes lack for the fault. Returns null if hooks cannot inject it. */
 export function missingHooks(kind: FaultKind, elsewhere: Elsewhere | undefined): readonly Hook[] | null {
+  if (kind === 'partition' && elsewhere?.cut !== undefined) return [];
   return FAULTS[kind].hooks?.filter((hook) => elsewhere?.[hook] === undefined) ?? null;
 }
 

@@ -234,6 +234,7 @@ function faultParameters(fault: FaultSource, kind: FaultKind): FaultParameters {
   const { direction, delay, jitter, rate, probability, offset, as, share, file } = fault;
   return {
     ...(direction === undefined ? {} : { direction }),
+    ...(fault.clients && { clients: true }),
     ...(delay === undefined ? {} : { delayMs: duration(delay) }),
     ...(jitter === undefined ? {} : { jitterMs: duration(jitter) }),
     ...(typeof rate === 'string' && kind === 'bandwidth' ? { bytesPerSecond: parsed(rate, parseDataRate) } : {}),

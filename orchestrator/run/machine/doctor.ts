@@ -11,7 +11,6 @@ import { isSwitchedOff } from '../../../tools/locate.ts';
 import type { ObtainOptions } from '../../../tools/obtain.ts';
 import { CALL_WATCHER, isAtHand } from '../../../tools/programs/obtain.ts';
 import { survey } from '../../../tools/survey.ts';
-import { loopbackLossAvailable } from '../../faults/loopback_loss.ts';
 import { textOrEmpty } from '../../files/or_undefined.ts';
 import { errorRecord, errorText, GamedayError } from '../../model/error.ts';
 import { NAMESPACE_FAULTS } from '../../model/isolation.ts';
@@ -19,6 +18,7 @@ import { obtainCallWatcher, whyNoCallWatcher } from '../../programs/call_watcher
 import { tryCrashPoint } from '../../programs/call_watcher/self_test.ts';
 import { whyNoOwnDisks } from '../../programs/disk/availability.ts';
 import { namespaceAvailable } from '../../programs/namespaces/availability.ts';
+import { loopbackLossAvailable } from '../../programs/nftables.ts';
 import { isPortFree } from '../../programs/process/ports.ts';
 
 export interface MachineFinding {

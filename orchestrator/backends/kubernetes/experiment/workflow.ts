@@ -1,6 +1,7 @@
 /** The faults of a scenario as a Workflow of Chaos Mesh. Its times count from when it is created. */
 
 import { Prng } from '../../../../basics/prng.ts';
+import { linksOf } from '../../../faults/network/links.ts';
 import { divide, sidesOf, targetsOf } from '../../../faults/target.ts';
 import type { LoadedScenario } from '../../../inputs/scenario/load.ts';
 import { waitsForCall } from '../../../model/crash_points.ts';
@@ -79,6 +80,7 @@ async function chaosOf(
   if (plan.when !== undefined) throw notExportable(plan, 'a Workflow cannot wait for an event: leave `when` out');
   if (picksOf(plan.groups).length > 0)
     throw notExportable(plan, 'its groups are known only during a run: name the nodes');
+  if (parameters.clients) throw notExportable(plan, 'the pods of the clients are not known: leave `clients` out');
   if (plan.isPermanent) throw notExportable(plan, 'nothing would undo it: give `heal_after` a duration');
   const { nodes, servers } = podsOf(manifest, sizeOf(scenario, manifest), '');
   const everybody = [...nodes, ...servers].map(({ pod, set }, index) => ({
@@ -91,13 +93,13 @@ async function chaosOf(
   }));
   const all = everybody.map(({ pod }) => pod);
   const chosen = plan.groups ? everybody : await targetsOf(plan, everybody, random);
-  const positions = plan.groups ? divide(plan.groups, all.length, random) : sidesOf(plan, chosen, everybody);
-  const groups = positions?.map((group) => group.map((index) => all[index]!));
-  const targets = groups ? all : chosen.map(({ pod }) => pod);
+  const groups = plan.groups ? divide(plan.groups, all.length, random) : sidesOf(plan, chosen, everybody);
+  const targets = chosen.map(({ pod }) => pod);
   // `pod-kill` would let the pod come back at once.
   if (!isNetworkChaos(kind))
     return [{ templateType: 'PodChaos', podChaos: { action: 'pod-failure', ...selection(namespace, targets) } }];
-  return networkChaos(kind, parameters, { namespace, all, targets, groups }).map((spec) => ({
+  const links = linksOf(kind, { nodes: chosen, groups, peers: plan.peers, parameters }, all.length);
+  return networkChaos({ kind, parameters, links }, namespace, (member) => all[member]).map((spec) => ({
     templateType: 'NetworkChaos',
     networkChaos: spec,
   }));

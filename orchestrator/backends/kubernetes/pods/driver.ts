@@ -10,7 +10,7 @@ import type { ClusterDriver } from '../../../run/index.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { podsOf } from '../layout.ts';
 import { type KubernetesObject, type Pod, ROLE_LABEL, RUN_LABEL } from '../types.ts';
-import { networkFaults } from './network_faults.ts';
+import { chaosNetwork } from './network.ts';
 import { PodNode } from './pod_node.ts';
 
 export interface PodOptions {
@@ -30,12 +30,6 @@ const LOGS_AT_ONCE = 8;
 export function podDriver(pods: PodOptions): ClusterDriver {
   return {
     start: (options) => connect(pods, options),
-    faults: (nodes) =>
-      networkFaults(
-        pods.kubectl,
-        pods.mark,
-        nodes.map(({ member }) => member as PodNode),
-      ),
   };
 }
 
@@ -94,7 +88,10 @@ async function connect(
     watching = repeat(poll, ended.signal);
   };
   const advice = ': their pods are ready, so check DNS and network policies';
-  return connectCluster(all, options, { begin, stop, advice, plan: { faultToken } });
+  const network = chaosNetwork(kubectl, mark, (index) =>
+    all[index]!.state === 'stopped' ? undefined : all[index]!.place.pod,
+  );
+  return { ...(await connectCluster(all, options, { begin, stop, advice, plan: { faultToken } })), network };
 }
 
 /** A StatefulSet replaces a deleted pod at once. With a scheduling gate the new one waits until the runner lets it start. */

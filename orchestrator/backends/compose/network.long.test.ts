@@ -9,11 +9,11 @@ import { randomBytes } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { until } from '../../../../basics/until.ts';
-import { writeRepository } from '../../../init/testing/repository.ts';
-import type { RunRecord } from '../../../model/record.ts';
-import { Playground } from '../../../testing/cli.ts';
-import { describeWithDocker, docker, importEmptyImage, SYSTEM_MOUNTS } from '../testing/docker.ts';
+import { until } from '../../../basics/until.ts';
+import { writeRepository } from '../../init/testing/repository.ts';
+import type { RunRecord } from '../../model/record.ts';
+import { Playground } from '../../testing/cli.ts';
+import { describeWithDocker, docker, importEmptyImage, SYSTEM_MOUNTS } from './testing/docker.ts';
 
 const IMAGE = `links-${randomBytes(4).toString('hex')}`;
 const RUN_MS = 300_000;
@@ -84,7 +84,7 @@ const SCENARIO = `version: 2
 id: shop-links
 title: Faults between services
 system: shop
-load: { script: k6/load.js, duration: 45s }
+load: { script: k6/load.js, duration: 60s }
 objectives: { availability: 95% }
 criteria: [{ alert: InstanceDown, expect: silent, stretch: auto }, { alert: others, not_judged: no errors are counted }]
 faults:
@@ -94,6 +94,10 @@ faults:
   - { name: cut, at: 17s, partition: [api:1, db], heal_after: 4s }
   - { name: lasting, at: 27s, latency: [db, api], delay: ${DELAY_MS}ms, heal_after: 16s }
   - { name: db-dies, after: lasting, wait: 1s, kill: db, heal_after: 1s }
+  - { name: mute, at: 44s, partition: [worker, db], direction: out, heal_after: 12s }
+  - { name: worker-dies, after: mute, wait: 1s, kill: worker, heal_after: 1s }
+  - { name: lossy, at: 45s, packet_loss: cache, probability: 100%, heal_after: 4s }
+  - { name: alone, at: 51s, partition: node:0, heal_after: 4s }
 `;
 
 describeWithDocker('faults between services', () => {
@@ -184,6 +188,24 @@ describeWithDocker('faults between services', () => {
     expect(last[0]!.connectedAt).toBeGreaterThan(fault('db-dies').healedAt!);
     expect(delays(last)).toBe(2);
     expect(fault('lasting').effect).toContain('db started again');
+  });
+
+  test('a one-way cut holds from the first packet of a sender that has started again', () => {
+    const { inForceAt = 0, healedAt = 0, effect } = fault('mute');
+    const all = [...trips('worker', 'db'), ...trips('worker', 'db', 'udp')];
+    expect(all.filter(({ sentAt, ms }) => sentAt > inForceAt && sentAt + ms < healedAt)).toEqual([]);
+    expect(all.some(({ sentAt }) => sentAt > healedAt)).toBe(true);
+    expect(effect).toMatch(/^\d+ packets were dropped$/);
+  });
+
+  test('a loss drops what is sent to its target', () => {
+    expect(during('lossy', trips('api', 'cache', 'udp'))).toEqual([]);
+    expect(delays(during('lossy', trips('api', 'db')))).toBe(0);
+  });
+
+  test('a node that is cut off reaches no other container', () => {
+    expect(during('alone', [...trips('api', 'db'), ...trips('api', 'cache', 'udp')])).toEqual([]);
+    expect(delays(during('alone', trips('api-replica-2', 'db')))).toBe(0);
   });
 
   test('a fault that no packet met makes the run inconclusive', () => {

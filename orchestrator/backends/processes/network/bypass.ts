@@ -2,9 +2,10 @@
  * Detects nodes that bypass the proxies while a fault affects the link between them. Many systems make first contact at
  * the configured address, and then advertise their real addresses.
  */
+
 import { setTimeout as delay, setImmediate as nextTurn } from 'node:timers/promises';
-import type { ClusterNode } from '../members/types.ts';
-import type { Link } from '../model/links.ts';
+import type { ClusterNode } from '../../../members/types.ts';
+import type { Link } from '../../../model/links.ts';
 import {
   peerName,
   readByteCounts,
@@ -12,15 +13,11 @@ import {
   type Socket,
   socketHolders,
   socketName,
-} from '../programs/process/connections.ts';
-import type { LinkOptions } from './types.ts';
+} from '../../../programs/process/connections.ts';
+import { readProcessTable } from '../../../programs/process/process_table.ts';
 
-/** A direct connection from one node to a port of another. */
-export interface Bypass {
-  readonly from: ClusterNode;
-  readonly to: ClusterNode;
-  readonly port: number;
-}
+/** Describes a direct connection from one node to a port of another. */
+type Bypass = string;
 
 /** The pause between two scans. It grows with the duration of a scan, so that scanning does not slow the run down. */
 const PAUSE_MS = { min: 250, max: 1000 };
@@ -33,7 +30,6 @@ const BUSY_POLL_THRESHOLD = 4;
 
 export class BypassWatch {
   readonly #nodes: readonly ClusterNode[];
-  readonly #readProcessTable: LinkOptions['readProcessTable'];
   readonly #struck: ReadonlySet<string>;
   readonly #proxyPorts: ReadonlySet<number>;
   readonly #peerPorts: ReadonlySet<number>;
@@ -53,16 +49,11 @@ export class BypassWatch {
    * Starts watching. The timers do not keep the process alive.
    * @param peerPorts the ports to which the proxies forward
    */
-  constructor(
-    { nodes, dialled, readProcessTable }: LinkOptions,
-    struck: readonly Link[],
-    peerPorts: readonly number[],
-  ) {
+  constructor(nodes: readonly ClusterNode[], struck: readonly Link[], proxyPorts: number[], peerPorts: number[]) {
     this.#peerPorts = new Set(peerPorts);
-    this.#readProcessTable = readProcessTable;
     this.#nodes = nodes;
     this.#struck = new Set(struck.flatMap(({ from, to }) => [`${from} ${to}`, `${to} ${from}`]));
-    this.#proxyPorts = new Set(dialled.map(({ port }) => port));
+    this.#proxyPorts = new Set(proxyPorts);
     this.#nodeByPort = new Map(
       nodes.flatMap((node) => Object.values(node.place.ports).map((port) => [port, node] as const)),
     );
@@ -113,7 +104,7 @@ export class BypassWatch {
   }
 
   #nodeByPid(): Map<number, ClusterNode> {
-    const table = this.#readProcessTable();
+    const table = readProcessTable();
     return new Map(this.#nodes.flatMap((node) => node.processIds?.(table).map((pid) => [pid, node] as const) ?? []));
   }
 
@@ -138,7 +129,7 @@ export class BypassWatch {
       const peer = sockets.get(peerName(socket));
       const to = this.#nodeByPort.get(socket.peerPort) ?? (peer && holderOf(peer));
       if (to !== undefined && this.#struck.has(`${from.index} ${to.index}`))
-        direct.set(socket, { from, to, port: socket.peerPort });
+        direct.set(socket, `${from.name} talked to ${to.name} directly (port ${socket.peerPort})`);
     }
     return direct;
   }

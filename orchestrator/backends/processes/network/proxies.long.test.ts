@@ -1,24 +1,24 @@
 // @needs toxiproxy-server
 
-/** What the proxies do to bytes, proven on three servers that echo: the faults of links need no system under test. */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from '@jest/globals';
-import type { LinkFaultKind, LinkPlan } from '../../api/system.ts';
-import { until } from '../../basics/until.ts';
-import { obtain } from '../../tools/obtain.ts';
-import type { ClusterNode } from '../members/types.ts';
-import type { FaultParameters } from '../model/scenario.ts';
-import { Child } from '../programs/process/child.ts';
-import { readProcessTable } from '../programs/process/process_table.ts';
-import { ProcessRegistry } from '../programs/process/registry.ts';
-import { startToxiproxy, type ToxiproxyApi } from '../programs/toxiproxy.ts';
-import { linkFaults } from './links.ts';
-import { RunFaults, type RunFaultsOptions } from './run_faults.ts';
-import type { Heal, Strike } from './types.ts';
+import type { LinkFaultKind, LinkPlan } from '../../../../api/system.ts';
+import { until } from '../../../../basics/until.ts';
+import { obtain } from '../../../../tools/obtain.ts';
+import { networkFaults } from '../../../faults/network/faults.ts';
+import type { Heal, Strike } from '../../../faults/types.ts';
+import type { ClusterNode } from '../../../members/types.ts';
+import type { FaultParameters } from '../../../model/scenario.ts';
+import { Child } from '../../../programs/process/child.ts';
+import { ProcessRegistry } from '../../../programs/process/registry.ts';
+import { startToxiproxy, type Toxiproxy, type ToxiproxyApi } from '../../../programs/toxiproxy.ts';
+/** What the proxies do to bytes, proven on three servers that echo: the faults of links need no system under test. */
+import { loopbackNetwork } from './loopback.ts';
+import { ProxyNetwork } from './proxies.ts';
 
 const SILENCE_MS = 1000;
 
@@ -50,7 +50,7 @@ const servers = [new EchoServer(), new EchoServer(), new EchoServer()];
 const nodes = [0, 1, 2].map((index) => ({ index }) as ClusterNode);
 const dialled = [0, 1, 2].flatMap((from) => [0, 1, 2].filter((to) => to !== from).map((to) => ({ from, to })));
 let directory: string;
-let child: Child;
+let child: Toxiproxy['child'];
 let api: ToxiproxyApi;
 let links: readonly LinkPlan[];
 let heals: Heal[] = [];
@@ -58,18 +58,14 @@ let heals: Heal[] = [];
 beforeAll(async () => {
   const tools = await obtain(['toxiproxy-server']);
   directory = mkdtempSync(join(tmpdir(), 'gameday-links-'));
-  mkdirSync(join(directory, 'logs'));
   const registry = new ProcessRegistry({
     file: join(directory, 'processes.json'),
     runId: 'links',
     runDirectory: directory,
   });
-  ({ child, api } = await startToxiproxy({
-    binary: tools.get('toxiproxy-server')!.path,
-    spawn: (options) => Child.start(options, registry),
-    workingDirectory: directory,
-    logFile: join(directory, 'toxiproxy.log'),
-  }));
+  ({ child, api } = await startToxiproxy(tools.get('toxiproxy-server')!.path, directory, (options) =>
+    Child.start(options, registry),
+  ));
   const ports = await Promise.all(servers.map((server) => server.listen()));
   links = await api.openLinks(dialled.map(({ from, to }) => ({ from, to, address: `127.0.0.1:${ports[to]}` })));
 });
@@ -86,9 +82,9 @@ afterAll(async () => {
 });
 
 async function inject(kind: LinkFaultKind, target: Partial<Strike>, parameters: FaultParameters = {}): Promise<Heal> {
-  const fault = linkFaults({ api, dialled: links, nodes: [], readProcessTable }, 'no links')[kind];
+  const fault = networkFaults(new ProxyNetwork({ api, dialled: links }, []), 3)[kind];
   expect(fault.available()).toBe(true);
-  // As in an interrupted run, the heal waits for no evidence: `link_effect.long.test.ts` is about that.
+  // As in an interrupted run, the heal waits for no evidence: `traffic.long.test.ts` is about that.
   const signal = AbortSignal.abort();
   const heal = await fault.inject({
     name: `${kind}-test`,
@@ -251,42 +247,15 @@ describe('links', () => {
   });
 
   test('without proxies a fault of links is not available, and says what to do', async () => {
-    const fault = linkFaults(undefined, 'gameday up kv --links').partition;
+    const fault = networkFaults('gameday up kv --links', 3).partition;
     expect(fault.available()).toBe('gameday up kv --links');
   });
 });
 
-function isLinked(faults: RunFaults): boolean {
-  try {
-    faults.assertLinked();
-    return true;
-  } catch {
-    return false;
-  }
-}
-
 test('a Toxiproxy that ends in the middle of a run ends the run: what is cut off then is no fault of the nodes', async () => {
-  const registry = new ProcessRegistry({ file: join(directory, 'run.json'), runId: 'run', runDirectory: directory });
-  const scenario = { faults: [{ kind: 'partition' }] };
-  const loaded = { scenario, manifest: { links: { port: 'peer' } } } as unknown as RunFaultsOptions['loaded'];
-  const faults = new RunFaults({
-    loaded,
-    root: directory,
-    runDirectory: directory,
-    registry,
-    seed: 1,
-    onChange: () => {},
-    tools: await obtain(['toxiproxy-server']),
-  });
-  try {
-    faults.assertLinked();
-    await faults.clusterOptions().openLinks!([{ from: 0, to: 1, address: '127.0.0.1:1' }]);
-    faults.assertLinked();
-    const [{ pid }] = JSON.parse(readFileSync(join(directory, 'run.json'), 'utf8')).processes;
-    process.kill(pid, 'SIGKILL');
-    await until(() => !isLinked(faults));
-    expect(() => faults.assertLinked()).toThrow('toxiproxy was ended by SIGKILL during the run');
-  } finally {
-    await faults.stop(2000);
-  }
+  const network = loopbackNetwork({ all: [], plan: { links } as never }, {} as never, { child, api });
+  network.assertWorking!();
+  process.kill(child.pid, 'SIGKILL');
+  await until(() => child.status !== undefined);
+  expect(() => network.assertWorking!()).toThrow('toxiproxy was ended by SIGKILL during the run');
 });

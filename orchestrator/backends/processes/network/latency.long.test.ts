@@ -5,9 +5,9 @@ import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { beforeAll, expect, test } from '@jest/globals';
-import { LINK_FILTER, obtainOwnProgram } from '../../tools/programs/obtain.ts';
-import { inOwn } from '../programs/namespaces/own.ts';
-import { describeWithNamespaces } from '../testing/namespaces.ts';
+import { LINK_FILTER, obtainOwnProgram } from '../../../../tools/programs/obtain.ts';
+import { inOwn } from '../../../programs/namespaces/own.ts';
+import { describeWithNamespaces } from '../../../testing/namespaces.ts';
 import type { Measurement, Trial } from './testing/delay_program.ts';
 
 const PROGRAM = join(import.meta.dirname, 'testing/delay_program.ts');
@@ -79,15 +79,12 @@ describeWithNamespaces('latency between three members in namespaces', () => {
 
   test('a partition drops its packets all the same, and they do not count for the latency', () => {
     expect(least('beside')).toEqual([Number.POSITIVE_INFINITY, 300]);
-    expect(seen.beside.findings).toEqual([
-      { effect: '5 packets were delayed' },
-      { effect: 'the kernel dropped 5 packets' },
-    ]);
-    expect(seen.hidden.findings[1]).toEqual({ noEffect: expect.stringContaining('that no partition has cut') });
+    expect(seen.beside.findings).toEqual([{ effect: '5 packets were delayed' }, { effect: '5 packets were dropped' }]);
+    expect(seen.hidden.findings[1]).toEqual({ noEffect: expect.stringContaining('that no other fault has cut') });
   });
 
   test('has no effect if no packet meets it, and fails if its filter has', () => {
-    expect(seen.silence.findings).toEqual([{ noEffect: expect.stringContaining('it delayed no packet') }]);
+    expect(seen.silence.findings).toEqual([{ noEffect: expect.stringContaining('no packet met it') }]);
     expect(seen.removed.findings).toEqual([{ error: expect.stringContaining('the filter of 10.77.0.10 failed') }]);
   });
 });

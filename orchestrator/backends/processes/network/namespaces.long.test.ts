@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { inOwn, unshareWords } from '../programs/namespaces/own.ts';
-import { systemProgram } from '../programs/namespaces/system_programs.ts';
-import { describeWithNamespaces } from '../testing/namespaces.ts';
+import { inOwn, unshareWords } from '../../../programs/namespaces/own.ts';
+import { systemProgram } from '../../../programs/namespaces/system_programs.ts';
+import { describeWithNamespaces } from '../../../testing/namespaces.ts';
 import type { Experiment, NetworkResult } from './testing/network_program.ts';
 
 const PROGRAM = join(import.meta.dirname, 'testing/network_program.ts');
@@ -60,6 +60,7 @@ const EXPERIMENTS = {
     faults: [{ kind: 'bandwidth', targets: [0], parameters: { bytesPerSecond: 1000, direction: 'out' } }],
   },
   reset: { packets: 5, usesTcp: true, faults: [{ kind: 'reset', targets: [1] }] },
+  clients: cuts({ targets: [0], parameters: { clients: true } }),
   healed: { packets: 5, usesTcp: true, faults: [] },
 } satisfies Record<string, Experiment>;
 
@@ -99,7 +100,7 @@ const NOT_IN_WSL2 = '(table|chain|rule) (bridge|netdev|arp) |hook (in|e)gress| (
 
 describeWithNamespaces('a kernel with less of nftables', () => {
   test("WSL2's is found able", async () => {
-    const source = pathToFileURL(join(import.meta.dirname, '../programs/namespaces/availability.ts'));
+    const source = pathToFileURL(join(import.meta.dirname, '../../../programs/namespaces/availability.ts'));
     const ask = `import { namespaceAvailable } from '${source}'; console.log(namespaceAvailable('network'));`;
     const { stdout } = await run([process.execPath, '--eval', ask], withNft(nftWithout(NOT_IN_WSL2)));
     expect(stdout.trim()).toBe('true');
@@ -157,11 +158,13 @@ describeWithNamespaces('three members in namespaces, with no more of nftables th
     ['total loss', '0>2 1>2', [10]],
   ] as const)('%s: the links %s are cut, and every dropped packet is counted', (name, links, dropped) => {
     expect(silentLinks(name)).toBe(links);
-    expect(outcome(name).findings).toEqual(dropped.map((count) => ({ effect: `the kernel dropped ${count} packets` })));
+    expect(outcome(name).findings).toEqual(dropped.map((count) => ({ effect: `${count} packets were dropped` })));
   });
 
-  test('clients reach all members under every fault', () => {
-    expect(new Set(Object.values(observed.outcomes).map(({ clientsReached }) => clientsReached))).toEqual(new Set([3]));
+  test('clients reach all members, unless a partition says otherwise', () => {
+    const { clients, ...others } = observed.outcomes;
+    expect(new Set(Object.values(others).map(({ clientsReached }) => clientsReached))).toEqual(new Set([3]));
+    expect(clients!.clientsReached).toBe(2);
   });
 
   test('a sender is not told that its packets are dropped', () => {
@@ -175,13 +178,13 @@ describeWithNamespaces('three members in namespaces, with no more of nftables th
 
   test('a fault does not count what a partition, or an earlier fault of its kind, drops anyway', () => {
     const none = { noEffect: expect.stringContaining('no other fault has cut') };
-    expect(outcome('twice the same').findings).toEqual([{ effect: 'the kernel dropped 20 packets' }, none]);
-    expect(outcome('loss behind a cut').findings).toEqual([none, { effect: 'the kernel dropped 20 packets' }, none]);
-    expect(outcome('two losses').findings).toEqual([{ effect: 'the kernel dropped 10 packets' }, none]);
+    expect(outcome('twice the same').findings).toEqual([{ effect: '20 packets were dropped' }, none]);
+    expect(outcome('loss behind a cut').findings).toEqual([none, { effect: '20 packets were dropped' }, none]);
+    expect(outcome('two losses').findings).toEqual([{ effect: '10 packets were dropped' }, none]);
   });
 
   test('a cut that no packet meets has no effect', () => {
-    expect(outcome('silence').findings).toEqual([{ noEffect: expect.stringContaining('it affected no packet') }]);
+    expect(outcome('silence').findings).toEqual([{ noEffect: expect.stringContaining('no packet met it') }]);
   });
 
   test('a cut whose rules something else has removed is not healed in silence', () => {
@@ -193,7 +196,7 @@ describeWithNamespaces('three members in namespaces, with no more of nftables th
     const lost = 600 - arrived[0]![2]! - arrived[1]![2]!;
     // 180 are expected, with a standard deviation of 11.
     expect(Math.abs(lost - 180)).toBeLessThan(70);
-    expect(findings).toEqual([{ effect: `the kernel dropped ${lost} packets` }]);
+    expect(findings).toEqual([{ effect: `${lost} packets were dropped` }]);
     expect(arrived[2]).toEqual([300, 300, 0]);
   });
 

@@ -1,8 +1,8 @@
 /** Prints the delays that `latency` gives between namespaces, beside those that were asked for. `docs/guides/network.md` has the table. */
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
-import { LINK_FILTER, obtainOwnProgram } from '../../../tools/programs/obtain.ts';
-import { inOwn } from '../../programs/namespaces/own.ts';
+import { LINK_FILTER, obtainOwnProgram } from '../../../../../tools/programs/obtain.ts';
+import { inOwn } from '../../../../programs/namespaces/own.ts';
 import type { Measurement, Trial } from './delay_program.ts';
 
 const slow = (delayMs: number, jitterMs: number) =>

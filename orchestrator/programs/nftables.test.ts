@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
-import type { Machine } from '../programs/namespaces/availability.ts';
-import { loopbackLossAvailable } from './loopback_loss.ts';
+import type { Machine } from './namespaces/availability.ts';
+import { loopbackLossAvailable } from './nftables.ts';
 
 const ABLE: Machine = {
   platform: 'linux',

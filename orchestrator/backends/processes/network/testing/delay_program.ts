@@ -2,19 +2,20 @@
  * Sends packets between three network namespaces under `latency`, and prints how long they took. It must be started with `inOwn`.
  * Its arguments are the path of the link filter, and JSON: `Trial`s by name. It prints their `Measurement`s by name.
  */
+
 import { spawn } from 'node:child_process';
 import { createHash, randomBytes } from 'node:crypto';
 import type { Socket as Datagrams } from 'node:dgram';
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { ClusterNode } from '../../members/types.ts';
-import type { FaultParameters } from '../../model/scenario.ts';
-import { NodeNetwork } from '../../programs/namespaces/node_network.ts';
-import { runProgram, systemProgram } from '../../programs/namespaces/system_programs.ts';
-import { Delays } from '../delays.ts';
-import { filterFaults } from '../nftables.ts';
-import type { Finding, Heal } from '../types.ts';
+import { networkFaults } from '../../../../faults/network/faults.ts';
+import type { Finding, Heal } from '../../../../faults/types.ts';
+import type { ClusterNode } from '../../../../members/types.ts';
+import type { FaultParameters } from '../../../../model/scenario.ts';
+import { NodeNetwork } from '../../../../programs/namespaces/node_network.ts';
+import { runProgram, systemProgram } from '../../../../programs/namespaces/system_programs.ts';
+import { NamespaceNetwork } from '../namespaces.ts';
 
 export interface Trial {
   readonly faults: readonly {
@@ -58,8 +59,9 @@ process.on('disconnect', () => process.exit());
 `;
 
 const network = await NodeNetwork.create(3);
-const delays = await Delays.start(network, process.argv[2]!);
-const faults = delays.faults(filterFaults(network).partition);
+const links = new NamespaceNetwork(network);
+await links.startFilters(process.argv[2]!);
+const faults = networkFaults(links, network.count);
 const hosts = [0, 1, 2].map((position) => network.host(position));
 const members = hosts.map((_, position) => {
   const [command, ...words] = network.wrap(position, [process.execPath, '--input-type=commonjs', '--eval', MEMBER]);
@@ -134,6 +136,6 @@ async function perform(name: string, trial: Trial): Promise<Measurement> {
 const measurements: Record<string, Measurement> = {};
 for (const [name, trial] of Object.entries(JSON.parse(process.argv[3]!) as Record<string, Trial>))
   measurements[name] = await perform(name, trial);
-await delays.stop();
+await links.close();
 await network.close();
 process.stdout.write(JSON.stringify(measurements), () => process.exit());

@@ -2,23 +2,25 @@
  * Sends packets between three network namespaces under faults, and prints what arrived. It must be started with `inOwn`.
  * Its argument is JSON: `Experiment`s by name. It prints their `Outcome`s by name.
  */
+
 import { type ChildProcess, spawn } from 'node:child_process';
 import type { Socket as Datagrams } from 'node:dgram';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { connect, createServer, type Socket } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { ClusterNode } from '../../members/types.ts';
-import type { FilterFaultKind } from '../../model/isolation.ts';
-import type { FaultParameters } from '../../model/scenario.ts';
-import { GATEWAY, NodeNetwork } from '../../programs/namespaces/node_network.ts';
-import { runProgram, systemProgram } from '../../programs/namespaces/system_programs.ts';
-import { filterFaults } from '../nftables.ts';
-import type { Finding } from '../types.ts';
+import { networkFaults } from '../../../../faults/network/faults.ts';
+import type { Finding } from '../../../../faults/types.ts';
+import type { LinkKind } from '../../../../members/network.ts';
+import type { ClusterNode } from '../../../../members/types.ts';
+import type { FaultParameters } from '../../../../model/scenario.ts';
+import { GATEWAY, NodeNetwork } from '../../../../programs/namespaces/node_network.ts';
+import { runProgram, systemProgram } from '../../../../programs/namespaces/system_programs.ts';
+import { NamespaceNetwork } from '../namespaces.ts';
 
 export interface Experiment {
   readonly faults: readonly {
-    readonly kind: FilterFaultKind;
+    readonly kind: LinkKind;
     readonly targets?: readonly number[];
     readonly groups?: readonly (readonly number[])[];
     readonly parameters?: FaultParameters;
@@ -126,7 +128,7 @@ async function perform(experiment: Experiment): Promise<Outcome> {
   for (const [from, to] of experiment.usesTcp ? PAIRS : []) connections.push(await dial(from, hosts[to]!));
   const findings: Outcome['findings'][number][] = [];
   const heals = [];
-  const faults = filterFaults(network);
+  const faults = networkFaults(new NamespaceNetwork(network), network.count);
   for (const [place, { kind, targets = POSITIONS, groups, parameters = {} }] of experiment.faults.entries()) {
     const nodes = targets.map((index) => ({ index }) as ClusterNode);
     const strike = { name: `fault-${place}`, nodes, groups, parameters, seed: 0, signal: new AbortController().signal };
@@ -135,12 +137,13 @@ async function perform(experiment: Experiment): Promise<Outcome> {
   const sendErrors = await sendAll(experiment);
   const echoes = connections.map(tryEcho);
   const tcp = await Promise.all(echoes.map((echo) => Promise.race([echo, delay(SILENT_MS, 'silent')])));
-  const answers = await Promise.all(hosts.map((host) => tryEcho(connect(PORT, host))));
+  const ask = (host: string) => Promise.race([tryEcho(connect(PORT, host)), delay(3 * SILENT_MS, 'silent')]);
+  const answers = await Promise.all(hosts.map(ask));
   if (experiment.isFlushed) await runProgram(network.wrap(1, [systemProgram('nft'), 'flush', 'ruleset']));
   for (const heal of heals) await heal().catch((error: Error) => findings.push({ error: error.message }));
   const tcpAfterHeal = await Promise.all(echoes);
   // Each packet has arrived or was counted. If not, the test shows which are missing.
-  const dropped = findings.map(({ effect = '' }) => Number(/dropped (\d+)/.exec(effect)?.[1] ?? 0));
+  const dropped = findings.map(({ effect = '' }) => Number(/(\d+) packets? \w+ dropped/.exec(effect)?.[1] ?? 0));
   const isComplete = () => [...arrived.flat(), ...dropped].reduce((a, b) => a + b) >= 6 * experiment.packets;
   for (const deadline = performance.now() + 10_000; !isComplete() && performance.now() < deadline; ) await delay(10);
   const clientsReached = answers.filter((answer) => answer === 'echo').length;

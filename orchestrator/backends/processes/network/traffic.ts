@@ -3,10 +3,11 @@
  * That is enough for faults that drop bytes, because they close their connections. For other faults, the kernel's
  * counts for open connections are added.
  */
+
 import { setTimeout as delay } from 'node:timers/promises';
-import { readByteCounts, readSockets } from '../programs/process/connections.ts';
-import { proxyName, type Stream } from '../programs/toxiproxy.ts';
-import type { LinkOptions } from './types.ts';
+import type { LinkPlan } from '../../../../api/system.ts';
+import { readByteCounts, readSockets } from '../../../programs/process/connections.ts';
+import { proxyName, type Stream, type ToxiproxyApi } from '../../../programs/toxiproxy.ts';
 
 /** How a fault treats the bytes on its links. */
 export type Treatment = 'dropped' | 'delayed';
@@ -14,7 +15,12 @@ export type Treatment = 'dropped' | 'delayed';
 /** `uncounted`: connections were open, and this machine cannot tell what they carried. */
 export type Traffic = 'met' | 'none' | 'uncounted';
 
-type Proxies = Pick<LinkOptions, 'api' | 'dialled'>;
+export interface Proxies {
+  readonly api: ToxiproxyApi;
+  /** The connections between the members. Each has a proxy. */
+  readonly dialled: readonly LinkPlan[];
+}
+
 /** The bytes of each stream so far. */
 type Reading = (stream: Stream) => number;
 

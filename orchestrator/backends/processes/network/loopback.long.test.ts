@@ -4,12 +4,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { beforeAll, expect, test } from '@jest/globals';
-import { inOwn } from '../programs/namespaces/own.ts';
-import { describeWithNamespaces } from '../testing/namespaces.ts';
+import { inOwn } from '../../../programs/namespaces/own.ts';
+import { describeWithNamespaces } from '../../../testing/namespaces.ts';
 import type { LoopbackResult } from './testing/loopback_program.ts';
 
 const PROGRAM = join(import.meta.dirname, 'testing/loopback_program.ts');
-const NONE = { noEffect: expect.stringContaining('it dropped no packet') };
+const NONE = { noEffect: expect.stringContaining('no packet met it') };
 
 describeWithNamespaces('packet loss on loopback', () => {
   let observed: LoopbackResult;
@@ -26,9 +26,9 @@ describeWithNamespaces('packet loss on loopback', () => {
 
   test('faults that overlap each count their own drops, and one heal leaves the others in force', () => {
     expect(observed.findings).toMatchObject({
-      first: { effect: 'the kernel dropped 7 packets' },
-      beside: { effect: 'the kernel dropped 3 packets' },
-      outlasting: { effect: 'the kernel dropped 4 packets' },
+      first: { effect: '7 packets were dropped' },
+      beside: { effect: '3 packets were dropped' },
+      outlasting: { effect: '4 packets were dropped' },
     });
   });
 

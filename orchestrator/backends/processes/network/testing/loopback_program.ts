@@ -2,18 +2,21 @@
  * Sends datagrams to two ports on loopback under packet loss, and prints a `LoopbackResult`. It must be started with
  * `inOwn`, so that the loopback is not the machine's. Its argument is a folder for its files.
  */
+
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { join } from 'node:path';
-import { assert } from '../../../basics/assert.ts';
-import { until } from '../../../basics/until.ts';
-import type { ClusterNode } from '../../members/types.ts';
-import { isInOwn } from '../../programs/namespaces/own.ts';
-import { runProgram, systemProgram } from '../../programs/namespaces/system_programs.ts';
-import { Child, type ChildOptions } from '../../programs/process/child.ts';
-import { ProcessRegistry } from '../../programs/process/registry.ts';
-import { loopbackLoss } from '../loopback_loss.ts';
-import type { Finding } from '../types.ts';
+import type { ClusterPlan, SystemManifest } from '../../../../../api/system.ts';
+import { assert } from '../../../../../basics/assert.ts';
+import { until } from '../../../../../basics/until.ts';
+import { networkFaults } from '../../../../faults/network/faults.ts';
+import type { Finding } from '../../../../faults/types.ts';
+import type { ClusterNode } from '../../../../members/types.ts';
+import { isInOwn } from '../../../../programs/namespaces/own.ts';
+import { runProgram, systemProgram } from '../../../../programs/namespaces/system_programs.ts';
+import { AdoptedProcess } from '../../../../programs/process/adopted.ts';
+import { ProcessRegistry } from '../../../../programs/process/registry.ts';
+import { loopbackNetwork } from '../loopback.ts';
 
 export interface LoopbackResult {
   /** By the name of the injection. */
@@ -28,12 +31,11 @@ assert(isInOwn('network'), "the machine's own loopback is not for tests");
 const PORTS = [7000, 7001];
 const directory = process.argv[2]!;
 const registry = new ProcessRegistry({ file: join(directory, 'processes.json'), runId: 'r', runDirectory: directory });
-const holders: Child[] = [];
-const spawn = async (options: ChildOptions) => {
-  holders.push(await Child.start(options, registry));
-  return holders.at(-1)!;
-};
-const fault = loopbackLoss({ ports: PORTS, spawn, workingDirectory: directory, logFile: join(directory, 'log') }, true);
+const lastShell = () => new AdoptedProcess(registry.processes.at(-1)!);
+const plan = { nodes: PORTS.map((peer) => ({ host: '127.0.0.1', ports: { peer } })) } as unknown as ClusterPlan;
+const manifest = { links: { port: 'peer' } } as SystemManifest;
+const network = loopbackNetwork({ all: [], plan }, { manifest, registry, home: directory, logDirectory: directory });
+const fault = networkFaults(network, PORTS.length).packet_loss;
 const findings: Record<string, LoopbackResult['findings'][string]> = {};
 const arrived = PORTS.map(() => 0);
 const sender = createSocket('udp4');
@@ -76,10 +78,10 @@ await outlasting();
 await (await lose('afterwards', 0, 1))();
 
 const ended = await lose('ended', 0, 1);
-await holders.at(-1)!.stop(3000);
+await lastShell().stop(3000);
 await ended();
 const killed = await lose('killed', 0, 1);
-holders.at(-1)!.signal('SIGKILL');
+lastShell().signal('SIGKILL');
 await killed();
 
 await Promise.all([send(0, 1), send(1, 1)]);

@@ -7,18 +7,18 @@ import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, test } from '@jest/globals';
-import type { LinkFaultKind, LinkPlan } from '../../api/system.ts';
-import { testWith } from '../../basics/testing/needs.ts';
-import { until } from '../../basics/until.ts';
-import { obtain } from '../../tools/obtain.ts';
-import type { ClusterNode } from '../members/types.ts';
-import { Child } from '../programs/process/child.ts';
-import { readByteCounts, socketsFromLsof } from '../programs/process/connections.ts';
-import { readProcessTable } from '../programs/process/process_table.ts';
-import { ProcessRegistry } from '../programs/process/registry.ts';
-import { startToxiproxy, type ToxiproxyApi } from '../programs/toxiproxy.ts';
-import { linkFaults } from './links.ts';
-import type { Finding } from './types.ts';
+import type { LinkFaultKind, LinkPlan } from '../../../../api/system.ts';
+import { testWith } from '../../../../basics/testing/needs.ts';
+import { until } from '../../../../basics/until.ts';
+import { obtain } from '../../../../tools/obtain.ts';
+import { networkFaults } from '../../../faults/network/faults.ts';
+import type { Finding } from '../../../faults/types.ts';
+import type { ClusterNode } from '../../../members/types.ts';
+import { Child } from '../../../programs/process/child.ts';
+import { readByteCounts, socketsFromLsof } from '../../../programs/process/connections.ts';
+import { ProcessRegistry } from '../../../programs/process/registry.ts';
+import { startToxiproxy, type Toxiproxy, type ToxiproxyApi } from '../../../programs/toxiproxy.ts';
+import { ProxyNetwork } from './proxies.ts';
 
 const accepted: Socket[] = [];
 const server = createServer((socket) => {
@@ -26,7 +26,7 @@ const server = createServer((socket) => {
   socket.on('data', (bytes) => socket.write(bytes));
 });
 let directory: string;
-let child: Child;
+let child: Toxiproxy['child'];
 let api: ToxiproxyApi;
 let link: LinkPlan;
 let realPort: number;
@@ -43,12 +43,9 @@ beforeAll(async () => {
     runId: 'r',
     runDirectory: directory,
   });
-  ({ child, api } = await startToxiproxy({
-    binary: tools.get('toxiproxy-server')!.path,
-    spawn: (options) => Child.start(options, registry),
-    workingDirectory: directory,
-    logFile: join(directory, 'toxiproxy.log'),
-  }));
+  ({ child, api } = await startToxiproxy(tools.get('toxiproxy-server')!.path, directory, (options) =>
+    Child.start(options, registry),
+  ));
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   realPort = (server.address() as AddressInfo).port;
   link = (await api.openLinks([{ from: 0, to: 1, address: `127.0.0.1:${realPort}` }]))[0]!;
@@ -91,9 +88,9 @@ function command(): (kind: LinkFaultKind) => Promise<() => Promise<Finding>> {
   };
   const nodes = [
     { index: 0, name: 'node 0', place: { ports: {} }, processIds },
-    { index: 1, name: 'node 1', place: { ports: { peer: realPort } } },
+    { index: 1, name: 'node 1', place: { ports: { peer: realPort } }, processIds: () => [] },
   ] as unknown as ClusterNode[];
-  const faults = linkFaults({ api, dialled: [link], nodes, readProcessTable }, 'no links');
+  const faults = networkFaults(new ProxyNetwork({ api, dialled: [link] }, nodes), 2);
   return async (kind) => {
     const found: Finding = {};
     const heal = await faults[kind].inject({

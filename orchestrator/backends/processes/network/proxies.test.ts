@@ -1,7 +1,9 @@
 import { beforeEach, describe, expect, test } from '@jest/globals';
-import type { Toxic, ToxiproxyApi } from '../programs/toxiproxy.ts';
-import { linkFaults } from './links.ts';
-import type { Strike } from './types.ts';
+import { networkFaults } from '../../../faults/network/faults.ts';
+import type { Strike } from '../../../faults/types.ts';
+import type { Toxic, ToxiproxyApi } from '../../../programs/toxiproxy.ts';
+import { ProxyNetwork } from './proxies.ts';
+import { streamsOf } from './toxics.ts';
 
 const BOTH_WAYS = [
   { from: 0, to: 1, host: '127.0.0.1', port: 1 },
@@ -41,8 +43,6 @@ class Proxies implements Pick<ToxiproxyApi, 'proxies' | 'addToxic' | 'removeToxi
   }
 }
 
-const readProcessTable = () => ({ rows: [], marked: () => [] });
-
 const strike = {
   name: 'cut',
   nodes: [{ index: 0 }],
@@ -53,13 +53,19 @@ const strike = {
   note: () => undefined,
 } as unknown as Strike;
 
+test('where only one side dials, bytes still go both ways, and only there', () => {
+  expect(streamsOf([...BOTH_WAYS, { from: 2, to: 1 }], [{ from: 0, to: 1 }])).toEqual([
+    { proxy: 'node_0-node_1', stream: 'upstream' },
+    { proxy: 'node_0-node_1', stream: 'downstream' },
+  ]);
+});
+
 describe('a fault of links that vanishes behind our back was not in force for as long as was promised', () => {
   let proxies: Proxies;
   const inject = (kind: 'partition' | 'stall') =>
-    linkFaults(
-      { api: proxies as unknown as ToxiproxyApi, dialled: BOTH_WAYS, nodes: [], readProcessTable },
-      'no links',
-    )[kind].inject(strike);
+    networkFaults(new ProxyNetwork({ api: proxies as unknown as ToxiproxyApi, dialled: BOTH_WAYS }, []), 2)[
+      kind
+    ].inject(strike);
 
   beforeEach(() => {
     proxies = new Proxies();

@@ -1,0 +1,168 @@
+/**
+ * A network in which each member has a link filter in its namespace. A member that starts again may have a new namespace and new
+ * addresses. Both ends of a link enforce a partition, so that it holds while one of them waits for its new filter.
+ */
+
+import { isIPv4 } from 'node:net';
+import { messageOf } from '../../basics/message_of.ts';
+import { CLIENTS, type Lift, type LinkRule, type Network } from '../members/network.ts';
+import { GamedayError } from '../model/error.ts';
+import type { Link } from '../model/links.ts';
+import { type FilterRule, LinkFilter } from '../programs/link_filter.ts';
+
+/** A member's place on the network. */
+export interface Place {
+  readonly name: string;
+  /** While it is down, the addresses that it may come back with. */
+  readonly addresses: readonly string[];
+  /** Tells one namespace of the member from the next. Undefined if it gets no filter, as while it is down. */
+  readonly start?: string | undefined;
+  /** The command line that starts a filter in that namespace. */
+  readonly command?: readonly string[];
+}
+
+interface InForce extends LinkRule {
+  readonly gaps: { readonly name: string; readonly ms: number }[];
+  /** Why it did not hold all the time. */
+  lapse?: string;
+}
+
+export class FilterNetwork implements Network {
+  readonly #look: () => Promise<readonly Place[]>;
+  readonly #inForce = new Set<InForce>();
+  readonly #spared = new Set<readonly Link[]>();
+  readonly #filters = new Map<number, { readonly filter: LinkFilter; readonly start: string }>();
+  /** All filters, also those that have ended, since their counts remain. */
+  readonly #everStarted: LinkFilter[] = [];
+  /** The members that have started and have no filter yet, each with the time of its start. */
+  readonly #unfiltered = new Map<number, number>();
+  #places: readonly Place[] = [];
+  #lastUpdate: Promise<unknown> = Promise.resolve();
+  #nextUpdate: Promise<void> | undefined;
+  #isClosed = false;
+
+  /** @param look returns the present place of each member, by position */
+  constructor(look: () => Promise<readonly Place[]>) {
+    this.#look = look;
+  }
+
+  /** Gives each running member a filter, and tells it the rules with the addresses as they are now. */
+  update(): Promise<void> {
+    this.#nextUpdate ??= this.#lastUpdate.then(async () => {
+      this.#nextUpdate = undefined;
+      this.#places = await this.#look();
+      const instructed = this.#places.map((place, member) => this.#instruct(member, place));
+      await Promise.allSettled(instructed);
+      await Promise.all(instructed);
+    });
+    this.#lastUpdate = this.#nextUpdate.catch((error: unknown) => this.noteLapse(messageOf(error)));
+    return this.#nextUpdate;
+  }
+
+  /** Follows a start or an end of a member. If that fails, the rules in force say so when they are lifted. */
+  follow(member: number, isRunning: boolean): void {
+    if (isRunning) this.#unfiltered.set(member, performance.now());
+    else this.#unfiltered.delete(member);
+    void this.update();
+  }
+
+  noteLapse(reason: string): void {
+    for (const rule of this.#inForce) rule.lapse ??= reason;
+  }
+
+  async set(rule: LinkRule): Promise<Lift> {
+    const own: InForce = { ...rule, gaps: [] };
+    const remove = () => {
+      this.#inForce.delete(own);
+      return this.#tellFilters();
+    };
+    this.#inForce.add(own);
+    await this.update().catch(async (error: unknown) => {
+      await remove();
+      throw error;
+    });
+    return async () => {
+      await remove();
+      if (rule.signal.aborted) return undefined;
+      await this.update();
+      if (own.lapse !== undefined)
+        throw new GamedayError('FAULT_NOT_IN_FORCE', `it did not hold all the time: ${own.lapse}`);
+      return { packets: this.#everStarted.reduce((sum, { met }) => sum + (met[own.name] ?? 0), 0), gaps: own.gaps };
+    };
+  }
+
+  /** Keeps all rules away from links that something else has cut, until the result is called. */
+  async spare(links: readonly Link[]): Promise<() => Promise<unknown>> {
+    this.#spared.add(links);
+    await this.#tellFilters();
+    return () => {
+      this.#spared.delete(links);
+      return this.#tellFilters();
+    };
+  }
+
+  /** Ends all filters, and their rules go with them. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await Promise.all(this.#everStarted.map((filter) => filter.end()));
+  }
+
+  /** The quick way to change rules. The next update finds a filter that has failed. */
+  #tellFilters(): Promise<unknown> {
+    return Promise.allSettled([...this.#filters].map(([member, { filter }]) => filter.apply(this.#rules(member))));
+  }
+
+  async #instruct(member: number, { name, start, command }: Place): Promise<void> {
+    const begunAt = performance.now();
+    if (this.#filters.get(member)?.start !== start) await this.#dismiss(member);
+    if (this.#isClosed || start === undefined) return;
+    const isNew = !this.#filters.has(member);
+    if (isNew) {
+      const filter = new LinkFilter(command!);
+      this.#everStarted.push(filter);
+      this.#filters.set(member, { filter, start });
+    }
+    try {
+      await this.#filters.get(member)!.filter.apply(this.#rules(member));
+    } catch (error) {
+      await this.#dismiss(member);
+      // If the member has ended meanwhile, `follow` brings another update.
+      if ((await this.#look())[member]!.start !== start) return;
+      throw new GamedayError('FAULT_NOT_IN_FORCE', `the filter of ${name} failed: ${messageOf(error)}`);
+    }
+    const ms = performance.now() - (this.#unfiltered.get(member) ?? begunAt);
+    for (const rule of this.#inForce) if (isNew && this.#hasEscaped(member, rule)) rule.gaps.push({ name, ms });
+    this.#unfiltered.delete(member);
+  }
+
+  /** Whether some link of the rule was open while the member had no filter. */
+  #hasEscaped(member: number, { kind, links }: LinkRule): boolean {
+    if (kind !== 'partition') return links.some(({ from }) => from === member);
+    const isOpen = (end: number) => end === CLIENTS || this.#unfiltered.has(end);
+    return links.some(({ from, to }) => (from === member && isOpen(to)) || (to === member && isOpen(from)));
+  }
+
+  /** Takes the last counts of a member's filter, and ends it. */
+  async #dismiss(member: number): Promise<void> {
+    const filter = this.#filters.get(member)?.filter;
+    this.#filters.delete(member);
+    await filter?.apply([]).catch(() => undefined);
+    void filter?.end();
+  }
+
+  /** Partitions come first, so that they count what they drop. */
+  #rules(member: number): FilterRule[] {
+    const addresses = (some: number[]) => [...new Set(some.flatMap((each) => this.#places[each]?.addresses ?? []))];
+    const receivers = (links: readonly Link[]) => links.filter(({ from }) => from === member).map(({ to }) => to);
+    const spared = [...this.#spared].flatMap(receivers);
+    const rules = [...this.#inForce].map(({ name, kind, parameters, links }): FilterRule => {
+      const { probability: loss, delayMs, jitterMs } = parameters;
+      const to = addresses(receivers(links).filter((each) => !spared.includes(each))).filter((each) => isIPv4(each));
+      if (kind !== 'partition') return { name, to, loss, delayMs, jitterMs };
+      const senders = links.filter((link) => link.to === member).map(({ from }) => from);
+      const fromAllBut = senders.includes(CLIENTS) ? addresses([...this.#places.keys()]) : [];
+      return { name, to, loss: 1, from: addresses(senders), fromAllBut };
+    });
+    return [...rules.filter(({ from }) => from), ...rules.filter(({ from }) => !from)];
+  }
+}

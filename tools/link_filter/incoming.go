@@ -1,0 +1,96 @@
+// Drops what arrives from given addresses, with a table of nftables. The numbers are those of linux/netfilter/nf_tables.h.
+package main
+
+import (
+	"bytes"
+	"encoding/binary"
+	"net/netip"
+	"syscall"
+)
+
+const (
+	subsystem, batchBegin, batchEnd                    = 10, 16, 17
+	newTable, deleteTable, newChain, newRule, getRules = 0, 2, 3, 6, 7
+	metaInterface, metaFamily                          = 4, 15
+	equal, unequal                                     = 0, 1
+	familyInet, networkHeader, register, loopback      = 1, 1, 1, 1
+	tableName                                          = "gameday\x00"
+)
+
+// dropIncoming replaces the table in one transaction. It returns the name of the rule that each of its counters belongs to.
+func dropIncoming(rules []rule) (names []string, err error) {
+	prerouting := nested(4, number(1, 0), number(2, 0))
+	batch := encode(request(newTable), request(deleteTable), request(newTable), request(newChain, attribute(3, []byte(tableName)), prerouting))
+	add := func(name string, matches []byte) {
+		drop := expression("immediate", number(1, 0), nested(2, nested(2, number(1, 0))))
+		batch = encode(batch, request(newRule, attribute(2, []byte(tableName)), nested(4, matches, expression("counter"), drop)))
+		names = append(names, name)
+	}
+	for _, each := range rules {
+		for _, address := range each.From {
+			add(each.Name, encode(loadSource(address), compare(equal, address.AsSlice())))
+		}
+		others := encode(loadMeta(metaInterface), compare(unequal, uint32(loopback)), loadSource(netip.IPv4Unspecified()))
+		for _, address := range each.FromAllBut {
+			others = encode(others, compare(unequal, address.AsSlice()[:4]))
+		}
+		if len(each.FromAllBut) > 0 {
+			add(each.Name, others)
+		}
+	}
+	header := []byte{0, 0, 0, subsystem}
+	_, err = exchange(syscall.NETLINK_NETFILTER, encode(message(batchBegin, 0, header), batch, message(batchEnd, 0, header)))
+	return names, err
+}
+
+// countIncoming adds the table's counters to `met`.
+func countIncoming(names []string, met map[string]int) {
+	listing, err := exchange(syscall.NETLINK_NETFILTER, message(subsystem<<8|getRules, syscall.NLM_F_DUMP, ofTable()))
+	must("read the counters of nftables", err)
+	counters := bytes.Split(listing, attribute(1, []byte("counter\x00")))[1:]
+	if len(counters) != len(names) {
+		must("find the rules in nftables", syscall.ENOENT)
+	}
+	for index, data := range counters {
+		// Three headers of attributes and the number of bytes come before the number of packets.
+		met[names[index]] += int(binary.BigEndian.Uint64(data[3*4+8:]))
+	}
+}
+
+// loadSource matches the packets of an address' family, and loads their source.
+func loadSource(like netip.Addr) []byte {
+	family, offset := syscall.AF_INET, 12
+	if like.Is6() {
+		family, offset = syscall.AF_INET6, 8
+	}
+	source := expression("payload", number(1, register), number(2, networkHeader), number(3, offset), number(4, like.BitLen()/8))
+	return encode(loadMeta(metaFamily), compare(equal, uint8(family)), source)
+}
+
+func loadMeta(key int) []byte {
+	return expression("meta", number(1, register), number(2, key))
+}
+
+func compare(operator int, value any) []byte {
+	return expression("cmp", number(1, register), number(2, operator), nested(3, attribute(1, value)))
+}
+
+func expression(name string, attributes ...any) []byte {
+	return nested(1, attribute(1, []byte(name+"\x00")), nested(2, attributes...))
+}
+
+func request(kind uint16, attributes ...any) []byte {
+	return message(subsystem<<8|kind, syscall.NLM_F_CREATE|syscall.NLM_F_APPEND, ofTable(attributes...))
+}
+
+func ofTable(attributes ...any) []byte {
+	return encode([]byte{familyInet, 0, 0, 0}, attribute(1, []byte(tableName)), encode(attributes...))
+}
+
+func nested(kind uint16, attributes ...any) []byte {
+	return attribute(kind|syscall.NLA_F_NESTED, encode(attributes...))
+}
+
+func number(kind uint16, value int) []byte {
+	return attribute(kind, binary.BigEndian.AppendUint32(nil, uint32(value)))
+}
