@@ -390,7 +390,7 @@ services:
 
 networks:
   # Names ending in .peer exist here only. So a node that is taken off it is cut off from the others, and clients still reach it.
-  loom-network: { name: loom-network, labels: { gameday.partition: "true" } }
+  loom-network: { name: loom-network }
   clients:
 
 configs:

@@ -36,8 +36,8 @@ test('a test that needs a quiet machine runs alone, after all others', () => {
 test.each([
   ['examples/etcd/member', undefined],
   ['orchestrator/backends/processes/regions', undefined],
-  ['orchestrator/faults/link_effect', undefined],
-  ['orchestrator/faults/links', undefined],
+  ['orchestrator/backends/processes/network/traffic', undefined],
+  ['orchestrator/backends/processes/network/proxies', undefined],
   ['services/counter/node', undefined],
   ['services/kv/core/raft/random', undefined],
   ['orchestrator/search/valid_trials', undefined],

@@ -128,7 +128,7 @@ export default {
   },
   roles: { leader: isLeader },
   faults: ['kill', 'pause', 'restart'],
-  // Where the machine has no namespaces, and for latency, the proxies of `links` take over.
+  // Where the machine has no namespaces, and for `stall`, the proxies of `links` take over.
   network: 'isolated',
   links: { port: 'peer' },
   operations: { 'move-leader': moveLeader },

@@ -38,6 +38,7 @@ export class FilterNetwork implements Network {
   readonly #unfiltered = new Map<number, number>();
   #places: readonly Place[] = [];
   #lastUpdate: Promise<unknown> = Promise.resolve();
+  #lastStart: Promise<unknown> = Promise.resolve();
   #nextUpdate: Promise<void> | undefined;
   #isClosed = false;
 
@@ -64,6 +65,14 @@ export class FilterNetwork implements Network {
     if (isRunning) this.#unfiltered.set(member, performance.now());
     else this.#unfiltered.delete(member);
     void this.update();
+  }
+
+  /** Runs the start of a member. During a partition members start in turn, so that one end of each link has a filter. */
+  admit(start: () => Promise<unknown>): Promise<unknown> {
+    if (![...this.#inForce].some(({ kind, signal }) => kind === 'partition' && !signal.aborted)) return start();
+    const started = this.#lastStart.then(start);
+    this.#lastStart = started.then(() => this.update()).catch(() => undefined);
+    return started;
   }
 
   noteLapse(reason: string): void {

@@ -76,7 +76,8 @@ function whyUnavailable(kind: FaultKind, backend: Backend, loaded: LoadedScenari
   const { family } = FAULTS[kind];
   const isAlone = membersOf(manifest, sizeOfScenario(scenario)).length === 1;
   if (isAlone && (family === 'link' || family === 'network')) return 'a single node has no network to others';
-  const loss = family === 'network' && hasLinks(manifest) ? loopbackLossAvailable() : true;
+  const loss =
+    family === 'network' && manifest.start !== undefined && hasLinks(manifest) ? loopbackLossAvailable() : true;
   if (loss !== true) return loss;
   // An obstacle is a sentence about a scenario and its fault. Only its end applies to the kind of fault.
   return backend

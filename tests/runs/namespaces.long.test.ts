@@ -69,7 +69,7 @@ describeWithNamespaces('a run in namespaces', () => {
     expect([code, exitCode, runs.length]).toEqual([0, 0, 2]);
     const { faults, nodes, remoteWrite } = playground.record();
     expect(nodes[0]!.url).toBe('http://10.77.0.10:20000');
-    expect(faults[0]!.effect).toMatch(/^the kernel dropped \d{3} packets$/);
+    expect(faults[0]!.effect).toMatch(/^\d{3} packets were dropped$/);
     expect(remoteWrite).toMatchObject({ url, missing: 0 });
     expect(new Set(requests)).toEqual(new Set(['/push Bearer secret snappy']));
   });

@@ -106,14 +106,14 @@ spec:
         selector:
           namespaces: [gameday]
           pods:
-            gameday: [avalanche-2, avalanche-3, avalanche-5]
+            gameday: [avalanche-0, avalanche-1, avalanche-4, avalanche-6, avalanche-7, avalanche-8, avalanche-9]
         direction: to
         target:
           mode: all
           selector:
             namespaces: [gameday]
             pods:
-              gameday: [avalanche-0, avalanche-1, avalanche-4, avalanche-6, avalanche-7, avalanche-8, avalanche-9]
+              gameday: [avalanche-2, avalanche-3, avalanche-5]
     - name: region-lost-part-1
       deadline: 60000ms
       templateType: NetworkChaos
@@ -123,11 +123,11 @@ spec:
         selector:
           namespaces: [gameday]
           pods:
-            gameday: [avalanche-0, avalanche-1, avalanche-4, avalanche-6, avalanche-7, avalanche-8, avalanche-9]
+            gameday: [avalanche-2, avalanche-3, avalanche-5]
         direction: to
         target:
           mode: all
           selector:
             namespaces: [gameday]
             pods:
-              gameday: [avalanche-2, avalanche-3, avalanche-5]
+              gameday: [avalanche-0, avalanche-1, avalanche-4, avalanche-6, avalanche-7, avalanche-8, avalanche-9]

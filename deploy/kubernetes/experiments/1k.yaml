@@ -106,14 +106,14 @@ spec:
         selector:
           namespaces: [gameday]
           pods:
-            gameday: [avalanche-4, avalanche-6, avalanche-10, avalanche-17, avalanche-18, avalanche-19, avalanche-22, avalanche-25, avalanche-29, avalanche-39, avalanche-40, avalanche-42, avalanche-46]
+            gameday: [avalanche-0, avalanche-1, avalanche-2, avalanche-3, avalanche-5, avalanche-7, avalanche-8, avalanche-9, avalanche-11, avalanche-12, avalanche-13, avalanche-14, avalanche-15, avalanche-16, avalanche-20, avalanche-21, avalanche-23, avalanche-24, avalanche-26, avalanche-27, avalanche-28, avalanche-30, avalanche-31, avalanche-32, avalanche-33, avalanche-34, avalanche-35, avalanche-36, avalanche-37, avalanche-38, avalanche-41, avalanche-43, avalanche-44, avalanche-45, avalanche-47, avalanche-48, avalanche-49]
         direction: to
         target:
           mode: all
           selector:
             namespaces: [gameday]
             pods:
-              gameday: [avalanche-0, avalanche-1, avalanche-2, avalanche-3, avalanche-5, avalanche-7, avalanche-8, avalanche-9, avalanche-11, avalanche-12, avalanche-13, avalanche-14, avalanche-15, avalanche-16, avalanche-20, avalanche-21, avalanche-23, avalanche-24, avalanche-26, avalanche-27, avalanche-28, avalanche-30, avalanche-31, avalanche-32, avalanche-33, avalanche-34, avalanche-35, avalanche-36, avalanche-37, avalanche-38, avalanche-41, avalanche-43, avalanche-44, avalanche-45, avalanche-47, avalanche-48, avalanche-49]
+              gameday: [avalanche-4, avalanche-6, avalanche-10, avalanche-17, avalanche-18, avalanche-19, avalanche-22, avalanche-25, avalanche-29, avalanche-39, avalanche-40, avalanche-42, avalanche-46]
     - name: region-lost-part-1
       deadline: 60000ms
       templateType: NetworkChaos
@@ -123,11 +123,11 @@ spec:
         selector:
           namespaces: [gameday]
           pods:
-            gameday: [avalanche-0, avalanche-1, avalanche-2, avalanche-3, avalanche-5, avalanche-7, avalanche-8, avalanche-9, avalanche-11, avalanche-12, avalanche-13, avalanche-14, avalanche-15, avalanche-16, avalanche-20, avalanche-21, avalanche-23, avalanche-24, avalanche-26, avalanche-27, avalanche-28, avalanche-30, avalanche-31, avalanche-32, avalanche-33, avalanche-34, avalanche-35, avalanche-36, avalanche-37, avalanche-38, avalanche-41, avalanche-43, avalanche-44, avalanche-45, avalanche-47, avalanche-48, avalanche-49]
+            gameday: [avalanche-4, avalanche-6, avalanche-10, avalanche-17, avalanche-18, avalanche-19, avalanche-22, avalanche-25, avalanche-29, avalanche-39, avalanche-40, avalanche-42, avalanche-46]
         direction: to
         target:
           mode: all
           selector:
             namespaces: [gameday]
             pods:
-              gameday: [avalanche-4, avalanche-6, avalanche-10, avalanche-17, avalanche-18, avalanche-19, avalanche-22, avalanche-25, avalanche-29, avalanche-39, avalanche-40, avalanche-42, avalanche-46]
+              gameday: [avalanche-0, avalanche-1, avalanche-2, avalanche-3, avalanche-5, avalanche-7, avalanche-8, avalanche-9, avalanche-11, avalanche-12, avalanche-13, avalanche-14, avalanche-15, avalanche-16, avalanche-20, avalanche-21, avalanche-23, avalanche-24, avalanche-26, avalanche-27, avalanche-28, avalanche-30, avalanche-31, avalanche-32, avalanche-33, avalanche-34, avalanche-35, avalanche-36, avalanche-37, avalanche-38, avalanche-41, avalanche-43, avalanche-44, avalanche-45, avalanche-47, avalanche-48, avalanche-49]

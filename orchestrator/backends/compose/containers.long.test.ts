@@ -16,7 +16,7 @@ const RUN_MS = 300_000;
 /** The first argument chooses what the container does. */
 const PROGRAM = `
 const net = require('node:net');
-const [role, peer, retry] = process.argv.slice(2);
+const [role, peer, retry, other] = process.argv.slice(2);
 console.log('started at ' + Date.now());
 process.on('SIGTERM', () => process.exit(0));
 const listen = () => net.createServer((socket) => socket.on('error', () => {})).listen(6379);
@@ -33,6 +33,10 @@ const ROLES = {
   crashes: () => follow(() => { throw new Error('lost the cache'); }),
   quits: () => follow(() => process.exit(0)),
   swells: () => follow(() => { for (const kept = []; ; ) kept.push(Buffer.alloc(1e7, 1)); }),
+  gossips() {
+    setInterval(() => net.connect(6379, other).on('error', () => {}).end(), 300);
+    ROLES.api();
+  },
   api() {
     const onLost = () => retry !== 'never' && setTimeout(() => follow(onLost), Number(retry));
     follow(onLost);
@@ -190,7 +194,7 @@ describeWithDocker('containers', () => {
     async () => {
       const ports = [await freePort(), await freePort()];
       const node = (number: number) =>
-        service('api localhost 200', {
+        service(`gossips localhost 200 node-${1 - number}.peer`, {
           profiles: ['shop'],
           labels: { 'gameday.system': 'shop', 'gameday.node': String(number) },
           ports: [`127.0.0.1:${ports[number]}:3000`],
@@ -221,7 +225,7 @@ describeWithDocker('containers', () => {
       expect(code).toBe(0);
       const { nodes, faults } = playground.record();
       expect(nodes.map(({ url }) => url)).toEqual(ports.map((port) => `http://127.0.0.1:${port}`));
-      expect(faults).toMatchObject([{ node: 0 }, { node: 1 }]);
+      expect(faults).toMatchObject([{ node: 0, effect: expect.stringContaining('packets were dropped') }, { node: 1 }]);
       expect(starts('second')).toHaveLength(2);
       expect(existsSync(join(playground.runDirectory, 'compose'))).toBe(false);
     },
