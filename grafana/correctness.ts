@@ -2,18 +2,32 @@
 import { stat } from './panels.ts';
 import { countedByClients, result } from './queries.ts';
 
+/** The results of the checkers that count anything but losses. A run has one of the first two at most. */
+const COUNTS = [
+  'linearizability_violations',
+  'impossible_reads',
+  'isolation_anomalies',
+  'bank_violations',
+  'replicas_not_converged',
+  'logs_disagreeing',
+  'messages_duplicated',
+  'messages_never_sent',
+  'messages_reordered',
+  'own_checker_findings',
+].map((name) => result(`gameday_${name}`));
+
 /** @param width of each panel, in the 24 columns of a row */
 export function violations(width: number) {
+  const found = [...COUNTS, `${result('gameday_state_hashes_distinct')} - 1`].map((count) => `${count} > 0`);
   return [
     stat({
       title: 'Consistency violations',
-      description:
-        'Keys whose history is not linearizable, or impossible counter reads. Empty until the checker has finished.',
+      description: 'What a checker found wrong, apart from lost writes. Empty until the checkers have finished.',
       unit: 'none',
       width,
       query: {
-        expr: `${result('gameday_linearizability_violations')} or ${result('gameday_impossible_reads')}`,
-        legend: 'entries, or reads of counters',
+        expr: [...found, ...COUNTS.slice(0, 2)].join(' or '),
+        legend: 'cases',
       },
       red: { above: 1 },
     }),

@@ -22,7 +22,7 @@ const POLL_MS = 100;
 
 type Context = Pick<RunContext, 'options' | 'journal'>;
 
-/** Records the casualties and breakdowns, and returns the nodes that the checkers can read from. */
+/** Records the members that ended or are not ready, and returns the nodes that the checkers can read from. */
 export async function recordAftermath(
   { all: members, bridge }: Pick<Cluster, 'all' | 'bridge'>,
   context: Context & Pick<Outage, 'watchStarvation'>,
@@ -50,7 +50,7 @@ export async function recordAftermath(
   const moreMs = examined.length > 0 ? RESTART_MS : hasAllowedEnd ? GRACE_MS : 0;
   const giveUpAt = Math.max(settledAt, Date.now() + moreMs);
   const { nodes, unreadable, ...health } = await checkFinalHealth(members, faults, manifest, giveUpAt, signal);
-  const others = health.casualties.filter((text) => !examined.some(({ name }) => text.startsWith(`${name} `)));
+  const others = health.missing.filter((text) => !examined.some(({ name }) => text.startsWith(`${name} `)));
   const casualties = [...examined.map(({ text }) => text), ...others];
   const breakdowns = examined.filter(isBreakdown);
   if (casualties.length > 0) journal.update({ casualties });
@@ -61,7 +61,7 @@ export async function recordAftermath(
   if (servesNobody && breakdowns.length === 0) servesNobody = await recordOutage(outage, bridge, context);
   if (servesNobody) journal.update({ servesNobody });
   if (hasAllowedEnd && casualties.length === 0 && !servesNobody) await recordRecovery(nodes, giveUpAt, context);
-  const seemsBroken = health.casualties.length > 0 || servesNobody || (await hasRivals(nodes));
+  const seemsBroken = health.missing.length > 0 || servesNobody || (await hasRivals(nodes));
   if (seemsBroken && (await isLeftBroken(members, settledAt + patienceMs, context)))
     journal.update({ isLeftBroken: true });
   return { nodes, unreadable };
@@ -84,8 +84,8 @@ async function isLeftBroken(members: readonly ClusterNode[], giveUpAt: number, c
   // A node may hold the only copy of a shard.
   if (damaged.size > 0 && isSharded(loaded.manifest)) return false;
   if ([...groupBy(remaining, ({ service }) => service).values()].some(lacksMajority)) return false;
-  const { casualties, servesNobody, nodes } = await checkFinalHealth(spared, faults, loaded.manifest, giveUpAt, signal);
-  if (casualties.length > 0 || servesNobody) return true;
+  const { missing, servesNobody, nodes } = await checkFinalHealth(spared, faults, loaded.manifest, giveUpAt, signal);
+  if (missing.length > 0 || servesNobody) return true;
   while (await hasRivals(nodes)) {
     if (Date.now() >= giveUpAt) return true;
     await delay(POLL_MS, undefined, { signal });

@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import type { ExitRecord } from '../model/exits.ts';
 import type { FaultRecord } from '../model/record.ts';
 import type { ExitStatus } from '../programs/process/exit_status.ts';
-import { breakdownsAmongExits, type Examination, examine, type Patient } from './breakdowns.ts';
+import { breakdownsAmongExits, type Examination, type Examined, examine } from './breakdowns.ts';
 
 const AT = 50_000;
 const PANIC = 'panic: tocommit(7) is out of range';
@@ -23,7 +23,7 @@ interface Life {
   readonly nextLogs?: readonly string[];
   /** The number of questions after which it is ready. */
   readonly readyAfter?: number;
-  readonly more?: Partial<Patient>;
+  readonly more?: Partial<Examined>;
 }
 
 function node(index: number, { log, status = { code: 1, signal: null }, nextLogs = [], readyAfter = 0, more }: Life) {
@@ -42,7 +42,7 @@ function node(index: number, { log, status = { code: 1, signal: null }, nextLogs
     readiness: async () => ++questions > readyAfter || 'refused',
     start: async () => void logs.shift(),
     ...(more as object),
-  } satisfies Patient;
+  } satisfies Examined;
 }
 
 function look(lives: readonly Life[], faults: readonly object[] = [], more: Partial<Examination> = {}) {
@@ -104,8 +104,8 @@ describe('a node that has ended', () => {
   });
 
   test('is not said to run while it is still starting', async () => {
-    const [casualty] = await look([{ log: PANIC, readyAfter: 1000 }]);
-    expect(casualty!.text).toContain('and was started again, but was not ready yet');
+    const [diagnosis] = await look([{ log: PANIC, readyAfter: 1000 }]);
+    expect(diagnosis!.text).toContain('and was started again, but was not ready yet');
   });
 
   const earlier = (kind: string, position = 0) => [{ kind, node: position, injectedAt: 1000, healedAt: 2000 }];
@@ -177,7 +177,7 @@ describe('a node that has ended', () => {
   test('is awaited after each start, even if a fault excuses nodes that are not ready', async () => {
     let questions = Number.POSITIVE_INFINITY;
     const hasEnded = () => questions >= 2;
-    const member: Patient = {
+    const member: Examined = {
       ...node(0, { log: PANIC }),
       get state() {
         return hasEnded() ? 'stopped' : 'running';

@@ -15,16 +15,19 @@ import type { ClusterNode } from './types.ts';
 const POLL_MS = 100;
 const STARTS_MAX = 3;
 
-export type Patient = Pick<ClusterNode, 'index' | 'name' | 'state' | 'exitStatus' | 'logTail' | 'readiness' | 'start'> &
+export type Examined = Pick<
+  ClusterNode,
+  'index' | 'name' | 'state' | 'exitStatus' | 'logTail' | 'readiness' | 'start'
+> &
   Partial<Pick<ClusterNode, 'label' | 'isSupervised' | 'hasFinished' | 'isOutside' | 'processIds'>>;
 
 export interface Examination {
-  readonly members: readonly Patient[];
+  readonly members: readonly Examined[];
   readonly faults: readonly FaultRecord[];
   /** Returns the ends that are recorded by now. */
   exits(): readonly ExitRecord[];
   /** Whether the scenario's `may_exit` names the member. */
-  mayExit(member: Patient): boolean;
+  mayExit(member: Examined): boolean;
   /** How long a member may take to be ready before that is a breakdown. */
   readonly patienceMs: number;
   /** How long to wait for the others once a breakdown is certain. */
@@ -38,13 +41,13 @@ export interface Examination {
 type Findable = Pick<Examination, 'members' | 'exits' | 'mayExit'>;
 
 /** What is known of one member. It is a breakdown if it has a `kind`. */
-export type Casualty = Omit<Breakdown, 'kind'> & Partial<Pick<Breakdown, 'kind'>>;
+export type Diagnosis = Omit<Breakdown, 'kind'> & Partial<Pick<Breakdown, 'kind'>>;
 
 /** A member or a sidecar that has ended by itself. */
 interface Ended {
   readonly name: string;
   /** Absent for a sidecar. */
-  readonly member: Patient | undefined;
+  readonly member: Examined | undefined;
   readonly position: number;
   readonly at: number | undefined;
   readonly first: Ending;
@@ -61,7 +64,7 @@ interface Ended {
   obstacle?: string;
 }
 
-export async function examine(given: Examination): Promise<Casualty[]> {
+export async function examine(given: Examination): Promise<Diagnosis[]> {
   const excuses = new Excuses(given.faults);
   const expected = remainingNodes(given.members, given.faults).filter(({ hasFinished }) => !hasFinished);
   const ended = listEnded(given, expected);
@@ -70,15 +73,15 @@ export async function examine(given: Examination): Promise<Casualty[]> {
   const isCertain = () =>
     ended.some(({ isAllowed, position, first, at }) => !isAllowed && excuses.forEnd(position, first, at) === undefined);
   const unready = await supervise(given, expected, ended, isCertain, excuses.forUnready() !== undefined);
-  const casualties = ended.flatMap((each) => {
+  const diagnoses = ended.flatMap((each) => {
     const arePeersAway = expected.some((other) => other !== each.member && other.state !== 'running');
     return judgeEnded(each, excuses, { arePeersAway, isUnready: unready.has(each.member!) });
   });
   // A member may wait for one that is down, and then only the latter counts.
   const isOtherDown = expected.some(({ state }) => state !== 'running') || ended.some(({ member }) => !member);
-  if (isOtherDown || isCertain()) return casualties;
+  if (isOtherDown || isCertain()) return diagnoses;
   const excuse = excuses.forUnready() ?? (wasStarved() ? 'the machine was too busy to tell' : undefined);
-  return [...casualties, ...[...unready].map(([member, answer]) => judgeUnready(member, answer, excuse, given))];
+  return [...diagnoses, ...[...unready].map(([member, answer]) => judgeUnready(member, answer, excuse, given))];
 }
 
 /** Judges the recorded ends as they are. It starts nothing, and waits for nothing. */
@@ -92,14 +95,14 @@ export function breakdownsAmongExits(given: Findable & Pick<Examination, 'faults
   });
 }
 
-export function isBreakdown(casualty: Casualty): casualty is Breakdown {
-  return casualty.kind !== undefined;
+export function isBreakdown(diagnosis: Diagnosis): diagnosis is Breakdown {
+  return diagnosis.kind !== undefined;
 }
 
-function listEnded(given: Findable, expected: readonly Patient[]): Ended[] {
+function listEnded(given: Findable, expected: readonly Examined[]): Ended[] {
   const { members, mayExit } = given;
   const exits = given.exits();
-  const isOf = (member: Patient, { name }: ExitRecord) => name === member.name || name === member.label;
+  const isOf = (member: Examined, { name }: ExitRecord) => name === member.name || name === member.label;
   const ofMembers = members.flatMap((member): Ended[] => {
     const exit = exits.find((each) => isOf(member, each));
     const isDown = expected.includes(member) && hasEnded(member);
@@ -122,7 +125,7 @@ function listEnded(given: Findable, expected: readonly Patient[]): Ended[] {
   return [...ofMembers, ...ofSidecars].sort((a, b) => (a.at ?? 0) - (b.at ?? 0));
 }
 
-function hasEnded({ state, exitStatus }: Patient): boolean {
+function hasEnded({ state, exitStatus }: Examined): boolean {
   return state === 'stopped' && exitStatus !== undefined;
 }
 
@@ -134,11 +137,11 @@ function hasEnded({ state, exitStatus }: Patient): boolean {
  */
 async function supervise(
   given: Examination,
-  expected: readonly Patient[],
+  expected: readonly Examined[],
   ended: Ended[],
   isCertain: () => boolean,
   mayStayUnready: boolean,
-): Promise<Map<Patient, string>> {
+): Promise<Map<Examined, string>> {
   const { patienceMs, graceMs, restartMs, signal } = given;
   const began = performance.now();
   const mayStart = ({ member, isSupervised, starts, obstacle }: Ended) =>
@@ -181,9 +184,9 @@ async function startAgain(ended: Ended): Promise<void> {
   }
 }
 
-function judgeEnded(ended: Ended, excuses: Excuses, { arePeersAway = false, isUnready = false }): Casualty | [] {
+function judgeEnded(ended: Ended, excuses: Excuses, { arePeersAway = false, isUnready = false }): Diagnosis | [] {
   const { name, member, position, at, first, last, isAllowed, starts, obstacle } = ended;
-  const describe = (ending: Ending, sequel: string, kind: Breakdown['kind'], excuse: string | undefined): Casualty => {
+  const describe = (ending: Ending, sequel: string, kind: Breakdown['kind'], excuse: string | undefined): Diagnosis => {
     const remark = excuse === undefined ? '' : `, which is no finding, as ${excuse}`;
     const text = `${name} stopped by itself (it ${ending.how})${sequel}${remark}${ending.cause ? `: ${ending.cause}` : ''}`;
     return { name, text, at, ...(ending.isTelling && { cause: ending.cause }), ...(excuse === undefined && { kind }) };
@@ -202,7 +205,7 @@ function judgeEnded(ended: Ended, excuses: Excuses, { arePeersAway = false, isUn
   return describe(last, sequel, 'no start', excuses.forNoStart(position, last, arePeersAway));
 }
 
-function judgeUnready(member: Patient, answer: string, excuse: string | undefined, given: Examination): Casualty {
+function judgeUnready(member: Examined, answer: string, excuse: string | undefined, given: Examination): Diagnosis {
   const { name } = member;
   const { cause, isTelling } = endingOfNode(member);
   const log = isTelling ? `: ${cause}` : '';

@@ -17,7 +17,7 @@ const REFUSING: readonly string[] = ['disk_full', 'disk_stall', 'io_error'];
 /** The heal of these only starts the node. If it fails, nothing else is left in force. */
 const HEALED_BY_START: readonly string[] = ['kill', 'restart', 'power_failure', 'upgrade', 'torn_write', 'io_error'];
 /** A node may take this long to end because of a fault that is over. */
-const AFTERMATH_MS = 10_000;
+const AFTER_HEAL_MS = 10_000;
 const CAUSE_LENGTH_MAX = 300;
 
 const OF_MACHINE =
@@ -185,7 +185,7 @@ export class Excuses {
 
   /** Returns the faults that were in force at that time, or shortly before. */
   #around(at: number): FaultRecord[] {
-    return this.#faults.filter(({ injectedAt, healedAt = at }) => injectedAt! <= at && at <= healedAt + AFTERMATH_MS);
+    return this.#faults.filter(({ injectedAt, healedAt = at }) => injectedAt! <= at && at <= healedAt + AFTER_HEAL_MS);
   }
 }
 

@@ -32,7 +32,7 @@ function call(
 
 test('a dead node is named with the cause from its log, and a leader that serves speaks for the others', async () => {
   expect(await call([DEAD, LEADS, {}])).toMatchObject({
-    casualties: ['node 0 stopped by itself (it exited with code 2): panic: bad wal'],
+    missing: ['node 0 stopped by itself (it exited with code 2): panic: bad wal'],
     nodes: [{ index: 1 }, { index: 2 }],
     unreadable: undefined,
   });
@@ -48,15 +48,12 @@ test.each([
 
 test('a node that stays unready has failed, and one that misses a question has not', async () => {
   const answers: (true | string)[] = ['busy', true];
-  const { casualties } = await call([
-    { readiness: async () => 'refused' },
-    { readiness: async () => answers.shift()! },
-  ]);
-  expect(casualties).toEqual(['node 0 was not ready again when the run ended (refused)']);
+  const { missing } = await call([{ readiness: async () => 'refused' }, { readiness: async () => answers.shift()! }]);
+  expect(missing).toEqual(['node 0 was not ready again when the run ended (refused)']);
 });
 
 test('a node that a permanent fault has lost is not missed', async () => {
-  expect(await call([DEAD, {}], [{ lost: [0] }])).toMatchObject({ casualties: [], unreadable: undefined });
+  expect(await call([DEAD, {}], [{ lost: [0] }])).toMatchObject({ missing: [], unreadable: undefined });
 });
 
 test('nodes under a fault that could not be healed prove nothing', async () => {

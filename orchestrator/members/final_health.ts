@@ -25,7 +25,7 @@ type Member = Pick<ClusterNode, 'index' | 'name' | 'state' | 'logTail' | 'readin
 
 export interface FinalHealth<Node> {
   /** A sentence for each node or backing server that has ended by itself, or is not ready. */
-  readonly casualties: readonly string[];
+  readonly missing: readonly string[];
   /** The nodes that are ready. */
   readonly nodes: readonly Node[];
   /** Why final reads from these nodes would prove nothing; undefined if they are conclusive. */
@@ -46,8 +46,8 @@ export async function checkFinalHealth<Node extends Member>(
   const absences = await Promise.all(expected.map((member) => whyNotReady(member, giveUpAt, signal)));
   const absent = expected.filter((_, position) => absences[position] !== undefined);
   const nodes = expected.filter((member) => member.service === undefined && !absent.includes(member));
-  const casualties = absences.filter((absence) => absence !== undefined);
-  const found = { casualties, nodes, unreadable: undefined, servesNobody: false };
+  const missing = absences.filter((absence) => absence !== undefined);
+  const found = { missing, nodes, unreadable: undefined, servesNobody: false };
   const unhealed = faults.find(hasFailedToHeal);
   if (unhealed !== undefined)
     return { ...found, unreadable: `the fault "${injectionName(unhealed)}" may still be in force` };

@@ -5,7 +5,7 @@ import { remainingNodes } from '../model/permanent_faults.ts';
 import { type FaultRecord, struckMembers } from '../model/record.ts';
 import { isSharded } from '../model/shards.ts';
 import { watchStarvation } from '../programs/process/starvation.ts';
-import type { Casualty } from './breakdowns.ts';
+import type { Diagnosis } from './breakdowns.ts';
 import { Excuses } from './endings.ts';
 import { waitUntilServing } from './final_health.ts';
 import type { ClusterNode } from './types.ts';
@@ -36,7 +36,7 @@ export interface Outage {
 }
 
 /** Waits for a client to be served, and then returns undefined. It does not wait if the outage has an excuse. */
-export async function examineOutage(given: Outage): Promise<Casualty | undefined> {
+export async function examineOutage(given: Outage): Promise<Diagnosis | undefined> {
   const { members, faults, settledAt, patienceMs, signal } = given;
   const expected = remainingNodes(members, faults).filter(({ hasFinished }) => !hasFinished);
   const known = new Excuses(faults).forUnready() ?? lackOfMembers(given) ?? doubtOfProbe(given);
@@ -60,7 +60,7 @@ export async function examineOutage(given: Outage): Promise<Casualty | undefined
   };
 }
 
-function excused(excuse: string): Casualty {
+function excused(excuse: string): Diagnosis {
   return { name: NAME, text: `no node served a client when the run ended, which is no finding, as ${excuse}` };
 }
 

@@ -1,9 +1,12 @@
 /** The alerts of a run or a cluster as they are seen while it runs. */
+import type { Excuse } from './findings.ts';
 
 export interface Expectation {
   readonly kind: 'forbidden' | 'expected' | 'allowed' | 'not judged';
   /** The scenario's reason, such as `it must fire during leader-dies`. */
   readonly because: string;
+  /** Set if a forbidden firing is known to make the run only inconclusive. */
+  readonly excuse?: Excuse;
 }
 
 /** One uninterrupted firing of an alert, whatever its labels. */

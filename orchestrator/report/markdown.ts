@@ -119,15 +119,11 @@ function checkers({ record, figures }: ReportInput): string[] {
 }
 
 function numbers({ record, panels }: ReportInput): string[] {
-  const tiles = topTiles(panels, record);
-  return tiles.length === 0
-    ? []
-    : [
-        '',
-        tiles
-          .map((tile) => `${asWritten(tileName(tile, record))} **${asWritten(tileText(tile, record))}**`)
-          .join(' · '),
-      ];
+  const tiles = topTiles(panels, record).map((tile) => {
+    const caveat = tile.caveat === undefined ? '' : `, ${asWritten(tile.caveat)}`;
+    return `${asWritten(tileName(tile, record))} **${asWritten(tileText(tile, record))}**${caveat}`;
+  });
+  return tiles.length === 0 ? [] : ['', tiles.join(' · ')];
 }
 
 function repetition({ record, program }: ReportInput): string[] {

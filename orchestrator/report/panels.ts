@@ -35,6 +35,8 @@ export interface PanelData extends Omit<PanelModel, 'targets'> {
   readonly queries: readonly string[];
   /** The errors of the queries that failed. */
   readonly errors: readonly string[];
+  /** For a tile within its limits: the finding that speaks against it, as in `but StaleRead failed`. */
+  readonly caveat?: string;
 }
 
 export interface DashboardData {

@@ -2,10 +2,12 @@
  * The causes outside the system that make a finding inconclusive. Each finding passes them once, and the first that applies
  * counts. No excuse turns anything into a pass, and nothing changes a result afterwards. Pure.
  */
+
 import { LEADER_METRIC } from '../model/bridge.ts';
 import { lackOfCores } from '../model/cores.ts';
 import { endedEarlyAt, wasLoadStopped } from '../model/early_end.ts';
 import type { Excuse } from '../model/findings.ts';
+import type { RunRecord } from '../model/record.ts';
 import { speedDependence } from '../model/speed.ts';
 import type { CriterionResult } from '../model/verdict.ts';
 import { type EvidenceInput, type RawFinding, watchesTest } from './evidence/inputs.ts';
@@ -16,8 +18,13 @@ import { timeoutReason } from './short_timeout.ts';
 import { withSlowPages } from './slow_pages.ts';
 import { isTwin } from './thresholds.ts';
 
+/** What the excuses read of an alert. All of it is known as soon as the alert fires. */
+type Alert = Pick<CriterionResult, 'alert' | 'expect' | 'byDefault' | 'expr' | 'labels' | 'annotations' | 'ifLasted'> &
+  Readonly<Record<'firing' | 'alertsSeries', readonly { readonly from: number }[]>>;
+type Failure = Omit<RawFinding, 'criterion'> & { readonly criterion?: Alert };
+
 /** Returns the cause as a clause, or true if another finding names it already. Anything else excuses nothing. */
-type Cause = (failure: RawFinding, input: EvidenceInput) => string | boolean | null | undefined;
+type Cause = (failure: Failure, input: EvidenceInput) => string | boolean | null | undefined;
 
 const EXCUSES: readonly (readonly [Excuse, Cause])[] = [
   ['monitoring gap', ({ criterion }) => criterion && watchesTest(criterion)],
@@ -28,7 +35,7 @@ const EXCUSES: readonly (readonly [Excuse, Cause])[] = [
   ['too few cores', (failure, { record }) => lackOfCores(record) !== undefined && dependsOnSpeed(failure)],
 ];
 
-export function excused<Given extends RawFinding>(finding: Given, input: EvidenceInput): Given {
+export function excused<Given extends Failure>(finding: Given, input: EvidenceInput): Given {
   if (finding.result !== 'fail') return finding;
   for (const [excuse, causeOf] of EXCUSES) {
     const cause = causeOf(finding, input);
@@ -37,6 +44,12 @@ export function excused<Given extends RawFinding>(finding: Given, input: Evidenc
     return { ...finding, result: 'inconclusive', excuse, text };
   }
   return finding;
+}
+
+/** Returns the excuse that a forbidden firing has while the run is under way. The machine's load is read only afterwards. */
+export function excuseSoFar(criterion: Alert, record: RunRecord): Excuse | undefined {
+  const failure: Failure = { result: 'fail', text: '', criterion };
+  return excused(failure, { record, results: [], alerts: [], load: null }).excuse;
 }
 
 /** An alert has two more excuses. If the run's own set-up decided it, then its silence says as little as its firing. */
@@ -58,7 +71,7 @@ const ON_LATENCY = /(^|\bk6_)(operation|http_req|iteration)_(duration|waiting)/;
 const ON_SERVICE = /(^|\bk6_|\brun:)(operations|attempts|dropped_iterations|http_req|checks)|\bgameday_recover/;
 
 /** Lost or wrong data always count, since the bridge acknowledges only what the driver has acknowledged. */
-function slowBridge({ criterion, measure }: RawFinding, { record: { bridge } }: EvidenceInput) {
+function slowBridge({ criterion, measure }: Failure, { record: { bridge } }: EvidenceInput) {
   const read = criterion?.expr ?? measure?.metric ?? '';
   // A bridge that stalls misses the nodes' answers, and so may hide a second leader. It never shows one too many.
   if (criterion?.expect === 'firing' && read.includes(LEADER_METRIC)) return bridge?.bottleneck;
@@ -67,7 +80,7 @@ function slowBridge({ criterion, measure }: RawFinding, { record: { bridge } }: 
 }
 
 /** A fault that is in force when the orchestrator is killed lasts until the run is resumed, while k6's totals keep growing. */
-function unattendedFault({ criterion, measure }: RawFinding, { record }: EvidenceInput) {
+function unattendedFault({ criterion, measure }: Failure, { record }: EvidenceInput) {
   const since = record.pauses?.find(({ from, killedAt }) => from < killedAt)?.killedAt;
   if (since === undefined) return false;
   const isAffected = criterion
@@ -81,7 +94,7 @@ function unattendedFault({ criterion, measure }: RawFinding, { record }: Evidenc
 const RANGE_MS = 4000;
 
 /** For an alert, `evaluate.ts` asks the machine about each firing, since one without an excuse is enough to fail. */
-function busyMachine({ measure }: RawFinding, { record, machine, alerts, results }: EvidenceInput) {
+function busyMachine({ measure }: Failure, { record, machine, alerts, results }: EvidenceInput) {
   if (measure === undefined || machine === undefined) return false;
   const { metric, seconds, span } = measure;
   const { from = 0, to = from } = record.load ?? {};
@@ -101,7 +114,7 @@ function busyMachine({ measure }: RawFinding, { record, machine, alerts, results
 const GOAL = /^(count>|count===?[1-9]|count!=|max>|min<|value|rate>(?!=?(0?\.\d+|1(\.0+)?)$))/;
 
 /** Whether the failure may be due only to the part of the load that never ran. */
-function isPremature({ kind, criterion, measure }: RawFinding, { record }: EvidenceInput): boolean {
+function isPremature({ kind, criterion, measure }: Failure, { record }: EvidenceInput): boolean {
   if (!wasLoadStopped(record)) return false;
   // What `stretch: auto` predicts rests on the last seconds of the load. An alert that really fired is no prediction.
   if (criterion?.ifLasted !== undefined) {
@@ -116,7 +129,7 @@ function isPremature({ kind, criterion, measure }: RawFinding, { record }: Evide
 }
 
 /** Slow and refused requests do, and so may a failed check. Wrong answers, crashes and other critical alerts do not. */
-function dependsOnSpeed({ kind, subject, criterion }: RawFinding): boolean {
+function dependsOnSpeed({ kind, subject, criterion }: Failure): boolean {
   if (criterion !== undefined) {
     const { expect, labels } = criterion;
     return expect !== 'silent' || labels.severity !== 'critical' || speedDependence(criterion) !== 'never';

@@ -120,3 +120,13 @@ test.each([
   const kindAt = (second: number) => judgeFiring({ ...record, faults }, rules, sample(second, {}, alert)).kind;
   expect([kindAt(until - 1), kindAt(until)]).toEqual(['allowed', 'forbidden']);
 });
+
+test('a forbidden firing has the excuse that the verdict will give it', () => {
+  const record = recordWith([{ alert: 'A', expect: 'silent' }], {
+    backend: 'processes',
+    runtime: { cpus: 2 } as never,
+  });
+  const excuseWith = (cores: number) =>
+    judgeFiring({ ...record, scenario: { ...record.scenario, cores } }, rulesWith(false), sample(5)).excuse;
+  expect([excuseWith(2), excuseWith(4)]).toEqual([undefined, 'too few cores']);
+});

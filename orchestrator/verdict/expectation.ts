@@ -8,6 +8,8 @@ import { isAutomatic, isOwnRule } from '../model/other_alerts.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { Criterion } from '../model/scenario.ts';
 import { SCRAPE_MS } from '../model/scrape_times.ts';
+import { withSpeedDependence } from '../model/speed.ts';
+import { excuseSoFar } from './excuses.ts';
 import { faultWindows } from './facts.ts';
 import { losingFault, windowsFor } from './permanent_faults.ts';
 import { ruleFacts } from './rule_queries.ts';
@@ -57,9 +59,13 @@ function byCriterion(criterion: Criterion, record: RunRecord, rules: RuleSet, sa
     return { kind: 'not judged', because: 'the run is too short for its rule, so `stretch: auto` decides at the end' };
   const lost = losingFault(criterion, stays, faults, labels);
   if (lost === undefined && scope.forbidden().length > 0) {
-    if (expect === 'firing') return { kind: 'forbidden', because: `it may fire only during ${during}` };
     const when = during === undefined ? outside && ` outside ${outside}` : ` during ${during}`;
-    return { kind: 'forbidden', because: `it must stay silent${when ?? ''}` };
+    const because = expect === 'firing' ? `it may fire only during ${during}` : `it must stay silent${when ?? ''}`;
+    const excuses = rules.alerts.get(alert)!.map((rule) => {
+      const facts = withSpeedDependence(ruleFacts(rule, 0), criterion.dependsOnSpeed);
+      return excuseSoFar({ ...criterion, ...facts, firing: [{ from: at }], alertsSeries: [] }, record);
+    });
+    return { kind: 'forbidden', because, ...(excuses.every(Boolean) && { excuse: excuses[0] }) };
   }
   if (expect === 'firing')
     return { kind: 'expected', because: `it must fire ${during === undefined ? 'in this run' : `during ${during}`}` };

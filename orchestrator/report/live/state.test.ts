@@ -32,6 +32,20 @@ describe('a run', () => {
     expect(alerts).toMatchObject([{ name: 'TargetMissing', tone: 'plain', badge: 'expected', runbook: undefined }]);
   });
 
+  test('is red once a member has crashed, unless it may exit', () => {
+    const exit = { name: 'worker', target: 'worker', at: 9000, how: 'exited with code 1', count: 1 };
+    const headlineOf = (isAllowed?: true) =>
+      stateOf([], { record: { ...runningRecord(0, KILL), exits: [{ ...exit, isAllowed }] } }).headline;
+    expect(headlineOf()).toMatchObject({ word: 'FAILING', details: expect.stringContaining('worker exited') });
+    expect(headlineOf(true).word).toBe('RUNNING');
+  });
+
+  test('is not called failing for an alert that has an excuse', () => {
+    const expectation = { kind: 'forbidden', because: '', excuse: 'too few cores' } as const;
+    const firing = { ...forbiddenFiring('Slow', 5000), expectation };
+    expect(stateOf([firing], { record: runningRecord(0, KILL) }).headline.word).toBe('INCONCLUSIVE');
+  });
+
   test('is not green while its rules wait to be judged in stretched time', () => {
     const running = runningRecord(0, KILL);
     const criteria = [{ alert: 'Errors', expect: 'silent', stretch: 'auto' } as const];

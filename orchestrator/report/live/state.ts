@@ -1,10 +1,12 @@
 /** Builds the texts of the live page: the headline, and the lists of alerts and faults. Pure. */
+
 import { counted } from '../../../basics/counted.ts';
 import { groupBy } from '../../../basics/group_by.ts';
 import type { Firing } from '../../model/firing.ts';
 import { formatClock, formatOffset, formatSeconds } from '../../model/format.ts';
 import { describeFaultRecord, type FaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
 import { clientsText, recoveryOf, recoveryText } from '../../model/recovery.ts';
+import { findingsSoFar } from '../../verdict/index.ts';
 import { progressText } from '../input.ts';
 import type { Entry, Headline, LiveState, Tone } from './data.ts';
 import { type Readings, tilesOfReadings } from './readings.ts';
@@ -161,7 +163,14 @@ function failingHeadline(input: StateInput, record: RunRecord, forbidden: readon
 function runHeadline(input: StateInput, record: RunRecord): Headline {
   const firings = input.alerts?.firings ?? [];
   const forbidden = firings.filter(({ forbiddenAt }) => forbiddenAt !== undefined);
-  if (forbidden.length > 0) return failingHeadline(input, record, forbidden);
+  const unexcused = forbidden.filter(({ expectation }) => expectation?.excuse === undefined);
+  if (unexcused.length > 0) return failingHeadline(input, record, unexcused);
+  // What a checker found counts as its alert does.
+  const failure = findingsSoFar(record).find(({ kind, result }) => result === 'fail' && kind !== 'checker');
+  if (failure !== undefined)
+    return { tone: 'bad', symbol: '✘', word: 'FAILING', what: `${failure.subject} failed.`, details: failure.text };
+  if (forbidden.length > 0)
+    return { ...failingHeadline(input, record, forbidden), tone: 'unsure', symbol: '?', word: 'INCONCLUSIVE' };
   if (record.load === null)
     return { tone: 'plain', symbol: '▶', word: 'STARTING', what: 'Waiting for the load.', details: '' };
   const isStretched = record.scenario.criteria.some(({ stretch = 1 }) => stretch !== 1);

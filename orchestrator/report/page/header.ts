@@ -102,5 +102,5 @@ function tile(
 ): Markup {
   return html`<li class="tile" data-state="${state}" title="${panel.description}"><span class="value">${text}</span><span class="name">${name}</span>${
     state === 'bad' && html`<span class="flag">${flag}</span>`
-  }</li>`;
+  }${state === 'plain' && panel.caveat !== undefined && html`<span class="caveat">${panel.caveat}</span>`}</li>`;
 }

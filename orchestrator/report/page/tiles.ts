@@ -8,11 +8,12 @@ import type { Objective } from '../../model/scenario.ts';
 import type { Figures } from '../figures.ts';
 import { outcomeOf } from '../input.ts';
 import { hasData, type PanelData, type Panels } from '../panels.ts';
+import { casesOf, caveatOf } from './tile_findings.ts';
 
 export interface TileValue {
   readonly text: string;
   readonly value: number | null;
-  /** The colour of the panel's thresholds at this value: `bad` for red, `good` for green. */
+  /** The colour of the panel's thresholds at this value: `bad` for red, `good` for green without a caveat. */
   readonly state: 'good' | 'bad' | 'plain';
 }
 
@@ -34,7 +35,7 @@ function applies(tile: PanelData, record: RunRecord): boolean {
 /**
  * Replaces the values of tiles that query k6's series with the exact figures of the operations. Those series have
  * latencies in buckets 9 % wide, and lack what k6 could not send. If no Prometheus watched the run, the number of
- * alerts comes from the verdict.
+ * alerts comes from the verdict. What the checkers found comes from the findings.
  */
 export function withFigures(panels: Panels | null, figures: Figures | null, record: RunRecord): Panels | null {
   if (panels === null) return null;
@@ -52,6 +53,8 @@ export function withFigures(panels: Panels | null, figures: Figures | null, reco
       series: [{ name: panel.title, values: panels.times.map(() => value) }],
       description: `${panel.description} ${source}`,
     });
+    const cases = reads('gameday_') ? casesOf(panel, record) : 0;
+    if (cases > 0) return withValue(cases, 'From the findings of the checkers.');
     const fired = panel.title === 'Alerts that fired' && reads('ALERTS') ? unwatchedAlerts(record, panels) : undefined;
     const title = record.verdict?.criteria.some(({ ifLasted }) => ifLasted) ? 'Alerts that would fire' : panel.title;
     if (fired !== undefined) return { ...withValue(fired, 'From the verdict.'), title };
@@ -63,11 +66,13 @@ export function withFigures(panels: Panels | null, figures: Figures | null, reco
     if (Number.isNaN(value)) return { ...panel, description: `${panel.description} From k6's series.` };
     return withValue(value, ofOperations!.source);
   };
+  const withCaveat = (panel: PanelData) =>
+    panel.kind === 'stat' && tileValue(panel).state === 'good' ? { ...panel, caveat: caveatOf(panel, record) } : panel;
   const dashboards = panels.dashboards.map((dashboard) => ({
     ...dashboard,
     rows: dashboard.rows.map((row) => ({
       ...row,
-      panels: row.panels.map(exact),
+      panels: row.panels.map(exact).map(withCaveat),
     })),
   }));
   return { ...panels, dashboards };
@@ -98,7 +103,7 @@ export function tileValue(panel: PanelData): TileValue {
   const value = reduce(panel);
   if (value === null) return { text: 'no data', value, state: 'plain' };
   const step = panel.thresholds.filter((threshold) => threshold.value === null || value >= threshold.value).at(-1);
-  const state = step?.color === 'red' ? 'bad' : step?.color === 'green' ? 'good' : 'plain';
+  const state = step?.color === 'red' ? 'bad' : step?.color === 'green' && !panel.caveat ? 'good' : 'plain';
   return { text: valueText(panel, value), value, state };
 }
 
@@ -128,7 +133,8 @@ export function isLatencyUnderFault(panel: PanelData, record: RunRecord): boolea
  */
 export function tileText(panel: PanelData, record: RunRecord): string {
   const { text, value } = tileValue(panel);
-  const isLowerBound = panel.title === 'Acknowledged writes lost' && record.checkers?.durability?.isExact !== true;
+  const durability = record.checkers?.durability;
+  const isLowerBound = panel.title === 'Acknowledged writes lost' && durability && durability.isExact !== true;
   if (isLowerBound && value) return `≥ ${text}`;
   const unseen = record.faults.some(
     ({ injectedAt, recoveredAt }) => injectedAt !== undefined && recoveredAt === undefined,

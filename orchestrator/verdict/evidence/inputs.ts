@@ -67,7 +67,7 @@ export const failed = (text: string, measure?: Measure): RawFinding => ({ result
  * Whether the alert reports a gap in the test's own monitoring (annotation `watches`) rather than a failure of the
  * system. If the scenario names it, it is judged like any other alert.
  */
-export function watchesTest({ byDefault, annotations }: CriterionResult): boolean {
+export function watchesTest({ byDefault, annotations }: Pick<CriterionResult, 'byDefault' | 'annotations'>): boolean {
   return byDefault === true && annotations.watches !== undefined;
 }
 

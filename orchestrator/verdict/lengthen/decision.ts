@@ -91,10 +91,10 @@ function mustFire(
 ): Decision {
   const isTarget = ({ situation }: Case) => during === undefined || situation.fault === during;
   // A rule that reports lasting damage may go on firing after its fault.
-  const isAftermath = ({ answer, situation }: Case) =>
+  const isAfterEffect = ({ answer, situation }: Case) =>
     answer.rule.annotations.stays !== undefined &&
     run.faults.some(({ name, from }) => name === during && from < situation.played.from);
-  const elsewhere = cases.filter((each) => !isTarget(each) && !isAftermath(each));
+  const elsewhere = cases.filter((each) => !isTarget(each) && !isAfterEffect(each));
   const forbidden = earliest(elsewhere);
   if (forbidden !== undefined)
     return blamed(forbidden, run, `must fire only during the fault "${during}", but `, dependsOnSpeed);

@@ -25,7 +25,7 @@ import { Trial } from './trial.ts';
 export const ASSUMED_INTERVAL_MS = 15_000;
 
 /** So many scrapes after a recovery never go on. */
-const AFTERMATH_TICKS_MIN = 3;
+const AFTER_FAULT_TICKS_MIN = 3;
 
 const WAIVE = 'or mark it `not_judged`';
 const WORD_UNPROVEN = 'only a run with errors can confirm that the rule matches their labels';
@@ -109,7 +109,7 @@ export class Forecast {
   widened(situation: Situation): Situation {
     const { tracks, ticks } = this.subject;
     const { settlingFrom, played } = situation;
-    const from = (settlingFrom ?? played.from) + AFTERMATH_TICKS_MIN * ticks.grid.stepMs;
+    const from = (settlingFrom ?? played.from) + AFTER_FAULT_TICKS_MIN * ticks.grid.stepMs;
     const wider = { from, to: played.to };
     const isWider = from < played.from && beginsCalmly(tracks, windowOf(wider, ticks));
     return isWider ? { ...situation, played: wider, measured: wider } : situation;

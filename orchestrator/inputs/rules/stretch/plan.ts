@@ -36,7 +36,7 @@ export interface Situation {
 export const SCRAPES_MIN = 4;
 /** Of these, so many are continued. */
 const MEASURED_SCRAPES_MIN = 3;
-/** A shorter time before or between faults is mostly warm-up or aftermath, and is continued only if there is no other. */
+/** A shorter time before or between faults is mostly warm-up or recovery, and is continued only if there is no other. */
 const AMPLE_SCRAPES_MIN = 10;
 
 /** Returns the situations that a criterion looks at, in the order of time within each kind. */
