@@ -131,6 +131,8 @@ export type ElsewhereTarget =
   | {
       /** Base URL of the node's first port, with a path and credentials if it needs them: `http://10.0.0.1:2379`. */
       readonly url: string;
+      /** Its group, if several of `groups` are of its kind. */
+      readonly group?: string;
       /** Its other ports by the names in `SystemManifest.ports`, such as the one of `metrics.port`. */
       readonly ports?: Readonly<Record<string, number>>;
     };
@@ -192,7 +194,7 @@ export interface SystemMetrics {
 export interface ComposeNodes {
   /** Later files override earlier ones. */
   readonly file: string | readonly string[];
-  /** Each replica of these services is a node: `api`, or `api:8080` to say its port in the container. */
+  /** Each replica of these services is a node: `api`, or `api:8080` to say its port in the container. With `groups`, each is the group of its name. */
   readonly services: readonly string[];
   /** The service that takes the load, such as `nginx` or `api:8080/v1`; the first of `services` when absent. */
   readonly entry?: string;
@@ -200,6 +202,8 @@ export interface ComposeNodes {
   readonly tested?: readonly string[];
   /** A `prometheus.yml`, whose jobs scrape the run's containers. */
   readonly prometheus?: string;
+  /** Images by service, in place of those that the file names or builds. An `upgrade` moves containers to those of its values. */
+  images?(parameters: ParameterValues): Readonly<Record<string, string | undefined>>;
   /** The label `job` by service, for those that `prometheus` lacks; the service's name when absent. */
   readonly jobs?: Readonly<Record<string, string>>;
 }

@@ -49,7 +49,8 @@ type ClusterSetUp = (plan: Plan) => readonly Command[] | Promise<unknown>;
 export interface Group extends Pick<NodeGroup, 'paths' | 'metrics'> {
   readonly nodes: number | NodeGroup['nodes'];
   readonly ports: readonly (string | PortPlan)[];
-  start(node: GroupPlace, plan: Plan): Command;
+  /** Absent in all groups if Gameday does not start them as processes. */
+  start?(node: GroupPlace, plan: Plan): Command;
   setUp?(node: GroupPlace, plan: Plan): readonly Command[];
   /** Runs when the nodes of this group listen, before the next group starts. */
   readonly setUpCluster?: ClusterSetUp;

@@ -22,7 +22,7 @@ export function scenarioSchema(): string {
     .replace(/\{ "required": \["kill"\] \}.*?(?=\n *\],)/s, () => oneOf.join(',\n'))
     .replace(
       /(?<="if": )\{\s*"anyOf": \[\s*\{ "required": \["operate"\].*?(?=,\s*"else")/s,
-      JSON.stringify({ anyOf: unhealed }),
+      JSON.stringify({ anyOf: [...unhealed, { required: ['one_at_a_time'] }] }),
     )
     .replace(/(?<="exactly one of )kill.*?(?= with its target)/, names);
   const biome = join(PROJECT_ROOT, 'node_modules/.bin/biome');

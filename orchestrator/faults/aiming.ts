@@ -65,7 +65,9 @@ export class Aiming {
         ? otherThan(subjects(), nodes, random, lost)
         : targetsOf(plan, nodes, random, lost, isFit);
     };
-    const targets = injection.step?.nodes ?? (await choose());
+    const struckOf = (node: ClusterNode) =>
+      plan.sidecar === undefined ? node : node.sidecars.filter(({ group }) => group === plan.sidecar);
+    const targets = injection.step?.nodes ?? (await choose()).flatMap(struckOf);
     const canStrike = targets.length > 0 && targets.every(isFit);
     const release = canStrike ? this.#turns.tryTake(changesNode(plan.kind) ? targets : []) : undefined;
     return release && { aim: { nodes: targets }, release };

@@ -1,13 +1,19 @@
 /**
- * Moves the targets of an upgrade in steps. Each step is an injection with a record and a recovery of its own. The next one waits
+ * Restarts or upgrades the targets in steps. Each step is an injection with a record and a recovery of its own. The next one waits
  * until the cluster is whole again, and the first step that fails stops the roll.
  */
+
 import { deferred } from '../../basics/deferred.ts';
 import { listText } from '../../basics/list_text.ts';
 import { messageOf } from '../../basics/message_of.ts';
 import { type Clock, untilOrSkipped } from '../context/clock.ts';
 import { assertRunning, causeFromLog } from '../members/readiness.ts';
-import { describeChange, ignoresNewPrograms, type RunningVersion } from '../members/running_version.ts';
+import {
+  describeChange,
+  ignoresNewPrograms,
+  PROGRAMS_IGNORED,
+  type RunningVersion,
+} from '../members/running_version.ts';
 import { isAnyServing } from '../members/serving.ts';
 import type { ClusterNode } from '../members/types.ts';
 import { describeValues } from '../model/parameters.ts';
@@ -18,7 +24,6 @@ import { hasValues, ROLL_REST_MS, type UpgradedNode } from '../model/upgrades.ts
 import { POLL_MS } from './recovery.ts';
 
 const PROBE_MS = 1000;
-const LOAD_ENDED = 'the load ended first: make it longer, or start the upgrade earlier';
 
 /** The end of the load, the end of all waiting, and a signal that cuts the run short. See the scheduler's `Schedule`. */
 interface Limits {
@@ -65,6 +70,10 @@ export class Roll {
     this.#host = host;
     this.#schedule = schedule;
     this.#signal = signal;
+  }
+
+  get #loadEnded(): string {
+    return `the load ended first: make it longer, or start the ${this.#plan.kind} earlier`;
   }
 
   /** Resolves with the nodes that were moved, or with undefined if the roll has stopped. A step's record then says why. */
@@ -143,10 +152,10 @@ export class Roll {
     const { clock } = this.#host;
     for (let awaited: string | undefined; ; await clock.until(clock.now() + POLL_MS, this.#signal)) {
       // A node that leaves may end by itself.
-      if (this.#host.changes().length === 0) assertNoneEnded(this.#moved);
+      if (this.#host.changes().length === 0) await assertNoneEnded(this.#moved);
       if (this.#schedule.cutShort?.aborted) throw new Error('the run was cut short');
       if (clock.now() + this.#plan.healAfterMs >= this.#schedule.loadEndsAt)
-        throw new Error(awaited === undefined ? LOAD_ENDED : `the load ended while it waited for ${awaited}`);
+        throw new Error(awaited === undefined ? this.#loadEnded : `the load ended while it waited for ${awaited}`);
       const members = this.#host.members();
       const ready = await Promise.all(members.map((member) => member.isReady()));
       const unready = members.filter((_, place) => !ready[place]);
@@ -160,7 +169,8 @@ export class Roll {
   /** Makes one step, and returns whether the roll may go on. */
   async #perform(step: FaultRecord): Promise<boolean> {
     const nodes = this.#plan.roll!.isOneByOne ? [await this.#next()] : this.#left;
-    const [before, served] = await Promise.all([Promise.all(nodes.map(versionOf)), this.#serving()]);
+    const upgrading = this.#plan.kind === 'upgrade' ? nodes : [];
+    const [before, served] = await Promise.all([Promise.all(upgrading.map(versionOf)), this.#serving()]);
     this.#left = this.#left.filter((node) => !nodes.includes(node));
     this.#host.note(step, {});
     const started = deferred<boolean>();
@@ -171,17 +181,18 @@ export class Roll {
       if (error !== undefined) throw new Error(error);
       if (healedAt === undefined) throw new Error('the run was cut short');
       await this.#untilBack(nodes, served);
-      const upgraded = await Promise.all(nodes.map((node, place) => this.#changeOf(node, before[place])));
+      const upgraded = await Promise.all(upgrading.map((node, place) => this.#changeOf(node, before[place])));
       if (this.#host.clock.now() > this.#schedule.loadEndsAt && !this.#schedule.cutShort?.aborted)
-        throw new Error(LOAD_ENDED);
+        throw new Error(this.#loadEnded);
       if (
         this.#left.length === 0 &&
         this.#plan.target === 'all' &&
         this.#plan.parameters.to &&
         this.#areProgramsIgnored
       )
-        throw new Error('no node uses a program that has changed: let the commands name the programs without a path');
-      this.#host.note(step, { upgraded, effect: upgraded.map(({ node, change }) => `${node} ${change}`).join('; ') });
+        throw new Error(PROGRAMS_IGNORED);
+      if (upgraded.length > 0)
+        this.#host.note(step, { upgraded, effect: upgraded.map(({ node, change }) => `${node} ${change}`).join('; ') });
       this.#moved.push(...nodes);
     };
     // The reason shows at once, although the recovery is waited for until the run ends.
@@ -221,7 +232,7 @@ export class Roll {
       return !answers.includes(true) || isAnyServing([...served.keys()], PROBE_MS, signal);
     };
     for (let since = clock.now(); ; await clock.until(clock.now() + POLL_MS, signal)) {
-      assertNoneEnded(nodes);
+      await assertNoneEnded(nodes);
       // Another fault may have killed or paused the node meanwhile.
       if (nodes.some(({ state }) => state !== 'running')) since = clock.now();
       const isReady = (await Promise.all(nodes.map((node) => node.isReady()))).every(Boolean);
@@ -255,11 +266,13 @@ async function versionOf(node: ClusterNode): Promise<RunningVersion | undefined>
 }
 
 /** Throws, with the cause from its log, if a node or a sidecar has ended by itself. */
-function assertNoneEnded(nodes: readonly ClusterNode[]): void {
+async function assertNoneEnded(nodes: readonly ClusterNode[]): Promise<void> {
+  for (const { exitStatus, member } of nodes) if (exitStatus !== undefined) await member.log?.follow?.();
   assertRunning(nodes.filter(({ state, exitStatus }) => state !== 'stopped' || exitStatus !== undefined));
 }
 
 async function whyNotReady(nodes: readonly ClusterNode[]): Promise<string> {
+  for (const { member } of nodes) await member.log?.follow?.();
   const answers = await Promise.all(nodes.map((node) => node.readiness()));
   return nodes
     .flatMap((node, place) => (answers[place] === true ? [] : `${node.name}: ${answers[place]}${causeFromLog(node)}`))

@@ -24,7 +24,6 @@ import { durationLiteral } from '../model/units.ts';
 import { ROLL_REST_MS, rollsInOrder } from '../model/upgrades.ts';
 import { TARGET_TIMEOUT_MS } from './aiming.ts';
 import { CalmTurns } from './calm.ts';
-import { hasLiveLog } from './events/log_follower.ts';
 import { nextEvent } from './events/next_event.ts';
 import { type Injection, Injections, type InjectionsOptions } from './injections.ts';
 import { RecoveryWatch, type Wait } from './recovery.ts';
@@ -146,13 +145,13 @@ export class FaultScheduler {
     }
   }
 
-  /** Runs an upgrade, once the earlier ones are over. It counts as in force when all its targets have moved. */
+  /** Runs a roll, once the earlier ones are over. It counts as in force when all its targets have moved. */
   async #roll(first: Injection, dueAt: number, schedule: Schedule, signal: AbortSignal): Promise<void> {
     const { clock, plans, readyTimeoutMs = Number.POSITIVE_INFINITY } = this.#options;
     const rolls = rollsInOrder(plans);
-    for (const { name } of rolls.slice(0, rolls.indexOf(first.plan)))
+    for (const { name, kind } of rolls.slice(0, rolls.indexOf(first.plan)))
       if ((await this.#injections.of(name)[0]!.inForce.promise) === undefined)
-        return this.#injections.fail(first.name, `the upgrade "${name}" before it was not finished`);
+        return this.#injections.fail(first.name, `the ${kind} "${name}" before it was not finished`);
     if (first.plan.when !== undefined) {
       await untilOrSkipped(clock, dueAt, signal, schedule.cutShort);
       if (!(await this.#untilEvent(first, schedule, signal))) return;
@@ -272,7 +271,7 @@ export class FaultScheduler {
     const followed =
       FAULTS[plan.kind].takesServers && !before?.plan.groups ? this.#injections.targets(before?.name) : [];
     const members = nodes.filter((node) => node.service === undefined || followed.includes(node));
-    if (watch === undefined || (event.type === 'log' && !members.some(hasLiveLog)))
+    if (watch === undefined || (event.type === 'log' && !members.some(({ logFile }) => logFile)))
       return refuse(`this backend cannot tell when ${describeEvent(event)}`);
     const leftMs = lastStart(plan, schedule) - waitMs - clock.now();
     using over = signalAt(clock, clock.now() + Math.min(withinMs, leftMs), [signal, schedule.cutShort]);

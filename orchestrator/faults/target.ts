@@ -2,6 +2,7 @@
 
 import type { Prng } from '../../basics/prng.ts';
 import type { ClusterNode } from '../members/types.ts';
+import { parseServiceTarget } from '../model/containers.ts';
 import { FAULTS } from '../model/fault_kinds.ts';
 import { fillGroups, isRolePick, picksOf, separatesAny } from '../model/group_picks.ts';
 import { NODE_GROUP } from '../model/groups.ts';
@@ -42,6 +43,17 @@ export async function chooseTargets<N extends TargetNode>(
       lost,
       isFit,
     );
+  return pickWithin(named, which, random, lost, isFit);
+}
+
+/** Resolves what follows the name of a group, a service or a sidecar. */
+async function pickWithin<N extends TargetNode>(
+  named: readonly N[],
+  which: string,
+  random: Prng,
+  lost: ReadonlySet<number>,
+  isFit: (node: N) => boolean,
+): Promise<readonly N[]> {
   if (/^\d+$/.test(which)) return allFit(remainingNodes(named.slice(Number(which), Number(which) + 1)), lost, isFit);
   const quorum = quorumOf({ target: which });
   return quorum === undefined
@@ -79,14 +91,16 @@ async function chooseAmong<N extends TargetNode>(
 
 /** As `chooseTargets`, for a fault: it may mean a `minority` or a `majority`, and its kind may widen `all` to the servers. */
 export async function targetsOf<N extends TargetNode>(
-  fault: Targeted & Pick<FaultPlan, 'kind' | 'containers'>,
+  fault: Targeted & Pick<FaultPlan, 'kind' | 'containers' | 'candidates'>,
   members: readonly N[],
   random: Prng,
   lost: ReadonlySet<number> = new Set(),
   isFit: (node: N) => boolean = isRunning,
 ): Promise<readonly N[]> {
-  const named = members.filter(({ index }) => fault.containers?.includes(index));
+  const named = members.filter(({ index }) => (fault.containers ?? fault.candidates)?.includes(index));
   if (fault.containers !== undefined) return allFit(named, lost, isFit);
+  if (fault.candidates !== undefined)
+    return pickWithin(named, parseServiceTarget(fault.target).pick ?? 'all', random, lost, isFit);
   if (fault.target === 'all' && FAULTS[fault.kind].allIncludesServers)
     return allFit(remainingNodes(members), lost, isFit);
   const quorum = quorumOf(fault);

@@ -19,7 +19,8 @@ export function identitiesOf(
   return [...targets, ...backing].map((target, position) => {
     const given: Exclude<ElsewhereTarget, string> = typeof target === 'string' ? { url: target } : target;
     const isNode = position < targets.length;
-    const { name: group, ports } = groupsOf(manifest).find(({ takesLoad }) => takesLoad === isNode)!;
+    const ofKind = groupsOf(manifest).filter(({ takesLoad }) => takesLoad === isNode);
+    const { name: group, ports } = ofKind.find(({ name }) => name === given.group) ?? ofKind[0]!;
     const index = counts.get(group) ?? 0;
     counts.set(group, index + 1);
     const { hostname: host, port, protocol } = new URL(given.url);

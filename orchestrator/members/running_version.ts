@@ -16,12 +16,20 @@ export interface NodeUpgrades {
   running(): Promise<RunningVersion>;
 }
 
+/** A program or an image. `folder` tells it from all others. */
+type Running = Pick<Program, 'name' | 'version' | 'folder'>;
+
+export const PROGRAMS_IGNORED =
+  'no node uses a program that has changed: let the commands name the programs without a path';
+
 export interface RunningVersion {
+  /** What to do if an upgrade changes nothing, unless that is to edit `programs` or `start`. */
+  readonly advice?: string;
   readonly parameters: ParameterValues;
   /** The commands that started the node and its sidecars. */
   readonly commands: readonly NodeCommand[];
   /** Those of the run's programs, of any version, whose files the node's processes use. */
-  readonly programs: readonly Program[];
+  readonly programs: readonly Running[];
   /** The folders of the programs that the manifest names for `parameters`. */
   readonly namedFolders: readonly string[];
   /** The version that the node reports, if the manifest has `release`. */
@@ -37,11 +45,14 @@ export function describeChange(before: RunningVersion, after: RunningVersion): s
   if (old !== undefined)
     throw new Error(`it still runs ${programText(old)}: let its command name the program without a path`);
   if (isReleaseKept(before, after))
-    throw new Error(`it still reports the version ${after.release}: let \`programs\` or \`start\` use the parameter`);
+    throw new Error(
+      `it still reports the version ${after.release}: ${after.advice ?? 'let `programs` or `start` use the parameter'}`,
+    );
   const changes = [...programChanges(before, after), ...commandChanges(before, after)];
   if (before.release !== after.release) changes.push(`reports ${after.release} instead of ${before.release}`);
   const ignores = ignoresNewPrograms(before, after);
   if (changes.length > 0) return listText(changes) + (ignores ? ', but uses no program that has changed' : '');
+  if (after.advice !== undefined) throw new Error(`it runs the same as before: ${after.advice}`);
   throw new Error(
     ignores
       ? 'it uses none of the programs that have changed: let its command name them without a path, or upgrade only the nodes that run them'
@@ -62,8 +73,8 @@ function isReleaseKept(before: RunningVersion, { parameters, release }: RunningV
 }
 
 function programChanges(before: RunningVersion, after: RunningVersion): string[] {
-  const isAmong = (programs: readonly Program[], { folder, name, version }: Program) =>
-    programs.some((other) => other.name === name && (version ? other.version === version : other.folder === folder));
+  const isAmong = (programs: readonly Running[], { folder, name, version }: Running) =>
+    programs.some((other) => (version ? other.name === name && other.version === version : other.folder === folder));
   const added = after.programs.filter((program) => !isAmong(before.programs, program)).map(programText);
   const gone = before.programs.filter((program) => !isAmong(after.programs, program)).map(programText);
   if (added.length === 0) return [];
@@ -82,6 +93,6 @@ function commandChanges(before: RunningVersion, after: RunningVersion): string[]
   ];
 }
 
-function programText({ name, version }: Program): string {
+function programText({ name, version }: Running): string {
   return version === undefined ? name : `${name} ${version}`;
 }

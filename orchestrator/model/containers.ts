@@ -1,7 +1,8 @@
 /** The containers of a run with Compose, and the words by which a scenario names them. */
 
 import type { SystemManifest } from '../../api/system.ts';
-import { QUORUM_TARGETS } from './targets.ts';
+import { groupNames } from './groups.ts';
+import { parseGroupTarget, QUORUM_TARGETS } from './targets.ts';
 
 /** One container of a service. */
 export interface ContainerName {
@@ -26,29 +27,21 @@ export type WithContainers = SystemManifest & { readonly containers?: Containers
 export const SERVICE_PREFIX = 'service:';
 
 /** Whether the target has a meaning that no service can take from it. */
-export function isReservedTarget(target: string, { roles = {}, backing }: SystemManifest): boolean {
+export function isReservedTarget(target: string, manifest: SystemManifest): boolean {
+  const { roles = {} } = manifest;
   const followers = roles.leader === undefined ? [] : ['follower', 'followers'];
   const words = ['any', 'all', 'same', ...QUORUM_TARGETS, ...Object.keys(roles), ...followers];
-  return words.includes(target) || /^node:\d+$/.test(target) || target.split(':')[0] === backing?.name;
+  return words.includes(target) || /^node:\d+$/.test(target) || groupNames(manifest).includes(target.split(':')[0]!);
 }
 
-/** Reads `api`, `api:1` or `service:all`. The service need not exist. */
-export function parseServiceTarget(target: string): { readonly service: string; readonly replica?: number } {
-  const [, service = target, replica] = /^(?:service:(?=.*\D))?([^:]+)(?::(\d+))?$/.exec(target) ?? [];
-  return replica === undefined ? { service } : { service, replica: Number(replica) };
+/** Reads `api`, `api:1`, `api:any` or `service:all`. The service need not exist. */
+export function parseServiceTarget(target: string) {
+  const isExplicit = /^service:.*\D/.test(target);
+  const { group: service, pick } = parseGroupTarget(isExplicit ? target.slice(SERVICE_PREFIX.length) : target);
+  return { service, pick, isExplicit };
 }
 
 /** Returns the word by which a scenario names a service. */
 export function serviceTarget(service: string, manifest: SystemManifest): string {
-  return isReservedTarget(service, manifest) ? `${SERVICE_PREFIX}${service}` : service;
-}
-
-/** Returns the positions of the containers that a target names by their service, or undefined if it names none. */
-export function containersNamed(target: string, manifest: WithContainers): number[] | undefined {
-  if (isReservedTarget(target, manifest)) return undefined;
-  const { service, replica } = parseServiceTarget(target);
-  const positions = (manifest.containers?.members ?? []).flatMap((member, position) =>
-    member.service === service && (replica ?? member.replica) === member.replica ? [position] : [],
-  );
-  return positions.length === 0 ? undefined : positions;
+  return isReservedTarget(service, manifest) && !manifest.groups?.[service] ? `${SERVICE_PREFIX}${service}` : service;
 }

@@ -1,7 +1,8 @@
 /** Processes and containers that end although no fault has ended them. */
 
-import { containersNamed, type WithContainers } from './containers.ts';
+import type { WithContainers } from './containers.ts';
 import { membersOf, NODE_GROUP, sizeOfScenario } from './groups.ts';
+import { fixedPositions, readNamedTarget } from './named_targets.ts';
 import type { Scenario } from './scenario.ts';
 import type { EpochMs } from './verdict.ts';
 
@@ -56,7 +57,9 @@ export function exitTargets({ index, name }: Exiting, scenario: Scenario, manife
 /** Whether the scenario lets a member end without a fault. */
 export function mayExit(member: Exiting, scenario: Scenario, manifest: WithContainers): boolean {
   const own = exitTargets(member, scenario, manifest);
-  return (scenario.mayExit ?? []).some(
-    (word) => own.includes(word) || containersNamed(word, manifest)?.includes(member.index),
-  );
+  const namesItsService = (word: string) => {
+    const named = readNamedTarget(word, manifest, []);
+    return named?.kind === 'service' && fixedPositions(named)?.includes(member.index);
+  };
+  return (scenario.mayExit ?? []).some((word) => own.includes(word) || namesItsService(word));
 }

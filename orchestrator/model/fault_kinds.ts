@@ -131,6 +131,7 @@ const TABLE = {
     ...PROCESS_FAULT,
     description:
       "SIGTERM, and SIGKILL after the manifest's `stopWithinSeconds`, else a container's `stop_grace_period`. Healing starts the node on the same data.",
+    takes: ['one_at_a_time'],
     hooks: ['stop', 'start'],
     restartsNode: true,
   },

@@ -28,3 +28,7 @@ export function withCredentials({ elsewhere }: Pick<SystemManifest, 'elsewhere'>
 export function urlOf(target: ElsewhereTarget): string {
   return typeof target === 'string' ? target : target.url;
 }
+
+export function groupOfTarget(target: ElsewhereTarget): string | undefined {
+  return typeof target === 'string' ? undefined : target.group;
+}

@@ -223,9 +223,13 @@ export interface FaultPlan {
   readonly isOwnTarget?: true;
   /** The positions in the cluster of the containers that the target names by their service. */
   readonly containers?: readonly number[];
+  /** If the target picks within a service or names a sidecar: the positions of the members among which it picks. */
+  readonly candidates?: readonly number[];
+  /** The sidecar that is struck in place of each member that is picked. */
+  readonly sidecar?: string;
   /** For `add`: the position of the node that each injection adds. */
   readonly added?: readonly number[];
-  /** For a pair of services, such as `api | db`: the positions of the second one's containers. `containers` has the first one's. */
+  /** For a pair such as `api | db`: the positions of the second one's members. `containers` has the first one's. */
   readonly peers?: readonly number[];
   /** The groups that a partition or a latency separates. Each node and each backing server is in at least one. */
   readonly groups?: readonly FaultGroup[];
@@ -256,7 +260,7 @@ export interface FaultPlan {
   /** For a repeated fault: the time between the starts of two injections, and the total number of injections. */
   readonly repeat?: { readonly everyMs: number; readonly count: number };
   /**
-   * For an upgrade with `to` or `one_at_a_time`: whether each node has a step of its own, the least time between the starts of two
+   * For a fault with `to` or `one_at_a_time`: whether each node has a step of its own, the least time between the starts of two
    * steps, and the number of steps as far as it is known before the run. A fault with `after` counts from the end of the last step.
    */
   readonly roll?: { readonly isOneByOne: boolean; readonly everyMs: number; readonly count: number };

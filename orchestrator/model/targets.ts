@@ -22,14 +22,19 @@ export function meansSame({ target, isOwnTarget }: Targeted): boolean {
   return target === SAME && !isOwnTarget;
 }
 
-export function meansOther({ target, isOwnTarget, containers }: Targeted & Pick<FaultPlan, 'containers'>): boolean {
-  return target === OTHER && !isOwnTarget && containers === undefined;
+export function meansOther({
+  target,
+  isOwnTarget,
+  containers,
+  sidecar,
+}: Targeted & Pick<FaultPlan, 'containers' | 'sidecar'>): boolean {
+  return target === OTHER && !isOwnTarget && (containers ?? sidecar) === undefined;
 }
 
 /** Whether the fault's target names services of a Compose project, itself or through `same`. */
 export function namesServices(plan: FaultPlan, plans: readonly FaultPlan[]): boolean {
   const before = meansSame(plan) && !plan.when ? plans.find(({ name }) => name === plan.after?.fault) : undefined;
-  return before === undefined ? plan.containers !== undefined : namesServices(before, plans);
+  return before === undefined ? (plan.containers ?? plan.candidates) !== undefined : namesServices(before, plans);
 }
 
 /** Returns `minority` or `majority` if that is the fault's target. */

@@ -1,8 +1,8 @@
 /** The ports on loopback through which k6, Prometheus and Gameday reach the containers of a run. */
 
-import type { SystemMetrics } from '../../../api/system.ts';
+import type { ElsewhereTarget, SystemManifest, SystemMetrics } from '../../../api/system.ts';
 import { isSameReplica, type ReplicaPort } from '../../inputs/compose/hosts.ts';
-import { type Layout, replicaPorts } from '../../inputs/compose/layout.ts';
+import { groupOfService, type Layout, replicaPorts } from '../../inputs/compose/layout.ts';
 import { type Endpoint, healthRequest, tcpPorts } from '../../inputs/compose/services.ts';
 import { pathLabels } from '../../model/scrape_targets.ts';
 import { scrapeTimes } from '../../model/scrape_times.ts';
@@ -25,7 +25,7 @@ export function portsToPublish(layout: Layout, called: readonly Endpoint[] = [])
   );
   const ofScript = called.filter(({ service }) => started.includes(service));
   const ofClients = [...ofFile, ...ofScript].flatMap((endpoint) => replicaPorts(project, endpoint));
-  const all = [...nodes, ...entries, ...scrapes, ...layout.logins, ...ofHealth, ...ofClients];
+  const all = [...nodes, ...layout.servers, ...entries, ...scrapes, ...layout.logins, ...ofHealth, ...ofClients];
   return [
     ...new Map(
       all.map(({ service, replica, port }) => [`${service} ${replica} ${port}`, { service, replica, port }]),
@@ -52,10 +52,15 @@ export class Addresses {
     return `127.0.0.1:${publishedPort(this.#publications, place)!}`;
   }
 
-  /** The other published ports of a node's container, named by their numbers in it. */
-  otherPorts(node: ReplicaPort): Record<string, number> {
-    const others = this.#publications.filter((each) => isSameReplica(each, node) && each.port !== node.port);
-    return Object.fromEntries(others.map((each) => [String(each.port), each.published]));
+  /** Returns a member's address. Its other ports are named by their numbers in the container, and as its group names them. */
+  targetOf(place: ReplicaPort, groups: SystemManifest['groups']): ElsewhereTarget & object {
+    const group = groupOfService(place.service, groups);
+    const others = this.#publications.filter((each) => isSameReplica(each, place) && each.port !== place.port);
+    const ports = others.flatMap(({ port, published }) => {
+      const named = groups?.[group]?.ports.find(({ first }) => first === port);
+      return [port, named?.name ?? port].map((name) => [name, published]);
+    });
+    return { url: `http://${this.of(place)}`, group, ports: Object.fromEntries(ports) };
   }
 
   /** Returns the nodes' targets for a manifest without `compose.prometheus`. */

@@ -26,6 +26,7 @@ export const compose: Backend = {
       'the filters between containers only drop and delay packets: use `partition`, `latency` or `packet_loss`',
     ),
   },
+  missingFields: (kind, { compose }) => (kind === 'upgrade' && !compose?.images ? ['`compose.images`'] : []),
   isAskedForBy: (manifest) => manifest.compose !== undefined && manifest.start === undefined,
   manifest: (manifest, _flags, home) => withContainers(manifest, home),
 

@@ -13,8 +13,9 @@ import type { ContainerName } from '../../model/containers.ts';
 import { mayExit } from '../../model/exits.ts';
 import { ContainerExits } from './container_exits.ts';
 import { ContainerNode } from './container_node.ts';
+import { ImageUpgrades } from './images.ts';
 import { serviceOfReplica } from './own_copy.ts';
-import { expectationsOf, type Needed, servesAt, untilContainersReady } from './readiness.ts';
+import { expectationsOf, mustRun, type Needed, servesAt, untilContainersReady } from './readiness.ts';
 import type { ContainerState, RunningCopy } from './running_copy.ts';
 
 export interface ReadyCopy {
@@ -35,9 +36,7 @@ export async function labelledCluster(
   options: ClusterOptions,
   run: RunContext,
 ): Promise<Cluster> {
-  const needed = [...layout.nodes, ...layout.labelled!.backing].map(
-    ({ service }): Needed => ({ service, probe: async () => true, isHealthCheck: false }),
-  );
+  const needed = [...layout.nodes, ...layout.servers].map(mustRun);
   await untilContainersReady(copy, needed, options, expectationsOf(layout, run.options.loaded));
   return containerCluster({ layout, copy, ...labelledTargets(layout), needed: [] }, options, run);
 }
@@ -61,7 +60,8 @@ export async function containerCluster(ready: ReadyCopy, options: ClusterOptions
   return connectCluster(members, options, { begin, stop: () => exits.flush() });
 }
 
-async function containersAsMembers(ready: ReadyCopy, { manifest, signal }: ClusterOptions, run: RunContext) {
+async function containersAsMembers(ready: ReadyCopy, options: ClusterOptions, run: RunContext) {
+  const { manifest, signal } = options;
   const { layout, copy, targets, needed } = ready;
   const identities = identitiesOf(manifest, ready);
   const states = await copy.states();
@@ -73,19 +73,21 @@ async function containersAsMembers(ready: ReadyCopy, { manifest, signal }: Clust
     const label = nameOf(container, members);
     const { name = label, group = service, address } = identities[index] ?? {};
     const probe = address && own?.probe;
-    const hasOwnTest = address && (own === undefined || own.isHealthCheck || manifest.paths?.ready !== undefined);
+    const { paths, connect } = manifest.groups?.[group] ?? manifest;
+    const hasOwnTest = address && (layout.labelled || own?.isHealthCheck || (paths?.ready ?? connect) !== undefined);
     return new ContainerNode({
       name,
-      label,
+      label: manifest.groups ? name : label,
       group,
       address,
       container,
-      log: { file: copy.logFile(initial.service) },
-      initial,
+      log: copy.logOf(initial.service),
+      inspected: () => copy.containerOf(initial.service),
+      upgrades: new ImageUpgrades(copy, container, options),
       runHooks: (kind) => copy.runHooks(initial.service, kind),
       stopTimeout: stopTimeoutOf(initial, manifest),
       probe,
-      serves: probe && manifest.paths?.probe ? servesAt(address.url + manifest.paths.probe) : undefined,
+      serves: probe && paths?.probe ? servesAt(address.url + paths.probe) : undefined,
       needsHealth: initial.health === 'healthy' && initial.healthCheck !== undefined && !hasOwnTest,
       // A service that shows nothing of its purpose is taken for a job if it ends before the load, and else for a worker.
       isJobNow: () => isJob(service, layout) || (!isMeantToLast(service, layout) && run.journal.record.load === null),

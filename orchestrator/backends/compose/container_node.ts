@@ -9,6 +9,7 @@ import type { ContainerName } from '../../model/containers.ts';
 import { docker, stopContainer } from '../../programs/docker.ts';
 import type { Ending } from '../../programs/process/process_tree.ts';
 import type { ContainerEvent } from './container_events.ts';
+import type { ContainerLog } from './container_log.ts';
 import type { HookKind } from './hooks.ts';
 import type { Probe } from './readiness.ts';
 import type { ContainerState } from './running_copy.ts';
@@ -18,12 +19,13 @@ const COMMAND_MS = 30_000;
 const COMMAND_INTERRUPTED_MS = 1500;
 /** The least time between two of Gameday's own runs of a health check. */
 const HEALTH_PAUSE_MS = 300;
-const DOCKER_STATUS = { stopped: 'exited', paused: 'paused' } as const;
+const DOCKER_STATUS = { stopped: ['exited', 'created'], paused: ['paused'] };
 
-export interface ContainerOptions extends Pick<Member, 'name' | 'label' | 'group' | 'address' | 'log' | 'serves'> {
+export interface ContainerOptions extends Pick<Member, 'name' | 'label' | 'group' | 'address' | 'upgrades' | 'serves'> {
   readonly container: ContainerName;
-  /** The container as it was when all were ready. */
-  readonly initial: ContainerState;
+  readonly log?: ContainerLog;
+  /** Returns the container as Docker has last described it. An upgrade replaces it. */
+  readonly inspected: () => ContainerState;
   readonly runHooks: (kind: HookKind) => Promise<void>;
   readonly stopTimeout: Supervisor['stopTimeout'];
   /** Takes the place of the manifest's test of readiness. */
@@ -42,7 +44,8 @@ export class ContainerNode implements Member {
   readonly label: string | undefined;
   readonly group: string;
   readonly address: Member['address'];
-  readonly log: Member['log'];
+  readonly log: ContainerLog | undefined;
+  readonly upgrades: Member['upgrades'];
   readonly serves: Member['serves'];
   readonly supervisor: Supervisor;
   readonly listeners: EndListener[] = [];
@@ -52,8 +55,6 @@ export class ContainerNode implements Member {
   };
   /** The service and the replica in the user's project. */
   readonly container: ContainerName;
-  /** Docker's id. An upgrade changes it. */
-  id: string;
   readonly #options: ContainerOptions;
   /** The state in which a fault holds the container. */
   #held: 'stopped' | 'paused' | undefined;
@@ -67,7 +68,7 @@ export class ContainerNode implements Member {
   #healthCheck: Promise<void> | undefined;
 
   constructor(options: ContainerOptions) {
-    const { initial, stopTimeout, mayStayDown } = options;
+    const { inspected, stopTimeout, mayStayDown } = options;
     this.#options = options;
     this.name = options.name;
     this.label = options.label;
@@ -76,9 +77,13 @@ export class ContainerNode implements Member {
     this.log = options.log;
     this.serves = options.serves;
     this.container = options.container;
-    this.id = initial.id;
+    this.upgrades = options.upgrades;
     const hasFinished = () => this.#exitCode !== undefined && (this.#hasDoneItsJob || mayStayDown);
-    this.supervisor = { noun: 'container', startedAt: initial.startedAt, stopTimeout, hasFinished };
+    this.supervisor = { noun: 'container', startedAt: inspected().startedAt, stopTimeout, hasFinished };
+  }
+
+  get id(): string {
+    return this.#options.inspected().id;
   }
 
   get state(): NodeState {
@@ -94,6 +99,7 @@ export class ContainerNode implements Member {
   hear({ action, exitCode }: ContainerEvent): boolean {
     if (action.startsWith('health_status')) this.#isHealthy = action.endsWith(' healthy');
     if (action === 'start') {
+      this.log?.resume();
       this.#exitCode = undefined;
       // A container that was killed between two starts by Docker has no further end to report.
       if (this.#held !== 'stopped') this.#isEndOrdered = false;
@@ -143,6 +149,7 @@ export class ContainerNode implements Member {
   }
 
   async start(): Promise<void> {
+    this.log?.noteStart();
     await this.#restore('start');
     await this.#options.runHooks('post_start');
   }
@@ -175,13 +182,15 @@ export class ContainerNode implements Member {
     const held = this.#held;
     if (held === undefined) return undefined;
     const status = (await this.#docker('inspect', '--format', '{{.State.Status}}')).trim();
-    return status === DOCKER_STATUS[held] ? undefined : `Docker says that ${this.name} is ${status}`;
+    return DOCKER_STATUS[held].includes(status) ? undefined : `Docker says that ${this.name} is ${status}`;
   }
 
   async readiness(client: Pick<NodeClient, 'readiness'>): Promise<true | string> {
     if (this.state !== 'running') return `its container is ${this.state}`;
     const answer = await (this.#options.probe?.() ?? client.readiness());
     if (answer !== true || !this.#options.needsHealth || this.#isHealthy) return answer;
+    // The image of an upgrade may have no health check.
+    if (this.#options.inspected().healthCheck === undefined) return true;
     this.#healthCheck ??= this.#checkHealth();
     await this.#healthCheck;
     return this.#isHealthy || 'its health check fails';
@@ -189,8 +198,8 @@ export class ContainerNode implements Member {
 
   /** Runs the container's health check now. Docker would do so only after the check's interval, which is 30 s by default. */
   async #checkHealth(): Promise<void> {
-    const { initial, signal } = this.#options;
-    const { command, timeoutMs } = initial.healthCheck!;
+    const { inspected, signal } = this.#options;
+    const { command, timeoutMs } = inspected().healthCheck!;
     const limit = withTimeLimit(signal, timeoutMs + HEALTH_PAUSE_MS);
     this.#isHealthy = await docker(['exec', this.id, ...command], { signal: limit }).then(
       () => true,

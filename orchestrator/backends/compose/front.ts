@@ -83,7 +83,7 @@ export async function openFront(
   const called = places.map(({ service }) => service).filter((service) => layout.started.includes(service));
   return {
     ...front,
-    reception: await followReception(layout, called, routes.tested, (name) => copy.containerOf(name)),
+    reception: await followReception(layout, called, routes.tested, (name) => copy.containerOf(name).id),
   };
 }
 

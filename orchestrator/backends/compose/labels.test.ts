@@ -89,7 +89,7 @@ test('what is missing is said: a system, a port, Docker itself', async () => {
 });
 
 function container(): ContainerNode {
-  const given = { name: 'db', container: {}, initial: { id: 'a' }, signal: new AbortController().signal };
+  const given = { name: 'db', container: {}, inspected: () => ({ id: 'a' }), signal: new AbortController().signal };
   return new ContainerNode({ ...(given as ContainerOptions), runHooks: async () => {} });
 }
 

@@ -8,7 +8,7 @@ import type { RunContext } from '../../context/run_context.ts';
 import { dependenciesOf } from '../../inputs/compose/dependencies.ts';
 import { isSameReplica, type ReplicaPort } from '../../inputs/compose/hosts.ts';
 import { LABELLED_FILE, labelledTargets, readLabelledLayout } from '../../inputs/compose/labels.ts';
-import { type Layout, readLayout, replicaPorts } from '../../inputs/compose/layout.ts';
+import { groupOfService, type Layout, readLayout, replicaPorts } from '../../inputs/compose/layout.ts';
 import { containersOf } from '../../inputs/compose/members.ts';
 import { healthRequest } from '../../inputs/compose/services.ts';
 import { serviceTargets } from '../../inputs/scenario/check_services.ts';
@@ -27,13 +27,14 @@ import { containerCommands } from './container_commands.ts';
 import { type CopyPlace, claimCopy, placeInCache } from './copy_place.ts';
 import { assertLocalDocker } from './engine.ts';
 import { callsOf, openFront, readScript } from './front.ts';
+import { useFirstImages } from './images.ts';
 import { copySources } from './mounts/host_copies.ts';
 import { isMounted, OwnMounts } from './mounts/own_mounts.ts';
 import { ownCopy, serviceOfReplica } from './own_copy.ts';
 import { assertBuildsStayApart, outsideReach } from './reach/outside.ts';
 import { PortRedirect } from './reach/redirect.ts';
 import { assertOffHostNetwork, runningContainers, withRunningPorts } from './reach/running_original.ts';
-import { expectationsOf, type Needed, succeeds, untilContainersReady } from './readiness.ts';
+import { expectationsOf, mustRun, type Needed, succeeds, untilContainersReady } from './readiness.ts';
 import { removeCopy } from './removal.ts';
 import { RunningCopy } from './running_copy.ts';
 import { withScrapedContainers } from './scraped_containers.ts';
@@ -47,11 +48,10 @@ const READY_SECONDS = 120;
 /** The time for saving the containers' logs. An interrupted run has seven seconds in all. */
 const LOGS_MS = { normal: 60_000, interrupted: 1000 };
 const EVENTS_LOST = '`docker events` ended during the run, so a container may have ended unnoticed: run again';
-const HOOKS = ['up', 'kill', 'stop', 'start', 'pause', 'resume', 'disconnect', 'connect'] as const;
 
 /**
- * The manifest against which scenarios are checked. Its `elsewhere` says how many nodes there are and what Docker can do
- * to them; addresses and containers exist only in a run.
+ * The manifest against which scenarios are checked. Its `elsewhere` says how many nodes there are;
+ * addresses and containers exist only in a run.
  * @throws USAGE
  */
 export async function withContainers(
@@ -59,16 +59,15 @@ export async function withContainers(
   home: string,
 ): Promise<WithContainers & WithDependencies> {
   const layout = await layoutFor(manifest, home);
-  const notStarted = () => Promise.reject(new Error('the containers have not been started'));
   const elsewhere: Elsewhere = {
     targets: layout.nodes.map((node) => `http://${serviceOfReplica(node)}:${node.port}`),
     ...(layout.labelled && labelledTargets(layout)),
-    ...Object.fromEntries(HOOKS.map((hook) => [hook, notStarted])),
   };
   const { start: _, ...rest } = manifest;
   return {
     ...rest,
     elsewhere,
+    ...(manifest.groups && !layout.labelled && { groups: withReplicas(manifest.groups, layout) }),
     containers: containersOf(layout),
     dependencies:
       manifest.compose &&
@@ -89,9 +88,20 @@ export async function copyDriver(manifest: SystemManifest, home: string): Promis
   return { ...hookDriver(manifest), start: (options, run) => startCopy(layout, projectDirectory, options, run) };
 }
 
+/** The Compose file says how many members a group has. */
+function withReplicas(groups: NonNullable<SystemManifest['groups']>, { nodes, servers }: Layout): typeof groups {
+  const sized = Object.entries(groups).map(([name, group]) => {
+    const count = [...nodes, ...servers].filter(({ service }) => groupOfService(service, groups) === name).length;
+    return [name, { ...group, sidecars: undefined, nodes: { default: count, min: count, max: count } }];
+  });
+  return Object.fromEntries(sized);
+}
+
 function layoutFor(manifest: SystemManifest, home: string): Promise<Layout> {
-  const { compose, metrics } = manifest;
-  return compose === undefined ? readLabelledLayout(manifest, home) : readLayout({ compose, metrics }, home);
+  const { compose, groups } = manifest;
+  // Without a team's jobs, groups are scraped as on any backend.
+  const metrics = groups && compose?.prometheus === undefined ? undefined : manifest.metrics;
+  return compose === undefined ? readLabelledLayout(manifest, home) : readLayout({ compose, metrics, groups }, home);
 }
 
 async function startCopy(
@@ -107,7 +117,10 @@ async function startCopy(
   // A project with labels keeps its published ports, and its load goes to those of the nodes.
   const script = layout.labelled ? undefined : await readScript(exposed, run);
   const called = script && callsOf(exposed, script).map(({ place }) => place);
-  const wanted = called ? portsToPublish(exposed, called) : [];
+  const ofGroups = Object.entries(options.manifest.groups ?? {}).flatMap(([service, { ports }]) =>
+    ports.slice(1).map(({ first }) => ({ service, port: first })),
+  );
+  const wanted = called ? portsToPublish(exposed, [...called, ...ofGroups]) : [];
   const reservation = await reservePorts(wanted.length);
   const publications = wanted.map((each, index) => ({ ...each, published: reservation.ports[index]! }));
   const place = claimCopy(run.journal.directory.path);
@@ -135,12 +148,13 @@ async function startCopy(
         for (const base of bases) await copy!.compose('build', base);
         await copy!.compose('build');
       });
+    await useFirstImages(copy, layout, options);
     say(`starting ${listText(layout.started)} as the project ${place.name}`);
     for (const folder of await copySources(mounts, filesPlace, signal)) say(`the copy of ${folder} starts empty`);
     await redirect.start(() => copy!.compose('create', '--no-build'));
     await reservation.release();
     await copy.compose('up', '--detach', '--no-build', '--no-recreate');
-    for (const command of await containerCommands(project)) options.registry.commands.add(command);
+    for (const command of await containerCommands(copy.project)) options.registry.commands.add(command);
     const front = script && (await openFront(exposed, script, publications, copy, run));
     const cluster = layout.labelled
       ? await labelledCluster(layout, copy, options, run)
@@ -175,26 +189,31 @@ async function readyCluster(
   options: ClusterOptions,
   run: RunContext,
 ): Promise<Cluster> {
-  const targets = layout.nodes.map((node) => ({
-    url: `http://${addresses.of(node)}`,
-    ports: addresses.otherPorts(node),
-  }));
   const { manifest } = options;
-  const path = readyPath(manifest);
+  const { groups } = manifest;
+  const targets = layout.nodes.map((place) => addresses.targetOf(place, groups));
+  const backing = layout.servers.map((place) => addresses.targetOf(place, groups));
   // With `connect`, the bridge says when a node is ready.
   const probed = manifest.connect === undefined ? layout.nodes : [];
-  const ofNodes = probed.map((node) => neededAt(node, layout, addresses, path));
+  const ofNodes = probed.map((node) =>
+    neededAt(node, layout, addresses, readyPath(groups?.[node.service] ?? manifest)),
+  );
   const isNode = (place: ReplicaPort) => targets.some(({ url }) => url === `http://${addresses.of(place)}`);
   const proxies = replicaPorts(layout.project, layout.entry).filter((place) => !isNode(place));
   const needed = [...ofNodes, ...proxies.map((place) => neededAt(place, layout, addresses))];
   options.onReady(0, targets.length);
-  const states = await untilContainersReady(copy, needed, options, expectationsOf(layout, run.options.loaded));
+  const states = await untilContainersReady(
+    copy,
+    [...needed, ...layout.servers.map(mustRun)],
+    options,
+    expectationsOf(layout, run.options.loaded),
+  );
   const unhealthy = states.filter(({ health }) => health === 'unhealthy').map(({ service }) => service);
   for (const service of new Set(unhealthy))
     run.options.emit({ type: 'warning', message: `the health check of ${service} fails` });
   record(run, layout);
-  const cluster = await containerCluster({ layout, copy, targets, needed }, options, run);
-  return { ...cluster, scrapeTargets: addresses.scrapeTargets(manifest.metrics) };
+  const cluster = await containerCluster({ layout, copy, targets, backing, needed }, options, run);
+  return groups ? cluster : { ...cluster, scrapeTargets: addresses.scrapeTargets(manifest.metrics) };
 }
 
 /** Probes the manifest's path, or else the health check's URL, or else the metrics. The node may count other requests as errors. */

@@ -8,6 +8,7 @@ import { containersOf, isAwaitedJob } from '../../inputs/compose/members.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import type { Member } from '../../members/member.ts';
 import type { ReadyOptions } from '../../members/types.ts';
+import type { ContainerName } from '../../model/containers.ts';
 import { GamedayError } from '../../model/error.ts';
 import { mayExit } from '../../model/exits.ts';
 import { httpAnswer, isSuccess } from '../../programs/http_answer.ts';
@@ -78,6 +79,11 @@ export interface Needed {
   readonly probe: Probe;
   /** Whether the probe is the request of its health check, which then need not be awaited. */
   readonly isHealthCheck: boolean;
+}
+
+/** A container that only has to run, since the manifest says when it is ready. */
+export function mustRun(container: ContainerName): Needed {
+  return { service: serviceOfReplica(container), probe: async () => true, isHealthCheck: false };
 }
 
 /** What is expected of the services of the copy, by their names there. */

@@ -12,6 +12,8 @@ import type { Reception, Step } from '../../members/front.ts';
 import { docker } from '../../programs/docker.ts';
 import { networkOwner, serviceOfReplica } from './own_copy.ts';
 
+const REPLACED_SECONDS_MAX = 30;
+
 /** The fields that are read from `GET /containers/{id}/stats`. A stopped container has no `networks`. */
 interface Stats {
   readonly read: string;
@@ -34,7 +36,7 @@ export async function followReception(
   const engine = await engineAddress();
   const follow = (service: string) =>
     Array.from({ length: replicasOf(project.services[service]!) }, (_, replica) =>
-      followContainer(engine, containerOf(serviceOfReplica({ service, replica }))),
+      followContainer(engine, () => containerOf(serviceOfReplica({ service, replica }))),
     );
   // A container in the network namespace of its proxy would be credited with all that the proxy receives.
   const isApart = (service: string) =>
@@ -52,8 +54,13 @@ async function engineAddress(): Promise<RequestOptions> {
 }
 
 /** Returns a list that grows by a step each second. It stays empty if Docker does not answer, and the verdict then says so. */
-function followContainer(engine: RequestOptions, id: string): Step[] {
-  const steps: Step[] = [];
+function followContainer(engine: RequestOptions, currentId: () => string, steps: Step[] = []): Step[] {
+  const id = currentId();
+  // An upgrade replaces the container.
+  const followNext = (tries: number) => {
+    if (currentId() !== id) followContainer(engine, currentId, steps);
+    else if (tries > 0) setTimeout(followNext, 1000, tries - 1).unref();
+  };
   let last: { readonly at: number; readonly readAt: number; readonly bytes: number } | undefined;
   const note = (line: string) => {
     const { read = '', networks = {} } = orUndefined(() => JSON.parse(line) as Stats) ?? {};
@@ -69,6 +76,7 @@ function followContainer(engine: RequestOptions, id: string): Step[] {
       .on('line', note)
       .on('error', () => undefined),
   )
+    .on('close', () => followNext(REPLACED_SECONDS_MAX))
     .on('socket', (socket) => socket.unref())
     .on('error', () => undefined);
   return steps;

@@ -1,13 +1,11 @@
 /** The containers of the run's copy of a Compose project: builds and starts them, injects faults, and keeps their logs. */
 
-import { spawn } from 'node:child_process';
 import { addAbortListener } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { messageOf } from '../../../basics/message_of.ts';
 import { mask } from '../../../basics/secrets/mask.ts';
 import { withTimeLimit } from '../../../basics/time_limit.ts';
-import { appendStampedLog } from '../../files/log_marks.ts';
 import { LOG_LINES } from '../../members/readiness.ts';
 import type { ClusterOptions } from '../../members/types.ts';
 import { GamedayError } from '../../model/error.ts';
@@ -15,6 +13,7 @@ import { docker, dockerError } from '../../programs/docker.ts';
 import { Child } from '../../programs/process/child.ts';
 import { causeIn } from '../../programs/process/log_cause.ts';
 import { ContainerEvents } from './container_events.ts';
+import { ContainerLog } from './container_log.ts';
 import { type CopyPlace, ofCopy } from './copy_place.ts';
 import { type HookKind, runHook } from './hooks.ts';
 import type { OwnCopy } from './own_copy.ts';
@@ -24,7 +23,6 @@ const HEALTH_TIMEOUT_MS = 30_000;
 /** Docker's default for `stop_grace_period`. */
 const STOP_SECONDS = 10;
 const HOOK_MS = 300_000;
-const SAVED_LINES_MAX = 1_000_000;
 
 export interface ContainerState {
   readonly service: string;
@@ -69,13 +67,18 @@ type Options = Pick<ClusterOptions, 'registry' | 'logDirectory' | 'signal'> & {
 
 export class RunningCopy {
   readonly events: ContainerEvents;
+  /** The copy with the images of the moment. */
+  project: OwnCopy;
   readonly #copy: OwnCopy;
+  readonly #logs = new Map<string, ContainerLog>();
+  #recreated: Promise<unknown> = Promise.resolve();
   readonly #file: string;
   readonly #options: Options;
   #containers: readonly ContainerState[] = [];
 
   constructor(copy: OwnCopy, { folder }: CopyPlace, options: Options) {
     this.#copy = copy;
+    this.project = copy;
     this.#file = join(folder, 'compose.json');
     this.#options = options;
     writeFileSync(this.#file, JSON.stringify(copy));
@@ -104,7 +107,7 @@ export class RunningCopy {
     signal.throwIfAborted();
     if (code === 0) return;
     const ended = (await this.states()).find(({ status, exitCode }) => status === 'exited' && exitCode !== 0);
-    if (ended !== undefined) throw await this.endedError(ended);
+    if (ended !== undefined && !words.includes('--no-start')) throw await this.endedError(ended);
     const { message } = dockerError(`\`docker compose ${words[0]}\``, child.logTail(LOG_LINES));
     throw new GamedayError('COMPOSE', `${message}\n  log: ${logFile}`);
   }
@@ -126,9 +129,9 @@ export class RunningCopy {
     return this.#containers;
   }
 
-  /** The id of a service's container, as `states` has last seen it. */
-  containerOf(service: string): string {
-    return this.#containers.find((container) => container.service === service)!.id;
+  /** A service's container, as `states` has last seen it. */
+  containerOf(service: string): ContainerState {
+    return this.#containers.find((container) => container.service === service)!;
   }
 
   async endedError({ service, exitCode }: ContainerState): Promise<GamedayError> {
@@ -138,12 +141,12 @@ export class RunningCopy {
 
   /** The end of an error message: the cause found in the container's log, and the log's path. */
   async causeOf(service: string): Promise<string> {
-    const cause = causeIn(await logTail(this.containerOf(service), LOG_LINES));
-    return `${cause === undefined ? '' : `: ${cause}`}\n  log: ${this.logFile(service)}`;
+    const cause = causeIn(await logTail(this.containerOf(service).id, LOG_LINES));
+    return `${cause === undefined ? '' : `: ${cause}`}\n  log: ${this.logOf(service).file}`;
   }
 
   async saveLogs(): Promise<void> {
-    const saved = (await this.states()).map(({ service, id }) => saveLog(id, this.logFile(service)));
+    const saved = (await this.states()).map(({ service }) => this.logOf(service).close());
     await Promise.all(saved);
   }
 
@@ -152,14 +155,34 @@ export class RunningCopy {
     const { signal } = this.#options;
     try {
       for (const hook of this.#copy.services[service]![kind] ?? [])
-        await runHook(this.containerOf(service), hook, dirname(this.#file), withTimeLimit(signal, HOOK_MS));
+        await runHook(this.containerOf(service).id, hook, dirname(this.#file), withTimeLimit(signal, HOOK_MS));
     } catch (error) {
       if (!signal.aborted) throw new GamedayError('COMPOSE', `\`${kind}\` of ${service}: ${messageOf(error)}`);
     }
   }
 
-  logFile(service: string): string {
-    return join(this.#options.logDirectory, `container-${service}.log`);
+  logOf(service: string): ContainerLog {
+    const file = join(this.#options.logDirectory, `container-${service}.log`);
+    if (!this.#logs.has(service)) this.#logs.set(service, new ContainerLog(file, () => this.containerOf(service).id));
+    return this.#logs.get(service)!;
+  }
+
+  /** Sets the image of a service's next container. Undefined stands for that of the Compose file. */
+  setImage(service: string, image: string | undefined): void {
+    const changed = { ...this.#copy.services[service]!, ...(image && { image, build: undefined }) };
+    this.project = { ...this.project, services: { ...this.project.services, [service]: changed } };
+    writeFileSync(this.#file, JSON.stringify(this.project));
+  }
+
+  /** Replaces a stopped container by one that has its volumes, and does not start it. They take turns, since they share the file. */
+  recreate(service: string, image: string | undefined): Promise<unknown> {
+    this.#recreated = this.#recreated.then(async () => {
+      await this.logOf(service).copy();
+      this.setImage(service, image);
+      await this.compose('up', '--no-start', '--no-deps', '--no-build', '--force-recreate', service);
+      await this.states();
+    });
+    return this.#recreated;
   }
 }
 
@@ -171,14 +194,6 @@ function healthCheckOf({
   if (form !== 'CMD' && form !== 'CMD-SHELL') return undefined;
   const timeoutMs = Math.ceil((Healthcheck.Timeout ?? 0) / 1e6) || HEALTH_TIMEOUT_MS;
   return { command: form === 'CMD' ? words : [...Shell, ...words], timeoutMs };
-}
-
-/** Saves a container's output with the times at which Docker received it. The shell merges stdout and stderr in their order. */
-function saveLog(container: string, file: string): Promise<void> {
-  const words = ['-c', `exec docker logs --timestamps --tail ${SAVED_LINES_MAX} "$0" 2>&1`, container];
-  const child = spawn('sh', words, { stdio: ['ignore', 'pipe', 'ignore'], detached: true });
-  child.once('error', (error) => child.stdout.destroy(error));
-  return appendStampedLog(file, child.stdout.setEncoding('utf8'));
 }
 
 /** @param more further words for `docker logs` */

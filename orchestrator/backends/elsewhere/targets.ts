@@ -18,7 +18,7 @@ export function atTargets(manifest: SystemManifest, targets: readonly string[]):
   const moved = {
     ...rest,
     ...loadedGroupAlone(manifest, targets.length),
-    elsewhere: { ...manifest.elsewhere, targets },
+    elsewhere: { ...manifest.elsewhere, targets, ...(manifest.groups && { backing: [] }) },
   };
   const mistakes = [...duplicateTargets(targets), ...targets.flatMap((target) => [...portOf(target, moved)])];
   if (mistakes.length > 0) throw manifestError('--targets', mistakes);

@@ -115,6 +115,8 @@ export class Orphan implements KilledRun {
         node.member.resume();
         node.member.watchForExit();
       }
+      for (const sidecar of node.sidecars)
+        if (sidecar.state === 'stopped' && this.#wasEnded(sidecar)) await sidecar.start();
       if (!this.#wasEnded(node)) continue;
       // A node that still runs may be in the middle of its shutdown.
       await node.terminate(stopTimeoutMs(options.manifest), options.signal);
@@ -130,12 +132,12 @@ export class Orphan implements KilledRun {
   }
 
   /** Whether an unhealed fault ended this node. Older records name servers only in the target: `nats`, `nats:0`. */
-  #wasEnded({ index, service, place }: ClusterNode): boolean {
+  #wasEnded({ index, service, place, isAuxiliary }: ClusterNode): boolean {
     const isTarget = ({ target, node, nodes = [], servers }: FaultRecord) =>
       service === undefined
         ? node === index || nodes.includes(index)
         : (servers?.some(({ position }) => position === index) ??
-          [service, `${service}:${place.index}`].includes(target));
+          [service, `${service}:${place.index}`].includes(isAuxiliary ? target.split(':')[0]! : target));
     return this.record.faults.some(
       (fault) =>
         FAULTS[fault.kind].restartsNode &&

@@ -7,7 +7,7 @@ import { orUndefined } from '../../files/or_undefined.ts';
 import { listLogs } from '../../inputs/logs/sources.ts';
 import type { ClusterNode } from '../../members/types.ts';
 
-type Logging = Pick<ClusterNode, 'name' | 'logFile' | 'pid'>;
+type Logging = Pick<ClusterNode, 'name' | 'logFile'>;
 
 /** Only the beginning of a longer line is matched. */
 const LINE_BYTES_MAX = 4000;
@@ -27,17 +27,12 @@ interface Followed<Node> {
   rest: Buffer;
 }
 
-/** Whether the member writes its log on this machine as it runs. That of a container or a pod is fetched later. */
-export function hasLiveLog({ logFile, pid }: Logging): boolean {
-  return logFile !== undefined && pid !== undefined;
-}
-
 export class LogFollower<Node extends Logging> {
   readonly #logs: readonly Followed<Node>[];
 
   /** A member's logs are its own output, and that of its sidecars. */
   constructor(members: readonly Node[]) {
-    const logging = members.filter(hasLiveLog);
+    const logging = members.filter(({ logFile }) => logFile !== undefined);
     const directory = logging[0] && dirname(logging[0].logFile!);
     const sources = directory === undefined ? [] : listLogs(directory);
     this.#logs = logging.flatMap((node) => {

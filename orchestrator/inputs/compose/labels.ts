@@ -71,17 +71,18 @@ function labelledLayout(project: ComposeProject, manifest: Pick<SystemManifest, 
     scrapes: [],
     logins: [],
     leftOut: [],
-    labelled: { backing },
+    servers: backing,
+    labelled: true,
   };
 }
 
 /** Returns the base URLs of the nodes, and those of the backing servers. The first published port of each is the one for clients. */
-export function labelledTargets({ project, nodes, labelled }: Layout): { targets: string[]; backing: string[] } {
+export function labelledTargets({ project, nodes, servers }: Layout): { targets: string[]; backing: string[] } {
   const urlOf = ({ service }: ReplicaPort) => {
     const { host_ip: host = '127.0.0.1', published } = project.services[service]!.ports![0]!;
     return `http://${host}:${published}`;
   };
-  return { targets: nodes.map(urlOf), backing: labelled!.backing.map(urlOf) };
+  return { targets: nodes.map(urlOf), backing: servers.map(urlOf) };
 }
 
 function mistake(message: string): GamedayError {

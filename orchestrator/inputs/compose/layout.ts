@@ -1,9 +1,10 @@
 /** The part of a Compose project that a run starts, loads and scrapes, according to the manifest's `compose`. */
 
 import { resolve } from 'node:path';
-import type { ComposeNodes, SystemMetrics } from '../../../api/system.ts';
+import type { ComposeNodes, SystemManifest, SystemMetrics } from '../../../api/system.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
 import { GamedayError } from '../../model/error.ts';
+import { NODE_GROUP } from '../../model/groups.ts';
 import { learnComposeProject } from '../secrets/compose.ts';
 import { Hosts, type ReplicaPort } from './hosts.ts';
 import { harmlessPart } from './keys.ts';
@@ -18,18 +19,21 @@ export interface Layout extends ScrapePlan {
   /** The services that a run starts. */
   readonly started: readonly string[];
   readonly nodes: readonly ReplicaPort[];
+  /** The members of the groups that take no load. */
+  readonly servers: readonly ReplicaPort[];
   /** Where the load goes, with the path of its base URL. */
   readonly entry: Endpoint & { readonly path: string };
   /** The manifest's `compose.tested`. */
   readonly tested?: readonly string[] | undefined;
-  /** Set if labels mark the nodes, as `labels.ts` says. It has the servers of the manifest's backing service. */
-  readonly labelled?: { readonly backing: readonly ReplicaPort[] };
+  /** Set if labels mark the nodes, as `labels.ts` says. */
+  readonly labelled?: true;
   readonly scrapeSources: ScrapeSources;
 }
 
 interface Described {
   readonly compose: ComposeNodes;
   readonly metrics?: SystemMetrics | undefined;
+  readonly groups?: SystemManifest['groups'];
 }
 
 /** @throws USAGE */
@@ -46,12 +50,13 @@ export async function readLayout(described: Described, home: string): Promise<La
  * @throws USAGE
  */
 export function layoutOf(project: ComposeProject, prometheus: string | undefined, described: Described): Layout {
-  const { services, tested, entry: entryWord = services[0]! } = described.compose;
-  const endpoints = services.map((word) => namedEndpoint(project, word));
-  const names = endpoints.map(({ service }) => service);
+  const { services, tested, entry: entryWord } = described.compose;
+  const listed = services.map((word) => namedEndpoint(project, word));
+  const [endpoints, servers] = byGroups(project, listed, described.groups);
+  const names = [...endpoints, ...servers].map(({ service }) => service);
   const twice = names.find((name, place) => names.indexOf(name) < place);
   if (twice !== undefined) throw mistake(`\`compose.services\` has ${twice} twice`);
-  const entry = namedEndpoint(project, entryWord);
+  const entry = entryWord === undefined ? endpoints[0]! : namedEndpoint(project, entryWord);
   const started = startedServices(project, [...names, entry.service]);
   // This throws for a key that the copy refuses, so that `init` and `check` report it, too.
   for (const name of started) harmlessPart('service', name, project.services[name]);
@@ -67,11 +72,35 @@ export function layoutOf(project: ComposeProject, prometheus: string | undefined
     project,
     started,
     nodes,
+    servers: servers.flatMap((endpoint) => replicaPorts(project, endpoint)),
     entry,
     tested,
     scrapeSources,
     ...planScrapes(scrapeSources, new Hosts(project, started), nodes),
   };
+}
+
+/** Returns the services of the nodes, and those of the servers, in the order of the manifest's groups. */
+function byGroups(project: ComposeProject, listed: readonly Layout['entry'][], groups: Described['groups']) {
+  if (groups === undefined) return [listed, []] as const;
+  const stray = listed.find(({ service }) => !(groupOfService(service, groups) in groups));
+  if (stray !== undefined)
+    throw mistake(
+      `\`compose.services\` has ${stray.service}, which is no group: expected ${Object.keys(groups).join(', ')}`,
+    );
+  const servicesOf = (takesLoad: boolean) =>
+    Object.keys(groups)
+      .filter((name) => groups[name]!.takesLoad === takesLoad)
+      .flatMap((name) => {
+        const own = listed.filter(({ service }) => groupOfService(service, groups) === name);
+        return own.length > 0 ? own : [namedEndpoint(project, name)];
+      });
+  return [servicesOf(true), servicesOf(false)] as const;
+}
+
+/** A service is the group of its name. Any other service of nodes is in the group of the manifest's top. */
+export function groupOfService(service: string, groups: Described['groups'] = {}): string {
+  return Object.hasOwn(groups, service) ? service : NODE_GROUP;
 }
 
 export function replicaPorts({ services }: ComposeProject, { service, port }: Endpoint): ReplicaPort[] {

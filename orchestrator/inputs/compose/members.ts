@@ -12,7 +12,7 @@ const JOB_NAME =
 /** Lists the nodes, the backing servers, and then all other containers. */
 export function containersOf(layout: Layout): Containers {
   const { project, started } = layout;
-  const named = [...layout.nodes, ...(layout.labelled?.backing ?? [])];
+  const named = [...layout.nodes, ...layout.servers];
   const others = started
     .filter((name) => !named.some(({ service }) => service === name))
     .flatMap((service) =>
@@ -55,7 +55,7 @@ function whyJob(name: string, layout: Layout): string | undefined {
 export function isMeantToLast(name: string, layout: Layout): boolean {
   const { restart, ports = [], expose = [], healthcheck }: Service = layout.project.services[name]!;
   return (
-    [...layout.nodes, layout.entry].some(({ service }) => service === name) ||
+    [...layout.nodes, ...layout.servers, layout.entry].some(({ service }) => service === name) ||
     restart === 'always' ||
     restart === 'unless-stopped' ||
     ports.length + expose.length > 0 ||

@@ -19,7 +19,7 @@ export function withGroups(top: SystemManifest, system: System): SystemManifest 
     groups,
     nodes: { default: total('default'), min: total('min'), max: Math.min(COUNT_MAX, total('max')) },
     ports,
-    start: (node, plan) => groupOf(node).start!(node, plan),
+    ...(loaded[0]!.start && { start: (node, plan) => groupOf(node).start!(node, plan) }),
     ...(loaded.some(({ connect }) => connect) && {
       connect: (node, plan) => connectTo(system, node, plan) as Promise<Connection>,
     }),

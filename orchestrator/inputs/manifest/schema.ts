@@ -24,7 +24,7 @@ import { parseExpression, selectorsOf } from '../rules/expression.ts';
 import { missingHooks } from '../scenario/fault_support.ts';
 import { completeManifest } from './complete.ts';
 import { CLAIMS, promiseMistakes, SEARCH } from './schema_claims.ts';
-import { GROUP_NAME, groupMistakes, groupShapeMistakes, rangeMistake } from './schema_groups.ts';
+import { GROUP_NAME, groupMistakes, groupShapeMistakes, rangeMistake, targetGroupMistakes } from './schema_groups.ts';
 import { shardMistakes } from './shards.ts';
 import { COUNT_MAX } from './sizes.ts';
 import { BASE_URL_FORM, duplicateTargets, isBaseUrl, portOf } from './targets.ts';
@@ -36,7 +36,7 @@ const NAME = /^[a-z][a-z0-9-]*$/;
 const BASE_URL = text(`a URL such as "http://10.0.0.1:2379", ${BASE_URL_FORM}`, {
   test: isBaseUrl,
 });
-const TARGET = union([BASE_URL, object({ url: BASE_URL, ports: optional(record(PORT)) })]);
+const TARGET = union([BASE_URL, object({ url: BASE_URL, group: optional(text()), ports: optional(record(PORT)) })]);
 const HOOK = optional(callable('(index) => Promise<void>'));
 const count = (most: number) => object({ default: whole(1, most), min: whole(1, most), max: whole(1, most) });
 /** The longest scrape interval. A rule's range needs several scrapes, and a run several ranges. */
@@ -83,7 +83,7 @@ const FIELDS = {
       object({
         nodes: union([whole(1, COUNT_MAX), count(COUNT_MAX)]),
         ports: PORTS,
-        start: START,
+        start: optional(START),
         setUp: SET_UP,
         setUpCluster: SET_UP_CLUSTER,
         sidecars: SIDECARS,
@@ -111,6 +111,7 @@ const FIELDS = {
       entry: optional(text()),
       tested: optional(list(text(), 1)),
       prometheus: optional(FILE),
+      images: optional(callable('(parameters) => ({ service: image })')),
       jobs: optional(record(text())),
     }),
   ),
@@ -246,6 +247,7 @@ export function manifestProblems(exported: unknown, home: string): string[] {
   return [
     ...dependencyMistakes(exported as System, manifest),
     ...groupMistakes(manifest),
+    ...targetGroupMistakes(manifest),
     ...inconsistencies(manifest),
     ...shardMistakes(manifest),
     ...promiseMistakes(manifest, manifest.parameters ?? {}),

@@ -4,6 +4,7 @@ import type { System, SystemManifest } from '../../../api/system.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
 import { groupsOf, type NamedGroup, NODE_GROUP } from '../../model/groups.ts';
+import { groupOfTarget } from '../../model/node_address.ts';
 import { loadedGroups } from './groups.ts';
 import { COUNT_MAX } from './sizes.ts';
 
@@ -15,8 +16,6 @@ const EXCLUDED = {
   backing: 'write the backing service as a group',
   links: 'remove `links`, and faults of the network use namespaces',
   hosting: 'each node of a group is a process of its own',
-  compose: 'faults can name the services of a Compose file',
-  elsewhere: 'Gameday starts the nodes of a group itself',
 } as const;
 
 /** Mistakes that keep the manifest from being completed. */
@@ -33,6 +32,15 @@ export function* groupShapeMistakes(system: System): Iterable<string> {
   for (const field of ['nodes', 'ports', 'setUp', 'sidecars'] as const)
     if (start === undefined && system[field] !== undefined)
       yield `it has \`${field}\` beside \`groups\`: move it into the group that it describes`;
+  const unstarted = names.filter((name) => groups[name]!.start === undefined);
+  if (unstarted.length > 0 && (start !== undefined || unstarted.length < names.length))
+    yield `\`groups.${unstarted[0]}.start\` is missing: either all groups have \`start\`, or none`;
+  for (const name of unstarted)
+    for (const field of ['setUp', 'sidecars', 'membership', 'user'] as const)
+      if (groups[name]![field] !== undefined) yield `it has \`groups.${name}.${field}\`, which needs \`start\``;
+  for (const name of unstarted)
+    if (groups[name]!.setUpCluster && (system.compose ?? system.elsewhere))
+      yield `it has \`groups.${name}.setUpCluster\`, which needs \`start\``;
   for (const name of names.filter((each) => Object.hasOwn(roles, each)))
     yield `"${name}" is both a group and a role, so a fault could mean either: rename one`;
 }
@@ -49,6 +57,21 @@ export function* groupMistakes(manifest: SystemManifest): Iterable<string> {
     const other = all.find((group) => group[field] !== undefined);
     if (other !== undefined && lacking.length > 0)
       yield `${other.name} has \`${field}\`, so every group that takes load needs it: add it to ${listText(lacking)}`;
+  }
+}
+
+/** The addresses of `elsewhere` are those of the members of `groups`, in their order. */
+export function* targetGroupMistakes(manifest: SystemManifest): Iterable<string> {
+  const { groups, elsewhere } = manifest;
+  if (groups === undefined || elsewhere === undefined) return;
+  for (const field of ['targets', 'backing'] as const) {
+    const own = groupsOf(manifest).filter(({ takesLoad }) => takesLoad === (field === 'targets'));
+    const wanted = own.flatMap(({ name, nodes }) => Array<string>(nodes.default).fill(name));
+    const given = (elsewhere[field] ?? []).map((target) => groupOfTarget(target) ?? own[0]?.name ?? '?');
+    if (given.join() === wanted.join()) continue;
+    const sizes = own.map(({ name, nodes }) => `${nodes.default} of ${name}`).join(', then ') || 'none';
+    const advice = own.length > 1 ? ', each as { url, group }' : '';
+    yield `the addresses in \`elsewhere.${field}\` do not match \`groups\`: expected ${sizes}${advice}`;
   }
 }
 

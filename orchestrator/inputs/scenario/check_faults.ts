@@ -3,10 +3,12 @@
 import { OBSERVERS, type SystemManifest } from '../../../api/system.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
+import { waitsForCall } from '../../model/crash_points.ts';
 import { FAULTS, familyOf, PARAMETER_NAMES, type ParameterName } from '../../model/fault_kinds.ts';
 import { fillGroups, isDrawnPick, isRolePick, picksOf, REST, separatesAny } from '../../model/group_picks.ts';
 import { groupNames, type Member, membersOf, positionsNamed, sizeOfScenario } from '../../model/groups.ts';
 import { processesOf } from '../../model/hosting.ts';
+import { fixedPositions, sidecarTargets } from '../../model/named_targets.ts';
 import { withOthers } from '../../model/other_alerts.ts';
 import type { Problem } from '../../model/problems.ts';
 import { processesIn, roundingOf, shareOf } from '../../model/process_share.ts';
@@ -15,12 +17,11 @@ import type { FaultGroup, FaultPlan, Scenario } from '../../model/scenario.ts';
 import { meansOther, meansSame, QUORUM_TARGETS, quorumOf, SAME } from '../../model/targets.ts';
 import { durationLiteral } from '../../model/units.ts';
 import { eventProblems } from './check_events.ts';
-import { groupNamed, groupTargetMistake, isOneOfGroup } from './check_groups.ts';
 import type { Check, CheckInput } from './check_input.ts';
 import { serviceLinks } from './check_links.ts';
 import { membershipProblems } from './check_membership.ts';
 import { SEQUENCE_CHECKS } from './check_sequence.ts';
-import { serviceMistake, serviceTargets, shadowedService } from './check_services.ts';
+import { namedIn, namedTargetMistake, serviceTargets, shadowedService } from './check_services.ts';
 import { UPGRADE_CHECKS } from './check_upgrades.ts';
 import { pointProblems } from './crash_points.ts';
 import type { FaultSource, Path, ScenarioSource } from './document.ts';
@@ -78,6 +79,7 @@ export function targetNames(manifest: SystemManifest): string[] {
       ...QUORUM_TARGETS,
       ...groupNames(manifest),
       ...serviceTargets(manifest),
+      ...sidecarTargets(manifest),
     ]),
   ];
 }
@@ -97,29 +99,29 @@ function* targets({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
     }
     const node = /^node:(\d+)$/.exec(target);
     const isShare = shareOf(target) !== undefined;
-    const group = groupNamed(target, manifest);
-    const mistake = group ? groupTargetMistake(target, group, scenario, manifest) : serviceMistake(target, manifest);
+    const named = namedIn(target, { scenario, manifest });
+    const mistake = namedTargetMistake(target, { scenario, manifest });
     const shadowed = shadowedService(fault, manifest);
     if (shadowed !== undefined) yield at.problem(path, shadowed, 'warning');
     if (mistake !== undefined) {
       yield at.problem(path, mistake);
-    } else if (fault.containers !== undefined) {
-      if (!FAULTS[kind].takesServers && fault.containers.some((position) => position >= processesOf(scenario)))
+    } else if (named?.kind === 'sidecar') {
+      if (!['kill', 'pause', 'restart'].includes(kind) || waitsForCall(fault))
         yield at.problem(
           path,
-          `${kind} works on nodes only: ${target} can be killed, paused, restarted or partitioned`,
+          `${named.name} is a sidecar, and shares its node's network and disk: it takes a plain kill, pause or restart`,
         );
     } else if (node && Number(node[1]) >= processesOf(scenario)) {
       yield at.problem(path, noSuchNode(target, processesOf(scenario)));
-    } else if (group?.takesLoad === false) {
+    } else if (named?.positions.some((position) => position >= processesOf(scenario))) {
       if (!FAULTS[kind].takesServers || familyOf(kind, manifest) === 'node')
         yield at.problem(
           path,
-          `${kind} works on nodes only: ${group.name} can be killed, paused, restarted or partitioned`,
+          `${kind} works on nodes only: ${named.name} can be killed, paused, restarted or partitioned`,
         );
     } else if (
       !node &&
-      !group &&
+      !named &&
       !isShare &&
       !meansSame(fault) &&
       !meansOther(fault) &&
@@ -129,7 +131,11 @@ function* targets({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
       yield at.problem(path, `unknown target "${target}": expected ${all.join(', ')}${suggestion(target, all)}`);
     } else if (
       FAULTS[kind].singleNodeBecause &&
-      (target === 'all' || target === 'followers' || isShare || quorumOf(fault) || (group && !isOneOfGroup(target)))
+      (target === 'all' ||
+        target === 'followers' ||
+        isShare ||
+        quorumOf(fault) ||
+        (named && /^(all|followers|m..ority)$/.test(named.pick ?? 'all')))
     ) {
       yield at.problem(path, `${kind} needs a single node as its target: ${FAULTS[kind].singleNodeBecause}`);
     }
@@ -171,8 +177,8 @@ function* groups({ scenario, source, manifest, at }: CheckInput): Iterable<Probl
 
 function unknownMember(word: string, members: readonly Member[], scenario: Scenario, manifest: SystemManifest) {
   const positions = positionsNamed(word, members);
-  const group = groupNamed(word, manifest);
-  if (group !== undefined) return groupTargetMistake(word, group, scenario, manifest);
+  const mistake = namedTargetMistake(word, { scenario, manifest });
+  if (mistake !== undefined || fixedPositions(namedIn(word, { scenario, manifest }))) return mistake;
   const roles = Object.keys(manifest.roles ?? {});
   const picks = [...roles, ...(roles.includes('leader') ? ['follower'] : []), SAME, REST];
   if (picks.includes(word) || isDrawnPick(word)) return undefined;
@@ -186,7 +192,7 @@ function unknownMember(word: string, members: readonly Member[], scenario: Scena
 function impossibleGroups(parts: readonly FaultGroup[], members: readonly Member[]): string | undefined {
   const nodes = members.length;
   const server = members.find(({ group }) => !group.takesLoad)?.group.name;
-  const word = (position: number) => members[position]!.name.replace(' ', ':');
+  const word = (position: number) => members[position]?.name.replace(' ', ':') ?? 'a container';
   const ratios = parts.flatMap((part) => ('share' in part ? [part.share] : []));
   const lists = parts.flatMap((part) => ('nodes' in part ? [part.nodes] : []));
   if (ratios.length > 0 && lists.length > 0) return 'groups are either all percentages or all lists of nodes';
@@ -317,7 +323,7 @@ function* windows({ scenario, source, at }: CheckInput): Iterable<Problem> {
   for (const [index, fault] of scenario.faults.entries()) {
     const end = lastHealMs(fault);
     const { needsNoHeal, mayHealAtOnce } = FAULTS[fault.kind];
-    if (fault.healAfterMs === 0 && !fault.isPermanent && !needsNoHeal && !mayHealAtOnce)
+    if (fault.healAfterMs === 0 && !fault.isPermanent && !needsNoHeal && !mayHealAtOnce && !fault.roll)
       yield at.problem(faultPath(source, scenario, index, 'heal_after'), 'the fault lasts 0s: expected more');
     if (end <= scenario.load.durationMs && fault.atMs < scenario.load.durationMs) continue;
     if (scenario.load.durationMs === 0) {

@@ -1,12 +1,8 @@
-/** Checks what a scenario says of the manifest's groups: their sizes, and the targets that name them. */
+/** Checks the sizes that a scenario gives the manifest's groups. */
 
-import type { SystemManifest } from '../../../api/system.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
-import { LEADER } from '../../model/bridge.ts';
-import { groupCounts, groupNames, groupsOf, type NamedGroup, NODE_GROUP, sizeOfScenario } from '../../model/groups.ts';
+import { groupCounts, groupNames, groupsOf, sizeOfScenario } from '../../model/groups.ts';
 import type { Problem } from '../../model/problems.ts';
-import type { Scenario } from '../../model/scenario.ts';
-import { GROUP_PICKS, parseGroupTarget, quorumSize } from '../../model/targets.ts';
 import type { CheckInput } from './check_input.ts';
 
 export function* groupSizes({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
@@ -38,37 +34,4 @@ export function* groupSizes({ scenario, manifest, at }: CheckInput): Iterable<Pr
         `${Math.max(0, count)} ${kind} of ${name}: ${manifest.name} can have ${nodes.min} to ${nodes.max}`,
       );
   }
-}
-
-/** Returns the group that a target such as `broker:1` names. */
-export function groupNamed(target: string, manifest: SystemManifest): NamedGroup | undefined {
-  const { group } = parseGroupTarget(target);
-  return groupsOf(manifest).find(({ name }) => name === group && name !== NODE_GROUP);
-}
-
-/** Says why a target that names this group can strike nothing. Undefined if it can. */
-export function groupTargetMistake(
-  target: string,
-  { name, takesLoad, connect }: NamedGroup,
-  scenario: Scenario,
-  manifest: SystemManifest,
-): string | undefined {
-  const { pick } = parseGroupTarget(target);
-  const count = groupCounts(manifest, sizeOfScenario(scenario)).get(name)!;
-  if (pick === undefined) return undefined;
-  if (/^\d+$/.test(pick))
-    return Number(pick) < count ? undefined : `${target} does not exist: ${name} has ${name}:0 to ${name}:${count - 1}`;
-  const roles = takesLoad ? Object.keys(manifest.roles ?? {}) : connect && manifest.connect ? [LEADER] : [];
-  const known = [...new Set([...GROUP_PICKS, ...roles])];
-  if (!known.includes(pick))
-    return `unknown target "${target}": after "${name}:" expected a number, ${known.join(', ')}${suggestion(pick, known)}`;
-  if (/^(leader|followers?)$/.test(pick) && !roles.includes(LEADER))
-    return `${target} needs to know who leads: give the group ${name} a \`connect\` with \`role\``;
-  const isEmpty = pick === 'minority' ? quorumSize(pick, count) === 0 : pick.startsWith('follower') && count < 2;
-  return isEmpty ? `${name} has too few nodes for ${target}: it has ${count}` : undefined;
-}
-
-/** Whether a target that names a group means one member, whatever the group's size. */
-export function isOneOfGroup(target: string): boolean {
-  return !/^(all|followers|m..ority)$/.test(parseGroupTarget(target).pick ?? 'all');
 }

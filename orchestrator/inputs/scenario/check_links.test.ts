@@ -49,11 +49,11 @@ test.each([
 });
 
 test.each([
-  ['[api, ngnix]', /"ngnix" names no service: expected api, db, nginx, agent, mailer.*nginx/],
-  ['[any, db]', /"any" names no service/],
+  ['[api, ngnix]', /"ngnix" names no group or service: expected api, db, nginx, agent, mailer.*nginx/],
+  ['[any, db]', /"any" names no group or service/],
   ['[api:2, db]', /api:2 does not exist/],
   ['[migrate, db]', /a fault cannot strike migrate, since it is a job/],
-  ['[api, api:1]', /both sides have a container in common/],
+  ['[api, api:1]', /both sides have a member in common/],
   ['[nginx, db]', /nginx and db share no network/],
   ['[db, agent]', /agent has a `network_mode`/],
   ['agent', /agent has a `network_mode`/],
@@ -66,5 +66,5 @@ test.each([
 
 test('a system without Compose has no pairs', async () => {
   const said = await mistakes(scenario('partition: [node:0, node:1], heal_after: 5s'));
-  expect(said).toContain('only the services of a Compose project make a pair');
+  expect(said).toContain('only groups and Compose services make a pair');
 });

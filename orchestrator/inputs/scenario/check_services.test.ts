@@ -54,7 +54,7 @@ test.each(['any', 'node:0'])('%s keeps its meaning beside a service of that name
 
 test.each([
   ['postgress', 'did you mean "postgres"?'],
-  ['api:3', 'api has 3 containers, api:0 to api:2'],
+  ['api:3', 'api has api:0 to api:2'],
   ['shop-db', 'it is a host name of postgres'],
   ['tables', 'it is a job that ends by itself: api waits for its end'],
   ['db-migrate', 'it is a job that ends by itself: its name says so'],

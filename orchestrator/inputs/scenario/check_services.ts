@@ -1,8 +1,8 @@
-/** Checks the words that name a service of a Compose project: the targets of faults, and `may_exit`. */
+/** Checks the words that name a group, a Compose service or a sidecar: the targets of faults, and `may_exit`. */
 
 import { suggestion } from '../../../basics/suggestion.ts';
+import { LEADER } from '../../model/bridge.ts';
 import {
-  containersNamed,
   isReservedTarget,
   parseServiceTarget,
   SERVICE_PREFIX,
@@ -10,8 +10,11 @@ import {
   type WithContainers,
 } from '../../model/containers.ts';
 import { groupNames, groupsOf, membersOf, sizeOfScenario } from '../../model/groups.ts';
+import type { NamedTarget } from '../../model/named_targets.ts';
+import { fixedPositions, readNamedTarget } from '../../model/named_targets.ts';
 import type { Problem } from '../../model/problems.ts';
-import type { FaultPlan } from '../../model/scenario.ts';
+import type { FaultPlan, Scenario } from '../../model/scenario.ts';
+import { GROUP_PICKS, quorumSize } from '../../model/targets.ts';
 import type { CheckInput } from './check_input.ts';
 
 /** Lists the services that a fault can strike, as a scenario names them. */
@@ -21,26 +24,47 @@ export function serviceTargets(manifest: WithContainers): string[] {
   return [...names].map((name) => serviceTarget(name, manifest));
 }
 
-/** Says why a target that names a service cannot be struck. Undefined if it can, or if it names no service. */
-export function serviceMistake(target: string, manifest: WithContainers): string | undefined {
-  if (manifest.containers === undefined || isReservedTarget(target, manifest)) return undefined;
-  const { service, replica = 0 } = parseServiceTarget(target);
-  const refusal = manifest.containers.refusals.get(service);
+type Cluster = { readonly scenario: Scenario; readonly manifest: WithContainers };
+
+export function namedIn(target: string, { scenario, manifest }: Cluster): NamedTarget | undefined {
+  return readNamedTarget(target, manifest, membersOf(manifest, sizeOfScenario(scenario)));
+}
+
+/** Says why a target with a name can strike nothing. Undefined if it can, or if the name is unknown. */
+export function namedTargetMistake(target: string, cluster: Cluster): string | undefined {
+  const { scenario, manifest } = cluster;
+  const { service } = parseServiceTarget(target);
+  const refusal = isReservedTarget(target, manifest) ? undefined : manifest.containers?.refusals.get(service);
   if (refusal !== undefined) return `a fault cannot strike ${service}, since ${refusal}`;
-  const count = manifest.containers.members.filter((member) => member.service === service).length;
-  if (count === 0 || replica < count) return undefined;
-  const known =
-    count === 1 ? `one container, ${service}:0` : `${count} containers, ${service}:0 to ${service}:${count - 1}`;
-  return `${target} does not exist: ${service} has ${known}`;
+  const named = namedIn(target, cluster);
+  if (named?.pick === undefined) return undefined;
+  const { kind, name, pick, positions } = named;
+  const count = positions.length;
+  const known = count === 1 ? `only ${name}:0` : `${name}:0 to ${name}:${count - 1}`;
+  if (/^\d+$/.test(pick)) return Number(pick) < count ? undefined : `${target} does not exist: ${name} has ${known}`;
+  const group = membersOf(manifest, sizeOfScenario(scenario))[positions[0]!]?.group;
+  const roles = group?.takesLoad
+    ? Object.keys(manifest.roles ?? {})
+    : group?.connect && manifest.connect
+      ? [LEADER]
+      : [];
+  const picks = [...new Set([...GROUP_PICKS, ...roles])];
+  if (!picks.includes(pick))
+    return `unknown target "${target}": after "${name}:" expected a number, ${picks.join(', ')}${suggestion(pick, picks)}`;
+  if (/^(leader|followers?)$/.test(pick) && !roles.includes(LEADER))
+    return `${target} needs to know who leads: give ${kind === 'group' ? `the group ${name}` : 'its group in the manifest'} a \`connect\` with \`role\``;
+  const isEmpty = pick === 'minority' ? quorumSize(pick, count) === 0 : pick.startsWith('follower') && count < 2;
+  return isEmpty ? `${name} has too few nodes for ${target}: it has ${count}` : undefined;
 }
 
 /** Warns of a target that looks like the name of a service, and means something else. */
 export function shadowedService({ target }: FaultPlan, manifest: WithContainers): string | undefined {
   if (!isReservedTarget(target, manifest)) return undefined;
-  const { service, replica } = parseServiceTarget(target);
+  const { service, pick } = parseServiceTarget(target);
+  const replica = Number(pick);
   const members = manifest.containers?.members ?? [];
-  const isService = members.some((member) => member.service === service) && service !== manifest.backing?.name;
-  const node = replica === undefined ? undefined : members[replica];
+  const isService = members.some((member) => member.service === service) && !groupNames(manifest).includes(service);
+  const node = members[replica];
   if (!isService || (node?.service === service && node.replica === replica)) return undefined;
   return `"${target}" has its usual meaning here: for the service of that name, write ${SERVICE_PREFIX}${target}`;
 }
@@ -58,7 +82,7 @@ export function* allowedExits({ scenario, manifest, at }: CheckInput): Iterable<
     ...members.flatMap(({ name, group, index }) => [name.replace(' ', ':'), `${group.name}:${index}`]),
   ];
   for (const [index, word] of (scenario.mayExit ?? []).entries()) {
-    if (known.includes(word) || containersNamed(word, manifest) !== undefined) continue;
+    if (known.includes(word) || fixedPositions(readNamedTarget(word, manifest, members)) !== undefined) continue;
     const expected = [...names, 'node:N'].join(', ');
     yield at.problem(['may_exit', index], `a run starts no "${word}": expected ${expected}${suggestion(word, names)}`);
   }

@@ -72,10 +72,12 @@ function* steps({ scenario, source, at }: CheckInput): Iterable<Problem> {
     if (count !== undefined)
       yield at.problemOfName(
         ['faults', index, 'count'],
-        'an upgrade moves each node once: leave `count` out, and add an upgrade with `to: start` to move them back',
+        kind === 'restart'
+          ? 'a rolling restart takes each node once: leave `count` out'
+          : 'an upgrade moves each node once: leave `count` out, and add an upgrade with `to: start` to move them back',
       );
     else if (every !== undefined && !roll.isOneByOne)
-      yield at.problemOfName(['faults', index, 'every'], 'this upgrade has a single step: leave `every` out');
+      yield at.problemOfName(['faults', index, 'every'], `this ${kind} has a single step: leave \`every\` out`);
     else if (every !== undefined && roll.everyMs <= healAfterMs)
       yield at.problem(
         ['faults', index, 'every'],
@@ -84,7 +86,7 @@ function* steps({ scenario, source, at }: CheckInput): Iterable<Problem> {
     if (after?.isEachTime)
       yield at.problem(
         ['faults', index, 'after'],
-        `fault "${after.fault}" is injected several times, and an ${kind} happens once: give it \`at\` instead`,
+        `fault "${after.fault}" is injected several times, and ${kind === 'restart' ? 'a rolling restart' : 'an upgrade'} happens once: give it \`at\` instead`,
       );
   }
 }

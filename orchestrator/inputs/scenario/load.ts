@@ -5,9 +5,9 @@ import type { SystemManifest } from '../../../api/system.ts';
 import { PROJECT_ROOT } from '../../../basics/installation.ts';
 import { nearest, suggestion } from '../../../basics/suggestion.ts';
 import { ANYWHERE } from '../../model/capabilities.ts';
-import { containersNamed } from '../../model/containers.ts';
 import { hasCode, problemsError } from '../../model/error.ts';
 import { defaultNodes, membersOf } from '../../model/groups.ts';
+import { readNamedTarget } from '../../model/named_targets.ts';
 import { NODE_ALERT, withOthers } from '../../model/other_alerts.ts';
 import { parameterValues } from '../../model/parameters.ts';
 import { formatProblem, type Problem } from '../../model/problems.ts';
@@ -119,7 +119,7 @@ export class ScenarioLoader {
       parameters: parameterValues(manifest, options.set, source.parameters),
       ownTargets: ownTargets(manifest),
       membersOf: (size) => membersOf(manifest, size),
-      containersNamed: (target) => containersNamed(target, manifest),
+      readTarget: (target, members) => readNamedTarget(target, manifest, members),
     });
     learnScenario(resolved, manifest, this.#surroundings.home);
     await checkPromises(manifest, resolved.parameters);

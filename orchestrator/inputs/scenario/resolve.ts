@@ -8,6 +8,8 @@ import type { FaultEvent } from '../../model/fault_events.ts';
 import { FAULT_KINDS, type FaultKind } from '../../model/fault_kinds.ts';
 import { type ClusterSize, type Member, positionsNamed, sizeOfScenario } from '../../model/groups.ts';
 import { processesOf } from '../../model/hosting.ts';
+import type { NamedTarget } from '../../model/named_targets.ts';
+import { fixedPositions } from '../../model/named_targets.ts';
 import type { FaultGroup, FaultParameters, FaultPlan, Objective, Scenario } from '../../model/scenario.ts';
 import { withTerms } from '../../model/terms.ts';
 import { parseDataRate, parseObjective, parseOffset, parsePercent, parseRelativeObjective } from '../../model/units.ts';
@@ -63,8 +65,7 @@ export function resolveScenario(
     readonly ownTargets?: readonly string[];
     /** Lists the members of a cluster of this size. */
     readonly membersOf?: (size: ClusterSize) => readonly Member[];
-    /** Returns the positions of the containers that a target names. */
-    readonly containersNamed?: (target: string) => number[] | undefined;
+    readonly readTarget?: (target: string, members: readonly Member[]) => NamedTarget | undefined;
   },
 ): Scenario {
   const overlay: OverlaySource = (options.ci ? written.ci : undefined) ?? {};
@@ -88,14 +89,20 @@ export function resolveScenario(
   if (options.rate !== undefined) assertTakesRate(source);
   const writtenMs = loadPlan(source.load, overlay.load, options.timeScale).durationMs;
   const load = loadPlan(source.load, { ...overlay.load, rate }, options.timeScale, durationMs);
+  const read = (target: string) => defaults.readTarget?.(target, members);
+  const positionsOf = (word: string) => fixedPositions(read(word)) ?? positionsNamed(word, members);
   const targeted = (source.faults ?? []).map((fault): FaultPlan => {
-    const plan = faultPlan(fault, overlay, scaled, processesOf(size), members);
+    const plan = faultPlan(fault, overlay, scaled, processesOf(size), positionsOf);
     if (plan.kind === 'add') return { ...plan, added: added.get(fault) };
-    const sides = pairOf(fault[plan.kind]!)?.map((side) => defaults.containersNamed?.(side));
-    // The checks report a side that names no service.
+    const sides = pairOf(fault[plan.kind]!)?.map((side) => fixedPositions(read(side)));
+    // The checks report a side that names nothing.
     if (sides !== undefined) return { ...plan, containers: sides[0], peers: sides[1] ?? [] };
-    const containers = plan.kind === 'silence' ? undefined : defaults.containersNamed?.(plan.target);
-    if (containers !== undefined) return { ...plan, containers };
+    const named = plan.kind === 'silence' ? undefined : read(plan.target);
+    if (named !== undefined && named.kind !== 'group') {
+      const containers = fixedPositions(named);
+      if (containers !== undefined) return { ...plan, containers };
+      return { ...plan, candidates: named.positions, ...(named.kind === 'sidecar' && { sidecar: named.name }) };
+    }
     return defaults.ownTargets?.includes(plan.target) ? { ...plan, isOwnTarget: true } : plan;
   });
   const faults = targeted.map((plan, index) => {
@@ -151,6 +158,8 @@ export function resolveScenario(
   });
 }
 
+type Positions = (word: string) => readonly number[];
+
 export function faultKind(fault: FaultSource): FaultKind {
   const kind = FAULT_KINDS.find((candidate) => fault[candidate] !== undefined);
   if (kind === undefined) throw new Error(`fault ${fault.name} passed the schema without a kind`);
@@ -162,7 +171,7 @@ function faultPlan(
   overlay: OverlaySource,
   scaled: (text: string) => number,
   nodes: number,
-  members: readonly Member[],
+  positionsOf: Positions,
 ): FaultPlan {
   const changes = overlay.faults?.find((candidate) => candidate.name === fault.name);
   const kind = faultKind(fault);
@@ -175,7 +184,7 @@ function faultPlan(
     name: fault.name,
     kind,
     target: typeof target === 'string' ? target : groupsText(target),
-    groups: typeof target === 'string' || pairOf(target) ? undefined : faultGroups(target, nodes, members),
+    groups: typeof target === 'string' || pairOf(target) ? undefined : faultGroups(target, nodes, positionsOf),
     parameters: faultParameters(fault, kind),
     ...(fault.objectives && { objectives: faultObjectives(fault.objectives) }),
     // `onLoadClock` fills in the start of a fault with `after`, and the length of a permanent one.
@@ -209,13 +218,13 @@ function groupsText(groups: GroupsSource): string {
   return groups.map((group) => (typeof group === 'string' ? group : group.join(', '))).join(' | ');
 }
 
-function faultGroups(groups: GroupsSource, nodes: number, members: readonly Member[]): FaultGroup[] {
+function faultGroups(groups: GroupsSource, nodes: number, positionsOf: Positions): FaultGroup[] {
   const shares = groups.map((group) => (typeof group === 'string' ? parsed(group, parsePercent) : 0));
   const sizes = groupSizes(shares, nodes);
   return groups.map((group, place) => {
     if (typeof group === 'string') return { share: shares[place]!, size: sizes[place]! };
-    const picks = group.filter((name) => positionsNamed(name, members).length === 0);
-    return { nodes: group.flatMap((name) => positionsNamed(name, members)), ...(picks.length > 0 && { picks }) };
+    const picks = group.filter((name) => positionsOf(name).length === 0);
+    return { nodes: group.flatMap((name) => positionsOf(name)), ...(picks.length > 0 && { picks }) };
   });
 }
 

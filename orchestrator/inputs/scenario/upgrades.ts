@@ -1,5 +1,7 @@
 /** Reads the fields of the fault `upgrade`: the values that it moves nodes to, and the steps in which it does so. */
+
 import type { ParameterValues } from '../../../api/system.ts';
+import { FAULTS } from '../../model/fault_kinds.ts';
 import { type Member, positionsNamed } from '../../model/groups.ts';
 import { processesIn } from '../../model/process_share.ts';
 import type { FaultPlan } from '../../model/scenario.ts';
@@ -21,10 +23,10 @@ export interface UpgradeSurroundings {
   readonly everyMs: number | undefined;
 }
 
-/** Adds `to` and the roll to the plan of an upgrade. Any other plan is returned as it is. */
+/** Adds `to` and the roll to the plan of an upgrade or a rolling restart. Any other plan is returned as it is. */
 export function withUpgrade(plan: FaultPlan, fault: FaultSource, surroundings: UpgradeSurroundings): FaultPlan {
   const { to, one_at_a_time: isInTurns = to !== undefined } = fault;
-  if (plan.kind !== 'upgrade' || (to === undefined && !isInTurns)) return plan;
+  if (!FAULTS[plan.kind].takes?.includes('one_at_a_time') || (to === undefined && !isInTurns)) return plan;
   const isOneByOne = isInTurns && !ONE_NODE.test(plan.target);
   const { everyMs = plan.healAfterMs + STEP_MS } = surroundings;
   return {
@@ -48,6 +50,7 @@ function knownTargets(plan: FaultPlan, { processes, members }: UpgradeSurroundin
   if (plan.target === 'all') return processes;
   if (plan.target === 'followers') return processes - 1;
   return (
-    (plan.containers ?? processesIn(plan.target, processes))?.length ?? positionsNamed(plan.target, members).length
+    (plan.containers ?? plan.candidates ?? processesIn(plan.target, processes))?.length ??
+    positionsNamed(plan.target, members).length
   );
 }
