@@ -12,6 +12,8 @@ export interface Reply {
   readonly seconds: number;
   /** The node says that the request has not been and will not be executed. */
   readonly definite?: boolean;
+  /** The request went to no node, since the client or the bridge had none to send it to. */
+  readonly isUnsent?: boolean;
   /** k6 has sent the request again by itself. The reply is about the second copy; the first may have been executed. */
   readonly isResent?: boolean;
   /** What the driver said, if a call through the bridge failed. */
@@ -152,7 +154,7 @@ export class Operations {
       const timeoutSeconds = Math.min(attemptTimeoutSeconds, deadlineSeconds - (sent - start));
       const reply = send({ node, timeoutSeconds, traceparent: trace && traceparentOf(trace, attempts) });
       const outcome = attemptOutcome(reply);
-      onAttempt(reply.node ?? node, outcome, reply.error);
+      onAttempt(reply.isUnsent ? -1 : (reply.node ?? node), outcome, reply.error);
       this.#suspectUntil[node] = ['refused', 'timeout', 'broken'].includes(outcome) ? now() + 1 : 0;
 
       const seconds = now() - start;

@@ -66,6 +66,7 @@ function replyOf({ status, timings, error_code: errorCode, body, headers }: Text
     errorCode,
     seconds: (Math.max(timings.blocked, timings.connecting) + timings.duration) / 1000,
     definite: status === NOT_SENT,
+    isUnsent: status === NOT_SENT,
     leads: headers['Gameday-Leads'] !== undefined,
     node: headers['Gameday-Node'] === undefined ? undefined : Number(headers['Gameday-Node']),
     shard: headers['Gameday-Shard'] && decodeURIComponent(headers['Gameday-Shard']),

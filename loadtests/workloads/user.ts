@@ -17,6 +17,7 @@ const NO_LEADER: CallReply = {
   errorCode: 0,
   seconds: 0,
   definite: true,
+  isUnsent: true,
   answer: null,
   error: 'not sent: no node says that it is the leader',
 };

@@ -1,9 +1,10 @@
+import { join } from 'node:path';
 import { scriptFile } from '../inputs/scenario/script_file.ts';
 import { entryFor } from '../programs/k6/entry.ts';
 import type { K6Options } from '../programs/k6/k6.ts';
 import { addressing } from './addressing.ts';
-import { withClientWatch } from './clients/watch.ts';
 import type { LoadContext } from './context.ts';
+import { needsSamples, samplesFile } from './recorder.ts';
 
 /**
  * Returns the options that all k6 processes of a run share.
@@ -19,14 +20,17 @@ export function k6Options(
   const { home, manifest, scenario } = options.loaded;
   const script = scriptFile(home, scenario.load);
   const { environment, changes } = addressing(script, manifest, scenario.load, context);
-  const shared = {
+  // The fault is meant to cross thresholds, and `abortOnFail` would end the load.
+  const thresholds = scenario.load.endsAtRecovery && { K6_NO_THRESHOLDS: 'true' };
+  const isSampled = needsSamples(scenario.load, context.prometheusUrl !== undefined);
+  return {
     binary: tools.get('k6')!.path,
     registry,
     hasOwnCore: scenario.load.hasOwnCore,
     script,
     entry: entryFor(script, options.root, home, { ...changes, segment: segment?.toString() }),
-    environment: { ...manifest.environment, ...environment, ...variables },
+    environment: { ...manifest.environment, ...environment, ...variables, ...thresholds },
+    samplesFile: isSampled ? join(context.journal.directory.path, samplesFile(segment ?? 0)) : undefined,
     workingDirectory: home,
   };
-  return withClientWatch(shared, scenario, context.journal);
 }

@@ -17,7 +17,10 @@ export function wasLoadStopped(record: RunRecord): boolean {
 
 /** When the load was to stop sending. k6 ends later, after its last answers and the script's teardown(). */
 export function sendingEnd(record: RunRecord): number {
-  const plannedEnd = record.load!.from + record.scenario.load.durationMs;
+  const { durationMs, closed } = record.scenario.load;
+  const pausedMs = (record.pauses ?? []).reduce((sum, { from, to }) => sum + to - from, 0);
+  // A load with a fixed number of operations lasts until they are done.
+  const plannedEnd = closed || durationMs === 0 ? Number.POSITIVE_INFINITY : record.load!.from + durationMs + pausedMs;
   return Math.min(plannedEnd, endedEarlyAt(record) ?? plannedEnd);
 }
 

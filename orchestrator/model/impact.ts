@@ -7,6 +7,8 @@ export interface Outage extends Span {
   readonly of?: string;
   /** Set if the load has not seen it end. `to` is then the last failure. */
   readonly isOpen?: true;
+  /** Set if no request failed in it. It is then shown as slow answers, and not as an outage. Absent in older records. */
+  readonly isWait?: true;
   /** Set if it began after the recovery, and requests only had to wait. It does not prolong the recovery. */
   readonly isStall?: true;
 }
@@ -14,10 +16,10 @@ export interface Outage extends Span {
 /** What the load saw of a fault. */
 export interface Impact {
   readonly outages: readonly Outage[];
-  /** The operations or requests that failed from the injection until the recovery. */
+  /** The operations or requests that failed from the injection until the recovery. Where faults overlap, they count for the later one. */
   readonly failed: number;
   readonly counted: 'operations' | 'requests';
-  /** Set if the objective `recovery` counts only from the heal, as for a Compose project without a probe. */
+  /** Set if the objective `recovery` counts only from the heal, as for a service without a probe that has lost its database. */
   readonly countsFromHeal?: true;
 }
 

@@ -33,6 +33,8 @@ export const RUN_FILES = {
   k6Summary: 'k6-summary.json',
   /** The clients' operations, in one file for each k6 process, and the final reads. */
   history: 'history',
+  /** The record of the load, from which its counts, outages and recoveries are computed. */
+  requests: 'requests.ndjson',
   /** The operations behind the checkers' findings. */
   markedOperations: 'marked-operations.ndjson',
   /** The nodes' spans. k6's spans are in the history. */
@@ -359,9 +361,9 @@ export interface FaultRecord {
   readonly asked?: readonly AskedNode[];
   /** Only for a system with a probe: the end of the last outage, or else when a probe first succeeded. */
   readonly serviceRecoveredAt?: EpochMs;
-  /** With the manifest's `compose` or `judge: recovery`: from when on after the heal the clients were served as before. */
+  /** From when on after the heal the clients were served as before. */
   readonly clientsServedAt?: EpochMs;
-  /** With the manifest's `compose` or `judge: recovery`: what had not come back in the end. */
+  /** What had not come back in the end. */
   readonly notBack?: NotBack;
   /** When all nodes were ready again after the heal, apart from those that are lost. It is not before `clientsServedAt`. */
   readonly recoveredAt?: EpochMs;

@@ -81,7 +81,12 @@ function totalMs(spans: readonly Span[]): number {
   return union(spans).reduce((sum, span) => sum + lengthOf(span), 0);
 }
 
-/** Returns a clause such as `outage of writes for 23 s` or `no outage`; undefined if nothing is known of the clients. */
+/** Whether the requests of this time only had to wait. */
+export function isWait(outage: Outage, { impact }: FaultRecord): boolean {
+  return outage.isWait ?? impact?.failed === 0;
+}
+
+/** Returns a clause such as `outage of writes for 23 s`, `slow answers for 2 s` or `no outage`; undefined if nothing is known of the clients. */
 function outageText(fault: FaultRecord): string | undefined {
   const { impact } = fault;
   const outages = outagesOf(fault);
@@ -89,10 +94,21 @@ function outageText(fault: FaultRecord): string | undefined {
   if (impact === undefined) return outages.length === 0 ? undefined : `a probe succeeded after ${time}`;
   const failures = `${counted(impact.failed, impact.counted.slice(0, -1))} failed`;
   if (outages.length === 0) return impact.failed === 0 ? 'no outage' : `no full outage, but ${failures}`;
-  const [kind, ...otherKinds] = new Set(outages.map(({ of }) => of));
+  const waits = outages.filter((outage) => isWait(outage, fault));
+  const failing = outages.filter((outage) => !waits.includes(outage));
+  const parts = [timesText(failing, 'outage'), timesText(waits, waits.at(-1)?.isOpen ? 'no answers' : 'slow answers')];
+  const text = `${parts.filter(Boolean).join(', ')}${outages.at(-1)!.isOpen ? ' and not over' : ''}`;
+  return failing.length === 0 && impact.failed > 0 ? `${text}, and ${failures}` : text;
+}
+
+function timesText(times: readonly Outage[], noun: string): string | undefined {
+  if (times.length === 0) return undefined;
+  const time = formatDuration(totalMs(times));
+  const [kind, ...otherKinds] = new Set(times.map(({ of }) => of));
   const of = kind === undefined || otherKinds.length > 0 ? '' : ` of ${kind}`;
-  const text = outages.length === 1 ? `outage${of} for ${time}` : `${outages.length} outages${of}, ${time} in all`;
-  return outages.at(-1)!.isOpen ? `${text} and not over` : text;
+  return noun === 'outage' && times.length > 1
+    ? `${times.length} outages${of}, ${time} in all`
+    : `${noun}${of} for ${time}`;
 }
 
 /** Returns a clause such as `1.4 s after the heal`; undefined if the nodes did not get ready. */

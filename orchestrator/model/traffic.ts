@@ -8,12 +8,3 @@ export const OUTSIDE_LOAD = 'setup';
 export const PATH_TAG = 'gameday_path';
 
 export type Tags = Readonly<Record<string, string | undefined>>;
-
-/** For each protocol, whether these are the tags of a request that was served. */
-export const IS_SERVED = {
-  http: ({ status = '', expected_response: expected }: Tags) =>
-    status !== '0' && (expected === undefined ? !/^[45]/.test(status) : expected === 'true'),
-  grpc: ({ status = '0' }: Tags) => status === '0',
-  ws: ({ status }: Tags) => status === '101',
-  operation: ({ outcome }: Tags) => outcome === 'ok',
-};

@@ -1,11 +1,11 @@
 /** The failed requests of the load, by outcome. Retries hide them from the counts of operations. */
+
 import { grouped } from '../../basics/counted.ts';
 import { groupBy } from '../../basics/group_by.ts';
 import type { FailedAttempt } from '../inputs/history/timings.ts';
 import { errorPattern } from '../model/bridge.ts';
 import type { RunRecord } from '../model/record.ts';
-import { promDuration, type QueryWindow } from './interpolate.ts';
-import type { RangeQueries } from './panels.ts';
+import type { Batch } from '../model/requests/batch.ts';
 
 export interface FailedAttempts {
   /** An outcome of `loadtests/lib`, such as `timeout` or `refused`, or else an HTTP status such as `status 503`. */
@@ -73,20 +73,30 @@ interface Count {
   to: number;
 }
 
-/** Counts the failed requests of a history. */
+/** Counts the failed requests of a history, which has the driver's errors, or else of the record of the load. */
 export class AttemptTally {
   readonly #counts = new Map<string, Count>();
   /** By outcome and pattern. */
   readonly #errors = new Map<string, Map<string, DriverError>>();
 
-  add({ end, node, outcome, error }: FailedAttempt): void {
+  add({ end, node, outcome, error }: FailedAttempt, count = 1): void {
     if (error !== undefined) this.#addError(outcome, error);
     const key = `${outcome} ${node}`;
     const counted = this.#counts.get(key) ?? { outcome, node: node < 0 ? '' : `${node}`, count: 0, from: end, to: end };
-    counted.count += 1;
+    counted.count += count;
     counted.from = Math.min(counted.from, end);
     counted.to = Math.max(counted.to, end);
     this.#counts.set(key, counted);
+  }
+
+  /** A script without Gameday's library has no attempts, and its HTTP requests count by their status. */
+  addBatch({ kind, tags: { outcome = '', node = '-1', status }, tally, to }: Batch, hasAttempts: boolean): void {
+    if (tally.failed === 0 || kind !== (hasAttempts ? 'attempt' : 'http')) return;
+    const byStatus = status === '0' ? 'no answer' : `status ${status}`;
+    this.add(
+      { end: to, node: hasAttempts ? Number(node) : -1, outcome: hasAttempts ? outcome : byStatus },
+      tally.failed,
+    );
   }
 
   result(): FailedAttempts[] {
@@ -105,32 +115,6 @@ export class AttemptTally {
     if (known !== undefined) known.count += 1;
     else if (errors.size < ERRORS_MAX.counted) errors.set(pattern, { message, count: 1 });
   }
-}
-
-/**
- * Reads the failed requests from k6's series, for a run whose history has none. Their times are up to two seconds late.
- */
-export async function collectFailedAttempts(api: RangeQueries, window: QueryWindow): Promise<FailedAttempts[]> {
-  const range = promDuration(Math.ceil((window.to - window.from) / 1000) * 1000);
-  // A script without Gameday's library has only what k6 itself counts.
-  const matrices = await api.queryRange(
-    `sum by (outcome, node) (max_over_time(k6_attempts_total{outcome!="ok"}[${range}])) > 0
-      or (sum by (status) (max_over_time(k6_http_reqs_total{status!~"[123].."}[${range}])) > 0
-        unless on () max_over_time(k6_attempts_total[${range}]))`,
-    { fromMs: window.from, toMs: window.to, stepMs: window.stepMs },
-  );
-  const counts: Count[] = [];
-  for (const { labels, points } of matrices) {
-    const [last, count = 0] = points.at(-1) ?? [];
-    // Skip a series that ends early: the query drops k6's own counts once the library's counters exist.
-    if (last !== window.to) continue;
-    const { status, node = '' } = labels;
-    const outcome = labels.outcome ?? (status === '0' ? 'no answer' : `status ${status}`);
-    // The last failure is where the counter reaches its final value.
-    const to = points.find(([, value]) => value === count)?.[0] ?? window.to;
-    counts.push({ outcome, node, count, from: points[0]?.[0] ?? to, to });
-  }
-  return byOutcome(counts);
 }
 
 /** Adds up the counts by outcome. The most frequent outcome comes first. */

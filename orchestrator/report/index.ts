@@ -20,11 +20,10 @@ export { LiveView } from './live/run_view.ts';
 export { standingPage } from './live/standing_page.ts';
 export { firingName } from './live/state.ts';
 export {
-  findTraffic,
-  LATE_MS,
   presentRates,
   QUANTILES,
   type Traffic,
+  type TrafficSource,
   trafficOfLoad,
   trafficOfNodes,
 } from './live/traffic.ts';

@@ -1,7 +1,12 @@
 /** The table of throughput and latency: a row for each part of a run, and one for the whole load. */
+
 import type { Coverage, Timing } from '../inputs/history/timings.ts';
+import { readRequests } from '../inputs/requests/file.ts';
+import type { PushQueries } from '../inputs/requests/pushed.ts';
 import { formatValue } from '../model/format.ts';
 import type { RunRecord } from '../model/record.ts';
+import { type Batch, isOutsideLoad } from '../model/requests/batch.ts';
+import { RequestTally } from '../model/requests/tally.ts';
 import type { Span } from '../model/verdict.ts';
 import { AttemptTally, type FailedAttempts } from './attempts.ts';
 import { type Figures, measureLoad } from './figures.ts';
@@ -36,6 +41,7 @@ export interface Performance {
 
 export const PERFORMANCE_COLUMNS = ['When', 'Offered', 'Served', 'Failed', 'p50', 'p95', 'p99', 'Host CPU'];
 
+const KINDS = { operations: 'operation', requests: 'http', iterations: 'iteration' } as const;
 const PERIODS_MAX = 30;
 /** The shortest period. k6 sends its series once a second, and a rate needs a few samples. */
 const PERIOD_MS_MIN = { history: 500, series: 3000 };
@@ -57,19 +63,20 @@ const PERIOD_SOURCES: Readonly<Record<Coverage | 'series', string>> = {
 export interface LoadFigures {
   readonly figures: Figures | null;
   readonly performance: Performance | null;
-  /** The failed requests that the history has. */
   readonly attempts: readonly FailedAttempts[];
 }
 
 /**
  * Reads the history once, for the figures of the whole load and those of its parts.
- * @param api has the machine's figures, and the clients' if there is no history
+ * @param api has the machine's figures
+ * @param pushes has the clients' figures in a run without a record of the load
  */
 export async function collectPerformance(
   record: RunRecord,
   runDirectory: string,
   api: RangeQueries | undefined,
   signal?: AbortSignal,
+  pushes?: PushQueries,
 ): Promise<LoadFigures> {
   const spans = splitIntoPeriods(record).filter(({ from, to }) => to - from >= PERIOD_MS_MIN.history);
   const tallies = spans.slice(0, PERIODS_MAX).map((span) => new PeriodTally(span));
@@ -81,7 +88,16 @@ export async function collectPerformance(
     takeAttempt: (attempt) => failures.add(attempt),
     signal,
   });
-  const attempts = coverage === null ? [] : failures.result();
+  const recorded = new AttemptTally();
+  const take = (batch: Batch) => {
+    recorded.addBatch(batch, (figures?.counted ?? 'operations') === 'operations');
+    if (batch.kind !== (figures && KINDS[figures.counted]) || isOutsideLoad(batch.tags)) return;
+    for (const tally of tallies) tally.addBatch(batch);
+  };
+  const edges = tallies.flatMap(({ span }) => [span.from, span.to]);
+  const read = () => readRequests({ record, runDirectory, api: pushes, signal }, take, edges).then(() => true);
+  const isRead = coverage !== 'all' && (await read().catch(() => false));
+  const attempts = isRead ? recorded.result() : coverage === null ? [] : failures.result();
   const load = loadSpan(record);
   if (figures === null || load === undefined) return { figures, performance: null, attempts };
   const period = async (span: NamedSpan, service: Service): Promise<Period> => ({
@@ -93,7 +109,7 @@ export async function collectPerformance(
   });
   const parts: Period[] = [];
   for (const tally of tallies) {
-    const estimated = coverage === 'all' ? undefined : await estimateFromSeries(api, record, figures, tally.span);
+    const estimated = isRead ? tally.estimate(figures) : undefined;
     const service = coverage === null ? estimated : tally.service(coverage, estimated);
     if (service !== undefined) parts.push(await period(tally.span, service));
   }
@@ -123,6 +139,7 @@ function toService(served: number, failed: number | null, latency: Figures['late
 class PeriodTally {
   readonly span: NamedSpan;
   readonly #latencies = new Latencies();
+  readonly #ended = new RequestTally();
   #served = 0;
   #failed = 0;
 
@@ -138,6 +155,27 @@ class PeriodTally {
     if (outcome !== 'ok') this.#failed += 1;
   }
 
+  /** A batch counts with the part of its time that lies in the period. */
+  addBatch({ from, to, tally }: Batch): void {
+    const sharedMs = Math.min(to, this.span.to) - Math.max(from, this.span.from);
+    const share = from < to ? sharedMs / (to - from) : Number(this.#contains(to));
+    if (share > 0) this.#ended.add(tally, share);
+  }
+
+  /** Returns the figures of the batches; undefined if there are none, or the period is too short. */
+  estimate(figures: Figures): Service | undefined {
+    const { count, failed } = this.#ended;
+    const lengthMs = this.span.to - this.span.from;
+    if (count === 0 || lengthMs < PERIOD_MS_MIN.series) return undefined;
+    const at = (quantile: number) => this.#ended.quantile(quantile) ?? Number.NaN;
+    const latency = { p50: at(0.5), p95: at(0.95), p99: at(0.99), max: at(1) };
+    return toService(
+      (1000 * (count - failed)) / lengthMs,
+      figures.failed === null ? null : Math.round(failed),
+      latency,
+    );
+  }
+
   /** @param estimated has the counts where the history does not tell the operations of the load from other requests */
   service(coverage: Coverage, estimated: Service | undefined): Service {
     const latency = this.#latencies.summary();
@@ -148,47 +186,6 @@ class PeriodTally {
   #contains(time: number): boolean {
     return time >= this.span.from && time < this.span.to;
   }
-}
-
-/** The names of k6's series for operations, requests and iterations. Iterations have no outcome. */
-const SERIES = {
-  operations: {
-    served: 'k6_operations_total{outcome="ok"}',
-    failed: 'k6_operations_total{outcome="failed"}',
-    durations: 'k6_operation_duration_seconds',
-  },
-  requests: {
-    served: 'k6_http_reqs_total{expected_response!="false"}',
-    failed: 'k6_http_reqs_total{expected_response="false"}',
-    durations: 'k6_http_req_duration_seconds',
-  },
-  iterations: { served: 'k6_iterations_total', failed: undefined, durations: 'k6_iteration_duration_seconds' },
-};
-
-/** Estimates the figures of a span from k6's series. Returns undefined if the span is too short or has no samples. */
-async function estimateFromSeries(
-  api: RangeQueries | undefined,
-  { startedAt }: RunRecord,
-  figures: Figures,
-  span: Span,
-): Promise<Service | undefined> {
-  if (span.to - span.from < PERIOD_MS_MIN.series) return undefined;
-  const { served, failed, durations } = SERIES[figures.counted];
-  // `increase` would leave out all that happened before the span's first sample, which is when a fault hurts most.
-  const added = (selector: string) => {
-    const now = `last_over_time(${selector}[RANGE])`;
-    const before = `last_over_time(${selector}[${Math.max(1, Math.ceil(span.from - startedAt))}ms] offset RANGE)`;
-    return `sum(${now} - ${before} or ${now})`;
-  };
-  const queries = {
-    served: `sum(rate(${served}[RANGE]))`,
-    failed: failed === undefined || figures.failed === null ? 'vector(NaN)' : `${added(failed)} or vector(0)`,
-    p50: `histogram_quantile(0.5, ${added(durations)})`,
-    p95: `histogram_quantile(0.95, ${added(durations)})`,
-    p99: `histogram_quantile(0.99, ${added(durations)})`,
-  };
-  const service = await queryAtEnd(api, queries, span);
-  return Number.isNaN(service.served) && Number.isNaN(service.p50) ? undefined : service;
 }
 
 /**

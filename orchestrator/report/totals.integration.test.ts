@@ -1,13 +1,15 @@
 // @needs prometheus
 
-/** Totals, shares and quantiles at the top of the report, asked of a real Prometheus that has what k6 sends: counters that begin above 0. */
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { temporaryFolder } from '../../basics/testing/folders.ts';
+/** Totals, shares and quantiles at the top of the report, asked of a real Prometheus that has what k6 sends: counters that begin above 0. */
+import { readStoredPushes } from '../inputs/requests/pushed.ts';
+import type { RunRecord } from '../model/record.ts';
 import type { Prometheus } from '../programs/prometheus/server.ts';
 import { store } from '../programs/prometheus/write_series.ts';
 import { startJudge } from '../testing/prometheus.ts';
-import { collectFailedAttempts } from './attempts.ts';
+import { AttemptTally } from './attempts.ts';
 import { loadDashboards } from './dashboards.ts';
 import { tileValue } from './page/tiles.ts';
 import { collectPanels, windowOf } from './panels.ts';
@@ -19,6 +21,13 @@ const from = to - 30_000;
 /** A series with a sample each second, the first of them `delayMs` after the beginning. */
 function counter(labels: Readonly<Record<string, string>>, delayMs: number, values: readonly number[]) {
   return { labels, samples: values.map((value, second) => ({ timeMs: from + delayMs + second * 1000, value })) };
+}
+
+async function failedAttempts(hasAttempts: boolean) {
+  const tally = new AttemptTally();
+  const record = { startedAt: from, load: { from, to } } as RunRecord;
+  await readStoredPushes(prometheus.api, record, [], (batch) => tally.addBatch(batch, hasAttempts));
+  return tally.result();
 }
 
 // Hooks run in this order, so Prometheus stops before its folder is removed.
@@ -61,16 +70,21 @@ test('what succeeded and failed before the first sample counts, and so does the 
 });
 
 test('of a script without the library, requests are counted by their status', async () => {
-  const requests = (status: string) => ({ __name__: 'k6_http_reqs_total', method: 'GET', status });
-  await store(
-    [
-      counter(requests('200'), 1000, [9, 9]),
-      counter(requests('503'), 1000, [2, 4]),
-      counter(requests('0'), 1000, [1, 1]),
-    ],
-    prometheus.api,
-  );
-  const found = await collectFailedAttempts(prometheus.api, windowOf(from, to));
+  const empty = {
+    schema: 3,
+    sum: 0,
+    zeroThreshold: 0,
+    positiveSpans: [],
+    positiveCounts: [],
+    negativeSpans: [],
+    negativeCounts: [],
+  };
+  const requests = (status: string, count: number) => ({
+    labels: { __name__: 'k6_http_req_duration_seconds', method: 'GET', status },
+    samples: [{ timeMs: from + 1000, histogram: { ...empty, count, zeroCount: count } }],
+  });
+  await store([requests('200', 9), requests('503', 4), requests('0', 1)], prometheus.api);
+  const found = await failedAttempts(false);
   expect(found.map(({ outcome, count }) => [outcome, count])).toEqual([
     ['status 503', 4],
     ['no answer', 1],
@@ -88,7 +102,7 @@ test('failed requests are counted by outcome and node, from the first to the las
     ],
     prometheus.api,
   );
-  expect(await collectFailedAttempts(prometheus.api, windowOf(from, to))).toEqual([
+  expect(await failedAttempts(true)).toEqual([
     {
       outcome: 'timeout',
       count: 8,

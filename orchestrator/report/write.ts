@@ -7,9 +7,9 @@ import path from 'node:path';
 import { messageOf } from '../../basics/message_of.ts';
 import { mask } from '../../basics/secrets/mask.ts';
 import { replaceFile } from '../files/replace_file.ts';
+import type { PushQueries } from '../inputs/requests/pushed.ts';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
 import { readLoadSummary } from '../programs/k6/totals.ts';
-import { collectFailedAttempts } from './attempts.ts';
 import { withShortValues } from './checkers.ts';
 import type { Comparison } from './comparison.ts';
 import { collectCriterionCharts } from './criterion_charts.ts';
@@ -29,7 +29,6 @@ import { withFigures } from './page/tiles.ts';
 import { byNode, collectPanels, type Panels, type RangeQueries, windowOf } from './panels.ts';
 import { collectPerformance } from './performance.ts';
 import { loadReference, type Reference } from './reference.ts';
-import type { SampleQueries } from './requests/batches.ts';
 import { withRequests } from './requests/collect.ts';
 import { loadRunbooks } from './runbooks.ts';
 import { readOperationDots } from './timeline/dots.ts';
@@ -45,7 +44,7 @@ export interface ReportOptions {
    */
   readonly dashboards: readonly string[];
   /** Where the requests of a plain script are read, and the dashboard that defines their charts. */
-  readonly requests?: { readonly api: SampleQueries; readonly dashboard: string };
+  readonly requests?: { readonly api: PushQueries; readonly dashboard: string };
   /** The job whose metrics are drawn without a dashboard. */
   readonly ownMetricsOf?: string;
   /**
@@ -146,6 +145,7 @@ export async function collectInput(options: ReportOptions, problems: string[] = 
     runDirectory,
     options.prometheus,
     options.signal,
+    options.requests?.api,
   );
   const panels = withFigures(await queryPanels(options, problems), figures, record);
   const checkers = record.checkers && { checkers: withShortValues(record.checkers, record.id) };
@@ -153,11 +153,7 @@ export async function collectInput(options: ReportOptions, problems: string[] = 
     record: { ...record, ...checkers },
     program,
     panels,
-    // If Prometheus has ended by now, the panels already report the error.
-    attempts:
-      panels === null || attempts.length > 0
-        ? attempts
-        : await collectFailedAttempts(options.prometheus!, panels.window).catch(() => []),
+    attempts,
     figures,
     performance,
     load: await readLoadSummary(runDirectory).catch(() => null),

@@ -20,15 +20,11 @@ import { ownCheckersOf } from '../inputs/manifest/own_checkers.ts';
 import { toolPaths } from '../inputs/manifest/systems.ts';
 import { scriptFile } from '../inputs/scenario/script_file.ts';
 import { LoadChain } from '../load/chain.ts';
-import { unreadyOf, withComeback } from '../load/clients/comeback.ts';
-import { ImpactWatch } from '../load/clients/impact_watch.ts';
-import { LoadFeed } from '../load/clients/load_feed.ts';
-import { readTallies } from '../load/clients/pushed_counts.ts';
-import { ClientWatch } from '../load/clients/watch.ts';
 import { serveMembers } from '../load/member_list.ts';
 import { closeHistories } from '../load/open_operations.ts';
 import { optionWarnings } from '../load/option_warnings.ts';
 import type { SpeedMeter } from '../load/speed_meter.ts';
+import { LoadWatch } from '../load/watch.ts';
 import { recordAftermath, recordLateBreakdowns } from '../members/aftermath.ts';
 import { assertMethods } from '../members/bridge/in_run.ts';
 import { ExitLog } from '../members/exit_log.ts';
@@ -85,9 +81,7 @@ export class Experiment {
   readonly #clock = new ClockWatch();
   #cluster: Cluster | undefined;
   #load: LoadChain | undefined;
-  #clients: ClientWatch | undefined;
-  #impacts: ImpactWatch | undefined;
-  #sampled: ReturnType<ClientWatch['finish']>;
+  #loadWatch: LoadWatch | undefined;
   #loadStartedAt = 0;
 
   constructor(context: RunContext, driver: ClusterDriver, watcher: Watcher) {
@@ -162,16 +156,12 @@ export class Experiment {
     const chain = this.#newChain(members?.url);
     this.#load = chain;
     await (killedRun === undefined ? this.#beginLoad(chain) : this.#resumeLoad(chain, killedRun));
-    using clients =
-      loaded.scenario.judge === 'recovery' ? new ClientWatch(this.#context.journal, chain.k6!) : undefined;
-    this.#clients = clients;
-    this.#watchImpacts();
+    this.#loadWatch = this.#watchLoad(chain);
     this.#startFaults();
     this.#clock.start();
     const warnWhenBusy = watchProcessors();
     try {
       await chain.finish();
-      this.#sampled = clients?.finish();
       const message = warnWhenBusy();
       if (message !== undefined) emit({ type: 'warning', message });
     } catch (error) {
@@ -179,32 +169,19 @@ export class Experiment {
       throw error;
     } finally {
       chain.close();
-      await this.#impacts?.finish();
+      await this.#loadWatch.finish();
     }
   }
 
-  /** Waits until the system has recovered from all faults, for at most the scenario's `settle`. */
+  /** Waits until the system has recovered from all faults, for at most the scenario's `settle`, and records whether the clients have. */
   async recover(): Promise<void> {
     const { loaded, cutShort } = this.#context.options;
     this.enter('settling', cutShort?.aborted ? RESULTS_SEEN_MS : loaded.scenario.settleMs);
     await this.#faults.finish();
     this.cluster.network?.assertWorking?.();
     assertWatched(this.cluster.all);
-  }
-
-  /** Records whether and when the system came back, with `judge: recovery` or on a Compose project. Call it after `recover`. */
-  async noteComeback(api: PromApi): Promise<void> {
-    const { options, journal } = this.#context;
-    const { scenario, manifest } = options.loaded;
-    const { load, faults } = journal.record;
-    // Other backends may run the nodes of a manifest with `compose`.
-    const isProject = manifest.compose !== undefined && this.cluster.nodes[0]!.isSupervised;
-    const usesCounts = isProject && scenario.judge === undefined && faults.length > 0;
-    const seen = usesCounts ? { tallies: await readTallies(api, load!), until: load!.to! } : this.#sampled;
-    if (seen === undefined) return;
-    const unready = await unreadyOf(remainingNodes(this.cluster.all, faults));
-    for (const outcome of withComeback(journal.record, seen.tallies, seen.until, unready)) {
-      journal.fault(outcome);
+    for (const outcome of await this.#loadWatch!.recoveries()) {
+      this.#context.journal.fault(outcome);
       this.#watcher.fault?.(outcome);
     }
   }
@@ -325,7 +302,6 @@ export class Experiment {
       onTick: () => {
         this.cluster.network?.assertWorking?.();
         cluster.bridge?.assertWorking();
-        this.#clients?.poll();
         assertInForeground(cluster.all);
         assertWatched(cluster.all);
         if (this.#clock.seen.length > clockSteps) this.#keepState();
@@ -384,21 +360,21 @@ export class Experiment {
     this.#faults.begin(this.cluster, schedule, options.signal, journal.record.faults);
   }
 
-  #watchImpacts(): void {
-    const { options, journal } = this.#context;
-    const api = this.#watcher.prometheusApi?.();
-    if (api === undefined || journal.record.faults.length === 0) return;
-    this.#impacts = new ImpactWatch(this.#context, new LoadFeed(journal.directory.path, journal.record, api), {
+  #watchLoad(chain: LoadChain): LoadWatch {
+    const { options } = this.#context;
+    return new LoadWatch(this.#context, {
+      api: this.#watcher.prometheusApi?.(),
+      members: this.cluster.all,
+      endLoad: () => void chain.k6?.end(),
       changed: (outcome) => this.#faultChanged(outcome),
       served: (outcome, at) =>
         options.emit({ type: 'fault', step: 'service-recovered', outcome, at, loadStartedAt: this.#loadStartedAt }),
     });
-    this.#impacts.start();
   }
 
   #faultChanged(scheduled: FaultRecord): void {
     const { options, journal } = this.#context;
-    const outcome = this.#impacts?.withImpact(scheduled) ?? scheduled;
+    const outcome = this.#loadWatch?.withImpact(scheduled) ?? scheduled;
     const before = journal.fault(outcome);
     this.#watcher.fault?.(outcome);
     const step = faultStep(before, outcome);

@@ -310,7 +310,6 @@ class LiveRun {
     const hasWaited = loaded.scenario.load.endsAtRecovery && loaded.manifest.checkers === undefined;
     const settledAt = Date.now() + (judgesOnlyCheckers || hasWaited ? 0 : settleMs);
     await experiment.recover();
-    if (!this.#prometheus!.hasEnded()) await experiment.noteComeback(this.#prometheus!.api);
     const broken: string[] = [];
     if (!judgesOnlyCheckers) await noteStrain(experiment.cluster, this.#journal);
     // Only the checkers' results matter for safety, so a snapshot of the metrics may stand in for any length of time.

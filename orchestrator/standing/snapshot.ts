@@ -6,7 +6,7 @@ import { askStatuses, statusOf } from '../members/node_statuses.ts';
 import { bridgeUrlOf } from '../model/bridge.ts';
 import { instanceOf } from '../model/node_address.ts';
 import { PromApi } from '../programs/prometheus/api.ts';
-import { findTraffic, LATE_MS, presentRates, type Traffic, trafficOfLoad, trafficOfNodes } from '../report/index.ts';
+import { presentRates, type Traffic, type TrafficSource, trafficOfNodes } from '../report/index.ts';
 
 /** A figure that is not known is undefined. */
 export interface Snapshot {
@@ -40,8 +40,8 @@ interface Watched {
   readonly bridgeUrl?: string | undefined;
   /** See `RunRecord.nodeStatusUrl`. */
   readonly nodeStatusUrl?: string;
-  /** Start of the load, in a run. */
-  readonly loadFrom?: number;
+  /** The load, in a run. */
+  readonly load?: TrafficSource;
 }
 
 const ANSWER_MS = 5000;
@@ -55,11 +55,13 @@ export function trySnapshot(url: string, watched: Watched): Promise<Snapshot | s
 }
 
 async function takeSnapshot(api: PromApi, watched: Watched): Promise<Snapshot> {
-  const { manifest, nodes, bridgeUrl, nodeStatusUrl, loadFrom } = watched;
-  const loadMs = loadFrom === undefined ? undefined : Date.now() - loadFrom;
-  const traffic = (await findTraffic(api, trafficOfLoad(loadMs ?? 0))) ?? trafficOfNodes(manifest);
-  const { succeeded, failed, latencies } = await presentRates(api, traffic);
-  const [budget] = loadMs === undefined ? [] : await api.query(budgetLeft(loadMs), Date.now() - LATE_MS);
+  const { manifest, nodes, bridgeUrl, nodeStatusUrl, load } = watched;
+  const traffic = (await load?.(api)) ?? (await trafficOfNodes(manifest)(api));
+  const {
+    succeeded,
+    failed,
+    latencies = [undefined, undefined, undefined],
+  } = traffic ? await presentRates(api, traffic) : {};
   const lags = manifest.metrics?.lag === undefined ? [] : await api.query(manifest.metrics.lag);
   const reported = nodeStatusUrl === undefined ? undefined : await askStatuses(nodeStatusUrl);
   const described = nodes.map(async ({ index, url }) => {
@@ -73,12 +75,12 @@ async function takeSnapshot(api: PromApi, watched: Watched): Promise<Snapshot> {
     return { index, ...status, lag };
   });
   return {
-    of: traffic.of,
+    of: traffic?.of ?? 'requests',
     latencies,
     nodes: await Promise.all(described),
     perSecond: succeeded === undefined ? undefined : succeeded + (failed ?? 0),
     failedPerSecond: failed,
-    budget: Number.isNaN(budget?.value) ? undefined : budget?.value,
+    budget: traffic && (await budgetLeft(api, traffic)),
     alerts: (await api.alerts())
       .map(({ labels, state, activeAt }) => ({
         name: labels.alertname ?? '',
@@ -91,8 +93,8 @@ async function takeSnapshot(api: PromApi, watched: Watched): Promise<Snapshot> {
 }
 
 /** An objective of 100 % has no budget: all of it is left until something fails. */
-function budgetLeft(loadMs: number): string {
-  const total = (matcher: string) => `sum(last_over_time(k6_operations_total{${matcher}}[${Math.max(1, loadMs)}ms]))`;
-  const allowed = `clamp_min(${total('')} * (1 - max(gameday_objective_availability_ratio)), 1e-9)`;
-  return `clamp_min(1 - ${total('outcome="failed"')} / ${allowed}, 0)`;
+async function budgetLeft(api: PromApi, { of, total }: Traffic): Promise<number | undefined> {
+  if (total === undefined || of === 'iterations') return undefined;
+  const [objective] = await api.query('max(gameday_objective_availability_ratio >= 0)');
+  return objective && Math.max(0, 1 - total.failed / Math.max(1e-9, total.count * (1 - objective.value)));
 }

@@ -8,11 +8,11 @@ import type { Grid, Span } from '../model/verdict.ts';
 import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
 import { encodeWriteRequest } from '../programs/prometheus/remote_write.ts';
 import { simulateAlert } from './alert_state.ts';
-import { K6Counter } from './k6_counter.ts';
 import { materialise } from './materialise.ts';
 import { Presence } from './presence.ts';
 import { RuleQuerier } from './rule_queries.ts';
 import { scrapeGaps } from './scrapes.ts';
+import { readTraffic } from './traffic.ts';
 
 const listOf = <Item>(length: number, item: (place: number) => Item) => Array.from({ length }, (_, i) => item(i));
 const rulesOf = (groups: readonly object[]) => parseRules([{ name: 'a/b.yml', text: stringify({ groups }) }], 1000);
@@ -145,21 +145,22 @@ test('a gap in the scrapes is found across the pieces in which they are read', a
   expect(found.slice(1).map(({ target }) => target)).toEqual(['the orchestrator']);
 });
 
-test("k6's counts around a hundred faults read the run twice, and a series that rests keeps its value", async () => {
-  // One series counts a request each second. The other is pushed once, during the first fault.
+test("k6's counts around a hundred faults read an older run once, and a series that rests keeps its value", async () => {
+  // One series counts an iteration each second. The other is pushed during the first fault, and again at the end.
   let readMs = 0;
-  const query: PromApi['query'] = async (expr, timeMs = 0) => {
-    const rangeMs = Number(/\[(\d+)ms\]/.exec(expr)![1]);
-    readMs += rangeMs;
-    const rare = timeMs - rangeMs < 3000 && timeMs >= 3000 ? 7 : 0;
-    const values = expr.startsWith('sum') ? [timeMs / 1000 + rare] : [timeMs / 1000, ...(rare ? [rare] : [])];
-    return values.map((value, place) => ({ labels: { series: `${place}` }, timeMs, value }));
+  const queryRange: PromApi['queryRange'] = async (_, { fromMs, toMs, stepMs }) => {
+    readMs += toMs - fromMs + stepMs;
+    const times = listOf((toMs - fromMs) / stepMs + 1, (place) => fromMs + place * stepMs);
+    const rare = times.filter((at) => (at - stepMs < 3000 && at >= 3000) || at === 1_000_000);
+    return [times.map((at) => [at, at / 1000] as const), rare.map((at) => [at, 7] as const)].map((points, place) => ({
+      labels: { __name__: 'k6_iterations_total', scenario: `${place}` },
+      points,
+      histograms: [],
+    }));
   };
-  const faults = listOf(100, (place) => ({ from: place * 10_000 + 2000, to: place * 10_000 + 6000 }));
-  const record = { startedAt: 0, faults: [], load: { to: 1_000_000 } as RunRecord['load'] };
-  const counter = new K6Counter({ query }, record, faults);
-  const counts = (range: string) => `last_over_time(x${range})`;
-  expect(await counter.total(counts)).toMatchObject({ all: 1007, calm: 600 });
-  expect(readMs).toBeLessThanOrEqual(2_000_000);
-  expect(await counter.totalsIn(counts, [faults[0]!, faults[1]!, { from: 0, to: 20_000 }])).toEqual([11, 4, 27]);
+  const faults = listOf(100, (place) => ({ injectedAt: place * 10_000 + 3000, healedAt: place * 10_000 + 4000 }));
+  const record = { startedAt: 0, faults, load: { from: 0, to: 1_000_000 }, scenario: { objectives: {}, faults: [] } };
+  const source = { record: record as unknown as RunRecord, runDirectory: '/older', api: { queryRange } as PromApi };
+  expect((await readTraffic(source, { metrics: [], thresholds: [] })).iterations).toEqual({ all: 1007, calm: 600 });
+  expect(readMs).toBe(1_000_000);
 });

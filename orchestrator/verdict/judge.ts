@@ -114,7 +114,7 @@ export async function judge(options: JudgeOptions): Promise<Verdict> {
 async function readLoad(api: PromApi, { record, runDirectory }: JudgeOptions): Promise<Load | null> {
   if (!hasLoaded(record) || (record.interrupted !== undefined && record.cutShort === undefined)) return null;
   const seen = await readK6Output(runDirectory);
-  return seen && { ...seen, traffic: await readTraffic(api, record, seen.summary) };
+  return seen && { ...seen, traffic: await readTraffic({ record, runDirectory, api }, seen.summary) };
 }
 
 function alertFacts(rules: RuleSet): Promise<AlertFacts[]> {

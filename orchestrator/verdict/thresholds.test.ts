@@ -86,8 +86,11 @@ test('a threshold on failures selects the requests that its tags name', () => {
     ['http_req_failed', 'rate<=1'],
   ].map(([metric = '', expression = '']) => ({ metric, expression, ok: true }));
   expect(failureSelectors({ metrics: [], thresholds })).toEqual([
-    '{"name"="cart", "group"="::shop"}',
-    '{"status"="500"}',
+    [
+      ['name', 'cart'],
+      ['group', '::shop'],
+    ],
+    [['status', '500']],
   ]);
 });
 

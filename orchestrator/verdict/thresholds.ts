@@ -90,16 +90,13 @@ export function canFail({ expression }: Pick<LoadThreshold, 'expression'>): bool
 
 const SELECTS_SUCCESSES = /\bstatus:\s*[123]|\bexpected_response:\s*true/;
 
-/** PromQL selectors, such as `{"name"="cart"}`, for the HTTP requests whose failures a threshold judges. */
-export function failureSelectors({ thresholds }: LoadSummary): string[] {
+/** The tags of the HTTP requests whose failures a threshold judges. */
+export function failureSelectors({ thresholds }: LoadSummary): ReturnType<typeof tagsOfMetric>[] {
   const judging = thresholds
     .filter((each) => canFail(each) && !SELECTS_SUCCESSES.test(each.metric))
     .map(({ metric }) => metric);
   const ofFailures = /^http_req_failed\b|^http_reqs\{.*\b(status|error_code):|^http_reqs\{.*expected_response:\s*false/;
-  return [...new Set(judging.filter((metric) => ofFailures.test(metric)))].map((metric) => {
-    const matchers = tagsOfMetric(metric).map((tag) => tag.map((text) => JSON.stringify(text)).join('='));
-    return `{${matchers.join(', ')}}`;
-  });
+  return [...new Set(judging.filter((metric) => ofFailures.test(metric)))].map(tagsOfMetric);
 }
 
 /**

@@ -1,19 +1,21 @@
 /**
- * Counts the requests of the load by destination and outcome, from the series that k6 pushed. Requests of setup() and
+ * Counts the requests of the load by destination and outcome. Requests of setup() and
  * teardown() are counted separately.
  */
 
+import { type RequestSource, readRequests } from '../inputs/requests/file.ts';
 import { objectiveSpans } from '../model/fault_objectives.ts';
 import type { RunRecord } from '../model/record.ts';
+import { type Batch, isOutsideLoad, isRequest } from '../model/requests/batch.ts';
+import { isSelected } from '../model/requests/tags.ts';
+import { RequestTally } from '../model/requests/tally.ts';
 import { LATENCY_OBJECTIVE } from '../model/scenario.ts';
 import { union } from '../model/spans.ts';
-import { ADDRESS_TAG, OUTSIDE_LOAD } from '../model/traffic.ts';
+import { ADDRESS_TAG, type Tags } from '../model/traffic.ts';
 import type { Span } from '../model/verdict.ts';
 import type { LoadSummary } from '../programs/k6/summary.ts';
 import { usesLibrary } from '../programs/k6/totals.ts';
-import type { PromApi } from '../programs/prometheus/api.ts';
 import { faultWindows } from './facts.ts';
-import { type Cumulative, K6Counter } from './k6_counter.ts';
 import { failureSelectors } from './thresholds.ts';
 
 export type Protocol = 'HTTP' | 'gRPC' | 'WebSocket';
@@ -59,7 +61,7 @@ export interface Traffic {
   /** The HTTP requests of setup() and teardown(). */
   readonly outsideLoad: readonly Requests[];
   readonly iterations: Count;
-  /** The attempts counted by Gameday's k6 library, by node index. */
+  /** The attempts counted by Gameday's k6 library, by node index. Those that were never sent have the empty index. */
   readonly attempts: ReadonlyMap<string, number>;
   /** For each latency objective that k6's timings can judge: how many operations were timed, and how many met it. */
   readonly latencies: Readonly<Record<string, { readonly timed: number; readonly inTime: number }>>;
@@ -69,15 +71,17 @@ export interface Traffic {
   readonly isTagged: boolean;
 }
 
-type Labels = Readonly<Record<string, string>>;
+type Mutable<T> = { -readonly [Field in keyof T]: T[Field] };
 
+/** The least time that the load must continue after a recovery: a little more than one push interval. */
+const LATE_MS_MIN = 1200;
 /** The margin around a fault. k6 pushes once a second, so requests close to a fault cannot be told from those in it. */
 const MARGIN_MS = { before: 1000, after: 2000 };
 
 /** The gRPC codes that reject a call: INVALID_ARGUMENT, NOT_FOUND, ALREADY_EXISTS, … UNAUTHENTICATED. */
 const GRPC_REJECTED = new Set(['3', '5', '6', '7', '9', '10', '11', '16']);
 
-function httpOutcome({ status, expected_response: expected }: Labels, named: readonly number[] | undefined): Outcome {
+function httpOutcome({ status, expected_response: expected }: Tags, named: readonly number[] | undefined): Outcome {
   if (expected === undefined && status === undefined) return 'unknown';
   // Without a response callback, k6 does not set `expected_response`.
   const isExpected = expected === undefined ? /^[23]/.test(status!) : expected === 'true' && status !== '0';
@@ -90,118 +94,128 @@ function classifyFailure(status = ''): Outcome {
   return /^4(?!08|29)/.test(status) ? 'rejected' : 'error';
 }
 
-function grpcOutcome({ status }: Labels): Outcome {
+function grpcOutcome({ status }: Tags): Outcome {
   if (status === undefined) return 'unknown';
   if (status === '0') return 'served';
   return GRPC_REJECTED.has(status) ? 'rejected' : 'error';
 }
 
 /** A connection that was refused has no status. */
-function webSocketOutcome({ status }: Labels): Outcome {
+function webSocketOutcome({ status }: Tags): Outcome {
   return status === '101' ? 'served' : classifyFailure(status);
 }
 
-export async function readTraffic(api: PromApi, record: RunRecord, summary: LoadSummary): Promise<Traffic> {
-  const counter = new K6Counter(api, record, disturbedTimes(record));
-  // With the library only request totals are needed, which saves queries over a soak's many series.
-  const hasLibrary = usesLibrary(summary);
-  const ofRequests = hasLibrary ? new K6Counter(api, record, []) : counter;
-  const has = (metric: string) => summary.metrics.some(({ name }) => name === metric);
-  const http = (range: string) => withThresholds(range, failureSelectors(summary));
-  const grpc = (range: string) => `histogram_count(last_over_time(k6_grpc_req_duration_seconds${range}))`;
-  const webSocket = (range: string) => `last_over_time(k6_ws_sessions_total${range})`;
-  const rows = [
-    ...(has('http_reqs')
-      ? await countRequests(ofRequests, 'HTTP', http, (labels) => httpOutcome(labels, record.load!.namedStatuses))
-      : []),
-    ...(has('grpc_req_duration') ? await countRequests(ofRequests, 'gRPC', grpc, grpcOutcome) : []),
-    ...(has('ws_sessions') ? await countRequests(ofRequests, 'WebSocket', webSocket, webSocketOutcome) : []),
-  ];
-  const attempts = await ofRequests.count((range) => `last_over_time(k6_attempts_total${range})`, ['node']);
-  return {
-    requests: rows.filter(({ isLoad }) => isLoad),
-    outsideLoad: rows.filter(({ isLoad, protocol }) => !isLoad && protocol === 'HTTP'),
-    iterations: await counter.total((range) => `last_over_time(k6_iterations_total${range})`),
-    attempts: new Map(attempts.map(({ labels, all }) => [labels.node ?? '', all])),
-    latencies: await latencies(counter, record, hasLibrary),
-    periods: await periods(api, record),
-    isTagged: rows.some(({ isTagged }) => isTagged),
-  };
-}
+/** A gRPC URL has no scheme. An HTTP URL without one is a name that the script gave to the request. */
+const ORIGIN = /^([a-z]+:\/\/[^/?#$]+)(?:[/?#]|$)/i;
+const PROTOCOLS = {
+  http: { protocol: 'HTTP', outcomeOf: httpOutcome, origin: ORIGIN },
+  grpc: { protocol: 'gRPC', outcomeOf: grpcOutcome, origin: /^((?:[a-z]+:\/{2,3})?[^/]*)\// },
+  ws: { protocol: 'WebSocket', outcomeOf: webSocketOutcome, origin: ORIGIN },
+} as const;
 
-async function periods(api: PromApi, record: RunRecord): Promise<Period[] | undefined> {
+const isIn = (at: number) => (span: Span) => span.from < at && at <= span.to;
+
+export async function readTraffic(source: RequestSource, summary: LoadSummary): Promise<Traffic> {
+  const { record } = source;
+  const disturbed = disturbedTimes(record);
+  const lateFrom = lastRecovery(record);
   const spans = objectiveSpans(record.scenario, record.faults, 'availability');
-  if (spans.length === 0) return undefined;
-  const counter = new K6Counter(api, record, union(spans));
-  const all: Cumulative = (range) => `last_over_time(k6_operations_total${range})`;
-  const failed: Cumulative = (range) => `last_over_time(k6_operations_total{outcome="failed"}${range})`;
-  const allIn = await counter.totalsIn(all, spans);
-  const failedIn = await counter.totalsIn(failed, spans);
-  const ofFaults = spans.flatMap(({ fault, objective, ...span }, place) =>
-    objective === null ? [] : [{ fault, span, wanted: objective.value, all: allIn[place]!, failed: failedIn[place]! }],
-  );
-  const rest = { all: (await counter.total(all)).calm, failed: (await counter.total(failed)).calm };
-  return [...ofFaults, { wanted: record.scenario.objectives.availability!.value, ...rest }];
-}
-
-/** The counts of HTTP requests; those that one of the selectors matches get the label `threshold`. */
-function withThresholds(range: string, selectors: readonly string[]): string {
-  const counts = (selector: string) => `last_over_time(k6_http_reqs_total${selector}${range})`;
-  if (selectors.length === 0) return counts('');
-  const selected = `(${selectors.map(counts).join(' or ')})`;
-  return `label_replace(${selected}, "threshold", "yes", "", "") or (${counts('')} unless ${selected})`;
-}
-
-/**
- * Counts the operations outside faults that met each latency objective. Without Gameday's library, GET and HEAD are
- * reads and all other methods are writes.
- */
-async function latencies(counter: K6Counter, record: RunRecord, hasLibrary: boolean): Promise<Traffic['latencies']> {
-  const found: Record<string, { timed: number; inTime: number }> = {};
-  for (const [name, { value }] of Object.entries(record.scenario.objectives)) {
-    const operation = LATENCY_OBJECTIVE.exec(name)?.[1];
-    if (operation === undefined) continue;
-    const methods = `method!="", method${operation === 'read' ? '=~' : '!~'}"GET|HEAD"`;
-    const series = hasLibrary
-      ? `k6_operation_duration_seconds{operation="${operation}"}`
-      : `k6_http_req_duration_seconds{${methods}, group!~"${SETUP_GROUPS}", ${ADDRESS_TAG}!="${OUTSIDE_LOAD}"}`;
-    const times = (range: string) => `last_over_time(${series}${range})`;
-    const timed = (range: string) => `histogram_count(${times(range)})`;
-    // The share of an empty histogram is NaN, which must not spoil the sum.
-    const inTime = (range: string) => `histogram_fraction(-Inf, ${value}, ${times(range)}) * ${timed(range)} >= 0`;
-    found[name] = { timed: (await counter.total(timed)).calm, inTime: Math.round((await counter.total(inTime)).calm) };
-  }
-  return found;
-}
-
-const SETUP_GROUPS = '::(setup|teardown)(::.*)?';
-
-async function countRequests(
-  counter: K6Counter,
-  protocol: Protocol,
-  counts: Cumulative,
-  outcomeOf: (labels: Labels) => Outcome,
-) {
-  const kept = [ADDRESS_TAG, 'origin', 'stage', 'scenario', 'status', 'expected_response', 'threshold'];
-  // A gRPC URL has no scheme. An HTTP URL without one is a name that the script gave to the request.
-  const origin = protocol === 'gRPC' ? '((?:[a-z]+:/{2,3})?[^/]*)/.*' : '([a-zA-Z]+://[^/?#$]+)(?:[/?#].*)?';
-  const labelled: Cumulative = (range) => {
-    const withOrigin = `label_replace(${counts(range)}, "origin", "$1", "url", "${origin}")`;
-    return `label_replace(${withOrigin}, "stage", "$1", "group", "${SETUP_GROUPS}")`;
+  const inSpans = spans.map(() => new RequestTally());
+  const outsideSpans = new RequestTally();
+  const durations = { read: new RequestTally(), write: new RequestTally() };
+  const timedKind = usesLibrary(summary) ? 'operation' : 'http';
+  const rows = new RequestRows(record, summary);
+  const iterations = { all: 0, calm: 0 };
+  const attempts = new Map<string, number>();
+  const take = (batch: Batch) => {
+    const { kind, tags, tally, to } = batch;
+    const isCalm = !disturbed.some(isIn(to));
+    const row = isRequest(batch) ? rows.of(batch) : undefined;
+    const count = kind === 'iteration' ? iterations : row;
+    if (count) count.all += tally.count;
+    if (count && isCalm) count.calm += tally.count;
+    if (row && to > lateFrom) row.late += tally.count;
+    if (kind === timedKind && isCalm && !isOutsideLoad(tags)) durations[accessOf(batch)!]?.add(tally);
+    if (kind === 'attempt') {
+      const node = tags.outcome === 'refused' ? '' : (tags.node ?? '');
+      attempts.set(node, (attempts.get(node) ?? 0) + tally.count);
+    }
+    if (kind !== 'operation') return;
+    const holding = inSpans.filter((_, place) => isIn(to)(spans[place]!));
+    for (const each of holding.length > 0 ? holding : [outsideSpans]) each.add(tally);
   };
-  return (await counter.count(labelled, kept)).map(({ labels, all, calm, late }) => ({
-    protocol,
-    address: labels[ADDRESS_TAG] || labels.origin?.replace(/\/\/[^/]*@/, '//'),
-    scenario: labels.scenario ?? '',
-    outcome: outcomeOf(labels),
-    hasThreshold: labels.threshold !== undefined,
-    all,
-    calm,
-    late,
-    // A group that the script itself names "setup" has a scenario label; the real setup() has none.
-    isLoad: labels[ADDRESS_TAG] !== OUTSIDE_LOAD && (labels.stage === undefined || labels.scenario !== undefined),
-    isTagged: labels[ADDRESS_TAG] !== undefined,
-  }));
+  await readRequests(source, take, [lateFrom, ...[...disturbed, ...spans].flatMap(({ from, to }) => [from, to])]);
+  const periods = spans.flatMap(({ fault, objective, ...span }, place): Period[] =>
+    objective === null ? [] : [{ fault, span, ...period(objective.value, inSpans[place]!) }],
+  );
+  if (spans.length > 0) periods.push(period(record.scenario.objectives.availability!.value, outsideSpans));
+  const counts = { ...rows.result(), iterations, attempts };
+  return { ...counts, latencies: latencies(record, durations), periods: spans.length > 0 ? periods : undefined };
+}
+
+function period(wanted: number, { count, failed }: RequestTally): Period {
+  return { wanted, all: count, failed };
+}
+
+/** Has one row for the requests that agree in all that the verdict asks about. */
+class RequestRows {
+  readonly #namedStatuses: readonly number[] | undefined;
+  readonly #selectors: ReturnType<typeof failureSelectors>;
+  readonly #rows = new Map<string, Mutable<Requests> & { readonly isLoad: boolean; readonly isTagged: boolean }>();
+
+  constructor({ load }: RunRecord, summary: LoadSummary) {
+    this.#namedStatuses = load!.namedStatuses;
+    this.#selectors = failureSelectors(summary);
+  }
+
+  of({ kind, tags }: Batch<keyof typeof PROTOCOLS>): Mutable<Requests> {
+    const { protocol, outcomeOf, origin } = PROTOCOLS[kind];
+    const row = {
+      protocol,
+      address: tags[ADDRESS_TAG] || origin.exec(tags.url ?? '')?.[1]?.replace(/\/\/[^/]*@/, '//') || undefined,
+      scenario: tags.scenario ?? '',
+      outcome: outcomeOf(tags, this.#namedStatuses),
+      hasThreshold: kind === 'http' && this.#selectors.some((wanted) => isSelected(wanted, tags)),
+      isLoad: !isOutsideLoad(tags),
+      isTagged: tags[ADDRESS_TAG] !== undefined,
+    };
+    const key = Object.values(row).join('\n');
+    if (!this.#rows.has(key)) this.#rows.set(key, { ...row, all: 0, calm: 0, late: 0 });
+    return this.#rows.get(key)!;
+  }
+
+  result(): Pick<Traffic, 'requests' | 'outsideLoad' | 'isTagged'> {
+    const all = [...this.#rows.values()];
+    const rows = Object.values(PROTOCOLS).flatMap(({ protocol }) => all.filter((row) => row.protocol === protocol));
+    return {
+      requests: rows.filter(({ isLoad }) => isLoad),
+      outsideLoad: rows.filter(({ isLoad, protocol }) => !isLoad && protocol === 'HTTP'),
+      isTagged: rows.some(({ isTagged }) => isTagged),
+    };
+  }
+}
+
+/** Without Gameday's library, GET and HEAD are reads and all other methods are writes. */
+function accessOf({ kind, tags: { operation, method } }: Batch): 'read' | 'write' | undefined {
+  if (kind === 'operation') return operation === 'read' ? 'read' : 'write';
+  if (method === undefined) return undefined;
+  return /^(GET|HEAD)$/.test(method) ? 'read' : 'write';
+}
+
+/** Counts the durations that met each latency objective. */
+function latencies({ scenario }: RunRecord, durations: Readonly<Record<string, RequestTally>>): Traffic['latencies'] {
+  const entries = Object.entries(scenario.objectives).flatMap(([name, { value }]) => {
+    const tally = durations[LATENCY_OBJECTIVE.exec(name)?.[1] ?? ''];
+    return tally ? [[name, { timed: tally.timed, inTime: Math.round(tally.timed - tally.slowerThan(value)) }]] : [];
+  });
+  return Object.fromEntries(entries);
+}
+
+/** The end of the last recovery, or that of the load if it did not go on for long enough to show that it was served again. */
+function lastRecovery({ load, faults }: RunRecord): number {
+  const { from, to = from } = load!;
+  const recoveredAt = Math.max(0, ...faults.map((fault) => fault.recoveredAt ?? to));
+  return recoveredAt > 0 && to - recoveredAt >= LATE_MS_MIN ? recoveredAt : to;
 }
 
 /** The times from each injection until the nodes were ready again, and the pauses of a resumed run, with margins. */

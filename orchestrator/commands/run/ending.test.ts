@@ -147,5 +147,5 @@ test('a slow recovery without an outage does not hide the outage of another faul
   };
   const faults = [fault('slow', 5000, []), fault('short', 1100, [{ from: 0, to: 376 }])];
   const record = { ...run.record, faults } as unknown as RunRecord;
-  expect(linesOf({ ...run, record }, 80)).toContain('worst outage  short: outage for 376 ms');
+  expect(linesOf({ ...run, record }, 80)).toContain('longest wait  short: slow answers for 376 ms');
 });

@@ -17,7 +17,7 @@ import {
   type RunRecord,
   sampledText,
 } from '../../model/record.ts';
-import { clientsText, recoveryOf, slowestRecovery, slowestRecoveryText } from '../../model/recovery.ts';
+import { clientsText, isWait, recoveryOf, slowestRecovery, slowestRecoveryText } from '../../model/recovery.ts';
 import { repeatCommand } from '../../model/repetition.ts';
 import { pathFrom, shellWord } from '../../model/shell_word.ts';
 import type { Verdict } from '../../model/verdict.ts';
@@ -157,7 +157,8 @@ function longestOutage(faults: readonly FaultRecord[]): Row[] {
   if (slowest === undefined || faults.some(({ notBack }) => notBack?.result === 'fail')) return [];
   const outageMs = (fault: FaultRecord) => (fault.impact && recoveryOf(fault, faults).outageMs) ?? 0;
   const longest = faults.reduce((worst, fault) => (outageMs(fault) > outageMs(worst) ? fault : worst), slowest);
-  return longest === slowest ? [] : [['worst outage', `${injectionName(longest)}: ${clientsText(longest)}`]];
+  const label = longest.impact?.outages.every((each) => isWait(each, longest)) ? 'longest wait' : 'worst outage';
+  return longest === slowest ? [] : [[label, `${injectionName(longest)}: ${clientsText(longest)}`]];
 }
 
 /** What the headline calls the failures that no alert decided, so that a FAIL never stands beside passes alone. */

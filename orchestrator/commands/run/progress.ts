@@ -290,9 +290,9 @@ function describeFault(
       return describeFaultRecord(outcome);
     case 'service-recovered': {
       const outages = outagesOf(outcome);
-      const { from, to, of } = outages.find((outage) => outage.to === at) ?? outages.at(-1)!;
+      const { from, to, of, isWait } = outages.find((outage) => outage.to === at) ?? outages.at(-1)!;
       if (outcome.impact === undefined) return `a probe succeeds${after(from, to)}`;
-      return `clients are served again${after(from, to)}${of === undefined ? '' : ` (outage of ${of})`}`;
+      return `clients are served again${after(from, to)}${of === undefined ? '' : ` (${isWait ? 'slow answers' : 'outage'} of ${of})`}`;
     }
     case 'healed':
       if (outcome.kind === 'upgrade') return `started again${after(injectedAt, healedAt)}`;

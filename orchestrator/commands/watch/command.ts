@@ -1,4 +1,5 @@
 /** `watch`: shows a run in progress, or a standing cluster, live. */
+
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { isLocked, type RunDirectory, readRecord } from '../../context/directory.ts';
@@ -6,6 +7,7 @@ import { makeFolder } from '../../files/data_directory.ts';
 import { recallSecrets } from '../../files/secret_digests.ts';
 import type { ExitCode } from '../../model/exit_code.ts';
 import type { RunRecord } from '../../model/record.ts';
+import { trafficOfLoad } from '../../report/index.ts';
 import { livePrometheus } from '../../run/index.ts';
 import { observerAnswers, trySnapshot, withTemporaryPrometheus } from '../../standing/index.ts';
 import { standingClusters } from '../cli/clusters_seen.ts';
@@ -38,15 +40,16 @@ async function watchRun(context: Context, run: RunDirectory, interval: number): 
   const { manifestFile, system } = readRecord(run);
   recallSecrets(run.path);
   const manifest = await (await oneSystem(context, manifestFile ?? system)).context.systems.manifest(system);
+  const load = trafficOfLoad(run.path);
   const code = await keepWatching(context, { title: run.id, intervalSeconds: interval }, async () => {
     if (!isUnderWay(run)) return undefined;
     const record = readRecord(run);
     const url = livePrometheus(run);
-    const { nodes, nodeStatusUrl, bridge, load } = record;
+    const { nodes, nodeStatusUrl, bridge } = record;
     const snapshot =
       url === undefined
         ? 'none outside the load'
-        : await trySnapshot(url, { manifest, nodes, nodeStatusUrl, bridgeUrl: bridge?.url, loadFrom: load?.from });
+        : await trySnapshot(url, { manifest, nodes, nodeStatusUrl, bridgeUrl: bridge?.url, load });
     return snapshotView(snapshot, record);
   });
   if (!isUnderWay(run)) print(context, endMessage(readRecord(run), programName(context)));

@@ -20,7 +20,7 @@ import {
 } from '../panels.ts';
 import type { LiveCharts, LivePanel, Tile } from './data.ts';
 import type { Subject } from './subject.ts';
-import { LATE_MS, latencyQuery, QUANTILES, type Traffic } from './traffic.ts';
+import { LATE_MS, QUANTILES, type Rates, type Traffic } from './traffic.ts';
 
 export interface ChartInput {
   readonly subject: Subject;
@@ -68,35 +68,29 @@ export async function largeCharts(input: ChartInput, traffic: Traffic | undefine
   return { ...answer(input, window, sized), tiles: [], remark: drawn.length === 0 ? 'k6 has sent nothing yet.' : '' };
 }
 
-async function line(api: RangeQueries, expr: string | undefined, window: QueryWindow): Promise<ChartSeries['values']> {
-  const [matrix] = expr === undefined ? [] : await api.queryRange(expr, promGrid(window));
+async function line(api: RangeQueries, expr: string, window: QueryWindow): Promise<ChartSeries['values']> {
+  const [matrix] = await api.queryRange(expr, promGrid(window));
   const values = onGrid(matrix ?? { labels: {}, points: [], histograms: [] }, window, gridTimes(window).length);
   return values.map((value) => (value === null ? null : Number(value.toPrecision(4))));
 }
 
 async function trafficCharts(api: RangeQueries, traffic: Traffic, window: QueryWindow): Promise<Drawn[]> {
   const rateMs = Math.max(window.stepMs + window.scrapeIntervalMs, 3 * window.scrapeIntervalMs);
-  const [succeeded = [], failed = [], notStarted = [], ...latencies] = await Promise.all(
-    [
-      traffic.succeeded(rateMs),
-      traffic.failed?.(rateMs),
-      traffic.notStarted?.(rateMs),
-      ...QUANTILES.map((quantile) => latencyQuery(traffic, quantile, rateMs)),
-    ].map((expr) => line(api, expr, window)),
-  );
-  // A counter has no series until it counts something.
-  const filled = (values: ChartSeries['values']) =>
-    values.map((value, at) => value ?? ((succeeded[at] ?? failed[at] ?? null) === null ? null : 0));
+  const all = await traffic.rates(api, promGrid(window), rateMs);
+  const valuesOf = (figure: (rates: Rates) => number | undefined) =>
+    all.map(figure).map((value) => (value === undefined ? null : Number(value.toPrecision(4))));
+  const notStarted = valuesOf((rates) => rates.notStarted);
+  const hasOutcome = traffic.of !== 'iterations';
   // Stack the failures at the bottom. At the top, their red line would cover the successes even when they are zero.
   const outcomes: ChartSeries[] = [
-    ...(traffic.failed ? [{ name: 'failed', color: 'bad', values: filled(failed) }] : []),
-    ...(notStarted.some(Boolean) ? [{ name: 'not started', color: 'unsure', values: filled(notStarted) }] : []),
-    { name: traffic.failed ? 'succeeded' : 'completed', color: 'good', values: filled(succeeded) },
+    ...(hasOutcome ? [{ name: 'failed', color: 'bad', values: valuesOf(({ failed }) => failed) }] : []),
+    ...(notStarted.some(Boolean) ? [{ name: 'not started', color: 'unsure', values: notStarted }] : []),
+    { name: hasOutcome ? 'succeeded' : 'completed', color: 'good', values: valuesOf(({ succeeded }) => succeeded) },
   ];
   const quantiles = QUANTILES.map((quantile, place) => ({
     name: `p${quantile * 100}`,
     color: LATENCY_COLORS[place],
-    values: latencies[place] ?? [],
+    values: valuesOf(({ latencies }) => latencies[place]),
   }));
   const common = { kind: 'timeseries', min: 0, steps: false } as const;
   return [

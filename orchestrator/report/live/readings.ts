@@ -2,19 +2,19 @@
 import { formatValue } from '../../model/format.ts';
 import type { Tile } from './data.ts';
 import type { Monitoring, Subject } from './subject.ts';
-import { findTraffic, type PresentRates, presentRates, QUANTILES, type Traffic } from './traffic.ts';
+import { presentRates, QUANTILES, type Rates, type Traffic } from './traffic.ts';
 
 export interface Readings {
   /** The kind of traffic that was found. Absent until something is counted. */
   readonly traffic?: Traffic;
-  readonly rates?: PresentRates;
+  readonly rates?: Rates;
   /** The nodes that Prometheus scrapes. */
   readonly nodes: readonly { readonly node: string; readonly isUp: boolean }[];
 }
 
 /** @param before the traffic found earlier, which stays when the load has ended */
 export async function takeReadings(api: Monitoring['api'], subject: Subject, before?: Traffic): Promise<Readings> {
-  const traffic = (await findTraffic(api, subject.traffic)) ?? before;
+  const traffic = (await subject.traffic(api)) ?? before;
   // Without the range, a node that is no longer scraped would keep its last value for five minutes.
   const up = await api.query(
     `last_over_time(up{job=${JSON.stringify(subject.job ?? subject.system)}}[${5 * subject.scrapeIntervalMs}ms])`,
@@ -28,9 +28,9 @@ export function tilesOfReadings({ traffic, rates, nodes }: Readings): Tile[] {
   const tiles: Tile[] = [];
   if (traffic !== undefined) {
     const { succeeded, failed, latencies = [] } = rates ?? {};
-    const name = traffic.failed ? 'succeeded' : 'completed';
+    const name = traffic.of !== 'iterations' ? 'succeeded' : 'completed';
     tiles.push({ name, value: formatValue(succeeded, 'ops'), tone: 'plain' });
-    if (traffic.failed)
+    if (traffic.of !== 'iterations')
       tiles.push({ name: 'failed', value: formatValue(failed, 'ops'), tone: failed ? 'unsure' : 'plain' });
     for (const [place, quantile] of QUANTILES.entries())
       tiles.push({ name: `latency p${quantile * 100}`, value: formatValue(latencies[place], 's'), tone: 'plain' });

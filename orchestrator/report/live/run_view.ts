@@ -53,7 +53,7 @@ export class LiveView {
       facts: [scenario.id, describeNodes(scenario), formatLoad(scenario.load)],
       drawsOwnMetrics: ownMetricsOf !== undefined,
       scrapeIntervalMs: record.scrapeIntervalMs ?? SCRAPE_MS,
-      traffic: trafficOfLoad(scenario.load.segmentMs ?? scenario.load.durationMs),
+      traffic: trafficOfLoad(directory.path),
       record: () => journal.record,
       faults: () => journal.record.faults,
     });

@@ -17,7 +17,7 @@ const settings = JSON.parse(readFileSync(join(directory, SETTINGS_FILE), 'utf8')
 recallSecrets(directory);
 const page = new LivePage({
   ...settings.subject,
-  traffic: [trafficOfNodes(settings.manifest)],
+  traffic: trafficOfNodes(settings.manifest),
   faults: () => faultsByHand(directory),
 });
 const api = new PromApi(settings.prometheusUrl, { timeoutMs: ANSWER_MS });

@@ -5,7 +5,7 @@ import type { RuleSet } from '../../inputs/rules/rule_set.ts';
 import type { FaultRecord, RunRecord } from '../../model/record.ts';
 import type { PromApi } from '../../programs/prometheus/api.ts';
 import type { AlertWatch, AlertWatchOptions } from './alert_watch.ts';
-import type { Traffic } from './traffic.ts';
+import type { TrafficSource } from './traffic.ts';
 
 export interface Subject {
   readonly system: string;
@@ -23,8 +23,8 @@ export interface Subject {
   /** The folders with runbooks. If several have one for an alert, the last one wins. */
   readonly runbooks: readonly string[];
   readonly scrapeIntervalMs: number;
-  /** The kinds of traffic that the large charts may show, in order of preference. */
-  readonly traffic: readonly Traffic[];
+  /** What the large charts show. */
+  readonly traffic: TrafficSource;
   /** The run as it is now; absent for a standing cluster. */
   readonly record?: () => RunRecord;
   readonly faults: () => readonly FaultRecord[];

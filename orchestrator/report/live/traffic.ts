@@ -1,150 +1,141 @@
-/** The queries for rates and latencies, from whichever metrics a load or a cluster has. */
+/** Rates and latencies over time: of a run from the record of its load, and of a standing cluster from the nodes' metrics. */
 import type { SystemManifest } from '../../../api/system.ts';
+import { RequestReader } from '../../inputs/requests/file.ts';
+import { type Batch, isOutsideLoad, isRequest, PUSH_MS } from '../../model/requests/batch.ts';
+import { RequestTally } from '../../model/requests/tally.ts';
 import { scrapeTimes } from '../../model/scrape_times.ts';
-import { ADDRESS_TAG, OUTSIDE_LOAD } from '../../model/traffic.ts';
-import type { PromApi } from '../../programs/prometheus/api.ts';
+import type { Grid } from '../../model/verdict.ts';
+import type { RangeQueries } from '../panels.ts';
 
-/** Returns PromQL for a figure over the last `windowMs`. */
-type Query = (windowMs: number) => string;
-
-export interface Traffic {
-  readonly of: 'operations' | 'requests' | 'iterations';
-  /** Says where the traffic is counted, and what counts as a failure. */
-  readonly description: string;
-  /** Selects series that exist if, and only if, there is such traffic. */
-  readonly selector: string;
-  /** The time between two samples. */
-  readonly intervalMs: number;
-  /** These three are rates per second. */
-  readonly succeeded: Query;
-  readonly failed?: Query;
-  readonly notStarted?: Query;
-  /** The histogram of the durations. */
-  readonly durations: Query;
-}
-
-/** The current rates per second and latencies. A figure that is not known is undefined. */
-export interface PresentRates {
+/** Rates per second and latencies. A figure that is not known is undefined. */
+export interface Rates {
   readonly succeeded?: number;
   readonly failed?: number;
+  readonly notStarted?: number;
   /** The latency in seconds at each of `QUANTILES`. */
   readonly latencies: readonly (number | undefined)[];
 }
 
+export interface Traffic {
+  /** Iterations have no outcome. */
+  readonly of: keyof typeof DESCRIPTIONS;
+  /** Says where the traffic is counted, and what counts as a failure. */
+  readonly description: string;
+  /** The time between two samples. */
+  readonly intervalMs: number;
+  /** All that a load has counted so far. */
+  readonly total?: RequestTally;
+  /** Returns the figures of the `windowMs` before each time of the grid. */
+  rates(api: RangeQueries, grid: Grid, windowMs: number): Promise<Rates[]>;
+}
+
+/** Takes in what is new, and resolves with undefined if nothing is counted. Calls must not overlap. */
+export type TrafficSource = (api: RangeQueries) => Promise<Traffic | undefined>;
+
 export const QUANTILES = [0.5, 0.95, 0.99];
-/** k6 sends what happened up to two seconds late. */
-export const LATE_MS = 2000;
-const PUSH_MS = 1000;
+/** The record has what happened up to this much later. */
+export const LATE_MS = 2500;
 const SAMPLES_IN_PRESENT = 5;
+/** The most informative comes first. */
+const DESCRIPTIONS = {
+  operations: 'as clients see them, retries included',
+  requests: 'as k6 counts them',
+  iterations: "k6's iterations, failed ones included",
+};
+/** The latest `STEPS_KEPT` steps of each length are kept. That is enough for any chart, and bounds the memory in a soak. */
+const STEPS_MS = [1, 4, 16, 64, 256, 1024].map((seconds) => 1000 * seconds);
+const STEPS_KEPT = 1300;
 
-/** k6 pushes a series only when it changes, so `rate` alone misses series that are new or seldom used. */
-function pushed(selector: string): Query {
-  return (ms) => {
-    const increase = `(${selector} - ${selector} offset ${ms}ms) or ${selector}`;
-    return `sum(rate(${selector}[${ms}ms]) or (${increase}) / ${ms / 1000})`;
+const timesOf = ({ fromMs, toMs, stepMs }: Grid) =>
+  Array.from({ length: Math.floor((toMs - fromMs) / stepMs) + 1 }, (_, place) => fromMs + place * stepMs);
+
+class RecentSteps {
+  readonly total = new RequestTally();
+  readonly #levels = STEPS_MS.map((stepMs) => ({ stepMs, steps: new Map<number, RequestTally>(), keptFrom: 0 }));
+
+  /** Spreads the requests evenly over their span. */
+  add({ from, to, tally }: Batch): void {
+    this.total.add(tally);
+    for (const level of this.#levels) {
+      const { stepMs, steps } = level;
+      for (let at = from - (from % stepMs); at <= to; at += stepMs) {
+        if (!steps.has(at)) steps.set(at, new RequestTally());
+        steps.get(at)!.add(tally, from === to ? 1 : (Math.min(to, at + stepMs) - Math.max(from, at)) / (to - from));
+        if (steps.size <= STEPS_KEPT) continue;
+        level.keptFrom = steps.keys().next().value! + stepMs;
+        steps.delete(level.keptFrom - stepMs);
+      }
+    }
+  }
+
+  /** Returns what was counted per second in the whole steps that come nearest to the window before `to`. */
+  perSecond(to: number, windowMs: number): RequestTally {
+    const { stepMs, steps } = this.#levels.find(({ keptFrom }) => keptFrom <= to - windowMs) ?? this.#levels.at(-1)!;
+    const length = Math.max(1, Math.round(windowMs / stepMs));
+    const sum = new RequestTally();
+    for (let back = 1; back <= length; back += 1)
+      sum.add(steps.get(to - (to % stepMs) - back * stepMs) ?? new RequestTally(), 1000 / (length * stepMs));
+    return sum;
+  }
+}
+
+export function trafficOfLoad(runDirectory: string): TrafficSource {
+  const reader = new RequestReader(runDirectory);
+  const counts = { operations: new RecentSteps(), requests: new RecentSteps(), iterations: new RecentSteps() };
+  const dropped = new RecentSteps();
+  return async () => {
+    await reader.read((batch) => {
+      if (isOutsideLoad(batch.tags)) return;
+      if (batch.kind === 'dropped') dropped.add(batch);
+      if (batch.kind === 'operation') counts.operations.add(batch);
+      if (counts.operations.total.count > 0) return;
+      if (isRequest(batch)) counts.requests.add(batch);
+      if (batch.kind === 'iteration') counts.iterations.add(batch);
+    });
+    const of = (Object.keys(DESCRIPTIONS) as Traffic['of'][]).find((each) => counts[each].total.count > 0);
+    if (of === undefined) return undefined;
+    const ratesAt = (at: number, windowMs: number): Rates => {
+      const sum = counts[of].perSecond(at, windowMs);
+      const notStarted = dropped.perSecond(at, windowMs).count;
+      const latencies = QUANTILES.map((quantile) => sum.quantile(quantile) ?? undefined);
+      if (sum.count + notStarted === 0) return { latencies };
+      const failed = of === 'iterations' ? undefined : sum.failed;
+      return { succeeded: sum.count - sum.failed, failed, notStarted, latencies };
+    };
+    const rates: Traffic['rates'] = async (_, grid, windowMs) => timesOf(grid).map((at) => ratesAt(at, windowMs));
+    return { of, description: DESCRIPTIONS[of], intervalMs: PUSH_MS, total: counts[of].total, rates };
   };
 }
 
-/** Like `pushed`, for counters that stay constant for hours and then jump. `rate` would miss that jump. */
-function pushedSeldom(selector: string, lookBackMs: number): Query {
-  return (ms) => {
-    const before = `last_over_time(${selector}[${lookBackMs}ms] offset ${ms}ms)`;
-    return `sum((${selector} - ${before} >= 0) or ${selector}) / ${ms / 1000}`;
-  };
-}
-
-/**
- * Returns the kinds of traffic that k6 may count, the most informative first.
- * @param processMs how long one k6 process runs at most
- */
-export function trafficOfLoad(processMs: number): Traffic[] {
-  const seldom = (selector: string) => pushedSeldom(selector, Math.max(processMs, 3_600_000));
-  const ofLoad = `${ADDRESS_TAG}!="${OUTSIDE_LOAD}"`;
-  const grpcCalls = (matcher: string) => (ms: number) =>
-    `histogram_count(${pushed(`k6_grpc_req_duration_seconds{${matcher}}`)(ms)})`;
-  const sources: Omit<Traffic, 'intervalMs'>[] = [
-    {
-      of: 'operations',
-      description: 'as clients see them, retries included',
-      selector: 'k6_operations_total',
-      succeeded: pushed('k6_operations_total{outcome="ok"}'),
-      failed: (ms) => `sum(rate(k6_operations_total{outcome="failed"}[${ms}ms]))`,
-      notStarted: seldom('k6_dropped_iterations_total'),
-      durations: pushed('k6_operation_duration_seconds'),
-    },
-    {
-      of: 'requests',
-      description: 'HTTP, as k6 counts it',
-      selector: `k6_http_reqs_total{${ofLoad}}`,
-      succeeded: pushed(`k6_http_reqs_total{${ofLoad},expected_response!="false"}`),
-      failed: seldom(`k6_http_reqs_total{${ofLoad},expected_response="false"}`),
-      durations: pushed(`k6_http_req_duration_seconds{${ofLoad}}`),
-    },
-    {
-      of: 'requests',
-      description: 'gRPC; failed is any status but OK',
-      selector: 'k6_grpc_req_duration_seconds',
-      succeeded: grpcCalls('status=~"0|"'),
-      failed: grpcCalls('status!~"0|"'),
-      durations: pushed('k6_grpc_req_duration_seconds'),
-    },
-    {
-      of: 'iterations',
-      description: "k6's iterations, failed ones included",
-      selector: 'k6_iterations_total',
-      succeeded: pushed('k6_iterations_total'),
-      notStarted: seldom('k6_dropped_iterations_total'),
-      durations: pushed('k6_iteration_duration_seconds'),
-    },
-  ];
-  return sources.map((source) => ({ ...source, intervalMs: PUSH_MS }));
-}
-
-/** Returns the queries for the nodes' HTTP requests, without scrapes and health checks. */
-export function trafficOfNodes({ metrics, paths }: Pick<SystemManifest, 'metrics' | 'paths'>): Traffic {
+/** Counts the nodes' HTTP requests, without scrapes and health checks. */
+export function trafficOfNodes({ metrics, paths }: Pick<SystemManifest, 'metrics' | 'paths'>): TrafficSource {
   const own = [metrics?.path, paths?.health, paths?.ready].flatMap((path) =>
     path ? `route!=${JSON.stringify(path)}` : [],
   );
-  const rate = (metric: string, ms: number, ...more: string[]) => `(rate(${metric}{${[...own, ...more]}}[${ms}ms]))`;
-  return {
-    of: 'requests',
-    description: 'at the nodes; failed is 5xx',
-    selector: 'http_requests_total',
-    intervalMs: scrapeTimes(metrics).intervalMs,
-    succeeded: (ms) => `sum${rate('http_requests_total', ms, 'status!~"5.."')} or 0 * count(http_requests_total)`,
-    failed: (ms) => `sum${rate('http_requests_total', ms, 'status=~"5.."')}`,
-    durations: (ms) => `sum by (le) ${rate('http_request_duration_seconds_bucket', ms)}`,
+  const rates: Traffic['rates'] = async (api, grid, windowMs) => {
+    const rate = (metric: string, ...more: string[]) => `(rate(${metric}{${[...own, ...more]}}[${windowMs}ms]))`;
+    const requests = (matcher: string) =>
+      `sum${rate('http_requests_total', matcher)} or 0 * count(http_requests_total)`;
+    const durations = `sum by (le) ${rate('http_request_duration_seconds_bucket')}`;
+    const quantiles = QUANTILES.map((quantile) => `histogram_quantile(${quantile}, ${durations}) >= 0`);
+    const read = async (expr: string) => new Map((await api.queryRange(expr, grid))[0]?.points);
+    const lines = await Promise.all([requests('status!~"5.."'), requests('status=~"5.."'), ...quantiles].map(read));
+    return timesOf(grid).map((at) => {
+      const [succeeded, failed, ...latencies] = lines.map((line) => line.get(at));
+      return { succeeded, failed, latencies };
+    });
+  };
+  const { intervalMs } = scrapeTimes(metrics);
+  return async (api) => {
+    const found = await api.queryRange('count(count_over_time(http_requests_total[1m]))', only(Date.now()));
+    return found.length === 0
+      ? undefined
+      : { of: 'requests', description: 'at the nodes; failed is 5xx', intervalMs, rates };
   };
 }
 
-/** Returns the first of the candidates that had samples in the last minute. */
-export async function findTraffic(
-  api: Pick<PromApi, 'query'>,
-  candidates: readonly Traffic[],
-): Promise<Traffic | undefined> {
-  for (const traffic of candidates) {
-    if ((await api.query(`count(count_over_time(${traffic.selector}[1m]))`)).length > 0) return traffic;
-  }
-  return undefined;
-}
+const only = (at: number): Grid => ({ fromMs: at, toMs: at, stepMs: 1000 });
 
-export function latencyQuery(traffic: Traffic, quantile: number, windowMs: number): string {
-  return `histogram_quantile(${quantile}, ${traffic.durations(windowMs)})`;
-}
-
-export async function presentRates(api: Pick<PromApi, 'query'>, traffic: Traffic): Promise<PresentRates> {
-  const windowMs = SAMPLES_IN_PRESENT * traffic.intervalMs;
-  const at = Date.now() - LATE_MS;
-  const one = async (expr: string | undefined) => {
-    const value = expr === undefined ? undefined : (await api.query(expr, at))[0]?.value;
-    return Number.isNaN(value) ? undefined : value;
-  };
-  const [succeeded, failed, ...latencies] = await Promise.all([
-    one(traffic.succeeded(windowMs)),
-    one(traffic.failed?.(windowMs)),
-    ...QUANTILES.map((quantile) => one(latencyQuery(traffic, quantile, windowMs))),
-  ]);
-  if (succeeded === undefined && failed === undefined) return { latencies };
-  // A counter has no series until it counts something.
-  return { succeeded: succeeded ?? 0, failed: traffic.failed && (failed ?? 0), latencies };
+export async function presentRates(api: RangeQueries, traffic: Traffic): Promise<Rates> {
+  return (await traffic.rates(api, only(Date.now() - LATE_MS), SAMPLES_IN_PRESENT * traffic.intervalMs))[0]!;
 }

@@ -1,10 +1,10 @@
 /** Adds up a script's requests by route and by error. */
 import { groupBy } from '../../../basics/group_by.ts';
+import type { Batch, Protocol } from '../../model/requests/batch.ts';
+import { RequestTally } from '../../model/requests/tally.ts';
 import type { Span } from '../../model/verdict.ts';
-import type { Batch, Protocol } from './batches.ts';
 import { errorName } from './errors.ts';
 import { type Route, routeNames, routeOf } from './names.ts';
-import { RequestTally } from './tally.ts';
 
 /** The requests of one route that failed with one error, from the first to the last. */
 export interface Failures extends Span {
@@ -24,7 +24,7 @@ export interface RouteRow {
 export class Breakdown {
   readonly #routes = new Map<string, { route: Route; tally: RequestTally; failures: Failures[] }>();
 
-  add({ protocol, tags, tally, from, to }: Batch): void {
+  add({ kind: protocol, tags, tally, from, to }: Batch<Protocol>): void {
     const route = routeOf(protocol, tags);
     const key = JSON.stringify(route);
     const entry = this.#routes.get(key) ?? { route, tally: new RequestTally(), failures: [] };

@@ -1,10 +1,10 @@
 import { resolve } from 'node:path';
 import { expect, test } from '@jest/globals';
+import type { PushQueries } from '../../inputs/requests/pushed.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { LoadSummary } from '../../programs/k6/summary.ts';
 import type { MatrixSeries, NativeHistogram } from '../../programs/prometheus/api.ts';
 import { requestsDashboard } from '../run_options.ts';
-import type { SampleQueries } from './batches.ts';
 import { collectRequests } from './collect.ts';
 
 const START = 1_800_000_000_000;
@@ -17,16 +17,16 @@ function pushed(labels: Record<string, string>, from: number, to: number, second
     const buckets = [[0, `${seconds / 1.09}`, `${seconds}`, `${count}`]] as const;
     return [START + (from + place + 1) * 1000, { count: `${count}`, sum: `${count * seconds}`, buckets }];
   });
-  return { labels: { status: '200', ...labels }, points: [], histograms };
+  return { labels: { __name__: 'k6_http_req_duration_seconds', status: '200', ...labels }, points: [], histograms };
 }
 
-function apiOf(series: readonly MatrixSeries[]): SampleQueries {
-  const samples: SampleQueries['samples'] = async (metric, to, rangeMs) =>
-    (metric.includes('k6_http_') ? series : []).map((each) => ({
+function apiOf(series: readonly MatrixSeries[]): PushQueries {
+  const samples: PushQueries['samples'] = async (_, to, rangeMs) =>
+    series.map((each) => ({
       ...each,
       histograms: each.histograms.filter(([at]) => at > to - rangeMs && at <= to),
     }));
-  const queryRange: SampleQueries['queryRange'] = async (expr, { fromMs, toMs, stepMs }) => {
+  const queryRange: PushQueries['queryRange'] = async (expr, { fromMs, toMs, stepMs }) => {
     const found: MatrixSeries[] = [];
     for (let at = fromMs; at <= toMs; at += stepMs)
       for (const each of await samples(expr, at, Number(/(\d+)ms/.exec(expr)![1])))
@@ -46,6 +46,7 @@ function collect(series: MatrixSeries[], summary: Partial<LoadSummary> = {}, rec
   const dashboard = requestsDashboard(resolve(import.meta.dirname, '../../..'));
   return collectRequests({
     record,
+    runDirectory: '/older',
     api: apiOf(series),
     summary: { metrics: [], thresholds: [], ...summary },
     dashboard,

@@ -1,28 +1,24 @@
 /** Collects what a report says about the requests of a script that does not use Gameday's k6 library. */
 
 import { messageOf } from '../../../basics/message_of.ts';
-import type { RunRecord } from '../../model/record.ts';
+import { type RequestSource, readRequests } from '../../inputs/requests/file.ts';
+import { isOutsideLoad, isRequest, type Protocol } from '../../model/requests/batch.ts';
 import type { LoadSummary } from '../../programs/k6/summary.ts';
 import { usesLibrary } from '../../programs/k6/totals.ts';
 import { loadDashboards } from '../dashboards.ts';
 import { type ReportInput, runEnd } from '../input.ts';
-import { type Protocol, readBatches, type SampleQueries } from './batches.ts';
 import { Breakdown } from './breakdown.ts';
 import { requestCharts } from './charts.ts';
 import { limitsOf, selects } from './limits.ts';
-import { isOutsideLoad } from './names.ts';
 import { Steps } from './steps.ts';
 import { checksTable, errorsTable, routesTable } from './tables.ts';
 import type { Requests } from './types.ts';
 import { storeWorst, worstOf } from './worst.ts';
 
-export interface RequestSources {
-  readonly record: RunRecord;
-  readonly api: SampleQueries;
+export interface RequestSources extends RequestSource {
   readonly summary: LoadSummary | null;
   /** The path of the dashboard whose first row defines the charts. */
   readonly dashboard: string;
-  readonly signal?: AbortSignal;
 }
 
 interface Options extends Pick<RequestSources, 'signal'> {
@@ -35,7 +31,7 @@ export async function withRequests(input: ReportInput, options: Options, problem
   const { requests: source, runDirectory, signal } = options;
   try {
     const requests =
-      source && (await collectRequests({ ...source, record: input.record, summary: input.load, signal }));
+      source && (await collectRequests({ ...source, runDirectory, record: input.record, summary: input.load, signal }));
     if (requests === undefined) return input;
     storeWorst(runDirectory, requests.worst);
     return { ...input, requests, attempts: [] };
@@ -45,10 +41,10 @@ export async function withRequests(input: ReportInput, options: Options, problem
   }
 }
 
-/** Returns undefined if the load has operations, or neither a request nor a failed check. Rejects with Prometheus' error. */
+/** Returns undefined if the load has operations, or neither a request nor a failed check. */
 export async function collectRequests(sources: RequestSources): Promise<Requests | undefined> {
-  const { record, api, summary } = sources;
-  if (record.load === null || (await hasOperations(sources))) return undefined;
+  const { record, summary } = sources;
+  if (record.load === null || (summary !== null && usesLibrary(summary))) return undefined;
   const load = { from: record.load.from, to: record.load.to ?? runEnd(record) };
   const limits = limitsOf(summary, load);
   // The worst route is looked for among the requests that crossed a threshold.
@@ -57,16 +53,20 @@ export async function collectRequests(sources: RequestSources): Promise<Requests
   const parts = { all: new Breakdown(), failing: new Breakdown(), slow: new Breakdown() };
   const steps = new Steps(load);
   const protocols = new Set<Protocol>();
-  for await (const batch of readBatches(api, record, load)) {
-    sources.signal?.throwIfAborted();
-    protocols.add(batch.protocol);
+  let hasOperations = false;
+  await readRequests(sources, (batch) => {
+    hasOperations ||= batch.kind === 'operation';
+    if (!isRequest(batch)) return;
+    protocols.add(batch.kind);
     parts.all.add(batch);
     if (onFailures && selects(onFailures, batch)) parts.failing.add(batch);
     if (onLatency && selects(onLatency, batch)) parts.slow.add(batch);
-    if (isOutsideLoad(batch.tags)) continue;
+    if (isOutsideLoad(batch.tags)) return;
     steps.add(batch);
     for (const limit of limits) if (selects(limit, batch)) limit.steps.add(batch);
-  }
+  });
+  // A k6 that was killed leaves no summary.
+  if (summary === null && hasOperations) return undefined;
   const hosts = new Set(record.nodes.flatMap(({ url }) => URL.parse(url)?.host ?? []));
   const rows = parts.all.rows(hosts);
   const all = [routesTable(rows, summary), errorsTable(rows, load.from), checksTable(summary)];
@@ -84,12 +84,4 @@ export async function collectRequests(sources: RequestSources): Promise<Requests
       ...(onLatency?.steps.slow(onLatency.statistic, onLatency.limit) ?? []),
     ],
   };
-}
-
-/** A k6 that was killed leaves no summary, so the series are asked then. */
-async function hasOperations({ record, api, summary }: RequestSources): Promise<boolean> {
-  if (summary !== null) return usesLibrary(summary);
-  const end = runEnd(record);
-  const series = `count(last_over_time(k6_operations_total[${Math.ceil(end - record.startedAt) + 1}ms]))`;
-  return (await api.queryRange(series, { fromMs: end, toMs: end, stepMs: 1000 })).length > 0;
 }

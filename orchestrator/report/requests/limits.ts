@@ -1,9 +1,11 @@
 /** The thresholds of a script that can be drawn, each with the requests that it selects. */
+
 import { parseThreshold, type ScriptThreshold } from '../../model/k6_thresholds.ts';
+import { type Batch, PROTOCOLS, type Protocol, TIMED_BY } from '../../model/requests/batch.ts';
+import { isSelected } from '../../model/requests/tags.ts';
 import type { Span } from '../../model/verdict.ts';
 import type { LoadSummary } from '../../programs/k6/summary.ts';
 import { canFail } from '../../verdict/index.ts';
-import { type Batch, PROTOCOLS, type Protocol, TIMED_BY } from './batches.ts';
 import { Steps } from './steps.ts';
 
 export interface Limit extends ScriptThreshold {
@@ -28,6 +30,6 @@ export function limitsOf(summary: LoadSummary | null, load: Span): Limit[] {
   return limits.sort((a, b) => Number(b.isCrossed) - Number(a.isCrossed) || a.tags.length - b.tags.length);
 }
 
-export function selects(limit: Limit, { protocol, tags }: Batch): boolean {
-  return limit.protocol === protocol && limit.tags.every(([name, value]) => (tags[name] ?? '') === value);
+export function selects(limit: Limit, { kind, tags }: Batch): boolean {
+  return limit.protocol === kind && isSelected(limit.tags, tags);
 }

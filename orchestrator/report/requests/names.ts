@@ -1,10 +1,12 @@
 /** Names the route and the group of a request. A name has no credentials, no query and no ids. */
+
 import { groupBy } from '../../../basics/group_by.ts';
 import { printableLine } from '../../../basics/printable.ts';
 import { mask } from '../../../basics/secrets/mask.ts';
 import { withBareUrls } from '../../model/k6_thresholds.ts';
-import { ADDRESS_TAG, OUTSIDE_LOAD, PATH_TAG, type Tags } from '../../model/traffic.ts';
-import type { Protocol } from './batches.ts';
+import { isOutsideLoad, type Protocol } from '../../model/requests/batch.ts';
+import { IS_ID } from '../../model/requests/tags.ts';
+import { PATH_TAG, type Tags } from '../../model/traffic.ts';
 
 export interface Route {
   readonly protocol: Protocol;
@@ -18,8 +20,6 @@ export interface Route {
 }
 
 const ID = '#';
-/** Matches a number, a word with a long number, a UUID or a hash, a token, an e-mail address, and the gap of `http.url`. */
-const IS_ID = /^\d+$|\d{3}|^(?=.*\d)(?:[\da-f-]{8,}|.{20,})$|@|%40|^\$\{\}$/i;
 /** More different words than this at one place of a path are ids too, such as the slugs of products. */
 const WORDS_MAX = 20;
 /** The first word of a path, or that after `/api/v1`, usually names a resource, of which an API has many. */
@@ -37,10 +37,6 @@ export function shown(text: string): string {
 /** Turns k6's `::shop::pay` into `shop › pay`. */
 export function groupName(path: string): string {
   return shown(path.replace(/^::/, '').replaceAll('::', ' › '));
-}
-
-export function isOutsideLoad(tags: Tags): boolean {
-  return tags[ADDRESS_TAG] === OUTSIDE_LOAD || /^::(setup|teardown)(::|$)/.test(tags.group ?? '');
 }
 
 export function routeOf(protocol: Protocol, tags: Tags): Route {

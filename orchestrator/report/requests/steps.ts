@@ -1,9 +1,10 @@
 /** The requests of a load over time, and the spans in which they failed or were slow. */
 
+import { stepOf } from '../../inputs/requests/pushed.ts';
+import type { Batch } from '../../model/requests/batch.ts';
+import { RequestTally } from '../../model/requests/tally.ts';
 import { union } from '../../model/spans.ts';
 import type { Span } from '../../model/verdict.ts';
-import { type Batch, stepOf } from './batches.ts';
-import { RequestTally } from './tally.ts';
 
 export interface Step extends Span {
   readonly tally: RequestTally;

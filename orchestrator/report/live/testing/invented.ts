@@ -5,7 +5,7 @@ import type { FaultRecord, RunRecord } from '../../../model/record.ts';
 import type { Grid } from '../../../model/verdict.ts';
 import { syntheticRecord } from '../../testdata/synthetic.ts';
 import type { Monitoring, Subject } from '../subject.ts';
-import { trafficOfLoad } from '../traffic.ts';
+import type { Traffic } from '../traffic.ts';
 
 /** A run whose load began at `from`, with one fault that is planned, but not yet injected. */
 export function runningRecord(from: number, fault: Partial<FaultRecord> = {}): RunRecord {
@@ -36,6 +36,14 @@ export function forbiddenFiring(alert: string, from: number, more: Partial<Firin
   return firingOf(alert, from, { forbiddenAt: from, expectation, ...more });
 }
 
+const STEADY: Traffic = {
+  of: 'operations',
+  description: 'one a second',
+  intervalMs: 1000,
+  rates: async (_, { fromMs, toMs, stepMs }) =>
+    Array.from({ length: (toMs - fromMs) / stepMs + 1 }, () => ({ succeeded: 1, failed: 0, latencies: [1, 1, 1] })),
+};
+
 export function subjectOf(record: RunRecord, more: Partial<Subject> = {}): Subject {
   return {
     system: 'kv',
@@ -45,7 +53,7 @@ export function subjectOf(record: RunRecord, more: Partial<Subject> = {}): Subje
     drawsOwnMetrics: false,
     runbooks: [],
     scrapeIntervalMs: 1000,
-    traffic: trafficOfLoad(60_000),
+    traffic: async () => STEADY,
     record: () => record,
     faults: () => record.faults,
     ...more,

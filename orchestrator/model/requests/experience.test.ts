@@ -1,13 +1,29 @@
 import { expect, test } from '@jest/globals';
 import { groupBy } from '../../../basics/group_by.ts';
-import { sawText } from '../../model/clients.ts';
+import { batchOfSample } from '../../inputs/requests/lines.ts';
+import { PushReader } from '../../inputs/requests/pushed.ts';
+import { sawText } from '../clients.ts';
+import type { RunRecord } from '../record.ts';
 import { experienceOf } from './experience.ts';
-import { readTallies } from './pushed_counts.ts';
-import type { Samples } from './samples.ts';
+import { TallyCollector } from './tallies.ts';
 import { hasSeenEnough, wayBack } from './way_back.ts';
 
 const INJECTED_AT = 5000;
 const HEALED_AT = 13_000;
+
+const RECORD = {
+  faults: [{ injectedAt: INJECTED_AT, healedAt: HEALED_AT }],
+  load: { namedStatuses: [404] },
+} as unknown as RunRecord;
+
+interface Sample {
+  readonly name?: string;
+  readonly from: number;
+  readonly to: number;
+  readonly isFailed?: boolean;
+  readonly isRejected?: boolean;
+}
+type Samples = Record<'requests' | 'checks' | 'iterations', Sample[]> & { users: { at: number; count: number }[] };
 
 interface Answer {
   readonly ms?: number;
@@ -20,7 +36,7 @@ type Service = (at: number, nth: number) => Answer | false;
 
 /** Makes the samples of 20 requests a second, each in an iteration of its own. */
 function samplesOf(service: Service, now: number, nameOf = (_nth: number) => 'GET /items'): Samples {
-  const samples: Samples = { requests: [], operations: [], checks: [], iterations: [], users: [] };
+  const samples: Samples = { requests: [], checks: [], iterations: [], users: [] };
   const begun = Array.from({ length: now / 50 }, (_, nth) => {
     const from = nth * 50;
     const { ms = 5, isFailed = false, isRejected = false, failsCheck = isFailed } = service(from, nth) || {};
@@ -28,13 +44,27 @@ function samplesOf(service: Service, now: number, nameOf = (_nth: number) => 'GE
     if (to <= now) {
       samples.requests.push({ name: nameOf(nth), from, to, isFailed, isRejected });
       samples.checks.push({ name: 'the checks "has items"', from: to, to, isFailed: failsCheck });
-      samples.iterations.push({ name: 'default', from, to, users: 1 });
+      samples.iterations.push({ name: 'default', from, to });
     }
     return { from, to };
   });
   for (let at = 1001; at < now; at += 1000)
     samples.users.push({ at, count: begun.filter(({ from, to }) => from <= at && at < to).length });
   return samples;
+}
+
+function batchesOf({ requests, checks, iterations, users }: Samples) {
+  const point = (metric: string, at: number, value: number, tags = {}) =>
+    batchOfSample(JSON.stringify({ metric, type: 'Point', data: { time: new Date(at), value, tags } }))!;
+  const statusOf = ({ isFailed, isRejected }: Sample) => (isRejected ? '404' : isFailed ? '500' : '200');
+  return [
+    ...requests.map((each) =>
+      point('http_req_duration', each.to, each.to - each.from, { name: each.name, status: statusOf(each) }),
+    ),
+    ...checks.map(({ to, isFailed }) => point('checks', to, Number(!isFailed), { check: 'has items' })),
+    ...iterations.map(({ from, to }) => point('iteration_duration', to, to - from)),
+    ...users.map(({ at, count }) => point('vus', at, count)),
+  ];
 }
 
 const timesUntil = (until: number) => ({
@@ -47,7 +77,7 @@ const timesUntil = (until: number) => ({
 /** Unless the load has ended, `backAt` is set only if it could end. */
 function experience(service: Service, now: number, isFinal = false, nameOf?: (nth: number) => string) {
   const times = timesUntil(now);
-  const { clients, tallies } = experienceOf(samplesOf(service, now, nameOf), times);
+  const { clients, tallies } = experienceOf(batchesOf(samplesOf(service, now, nameOf)), RECORD, now)!;
   const back = wayBack(tallies, times);
   if (typeof back !== 'number') return { ...clients, wrong: back, backAt: undefined };
   return { ...clients, wrong: undefined, backAt: isFinal || hasSeenEnough(tallies, back, times) ? back : undefined };
@@ -66,20 +96,24 @@ async function byCounts(service: Service, now: number) {
     return { count: some.length, sum: seconds.reduce((sum, each) => sum + each, 0), buckets };
   };
   const passed = (some: Samples['checks']) => some.filter(({ isFailed }) => !isFailed).length / some.length;
-  const series: Record<string, object[]> = {
-    k6_http_reqs_total: [...groupBy(requests, ({ isFailed }) => (isFailed ? '500' : '200'))].map(([status, some]) => ({
-      labels: { __name__: 'k6_http_reqs_total', status },
-      points: pushed(some, ({ length }) => length),
-    })),
+  const series: Record<string, { labels?: object; points?: unknown; histograms?: unknown }[]> = {
+    k6_http_req_duration_seconds: [...groupBy(requests, ({ isFailed }) => (isFailed ? '500' : '200'))].map(
+      ([status, some]) => ({
+        labels: { status },
+        histograms: pushed(some, histogram),
+      }),
+    ),
     k6_checks_rate: [{ labels: { check: 'has items' }, points: pushed(checks, passed) }],
     k6_vus: [{ points: users.map(({ at, count }) => [at, count]) }],
     k6_iteration_duration_seconds: [{ labels: {}, histograms: pushed(iterations, histogram) }],
   };
-  const samples = async (selector: string) =>
-    Object.entries(series)
-      .flatMap(([name, some]) => (selector.includes(name) ? some : []))
-      .map((each) => ({ histograms: [], ...each }));
-  return wayBack(await readTallies({ samples } as never, { from: 0 } as never), timesUntil(now));
+  const samples = async () =>
+    Object.entries(series).flatMap(([__name__, some]) =>
+      some.map((each) => ({ points: [], histograms: [], ...each, labels: { __name__, ...each.labels } })),
+    );
+  const collector = new TallyCollector(RECORD, now);
+  await new PushReader({ samples } as never, 0).read((batch) => collector.add(batch), now);
+  return wayBack(collector.result(), timesUntil(now));
 }
 
 const between = (at: number, to = HEALED_AT) => INJECTED_AT <= at && at < to;

@@ -1,8 +1,8 @@
 /** Decides which fault a gap in the service belongs to. Pure. */
 import { groupBy } from '../../../basics/group_by.ts';
-import type { Outage } from '../../model/impact.ts';
-import type { FaultRecord } from '../../model/record.ts';
-import { lengthOf, longest } from '../../model/spans.ts';
+import type { Outage } from '../impact.ts';
+import type { FaultRecord } from '../record.ts';
+import { lengthOf, longest } from '../spans.ts';
 import type { Gap } from './outages.ts';
 import { STRIKE_MS } from './waiting.ts';
 
@@ -30,7 +30,8 @@ export function outagesOfFault(fault: FaultRecord, faults: readonly FaultRecord[
     .filter((gap) => gap.failed > 0 || longestWaits.includes(gap))
     .map(({ failed, ...outage }) => {
       const isStall = failed === 0 && !outage.isOpen && outage.from > (fault.recoveredAt ?? outage.from);
-      return { ...outage, from: Math.max(outage.from, injectedAt), ...(isStall && { isStall }) };
+      const marks = { ...(failed === 0 && { isWait: true as const }), ...(isStall && { isStall }) };
+      return { ...outage, from: Math.max(outage.from, injectedAt), ...marks };
     });
 }
 

@@ -1,19 +1,20 @@
 /**
- * Decides whether a system has come back from its faults. Ready containers do not show that: a service that never reconnects to its
+ * Decides whether a system has come back from its faults. Ready members do not show that: a service that never reconnects to its
  * database may still answer its health check. So the recovery lasts until the load is served again.
  */
 
 import { listText } from '../../../basics/list_text.ts';
-import type { ClusterNode } from '../../members/types.ts';
-import { CALM_MS, type NotBack } from '../../model/clients.ts';
-import { formatDuration } from '../../model/duration.ts';
-import { sendingEnd } from '../../model/early_end.ts';
-import { FAULTS } from '../../model/fault_kinds.ts';
-import type { FaultRecord, RunRecord } from '../../model/record.ts';
-import { durationLiteral } from '../../model/units.ts';
-import type { Span } from '../../model/verdict.ts';
-import type { Tallies } from './tallies.ts';
-import { type Times, type Wrong, wayBack } from './way_back.ts';
+import { CALM_MS, type NotBack } from '../clients.ts';
+import { formatDuration } from '../duration.ts';
+import { FAULTS } from '../fault_kinds.ts';
+import { OTHERS } from '../other_alerts.ts';
+import type { FaultRecord, RunRecord } from '../record.ts';
+import { durationLiteral } from '../units.ts';
+import type { Span } from '../verdict.ts';
+import type { Batch } from './batch.ts';
+import { experienceOf } from './experience.ts';
+import { type Tallies, type Tally, USUAL_MS } from './tallies.ts';
+import { hasSeenEnough, type Times, type Wrong, wayBack } from './way_back.ts';
 
 /** The time that a service gets to reconnect, unless the scenario has the objective `recovery`. */
 const RECONNECT_MS = 5000;
@@ -23,31 +24,37 @@ type Healed = FaultRecord & Required<Pick<FaultRecord, 'injectedAt' | 'healedAt'
 /** The members that ran and were not ready when the wait for the recovery ended. `RunRecord.exits` has those that ended. */
 export interface Unready {
   readonly at: number;
-  readonly members: readonly (Pick<ClusterNode, 'name' | 'startMs'> & { readonly reason: string })[];
+  readonly members: readonly {
+    readonly name: string;
+    readonly startMs?: number | undefined;
+    readonly reason: string;
+  }[];
 }
 
-export async function unreadyOf(members: readonly ClusterNode[]): Promise<Unready> {
-  const found = members
-    .filter(({ state }) => state === 'running')
-    .map(async (member) => {
-      const reason = await member.readiness();
-      return reason === true ? [] : [{ name: member.label, startMs: member.startMs, reason }];
-    });
-  return { at: Date.now(), members: (await Promise.all(found)).flat() };
+/** Whether a load that waits for the recovery can end: `settle` after the clients are back, or when their time is over. */
+export function isRecoveryDecided(batches: readonly Batch[], record: RunRecord, now: number): boolean {
+  const seen = experienceOf(batches, record, now);
+  if (seen === undefined) return false;
+  const { clients, tallies, times } = seen;
+  if (clients.noBaseline !== undefined) return true;
+  const { recoveredAt } = record.faults[0]!;
+  const back = wayBack(tallies, times);
+  if (typeof back === 'number' && recoveredAt !== undefined && hasSeenEnough(tallies, back, times))
+    return now - Math.max(back, recoveredAt) >= record.scenario.settleMs;
+  return now > times.healedAt + objectiveMs(record)! + CALM_MS;
 }
 
 /**
  * Returns the record of each healed fault with what the clients saw. Of the faults that follow each other, the last one answers for
  * what is still wrong, and one that ends while another is in force is left out.
- * @param seenUntil the time up to which the tallies are complete
  */
-export function withComeback(record: RunRecord, tallies: Tallies, seenUntil: number, unready: Unready): FaultRecord[] {
+export function withRecoveries(record: RunRecord, tallies: Tallies, loadEnd: number, unready: Unready): FaultRecord[] {
   const { faults } = record;
   const injected = faults.filter((fault) => fault.injectedAt !== undefined && !isHarmless(fault));
   const healed = injected.filter(isHealed);
-  const calm = { from: 0, to: firstInjection(injected) };
-  // k6 may wait much longer than the load lasts for requests that hang.
-  const loadEnd = Math.min(seenUntil, sendingEnd(record));
+  const calm = { from: firstInjection(injected) - USUAL_MS, to: firstInjection(injected) };
+  const { closed, idle, durationMs } = record.scenario.load;
+  const mayPause = (closed ?? idle) !== undefined || durationMs === 0;
   const lastLoss = ({ healedAt }: Healed) =>
     Math.max(
       0,
@@ -62,8 +69,8 @@ export function withComeback(record: RunRecord, tallies: Tallies, seenUntil: num
     const isLast = !peers.some((other) => later.includes(other));
     if (!isLast && until <= healedAt) return [];
     const usual = lostAt === 0 ? calm : usualAfter(lostAt, firstInjection(peers));
-    const times = { usual: usual ?? calm, injectedAt, healedAt, until };
-    const back = wayBack(tallies, times);
+    const times = { usual: usual ?? calm, injectedAt, healedAt, until, mayPause };
+    const back = wayBack(within(tallies, times, until === loadEnd), times);
     const served =
       typeof back === 'number'
         ? {
@@ -76,11 +83,32 @@ export function withComeback(record: RunRecord, tallies: Tallies, seenUntil: num
     if (!isLast) return [served];
     const notReady = later.length === 0 ? stuck(fault, record, unready) : undefined;
     if (typeof back === 'number') return [{ ...served, notBack: notReady }];
-    // A container that has crashed keeps the recovery from ending, and gives the others no more time.
+    // A member that has crashed keeps the recovery from ending, and gives the others no more time.
     const readyAt = recoveredAt ?? (unready.members.length > 0 ? Number.POSITIVE_INFINITY : healedAt);
     const notServed = usual === undefined ? incomparable(back) : unserved(back, record, times, readyAt);
-    return [{ ...fault, notBack: notReady ?? notServed }];
+    const counts = notServed.result === 'fail' || needsProof(fault, record, until);
+    return [{ ...fault, notBack: notReady ?? (counts ? notServed : undefined) }];
   });
+}
+
+/** Returns the tallies that bear on one fault. Those that reach beyond the end of the load end with it. */
+function within(tallies: Tallies, { usual, injectedAt, until }: Times, isEnd: boolean): Tallies {
+  const cut = (some: readonly Tally[]) =>
+    some
+      .filter(({ at, since = at }) => (usual.from < at && at <= usual.to) || (injectedAt < at && since <= until))
+      .map((tally) => (isEnd && tally.at > until ? { ...tally, at: until } : tally));
+  return { ...tallies, requests: cut(tallies.requests), checks: cut(tallies.checks) };
+}
+
+/**
+ * Whether a load that is too short to show the recovery keeps the run from passing. A drill only shows that its alerts fire. And
+ * where the load ends with the recovery, the manifest's probe speaks for the clients.
+ */
+function needsProof({ recoveredAt, serviceRecoveredAt }: Healed, { scenario }: RunRecord, until: number): boolean {
+  if (scenario.load.endsAtRecovery) return true;
+  const judgesOnlyNamed = scenario.notJudged?.some(({ alert }) => alert === OTHERS);
+  if (judgesOnlyNamed && scenario.criteria.some(({ expect }) => expect === 'firing')) return false;
+  return serviceRecoveredAt === undefined || recoveredAt === undefined || until - recoveredAt >= CALM_MS;
 }
 
 function firstInjection(faults: readonly FaultRecord[]): number {
@@ -106,7 +134,7 @@ function objectiveMs({ scenario }: RunRecord): number | undefined {
   return recovery?.unit === 'seconds' ? recovery.value * 1000 : undefined;
 }
 
-/** Finds containers that are not ready, although they have had their time. A new start may take twice as long as the first. */
+/** Finds members that are not ready, although they have had their time. A new start may take twice as long as the first. */
 function stuck(fault: Healed, record: RunRecord, { at, members }: Unready): NotBack | undefined {
   if (fault.recoveredAt !== undefined || members.length === 0) return undefined;
   const startMs = FAULTS[fault.kind].restartsNode ? Math.max(...members.map((member) => member.startMs ?? 0)) : 0;

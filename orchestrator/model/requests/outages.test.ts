@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 import { Prng } from '../../../basics/prng.ts';
-import type { FaultRecord } from '../../model/record.ts';
-import { recoveryOf } from '../../model/recovery.ts';
+import type { FaultRecord } from '../record.ts';
+import { clientsText, recoveryOf } from '../recovery.ts';
 import { outagesOfFault } from './blame.ts';
 import { type Ended, OutageFinder } from './outages.ts';
 
@@ -149,5 +149,17 @@ test.each<[string, Answer]>([
   finder.settle(40_000);
   finder.settle(50_000);
   expect(spans()).toEqual(before);
-  expect(finder.failedIn({ from: 0, to: 1500 })).toBe(0);
+  expect(finder.failuresOf([{ from: 0, to: 1500 }])).toEqual([0]);
+});
+
+test.each<[Answer, string]>([
+  [hanging(10, 14), 'slow answers for 4 s'],
+  [failing(10, 14), 'outage for 4 s'],
+  [(at) => (at < 15 ? failing(10, 12) : hanging(16, 19))(at), 'outage for 2 s, slow answers for 3 s'],
+])('only a time with failed requests is called an outage (%#)', (answer, text) => {
+  const finder = new OutageFinder(0);
+  for (const request of load((at) => ({ seconds: 0, ...answer(at) }))) finder.add(request);
+  const [failed = 0] = finder.failuresOf([{ from: 0, to: 60_000 }]);
+  const impact = { outages: outagesOfFault(FAULT, [FAULT], finder.gaps()), failed, counted: 'requests' } as const;
+  expect(clientsText({ ...FAULT, impact })).toBe(text);
 });

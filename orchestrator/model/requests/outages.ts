@@ -1,8 +1,8 @@
 /** Finds the times in which the load kept trying and was not served. Pure. */
 
-import type { Outage } from '../../model/impact.ts';
-import { intersect, lengthOf, longest, union } from '../../model/spans.ts';
-import type { Span } from '../../model/verdict.ts';
+import type { Outage } from '../impact.ts';
+import { intersect, lengthOf, longest, union } from '../spans.ts';
+import type { Span } from '../verdict.ts';
 import type { Tally } from './tallies.ts';
 
 /** A tally with the time at which its first request began. One without counts only shows that a request waited. */
@@ -26,7 +26,7 @@ interface Slot {
   lastBadAt: number;
 }
 
-const SLOT_MS = 50;
+export const SLOT_MS = 50;
 const GAP_MS_MIN = 100;
 /** An outage is over when the clients have been served for this long. */
 export const SERVED_MS = 1000;
@@ -96,9 +96,15 @@ export class OutageFinder {
     return this.#all.slots().some(({ good, at }) => good > 0 && from <= at && at <= to);
   }
 
-  /** Counts the failures of requests that were under way in the span. */
-  failedIn({ from, to }: Span): number {
-    return this.#all.slots().reduce((sum, slot) => sum + (slot.lastBadAt >= from && slot.from <= to ? slot.bad : 0), 0);
+  /** Counts the failed requests of each span. One that was under way in several counts for the one that began last. */
+  failuresOf(spans: readonly Span[]): number[] {
+    const counts = spans.map(() => 0);
+    const inOrder = [...spans.entries()].sort(([, one], [, other]) => one.from - other.from);
+    for (const slot of this.#all.slots().filter(({ bad }) => bad > 0)) {
+      const [place] = inOrder.findLast(([, { from, to }]) => slot.lastBadAt >= from && slot.from <= to) ?? [];
+      if (place !== undefined) counts[place]! += slot.bad;
+    }
+    return counts;
   }
 
   /** Returns the gaps of the whole load and of each kind of request, in order. Those that overlap are one. */
@@ -147,14 +153,14 @@ class Track {
     this.#blurMs = blurMs;
   }
 
-  add({ from, at, good, bad }: Ended): void {
+  add({ from, at, since = at, good, bad }: Ended): void {
     const key = Math.floor(at / SLOT_MS);
     const slot = this.#slots.get(key) ?? { from, at, good: 0, bad: 0, firstGoodAt: at, lastGoodAt: 0, lastBadAt: 0 };
     this.#slots.set(key, slot);
     slot.from = Math.min(slot.from, from);
     slot.at = Math.max(slot.at, at);
     if (good > 0) {
-      slot.firstGoodAt = slot.good === 0 ? at : Math.min(slot.firstGoodAt, at);
+      slot.firstGoodAt = slot.good === 0 ? since : Math.min(slot.firstGoodAt, since);
       slot.lastGoodAt = Math.max(slot.lastGoodAt, at);
     }
     if (bad > 0) slot.lastBadAt = Math.max(slot.lastBadAt, at);

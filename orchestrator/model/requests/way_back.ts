@@ -2,8 +2,8 @@
 
 import { counted } from '../../../basics/counted.ts';
 import { groupBy } from '../../../basics/group_by.ts';
-import { CALM_MS, shareText } from '../../model/clients.ts';
-import type { Span } from '../../model/verdict.ts';
+import { CALM_MS, shareText } from '../clients.ts';
+import type { Span } from '../verdict.ts';
 import type { Tallies, Tally } from './tallies.ts';
 import { hangingUsers } from './waiting.ts';
 
@@ -14,6 +14,8 @@ export interface Times {
   readonly healedAt: number;
   /** The next injection, the end of the load, or the present. */
   readonly until: number;
+  /** Whether the load has times in which it sends nothing. */
+  readonly mayPause?: boolean;
 }
 
 export interface Wrong {
@@ -46,7 +48,8 @@ export function wayBack(tallies: Tallies, times: Times): WayBack {
   const noun = tallies.requests.length > 0 ? 'requests' : 'checks';
   if (!all.isOver) return { text: `${all.share} of the ${noun} failed`, isLasting: all.isLasting };
   const first = between(requests, all.to, until).find(({ good }) => good > 0);
-  const from = first !== undefined && first.at - all.to > GAP_MS ? first.at : all.to;
+  const firstAt = first?.since ?? first?.at ?? all.to;
+  const from = !times.mayPause && firstAt - all.to > GAP_MS ? firstAt : all.to;
   const found = [hanging(tallies, from, times, true), silence(requests, times), ...ofKinds(tallies, all.to, times)];
   const wrongs = found.filter((each) => typeof each === 'object');
   if (wrongs.length > 0) return wrongs.find(({ isLasting }) => isLasting) ?? wrongs[0]!;
@@ -88,7 +91,9 @@ function badStretch(tallies: readonly Tally[], from: number, { usual, until }: T
     if (after[place + 1]?.at !== at && piled > most.excess) most = { excess: piled, to: at };
   }
   const { excess, to } = most;
-  const good = sum(between(after, to, until), 'good');
+  // Of a tally that began before the last failure, only the later part shows a calm.
+  const calmPart = ({ at, since = at, good }: Tally) => (since < to ? (good * (at - to)) / (at - since) : good);
+  const good = between(after, to, until).reduce((count, tally) => count + calmPart(tally), 0);
   const late = between(after, (from + to) / 2, to);
   const avoided = good * badShare(late);
   return {
@@ -140,15 +145,20 @@ function hanging(tallies: Tallies, from: number, { injectedAt, until }: Times, i
   return count === 0 ? undefined : { text: `${counted(count, 'virtual user')} waited for an answer`, isLasting: true };
 }
 
-function silence(requests: readonly Tally[], { usual, healedAt, until }: Times): Wrong | undefined {
-  const servedTimes = (from: number, to: number) =>
-    between(requests, from, to).flatMap(({ at, good }) => (good > 0 ? at : []));
-  const before = servedTimes(usual.from, usual.to);
-  const usualGapMs = before.reduce((most, at, place) => Math.max(most, at - (before[place - 1] ?? at)), 0);
-  const silentMs = until - (servedTimes(healedAt, until).at(-1) ?? healedAt);
+function silence(requests: readonly Tally[], { usual, healedAt, until, mayPause }: Times): Wrong | undefined {
+  const served = (from: number, to: number) => between(requests, from, to).filter(({ good }) => good > 0);
+  const before = served(usual.from, usual.to);
+  const usualGapMs = before.reduce((most, tally, place) => Math.max(most, gapMs(tally, before[place - 1])), 0);
+  const silentMs = until - (served(healedAt, until).at(-1)?.at ?? healedAt);
+  const sentMs = (before.at(-1)?.at ?? 0) - (before[0]?.at ?? 0);
   // A script that paused before the fault, or has sent only in one burst, may pause again.
-  if ((before.at(-1) ?? 0) - (before[0] ?? 0) < 1000 || silentMs < Math.max(CALM_MS, 3 * usualGapMs)) return undefined;
+  if (mayPause || sentMs < 1000 || silentMs < Math.max(CALM_MS, 3 * usualGapMs)) return undefined;
   return { text: `no request had been served for ${Math.floor(silentMs / 1000)} s`, isLasting: true };
+}
+
+/** The time without a success before a tally, or between two of its own. */
+function gapMs({ at, since = at, good }: Tally, before: Tally | undefined): number {
+  return Math.max(since - (before?.at ?? since), (at - since) / Math.max(1, good - 1));
 }
 
 /** Whether the clients were served while the fault was in force. They then need no load after it to be back. */

@@ -2,12 +2,19 @@
 
 import { counted } from '../../../basics/counted.ts';
 import { groupBy } from '../../../basics/group_by.ts';
-import { shareText } from '../../model/clients.ts';
-import type { Outcome, Samples } from './samples.ts';
-import type { Timed } from './tallies.ts';
+import { shareText } from '../clients.ts';
 import { FAILED_FEW, USUAL } from './way_back.ts';
 
-export type Results = Pick<Samples, 'requests' | 'checks'>;
+/** One request or check, from its start to its end. */
+export interface Outcome {
+  readonly name: string;
+  readonly from: number;
+  readonly to: number;
+  readonly isFailed: boolean;
+  readonly isRejected: boolean;
+}
+
+export type Results = Readonly<Record<'requests' | 'checks', readonly Outcome[]>>;
 
 /** One way in which clients can be served badly, with how often it happened. */
 interface Symptom {
@@ -27,7 +34,7 @@ const FAILED_MAX = 0.05;
 /** Fewer requests than this say nothing about their kind. */
 export const REQUESTS_MIN = 3;
 
-export function quantileMs(timed: readonly Timed[], share: number): number | undefined {
+export function quantileMs(timed: readonly Outcome[], share: number): number | undefined {
   return Float64Array.from(timed, ({ from, to }) => to - from).sort()[Math.ceil(share * timed.length) - 1];
 }
 
@@ -57,11 +64,11 @@ export class Baseline {
     return sick && `${shareText(sick.bad, sick.all)} ${sick.words} before any fault: ${advice}`;
   }
 
-  usualMs({ name }: Timed): number {
+  usualMs({ name }: Outcome): number {
     return this.#p95MsByName.get(name) ?? this.#p95Ms;
   }
 
-  isSlow(request: Timed): boolean {
+  isSlow(request: Outcome): boolean {
     return request.to - request.from > this.usualMs(request) * SLOW.factor + SLOW.plusMs;
   }
 

@@ -1,9 +1,11 @@
 import { expect, test } from '@jest/globals';
 import { Prng } from '../../../basics/prng.ts';
-import type { RunRecord } from '../../model/record.ts';
-import { type Unready, withComeback } from './comeback.ts';
-import { readTallies } from './pushed_counts.ts';
-import type { Tally } from './tallies.ts';
+import { sendingEnd } from '../early_end.ts';
+import type { RunRecord } from '../record.ts';
+import type { Batch } from './batch.ts';
+import { type Unready, withRecoveries } from './recovered.ts';
+import { type Tally, TallyCollector } from './tallies.ts';
+import { RequestTally } from './tally.ts';
 
 const FAULT = { name: 'dies', kind: 'kill', target: 'db', injectedAt: 5000, healedAt: 8000, recoveredAt: 8500 };
 
@@ -19,20 +21,24 @@ interface More {
   readonly faults?: readonly object[];
   readonly checks?: readonly Tally[];
   readonly recovery?: number;
+  readonly scenario?: object;
   readonly cutShort?: RunRecord['cutShort'];
   readonly unready?: Unready['members'];
 }
 
-function comeback(requests: Tally[], { faults = [FAULT], checks = [], recovery, cutShort, unready = [] }: More = {}) {
+function recovered(
+  requests: Tally[],
+  { faults = [FAULT], checks = [], recovery, cutShort, scenario, unready = [] }: More = {},
+) {
   const objectives = recovery === undefined ? {} : { recovery: { unit: 'seconds', value: recovery } };
   const record = {
     faults,
     cutShort,
     load: { from: 0, to: 50_000 },
-    scenario: { load: { durationMs: 20_000 }, objectives },
-  };
+    scenario: { load: { durationMs: 20_000 }, objectives, ...scenario },
+  } as unknown as RunRecord;
   const tallies = { requests, checks, users: [], iterations: [] };
-  return withComeback(record as unknown as RunRecord, tallies, 50_000, { at: 28_000, members: unready });
+  return withRecoveries(record, tallies, sendingEnd(record), { at: 28_000, members: unready });
 }
 
 const failing = (to: number, count: number | undefined) => (second: number) => (second > 5 && second <= to ? count : 0);
@@ -44,7 +50,7 @@ test.each<[string, Tally[], number]>([
   ['a stray failure at the end', load((second) => (second === 20 ? 1 : failing(9, 10)(second))), 9000],
   ['failures as before the fault', load((second) => failing(9, 10)(second) || 3), 9000],
 ])('clients are served again: %s', (_, requests, servedAt) => {
-  const [fault] = comeback(requests);
+  const [fault] = recovered(requests);
   expect(fault).toMatchObject({ clientsServedAt: servedAt, recoveredAt: Math.max(servedAt, 8500) });
   expect(fault!.notBack).toBeUndefined();
 });
@@ -59,7 +65,7 @@ test.each<[string, Tally[], More?]>([
   ['the check "a" kept failing', load(() => 0), { checks: load(failing(20, 1), 'the check "a"', 1) }],
   ['100 % of the requests failed', load(failing(20, 10)), { recovery: 10 }],
 ])('they are not, which fails: %s', (text, ...given) => {
-  const [fault] = comeback(given[0], given[1]);
+  const [fault] = recovered(given[0], given[1]);
   expect(fault!.notBack).toEqual({ result: 'fail', text: expect.stringContaining(text) });
   expect(fault!.clientsServedAt).toBeUndefined();
 });
@@ -69,7 +75,7 @@ test.each<[string, More]>([
   ['the container has only just started', { faults: [{ ...FAULT, recoveredAt: 18_000 }] }],
   ['the fault ends with the load', { faults: [{ ...FAULT, healedAt: 20_000, recoveredAt: 20_500 }] }],
 ])('the load is too short to tell if %s', (_, more) => {
-  expect(comeback(load(failing(20, 10)), more)[0]!.notBack?.result).toBe('inconclusive');
+  expect(recovered(load(failing(20, 10)), more)[0]!.notBack?.result).toBe('inconclusive');
 });
 
 test('random failures: one in a hundred is a recovery, and one in three is none', () => {
@@ -77,7 +83,7 @@ test('random failures: one in a hundred is a recovery, and one in three is none'
   const results = (share: number) =>
     Array.from({ length: 200 }, () => {
       const drawn = () => Array.from({ length: 10 }).filter(() => random.integer(0, 100) < share).length;
-      return comeback(load((second) => (second > 5 ? failing(8, 10)(second) || drawn() : 0)))[0]!.notBack?.result;
+      return recovered(load((second) => (second > 5 ? failing(8, 10)(second) || drawn() : 0)))[0]!.notBack?.result;
     });
   expect(results(1).filter((result) => result !== undefined).length).toBeLessThan(4);
   expect(results(1)).not.toContain('fail');
@@ -87,7 +93,7 @@ test('random failures: one in a hundred is a recovery, and one in three is none'
 test('the last of several faults answers for the end', () => {
   const later = { ...FAULT, name: 'later', injectedAt: 11_000, healedAt: 12_000, recoveredAt: 12_500 };
   const requests = load((second) => (second > 11 ? 10 : failing(8, 10)(second)));
-  expect(comeback(requests, { faults: [FAULT, later] })).toMatchObject([
+  expect(recovered(requests, { faults: [FAULT, later] })).toMatchObject([
     { clientsServedAt: 8000 },
     { notBack: { result: 'fail' } },
   ]);
@@ -98,7 +104,7 @@ test('a fault after a permanent one is compared with the time between them', () 
   const after = (failed: number, injectedAt = 10_000) => {
     const faults = [loss, { ...FAULT, injectedAt, healedAt: 12_000, recoveredAt: 12_500 }];
     const requests = load((second) => (second > 12 ? failed : second > 2 ? 3 : 0));
-    return comeback(requests, { faults })[0]!;
+    return recovered(requests, { faults })[0]!;
   };
   expect(after(3)).toMatchObject({ clientsServedAt: 12_000, notBack: undefined });
   expect(after(10).notBack?.result).toBe('fail');
@@ -107,9 +113,9 @@ test('a fault after a permanent one is compared with the time between them', () 
 
 test('a later permanent fault does not hide that the clients were not served before it', () => {
   const loss = { name: 'lost', kind: 'kill', target: 'api:1', isPermanent: true, injectedAt: 16_000 };
-  expect(comeback(load(failing(20, 10)), { faults: [FAULT, loss] })[0]!.notBack?.result).toBe('fail');
+  expect(recovered(load(failing(20, 10)), { faults: [FAULT, loss] })[0]!.notBack?.result).toBe('fail');
   expect(
-    comeback(
+    recovered(
       load((second) => (second > 16 ? 10 : 0)),
       { faults: [FAULT, loss] },
     )[0]!.notBack,
@@ -118,7 +124,7 @@ test('a later permanent fault does not hide that the clients were not served bef
 
 test('a container that stays unready fails the run, unless its start is known to be slow', () => {
   const notBack = (startMs: number) =>
-    comeback(
+    recovered(
       load(() => 0),
       {
         faults: [{ ...FAULT, recoveredAt: undefined }],
@@ -134,27 +140,74 @@ test('a container that stays unready fails the run, unless its start is known to
 
 test('a later silence of the metrics does not hide that the clients are not served', () => {
   const silence = { name: 'mute', kind: 'silence', target: 'orchestrator', injectedAt: 11_000, healedAt: 12_000 };
-  expect(comeback(load(failing(20, 10)), { faults: [FAULT, silence] })[0]!.notBack?.result).toBe('fail');
+  expect(recovered(load(failing(20, 10)), { faults: [FAULT, silence] })[0]!.notBack?.result).toBe('fail');
 });
 
 test('the checks decide if k6 counts no requests', () => {
-  const until = (second: number) => comeback([], { checks: load(failing(second, 1), 'the check "a"', 1) })[0]!;
+  const until = (second: number) => recovered([], { checks: load(failing(second, 1), 'the check "a"', 1) })[0]!;
   expect(until(10).clientsServedAt).toBe(10_000);
   expect(until(20).notBack).toEqual({ result: 'fail', text: expect.stringContaining('checks failed') });
 });
 
-test("the operations of Gameday's library count, and not its requests", async () => {
-  const series = (labels: object) => [{ labels, points: [[1000, 7]], histograms: [] }];
-  const all = [
-    ...series({ __name__: 'k6_operations_total', operation: 'read', outcome: 'ok' }),
-    ...series({ __name__: 'k6_http_reqs_total', status: '404' }),
-  ];
-  const samples = async (selector: string) => (selector.includes('k6_operations_total') ? all : []);
-  const { requests } = await readTallies({ samples } as never, { from: 0 } as never);
-  expect(requests).toMatchObject([{ name: 'the operations "read"', at: 1000, good: 7, bad: 0, isRejected: false }]);
+function batch(kind: Batch['kind'], to: number, count: number, failed: number): Batch {
+  return {
+    kind,
+    tags: { operation: 'read' },
+    startedAt: to,
+    from: to - 1000,
+    to,
+    tally: new RequestTally(count, failed),
+  };
+}
+
+function collected(batches: readonly Batch[], end: number): Tally[] {
+  const collector = new TallyCollector({ faults: [FAULT] } as unknown as RunRecord, end);
+  for (const each of batches) collector.add(each);
+  return [...collector.result().requests];
+}
+
+test("the operations of Gameday's library count, and not its requests", () => {
+  const requests = collected([batch('http', 1000, 7, 7), batch('operation', 1000, 7, 0)], 20_000);
+  expect(requests).toMatchObject([{ name: 'reads', at: 1000, good: 7, bad: 0 }]);
+});
+
+test.each([-2, 0, 2])('the successes that k6 pushes with the last failures are no calm, %d ms from the end', (ms) => {
+  const batches = load(failing(20, 500), '', 1000).flatMap(({ at, good, bad }) => [
+    batch('http', at + ms, bad, bad),
+    batch('http', at - ms, good, 0),
+  ]);
+  expect(recovered(collected(batches, 20_000))[0]!.notBack?.result).toBe('fail');
+});
+
+test('six hours need few tallies, and still show a load that falls silent', () => {
+  const durationMs = 6 * 3_600_000;
+  const batches = Array.from({ length: durationMs / 1000 }, (_, second) => batch('http', 1000 * second, 10, 0));
+  const requests = collected(batches, durationMs);
+  const notBack = (some: Tally[]) => recovered(some, { scenario: { load: { durationMs } } })[0]!.notBack?.result;
+  expect(requests.length).toBeLessThan(500);
+  expect([notBack(requests), notBack(requests.slice(0, -10))]).toEqual([undefined, 'fail']);
+});
+
+test('a load with idle times may fall silent, but must not fail', () => {
+  const scenario = { load: { durationMs: 20_000, idle: [] } };
+  const notBack = (late?: number) =>
+    recovered(
+      load((second) => (second > 10 ? late : 0)),
+      { scenario },
+    )[0]!.notBack;
+  expect([notBack(), notBack(5)?.result]).toEqual([undefined, 'fail']);
+});
+
+test('a drill or a probe needs no load after the recovery, but neither excuses failures that last', () => {
+  const result = (more: More) => recovered(load(failing(20, 5)), more)[0]!.notBack?.result;
+  const scenario = { notJudged: [{ alert: 'others' }], criteria: [{ expect: 'firing' }] };
+  const probed = { ...FAULT, serviceRecoveredAt: 8500 };
+  expect([result({ scenario, recovery: 30 }), result({ scenario })]).toEqual([undefined, 'fail']);
+  expect(result({ faults: [{ ...probed, recoveredAt: 19_000 }] })).toBeUndefined();
+  expect([result({ faults: [probed], recovery: 30 }), result({ faults: [probed] })]).toEqual(['inconclusive', 'fail']);
 });
 
 test('no requests are missed after a load that was cut short', () => {
   const requests = load((second) => (second > 13 ? undefined : 0));
-  expect(comeback(requests, { cutShort: { at: 13_000 } })[0]!.notBack).toBeUndefined();
+  expect(recovered(requests, { cutShort: { at: 13_000 } })[0]!.notBack).toBeUndefined();
 });

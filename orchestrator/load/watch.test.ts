@@ -2,13 +2,13 @@ import { appendFileSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import type { RunContext } from '../../context/run_context.ts';
-import { timedLine } from '../../inputs/history/timings.ts';
-import type { FaultRecord, RunRecord } from '../../model/record.ts';
-import { clientsText, recoveryOf } from '../../model/recovery.ts';
-import type { MatrixSeries } from '../../programs/prometheus/api.ts';
-import { ImpactWatch } from './impact_watch.ts';
-import { LoadFeed } from './load_feed.ts';
+import type { RunContext } from '../context/run_context.ts';
+import { timedLine } from '../inputs/history/timings.ts';
+import type { ClusterNode } from '../members/types.ts';
+import type { FaultRecord, RunRecord } from '../model/record.ts';
+import { clientsText, recoveryOf } from '../model/recovery.ts';
+import type { MatrixSeries } from '../programs/prometheus/api.ts';
+import { LoadWatch } from './watch.ts';
 
 const PROBED: FaultRecord = {
   name: 'cut',
@@ -21,9 +21,16 @@ const PROBED: FaultRecord = {
 };
 const RECORD = {
   load: { from: 0, to: 20_000 },
-  faults: [],
+  faults: [PROBED],
+  startedAt: Date.now(),
   scenario: { load: { durationMs: 20_000 } },
 } as unknown as RunRecord;
+
+const MEMBERS = [
+  { index: 0, label: 'api:0' },
+  { index: 1, label: 'api:1' },
+  { index: 2, label: 'db', service: 'db' },
+] as ClusterNode[];
 
 let directory: string;
 beforeEach(() => {
@@ -40,21 +47,48 @@ async function watched(
   more = {},
 ) {
   const loaded = { manifest: { paths: { probe: '/' }, ...more }, scenario: { faults } };
-  const context = { options: { loaded }, journal: { record } } as unknown as RunContext;
-  const feed = new LoadFeed(directory, RECORD, { samples: async () => series });
+  const journal = { record, directory: { path: directory } };
   const servedAt: number[] = [];
-  const watch = new ImpactWatch(context, feed, { changed: () => {}, served: (_, at) => servedAt.push(at) });
-  watch.withImpact(probed);
-  // The last look must not count again what an earlier one has seen.
-  await feed.read();
+  rmSync(join(directory, 'requests.ndjson'), { force: true });
+  const watch = new LoadWatch({ options: { loaded }, journal } as unknown as RunContext, {
+    // Both queries of a look get all series, and nothing may count twice.
+    api: { samples: async () => series, queryRange: async () => [] },
+    members: MEMBERS,
+    endLoad: () => {},
+    changed: () => {},
+    served: (_, at) => servedAt.push(at),
+  });
+  const all = [probed, ...record.faults.slice(1)];
+  for (const fault of all) watch.withImpact(fault);
   await watch.finish();
-  return { fault: watch.withImpact(probed), servedAt };
+  return { fault: watch.withImpact(probed), servedAt, all: all.map((fault) => watch.withImpact(fault)) };
 }
 
 function requests(status: string, seconds: readonly number[]): MatrixSeries {
-  const labels = { __name__: 'k6_http_reqs_total', method: 'GET', name: '/', status };
-  return { labels, histograms: [], points: seconds.map((second, place) => [1000 * second, 10 * (place + 1)]) };
+  const labels = { __name__: 'k6_http_req_duration_seconds', method: 'GET', name: '/', status };
+  return {
+    labels,
+    points: [],
+    histograms: seconds.map((second, place) => [1000 * second, { count: `${10 * (place + 1)}`, sum: '0' }]),
+  };
 }
+
+test('a failed request is charged to one fault', async () => {
+  const inner = { ...PROBED, name: 'inner', injectedAt: 6500, healedAt: 7200, recoveredAt: 7500 };
+  const series = [requests('200', [4, 5, 9, 10]), requests('500', [6, 7, 8])];
+  const { all } = await watched(series, [], PROBED, { ...RECORD, faults: [PROBED, inner] });
+  expect(all.map(({ impact }) => impact!.failed)).toEqual([10, 20]);
+});
+
+test.each<[Partial<FaultRecord>, true | undefined]>([
+  [{ node: 0 }, undefined],
+  [{ groups: [[0], [1]] }, undefined],
+  [{ nodes: [0, 1] }, true],
+  [{ servers: [{ position: 2, name: 'db' }] }, true],
+])('without a probe, an outage counts only if a replica could have served: %j', async (struck, fromHeal) => {
+  const { fault } = await watched([requests('200', [4, 11])], [], { ...PROBED, ...struck }, RECORD, { paths: {} });
+  expect(fault.impact!.countsFromHeal).toBe(fromHeal);
+});
 
 test('the history overrules a probe, also across k6 processes', async () => {
   for (let at = 0; at < 20_000; at += 100) {
@@ -73,7 +107,7 @@ test("a plain script is followed by k6's counts", async () => {
 
 test('a script whose requests all hang is not served again', async () => {
   const { fault, servedAt } = await watched([requests('200', [3, 4, 5])]);
-  expect(clientsText(fault)).toBe('outage for 15 s and not over');
+  expect(clientsText(fault)).toBe('no answers for 15 s and not over');
   expect([fault.serviceRecoveredAt, servedAt]).toEqual([undefined, []]);
 });
 

@@ -1,21 +1,19 @@
 /** Adds to the record of each fault what the load saw of it. The scheduler's probe counts only where the load shows nothing. */
-import { setTimeout as delay } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
-import { messageOf } from '../../../basics/message_of.ts';
-import type { RunContext } from '../../context/run_context.ts';
-import { isProbed } from '../../inputs/manifest/connected.ts';
-import { CALM_MS } from '../../model/clients.ts';
-import { sendingEnd } from '../../model/early_end.ts';
-import type { Impact } from '../../model/impact.ts';
-import { type FaultRecord, injectionName } from '../../model/record.ts';
-import { isSharded } from '../../model/shards.ts';
-import { outagesOfFault, RELAPSE_MS } from './blame.ts';
-import type { LoadFeed, Seen } from './load_feed.ts';
-import { type OutageFinder, SERVED_MS } from './outages.ts';
+import type { RunContext } from '../context/run_context.ts';
+import { isProbed } from '../inputs/manifest/connected.ts';
+import type { ClusterNode } from '../members/types.ts';
+import { CALM_MS } from '../model/clients.ts';
+import { sendingEnd } from '../model/early_end.ts';
+import type { Impact } from '../model/impact.ts';
+import { type FaultRecord, injectionName, struckMembers } from '../model/record.ts';
+import { type Batch, isOutsideLoad, isRequest, PUSH_MS } from '../model/requests/batch.ts';
+import { outagesOfFault, RELAPSE_MS } from '../model/requests/blame.ts';
+import { OutageFinder, SERVED_MS } from '../model/requests/outages.ts';
+import { tallyOf } from '../model/requests/tallies.ts';
+import { isSharded } from '../model/shards.ts';
+import type { Span } from '../model/verdict.ts';
 
-const POLL_MS = 500;
-/** The watch rests this many times as long as it has worked, so that a long fault costs the run little. */
-const REST_FACTOR = 20;
 /** k6's default time-out. A request tells of an outage only when it has ended. */
 const REQUEST_MS_MAX = 60_000;
 /** Under a long fault, older requests are dropped. Otherwise each look would take more time and memory than the last. */
@@ -28,9 +26,9 @@ export interface ImpactListener {
   served(fault: FaultRecord, at: number): void;
 }
 
-export class ImpactWatch {
+export class Impacts {
   readonly #context: Pick<RunContext, 'options' | 'journal'>;
-  readonly #feed: Pick<LoadFeed, 'read'>;
+  readonly #members: readonly ClusterNode[];
   readonly #listener: ImpactListener;
   /** The scheduler's records of the injections that are still watched. */
   readonly #watched = new Map<string, FaultRecord>();
@@ -39,8 +37,9 @@ export class ImpactWatch {
   readonly #failedEarlier = new Map<string, number>();
   /** The injections during which the load was seen to be served while the probe was not. */
   readonly #overruled = new Set<string>();
-  readonly #stopped = new AbortController();
-  #following: Promise<void> | undefined;
+  #finder = new OutageFinder(0);
+  #counted: Impact['counted'] = 'requests';
+  #isOver = false;
   #hasUsual = false;
   #settledAt = 0;
   /** The end of the last outage that the listener was told of. */
@@ -48,35 +47,41 @@ export class ImpactWatch {
 
   constructor(
     context: Pick<RunContext, 'options' | 'journal'>,
-    feed: Pick<LoadFeed, 'read'>,
+    members: readonly ClusterNode[],
     listener: ImpactListener,
   ) {
     this.#context = context;
-    this.#feed = feed;
+    this.#members = members;
     this.#listener = listener;
   }
 
-  start(): void {
-    this.#following = this.#follow();
+  /** Once the load has counted an operation, its requests no longer count, since it may retry them. */
+  add(batch: Batch): void {
+    const { kind, tags, tally, startedAt, from, to, isPushed } = batch;
+    const { record } = this.#context.journal;
+    // A resumed run has judged its earlier faults already.
+    if (record.faults.length === 0 || isOutsideLoad(tags) || to < (record.pauses?.at(-1)?.from ?? 0)) return;
+    const isFirstOperation = kind === 'operation' && tally.count > 0 && this.#counted === 'requests';
+    if (isFirstOperation) this.#counted = 'operations';
+    if (this.#counted === 'operations' ? kind !== 'operation' : !isRequest(batch)) return;
+    if (isFirstOperation || this.#finder.lastAt === 0) {
+      this.#finder = new OutageFinder(isPushed ? PUSH_MS : 0);
+      this.#hasUsual = false;
+    }
+    this.#finder.add({ ...tallyOf(batch, record), from: Math.round(startedAt), since: isPushed ? to : from });
   }
 
-  /** Takes the last look. Call it when the load has ended. */
-  async finish(): Promise<void> {
-    this.#stopped.abort();
-    await this.#following;
-    try {
-      this.#update(await this.#feed.read(), true);
-    } catch (error) {
-      for (const fault of this.#watched.values()) this.#set(fault, undefined);
-      this.#context.options.emit({ type: 'warning', message: `outages were not measured: ${messageOf(error)}` });
-    }
+  /** Takes the impacts back, for a load whose end is not known. */
+  discard(): void {
+    this.#isOver = true;
+    for (const fault of this.#watched.values()) this.#set(fault, undefined);
   }
 
   /** Notes the scheduler's latest record of a fault, and returns it with what the load saw. */
   withImpact(fault: FaultRecord): FaultRecord {
     const name = injectionName(fault);
     if (fault.injectedAt === undefined || fault.impact !== undefined) return fault;
-    const isNew = !this.#impacts.has(name) && !this.#stopped.signal.aborted;
+    const isNew = !this.#impacts.has(name) && !this.#isOver;
     if (isNew) this.#impacts.set(name, { outages: [], failed: 0, counted: 'operations' });
     if (isNew || this.#watched.has(name)) this.#watched.set(name, fault);
     const impact = this.#impacts.get(name);
@@ -86,21 +91,10 @@ export class ImpactWatch {
     return { ...fault, impact, serviceRecoveredAt: last.isOpen ? probedLater : last.to };
   }
 
-  async #follow(): Promise<void> {
-    const { signal } = this.#stopped;
-    for (let restMs = POLL_MS; await delay(restMs, true, { signal }).catch(() => false); ) {
-      try {
-        const seen = await this.#feed.read();
-        const startedAt = performance.now();
-        this.#update(seen, false);
-        restMs = Math.max(POLL_MS, Math.min(CALM_MS, REST_FACTOR * (performance.now() - startedAt)));
-      } catch {
-        // The next look makes up for this one, and `finish` reports an error that lasts.
-      }
-    }
-  }
-
-  #update({ finder, counted }: Seen, isLast: boolean): void {
+  /** Computes the impacts from what was added. */
+  update(isLast: boolean): void {
+    const [finder, counted] = [this.#finder, this.#counted];
+    this.#isOver = isLast;
     const faults = [...this.#watched.values()];
     const firstAt = Math.min(...faults.map(({ injectedAt }) => injectedAt!));
     if (!this.#hasUsual && finder.lastAt > 0) finder.learnUsual(firstAt);
@@ -108,21 +102,27 @@ export class ImpactWatch {
     finder.forget(Math.min(firstAt, finder.lastAt) - RELAPSE_MS);
     if (faults.length === 0) return;
     if (isLast && counted === 'requests') this.#addUnanswered(finder, faults);
-    if (finder.lastAt > Math.max(firstAt, this.#settledAt) + KEPT_MS) this.#settle(finder);
     const gaps = finder.gaps();
     const isUncounted = finder.lastAt === 0 && Date.now() > this.#context.journal.record.load!.from + CALM_MS;
     // A fault that is no longer watched keeps its outages, and lends them to those that were injected into them.
     const earlier = this.#context.journal.record.faults.filter(
       (fault) => fault.impact !== undefined && !this.#watched.has(injectionName(fault)),
     );
-    for (const fault of faults) {
-      const outages = outagesOfFault(fault, [...earlier, ...faults], gaps);
+    const all = [...earlier, ...faults];
+    const outagesOf = all.map((fault) => fault.impact?.outages ?? outagesOfFault(fault, all, gaps));
+    const spans = all.map(({ injectedAt, recoveredAt = finder.lastAt }, place) => ({
+      from: injectedAt!,
+      to: Math.max(recoveredAt, outagesOf[place]!.at(-1)?.to ?? 0),
+    }));
+    if (finder.lastAt > Math.max(firstAt, this.#settledAt) + KEPT_MS) this.#settle(all, spans);
+    const failures = finder.failuresOf(spans);
+    for (const [place, fault] of [...all.entries()].slice(earlier.length)) {
+      const [outages, span] = [outagesOf[place]!, spans[place]!];
       const last = outages.at(-1);
-      const span = { from: fault.injectedAt!, to: Math.max(fault.recoveredAt ?? finder.lastAt, last?.to ?? 0) };
       const hasLoad = isLast ? finder.lastAt > span.from : !isUncounted;
       const isShown =
         hasLoad && ((last !== undefined && this.#isWhole(fault, last.to)) || !this.#hasMissedOutage(fault, finder));
-      const failed = (this.#failedEarlier.get(injectionName(fault)) ?? 0) + finder.failedIn(span);
+      const failed = (this.#failedEarlier.get(injectionName(fault)) ?? 0) + failures[place]!;
       this.#set(fault, isShown ? { outages, failed, counted, ...this.#terms(fault) } : undefined);
       for (const { to, isOpen } of outages) {
         if (!this.#isWhole(fault, to)) continue;
@@ -134,13 +134,14 @@ export class ImpactWatch {
     }
   }
 
-  #settle(finder: OutageFinder): void {
-    const failedSince = ({ injectedAt }: FaultRecord) => finder.failedIn({ from: injectedAt!, to: finder.lastAt });
-    const counts = [...this.#watched].map(([name, fault]) => ({ name, fault, before: failedSince(fault) }));
-    this.#settledAt = finder.lastAt;
-    finder.settle(finder.lastAt - KEPT_MS);
-    for (const { name, fault, before } of counts)
-      this.#failedEarlier.set(name, (this.#failedEarlier.get(name) ?? 0) + before - failedSince(fault));
+  #settle(faults: readonly FaultRecord[], spans: readonly Span[]): void {
+    const before = this.#finder.failuresOf(spans);
+    this.#settledAt = this.#finder.lastAt;
+    this.#finder.settle(this.#settledAt - KEPT_MS);
+    for (const [place, left] of this.#finder.failuresOf(spans).entries()) {
+      const name = injectionName(faults[place]!);
+      this.#failedEarlier.set(name, (this.#failedEarlier.get(name) ?? 0) + before[place]! - left);
+    }
   }
 
   /**
@@ -157,7 +158,7 @@ export class ImpactWatch {
   #hasMissedOutage(fault: FaultRecord, finder: OutageFinder): boolean {
     const { injectedAt: from = 0, serviceRecoveredAt: to = from } = fault;
     // Requests that waited are known only some time after they have ended.
-    const isKnown = this.#stopped.signal.aborted || finder.lastAt > to + SERVED_MS;
+    const isKnown = this.#isOver || finder.lastAt > to + SERVED_MS;
     if (!isKnown || to - from <= CALM_MS || this.#terms(fault).countsFromHeal) return false;
     // Other shards serve while one is down.
     if (isSharded(this.#context.options.loaded.manifest)) return true;
@@ -174,15 +175,25 @@ export class ImpactWatch {
     if (from > 0 && at - from > CALM_MS && isUnderFault) finder.add({ name: '', from, at, good: 0, bad: 0 });
   }
 
-  /** An outage is expected while a service without a probe lacks a dependency, or a fault says `availability: none`. */
-  #terms({ injectedAt, healedAt = Number.POSITIVE_INFINITY }: FaultRecord): Pick<Impact, 'countsFromHeal'> {
+  /** An outage is expected while a service without a probe has nothing to fail over to, or a fault says `availability: none`. */
+  #terms(fault: FaultRecord): Pick<Impact, 'countsFromHeal'> {
+    const { injectedAt, healedAt = Number.POSITIVE_INFINITY } = fault;
     const { manifest, scenario } = this.#context.options.loaded;
-    const isService = manifest.compose !== undefined || scenario.judge === 'recovery';
     const isSuspended = [...this.#watched.values()].some((other) => {
       const stated = scenario.faults.find(({ name }) => name === other.name)?.objectives?.availability;
       return stated === null && other.injectedAt! < healedAt && injectedAt! < (other.healedAt ?? healedAt);
     });
-    return isSuspended || (isService && !isProbed(manifest)) ? { countsFromHeal: true } : {};
+    return isSuspended || (!isProbed(manifest) && !this.#canFailOver(fault)) ? { countsFromHeal: true } : {};
+  }
+
+  /** Whether the fault strikes no dependency, and spares a replica of each node that it strikes, or only splits the replicas. */
+  #canFailOver(fault: FaultRecord): boolean {
+    const struck = struckMembers(fault);
+    const roleOf = ({ group, label }: ClusterNode) => `${group} ${label.replace(/[: ]\d+$/, '')}`;
+    const spared = this.#members.filter(({ index }) => fault.groups !== undefined || !struck.includes(index));
+    const hasReplica = (node: ClusterNode) => spared.some((other) => other !== node && roleOf(other) === roleOf(node));
+    const members = this.#members.filter(({ index }) => struck.includes(index));
+    return members.length > 0 && members.every((member) => member.service === undefined && hasReplica(member));
   }
 
   #set(fault: FaultRecord, impact: Impact | undefined): void {

@@ -1,0 +1,55 @@
+/** Translates the lines that k6 writes, in a history or in its JSON output, into batches of one. */
+import { type Batch, hasFailed, type Kind, PROTOCOLS, TIMED_BY } from '../../model/requests/batch.ts';
+import { RequestTally } from '../../model/requests/tally.ts';
+import type { Tags } from '../../model/traffic.ts';
+import { parsed, parseTimedLine } from '../history/timings.ts';
+
+/** k6's metrics that count, and those that time. A request is counted by its duration. */
+export const COUNTERS: Readonly<Record<string, Kind>> = {
+  operations: 'operation',
+  attempts: 'attempt',
+  iterations: 'iteration',
+  dropped_iterations: 'dropped',
+  checks: 'check',
+  vus: 'users',
+};
+export const TIMERS: Readonly<Record<string, Kind>> = {
+  ...Object.fromEntries(PROTOCOLS.map((protocol) => [TIMED_BY[protocol], protocol])),
+  operation_duration: 'operation',
+  iteration_duration: 'iteration',
+};
+export const METRICS = Object.keys({ ...COUNTERS, ...TIMERS }).join('|');
+const WANTED = new RegExp(`"metric":"(${METRICS})"`);
+
+/** Returns the kind of a metric. It has none if a script has given a counter of its own the name of one of the library. */
+export function kindOf(metric: string, { outcome }: Tags): Kind | undefined {
+  return /^(operations|attempts)$/.test(metric) && !outcome ? undefined : (COUNTERS[metric] ?? TIMERS[metric]);
+}
+
+export function batchOfHistory(line: string): Batch | undefined {
+  const timing = parseTimedLine(line);
+  if (timing === undefined) return undefined;
+  const { kind: operation, start, ms, outcome, shard } = timing;
+  return timed('operation', { operation, outcome, shard }, Math.round(start + ms!), ms!, 1);
+}
+
+export function batchOfSample(line: string): Batch | undefined {
+  const metric = WANTED.exec(line)?.[1];
+  if (metric === undefined) return undefined;
+  const { type, data } = parsed<{ type: string; data: { time: string; value: number; tags?: Tags | null } }>(line);
+  const tags = data?.tags ?? {};
+  const kind = kindOf(metric, tags);
+  if (type !== 'Point' || data === undefined || kind === undefined) return undefined;
+  const to = Date.parse(data.time);
+  if (metric in TIMERS) return timed(kind, tags, to, data.value, Number(kind in TIMED_BY));
+  const count = kind === 'check' ? 1 : data.value;
+  // The library counts 0 of each outcome, so that its series exist.
+  if (count === 0 && kind !== 'users') return undefined;
+  const isFailed = kind === 'check' ? data.value === 0 : hasFailed(kind, tags);
+  return { kind, tags, startedAt: to, from: to, to, tally: new RequestTally(count, isFailed ? count : 0) };
+}
+
+function timed(kind: Kind, tags: Tags, to: number, ms: number, count: number): Batch {
+  const tally = new RequestTally(count, hasFailed(kind, tags) ? count : 0, ms / 1000).addDuration(ms / 1000);
+  return { kind, tags, startedAt: to - ms, from: to, to, tally };
+}

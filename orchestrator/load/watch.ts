@@ -1,0 +1,135 @@
+/** Records the load while it runs, and adds to each fault what the clients saw of it and when they were served again. */
+import { setTimeout as delay } from 'node:timers/promises';
+import { messageOf } from '../../basics/message_of.ts';
+import type { RunContext } from '../context/run_context.ts';
+import { readRequests } from '../inputs/requests/file.ts';
+import type { PushQueries } from '../inputs/requests/pushed.ts';
+import type { ClusterNode } from '../members/types.ts';
+import { CALM_MS } from '../model/clients.ts';
+import { sendingEnd } from '../model/early_end.ts';
+import { remainingNodes } from '../model/permanent_faults.ts';
+import type { FaultRecord } from '../model/record.ts';
+import type { Batch } from '../model/requests/batch.ts';
+import { experienceOf } from '../model/requests/experience.ts';
+import { isRecoveryDecided, type Unready, withRecoveries } from '../model/requests/recovered.ts';
+import { TallyCollector } from '../model/requests/tallies.ts';
+import { type ImpactListener, Impacts } from './impacts.ts';
+import { Recorder } from './recorder.ts';
+
+const POLL_MS = { faults: 500, calm: 1000 };
+/** The watch rests this many times as long as it has worked, so that it costs the run little. */
+const REST_FACTOR = 20;
+/** k6 buffers its samples. */
+const DELAY_MS = 500;
+
+interface Watched extends ImpactListener {
+  /** The Prometheus to which k6 pushes, if there is one. */
+  readonly api: PushQueries | undefined;
+  readonly members: readonly ClusterNode[];
+  endLoad(): void;
+}
+
+export class LoadWatch {
+  readonly #context: Pick<RunContext, 'options' | 'journal'>;
+  readonly #watched: Watched;
+  readonly #recorder: Recorder;
+  readonly #impacts: Impacts;
+  readonly #stopped = new AbortController();
+  readonly #following: Promise<void>;
+  /** All batches of a load that ends at the recovery, which is short. */
+  readonly #kept: Batch[] = [];
+  /** When such a load had shown enough. */
+  #decidedAt: number | undefined;
+  #isComplete = true;
+
+  /** Starts to watch. Call it when the load has begun. */
+  constructor(context: Pick<RunContext, 'options' | 'journal'>, watched: Watched) {
+    this.#context = context;
+    this.#watched = watched;
+    this.#recorder = new Recorder(context.journal.directory.path, context.journal.record, watched.api);
+    this.#impacts = new Impacts(context, watched.members, watched);
+    this.#following = this.#follow();
+  }
+
+  /** Notes the scheduler's latest record of a fault, and returns it with what the load saw. A trial shows no outages. */
+  withImpact(fault: FaultRecord): FaultRecord {
+    return this.#watched.api === undefined ? fault : this.#impacts.withImpact(fault);
+  }
+
+  /** Completes the record. Call it when the load has ended. */
+  async finish(): Promise<void> {
+    const { options, journal } = this.#context;
+    this.#stopped.abort();
+    await this.#following;
+    try {
+      await this.#record();
+      this.#impacts.update(true);
+    } catch (error) {
+      this.#impacts.discard();
+      const reason = `the record of the load is not complete: ${messageOf(error)}`;
+      if (!options.signal.aborted) journal.update({ inconclusive: [...journal.record.inconclusive, reason] });
+      this.#isComplete = false;
+    } finally {
+      this.#recorder.close();
+    }
+  }
+
+  /** Returns the healed faults with whether and when the clients came back. Call it when the wait for the members is over. */
+  async recoveries(): Promise<FaultRecord[]> {
+    const { options, journal } = this.#context;
+    const { record, directory } = journal;
+    if (!this.#isComplete || record.faults.length === 0 || record.scenario.ignores?.includes('recovery')) return [];
+    const unready = await unreadyOf(remainingNodes(this.#watched.members, record.faults));
+    // k6 may wait much longer than the load lasts for requests that hang.
+    const until = Math.min(this.#decidedAt ?? record.load!.to!, sendingEnd(record));
+    if (record.scenario.load.endsAtRecovery) {
+      const seen = experienceOf(this.#kept, record, this.#decidedAt ?? record.load!.to!);
+      journal.update({ clients: seen?.clients });
+      return seen === undefined ? [] : withRecoveries(record, seen.tallies, until, unready);
+    }
+    const collector = new TallyCollector(record, until);
+    await readRequests({ record, runDirectory: directory.path, signal: options.signal }, (batch) =>
+      collector.add(batch),
+    );
+    return withRecoveries(record, collector.result(), until, unready);
+  }
+
+  async #follow(): Promise<void> {
+    const { signal } = this.#stopped;
+    const pollMs = this.#context.journal.record.faults.length > 0 ? POLL_MS.faults : POLL_MS.calm;
+    for (let restMs = pollMs; await delay(restMs, true, { signal }).catch(() => false); ) {
+      const before = process.cpuUsage();
+      // The next look makes up for one that fails, and `finish` reports an error that lasts.
+      await this.#look().catch(() => undefined);
+      restMs = Math.max(pollMs, Math.min(CALM_MS / 2, (REST_FACTOR * process.cpuUsage(before).user) / 1000));
+    }
+  }
+
+  async #look(): Promise<void> {
+    const seenUntil = Date.now() - DELAY_MS;
+    await this.#record();
+    this.#impacts.update(false);
+    const { record } = this.#context.journal;
+    if (!record.scenario.load.endsAtRecovery) return;
+    if (this.#decidedAt === undefined && isRecoveryDecided(this.#kept, record, seenUntil)) this.#decidedAt = seenUntil;
+    if (this.#decidedAt !== undefined) this.#watched.endLoad();
+  }
+
+  #record(): Promise<void> {
+    const keeps = this.#context.journal.record.scenario.load.endsAtRecovery && this.#decidedAt === undefined;
+    return this.#recorder.record((batch) => {
+      this.#impacts.add(batch);
+      if (keeps) this.#kept.push(batch);
+    });
+  }
+}
+
+async function unreadyOf(members: readonly ClusterNode[]): Promise<Unready> {
+  const found = members
+    .filter(({ state }) => state === 'running')
+    .map(async (member) => {
+      const reason = await member.readiness();
+      return reason === true ? [] : [{ name: member.label, startMs: member.startMs, reason }];
+    });
+  return { at: Date.now(), members: (await Promise.all(found)).flat() };
+}
