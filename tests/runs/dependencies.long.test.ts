@@ -1,0 +1,26 @@
+// @needs quiet-machine
+
+/** `run --dependencies` on processes. `tests/examples/shop.long.test.ts` has it on Compose. */
+import { join } from 'node:path';
+import { afterAll, expect } from '@jest/globals';
+import { testWith } from '../../basics/testing/needs.ts';
+import { Playground, root } from '../../orchestrator/testing/cli.ts';
+
+const playground = new Playground();
+afterAll(() => playground.remove());
+
+testWith('namespaces')(
+  'pauses, kills and slows a group that takes no load',
+  async () => {
+    const system = join(root, 'orchestrator/testing/backed/system.ts');
+    const { code, stdout } = await playground.run('run', '--dependencies', '--json', '--system', system);
+    const row = { service: 'db', result: 'pass', clients: { isNoticed: true }, backAfterMs: expect.any(Number) };
+    expect(JSON.parse(stdout).dependencies).toMatchObject([
+      { ...row, fault: 'pause', findings: [], alerts: [{ outcome: 'fires' }] },
+      { ...row, fault: 'kill', findings: [], alerts: [{ outcome: 'fires' }] },
+      { ...row, fault: 'slow', lacksAlert: true },
+    ]);
+    expect([code, playground.processes()]).toEqual([0, []]);
+  },
+  600_000,
+);
