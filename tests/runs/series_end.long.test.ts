@@ -118,3 +118,18 @@ test(
   },
   TEST_MS,
 );
+
+test(
+  'gate --fail-fast skips the systems after one that does not start',
+  async () => {
+    project.environment.MODULES = join(root, 'node_modules');
+    const build = 'ln -s "$MODULES" . && for file in services/*/main.ts; do echo "process.exit(7)" > "$file"; done';
+    const versions = ['--base', 'HEAD', '--head', 'HEAD', '--build', build];
+    const skipped = { result: 'skipped', reason: expect.stringContaining('--fail-fast') };
+    expect(await resultOf(project.start('gate', ...versions, '--all', '--fail-fast', '--json'))).toMatchObject({
+      exitCode: 4,
+      record: { systems: [{ result: 'error', reason: expect.stringContaining('code 7') }, skipped, skipped, skipped] },
+    });
+  },
+  TEST_MS,
+);
