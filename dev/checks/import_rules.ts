@@ -280,10 +280,6 @@ const LAYERS: readonly Layer[] = [
     why: "a page's script is bundled, and cannot load a room",
   },
   roomLayer('backends', 'backends/simulator/', ['simulator/cluster/']),
-  ...['context', 'members', 'load', 'faults'].map((room) => ({
-    ...roomLayer(room),
-    mayTypes: ['orchestrator/run/', 'orchestrator/report/index.ts'],
-  })),
   ...Object.keys(ROOMS).map((room) => roomLayer(room)),
   ...ORCHESTRATOR_ENTRIES.map((entry) => roomLayer('commands', posix.basename(entry))),
   {

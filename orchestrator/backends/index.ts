@@ -1,12 +1,10 @@
 /** The places where the nodes of a run can be. */
-export { BackendChoice, type BackendFlagValues, backendOfRun } from './choice.ts';
+export { BackendChoice, type BackendFlagValues, backendOfRun, type Needs } from './choice.ts';
 export { targetsOption } from './elsewhere/backend.ts';
 export { kubernetes } from './kubernetes/backend.ts';
 export { exportExperiment } from './kubernetes/experiment/export.ts';
 export { imageOption, namespaceOption } from './kubernetes/flags.ts';
 export { BACKENDS } from './list.ts';
-export { processes } from './processes/backend.ts';
 export { ProcessCluster } from './processes/cluster.ts';
 export { ProxyNetwork } from './processes/network/proxies.ts';
 export type { ProcessNode } from './processes/node.ts';
-export { processSource } from './processes/source.ts';

@@ -5,7 +5,6 @@ import { join, resolve } from 'node:path';
 import { listText } from '../../basics/list_text.ts';
 import { messageOf } from '../../basics/message_of.ts';
 import { suggestion } from '../../basics/suggestion.ts';
-import type { RunDirectories } from '../context/directory.ts';
 import type { SharedBuilds } from '../context/options.ts';
 import { makeFolder } from '../files/data_directory.ts';
 import { replaceFile } from '../files/replace_file.ts';
@@ -18,29 +17,16 @@ import { GamedayError, hasCode } from '../model/error.ts';
 import { isOwnRule } from '../model/other_alerts.ts';
 import type { Endpoint } from '../programs/prometheus/endpoint.ts';
 import {
-  conductOne,
+  type Engine,
   hasFailed,
   inTurn,
-  type Launcher,
   type PlannedRun,
+  runInNamespaces,
   type StoredRun,
   scenarioOfChild,
 } from '../run/index.ts';
 import { type DependencyRow, hasFailedEarly, readRow, type Subject, unrunRow } from './rows.ts';
 import { type Attempt, BREAKS, ROW_MS, rowName, rowScenario } from './scenarios.ts';
-
-/** What the command provides. */
-export interface SweepHost {
-  /** The root of Gameday's own files. */
-  readonly root: string;
-  readonly directories: RunDirectories;
-  readonly launcher: Launcher;
-  /** Reads and checks a scenario file. */
-  plan(file: string): Promise<PlannedRun>;
-  /** Makes one run, and shows its progress. */
-  run(plan: PlannedRun, builds: SharedBuilds): Promise<StoredRun>;
-  note(text: string): void;
-}
 
 export interface SweepOptions {
   /** The scenario that has the load. */
@@ -51,7 +37,7 @@ export interface SweepOptions {
   readonly remoteWrite?: Endpoint | undefined;
 }
 
-interface Sweep extends SweepHost, SweepOptions {
+interface Sweep extends Engine, SweepOptions {
   readonly found: Dependencies;
   readonly subject: Subject;
   readonly builds: SharedBuilds;
@@ -64,19 +50,19 @@ export interface RowResult {
 }
 
 /** Returns a result for every row, also after an interruption. Throws USAGE if there is no dependency. */
-export async function sweepDependencies(host: SweepHost, options: SweepOptions): Promise<RowResult[]> {
+export async function sweepDependencies(engine: Engine, options: SweepOptions): Promise<RowResult[]> {
   const { base, only } = options;
   const found = findDependencies(base.manifest);
   const services = chosenServices(found, only);
-  const subject = { tested: found.tested, alerts: await ownAlerts(host, base) };
-  const sweep = { ...host, ...options, found, subject, builds: {} };
+  const subject = { tested: found.tested, alerts: await ownAlerts(engine, base) };
+  const sweep = { ...options, ...engine, found, subject, builds: {} };
   // A process in namespaces makes the run of one row, and ends there.
   const ownRow = scenarioOfChild();
-  if (ownRow !== undefined) await conduct(sweep, await host.plan(resolve(base.home, ownRow)));
+  if (ownRow !== undefined) await conduct(sweep, await planRow(sweep, resolve(base.home, ownRow)));
   const attempts = services.flatMap((service) => BREAKS.map((fault) => ({ service, fault })));
   const minutes = Math.ceil((attempts.length * ROW_MS) / 60_000);
-  host.note(`pausing, killing and slowing ${listText(services)}: ${attempts.length} runs, about ${minutes} min`);
-  for (const { name, reason } of only === undefined ? found.others : []) host.note(`  not ${name}: ${reason}`);
+  engine.note(`pausing, killing and slowing ${listText(services)}: ${attempts.length} runs, about ${minutes} min`);
+  for (const { name, reason } of only === undefined ? found.others : []) engine.note(`  not ${name}: ${reason}`);
   const results = await runRows(sweep, attempts);
   return attempts.map((attempt, index) => results[index] ?? { row: unrunRow(attempt) });
 }
@@ -101,7 +87,7 @@ function usage(message: string): GamedayError {
   return new GamedayError('USAGE', message);
 }
 
-async function ownAlerts({ root }: SweepHost, base: LoadedScenario): Promise<string[]> {
+async function ownAlerts({ root }: Engine, base: LoadedScenario): Promise<string[]> {
   const { alerts } = await rulesOf(root, base);
   const alwaysFires = (expr: string) => /^\s*vector\(\d+\)\s*$/.test(expr);
   return [...alerts]
@@ -110,7 +96,7 @@ async function ownAlerts({ root }: SweepHost, base: LoadedScenario): Promise<str
 }
 
 async function runRows(sweep: Sweep, attempts: readonly Attempt[]): Promise<RowResult[]> {
-  const { signal } = sweep.launcher.signals;
+  const { signal } = sweep.signals;
   let removal: Promise<void> | undefined;
   const removeBuilds = () => {
     removal ??= sweep.builds.kept?.remove().catch((error: unknown) => sweep.note(`warning: ${messageOf(error)}`));
@@ -135,24 +121,30 @@ async function runRow(sweep: Sweep, attempt: Attempt, earlier: readonly RowResul
   const file = writeScenario(sweep, attempt, isUsed);
   let plan: PlannedRun;
   try {
-    plan = await sweep.plan(file);
+    plan = await planRow(sweep, file);
   } catch (error) {
     // A fault that one service cannot take must not cost the results of the others.
     if (earlier.length === 0 || !hasCode(error, 'SCENARIO_INVALID', 'USAGE', 'FAULT_UNAVAILABLE')) throw error;
     return { row: unrunRow(attempt, [`${attempt.service} ${attempt.fault}: ${error.message}`]) };
   }
   let run = await conduct(sweep, plan);
-  if (!run.record.cutShort && !sweep.launcher.signals.signal.aborted && hasFailedEarly(run.record)) {
+  if (!run.record.cutShort && !sweep.signals.signal.aborted && hasFailedEarly(run.record)) {
     sweep.note(
       '\nan alert would fire if the system stayed as it was after the heal: running again with more time to recover',
     );
-    run = await conduct(sweep, await sweep.plan(writeScenario(sweep, attempt, isUsed, true)));
+    run = await conduct(sweep, await planRow(sweep, writeScenario(sweep, attempt, isUsed, true)));
   }
   return { run, row: { ...readRow(attempt, run.record, sweep.subject), scenario: file } };
 }
 
-function conduct({ launcher, run, builds, remoteWrite }: Sweep, plan: PlannedRun): Promise<StoredRun> {
-  return conductOne(launcher, plan, () => run(plan, builds), { remoteWrite });
+function conduct(sweep: Sweep, plan: PlannedRun): Promise<StoredRun> {
+  // Every row would repeat these events.
+  const request = { builds: sweep.builds, remoteWrite: sweep.remoteWrite, unshown: ['limit', 'prometheus'] as const };
+  return runInNamespaces(sweep, plan, () => sweep.run(plan, request), request);
+}
+
+function planRow({ catalogue, workingDirectory, load, plan }: Sweep, file: string): Promise<PlannedRun> {
+  return load(catalogue.find([file], workingDirectory)[0]!.file).then(plan);
 }
 
 function writeScenario(sweep: Sweep, attempt: Attempt, isUsed: boolean, isPatient = false): string {

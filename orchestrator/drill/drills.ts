@@ -6,9 +6,9 @@ import { GamedayError } from '../model/error.ts';
 import { expectedRunMs } from '../model/expected_time.ts';
 import type { RunRecord } from '../model/record.ts';
 import { type Routes, readRoutes } from '../programs/alertmanager/routes.ts';
+import type { Engine } from '../run/index.ts';
 import { commandRules, conductEach, type PlannedRun } from '../run/index.ts';
 import { DrillHomes, type HomeScenario } from './homes.ts';
-import type { DrillHost } from './host.ts';
 import { DrillLedger } from './ledger.ts';
 import { type DrillOutcome, describeCause, describeFault, drillOutcome, falseAlarm } from './outcome.ts';
 import { withPaging } from './paged.ts';
@@ -65,29 +65,29 @@ interface FinishedRun {
 }
 
 export class Drills {
-  readonly #host: DrillHost;
+  readonly #engine: Engine;
   readonly #homes: DrillHomes;
   readonly #alerts: Alerts;
   readonly #drills: readonly Drill[];
 
-  private constructor(host: DrillHost, homes: DrillHomes, alerts: Alerts, drills: readonly Drill[]) {
-    this.#host = host;
+  private constructor(engine: Engine, homes: DrillHomes, alerts: Alerts, drills: readonly Drill[]) {
+    this.#engine = engine;
     this.#homes = homes;
     this.#alerts = alerts;
     this.#drills = drills;
   }
 
   /** Reads and checks the scenarios of the chosen alerts. Throws USAGE for an alert that is unknown or has no drill. */
-  static async find(host: DrillHost, choice: DrillChoice): Promise<Drills> {
-    const homes = new DrillHomes(host);
-    const alerts = await drillableAlerts(host, homes, choice);
+  static async find(engine: Engine, choice: DrillChoice): Promise<Drills> {
+    const homes = new DrillHomes(engine);
+    const alerts = await drillableAlerts(engine, homes, choice);
     const drills: Drill[] = [];
     // The scenarios are read in turn, so that mistakes are reported in the order of the rules.
     for (const planned of planDrills(alerts, choice.alerts))
       drills.push({ ...(await homes.load(planned.scenario)), alerts: planned.alerts });
     const { system } = choice;
     const chosen = drills.filter(({ loaded }) => system === undefined || loaded.scenario.system === system);
-    return new Drills(host, homes, alerts, chosen);
+    return new Drills(engine, homes, alerts, chosen);
   }
 
   /** Lists each alert with its scenario, and the fault that makes it fire. */
@@ -102,22 +102,22 @@ export class Drills {
 
   /** Runs the healthy scenarios and then the drills, and stores the outcomes for `explain`. */
   async run(options: DrillOptions): Promise<DrillResults> {
-    const host = this.#host;
+    const engine = this.#engine;
     const all = [...(options.healthy ? await this.#healthyRuns() : []), ...this.#drills];
     const routes = options.routesFile === undefined ? undefined : readRoutes(options.routesFile);
     const plans = await this.#plan(all);
     options.onPlan(all.map(expectedRun));
     const finished = await conductEach(
-      host.launcher,
+      engine,
       plans,
-      { tools: routes && ['alertmanager'] },
+      { routes },
       (plan) => this.#runOne(all[plans.indexOf(plan)]!, plan, options, routes),
       ({ record }, soFar) =>
         options.failFast &&
         ((record.error ?? record.cutShort) !== undefined || this.#judge(soFar).some(({ result }) => result === 'fail')),
     );
     const outcomes = this.#judge(finished);
-    new DrillLedger(host.directories.data.own).record(outcomes);
+    new DrillLedger(engine.directories.data.own).record(outcomes);
     return { outcomes, runs: finished.map(({ record }) => record), skipped: all.length - finished.length };
   }
 
@@ -133,11 +133,11 @@ export class Drills {
 
   async #plan(drills: readonly Drill[]): Promise<PlannedRun[]> {
     for (const { loaded } of drills) {
-      const refusal = await this.#host.refusal(loaded);
+      const refusal = await this.#engine.refusal(loaded);
       if (refusal !== undefined) throw new GamedayError('USAGE', refusal);
     }
     const plans: PlannedRun[] = [];
-    for (const { loaded } of drills) plans.push(await this.#host.plan(loaded));
+    for (const { loaded } of drills) plans.push(await this.#engine.plan(loaded));
     return plans;
   }
 
@@ -150,20 +150,20 @@ export class Drills {
     const runbooks = new DrilledRunbooks(plan, runbook ? alerts : [], this.#alerts);
     // Other alerts do not count in a drill, so only the chosen ones end a healthy run early.
     const silent = this.#drills.flatMap((drill) => (healthyBeside(drill.name) === name ? drill.alerts : []));
-    const stored = await this.#host.run(runbooks.plan(), home, { routes, failFast: failFast && silent });
+    const stored = await this.#engine.run(runbooks.plan(), { home, routes, failFast: failFast && silent });
     const { record } = stored;
     // All other runs would end the same way.
     if (record.error?.code === 'ROUTES_INVALID') throw new GamedayError('USAGE', record.error.message);
     // An early heal changes what the steps of a runbook show.
-    const { signal } = this.#host.launcher.signals;
+    const { signal } = this.#engine.signals;
     return { name, record, runbooks: record.cutShort ? new Map() : await runbooks.results(stored, signal) };
   }
 }
 
 /** Returns all alerts if some were named, and otherwise those whose drills are in this home. A shared alert may be drilled elsewhere. */
-async function drillableAlerts(host: DrillHost, homes: DrillHomes, choice: DrillChoice): Promise<Alerts> {
-  const alerts = await readAlerts(host);
-  for (const name of choice.alerts.filter((each) => !alerts.has(each))) await refuseAlertOfCommand(host.root, name);
+async function drillableAlerts(engine: Engine, homes: DrillHomes, choice: DrillChoice): Promise<Alerts> {
+  const alerts = await readAlerts(engine);
+  for (const name of choice.alerts.filter((each) => !alerts.has(each))) await refuseAlertOfCommand(engine.root, name);
   if (choice.alerts.length > 0) return alerts;
   const here = homes.names(choice);
   return new Map([...alerts].filter(([, rules]) => rules.some(({ annotations }) => here.has(annotations.drill ?? ''))));

@@ -9,7 +9,7 @@ import { scenarioLoader } from '../inputs/project.ts';
 import { ScenarioCatalogue } from '../inputs/scenario/catalogue.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
 import { LINES_HOME } from '../model/drill.ts';
-import type { DrillHost, Home } from './host.ts';
+import type { Engine, Home } from '../run/index.ts';
 
 /** A scenario, with the home in which it runs. */
 export interface HomeScenario {
@@ -22,40 +22,40 @@ export interface HomeScenario {
 type Load = (name: string) => Promise<HomeScenario>;
 
 export class DrillHomes {
-  readonly #host: DrillHost;
+  readonly #engine: Engine;
   readonly #linesCatalogue: ScenarioCatalogue;
   readonly #loadChosen: Load;
   #loadLines: Promise<Load> | undefined;
 
-  constructor(host: DrillHost) {
-    this.#host = host;
-    this.#linesCatalogue = new ScenarioCatalogue(join(host.root, LINES_HOME));
-    this.#loadChosen = this.#loader({ systems: host.systems, catalogue: host.catalogue });
+  constructor(engine: Engine) {
+    this.#engine = engine;
+    this.#linesCatalogue = new ScenarioCatalogue(join(engine.root, LINES_HOME));
+    this.#loadChosen = this.#loader({ systems: engine.systems, catalogue: engine.catalogue });
   }
 
   /** Returns the names of the chosen home's scenarios, and on request those of `lines`. */
   names({ withLines }: { readonly withLines: boolean }): Set<string> {
-    const catalogues = [this.#host.catalogue, ...(withLines ? [this.#linesCatalogue] : [])];
+    const catalogues = [this.#engine.catalogue, ...(withLines ? [this.#linesCatalogue] : [])];
     return new Set(catalogues.flatMap((catalogue) => catalogue.list().map(({ name }) => name)));
   }
 
   /** Reads and checks a scenario. If both homes have it, that of the chosen home is taken. */
   async load(name: string): Promise<HomeScenario> {
     const isIn = (catalogue: ScenarioCatalogue) => catalogue.list().some((entry) => entry.name === name);
-    if (!isIn(this.#linesCatalogue) || isIn(this.#host.catalogue)) return this.#loadChosen(name);
+    if (!isIn(this.#linesCatalogue) || isIn(this.#engine.catalogue)) return this.#loadChosen(name);
     this.#loadLines ??= this.#linesLoader();
     return (await this.#loadLines)(name);
   }
 
   async #linesLoader(): Promise<Load> {
-    const { root, workingDirectory } = this.#host;
+    const { root, workingDirectory } = this.#engine;
     const systems = await Systems.file(join(root, LINES_HOME, `system${MODULE_ENDING}`), workingDirectory);
-    return this.#loader({ systems: this.#host.onBackend(systems), catalogue: this.#linesCatalogue });
+    return this.#loader({ systems: this.#engine.onBackend(systems), catalogue: this.#linesCatalogue });
   }
 
   /** The scenarios of a home share one loader, so that each system's rules are read and checked once. */
   #loader(home: Home): Load {
-    const { root, scenarioOptions } = this.#host;
+    const { root, scenarioOptions } = this.#engine;
     const loader = scenarioLoader(root, home.systems);
     return async (name) => {
       const [entry] = home.catalogue.find([name], home.systems.home);

@@ -126,17 +126,15 @@ async function repeatRun(
     directories: context.directories,
     systems: head,
     signal: context.signal,
-    loaded: onHead,
-    backend: context.backend,
-    source: await context.source(onHead),
+    ...(await context.plan(onHead)),
     arguments: scenario.overlay === 'ci' ? ['--ci'] : [],
     seed,
     keep: false,
     traceShare: traceShare(scenario.load),
-    emit: (event) => event.type === 'created' && context.watch(event.directory),
+    emit: (event) => event.type === 'created' && context.signals.watch(event.directory),
     withoutReport: true,
   });
-  context.watch(context.directory.path);
+  context.signals.watch(context.directory.path);
   if (record.verdict?.result !== 'pass')
     throw new GamedayError(
       'GATE_FAILED',

@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { messageOf } from '../../basics/message_of.ts';
 import { mask } from '../../basics/secrets/mask.ts';
+import { obtain } from '../../tools/obtain.ts';
 import { type RunDirectory, runId } from '../context/directory.ts';
 import { makeFolder } from '../files/data_directory.ts';
 import { tidy, tidyAway } from '../files/housekeeping.ts';
@@ -77,10 +78,10 @@ async function openContext(
   host: GateHost,
 ): Promise<GateContext> {
   const ofSystems = new Set(scenarios.flatMap(({ manifest }) => systemTools(manifest)));
-  const tools = await host.obtainTools(['k6', 'prometheus', ...ofSystems]);
+  const tools = await host.withProgress((obtaining) => obtain(['k6', 'prometheus', ...ofSystems], obtaining));
   const scratch = join(directory.path, 'scratch');
   const checkouts = realpathSync(mkdtempSync(join(tmpdir(), 'gameday-gate-')));
-  host.watch(directory.path);
+  host.signals.watch(directory.path);
   makeFolder(scratch);
   // An exit handler removes the folders, because it runs even after a second Ctrl-C.
   process.once('exit', () => tidyAway(scratch, checkouts));

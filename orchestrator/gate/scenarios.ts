@@ -39,7 +39,10 @@ export async function findScenarios(
 }
 
 /** Throws USAGE for a scenario that the gate cannot measure. */
-export async function loadScenario(file: string, { root, systems, placeOf }: GateHost): Promise<LoadedScenario> {
+export async function loadScenario(
+  file: string,
+  { root, systems, scenarioOptions }: GateHost,
+): Promise<LoadedScenario> {
   const loaded = await scenarioLoader(root, systems).load(file, { ci: true, timeScale: 1 });
   if (loaded.scenario.simulator !== undefined)
     throw new GamedayError('USAGE', `${loaded.scenario.id} runs in the simulator, and the gate measures real nodes`);
@@ -48,7 +51,7 @@ export async function loadScenario(file: string, { root, systems, placeOf }: Gat
       'USAGE',
       `${loaded.manifest.name} has \`connect\`: the gate would measure the bridge, not the nodes`,
     );
-  const lack = whyNot(placeOf(loaded), 'gate');
+  const lack = whyNot(scenarioOptions.placeOf!(loaded), 'gate');
   if (lack === undefined) return loaded;
   throw new GamedayError(
     'USAGE',

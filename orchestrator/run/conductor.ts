@@ -10,7 +10,7 @@ import { type ObtainOptions, obtain } from '../../tools/obtain.ts';
 import { obtainPrograms } from '../../tools/programs/obtain.ts';
 import type { RunEvent } from '../context/events.ts';
 import { newRecord } from '../context/journal.ts';
-import type { RunOptions, StageInput, Tools } from '../context/options.ts';
+import type { RunOptions, StageInput } from '../context/options.ts';
 import type { RunContext } from '../context/run_context.ts';
 import { programsOf } from '../inputs/manifest/programs.ts';
 import type { Systems } from '../inputs/manifest/systems.ts';
@@ -20,13 +20,14 @@ import { keepOwnFiles } from '../inputs/system_files.ts';
 import { supports } from '../model/capabilities.ts';
 import { lackOfCores } from '../model/cores.ts';
 import { errorRecord } from '../model/error.ts';
+import { interruptedBy } from '../model/interruption.ts';
 import { upgradedValues } from '../model/upgrades.ts';
 import { LiveView, reportRun } from '../report/index.ts';
 import { judgeRun } from '../verdict/index.ts';
 import type { Backend, Source, StoredRun } from './backend.ts';
 import type { EarlyEndOptions } from './early_end.ts';
 import { recordSetup } from './kept_setup.ts';
-import { attempt, openRun } from './open_run.ts';
+import { openRun } from './open_run.ts';
 import { pageStretched } from './stretched_pages.ts';
 
 /** A scenario that a backend is ready to run. */
@@ -75,11 +76,8 @@ export async function conduct(options: ConductOptions): Promise<StoredRun> {
     if (view) updateView(view, event);
   };
   const warn = (message: string) => emit({ type: 'warning', message });
-  const run = openRun(
-    { ...options, emit, ...(!isLive && { takeCtrlC: undefined, failFast: false }) },
-    directory,
-    record,
-  );
+  const { takeCtrlC, failFast }: EarlyEndOptions = isLive ? options : { emit };
+  const run = openRun({ ...options, emit, takeCtrlC, failFast }, directory, record);
   try {
     const lack = lackOfCores(record);
     if (lack !== undefined) warn(`${lack}: the run cannot pass`);
@@ -102,20 +100,21 @@ async function perform(withoutTools: ConductedRun): Promise<void> {
   const { options, journal, registry } = withoutTools;
   const setup = recordSetup(withoutTools);
   let run = withoutTools;
-  const prepare = async () => {
+  try {
     if (supports(options.backend, 'realNodes')) await reportLimits(run);
     await options.killedRun?.lastSeen();
     run = { ...run, tools: await obtainRunTools(run, options, judgingTools(options)) };
-  };
-  // If this fails, nothing was taken over, and the run can still be resumed.
-  if (options.killedRun !== undefined) await prepare();
-  await attempt(run, async () => {
-    if (options.killedRun === undefined) await prepare();
     await options.source.gather(run);
     enterJudging(run);
     journal.update({ verdict: await judgeRun(stageInput(run, options.signal)) });
     await pageStretched(options, journal, registry, run.tools);
-  });
+  } catch (error) {
+    // Nothing was taken over yet, so the run can still be resumed.
+    if (options.killedRun !== undefined && run === withoutTools) throw error;
+    const signal = interruptedBy(options.signal);
+    if (signal === undefined) journal.update({ error: errorRecord(error) });
+    else journal.update({ interrupted: journal.record.interrupted ?? { signal, at: Date.now() } });
+  }
   setup.followCommands();
   if (!options.withoutReport) await writeReport(run);
   setup.keep();
@@ -137,31 +136,29 @@ async function reportLimits({ options, journal }: RunContext): Promise<void> {
   for (const text of limits) emit({ type: 'limit', text });
 }
 
-function judgingTools({ routes }: RunOptions): ToolName[] {
+export function judgingTools({ routes }: Pick<RunOptions, 'routes'>): ToolName[] {
   return routes === undefined ? ['prometheus'] : ['prometheus', 'alertmanager'];
 }
 
-/** Obtains the manifest's programs, the tools of the source and `more`, and records their versions. */
-export async function obtainRunTools(
-  { options, journal }: Pick<RunContext, 'options' | 'journal'>,
-  { source, backend }: PlannedRun,
-  more: readonly ToolName[] = [],
-): Promise<Tools> {
-  const names = new Set<ToolName>([...source.tools, ...more]);
-  const obtaining: ObtainOptions = {
+/** Obtains the manifest's programs, the tools of the source, and `more`. */
+export async function obtainFor(plan: PlannedRun, more: readonly ToolName[], obtaining: ObtainOptions) {
+  const { manifest, scenario } = plan.loaded;
+  const values = supports(plan.backend, 'realNodes') ? [scenario.parameters!, ...upgradedValues(scenario)] : [];
+  const versions = [];
+  // The programs come first, because a wrong version should not show only after Prometheus was built.
+  for (const parameters of values)
+    versions.push({ parameters, programs: await obtainPrograms(programsOf(manifest, parameters), obtaining) });
+  return { versions, tools: await obtain([...new Set([...plan.source.tools, ...more])], obtaining) };
+}
+
+/** Obtains what a run needs, and records the versions. */
+export async function obtainRunTools({ options, journal }: RunContext, plan: PlannedRun, more: ToolName[] = []) {
+  const { versions, tools } = await obtainFor(plan, more, {
     signal: options.signal,
     onProgress: (progress) => options.emit({ type: 'tool', progress }),
-  };
-  const { manifest, scenario } = options.loaded;
-  // The programs come first, because a wrong version should not show only after Prometheus was built.
-  const hasNodes = supports(backend, 'realNodes');
-  const wanted = hasNodes ? programsOf(manifest, scenario.parameters) : [];
-  if (wanted.length > 0) journal.update({ programs: await obtainPrograms(wanted, obtaining) });
-  for (const parameters of hasNodes ? upgradedValues(scenario) : []) {
-    const programs = await obtainPrograms(programsOf(manifest, parameters), obtaining);
-    journal.update({ upgrades: [...(journal.record.upgrades ?? []), { parameters, programs }] });
-  }
-  const tools = await obtain([...names], obtaining);
+  });
+  if (versions[0]?.programs.length) journal.update({ programs: versions[0].programs });
+  if (versions.length > 1) journal.update({ upgrades: versions.slice(1) });
   journal.update({ tools: Object.fromEntries([...tools.values()].map(({ name, version }) => [name, version])) });
   return tools;
 }

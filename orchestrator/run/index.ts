@@ -6,20 +6,21 @@ export type {
   Source,
   StoredRun,
 } from './backend.ts';
-export { type ConductOptions, conduct, obtainRunTools, type PlannedRun } from './conductor.ts';
+export { conduct, obtainRunTools, type PlannedRun } from './conductor.ts';
 export { readConfinedRecord } from './confinement.ts';
+export type { Engine, Home, RunRequest } from './engine.ts';
 export { learnProjectFiles } from './kept_setup.ts';
 export { type Procedure, runExperiment } from './lifecycle.ts';
 export { liveSource, runLive } from './live_run.ts';
 export { examineMachine, type MachineFinding } from './machine/doctor.ts';
 export { createRunMetrics, type MetricPhase, type RunMetrics } from './metrics.ts';
 export { ParentLink, scenarioOfChild } from './namespaces/child.ts';
-export type { Launcher } from './namespaces/parent.ts';
+export { runInNamespaces, startAgain } from './namespaces/parent.ts';
 export { serveRun } from './observe/finished_run.ts';
 export { RunObserver } from './observe/run_observer.ts';
 export { removeAbandonedServerFolders } from './observe/server_folder.ts';
 export { Viewer, type ViewerHost } from './observe/viewer.ts';
-export { attempt, openRun, runRegistry } from './open_run.ts';
+export { openRun, runRegistry } from './open_run.ts';
 export { backfill, writeRules } from './prometheus/backfill.ts';
 export { changesOfFiles } from './prometheus/changes.ts';
 export { commandRules, type Firing, firingRules } from './prometheus/command_rules.ts';
@@ -27,6 +28,6 @@ export { judgeByCurrentRules } from './prometheus/current_rules.ts';
 export { currentState, livePrometheus } from './prometheus/current_state.ts';
 export { type TargetGroup, writePrometheusFiles, writeTargets } from './prometheus/files.ts';
 export { delayRules, memberTarget } from './prometheus/scrape.ts';
-export { conductEach, conductOne, hasFailed, inTurn } from './series.ts';
+export { conductEach, hasFailed, inTurn } from './series.ts';
 export { whyNoCrashPoints } from './trial/crash_points.ts';
-export { assertMakesTrials, runTrial } from './trial/trial.ts';
+export { runTrial } from './trial/trial.ts';

@@ -1,4 +1,4 @@
-/** Opens the folder of a run, a trial or one side of a gate, and records how the work in it ends. */
+/** Opens the folder of a run, a trial or one side of a gate. */
 
 import { join } from 'node:path';
 import { lockDirectory, type RunDirectory } from '../context/directory.ts';
@@ -6,8 +6,6 @@ import type { RunEvent } from '../context/events.ts';
 import { Journal } from '../context/journal.ts';
 import type { RunOptions } from '../context/options.ts';
 import type { RunContext } from '../context/run_context.ts';
-import { errorRecord } from '../model/error.ts';
-import { interruptedBy } from '../model/interruption.ts';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
 import { ProcessRegistry, type RegisteredProcess } from '../programs/process/registry.ts';
 import { EarlyEnd, type EarlyEndOptions } from './early_end.ts';
@@ -44,17 +42,6 @@ export function openRun(
       unlock();
     },
   };
-}
-
-/** Runs `work`. If it fails or is interrupted, that goes into the record, and this resolves all the same. */
-export async function attempt({ options, journal }: RunContext, work: () => Promise<void>): Promise<void> {
-  try {
-    await work();
-  } catch (error) {
-    const signal = interruptedBy(options.signal);
-    if (signal === undefined) journal.update({ error: errorRecord(error) });
-    else journal.update({ interrupted: journal.record.interrupted ?? { signal, at: Date.now() } });
-  }
 }
 
 /** Returns the registry of the processes that work on a run directory. */

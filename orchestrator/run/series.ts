@@ -3,8 +3,9 @@
 import { GamedayError } from '../model/error.ts';
 import type { StoredRun } from './backend.ts';
 import type { PlannedRun } from './conductor.ts';
+import type { Engine } from './engine.ts';
 import { scenarioOfChild } from './namespaces/child.ts';
-import { type Launcher, obtainForChild, type ParentOptions, runInNamespaces } from './namespaces/parent.ts';
+import { obtainForChild, type ParentOptions, runInNamespaces } from './namespaces/parent.ts';
 
 /** Whether the remaining steps are skipped after the last of these results, as with `--fail-fast`. */
 type IsLast<Result> = (result: Result, results: readonly Result[]) => boolean | undefined;
@@ -19,7 +20,13 @@ export async function inTurn<Step, Result>(
   const results: Result[] = [];
   for (const step of steps) {
     if (signal.aborted) break;
-    results.push(await perform(step, results));
+    try {
+      results.push(await perform(step, results));
+    } catch (error) {
+      // An interruption between two experiments must not cost the results so far.
+      if (error === signal.reason && results.length > 0) break;
+      throw error;
+    }
     if (isLast?.(results.at(-1)!, results)) break;
   }
   return results;
@@ -27,32 +34,22 @@ export async function inTurn<Step, Result>(
 
 /** Conducts runs in turn. Only a run that needs namespaces gets them, so a scenario runs in a suite as it does alone. */
 export async function conductEach<Result>(
-  launcher: Launcher,
+  engine: Engine,
   plans: readonly PlannedRun[],
   options: ParentOptions,
   conduct: (plan: PlannedRun) => Promise<Result>,
   isLast?: IsLast<Result>,
 ): Promise<Result[]> {
-  const perform = (plan: PlannedRun) => runInNamespaces(launcher, plan, () => conduct(plan), options);
+  const perform = (plan: PlannedRun) => runInNamespaces(engine, plan, () => conduct(plan), options);
   const file = scenarioOfChild();
   if (file !== undefined) {
     const plan = plans.findLast(({ loaded }) => loaded.file === file);
     if (plan === undefined) throw new GamedayError('SCENARIO_UNKNOWN', `${file} was removed before its turn`);
     return [await perform(plan)];
   }
-  for (const plan of plans) await obtainForChild(launcher, plan, options);
-  return inTurn(plans, launcher.signals.signal, perform, isLast);
-}
-
-/** Does the work of one plan in its namespaces. See `runInNamespaces`. */
-export async function conductOne<Result>(
-  launcher: Launcher,
-  plan: PlannedRun,
-  work: () => Promise<Result>,
-  options: ParentOptions = {},
-): Promise<Result> {
-  await obtainForChild(launcher, plan, options);
-  return runInNamespaces(launcher, plan, work, options);
+  // A program that cannot be had should not show only after the first runs.
+  for (const plan of plans.slice(1)) await obtainForChild(engine, plan, options);
+  return inTurn(plans, engine.signals.signal, perform, isLast);
 }
 
 /** Whether `--fail-fast` skips the runs after this one. */

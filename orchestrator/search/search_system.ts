@@ -15,7 +15,7 @@ import { describeValues, parameterValues } from '../model/parameters.ts';
 import { whatRootLacks } from '../programs/capabilities.ts';
 import { THIS_MACHINE } from '../programs/namespaces/availability.ts';
 import { isInNamespaces } from '../programs/namespaces/own.ts';
-import { conductOne, whyNoCrashPoints } from '../run/index.ts';
+import { runInNamespaces, whyNoCrashPoints } from '../run/index.ts';
 import { Capabilities, type Restrictions } from './capabilities.ts';
 import { SEARCHES, SearchFolder } from './folder.ts';
 import { Generator, type Strategy } from './generator.ts';
@@ -46,7 +46,7 @@ export interface SearchOptions extends Restrictions {
  * @throws USAGE if the system allows no trial
  */
 export async function searchSystem(host: SearchHost, system: string, options: SearchOptions): Promise<SearchResult> {
-  const { systems, directories, launcher, progress } = host;
+  const { systems, directories, progress } = host;
   const place = workerPlace();
   if (place !== undefined) throw new QuietExit(await serveTrials(host, system, place));
   const manifest = forWorkloads(await systems.manifest(system));
@@ -64,14 +64,14 @@ export async function searchSystem(host: SearchHost, system: string, options: Se
   // Nothing can be downloaded during the trials, which may have a network of their own.
   if (!isInNamespaces())
     for (const parameters of parametersByPrograms(manifest, capabilities.space()))
-      await launcher.obtainPrograms(manifest, parameters);
+      await host.obtainPrograms(manifest, parameters);
   const wanted = capabilities.kindsOfFaults();
   const recordsCalls = await prepareCrashPoints(host, plain, capabilities, options);
-  const { plan, unavailable } = await planTrials(launcher, plain, (loaded) => host.plan(loaded), wanted);
+  const { plan, unavailable } = await planTrials(host, plain, wanted);
   capabilities.exclude(unavailable);
 
   const { minutes, shrinkMinutes, keepGoing: keepsGoing, strategy, jobs = defaultJobs(manifest) } = options;
-  return conductOne(launcher, plan, async () => {
+  return runInNamespaces(host, plan, async () => {
     progress.started(openingText(system, capabilities, { ...options, jobs }, seed));
     const budgets = { searchMs: minutes * 60_000, shrinkMs: options.failFast ? 0 : shrinkMinutes * 60_000, keepsGoing };
     const pool = jobs === 1 ? undefined : new TrialPool(jobs, runner, host, folder.path);
@@ -87,7 +87,7 @@ export async function searchSystem(host: SearchHost, system: string, options: Se
 
 /** Obtains what watches the nodes' calls, and returns whether trials should record them. */
 async function prepareCrashPoints(
-  { launcher, plan, progress }: SearchHost,
+  { withProgress, plan, progress }: SearchHost,
   plain: LoadedScenario,
   capabilities: Capabilities,
   { strategy }: SearchOptions,
@@ -95,10 +95,7 @@ async function prepareCrashPoints(
   const isWanted = capabilities.kindsOfFaults().some((kind) => WAITING_FOR_CALLS.includes(kind));
   if (!isWanted || strategy === 'random') return false;
   const { backend } = await plan(plain);
-  let reason: string | undefined;
-  await launcher.withProgress(async (options) => {
-    reason = await whyNoCrashPoints(backend, options);
-  });
+  const reason = await withProgress((options) => whyNoCrashPoints(backend, options));
   if (reason !== undefined) capabilities.excludeCrashPoints(reason);
   const lack = reason === undefined && THIS_MACHINE.isRoot && whatRootLacks(['SYS_PTRACE']);
   if (lack) progress.note(`only nodes that run as root get crash points, since ${lack}`);

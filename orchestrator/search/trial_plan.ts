@@ -4,12 +4,13 @@ import type { ParameterValues } from '../../api/system.ts';
 import { searchSpaceOf, upgradesOf } from '../inputs/manifest/claims.ts';
 import { supportedFaults } from '../inputs/scenario/fault_support.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
+import { GamedayError } from '../model/error.ts';
 import { FAULTS, type FaultKind } from '../model/fault_kinds.ts';
 import { membersOf, sizeOfScenario } from '../model/groups.ts';
 import { hasLinks } from '../model/links.ts';
 import { TRIAL_FAULTS } from '../model/trial_faults.ts';
 import { loopbackLossAvailable } from '../programs/nftables.ts';
-import { assertMakesTrials, type Backend, type Launcher, type PlannedRun, scenarioOfChild } from '../run/index.ts';
+import { type Backend, type Engine, type PlannedRun, scenarioOfChild } from '../run/index.ts';
 
 export interface TrialFaults {
   /** The kinds that the system supports, and that this user can inject on this machine. */
@@ -24,23 +25,25 @@ export interface TrialFaults {
  * @param wanted the kinds that the trials may use; nothing is obtained for the others
  */
 export async function planTrials(
-  launcher: Launcher,
+  engine: Engine,
   loaded: LoadedScenario,
-  planRun: (loaded: LoadedScenario) => Promise<PlannedRun>,
   wanted: readonly FaultKind[] = TRIAL_FAULTS,
 ): Promise<TrialFaults & { readonly plan: PlannedRun }> {
-  const plain = await planRun(withFaults(loaded, []));
-  assertMakesTrials(plain);
+  const plain = await engine.plan(withFaults(loaded, []));
+  if (plain.source.driver === undefined)
+    throw new GamedayError('USAGE', `the backend ${plain.backend.name} makes no trials`, {
+      hint: 'they need nodes that Gameday starts as processes or containers of this machine, or reaches by hooks',
+    });
   const found = trialFaults(plain.backend, loaded);
   if (scenarioOfChild() !== undefined) return { ...found, plan: plain };
   // A system that prefers namespaces does without them for faults that only proxies inject, so the namespaces of both
   // plans are needed.
-  const faulty = await planRun(withFaults(loaded, found.faults));
+  const faulty = await engine.plan(withFaults(loaded, found.faults));
   const namespaces = [...new Set([plain, faulty].flatMap(({ source }) => source.namespaces ?? []))];
   const tried = found.faults.filter((kind) => wanted.includes(kind));
   if (tried.includes('upgrade'))
-    for (const parameters of valuesOfUpgrades(loaded)) await launcher.obtainPrograms(loaded.manifest, parameters);
-  const { obtain } = (await planRun(withFaults(loaded, tried))).source;
+    for (const parameters of valuesOfUpgrades(loaded)) await engine.obtainPrograms(loaded.manifest, parameters);
+  const { obtain } = (await engine.plan(withFaults(loaded, tried))).source;
   return { ...found, plan: { ...faulty, source: { ...faulty.source, namespaces, obtain } } };
 }
 

@@ -1,40 +1,18 @@
 /** Runs the trials of a search on real nodes. */
 import { join } from 'node:path';
-import type { RunDirectories } from '../context/directory.ts';
 import { tidyAway } from '../files/housekeeping.ts';
-import type { Systems } from '../inputs/manifest/systems.ts';
 import { scenarioLoader } from '../inputs/project.ts';
-import type { ScenarioCatalogue } from '../inputs/scenario/catalogue.ts';
 import type { LoadedScenario, ScenarioLoader } from '../inputs/scenario/load.ts';
-import type { ScenarioOptions } from '../inputs/scenario/resolve.ts';
 import { hasCode } from '../model/error.ts';
 import { RUN_FILES } from '../model/record.ts';
 import type { TrialResult } from '../model/trial.ts';
-import { type Launcher, type PlannedRun, runTrial, type StoredRun } from '../run/index.ts';
+import { type Engine, runTrial } from '../run/index.ts';
 import type { Progress, Refusal, TrialRunner, TrialWishes } from './context.ts';
 import { type Design, scenarioText } from './design.ts';
 import type { SearchFolder } from './folder.ts';
 
 /** What the command provides to a search. */
-export interface SearchHost {
-  /** The root of Gameday's own files. */
-  readonly root: string;
-  readonly directories: RunDirectories;
-  readonly systems: Systems;
-  readonly catalogue: ScenarioCatalogue;
-  readonly launcher: Launcher;
-  readonly signals: {
-    readonly signal: AbortSignal;
-    /** Names the folder of the trial whose processes must be killed on a forced exit. */
-    watch(directory: string): void;
-  };
-  /** How the chosen backend reads scenarios. */
-  readonly scenarioOptions: ScenarioOptions;
-  /** Says why the backend or this machine cannot run the scenario. */
-  refusal(loaded: LoadedScenario): Promise<string | undefined>;
-  plan(loaded: LoadedScenario): Promise<PlannedRun>;
-  /** Makes an ordinary run, with a verdict and a report. */
-  run(plan: PlannedRun, seed: number): Promise<StoredRun>;
+export interface SearchHost extends Engine {
   readonly progress: Progress & {
     /** Is called once, before the first trial. */
     started(text: string): void;
@@ -74,25 +52,21 @@ export class LiveTrialRunner implements TrialRunner {
   }
 
   async trial(design: Design, seed: number, wishes: TrialWishes = {}): Promise<TrialResult | Refusal> {
-    const { root, directories, signals, systems } = this.#host;
+    const { signals } = this.#host;
     const signal = AbortSignal.any([signals.signal, ...(wishes.signal ? [wishes.signal] : [])]);
     signal.throwIfAborted();
     const loaded = await this.load(design);
     if ('refused' in loaded) return loaded;
     const refused = await this.#host.refusal(loaded);
     if (refused !== undefined) return { refused };
-    const plan = await this.#host.plan(loaded);
-    const onDirectory = (path: string) => signals.watch(path);
-    const { manifestFile } = systems;
-    const { keepsData, recordsCalls } = wishes;
-    return runTrial({ root, directories, plan, seed, manifestFile, signal, onDirectory, keepsData, recordsCalls });
+    return runTrial(this.#host, await this.#host.plan(loaded), { ...wishes, seed, signal });
   }
 
   async report(file: string, alert: string, seed: number): Promise<string | undefined> {
     const host = this.#host;
     host.progress.note('\nAn ordinary run of the scenario, for its report:');
     const plan = await host.plan(await this.#loader.load(file, host.scenarioOptions));
-    const { record, directory } = await host.run(plan, seed);
+    const { record, directory } = await host.run(plan, { seed, keep: true, traceShare: 0 });
     const { result, criteria = [] } = record.verdict ?? {};
     const hasFired = criteria.some((each) => each.alert === alert && each.result === 'fail');
     if (alert === '' ? result === 'fail' && record.breakdowns !== undefined : hasFired)

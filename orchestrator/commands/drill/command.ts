@@ -2,12 +2,11 @@
 
 import { join, resolve } from 'node:path';
 import { counted } from '../../../basics/counted.ts';
-import type { BackendChoice, BackendFlagValues } from '../../backends/index.ts';
-import { type DrillHost, type DrillResults, Drills, type ExpectedRun } from '../../drill/index.ts';
+import type { BackendFlagValues } from '../../backends/index.ts';
+import { type DrillResults, Drills, type ExpectedRun } from '../../drill/index.ts';
 import { formatDuration } from '../../model/duration.ts';
 import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
-import { setWords } from '../../model/parameters.ts';
 import { scenarioOfChild } from '../../run/index.ts';
 import { chooseBackend } from '../cli/backend_choice.ts';
 import { type Context, note, print, printJson, programName } from '../cli/context.ts';
@@ -15,8 +14,7 @@ import { exitCodeOfRun, worstExitCode } from '../cli/exit_code.ts';
 import type { SetFlags } from '../cli/flags.ts';
 import type { SystemFlags } from '../cli/system_choice.ts';
 import { columns } from '../cli/terminal.ts';
-import { runOne } from '../run/command.ts';
-import { createLauncher } from '../run/launcher.ts';
+import { createEngine } from '../run/engine.ts';
 import { drillTable } from './table.ts';
 
 export interface DrillFlags extends SystemFlags, SetFlags, BackendFlagValues {
@@ -41,7 +39,9 @@ export async function drillCommand(command: Context, names: readonly string[], f
   if (names.length > 0 && flags.all) throw new GamedayError('USAGE', 'give either names of alerts or --all');
   const { context, choice } = await chooseBackend(command, flags, { alerts: names });
   const isBuiltIn = context.systems.manifestFile === undefined;
-  const drills = await Drills.find(drillHost(context, choice, flags), {
+  const { set, seed, keep } = flags;
+  const needs = { realNodes: 'drills', paging: flags.page ? '--page' : undefined };
+  const drills = await Drills.find(createEngine(context, choice, { ci: true, set, seed, keep }, needs), {
     alerts: names,
     // A manifest's file brings a home of its own, while a name chooses among the systems of one home.
     system: isBuiltIn && names.length === 0 ? flags.system : undefined,
@@ -60,20 +60,6 @@ export async function drillCommand(command: Context, names: readonly string[], f
     onPlan: (runs) => showPlan(context, runs),
   });
   return conclude(context, results, flags);
-}
-
-function drillHost(context: Context, choice: BackendChoice, { set, page, seed, keep }: DrillFlags): DrillHost {
-  const needs = { realNodes: 'drills', paging: page ? '--page' : undefined };
-  return {
-    ...context,
-    launcher: createLauncher(context),
-    scenarioOptions: choice.scenarioOptions({ ci: true, timeScale: 1, set }),
-    onBackend: (systems) => choice.systems(systems),
-    refusal: (loaded) => choice.refusal(loaded, needs),
-    plan: (loaded) => choice.plan(loaded, ['--ci', ...setWords(set)]),
-    // The runs of every home are stored in the same data directory, and never inside the installation.
-    run: (plan, home, options) => runOne({ ...context, ...home }, plan, { keep, seed, ...options }),
-  };
 }
 
 function list(context: Context, drills: Drills, flags: DrillFlags): ExitCode {
@@ -99,14 +85,9 @@ function showPlan(context: Context, runs: readonly ExpectedRun[]): void {
 /** The exit code depends on the chosen alerts and on runs that reached no verdict, not on the scenarios' other criteria. */
 function conclude(context: Context, { outcomes, runs, skipped }: DrillResults, { json }: DrillFlags): ExitCode {
   const broken = runs.filter(({ error, interrupted }) => error !== undefined || interrupted !== undefined);
-  const exitCode = worstExitCode(
-    [
-      ...outcomes.map(({ result }) => EXIT[result]),
-      ...broken.map((record) => exitCodeOfRun(record, false)),
-      ...(skipped > 0 ? [EXIT.inconclusive] : []),
-    ],
-    context.signals.signal,
-  );
+  const codes = [...outcomes.map(({ result }) => EXIT[result]), ...broken.map((each) => exitCodeOfRun(each, false))];
+  if (skipped > 0) codes.push(EXIT.inconclusive);
+  const exitCode = worstExitCode(codes, context.signals.signal);
   const directories = runs.map(({ id }) => join(context.directories.base, 'runs', id));
   if (json) printJson(context, { exitCode, drills: outcomes, directories });
   else if (outcomes.length > 0) print(context, `\n${drillTable(outcomes, context.terminal.outColors)}`);

@@ -1,17 +1,17 @@
 /** `gate`: compares the performance of two versions, and prints the result. */
 
 import { join } from 'node:path';
-import { BackendChoice, processes } from '../../backends/index.ts';
+import { BackendChoice } from '../../backends/index.ts';
 import { type GateOptions, type GateRecord, resultTable, runGate, verdictText } from '../../gate/index.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { hostOf } from '../cli/backend_choice.ts';
 import { type Context, note, pathWord, print, printJson } from '../cli/context.ts';
 import { worstExitCode } from '../cli/exit_code.ts';
-import { obtainProgramFolders, obtainTools } from '../cli/obtain_tools.ts';
 import { remoteWriteOf } from '../cli/remote_write.ts';
 import { contextOf } from '../cli/system_choice.ts';
 import { columns, resultPaints } from '../cli/terminal.ts';
+import { createEngine } from '../run/engine.ts';
 
 /** The flags that change the measurement are in `GateOptions`. These change only the output and the exit code, or need parsing. */
 export interface GateFlags extends Omit<GateOptions, 'remoteWrite'> {
@@ -24,23 +24,17 @@ export async function gateCommand(command: Context, flags: GateFlags): Promise<E
   const options = { ...flags, remoteWrite: remoteWriteOf(flags) };
   const context = await contextOf(command, flags);
   const { record, directory } = await runGate(options, {
-    ...context,
-    backend: processes,
-    placeOf: (loaded) => new BackendChoice({}, hostOf(context)).backendFor(loaded),
-    source: (loaded) => processes.prepare(loaded, {}, hostOf(context)),
-    obtainTools: (names) => obtainTools(context, names),
-    obtainPrograms: (manifest, parameters) => obtainProgramFolders(context, manifest, parameters),
+    ...createEngine(context, new BackendChoice({}, hostOf(context)), {}),
     signal: context.signals.signal,
-    watch: (path) => context.signals.watch(path),
     say: (topic, text) => note(context, `${context.terminal.errColors.dim(topic.padEnd(10))} ${text}`),
   });
-  const exitCode = gateExitCode(record, flags, context.signals.signal);
+  const exitCode = worstExitCode(exitCodes(record, flags), context.signals.signal);
   if (flags.json) printJson(context, { exitCode, directory: directory.path, record });
   else printResult(context, record, directory.path);
   return exitCode;
 }
 
-function gateExitCode(record: GateRecord, flags: GateFlags, signal: AbortSignal): ExitCode {
+function exitCodes(record: GateRecord, flags: GateFlags): ExitCode[] {
   const codes = {
     pass: EXIT.pass,
     skipped: EXIT.pass,
@@ -48,10 +42,7 @@ function gateExitCode(record: GateRecord, flags: GateFlags, signal: AbortSignal)
     fail: record.expected === undefined ? EXIT.fail : EXIT.pass,
     inconclusive: flags.inconclusive === 'warn' ? EXIT.pass : EXIT.inconclusive,
   };
-  return worstExitCode(
-    record.systems.map(({ result }) => codes[result]),
-    signal,
-  );
+  return record.systems.map(({ result }) => codes[result]);
 }
 
 function printResult(context: Context, record: GateRecord, path: string): void {

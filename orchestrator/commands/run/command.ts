@@ -1,32 +1,19 @@
 /** `start` and `run`: conduct scenarios one after the other and show their verdicts. */
 
-import { randomInt } from 'node:crypto';
 import { join } from 'node:path';
 import { counted } from '../../../basics/counted.ts';
 import { messageOf } from '../../../basics/message_of.ts';
 import { isCi } from '../../../tools/surroundings.ts';
-import type { BackendChoice, BackendFlagValues } from '../../backends/index.ts';
-import type { RunEvent } from '../../context/events.ts';
-import { scenarioLoader } from '../../inputs/project.ts';
-import type { CatalogueEntry } from '../../inputs/scenario/catalogue.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { traceShare } from '../../load/trace_share.ts';
-import { supports } from '../../model/capabilities.ts';
 import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
-import { setWords } from '../../model/parameters.ts';
-import { formatProblem } from '../../model/problems.ts';
 import { RUN_FILES } from '../../model/record.ts';
-import { flagWords } from '../../model/repetition.ts';
-import { durationLiteral } from '../../model/units.ts';
 import { isInNamespaces } from '../../programs/namespaces/own.ts';
 import { findLeftovers } from '../../programs/process/leftovers.ts';
 import {
-  type ConductOptions,
-  conduct,
   conductEach,
   hasFailed,
-  ParentLink,
   type PlannedRun,
   RunObserver,
   type StoredRun,
@@ -35,41 +22,15 @@ import {
 import { chooseBackend } from '../cli/backend_choice.ts';
 import { type Context, note, printJson, programName } from '../cli/context.ts';
 import { exitCodeOfRun, worstExitCode } from '../cli/exit_code.ts';
-import type { SetFlags } from '../cli/flags.ts';
 import { remoteWriteOf } from '../cli/remote_write.ts';
 import { withScriptScenarios } from '../cli/script_scenarios.ts';
-import { manifestHere, type SystemFlags } from '../cli/system_choice.ts';
+import { manifestHere } from '../cli/system_choice.ts';
 import { widthOf } from '../cli/terminal.ts';
 import { withRun } from '../runs/stored_run.ts';
 import { viewerHost } from '../runs/viewer_host.ts';
 import { type EndedRun, nextSteps, resultText, withFigures } from './ending.ts';
-import { createLauncher } from './launcher.ts';
-import { RunProgress } from './progress.ts';
-import { commandToRepeat } from './repeat.ts';
+import { createEngine, type RunFlags } from './engine.ts';
 import { suiteTable } from './suite_table.ts';
-
-export interface RunFlags extends SystemFlags, SetFlags, BackendFlagValues {
-  readonly ci: boolean;
-  readonly nodes?: number;
-  readonly hostNodes?: number;
-  readonly seed?: number;
-  readonly timeScale: number;
-  /** The length of the load, in milliseconds. */
-  readonly duration?: number;
-  /** The rate as a scenario writes it, such as `50/s`. */
-  readonly rate?: string;
-  readonly failFast?: boolean;
-  /** The share of the operations that are traced. */
-  readonly traces?: number;
-  readonly remoteWrite?: string;
-  readonly observe?: boolean;
-  readonly dependencies?: boolean;
-  /** The services that `--dependencies` breaks. */
-  readonly only?: readonly string[];
-  readonly json: boolean;
-  readonly keep: boolean;
-  readonly inconclusive: 'fail' | 'warn';
-}
 
 /** Runs the default scenario of one system, or of every system. */
 export async function startCommand(context: Context, system: string | undefined, flags: RunFlags): Promise<ExitCode> {
@@ -100,26 +61,22 @@ export async function runCommand(called: Context, named: readonly string[], give
   const { context, choice, flags, entries: found } = await findScenarios(called, named, given, advice);
   const remoteWrite = remoteWriteOf(flags);
   const entries = found.filter(({ file }) => file === (scenarioOfChild() ?? file));
+  const engine = createEngine(context, choice, flags);
   // All are checked before the first is run: a mistake in the last one should not show after an hour.
-  const scenarios = await loadAll(context, choice, entries, flags);
+  const scenarios: LoadedScenario[] = [];
+  for (const { file } of entries) scenarios.push(await engine.load(file));
   const plans: PlannedRun[] = [];
-  for (const loaded of scenarios) plans.push(await choice.plan(loaded, recordedArguments(flags)));
+  for (const loaded of scenarios) plans.push(await engine.plan(loaded));
   warnOfLeftovers(context);
   await using observer =
     flags.observe && !isInNamespaces() ? await RunObserver.start(viewerHost(context), plans) : undefined;
   const runAndShow = async (plan: PlannedRun) => {
-    const result = await runOne(context, plan, {
-      observer,
-      seed: flags.seed,
-      keep: flags.keep,
-      failFast: flags.failFast,
-      remoteWrite,
-      traceShare: flags.traces ?? traceShare(plan.loaded.scenario.load),
-    });
+    const share = flags.traces ?? traceShare(plan.loaded.scenario.load);
+    const result = await engine.run(plan, { observer, remoteWrite, traceShare: share });
     return showResult(context, result, flags);
   };
   const isLast = (run: StoredRun) => flags.failFast === true && hasFailed(run);
-  const results = await conductEach(createLauncher(context), plans, { remoteWrite, observer }, runAndShow, isLast);
+  const results = await conductEach(engine, plans, { remoteWrite, observer }, runAndShow, isLast);
   const skipped = plans.length - results.length;
   if (skipped > 0) note(context, `\n${counted(skipped, 'scenario')} of ${plans.length} did not run`);
   const exitCode = conclude(context, results, flags);
@@ -149,48 +106,6 @@ async function keepObserving(
   }
 }
 
-export async function loadAll(
-  context: Context,
-  choice: BackendChoice,
-  entries: readonly CatalogueEntry[],
-  flags: RunFlags,
-): Promise<LoadedScenario[]> {
-  const loader = scenarioLoader(context.root, context.systems);
-  const { ci, timeScale, nodes, hostNodes, set, duration, rate } = flags;
-  const options = choice.scenarioOptions({ ci, timeScale, nodes, hostNodes, set, durationMs: duration, rate });
-  const needs = {
-    dependencies: flags.dependencies ? '--dependencies' : undefined,
-    load: duration === undefined ? rate && '--rate' : '--duration',
-    traces: flags.traces ? '--traces' : undefined,
-    remoteWrite: flags.remoteWrite && '--remote-write',
-  };
-  const scenarios: LoadedScenario[] = [];
-  for (const entry of entries) {
-    const loaded = await loader.load(entry.file, options);
-    // The warnings are about the scenario's schedule, which only a run with a load follows.
-    const warnings = options.withoutLoad || isInNamespaces() ? [] : loaded.warnings;
-    for (const warning of warnings) note(context, formatProblem(warning));
-    const refusal = await choice.refusal(loaded, needs);
-    if (refusal !== undefined) throw new GamedayError('USAGE', refusal);
-    scenarios.push(loaded);
-  }
-  return scenarios;
-}
-
-/** Returns the general flags that change what is run, for `run.json`. */
-export function recordedArguments(flags: RunFlags): string[] {
-  const { ci, nodes, hostNodes, timeScale, duration, rate, failFast, traces, set } = flags;
-  const values = {
-    nodes,
-    'host-nodes': hostNodes,
-    'time-scale': timeScale === 1 ? undefined : timeScale,
-    duration: duration && durationLiteral(duration),
-    rate,
-    traces,
-  };
-  return [...(ci ? ['--ci'] : []), ...flagWords(values), ...(failFast ? ['--fail-fast'] : []), ...setWords(set)];
-}
-
 /** Prints the summary of all runs, and returns the worst exit code. */
 export function conclude(
   context: Context,
@@ -210,48 +125,6 @@ export function conclude(
 async function chosenDefaultScenario({ systems }: Context, word: string | undefined): Promise<string[]> {
   const name = systems.names().find((known) => known === word) ?? systems.names()[0]!;
   return [(await systems.manifest(name)).defaultScenario];
-}
-
-interface OneRunOptions
-  extends Pick<RunFlags, 'seed' | 'keep'>,
-    Pick<ConductOptions, 'failFast' | 'remoteWrite' | 'routes' | 'traceShare' | 'killedRun' | 'builds'> {
-  readonly observer?: RunObserver;
-  /** The kinds of events that the progress leaves out. */
-  readonly unshown?: readonly RunEvent['type'][];
-}
-
-/** Conducts one run and shows its progress. */
-export async function runOne(
-  context: Context,
-  plan: PlannedRun,
-  { observer, unshown = [], ...options }: OneRunOptions,
-): Promise<StoredRun> {
-  const progress = new RunProgress(context.terminal);
-  using parent = ParentLink.open(progress.show);
-  const emit = (event: RunEvent) => {
-    parent?.forward(event);
-    if (event.type === 'created') context.signals.watch(event.directory);
-    if (!unshown.includes(event.type)) progress.show(event);
-    const link = observer?.follow(event);
-    if (link !== undefined) progress.show({ type: 'backend', label: 'grafana', text: link });
-  };
-  const seed = options.seed ?? randomInt(2 ** 32);
-  const result = await conduct({
-    root: context.root,
-    directories: context.directories,
-    systems: context.systems,
-    ...plan,
-    ...options,
-    remoteWrite: (await parent?.reach(options.remoteWrite)) ?? options.remoteWrite,
-    seed,
-    repeat: supports(plan.backend, 'load') ? commandToRepeat(context, plan, seed) : undefined,
-    signal: context.signals.signal,
-    takeCtrlC: (listener) => context.signals.takeCtrlC(listener),
-    emit,
-    program: programName(context),
-  });
-  progress.end();
-  return result;
 }
 
 /** Prints the end of a run, and returns the run with its figures. */

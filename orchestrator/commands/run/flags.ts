@@ -9,7 +9,7 @@ import { withBackends } from '../cli/backend_flags.ts';
 import type { Cli } from '../cli/cli.ts';
 import { HOST_NODES, inconclusiveOption, JSON_ONLY, SEED, setOption, withSystem } from '../cli/flags.ts';
 import { EXIT_CODES, examples, section } from '../cli/help.ts';
-import type { RunFlags } from './command.ts';
+import type { RunFlags } from './engine.ts';
 
 const CREDENTIALS = section('Environment variables', variablesHelp('run'));
 

@@ -13,7 +13,8 @@ import { liveSource } from '../../run/index.ts';
 import { hostOf } from '../cli/backend_choice.ts';
 import { type Context, programName } from '../cli/context.ts';
 import { oneSystem } from '../cli/system_choice.ts';
-import { conclude, type RunFlags, runOne, showResult } from './command.ts';
+import { conclude, showResult } from './command.ts';
+import { type RunFlags, runOne } from './engine.ts';
 
 export type ResumeFlags = Pick<RunFlags, 'json' | 'inconclusive'>;
 
@@ -52,7 +53,6 @@ export async function resumeCommand(command: Context, word: string | undefined, 
     { loaded, backend: backend!, source, arguments: record.arguments ?? [] },
     {
       seed: record.seed,
-      keep: false,
       killedRun,
       failFast: record.arguments?.includes('--fail-fast'),
       traceShare: killedRun.state.traceShare,

@@ -9,8 +9,8 @@ import { type SearchHost, type SearchOptions, type SearchResult, searchSystem } 
 import { chooseBackend } from '../cli/backend_choice.ts';
 import { type Context, commandOn, pathWord, printJson, programName } from '../cli/context.ts';
 import { manifestHere, type SystemFlags } from '../cli/system_choice.ts';
-import { outputPage, runOne } from '../run/command.ts';
-import { createLauncher } from '../run/launcher.ts';
+import { outputPage } from '../run/command.ts';
+import { createEngine } from '../run/engine.ts';
 import { SearchProgress } from './progress.ts';
 import { summaryText } from './summary.ts';
 
@@ -29,13 +29,9 @@ export async function searchCommand(called: Context, flags: SearchFlags): Promis
   const system = systems.names().find((name) => name === flags.system) ?? systems.names()[0]!;
   const progress = new SearchProgress(context);
   const host: SearchHost = {
-    ...context,
+    ...createEngine(context, choice, {}),
     progress,
-    launcher: createLauncher(context),
-    scenarioOptions: choice.scenarioOptions({ ci: false, timeScale: 1 }),
     refusal: async (loaded) => (await choice.refusal(loaded)) ?? choice.backendFor(loaded).obstacle?.(loaded),
-    plan: (loaded) => choice.plan(loaded, []),
-    run: (plan, seed) => runOne(context, plan, { seed, keep: true, traceShare: 0 }),
   };
   const result = await searchSystem(host, system, flags).finally(() => progress.clear());
   show(context, result, flags);

@@ -8,6 +8,7 @@ import { newRecord } from '../../context/journal.ts';
 import type { Systems } from '../../inputs/manifest/systems.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import type { Cluster } from '../../members/types.ts';
+import { whyNot } from '../../model/capabilities.ts';
 import { GamedayError } from '../../model/error.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { obtainRunTools, openRun, type Procedure, runExperiment } from '../../run/index.ts';
@@ -183,10 +184,12 @@ export class TrialRunner {
   }
 
   async #experiment(one: Running, steps: Procedure<void>['steps']): Promise<void> {
-    const { root, directories, backend, scratch, registry, signal } = this.#context;
+    const { root, directories, scratch, registry, signal } = this.#context;
     const loaded = await scenarioOfSide(this.#loaded, this.#built[one.side]!);
     await this.#context.obtainPrograms(loaded.manifest, loaded.scenario.parameters);
-    const plan = { loaded, backend, source: await this.#context.source(loaded), arguments: [] };
+    const plan = await this.#context.plan(loaded);
+    const lack = whyNot(plan.backend, 'gate');
+    if (lack !== undefined) throw new Error(lack);
     const options = { ...plan, root, directories, signal, seed: 0, emit: () => {} };
     const directory = { id: this.#context.directory.id, path: join(scratch, one.side) };
     using run = openRun(options, directory, newRecord(directory, options));

@@ -4,73 +4,50 @@
  * of a script, and publishes the servers of the run on the machine's loopback.
  */
 
-import { type ChildProcess, spawn } from 'node:child_process';
+import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import type { Server } from 'node:http';
 import type { Socket } from 'node:net';
-import type { ParameterValues, SystemManifest } from '../../../api/system.ts';
-import type { ToolName } from '../../../tools/catalogue.ts';
-import type { ObtainOptions } from '../../../tools/obtain.ts';
 import type { RunEvent } from '../../context/events.ts';
 import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode, QuietExit } from '../../model/exit_code.ts';
-import { upgradedValues } from '../../model/upgrades.ts';
 import { answerReading, type ReadingRequest } from '../../programs/k6/reading.ts';
-import { inOwn } from '../../programs/namespaces/own.ts';
-import type { Endpoint } from '../../programs/prometheus/endpoint.ts';
+import { inOwn, type Namespace } from '../../programs/namespaces/own.ts';
 import { type Entrance, openEntrance } from '../../programs/relay.ts';
-import type { PlannedRun } from '../conductor.ts';
+import { judgingTools, obtainFor, type PlannedRun } from '../conductor.ts';
+import type { Engine, RunRequest } from '../engine.ts';
 import { scenarioOfChild, sendResult } from './child.ts';
 import { createForwarder } from './forwarder.ts';
 import { SCENARIO_VARIABLE, type ToChild, type ToParent } from './messages.ts';
 
-/** What the command provides, so that it can be started again. */
-export interface Launcher {
-  /** The command line that starts it. It is absent if the command has no process of its own. */
-  readonly command: readonly string[] | undefined;
-  /** Variables that make the child end with this process. */
-  readonly environment: Readonly<Record<string, string>>;
-  readonly signals: {
-    readonly signal: AbortSignal;
-    /** Forwards the signals of this process until `ended` settles. */
-    passOn<T>(send: (signal: NodeJS.Signals) => void, ended: Promise<T>): Promise<T>;
-  };
-  obtainTools(names: readonly ToolName[]): Promise<unknown>;
-  /** Runs a download or a build, and shows its progress. */
-  withProgress(work: (options: ObtainOptions) => Promise<unknown>): Promise<unknown>;
-  obtainPrograms(manifest: SystemManifest, parameters: ParameterValues | undefined): Promise<unknown>;
-}
-
-export interface ParentOptions {
-  /** The tools that the command needs besides those of its runs. */
-  readonly tools?: readonly ToolName[];
-  readonly remoteWrite?: Endpoint;
-  /** Gets the events of the run, and may answer one with a link to Grafana. */
-  readonly observer?: { follow(event: RunEvent): string | undefined };
-}
+export type ParentOptions = Pick<RunRequest, 'remoteWrite' | 'routes' | 'observer'>;
 
 /** Obtains the tools and programs of a run in advance, because nothing can be downloaded inside a network namespace. */
-export async function obtainForChild(
-  launcher: Launcher,
-  { loaded, source }: PlannedRun,
-  { tools = [] }: ParentOptions = {},
-): Promise<void> {
-  if (!source.namespaces?.length || scenarioOfChild() !== undefined) return;
-  for (const parameters of [loaded.scenario.parameters, ...upgradedValues(loaded.scenario)])
-    await launcher.obtainPrograms(loaded.manifest, parameters);
-  if (source.obtain) await launcher.withProgress(source.obtain);
-  await launcher.obtainTools([...new Set(['prometheus' as const, ...source.tools, ...tools])]);
+export async function obtainForChild(engine: Engine, plan: PlannedRun, options: ParentOptions): Promise<void> {
+  if (!plan.source.namespaces?.length || scenarioOfChild() !== undefined) return;
+  await engine.withProgress((obtaining) => obtainFor(plan, judgingTools(options), obtaining));
+  if (plan.source.obtain) await engine.withProgress(plan.source.obtain);
+}
+
+/** Starts the command again, in new namespaces of these kinds. The child ends with this process. */
+export function startAgain(engine: Engine, namespaces: readonly Namespace[], options: SpawnOptions): ChildProcess {
+  const { ownCommand: command, childEnvironment } = engine;
+  if (command === undefined) throw new Error('a command that is no process of its own cannot start again');
+  const { words, environment } =
+    namespaces.length === 0 ? { words: command, environment: process.env } : inOwn(namespaces, command);
+  const env = { ...environment, ...childEnvironment, ...options.env };
+  return spawn(words[0]!, words.slice(1), { ...options, serialization: 'advanced', env });
 }
 
 /**
- * Runs `work` in the namespaces that the plan needs. Call `obtainForChild` first. If it needs any, the command starts again in
+ * Runs `work` in the namespaces that the plan needs. If it needs any, the command starts again in
  * them and comes to this same call, where it does the work and ends.
  * @param work its result may be sent to another process, so it must be plain data with masked secrets
  * @throws QuietExit in the child, and if the child has ended without a result and has printed the reason
  */
 export async function runInNamespaces<Result>(
-  launcher: Launcher,
-  { loaded, source: { namespaces = [] } }: PlannedRun,
+  engine: Engine,
+  plan: PlannedRun,
   work: () => Promise<Result>,
   options: ParentOptions = {},
 ): Promise<Result> {
@@ -78,15 +55,13 @@ export async function runInNamespaces<Result>(
     await sendResult(await work());
     throw new QuietExit(EXIT.pass);
   }
+  const { namespaces = [] } = plan.source;
   if (namespaces.length === 0) return work();
-  const { command, signals } = launcher;
-  if (command === undefined) throw new Error('a command that is no process of its own cannot enter namespaces');
-  const { words, environment } = inOwn(namespaces, command);
-  const child = spawn(words[0]!, words.slice(1), {
-    stdio: ['inherit', 'inherit', 'inherit', 'ipc'],
-    serialization: 'advanced',
-    env: { ...environment, ...launcher.environment, [SCENARIO_VARIABLE]: loaded.file },
-  });
+  await obtainForChild(engine, plan, options);
+  engine.signals.signal.throwIfAborted();
+  const { signals } = engine;
+  const env = { [SCENARIO_VARIABLE]: plan.loaded.file };
+  const child = startAgain(engine, namespaces, { stdio: ['inherit', 'inherit', 'inherit', 'ipc'], env });
   using childLink = new ChildLink(child, namespaces.includes('network'), options, signals.signal);
   // The last message may come after the event `exit`, but not after `close`.
   const [code, signal] = await signals.passOn((received) => child.kill(received), once(child, 'close'));

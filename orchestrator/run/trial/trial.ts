@@ -7,7 +7,6 @@ import { join } from 'node:path';
 import { mask } from '../../../basics/secrets/mask.ts';
 import type { CheckerMetrics } from '../../checking/metrics.ts';
 import { expectedCheckers } from '../../checking/stage.ts';
-import type { RunDirectories } from '../../context/directory.ts';
 import { newRecord } from '../../context/journal.ts';
 import type { RunOptions } from '../../context/options.ts';
 import type { RunContext } from '../../context/run_context.ts';
@@ -18,12 +17,13 @@ import { LogClock } from '../../members/log_clock.ts';
 import { recordCalls } from '../../members/node_calls.ts';
 import type { Cluster } from '../../members/types.ts';
 import { type ConnectionMethods, LEADER } from '../../model/bridge.ts';
-import { errorRecord, GamedayError } from '../../model/error.ts';
+import { errorRecord } from '../../model/error.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { withTerms } from '../../model/terms.ts';
 import type { TrialResult } from '../../model/trial.ts';
 import { askBridge } from '../../programs/bridge_api.ts';
 import { obtainRunTools, type PlannedRun } from '../conductor.ts';
+import type { Engine } from '../engine.ts';
 import type { Experiment } from '../experiment.ts';
 import { learnProjectFiles } from '../kept_setup.ts';
 import { type Procedure, runExperiment } from '../lifecycle.ts';
@@ -32,22 +32,11 @@ import { keepData } from './kept_data.ts';
 import { observedIn } from './observed.ts';
 import { trialResult } from './result.ts';
 
-export interface TrialOptions {
-  /** The root of Gameday's own files. */
-  readonly root: string;
-  readonly directories: RunDirectories;
-  /** The plan's scenario is treated as if it had `judge: safety`. */
-  readonly plan: PlannedRun;
-  readonly seed: number;
-  readonly signal: AbortSignal;
-  /** See `RunRecord.manifestFile`. */
-  readonly manifestFile?: string | undefined;
+export interface TrialOptions extends Pick<RunOptions, 'seed' | 'signal'> {
   /** Asks for `calls` in the result. Set it only if `whyNoCrashPoints` has no reason. */
   readonly recordsCalls?: boolean | undefined;
   /** Whether the nodes' data stay in the trial's folder if it has an objection. */
   readonly keepsData?: boolean | undefined;
-  /** Called with the trial's folder before any process starts. */
-  readonly onDirectory?: (path: string) => void;
 }
 
 type Capabilities = Pick<TrialResult, 'methods' | 'hasLeader' | 'calls'>;
@@ -56,20 +45,22 @@ const METHODS_MS = 10_000;
 const nothing = () => {};
 
 /**
- * Runs one trial. Its folder is a run directory, so `gameday down --all` finds what a killed trial has left. Rejects
- * with the signal's reason, or if the backend makes no trials, a tool cannot be had, or the nodes cannot be removed.
+ * Runs one trial, as if its scenario had `judge: safety`.
+ * Its folder is a run directory, so `gameday down --all` finds what a killed trial has left. Rejects
+ * with the signal's reason, or if a tool cannot be had or the nodes cannot be removed.
  * Any other failure is the result's `problem`.
  */
-export async function runTrial(given: TrialOptions): Promise<TrialResult> {
-  const { directories, plan, signal, manifestFile } = given;
-  assertMakesTrials(plan);
+export async function runTrial(engine: Engine, plan: PlannedRun, given: TrialOptions): Promise<TrialResult> {
+  const { root, directories } = engine;
+  const { manifestFile } = engine.systems;
+  const { signal } = given;
   signal.throwIfAborted();
   const began = performance.now();
   const loaded = { ...plan.loaded, scenario: withTerms({ ...plan.loaded.scenario, judge: 'safety' }) };
-  const options = { ...given, ...plan, loaded, emit: nothing };
+  const options = { ...given, ...plan, root, directories, manifestFile, loaded, emit: nothing };
   learnProjectFiles(loaded, manifestFile);
   const directory = directories.create(loaded.scenario.id, new Date(), false);
-  given.onDirectory?.(directory.path);
+  engine.signals.watch(directory.path);
   using run = openRun(options, directory, newRecord(directory, options));
   const tools = await obtainRunTools(run, plan).catch((error: unknown) => {
     tidyAway(directory.path);
@@ -82,14 +73,6 @@ export async function runTrial(given: TrialOptions): Promise<TrialResult> {
   tidyAway(...(signal.aborted ? [directory.path] : (trial.kept?.surplus ?? [join(directory.path, RUN_FILES.nodes)])));
   signal.throwIfAborted();
   return { ...result!, seconds: (performance.now() - began) / 1000, directory: directory.path };
-}
-
-/** @throws USAGE */
-export function assertMakesTrials({ source, backend }: PlannedRun): void {
-  if (source.driver !== undefined) return;
-  throw new GamedayError('USAGE', `the backend ${backend.name} makes no trials`, {
-    hint: 'they need nodes that Gameday starts as processes or containers of this machine, or reaches by hooks',
-  });
 }
 
 export class Trial implements Procedure<void> {

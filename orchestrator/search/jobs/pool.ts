@@ -2,7 +2,8 @@
  * Runs trials side by side, each in a worker process. A trial's addresses, packet filters and mounts belong to the
  * namespaces of its process, and its checkers would delay the faults of another trial in the same process.
  */
-import { type ChildProcess, spawn } from 'node:child_process';
+
+import type { ChildProcess } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 import { createInterface } from 'node:readline';
 import type { SystemManifest } from '../../../api/system.ts';
@@ -11,9 +12,9 @@ import { memoryLimitBytes } from '../../../basics/memory_limit.ts';
 import { GamedayError, recordedError } from '../../model/error.ts';
 import type { TrialResult } from '../../model/trial.ts';
 import { answerReading } from '../../programs/k6/reading.ts';
-import { inOwn, isInOwn } from '../../programs/namespaces/own.ts';
+import { isInOwn } from '../../programs/namespaces/own.ts';
 import { JOB_VARIABLE } from '../../programs/process/ports.ts';
-import type { Launcher } from '../../run/index.ts';
+import { startAgain } from '../../run/index.ts';
 import type { Refusal, TrialRunner, TrialWishes } from '../context.ts';
 import type { Design } from '../design.ts';
 import type { SearchHost } from '../trial_runner.ts';
@@ -34,22 +35,20 @@ export function defaultJobs(
   return Math.max(1, Math.floor(Math.min(cores / CORES_EACH, bytes / BYTES_EACH, DEFAULT_JOBS_MAX)));
 }
 
-type WorkerHost = Pick<SearchHost, 'launcher' | 'progress'>;
-
 export class TrialPool implements TrialRunner {
   readonly jobs: number;
   readonly #own: TrialRunner;
-  readonly #launcher: Launcher;
+  readonly #signal: AbortSignal;
   readonly #workers: readonly Worker[];
 
   /**
    * Starts the workers. This process has no disk mounted now, so their namespaces hold none that is not theirs.
    * @param own runs the scenarios for the reports
    */
-  constructor(jobs: number, own: TrialRunner, host: WorkerHost, folder: string) {
+  constructor(jobs: number, own: TrialRunner, host: SearchHost, folder: string) {
     this.jobs = jobs;
     this.#own = own;
-    this.#launcher = host.launcher;
+    this.#signal = host.signals.signal;
     this.#workers = Array.from(
       { length: jobs },
       (_, place) => new Worker(host, { [FOLDER_VARIABLE]: folder, [JOB_VARIABLE]: `${place + 1}/${jobs}` }),
@@ -67,7 +66,7 @@ export class TrialPool implements TrialRunner {
   ): Promise<TrialResult | Refusal> {
     const worker = this.#workers.find(({ isBusy }) => !isBusy);
     if (worker === undefined) throw new Error(`more than ${this.jobs} trials were started at once`);
-    const signal = AbortSignal.any([this.#launcher.signals.signal, ...(own ? [own] : [])]);
+    const signal = AbortSignal.any([this.#signal, ...(own ? [own] : [])]);
     return worker.run({ type: 'trial', design, seed, wishes }, signal);
   }
 
@@ -89,19 +88,11 @@ class Worker {
   readonly #gone = deferred<GamedayError>();
   #answer: Deferred<Extract<ToPool, { type: 'ended' | 'failed' }>> | undefined;
 
-  constructor({ launcher, progress }: WorkerHost, variables: Readonly<Record<string, string>>) {
-    const { command, environment: followsParent, signals } = launcher;
-    if (command === undefined) throw new Error('a command that is no process of its own cannot have workers');
+  constructor(host: SearchHost, env: Readonly<Record<string, string>>) {
+    const { progress, signals } = host;
     const namespaces = (['network', 'mount'] as const).filter(isInOwn);
-    const { words, environment } =
-      namespaces.length === 0 ? { words: command, environment: process.env } : inOwn(namespaces, command);
     // In a process group of its own, the worker outlives a SIGKILL to the search's group, and removes its nodes.
-    this.#child = spawn(words[0]!, words.slice(1), {
-      stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
-      serialization: 'advanced',
-      detached: true,
-      env: { ...environment, ...followsParent, ...variables },
-    });
+    this.#child = startAgain(host, namespaces, { stdio: ['ignore', 'ignore', 'pipe', 'ipc'], detached: true, env });
     createInterface({ input: this.#child.stderr! }).on('line', (line) => progress.note(line));
     const lose = (how: string) =>
       this.#gone.resolve(

@@ -1,27 +1,15 @@
 /** `run --dependencies`: pauses, kills and slows each service that the tested one depends on, each time in a run of its own. */
 
-import type { RunEvent } from '../../../context/events.ts';
-import { type DependencyRow, type SweepHost, sweepDependencies } from '../../../dependencies/index.ts';
+import { type DependencyRow, sweepDependencies } from '../../../dependencies/index.ts';
 import { GamedayError } from '../../../model/error.ts';
 import { EXIT, type ExitCode } from '../../../model/exit_code.ts';
-import { type Context, commandOn, note, pathWord, printJson, programName } from '../../cli/context.ts';
+import { shellWord } from '../../../model/shell_word.ts';
+import { type Context, commandOn, pathWord, printJson, programName } from '../../cli/context.ts';
 import { exitCodeOfRun, worstExitCode } from '../../cli/exit_code.ts';
 import { remoteWriteOf } from '../../cli/remote_write.ts';
-import {
-  findScenarios,
-  loadAll,
-  outputPage,
-  type RunFlags,
-  recordedArguments,
-  runOne,
-  summary,
-  warnOfLeftovers,
-} from '../command.ts';
-import { createLauncher } from '../launcher.ts';
+import { findScenarios, outputPage, summary, warnOfLeftovers } from '../command.ts';
+import { createEngine, type RunFlags } from '../engine.ts';
 import { dependencyTable } from './table.ts';
-
-/** The events that every row would repeat. */
-const UNSHOWN: readonly RunEvent['type'][] = ['limit', 'prometheus'];
 
 export async function dependenciesCommand(
   called: Context,
@@ -32,23 +20,12 @@ export async function dependenciesCommand(
   const { context: chosen, choice, flags, entries } = await findScenarios(called, named, given, advice);
   if (entries.length > 1)
     throw new GamedayError('USAGE', `--dependencies takes the load of one scenario, and not of ${entries.length}`);
-  const base = (await loadAll(chosen, choice, entries, flags))[0]!;
   // The rows are files of their own, so the command that repeats one has to name a manifest that was generated.
   const context = { ...chosen, scripts: undefined };
-  const { seed, keep, failFast } = flags;
-  const remoteWrite = remoteWriteOf(flags);
+  const engine = createEngine(context, choice, flags);
+  const base = await engine.load(entries[0]!.file);
   warnOfLeftovers(context);
-  const host: SweepHost = {
-    ...context,
-    launcher: createLauncher(context),
-    async plan(file) {
-      const [loaded] = await loadAll(context, choice, context.catalogue.find([file], context.workingDirectory), flags);
-      return choice.plan(loaded!, recordedArguments(flags));
-    },
-    run: (plan, builds) => runOne(context, plan, { seed, keep, failFast, remoteWrite, builds, unshown: UNSHOWN }),
-    note: (text) => note(context, text),
-  };
-  const results = await sweepDependencies(host, { ...flags, base, remoteWrite });
+  const results = await sweepDependencies(engine, { ...flags, base, remoteWrite: remoteWriteOf(flags) });
   const rows = results.map(({ row }) => row);
   const runs = results.flatMap(({ run }) => run ?? []);
   const isLenient = flags.inconclusive === 'warn';
@@ -56,14 +33,14 @@ export async function dependenciesCommand(
   const ofUnrun = runs.length < rows.length && !isLenient ? [EXIT.inconclusive] : [];
   const exitCode = worstExitCode([...codes, ...ofUnrun], context.signals.signal);
   const { stream, ...page } = outputPage(context, flags);
-  stream.write(`\n${dependencyTable(rows, page)}\n${nextSteps(context, rows)}`);
+  stream.write(`\n${dependencyTable(rows, page)}\n${nextSteps(context, rows, runs[0]?.record.arguments)}`);
   if (flags.json)
     printJson(context, { exitCode, runs: runs.map((run, index) => summary(run, codes[index]!)), dependencies: rows });
   return exitCode;
 }
 
 /** Shows, by the row that matters most, how to open and to repeat each. */
-function nextSteps(context: Context, rows: readonly DependencyRow[]): string {
+function nextSteps(context: Context, rows: readonly DependencyRow[], words: readonly string[] = []): string {
   const ran = rows.filter(({ run }) => run !== undefined);
   const row = ran.find(({ result }) => result === 'fail') ?? ran.find(({ findings }) => findings.length > 0) ?? ran[0];
   if (row === undefined) return '';
@@ -73,6 +50,6 @@ function nextSteps(context: Context, rows: readonly DependencyRow[]): string {
   return [
     '\nEach row is a run with a report, and a scenario file that you can keep:',
     `open    ${programName(context)} open ${row.run}`,
-    `repeat  ${run} ${file}\n`,
+    `repeat  ${[run, file, ...words.map(shellWord)].join(' ')}\n`,
   ].join('\n');
 }

@@ -11,7 +11,7 @@ import { Command } from 'commander';
 import { readRecord } from '../../../context/directory.ts';
 import { scenarioLoader } from '../../../inputs/project.ts';
 import { EXIT, type ExitCode } from '../../../model/exit_code.ts';
-import { conductOne } from '../../../run/index.ts';
+import { runInNamespaces } from '../../../run/index.ts';
 import { runTrial } from '../../../run/trial/trial.ts';
 import { planTrials } from '../../../search/trial_plan.ts';
 import { chooseBackend } from '../../cli/backend_choice.ts';
@@ -19,7 +19,7 @@ import { type Context, print } from '../../cli/context.ts';
 import { type SetFlags, setOption, withSystem } from '../../cli/flags.ts';
 import type { SystemFlags } from '../../cli/system_choice.ts';
 import { runCommandLine } from '../../command_line.ts';
-import { createLauncher } from '../../run/launcher.ts';
+import { createEngine } from '../../run/engine.ts';
 
 interface Flags extends SystemFlags, SetFlags {
   readonly times: number;
@@ -29,26 +29,22 @@ interface Flags extends SystemFlags, SetFlags {
 
 async function trials(called: Context, files: readonly string[], flags: Flags): Promise<ExitCode> {
   const { context, choice } = await chooseBackend(called, flags, {});
-  const { root, directories, signals } = context;
+  const { root, signals } = context;
   const loader = scenarioLoader(root, context.systems);
   const options = choice.scenarioOptions({ ci: false, timeScale: 1, set: flags.set });
   const scenarios = await Promise.all(files.map((file) => loader.load(resolve(file), options)));
-  const launcher = createLauncher(context);
-  const { plan: ofAll, ...faults } = await planTrials(launcher, scenarios[0]!, (loaded) => choice.plan(loaded, []));
-  return conductOne(launcher, ofAll, async () => {
+  const engine = createEngine(context, choice, {});
+  const { plan: ofAll, ...faults } = await planTrials(engine, scenarios[0]!);
+  return runInNamespaces(engine, ofAll, async () => {
     print(context, JSON.stringify(faults));
     for (let seed = 1; seed <= flags.times; seed += 1) {
       for (const loaded of scenarios) {
         const plan = await choice.plan(loaded, []);
-        const onDirectory = (path: string) => signals.watch(path);
         const before = processorTimes();
-        const result = await runTrial({
-          root,
-          directories,
-          plan,
+        const result = await runTrial(engine, plan, {
           seed,
           signal: signals.signal,
-          onDirectory,
+
           recordsCalls: flags.calls,
         });
         const [own, children] = processorTimes().map((ms, place) => ms - before[place]!);
