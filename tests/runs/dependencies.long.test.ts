@@ -4,13 +4,13 @@ import { join } from 'node:path';
 import { afterAll, expect } from '@jest/globals';
 import { testWith } from '../../basics/testing/needs.ts';
 /** `run --dependencies` on processes. `tests/examples/shop.long.test.ts` has it on Compose. */
-import { networkAvailable } from '../../orchestrator/backends/processes/obstacles.ts';
+import { namespaceAvailable } from '../../orchestrator/programs/namespaces/availability.ts';
 import { Playground, root } from '../../orchestrator/testing/cli.ts';
 
 const playground = new Playground();
 afterAll(() => playground.remove());
 
-testWith('namespaces', networkAvailable() === true)(
+testWith('namespaces', namespaceAvailable('network') === true)(
   'pauses, kills and slows a group that takes no load',
   async () => {
     const system = join(root, 'orchestrator/testing/backed/system.ts');
