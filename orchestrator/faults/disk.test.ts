@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import type { ClusterNode, NodeState } from '../members/types.ts';
 import type { PowerLoss } from '../programs/disk/disk.ts';
 import { diskFaults } from './disk.ts';
-import type { Finding, Strike } from './types.ts';
+import type { Effect, Strike } from './types.ts';
 
 const faults = diskFaults({ restarted: async () => undefined }, true);
 
@@ -16,7 +16,7 @@ interface Traits {
 /** Nodes and disks that only record what is done to them. */
 function strikeOn(...traits: readonly Traits[]) {
   const steps: string[] = [];
-  const findings: Finding[] = [];
+  const findings: Effect[] = [];
   const nodes = traits.map(({ loss, isIdle, failsCut, exitsWhenFull }, index) => {
     const step = (what: string, state?: NodeState) => async () => {
       steps.push(`${what} ${index}`);
@@ -46,7 +46,7 @@ function strikeOn(...traits: readonly Traits[]) {
     return node as unknown as ClusterNode;
   });
   const aborter = new AbortController();
-  const note = (finding: Finding) => findings.push(finding);
+  const note = (finding: Effect) => findings.push(finding);
   const strike = { nodes, signal: aborter.signal, struck: () => undefined, note };
   return { steps, findings, aborter, strike: strike as unknown as Strike };
 }

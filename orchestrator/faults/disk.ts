@@ -10,7 +10,7 @@ import { forAll } from '../programs/disk/node_disks.ts';
 import { readProcessTable } from '../programs/process/process_table.ts';
 import { send } from '../programs/process/process_tree.ts';
 import { injectIntoEach, type RestartListener } from './process.ts';
-import type { Fault, Finding, Heal, Strike } from './types.ts';
+import type { Effect, Fault, Heal, Strike } from './types.ts';
 
 type DiskFaultKind = 'power_failure' | 'disk_stall' | 'disk_full';
 
@@ -103,7 +103,7 @@ function powerFinding(
   nodes: readonly Pick<ClusterNode, 'name'>[],
   losses: readonly PowerLoss[],
   cycleMs: number,
-): Finding {
+): Effect {
   const kept = nodes.filter((_, index) => !losses[index]!.isWitnessLost);
   if (kept.length > 0) {
     return {
@@ -125,7 +125,7 @@ function powerFinding(
 }
 
 /** Reports disks to which no node has written, because a fault of those would let every system pass. */
-function unusedDisks(nodes: readonly ClusterNode[], written: readonly boolean[]): Finding | undefined {
+function unusedDisks(nodes: readonly ClusterNode[], written: readonly boolean[]): Effect | undefined {
   if (written.includes(true)) return undefined;
   return { noEffect: `${listNames(nodes)} wrote nothing to disk since the load began: ${WHERE_DATA_BELONG}` };
 }

@@ -8,7 +8,7 @@ import type { FaultParameters } from '../model/scenario.ts';
 export type Heal = () => Promise<void>;
 
 /** A fault's report of its own effect. */
-export type Finding = Pick<FaultRecord, 'effect' | 'noEffect' | 'deviation' | 'restarted'>;
+export type Effect = Pick<FaultRecord, 'effect' | 'noEffect' | 'deviation' | 'restarted'>;
 
 /** One injection of a fault, with its target resolved to nodes. */
 export interface Strike {
@@ -33,7 +33,7 @@ export interface Strike {
    */
   struck(): void;
   /** Adds to the record of the injection. Each fault notes `effect` or `noEffect`, at the latest in its heal. */
-  note(finding: Finding): void;
+  note(finding: Effect): void;
   /** Present if the fault waits for a call of its targets. */
   readonly waiting?: Waiting;
 }

@@ -48,6 +48,8 @@ export class ContainerNode implements Member {
   readonly upgrades: Member['upgrades'];
   readonly serves: Member['serves'];
   readonly supervisor: Supervisor;
+  /** Runs each start. The network replaces it, to keep a partition in force. */
+  admit = (start: () => Promise<unknown>) => start();
   readonly listeners: EndListener[] = [];
   readonly ends: Ends = {
     status: () => (this.#exitCode === undefined ? undefined : { code: this.#exitCode, signal: null }),
@@ -150,7 +152,7 @@ export class ContainerNode implements Member {
 
   async start(): Promise<void> {
     this.log?.noteStart();
-    await this.#restore('start');
+    await this.admit(() => this.#restore('start'));
     await this.#options.runHooks('post_start');
   }
 

@@ -27,7 +27,9 @@ import { createServer as createHttpServer } from 'node:http';
 import { connect, createServer } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
 
-createHttpServer((_, response) => response.end('requests_total{status="200"} ' + Date.now() + '\\n')).listen(3000);
+createHttpServer((_, response) => response.end('requests_total{status="200"} ' + Date.now() + '\\n'))
+  .on('request', () => console.log('request ' + Date.now()))
+  .listen(3000);
 createServer((socket) => socket.on('error', () => {}).pipe(socket)).listen(7000);
 const echo = createSocket('udp4').on('message', (bytes, from) => echo.send(bytes, from.port, from.address)).bind(7000);
 
@@ -213,6 +215,29 @@ describeWithDocker('faults between services', () => {
     expect(objections).toMatchObject([{ name: 'idle', noEffect: expect.stringContaining('no packet met it') }]);
     expect(ended.code).toBe(3);
     expect(leftBy(ended.stderr)).toBe('');
+  });
+
+  test('a cut holds when both its ends start again, and takes the clients only if it says so', async () => {
+    const faults = `faults:
+  - { name: cut, at: 1s, partition: [worker, db], heal_after: 12s }
+  - { name: db-dies, after: cut, kill: db, heal_after: 1s }
+  - { name: worker-dies, after: cut, kill: worker, heal_after: 1s }
+  - { name: gone, at: 15s, partition: api, clients: true, heal_after: 4s }
+`;
+    writeFileSync(join(shop, 'both.yaml'), SCENARIO.replace('60s', '27s').replace(/faults:.*/s, faults));
+    await playground.run(...run, join(shop, 'both.yaml'));
+    record = playground.record();
+    logs = join(playground.runDirectory, 'logs');
+    const { inForceAt = 0, healedAt = 0, effect } = fault('cut');
+    const all = [...trips('worker', 'db'), ...trips('worker', 'db', 'udp')];
+    expect(all.filter(({ sentAt, ms }) => sentAt > inForceAt && sentAt + ms < healedAt)).toEqual([]);
+    expect(all.some(({ sentAt }) => sentAt > healedAt)).toBe(true);
+    expect(effect).toMatch(/^\d+ packets were dropped$/);
+    const log = readFileSync(join(logs, 'container-api.log'), 'utf8');
+    const requests = [...log.matchAll(/^request (\d+)/gm)].map(([, at]) => ({ sentAt: Number(at), ms: 0 }) as Trip);
+    expect(during('cut', requests)).not.toEqual([]);
+    expect(during('gone', requests)).toEqual([]);
+    expect(requests.at(-1)!.sentAt).toBeGreaterThan(fault('gone').healedAt!);
   });
 
   test('Ctrl-C during a fault leaves no filter', async () => {

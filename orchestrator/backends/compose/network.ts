@@ -11,6 +11,7 @@ import { docker } from '../../programs/docker.ts';
 import type { ClusterDriver } from '../../run/index.ts';
 import { FilterNetwork, type Place } from '../filter_network.ts';
 import { ContainerEvents } from './container_events.ts';
+import type { ContainerNode } from './container_node.ts';
 import { copyLeftBy, filterLabel, helperImage, ofCopy } from './copy_place.ts';
 import { serviceOfReplica } from './own_copy.ts';
 import { importHelper, obtainHelper } from './program_image.ts';
@@ -62,6 +63,7 @@ export function withNetwork(driver: ClusterDriver): ClusterDriver {
       events.listen(service, ({ action }) => {
         if (action === 'start' || action === 'die') network.follow(member, action === 'start');
       });
+    for (const { member } of cluster.all) (member as ContainerNode).admit = (start) => network.admit(start);
     return { ...cluster, network, stop };
   };
   return { ...driver, start };

@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import type { Elsewhere, SystemManifest } from '../../../api/system.ts';
 import { NodeFaultState } from '../../faults/node_faults.ts';
 import { processFaults } from '../../faults/process.ts';
-import type { Finding } from '../../faults/types.ts';
+import type { Effect } from '../../faults/types.ts';
 import { connectElsewhere } from './cluster.ts';
 
 let server: Server;
@@ -41,8 +41,8 @@ async function inject(
   } as never);
   let struck = 0;
   const faults = processFaults(new NodeFaultState(), 30_000);
-  const found: Finding = {};
-  const note = (finding: Finding) => Object.assign(found, finding);
+  const found: Effect = {};
+  const note = (finding: Effect) => Object.assign(found, finding);
   const strike = { name: 'f', nodes, parameters: {}, seed: 1, signal, struck: () => (struck += 1), note };
   abort();
   return { heal: await faults[kind].inject(strike), struck, found };

@@ -9,7 +9,7 @@ import { describeOnLinux } from '../../../basics/testing/needs.ts';
 import { until } from '../../../basics/until.ts';
 import { NodeFaultState } from '../../faults/node_faults.ts';
 import { processFaults } from '../../faults/process.ts';
-import type { Finding } from '../../faults/types.ts';
+import type { Effect } from '../../faults/types.ts';
 import { assertInForeground } from '../../members/readiness.ts';
 import { identify } from '../../programs/process/identity.ts';
 import { endLeftovers, findLeftovers } from '../../programs/process/leftovers.ts';
@@ -66,7 +66,7 @@ async function start(manifest: SystemManifest): Promise<ProcessNode> {
 }
 
 async function inject(kind: 'kill' | 'pause' | 'restart', node: ProcessNode, stopTimeoutMs = 60_000) {
-  const found: Finding = {};
+  const found: Effect = {};
   const heal = await processFaults(new NodeFaultState(), stopTimeoutMs)[kind].inject({
     name: kind,
     nodes: [node],

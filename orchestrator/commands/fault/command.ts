@@ -9,7 +9,7 @@ import { ProxyNetwork } from '../../backends/index.ts';
 import { createFaults } from '../../faults/injectors.ts';
 import { NodeFaultState } from '../../faults/node_faults.ts';
 import { sidesOf, targetsOf } from '../../faults/target.ts';
-import type { Faults, Finding, Heal } from '../../faults/types.ts';
+import type { Effect, Faults, Heal } from '../../faults/types.ts';
 import { missingFor } from '../../inputs/scenario/fault_support.ts';
 import { parseLoneFault } from '../../inputs/scenario/lone_fault.ts';
 import { GamedayError } from '../../model/error.ts';
@@ -210,7 +210,7 @@ function withFlags(mistake: string): string {
   );
 }
 
-function showWarnings(context: Context, kind: string, { noEffect, deviation }: Finding): void {
+function showWarnings(context: Context, kind: string, { noEffect, deviation }: Effect): void {
   if (deviation !== undefined) note(context, `warning: ${deviation}`);
   if (noEffect !== undefined) note(context, `warning: the ${kind} had no effect: ${noEffect}`);
 }

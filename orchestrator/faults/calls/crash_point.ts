@@ -5,7 +5,7 @@ import type { ClusterNode } from '../../members/types.ts';
 import { waitsForCall } from '../../model/crash_points.ts';
 import type { ArmedPoint, Hit } from '../../programs/call_watcher/watcher.ts';
 import { injectIntoEach, type RestartListener } from '../process.ts';
-import type { Fault, Finding, Heal, Strike, Waiting } from '../types.ts';
+import type { Effect, Fault, Heal, Strike, Waiting } from '../types.ts';
 import { arm, describeHit, describeMiss, describeSpared, hitOf } from './points.ts';
 
 /** A node stays stopped at its point for this long while another fault is changing it, since that may need it to answer. */
@@ -29,7 +29,7 @@ class CrashPoint {
   readonly #waiting: Waiting;
   readonly #nodeState: RestartListener;
   /** The targets that have reached the point, each with what the fault then did to it. */
-  readonly #ended = new Map<ClusterNode, Finding>();
+  readonly #ended = new Map<ClusterNode, Effect>();
   readonly #misses = new Map<ClusterNode, string>();
 
   constructor(fault: Fault, strike: Strike, nodeState: RestartListener) {
@@ -121,7 +121,7 @@ class CrashPoint {
     if (!parameters.during) this.#waiting.narrow(nodes.filter((each) => this.#ended.has(each)));
     struck();
     const place = `${node.name}, ${parameters.moment} ${describeHit(parameters, hit)}${parameters.during ? ' in its start' : ''}`;
-    const note = ({ effect, noEffect }: Finding) =>
+    const note = ({ effect, noEffect }: Effect) =>
       this.#ended.set(node, noEffect ? { noEffect: `${place}: ${noEffect}` } : { effect: `${place}: ${effect}` });
     return this.#fault.inject({ ...this.#strike, nodes: [node], note });
   }

@@ -2,7 +2,7 @@
 
 import type { Counts, LinkKind, Network } from '../../members/network.ts';
 import { lostBy } from '../../model/permanent_faults.ts';
-import type { Fault, Finding } from '../types.ts';
+import type { Effect, Fault } from '../types.ts';
 import { linksOf } from './links.ts';
 
 /** What each kind does to a packet, and what to change if members talk and it still meets none. */
@@ -43,7 +43,7 @@ export function networkFaults(network: Network | string, count: number): Readonl
   return Object.fromEntries(kinds.map((kind) => [kind, fault(kind)])) as Record<LinkKind, Fault>;
 }
 
-function effectOf(kind: LinkKind, counts: Counts, links: number): Finding {
+function effectOf(kind: LinkKind, counts: Counts, links: number): Effect {
   const { verb, remedy } = WORDS[kind];
   const orClients = kind === 'partition' ? '. To cut off the clients too, add `clients: true`' : '';
   if ('reported' in counts) return { effect: counts.reported };

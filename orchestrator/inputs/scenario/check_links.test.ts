@@ -68,3 +68,9 @@ test('a system without Compose has no pairs', async () => {
   const said = await mistakes(scenario('partition: [node:0, node:1], heal_after: 5s'));
   expect(said).toContain('only groups and Compose services make a pair');
 });
+
+test('a partition may cut off the clients, but only in the direction in which they send', async () => {
+  const cut = 'partition: node:0, clients: true, heal_after: 5s';
+  expect((await load(scenario(cut), {}, withCompose)).scenario.faults[0]!.parameters).toEqual({ clients: true });
+  expect(await mistakes(scenario(`${cut}, direction: out`), {}, withCompose)).toContain('use `direction: in`');
+});

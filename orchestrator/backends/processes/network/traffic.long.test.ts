@@ -12,7 +12,7 @@ import { testWith } from '../../../../basics/testing/needs.ts';
 import { until } from '../../../../basics/until.ts';
 import { obtain } from '../../../../tools/obtain.ts';
 import { networkFaults } from '../../../faults/network/faults.ts';
-import type { Finding } from '../../../faults/types.ts';
+import type { Effect } from '../../../faults/types.ts';
 import type { ClusterNode } from '../../../members/types.ts';
 import { Child } from '../../../programs/process/child.ts';
 import { readByteCounts, socketsFromLsof } from '../../../programs/process/connections.ts';
@@ -81,7 +81,7 @@ async function afterLook(): Promise<void> {
 }
 
 /** Injects the faults of one command. Each heal resolves with its fault's finding. */
-function command(): (kind: LinkFaultKind) => Promise<() => Promise<Finding>> {
+function command(): (kind: LinkFaultKind) => Promise<() => Promise<Effect>> {
   const processIds = () => {
     looks += 1;
     return [process.pid];
@@ -92,7 +92,7 @@ function command(): (kind: LinkFaultKind) => Promise<() => Promise<Finding>> {
   ] as unknown as ClusterNode[];
   const faults = networkFaults(new ProxyNetwork({ api, dialled: [link] }, nodes), 2);
   return async (kind) => {
-    const found: Finding = {};
+    const found: Effect = {};
     const heal = await faults[kind].inject({
       name: `${kind}-${injections++}`,
       nodes: [nodes[1]!],
@@ -106,7 +106,7 @@ function command(): (kind: LinkFaultKind) => Promise<() => Promise<Finding>> {
   };
 }
 
-async function findingOf(kind: LinkFaultKind, meanwhile: () => unknown): Promise<Finding> {
+async function findingOf(kind: LinkFaultKind, meanwhile: () => unknown): Promise<Effect> {
   const heal = await command()(kind);
   await meanwhile();
   return heal();
@@ -167,7 +167,7 @@ withSs('faults that overlap a partition have the evidence from before and after 
   await echo(await used(link.port));
   const first = await inject('partition');
   const [second, after] = [await inject('partition'), await inject('latency')];
-  const found: Record<string, Finding> = { before: await before() };
+  const found: Record<string, Effect> = { before: await before() };
   // It still waits for the proxy's counts when the second partition ends.
   const firstFinding = first();
   await until(async () => (await api.proxies())['node_0-node_1']!.toxics.length === 4);

@@ -10,7 +10,7 @@ import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
 import { networkFaults } from '../../../../faults/network/faults.ts';
-import type { Finding, Heal } from '../../../../faults/types.ts';
+import type { Effect, Heal } from '../../../../faults/types.ts';
 import type { ClusterNode } from '../../../../members/types.ts';
 import type { FaultParameters } from '../../../../model/scenario.ts';
 import { NodeNetwork } from '../../../../programs/namespaces/node_network.ts';
@@ -43,7 +43,7 @@ export interface Measurement {
   readonly roundTripMs: readonly number[];
   /** The time of an echo from member 0 for a client. */
   readonly clientMs: number;
-  readonly findings: readonly (Finding & { readonly error?: string })[];
+  readonly findings: readonly (Effect & { readonly error?: string })[];
 }
 
 const PORT = 7000;
@@ -85,7 +85,7 @@ async function echo(socket: Socket, bytes: number): Promise<number> {
   return ms;
 }
 
-async function inject(name: string, trial: Trial, findings: Finding[]): Promise<Heal[]> {
+async function inject(name: string, trial: Trial, findings: Effect[]): Promise<Heal[]> {
   const heals: Heal[] = [];
   for (const [place, { kind, target, parameters = {} }] of trial.faults.entries()) {
     const strike = { name: `${name}-${place}`, nodes: [{ index: target } as ClusterNode], parameters, seed: 0 };

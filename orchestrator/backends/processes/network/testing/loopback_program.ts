@@ -10,7 +10,7 @@ import type { ClusterPlan, SystemManifest } from '../../../../../api/system.ts';
 import { assert } from '../../../../../basics/assert.ts';
 import { until } from '../../../../../basics/until.ts';
 import { networkFaults } from '../../../../faults/network/faults.ts';
-import type { Finding } from '../../../../faults/types.ts';
+import type { Effect } from '../../../../faults/types.ts';
 import type { ClusterNode } from '../../../../members/types.ts';
 import { isInOwn } from '../../../../programs/namespaces/own.ts';
 import { runProgram, systemProgram } from '../../../../programs/namespaces/system_programs.ts';
@@ -20,7 +20,7 @@ import { loopbackNetwork } from '../loopback.ts';
 
 export interface LoopbackResult {
   /** By the name of the injection. */
-  readonly findings: Readonly<Record<string, Finding & { readonly error?: string }>>;
+  readonly findings: Readonly<Record<string, Effect & { readonly error?: string }>>;
   /** The datagrams that each node got. */
   readonly arrived: readonly number[];
   /** The output of `nft list tables` at the end. */

@@ -10,7 +10,7 @@ import { readFileSync } from 'node:fs';
 import { connect, createServer, type Socket } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
 import { networkFaults } from '../../../../faults/network/faults.ts';
-import type { Finding } from '../../../../faults/types.ts';
+import type { Effect } from '../../../../faults/types.ts';
 import type { LinkKind } from '../../../../members/network.ts';
 import type { ClusterNode } from '../../../../members/types.ts';
 import type { FaultParameters } from '../../../../model/scenario.ts';
@@ -43,7 +43,7 @@ export interface Outcome {
   readonly clientsReached: number;
   /** The codes of the errors that senders of datagrams got. */
   readonly sendErrors: readonly string[];
-  readonly findings: readonly (Finding & { readonly error?: string })[];
+  readonly findings: readonly (Effect & { readonly error?: string })[];
 }
 
 export interface NetworkResult {
