@@ -39,8 +39,8 @@ const slo = [
     red: { above: 1 },
   }),
   stat({
-    title: 'Longest outage',
-    description: 'The longest outage that a fault caused for clients, including one that is not over.',
+    title: 'Longest outage or wait',
+    description: 'The longest time in which a fault made all requests fail or wait, including one that is not over.',
     unit: 's',
     width: 6,
     query: { expr: longest('gameday_recovery_service_seconds'), legend: 'service' },

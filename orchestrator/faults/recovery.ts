@@ -1,6 +1,6 @@
 /**
  * Polls a cluster while it recovers from its faults: until a probe succeeds through any node, and then until every node is ready
- * and at most one leads. What the clients saw meanwhile is the business of `run/clients/`.
+ * and at most one leads. What the clients saw meanwhile is the business of `load/watch.ts`.
  */
 
 import type { Clock } from '../context/clock.ts';

@@ -13,7 +13,7 @@ import { scriptFile } from '../inputs/scenario/script_file.ts';
 import { formatDuration } from '../model/duration.ts';
 import { loadedMs, RUN_FILES } from '../model/record.ts';
 import type { Segment } from '../model/segment.ts';
-import type { K6, LoadProgress } from '../programs/k6/k6.ts';
+import type { K6 } from '../programs/k6/k6.ts';
 import { addressing } from './addressing.ts';
 import { fitToCapacity } from './capacity.ts';
 import { connectedNodes } from './connected_nodes.ts';
@@ -46,9 +46,6 @@ export class LoadChain {
   readonly #ending: AbortSignal;
   /** One promise for each process that has made load. It resolves when the process has ended. */
   readonly #followed: Promise<void>[] = [];
-  /** The last known counts of each process. */
-  readonly #counts = new Map<number, LoadProgress>();
-  #shown: { readonly operations: number; readonly at: number } | undefined;
   #meter: SpeedMeter | undefined;
   /** The segment that makes the load now. */
   #current: Segment | undefined;
@@ -160,7 +157,7 @@ export class LoadChain {
   }
 
   /**
-   * Runs the rest of the load, and emits its progress. Resolves early if the run is cut short.
+   * Runs the rest of the load. Resolves early if the run is cut short.
    * @throws LOAD_FAILED
    */
   async finish(): Promise<void> {
@@ -263,34 +260,13 @@ export class LoadChain {
     const onPoll = async () => {
       // A busy or suspended k6 may have missed the first request.
       if (cutShort?.aborted) return k6.end();
-      const progress = await k6.progress();
-      if (progress !== undefined) this.#counts.set(segment.number, progress);
       if (segment !== this.#current) return;
       onTick();
       await this.#noteConnections();
-      if (progress !== undefined) this.#showProgress(segment, progress);
     };
     const durationMsMax = loadTimeMaxMs({ ...loaded.scenario.load, durationMs: segment.durationMs });
     this.#segments.noteEnd(segment, await k6.follow({ signal: this.#signal, durationMsMax, onPoll }));
     await k6.testFailure();
-  }
-
-  #showProgress({ beganAt = 0 }: Segment, { operations, counted }: LoadProgress): void {
-    const { options, journal } = this.#context;
-    const at = Date.now();
-    const last = this.#shown !== undefined && this.#shown.at > beganAt ? this.#shown : { operations: 0, at: beganAt };
-    const total = (field: 'operations' | 'failed') =>
-      [...this.#counts.values()].reduce((sum, each) => sum + each[field], 0);
-    this.#shown = { operations, at };
-    options.emit({
-      type: 'load',
-      elapsedMs: loadedMs(journal.record, at),
-      totalMs: options.loaded.scenario.load.durationMs,
-      counted,
-      operations: total('operations'),
-      failed: total('failed'),
-      ratePerSecond: ((operations - last.operations) * 1000) / Math.max(1, at - last.at),
-    });
   }
 
   async #noteConnections(): Promise<void> {

@@ -7,7 +7,7 @@ import { CALM_MS } from '../model/clients.ts';
 import { sendingEnd } from '../model/early_end.ts';
 import type { Impact } from '../model/impact.ts';
 import { type FaultRecord, injectionName, struckMembers } from '../model/record.ts';
-import { type Batch, isOutsideLoad, isRequest, PUSH_MS } from '../model/requests/batch.ts';
+import { type Batch, countedAs, PUSH_MS } from '../model/requests/batch.ts';
 import { outagesOfFault, RELAPSE_MS } from '../model/requests/blame.ts';
 import { OutageFinder, SERVED_MS } from '../model/requests/outages.ts';
 import { tallyOf } from '../model/requests/tallies.ts';
@@ -57,13 +57,13 @@ export class Impacts {
 
   /** Once the load has counted an operation, its requests no longer count, since it may retry them. */
   add(batch: Batch): void {
-    const { kind, tags, tally, startedAt, from, to, isPushed } = batch;
+    const { tally, startedAt, from, to, isPushed } = batch;
     const { record } = this.#context.journal;
     // A resumed run has judged its earlier faults already.
-    if (record.faults.length === 0 || isOutsideLoad(tags) || to < (record.pauses?.at(-1)?.from ?? 0)) return;
-    const isFirstOperation = kind === 'operation' && tally.count > 0 && this.#counted === 'requests';
+    if (record.faults.length === 0 || to < (record.pauses?.at(-1)?.from ?? 0)) return;
+    const isFirstOperation = countedAs(batch) === 'operations' && tally.count > 0 && this.#counted === 'requests';
     if (isFirstOperation) this.#counted = 'operations';
-    if (this.#counted === 'operations' ? kind !== 'operation' : !isRequest(batch)) return;
+    if (countedAs(batch) !== this.#counted) return;
     if (isFirstOperation || this.#finder.lastAt === 0) {
       this.#finder = new OutageFinder(isPushed ? PUSH_MS : 0);
       this.#hasUsual = false;

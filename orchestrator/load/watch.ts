@@ -1,4 +1,4 @@
-/** Records the load while it runs, and adds to each fault what the clients saw of it and when they were served again. */
+/** Records the load while it runs, shows its progress, and adds to each fault what the clients saw of it and when they were served again. */
 import { setTimeout as delay } from 'node:timers/promises';
 import { messageOf } from '../../basics/message_of.ts';
 import type { RunContext } from '../context/run_context.ts';
@@ -8,17 +8,19 @@ import type { ClusterNode } from '../members/types.ts';
 import { CALM_MS } from '../model/clients.ts';
 import { sendingEnd } from '../model/early_end.ts';
 import { remainingNodes } from '../model/permanent_faults.ts';
-import type { FaultRecord } from '../model/record.ts';
-import type { Batch } from '../model/requests/batch.ts';
+import { type FaultRecord, loadedMs } from '../model/record.ts';
+import { type Batch, COUNTED, countedAs } from '../model/requests/batch.ts';
 import { experienceOf } from '../model/requests/experience.ts';
 import { isRecoveryDecided, type Unready, withRecoveries } from '../model/requests/recovered.ts';
 import { TallyCollector } from '../model/requests/tallies.ts';
 import { type ImpactListener, Impacts } from './impacts.ts';
 import { Recorder } from './recorder.ts';
 
-const POLL_MS = { faults: 500, calm: 1000 };
-/** The watch rests this many times as long as it has worked, so that it costs the run little. */
-const REST_FACTOR = 20;
+const POLL_MS = 500;
+/** The watch rests this many times as long as a look took, so that it costs the run little. News of an outage cannot wait long. */
+const REST_FACTOR = 5;
+/** The rate of the progress line is that of this time. */
+const RATE_MS = 4000;
 /** k6 buffers its samples. */
 const DELAY_MS = 500;
 
@@ -41,6 +43,10 @@ export class LoadWatch {
   /** When such a load had shown enough. */
   #decidedAt: number | undefined;
   #isComplete = true;
+  readonly #totals = COUNTED.map((counted) => ({ counted, operations: 0, failed: 0 }));
+  /** The batches that give the present rate. */
+  #recent: Batch[] = [];
+  #shownSecond = 0;
 
   /** Starts to watch. Call it when the load has begun. */
   constructor(context: Pick<RunContext, 'options' | 'journal'>, watched: Watched) {
@@ -96,12 +102,14 @@ export class LoadWatch {
 
   async #follow(): Promise<void> {
     const { signal } = this.#stopped;
-    const pollMs = this.#context.journal.record.faults.length > 0 ? POLL_MS.faults : POLL_MS.calm;
-    for (let restMs = pollMs; await delay(restMs, true, { signal }).catch(() => false); ) {
-      const before = process.cpuUsage();
-      // The next look makes up for one that fails, and `finish` reports an error that lasts.
+    const hasFaults = this.#context.journal.record.faults.length > 0;
+    for (let restMs = POLL_MS; await delay(restMs, true, { signal }).catch(() => false); ) {
+      const startedAt = performance.now();
+      // The next look makes up for this one, and `finish` reports an error that lasts.
       await this.#look().catch(() => undefined);
-      restMs = Math.max(pollMs, Math.min(CALM_MS / 2, (REST_FACTOR * process.cpuUsage(before).user) / 1000));
+      this.#showProgress(Date.now());
+      const earnedMs = REST_FACTOR * (performance.now() - startedAt);
+      restMs = hasFaults ? Math.max(POLL_MS, Math.min(CALM_MS / 2, earnedMs)) : Math.max(2 * POLL_MS, earnedMs);
     }
   }
 
@@ -120,6 +128,32 @@ export class LoadWatch {
     return this.#recorder.record((batch) => {
       this.#impacts.add(batch);
       if (keeps) this.#kept.push(batch);
+      const total = this.#totals.find(({ counted }) => counted === countedAs(batch));
+      if (total === undefined) return;
+      total.operations += batch.tally.count;
+      total.failed += batch.tally.failed;
+      this.#recent.push(batch);
+    });
+  }
+
+  #showProgress(now: number): void {
+    const { options, journal } = this.#context;
+    const elapsedMs = loadedMs(journal.record, now);
+    this.#recent = this.#recent.filter(({ to }) => to > now - RATE_MS);
+    if (Math.floor(now / 1000) === this.#shownSecond || options.cutShort?.aborted) return;
+    this.#shownSecond = Math.floor(now / 1000);
+    const total = this.#totals.find(({ operations }) => operations > 0) ?? this.#totals.at(-1)!;
+    const some = this.#recent.filter((batch) => countedAs(batch) === total.counted);
+    const spanMs =
+      some.reduce((last, { to }) => Math.max(last, to), 0) -
+      some.reduce((first, { from }) => Math.min(first, from), now);
+    const ratePerSecond = (1000 * some.reduce((sum, { tally }) => sum + tally.count, 0)) / Math.max(1000, spanMs);
+    options.emit({
+      type: 'load',
+      elapsedMs,
+      totalMs: journal.record.scenario.load.durationMs,
+      ...total,
+      ratePerSecond,
     });
   }
 }

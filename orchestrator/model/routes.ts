@@ -9,7 +9,7 @@ export interface Route {
 }
 
 /** How much a service took in, per second and over all its replicas. */
-export interface Intake {
+export interface ReceivedRate {
   readonly service: string;
   /** The bytes that its containers received, or the requests that its own metrics counted. */
   readonly unit: 'bytes' | 'requests';
@@ -28,7 +28,7 @@ export interface RoutesRecord {
   /** The tested services to which each proxy leads. */
   readonly behind?: Readonly<Record<string, readonly string[]>>;
   /** Present if there are several, or if the script may call others. It lacks what could not be measured. */
-  readonly intakes?: readonly Intake[];
+  readonly intakes?: readonly ReceivedRate[];
 }
 
 /** The domains under which teams name the virtual hosts of their own machine. */

@@ -31,12 +31,13 @@ export interface BaselineRow {
 
 const NONE = '–';
 
-/** A user's reference file may name a shared panel by its title before 0.5.0. */
+/** A user's reference file may name a shared panel by an earlier title. */
 const RENAMED = new Map<string | undefined, string>([
   ['Impossible results', 'Consistency violations'],
   ['Acknowledged writes lost, at least', 'Acknowledged writes lost'],
   ['Checkers without a result', 'Unfinished checkers'],
-  ['Longest outage of the service', 'Longest outage'],
+  ['Longest outage of the service', 'Longest outage or wait'],
+  ['Longest outage', 'Longest outage or wait'],
 ]);
 
 const WORDING = {

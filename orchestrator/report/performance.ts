@@ -5,7 +5,7 @@ import { readRequests } from '../inputs/requests/file.ts';
 import type { PushQueries } from '../inputs/requests/pushed.ts';
 import { formatValue } from '../model/format.ts';
 import type { RunRecord } from '../model/record.ts';
-import { type Batch, isOutsideLoad } from '../model/requests/batch.ts';
+import { type Batch, countedAs } from '../model/requests/batch.ts';
 import { RequestTally } from '../model/requests/tally.ts';
 import type { Span } from '../model/verdict.ts';
 import { AttemptTally, type FailedAttempts } from './attempts.ts';
@@ -41,7 +41,6 @@ export interface Performance {
 
 export const PERFORMANCE_COLUMNS = ['When', 'Offered', 'Served', 'Failed', 'p50', 'p95', 'p99', 'Host CPU'];
 
-const KINDS = { operations: 'operation', requests: 'http', iterations: 'iteration' } as const;
 const PERIODS_MAX = 30;
 /** The shortest period. k6 sends its series once a second, and a rate needs a few samples. */
 const PERIOD_MS_MIN = { history: 500, series: 3000 };
@@ -91,8 +90,7 @@ export async function collectPerformance(
   const recorded = new AttemptTally();
   const take = (batch: Batch) => {
     recorded.addBatch(batch, (figures?.counted ?? 'operations') === 'operations');
-    if (batch.kind !== (figures && KINDS[figures.counted]) || isOutsideLoad(batch.tags)) return;
-    for (const tally of tallies) tally.addBatch(batch);
+    if (countedAs(batch) === figures?.counted) for (const tally of tallies) tally.addBatch(batch);
   };
   const edges = tallies.flatMap(({ span }) => [span.from, span.to]);
   const read = () => readRequests({ record, runDirectory, api: pushes, signal }, take, edges).then(() => true);

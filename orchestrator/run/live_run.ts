@@ -17,7 +17,7 @@ import { ruleFilesOfRun } from '../inputs/manifest/systems.ts';
 import { type RuleSource, readRuleFile } from '../inputs/rules/file.ts';
 import { seriesRules } from '../inputs/rules/series_rules.ts';
 import { noteAsked } from '../load/asked/note_asked.ts';
-import { measureIntakes } from '../load/intake.ts';
+import { measureReceived } from '../load/received.ts';
 import { noteStrain, watchBridge } from '../members/bridge/in_run.ts';
 import { LogClock } from '../members/log_clock.ts';
 import { MemberWatch } from '../members/member_watch.ts';
@@ -324,7 +324,7 @@ class LiveRun {
     if (this.#prometheus?.hasEnded())
       broken.push('Prometheus stopped before the run was over: see logs/prometheus.log');
     else await this.#noteSlowPages(times);
-    await this.#noteIntakes();
+    await this.#noteReceived();
     if (this.#rehearsal) this.#journal.update({ paging: await this.#rehearsal.finish() });
     broken.push(...experiment.clockProblems());
     this.#journal.update({ inconclusive: [...this.#journal.record.inconclusive, ...broken] });
@@ -361,11 +361,11 @@ class LiveRun {
     }
   }
 
-  async #noteIntakes(): Promise<void> {
+  async #noteReceived(): Promise<void> {
     const { record } = this.#journal;
     const reception = this.experiment.cluster.front?.reception;
     if (reception === undefined) return;
-    const intakes = await measureIntakes(reception, record, this.#prometheus!.api);
+    const intakes = await measureReceived(reception, record, this.#prometheus!.api);
     this.#journal.update({ routes: { ...record.routes!, intakes } });
   }
 

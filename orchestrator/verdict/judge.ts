@@ -24,7 +24,7 @@ import { withCheckerReasons } from './checker_reasons.ts';
 import { concludeRun } from './conclusion.ts';
 import { judgeAlert, judgeCriterion } from './evaluate.ts';
 import type { AlertFacts, EvidenceInput, Load } from './evidence/inputs.ts';
-import { idleServices } from './evidence/intake.ts';
+import { idleServices } from './evidence/received.ts';
 import { ExistingSystem } from './existing_queries.ts';
 import { faultWindows, hasLoaded, judgedPhases } from './facts.ts';
 import { readHeartbeats } from './heartbeat.ts';

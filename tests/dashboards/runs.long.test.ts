@@ -99,7 +99,7 @@ function tilesOf(run: Run): Record<string, unknown> {
     'Request p99': quantile(0.99),
     'Faults injected': 1,
     'Faults active': passed ? 0 : 1,
-    'Longest outage': 2.5,
+    'Longest outage or wait': 2.5,
     'Slowest full recovery': passed ? 3.5 : 0,
     'Recovery objective': 15,
     'Memory: time to the limit': memoryLeft,

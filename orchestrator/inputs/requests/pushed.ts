@@ -53,7 +53,11 @@ export class PushReader {
     const from = this.readUntil - OVERLAP_MS.all;
     const handshakes = await this.#api.samples(`k6_${TIMED_BY.ws}_seconds`, from, OVERLAP_MS.handshakes);
     for (const series of handshakes) this.#add(series, take);
-    await this.readSpan({ from, to: now }, stepOf({ from, to: now }), take);
+    // After a long pause, all but the last minutes are read in long steps.
+    const stepMs = stepOf({ from, to: now });
+    const recent = from + stepMs * Math.max(0, Math.floor((now - EVERY_PUSH_MS_MAX - from) / stepMs));
+    if (recent > from) await this.readSpan({ from, to: recent }, stepMs, take);
+    await this.readSpan({ from: recent, to: now }, PUSH_MS, take);
   }
 
   /** @param restarts the number of earlier k6 processes, for series without the label `segment` */

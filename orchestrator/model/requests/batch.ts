@@ -34,6 +34,16 @@ export function isRequest(batch: Batch): batch is Batch<Protocol> {
   return batch.kind in TIMED_BY;
 }
 
+/** The figures of a load count the first of these that it has. */
+export const COUNTED = ['operations', 'requests', 'iterations'] as const;
+export type Counted = (typeof COUNTED)[number];
+
+export function countedAs(batch: Batch): Counted | undefined {
+  if (isOutsideLoad(batch.tags)) return undefined;
+  if (isRequest(batch)) return 'requests';
+  return batch.kind === 'operation' || batch.kind === 'iteration' ? `${batch.kind}s` : undefined;
+}
+
 /** Whether these are the tags of a request, an operation or an attempt that was not served. */
 export function hasFailed(kind: Kind, { status, expected_response: expected, outcome }: Tags): boolean {
   if (kind === 'http') return status === '0' || (expected ? expected !== 'true' : /^[45]/.test(status ?? ''));

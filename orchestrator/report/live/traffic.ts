@@ -1,7 +1,7 @@
 /** Rates and latencies over time: of a run from the record of its load, and of a standing cluster from the nodes' metrics. */
 import type { SystemManifest } from '../../../api/system.ts';
 import { RequestReader } from '../../inputs/requests/file.ts';
-import { type Batch, isOutsideLoad, isRequest, PUSH_MS } from '../../model/requests/batch.ts';
+import { type Batch, COUNTED, type Counted, countedAs, PUSH_MS } from '../../model/requests/batch.ts';
 import { RequestTally } from '../../model/requests/tally.ts';
 import { scrapeTimes } from '../../model/scrape_times.ts';
 import type { Grid } from '../../model/verdict.ts';
@@ -18,7 +18,7 @@ export interface Rates {
 
 export interface Traffic {
   /** Iterations have no outcome. */
-  readonly of: keyof typeof DESCRIPTIONS;
+  readonly of: Counted;
   /** Says where the traffic is counted, and what counts as a failure. */
   readonly description: string;
   /** The time between two samples. */
@@ -36,7 +36,6 @@ export const QUANTILES = [0.5, 0.95, 0.99];
 /** The record has what happened up to this much later. */
 export const LATE_MS = 2500;
 const SAMPLES_IN_PRESENT = 5;
-/** The most informative comes first. */
 const DESCRIPTIONS = {
   operations: 'as clients see them, retries included',
   requests: 'as k6 counts them',
@@ -85,14 +84,11 @@ export function trafficOfLoad(runDirectory: string): TrafficSource {
   const dropped = new RecentSteps();
   return async () => {
     await reader.read((batch) => {
-      if (isOutsideLoad(batch.tags)) return;
+      const of = countedAs(batch);
+      if (of !== undefined) counts[of].add(batch);
       if (batch.kind === 'dropped') dropped.add(batch);
-      if (batch.kind === 'operation') counts.operations.add(batch);
-      if (counts.operations.total.count > 0) return;
-      if (isRequest(batch)) counts.requests.add(batch);
-      if (batch.kind === 'iteration') counts.iterations.add(batch);
     });
-    const of = (Object.keys(DESCRIPTIONS) as Traffic['of'][]).find((each) => counts[each].total.count > 0);
+    const of = COUNTED.find((each) => counts[each].total.count > 0);
     if (of === undefined) return undefined;
     const ratesAt = (at: number, windowMs: number): Rates => {
       const sum = counts[of].perSecond(at, windowMs);

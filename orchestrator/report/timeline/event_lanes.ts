@@ -4,6 +4,7 @@ import { counted } from '../../../basics/counted.ts';
 import { groupBy } from '../../../basics/group_by.ts';
 import type { Moment } from '../../../checkers/index.ts';
 import { type FaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
+import { isWait } from '../../model/recovery.ts';
 import { union } from '../../model/spans.ts';
 import type { CriterionResult, Span } from '../../model/verdict.ts';
 import { type ReportInput, reportWindow, runEnd, sortedCriteria } from '../input.ts';
@@ -52,8 +53,10 @@ function faultLanes(record: RunRecord): Lane[] {
 }
 
 function outageLanes({ faults }: RunRecord): Lane[] {
-  const outages = faults.flatMap(({ impact }) => impact?.outages ?? []);
-  const byText = groupBy(outages, ({ of }) => (of === undefined ? 'outage' : `outage of ${of}`));
+  const outages = faults.flatMap((fault) =>
+    (fault.impact?.outages ?? []).map((each) => ({ ...each, noun: isWait(each, fault) ? 'slow answers' : 'outage' })),
+  );
+  const byText = groupBy(outages, ({ of, noun }) => (of === undefined ? noun : `${noun} of ${of}`));
   const bars = [...byText].flatMap(([text, spans]) => mergedBars(spans, 'outage', text));
   return bars.length === 0 ? [] : [{ name: 'clients not served', bars }];
 }

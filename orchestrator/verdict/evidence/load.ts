@@ -16,8 +16,8 @@ import { thresholdsWithoutSamples } from '../thresholds.ts';
 import { clientFindings } from './clients.ts';
 import { checksOfLoad, exceptionFindings, failureFindings, loopFindings } from './failures.ts';
 import { type EvidenceInput, isDrill, type Load, missing, type RawFinding, shown } from './inputs.ts';
-import { intakeFindings } from './intake.ts';
 import { peakFindings } from './peak.ts';
+import { receivedFindings } from './received.ts';
 import { addressFindings, placesText, requestFindings, unpushed } from './requests.ts';
 import { streamFindings } from './streams.ts';
 
@@ -34,7 +34,7 @@ export function loadFindings(input: EvidenceInput): RawFinding[] {
   if (load === null) return [missing(whyUnknown(record))];
   return [
     ...(usesLibrary(load.summary) ? operationFindings(record, load) : plainFindings(record, load)),
-    ...intakeFindings(record, load.traffic),
+    ...receivedFindings(record, load.traffic),
     ...peakFindings(record, load),
     ...exceptionFindings(load),
     ...loopFindings(load),

@@ -3,7 +3,7 @@
 import { grouped } from '../../../basics/counted.ts';
 import { listText } from '../../../basics/list_text.ts';
 import type { RunRecord } from '../../model/record.ts';
-import { type Intake, routeOf } from '../../model/routes.ts';
+import { type ReceivedRate, routeOf } from '../../model/routes.ts';
 import type { Traffic } from '../traffic.ts';
 import { missing, type RawFinding, shown } from './inputs.ts';
 import { sum } from './requests.ts';
@@ -32,7 +32,7 @@ export function idleServices(record: RunRecord, traffic: Traffic): string[] {
   });
 }
 
-export function intakeFindings(record: RunRecord, traffic: Traffic): RawFinding[] {
+export function receivedFindings(record: RunRecord, traffic: Traffic): RawFinding[] {
   const { routes, faults } = record;
   if (routes === undefined) return [];
   const { tested, intakes } = routes;
@@ -52,7 +52,7 @@ export function intakeFindings(record: RunRecord, traffic: Traffic): RawFinding[
   const awaited = hidden.length > 0 && uncalled.length < tested.length ? hidden : tested;
   const proxies = listText(before);
   const signs = awaited.flatMap((name) => intakes?.find((each) => each.service === name && hasGrown(each)) ?? []);
-  if (signs.length > 0) return [shown(`behind ${proxies}, ${listText(signs.map(intakeText))}`), ...ofIdle];
+  if (signs.length > 0) return [shown(`behind ${proxies}, ${listText(signs.map(rateText))}`), ...ofIdle];
   const measured = awaited.flatMap((name) => intakes?.findLast(({ service }) => service === name) ?? []);
   if (measured.length === 0)
     return [
@@ -65,17 +65,17 @@ export function intakeFindings(record: RunRecord, traffic: Traffic): RawFinding[
     faults.length === 0 ? '' : '; only the load outside faults counts, so the first fault may have to start later';
   return [
     missing(
-      `${proxies} answered, but there is no sign that the load reached ${listText(awaited)} (${listText(measured.map(intakeText))}): ` +
+      `${proxies} answered, but there is no sign that the load reached ${listText(awaited)} (${listText(measured.map(rateText))}): ` +
         `let the script use a host name and a path that ${proxies} passes on and does not cache, or name the services that it tests in \`compose.tested\`${calm}`,
     ),
   ];
 }
 
-function hasGrown({ unit, loaded, idle, noise }: Intake): boolean {
+function hasGrown({ unit, loaded, idle, noise }: ReceivedRate): boolean {
   return loaded - idle > noise + GROWTH_MIN[unit] + idle * GROWTH_MIN.share;
 }
 
-function intakeText({ service, unit, loaded, idle }: Intake): string {
+function rateText({ service, unit, loaded, idle }: ReceivedRate): string {
   const rate = (value: number) => grouped(Number(value.toPrecision(2)));
   // A service may count each request in several metrics, so their sum is no number of requests.
   const what = unit === 'bytes' ? `received ${rate(loaded)} bytes` : `raised its request counters by ${rate(loaded)}`;

@@ -1,9 +1,9 @@
 /** The sign of load behind a proxy, from the readings to the finding. The load lasts 15 s, and 8 idle seconds follow. */
 import { expect, test } from '@jest/globals';
 import type { FaultRecord, RunRecord } from '../model/record.ts';
-import { intakeFindings } from '../verdict/evidence/intake.ts';
+import { receivedFindings } from '../verdict/evidence/received.ts';
 import { inputOf } from '../verdict/testing/evidence.ts';
-import { intakesOf } from './intake.ts';
+import { receivedRates } from './received.ts';
 
 type Rate = (second: number) => number;
 
@@ -38,7 +38,7 @@ function findingsOf({
   const times = { load: { from, to: LOAD_SECONDS * 1000 }, faults } as unknown as RunRecord;
   const replicas = { api: bytes.map(stepsOf), auth: beside > 0 ? [stepsOf(proxy)] : [] };
   const reception = { before: [stepsOf(proxy)], tested: new Map(Object.entries(replicas)) };
-  const intakes = intakesOf(reception, new Map([['api', requests.map(stepsOf)]]), times);
+  const intakes = receivedRates(reception, new Map([['api', requests.map(stepsOf)]]), times);
   const all = [
     { address: '*:80', service: 'nginx' },
     { address: 'api:3000', service: 'api' },
@@ -54,7 +54,7 @@ function findingsOf({
       { address: 'http://auth', all: beside },
     ],
   });
-  return intakeFindings(record, load!.traffic);
+  return receivedFindings(record, load!.traffic);
 }
 
 test.each<[string, Given]>([

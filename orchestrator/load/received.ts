@@ -5,7 +5,7 @@
 
 import type { Reception, Step } from '../members/front.ts';
 import type { RunRecord } from '../model/record.ts';
-import { type Intake, routeOf } from '../model/routes.ts';
+import { type ReceivedRate, routeOf } from '../model/routes.ts';
 import { nodeMatchers } from '../model/scrape_targets.ts';
 import { mean } from '../model/statistics.ts';
 import type { Span } from '../model/verdict.ts';
@@ -32,18 +32,18 @@ type Times = Pick<RunRecord, 'load' | 'faults'>;
 type Replicas = readonly (readonly Step[])[];
 
 /** Compares the bytes and the counted requests of each tested service. Call it at the end of settling. */
-export async function measureIntakes(reception: Reception, record: RunRecord, api: PromApi): Promise<Intake[]> {
+export async function measureReceived(reception: Reception, record: RunRecord, api: PromApi): Promise<ReceivedRate[]> {
   const counted = await Promise.all(
     record.routes!.tested.map(async (service) => [service, await countedRequests(service, record, api)] as const),
   );
-  return intakesOf(reception, new Map(counted), record);
+  return receivedRates(reception, new Map(counted), record);
 }
 
-export function intakesOf(
+export function receivedRates(
   { before, tested }: Reception,
   counted: ReadonlyMap<string, Replicas>,
   times: Times,
-): Intake[] {
+): ReceivedRate[] {
   const { from, to = from } = times.load!;
   const isCalm = (step: Span) =>
     times.faults.every(
@@ -64,7 +64,7 @@ export function intakesOf(
   // The first and the last second are loaded only in part, and count only if the load has no others.
   const whole = touched.filter((step) => step.from >= from && step.to <= to);
   const busy = whole.length > 0 ? whole : touched;
-  const compare = (service: string, unit: Intake['unit'], all: Replicas): Intake[] => {
+  const compare = (service: string, unit: ReceivedRate['unit'], all: Replicas): ReceivedRate[] => {
     const replicas = all.map((steps) => ({ steps, idle: idleRates(steps) })).filter(({ idle }) => idle.length > 0);
     const seconds = busy.length > 0 ? busy : inLoad(replicas[0]?.steps ?? []);
     if (replicas.length === 0 || seconds.length === 0) return [];
