@@ -20,7 +20,7 @@ export const ROOMS: Readonly<Record<string, readonly string[]>> = {
   init: FOUNDATION,
   verdict: ['model', 'programs', 'inputs'],
   report: [...FOUNDATION, 'verdict'],
-  bundle: [...FOUNDATION, 'report'],
+  bundle: [...FOUNDATION, 'verdict', 'report'],
   run: [...LOWER_ROOMS, 'verdict', 'report', 'bundle'],
   backends: [...LOWER_ROOMS, 'run'],
   gate: [...LOWER_ROOMS, 'run'],

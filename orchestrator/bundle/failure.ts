@@ -1,9 +1,10 @@
 /** Says what went wrong in a run, for a reader who does not know Gameday. Pure. */
-import { CHECKERS, recordedResult } from '../inputs/checkers/list.ts';
-import { reasonsOf, withCausesOnce } from '../model/reasons.ts';
+import { CHECKERS, recordedFinding, recordedResult } from '../inputs/checkers/list.ts';
+import { isReason, type Reason, reasonsOf, withCausesOnce } from '../model/reasons.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { CriterionResult } from '../model/verdict.ts';
 import { describeExample, expectationText } from '../report/index.ts';
+import { findingsSoFar } from '../verdict/index.ts';
 
 const EXAMPLES_SHOWN = 3;
 const THRESHOLDS_HOLD = "The load script's thresholds hold.";
@@ -36,46 +37,32 @@ export function failuresOf(record: RunRecord, worst: readonly (readonly [string,
 }
 
 function recordedFailures(record: RunRecord): Failure[] {
-  const { verdict, error, breakdowns = [] } = record;
-  const ofCheckers = checkerFailures(record);
+  const { verdict, error } = record;
   const general = (seen: string, expected: string) => ({
     headline: seen.split(/\n|; | \(if /)[0]!,
     expected,
     seen,
     examples: [],
   });
-  // A trial of a search has no verdict.
-  if (verdict === undefined)
-    return [
-      ...ofCheckers.values(),
-      ...breakdowns.map(({ text }) => general(text, KEEPS_RUNNING)),
-      ...(error ? [general(error.message, 'The test runs to its end.')] : []),
-    ];
-  const reasons = withCausesOnce(reasonsOf(verdict)).filter(({ result }) => result === verdict.result);
-  return reasons.map(({ kind, text, criterion, result }) => {
+  const failureOf = ({ kind, subject, text, criterion, result }: Reason): Failure => {
     if (result === 'inconclusive') return general(text, 'The test has a result. This run was inconclusive.');
-    if (criterion === undefined) return general(text, kind === 'threshold' ? THRESHOLDS_HOLD : KEEPS_RUNNING);
-    const found = ofCheckers.get(criterion.alert);
-    return found === undefined ? alertFailure(criterion) : { ...found, seen: criterion.reason };
-  });
-}
-
-/** Returns what each checker found, by its alert. */
-function checkerFailures({ checkers }: RunRecord): Map<string, Failure> {
-  const failures = new Map<string, Failure>();
-  for (const checker of CHECKERS) {
-    const result = recordedResult(checkers, checker);
-    const finding = result == null ? null : checker.finding(result);
-    if (finding === null) continue;
-    const examples = (checker.examples?.(result).items ?? []).slice(0, EXAMPLES_SHOWN).map(describeExample);
-    failures.set(checker.alert, {
-      headline: finding.text.split('; ')[0]!,
-      expected: checker.expected,
-      seen: finding.text,
-      examples,
-    });
-  }
-  return failures;
+    const checker = CHECKERS.find(({ name, alert }) =>
+      kind === 'checker' ? name === subject : alert === criterion?.alert,
+    );
+    const found = checker && recordedFinding(record.checkers, checker);
+    if (!found)
+      return criterion
+        ? alertFailure(criterion)
+        : general(text, kind === 'threshold' ? THRESHOLDS_HOLD : KEEPS_RUNNING);
+    const items = checker.examples?.(recordedResult(record.checkers, checker)).items ?? [];
+    const examples = items.slice(0, EXAMPLES_SHOWN).map(describeExample);
+    const seen = criterion?.reason ?? text;
+    return { headline: found.text.split('; ')[0]!, expected: checker.expected, seen, examples };
+  };
+  // A trial of a search has no verdict.
+  const reasons = verdict ? withCausesOnce(reasonsOf(verdict)) : findingsSoFar(record).filter(isReason);
+  const failures = reasons.filter(({ result }) => result === (verdict?.result ?? 'fail')).map(failureOf);
+  return error && !verdict ? [...failures, general(error.message, 'The test runs to its end.')] : failures;
 }
 
 function alertFailure(criterion: CriterionResult): Failure {

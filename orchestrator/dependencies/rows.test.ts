@@ -25,6 +25,7 @@ function row(outcomes: Record<string, AlertIfFaultLasted['outcome'] | undefined>
     outcome === undefined ? [] : { alert, outcome, reason: 'why', ...(outcome === 'fires' && { afterMs: 135_000 }) },
   );
   const reasons = result === 'pass' ? [] : ['the reason', ...(hasCrashed ? ['api exited with code 1'] : [])];
+  const findings = reasons.map((text) => ({ kind: text.includes('exited') ? 'exit' : 'recovery', result, text }));
   const record = {
     id: 'run',
     scenario: { notJudged },
@@ -41,8 +42,7 @@ function row(outcomes: Record<string, AlertIfFaultLasted['outcome'] | undefined>
     ],
     clients: { ...CLIENTS, ...clients },
     inconclusive: [],
-    exits: hasCrashed && [{ name: 'api', how: 'exited with code 1' }],
-    verdict: { result, criteria: [], reasons, ifFaultsLasted: [{ fault: 'dies', alerts }] },
+    verdict: { result, criteria: [], findings, ifFaultsLasted: [{ fault: 'dies', alerts }] },
   };
   return readRow(attempt, record as unknown as RunRecord, { tested: ['api'], alerts: Object.keys(outcomes) });
 }

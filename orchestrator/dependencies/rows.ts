@@ -54,9 +54,8 @@ export function readRow(attempt: Attempt, record: RunRecord, subject: Subject): 
   const isSilent = alerts.length > 0 && alerts.every(({ outcome }) => outcome === 'silent');
   const stayedAway = awaySentence(attempt, record, subject);
   // After a service has stayed away, alerts and checks fail for that same reason. Only a crash says more.
-  const crashes = (record.exits ?? []).filter(({ isAllowed }) => !isAllowed).map(({ name, how }) => `${name} ${how}`);
   const reasons = reasonsOf(verdict);
-  const crash = reasons.find(({ text }) => crashes.some((each) => text.startsWith(each)));
+  const crash = reasons.find(({ kind }) => kind === 'exit');
   const reason = crash ?? (stayedAway === undefined ? reasons[0] : undefined);
   return {
     ...attempt,

@@ -39,8 +39,9 @@ export function earlyEndText(record: RunRecord): string | undefined {
   const done = durationLiteral(Math.round(loadedMs(record, cutShort.at) / 1000) * 1000);
   const { durationMs } = scenario.load;
   const when = durationMs === 0 ? `after ${done}` : `after ${done} of ${durationLiteral(durationMs)}`;
-  if (cutShort.alert === undefined) return `${bySignal} ${when}`;
-  const stopped = `--fail-fast stopped the run ${when}, when ${cutShort.alert} fired`;
+  const cause = cutShort.alert ? `${cutShort.alert} fired` : cutShort.failed && `${cutShort.failed} had failed`;
+  if (cause === undefined) return `${bySignal} ${when}`;
+  const stopped = `--fail-fast stopped the run ${when}, when ${cause}`;
   return bySignal === undefined ? stopped : `${stopped}; then ${bySignal}`;
 }
 

@@ -265,8 +265,8 @@ export interface RunRecord {
   };
   /** Set when a signal ended the run early. */
   readonly interrupted?: { readonly signal: InterruptionSignal; readonly at: EpochMs };
-  /** Set if Ctrl-C or `--fail-fast` ended the run early, and it went on to its checkers. `alert` set off `--fail-fast`. */
-  readonly cutShort?: { readonly at: EpochMs; readonly alert?: string };
+  /** Set if Ctrl-C or `--fail-fast` ended the run early, and it went on to its checkers. `alert`, or the member that `failed`, set off `--fail-fast`. */
+  readonly cutShort?: { readonly at: EpochMs; readonly alert?: string; readonly failed?: string };
   /** The forbidden alerts that were seen firing while the run was under way. The verdict does not depend on them. */
   readonly forbiddenAlerts?: readonly string[];
   /** Set if an error ended the run. A failed criterion is no error; see `verdict`. */

@@ -1,8 +1,9 @@
-/** Cuts a run short at the first Ctrl-C or, with `--fail-fast`, at the first forbidden alert. The run is still checked and judged. */
+/** Cuts a run short at the first Ctrl-C or, with `--fail-fast`, at the first forbidden alert or failure. The run is still checked and judged. */
 
 import type { RunEvent } from '../context/events.ts';
 import type { Journal } from '../context/journal.ts';
 import type { PhaseName } from '../model/record.ts';
+import { findingsSoFar } from '../verdict/index.ts';
 
 export interface EarlyEndOptions {
   /** Whether a forbidden alert ends the run, or the names of those that do. */
@@ -12,6 +13,7 @@ export interface EarlyEndOptions {
   readonly emit: (event: RunEvent) => void;
 }
 
+const POLL_MS = 500;
 const STEPS = 'stopping the load, healing faults and judging the run so far';
 
 export class EarlyEnd implements Disposable {
@@ -20,10 +22,12 @@ export class EarlyEnd implements Disposable {
   readonly #controller = new AbortController();
   #phase: PhaseName = 'starting';
   #ctrlC: Disposable | undefined;
+  readonly #poll: NodeJS.Timeout | undefined;
 
   constructor(options: EarlyEndOptions, journal: Pick<Journal, 'record' | 'update'>) {
     this.#options = options;
     this.#journal = journal;
+    if (options.failFast === true) this.#poll = setInterval(() => this.#noteFailure(), POLL_MS).unref();
   }
 
   /** Aborts when the run is cut short. */
@@ -40,6 +44,7 @@ export class EarlyEnd implements Disposable {
   }
 
   [Symbol.dispose](): void {
+    clearInterval(this.#poll);
     this.#ctrlC?.[Symbol.dispose]();
   }
 
@@ -52,9 +57,17 @@ export class EarlyEnd implements Disposable {
     if (!forbiddenAlerts.includes(alert)) this.#journal.update({ forbiddenAlerts: [...forbiddenAlerts, alert] });
     const { failFast } = this.#options;
     const endsRun = typeof failFast === 'object' ? failFast.includes(alert) : failFast;
-    if (!endsRun || !this.#isLoading) return;
+    if (endsRun && this.#isLoading) this.#failFast({ alert });
+  }
+
+  #noteFailure(): void {
+    const failure = this.#isLoading && findingsSoFar(this.#journal.record).find(({ result }) => result === 'fail');
+    if (failure) this.#failFast({ failed: failure.subject });
+  }
+
+  #failFast(cause: { readonly alert?: string; readonly failed?: string }): void {
     this.#say('stop', `--fail-fast: ${STEPS}`);
-    this.#journal.update({ cutShort: { at: Date.now(), alert } });
+    this.#journal.update({ cutShort: { at: Date.now(), ...cause } });
     this.#controller.abort();
   }
 

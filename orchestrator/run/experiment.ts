@@ -25,8 +25,8 @@ import { closeHistories } from '../load/open_operations.ts';
 import { optionWarnings } from '../load/option_warnings.ts';
 import type { SpeedMeter } from '../load/speed_meter.ts';
 import { LoadWatch } from '../load/watch.ts';
-import { recordAftermath, recordLateBreakdowns } from '../members/aftermath.ts';
 import { assertMethods } from '../members/bridge/in_run.ts';
+import { examineCluster, recordLateBreakdowns } from '../members/examination.ts';
 import { ExitLog } from '../members/exit_log.ts';
 import { assertWatched } from '../members/node_calls.ts';
 import { nodeRecords } from '../members/node_records.ts';
@@ -259,7 +259,7 @@ export class Experiment {
     const unfinished = unfinishedChanges(faults).find(
       (fault) => fault.kind !== 'add' && this.cluster.all[struckMembers(fault)[0]!]!.isOutside,
     );
-    const toCheck = scenario.examinesMembers ? await recordAftermath(this.cluster, this.#context) : { nodes };
+    const toCheck = scenario.examinesMembers ? await examineCluster(this.cluster, this.#context) : { nodes };
     if (unfinished === undefined) return toCheck;
     return { nodes, unreadable: `"${unfinished.name}" failed halfway, and its node may hold what the others lack` };
   }

@@ -4,7 +4,7 @@
  */
 
 import type { CheckerFinding } from '../../checkers/index.ts';
-import { CHECKERS, type Checker, recordedResult } from '../inputs/checkers/list.ts';
+import { CHECKERS, type Checker, recordedFinding } from '../inputs/checkers/list.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { CriterionResult } from '../model/verdict.ts';
 import { watchesTest } from './evidence/inputs.ts';
@@ -23,7 +23,9 @@ export function withCheckerReasons(record: RunRecord, criteria: readonly Criteri
     if (criterion.result === 'inconclusive' || (criterion.result === 'fail' && watchesTest(criterion)))
       return withProblems(record, criterion, checkers.length > 0 ? checkers : missing);
     const found =
-      criterion.firing.length === 0 ? [] : checkers.flatMap((checker) => recordedFinding(record, checker) ?? []);
+      criterion.firing.length === 0
+        ? []
+        : checkers.flatMap((checker) => recordedFinding(record.checkers, checker) ?? []);
     return found[0] === undefined ? criterion : withFinding(record, criterion, found[0]);
   });
 }
@@ -39,11 +41,6 @@ function withProblems(
     .join('; ');
   if (because === '' || criterion.reason.startsWith(because)) return criterion;
   return { ...criterion, reason: `${because} (${criterion.reason})` };
-}
-
-function recordedFinding({ checkers }: RunRecord, checker: Checker): CheckerFinding | null {
-  const result = recordedResult(checkers, checker);
-  return result == null ? null : checker.finding(result);
 }
 
 /**

@@ -85,7 +85,7 @@ function withRunFlags(command: Command): Command {
     )
     .option('--duration <time>', 'Length of the load, such as 30m; faults that repeat are fitted to it', duration)
     .option('--rate <rate>', 'Operations to start, such as 50/s or 600/m (default: as in the scenario)', rate)
-    .option('--fail-fast', 'Stop a run at its first forbidden alert, and a suite at its first failure')
+    .option('--fail-fast', 'Stop a run at its first forbidden alert or crash, and a suite at its first failure')
     .option(
       '--traces <share>',
       'Share of the operations to trace, such as 1%; 0 for none (default: five a second)',

@@ -219,6 +219,12 @@ export function recordedResult(record: CheckersRecord | undefined, { name }: Che
   return (record as Readonly<Record<string, unknown>> | undefined)?.[name];
 }
 
+/** Returns what the checker found wrong; null if it found nothing, or has no result. */
+export function recordedFinding(record: CheckersRecord | undefined, checker: Checker) {
+  const result = recordedResult(record, checker);
+  return result == null ? null : checker.finding(result);
+}
+
 /** Returns the name of the function that the checker needs and the manifest lacks, if there is one. */
 export function missingHook({ requires }: Checker, hooks: SystemCheckers): string | undefined {
   return requires !== undefined && hooks[requires.hook] === undefined ? requires.hook : undefined;

@@ -1,7 +1,7 @@
 /** Adds to a failure of a trial what the search needs: its time, its kind, and the faults that may have caused it. */
 
 import type { TransactionsResult } from '../../../checkers/index.ts';
-import { CHECKERS, recordedResult } from '../../inputs/checkers/list.ts';
+import { CHECKERS, recordedFinding, recordedResult } from '../../inputs/checkers/list.ts';
 import { type Breakdown, CRASH } from '../../model/breakdowns.ts';
 import { errorPattern } from '../../model/bridge.ts';
 import type { OwnCheckersResult } from '../../model/checkers.ts';
@@ -29,7 +29,7 @@ export function objectionOf({ kind, subject, text }: Finding, record: RunRecord)
   }
   const checker = CHECKERS.find(({ name }) => name === subject)!;
   const { name, alert } = checker;
-  const span = checker.finding(recordedResult(checkers, checker))!.dated?.occurrences;
+  const span = recordedFinding(checkers, checker)!.dated?.occurrences;
   const anomaly = anomalyOf(name, recordedResult(checkers, checker));
   const suspects = suspectsOf(struck, span && { from: span.from - BEFORE_MS, to: nextAfter(struck, span.to) });
   return { checker: name, alert, text, ...since(span?.from), ...(anomaly && { anomaly }), suspects };

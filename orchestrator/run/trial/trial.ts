@@ -12,7 +12,7 @@ import type { RunOptions } from '../../context/options.ts';
 import type { RunContext } from '../../context/run_context.ts';
 import { tidyAway } from '../../files/housekeeping.ts';
 import { CHECKER_NAMES } from '../../inputs/checkers/list.ts';
-import { recordLateBreakdowns } from '../../members/aftermath.ts';
+import { recordLateBreakdowns } from '../../members/examination.ts';
 import { LogClock } from '../../members/log_clock.ts';
 import { recordCalls } from '../../members/node_calls.ts';
 import type { Cluster } from '../../members/types.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import type { RunRecord } from '../model/record.ts';
 import { trialResult } from '../run/trial/result.ts';
-import { recordAftermath } from './aftermath.ts';
+import { examineCluster } from './examination.ts';
 import { examineOutage, type Outage } from './no_service.ts';
 
 const CUT = { kind: 'partition', node: 0, injectedAt: 1000, healedAt: 2000 };
@@ -24,7 +24,7 @@ function nodes(...traits: readonly object[]) {
 }
 
 /** The load has ended `agoMs` before, and `settle` takes no time. */
-async function aftermath(
+async function examined(
   node: object,
   agoMs: number,
   { bridge = undefined as object | undefined, isBusy = false, fault = CUT, others = [] as object[] } = {},
@@ -33,18 +33,18 @@ async function aftermath(
   const journal = { record, update: (change: object) => Object.assign(record, change) };
   const options = { loaded: { scenario: { settleMs: 0 }, manifest: CONNECTS }, signal: new AbortController().signal };
   const context = { options, journal, watchStarvation: () => () => isBusy };
-  const ended = recordAftermath({ all: nodes(node, ...others), bridge } as never, context as never);
+  const ended = examineCluster({ all: nodes(node, ...others), bridge } as never, context as never);
   return { record, error: await ended.then(() => undefined, String) };
 }
 
 test('ready nodes that serve nobody are a finding', async () => {
-  const { record } = await aftermath({}, 40_000);
+  const { record } = await examined({}, 40_000);
   expect(record).toMatchObject({ servesNobody: true, breakdowns: [{ kind: 'no service' }] });
   expect(resultOf(record).objections).toMatchObject([{ checker: 'crash', anomaly: 'no service' }]);
 });
 
 test('an outage with an excuse is no finding and no loss of a node, and says why', async () => {
-  const { record } = await aftermath({}, 40_000, { isBusy: true });
+  const { record } = await examined({}, 40_000, { isBusy: true });
   expect([record.casualties, record.breakdowns]).toEqual([undefined, undefined]);
   expect(resultOf(record).problem).toContain('as the machine was too busy');
   expect(resultOf(record).isLeftBroken).toBe(true);
@@ -52,10 +52,10 @@ test('an outage with an excuse is no finding and no loss of a node, and says why
 
 test('an excused outage gets the whole time, and damaged data explain one', async () => {
   const until = Date.now() + 500;
-  const late = await aftermath({ serves: async () => Date.now() > until }, 1000, {
+  const late = await examined({ serves: async () => Date.now() > until }, 1000, {
     fault: { ...CUT, kind: 'disk_full' },
   });
-  const damaged = await aftermath({}, 40_000, { fault: { ...CUT, kind: 'corrupt_file' } });
+  const damaged = await examined({}, 40_000, { fault: { ...CUT, kind: 'corrupt_file' } });
   expect([late.record.isLeftBroken, damaged.record.isLeftBroken]).toEqual([undefined, undefined]);
   expect(damaged.record.servesNobody).toBe(true);
 });
@@ -64,9 +64,9 @@ test('damaged data of one node in three explain the state of that node alone', a
   const fault = { ...CUT, kind: 'corrupt_file' };
   const unready = { state: 'paused' };
   const serving = { serves: async () => true };
-  const alone = await aftermath(unready, 40_000, { fault, others: [serving, serving] });
-  const all = await aftermath({}, 40_000, { fault, others: [{}, {}] });
-  const backing = await aftermath({ service: 'database' }, 40_000, { fault, others: [{}, {}] });
+  const alone = await examined(unready, 40_000, { fault, others: [serving, serving] });
+  const all = await examined({}, 40_000, { fault, others: [{}, {}] });
+  const backing = await examined({ service: 'database' }, 40_000, { fault, others: [{}, {}] });
   expect([alone, all, backing].map(({ record }) => record.isLeftBroken)).toEqual([undefined, true, undefined]);
 });
 
@@ -76,14 +76,14 @@ test('two leaders in the end spoil a run whose faults had all been recovered fro
 
 test('a service that comes back after `settle` is waited for', async () => {
   let probes = 0;
-  const { record } = await aftermath({ serves: async () => ++probes > 8 }, 1000);
+  const { record } = await examined({ serves: async () => ++probes > 8 }, 1000);
   expect([record.servesNobody, record.casualties, record.breakdowns]).toEqual([undefined, undefined, undefined]);
   expect(record.isLeftBroken).toBeUndefined();
 });
 
 test('probes through a bridge that has failed prove nothing', async () => {
   const bridge = { verify: () => Promise.reject(new Error('it has ended')) };
-  const { record, error } = await aftermath({}, 40_000, { bridge });
+  const { record, error } = await examined({}, 40_000, { bridge });
   expect([error, record.breakdowns]).toEqual(['Error: it has ended', undefined]);
 });
 

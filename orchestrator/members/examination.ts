@@ -23,7 +23,7 @@ const POLL_MS = 100;
 type Context = Pick<RunContext, 'options' | 'journal'>;
 
 /** Records the members that ended or are not ready, and returns the nodes that the checkers can read from. */
-export async function recordAftermath(
+export async function examineCluster(
   { all: members, bridge }: Pick<Cluster, 'all' | 'bridge'>,
   context: Context & Pick<Outage, 'watchStarvation'>,
 ): Promise<{ readonly nodes: readonly ClusterNode[]; readonly unreadable: string | undefined }> {
@@ -108,7 +108,7 @@ async function recordOutage(outage: Outage, bridge: Cluster['bridge'], { journal
   return true;
 }
 
-/** Adds the members that have crashed since `recordAftermath`, as when the checkers read from them, or in a run that broke off. */
+/** Adds the members that have crashed since `examineCluster`, as when the checkers read from them, or in a run that broke off. */
 export function recordLateBreakdowns(members: readonly ClusterNode[], context: Context): void {
   const { journal } = context;
   const { breakdowns = [], casualties = [] } = journal.record;
