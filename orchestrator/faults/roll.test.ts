@@ -155,3 +155,15 @@ test('a node that has not joined yet gets the new values without being started',
   await clock.drive(run());
   expect([spare.upgrades.parameters, spare.log]).toEqual([{ version: '2' }, []]);
 });
+
+test('a rolling restart takes the same steps, and needs no versions', async () => {
+  const { clock, scheduler, run } = setUp([roll({ kind: 'restart', parameters: {} })]);
+  await clock.drive(run());
+  expect(
+    scheduler.outcomes.map(({ node, injectedAt, error, upgraded }) => error ?? upgraded ?? [node, injectedAt]),
+  ).toEqual([
+    [0, 6000],
+    [2, 7900],
+    [1, 9800],
+  ]);
+});

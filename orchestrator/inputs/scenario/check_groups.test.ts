@@ -45,3 +45,17 @@ test.each([
 ])('%s is refused', async (more, message) => {
   expect(await mistakes(scenario(more), {}, own)).toContain(message);
 });
+
+test('two groups make a pair', async () => {
+  const { faults } = (await load(scenario(fault('partition: [router, controller:1]')), {}, own)).scenario;
+  expect(faults[0]).toMatchObject({ containers: [1, 2], peers: [4] });
+});
+
+test('a sidecar is named as a group is, and takes only the faults of a process', async () => {
+  const router = { ...manifest.groups!.router!, sidecars: { agent: manifest.start! } };
+  const withSidecar = { manifest: async () => ({ ...manifest, groups: { ...manifest.groups, router } }) };
+  const { faults } = (await load(scenario(fault('kill: agent:any')), {}, withSidecar)).scenario;
+  expect(faults[0]).toMatchObject({ sidecar: 'agent', candidates: [1, 2] });
+  expect(await mistakes(scenario(fault('kill: agent:2')), {}, withSidecar)).toContain('agent has agent:0 to agent:1');
+  expect(await mistakes(scenario(fault('partition: agent')), {}, withSidecar)).toContain('agent is a sidecar');
+});

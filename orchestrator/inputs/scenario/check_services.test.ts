@@ -1,4 +1,6 @@
 import { expect, test } from '@jest/globals';
+import { Prng } from '../../../basics/prng.ts';
+import { targetsOf } from '../../faults/target.ts';
 import type { WithContainers } from '../../model/containers.ts';
 import { layoutOf } from '../compose/layout.ts';
 import { containersOf } from '../compose/members.ts';
@@ -73,4 +75,14 @@ test('`may_exit` names what a run starts', async () => {
   const text = (words: string) => `${killing('api')}may_exit: [${words}]\n`;
   expect((await load(text('postgres, api:1, node:2'), {}, own)).scenario.mayExit).toHaveLength(3);
   expect(await mistakes(text('postgress'), {}, own)).toMatch(/a run starts no "postgress".*did you mean "postgres"/);
+});
+
+test('a target picks within a service as within a group', async () => {
+  const { scenario } = await load(killing('mail_worker.v2:any'), {}, own);
+  const members = [0, 3, 4, 5].map((index) => ({
+    index,
+    state: index === 4 ? ('stopped' as const) : ('running' as const),
+    hasRole: async () => false,
+  }));
+  expect(await targetsOf(scenario.faults[0]!, members, new Prng(1))).toMatchObject([{ index: 5 }]);
 });
