@@ -209,6 +209,8 @@ export interface RunRecord {
    * instead.
    */
   readonly nodeStatusUrl?: string;
+  /** Where `watch` reaches the run's Prometheus while the run lasts. It is absent before 0.6.0. */
+  readonly prometheusUrl?: string;
   readonly faults: readonly FaultRecord[];
   /** The processes and containers that ended without a fault; absent if there are none, and in older records. */
   readonly exits?: readonly ExitRecord[];

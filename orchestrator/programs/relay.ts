@@ -1,6 +1,7 @@
 /** Carries TCP connections to a server on loopback that their clients cannot reach themselves. */
 import { once } from 'node:events';
-import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
+import { type AddressInfo, connect, createServer, Socket } from 'node:net';
+import type { Duplex } from 'node:stream';
 
 export interface Entrance {
   readonly port: number;
@@ -16,9 +17,10 @@ export async function openEntrance(host: string, port: number, take: (socket: So
 }
 
 /** Joins a connection to a port on loopback, until either side ends. */
-export function relayTo(port: number, socket: Socket): void {
+export function relayTo(port: number, socket: Duplex): void {
   const server = connect({ port, host: '127.0.0.1', noDelay: true });
-  socket.setNoDelay().on('error', () => server.destroy());
+  if (socket instanceof Socket) socket.setNoDelay();
+  socket.on('error', () => server.destroy());
   server.on('error', () => socket.destroy());
   socket.pipe(server).pipe(socket);
 }

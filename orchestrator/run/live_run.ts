@@ -230,6 +230,7 @@ class LiveRun {
       environment: { ...this.#registry.environment(), ...trustForGo(process.env, () => path) },
       onProcess: (pid) => this.#registry.add('prometheus', pid),
     }).catch(explainRefusal);
+    this.#journal.update({ prometheusUrl: this.#prometheus.url });
     emit({ type: 'prometheus', url: this.#prometheus.url });
   }
 

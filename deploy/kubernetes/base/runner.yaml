@@ -43,7 +43,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata: { name: runner }
 rules:
-  - { apiGroups: [""], resources: [pods], verbs: [get, list, patch, delete] }
+  - { apiGroups: [""], resources: [pods], verbs: [get, list, watch, patch, delete] }
   - { apiGroups: [""], resources: [pods/log], verbs: [get] }
   - { apiGroups: [""], resources: [pods/exec], verbs: [create, get] }
   - { apiGroups: [apps], resources: [statefulsets], verbs: [get, list, watch, patch] }

@@ -6,7 +6,7 @@ import { duration } from '../../model/flag_values.ts';
 import { durationLiteral } from '../../model/units.ts';
 import type { Backend } from '../../run/index.ts';
 import { imageOf, imageOption, type KubernetesFlags, namespaceOption, overlayName } from './flags.ts';
-import { conflictOfFaults, unsentFile } from './limits.ts';
+import { conflictOfFaults, conflictOfNames, missingOverlay } from './limits.ts';
 import { inPods } from './manifest.ts';
 
 const PODS_MAX = 1000;
@@ -50,11 +50,10 @@ export const kubernetes: Backend<KubernetesFlags> = {
   manifest: inPods,
   // A cluster is large enough for the scenarios that are written for the simulator.
   scenarioOptions: () => ({ simulator: false, processesMax: PODS_MAX }),
-  refusal(loaded) {
-    if (loaded.manifest.connect !== undefined)
-      return "its pods have no bridge for the manifest's `connect`: run it with processes";
-    return unsentFile(loaded) ?? conflictOfFaults(loaded.scenario);
-  },
+  refusal: (loaded, flags, { workingDirectory }) =>
+    conflictOfFaults(loaded.scenario) ??
+    conflictOfNames(loaded.manifest) ??
+    missingOverlay(loaded, flags.overlay, workingDirectory),
   // These are imported late, because they need the package `tar`.
   prepare: async (loaded, flags, host) => (await import('./connection.ts')).prepareRun(loaded, flags, host),
   cleanUp: async (run, host) => (await import('./connection.ts')).removeLeft(run, host),

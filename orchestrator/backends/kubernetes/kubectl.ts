@@ -1,6 +1,7 @@
 /** kubectl, bound to one context and one namespace. Every request to a cluster goes through here. */
 
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
+import type { Socket } from 'node:net';
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { withTimeLimit } from '../../../basics/time_limit.ts';
@@ -30,15 +31,27 @@ export class Kubectl {
 
   /** Starts kubectl in its own process group, so that Ctrl-C does not end a call that cleans up. */
   spawn(words: readonly string[], signal?: AbortSignal): ChildProcessWithoutNullStreams {
-    const where = [
-      ...(this.context === undefined ? [] : [`--context=${this.context}`]),
-      `--namespace=${this.namespace}`,
-    ];
-    const child = spawn(this.binary, [...where, ...words], { signal, detached: true, killSignal: 'SIGKILL' });
+    const child = spawn(this.binary, this.#arguments(words), { signal, detached: true, killSignal: 'SIGKILL' });
     // `succeeded` reports both failures when kubectl ends.
     child.on('error', () => undefined);
     child.stdin.on('error', () => undefined);
     return child;
+  }
+
+  /** Starts kubectl with one socket as its stdin and stdout. Each ends with the other. */
+  socket(words: readonly string[], signal: AbortSignal): Socket {
+    const child = spawn('/bin/sh', ['-c', 'exec "$@" <&3 >&3', 'sh', this.binary, ...this.#arguments(words)], {
+      signal,
+      detached: true,
+      stdio: ['ignore', 'ignore', 'ignore', 'pipe'],
+    });
+    child.on('error', () => undefined);
+    return (child.stdio[3] as Socket).once('close', () => child.kill('SIGKILL'));
+  }
+
+  #arguments(words: readonly string[]): string[] {
+    const context = this.context === undefined ? [] : [`--context=${this.context}`];
+    return [...context, `--namespace=${this.namespace}`, ...words];
   }
 
   /** Resolves with kubectl's stdout. Throws KUBERNETES, or the reason of the signal. */

@@ -1,63 +1,56 @@
-/** The names and addresses of a system's pods. A StatefulSet and its headless Service are named after the system or backing service. */
-import type { NodePlace, PortPlan, SystemManifest } from '../../../api/system.ts';
-import { processesOf } from '../../model/hosting.ts';
+/** The names and addresses of a system's pods. Each group is a StatefulSet with a headless Service of the same name. */
+import type { NodePlace, SystemManifest } from '../../../api/system.ts';
+import { type ClusterSize, groupCounts, membersOf, NODE_GROUP, sizeOfScenario } from '../../model/groups.ts';
 import type { Scenario } from '../../model/scenario.ts';
 
-export interface Size {
-  readonly processes: number;
+export interface Size extends ClusterSize {
   readonly hostNodes?: number;
-  /** Servers of the backing service; 0 without one. */
-  readonly backing: number;
 }
 
 export interface PodPlace extends NodePlace {
-  /** The StatefulSet. */
-  readonly set: string;
   readonly pod: string;
-  /** Base URL of the first port. */
-  readonly url: string;
 }
 
-export function sizeOf(scenario: Scenario, { backing }: SystemManifest): Size {
-  return {
-    processes: processesOf(scenario),
-    hostNodes: scenario.hostNodes,
-    backing: scenario.backing ?? backing?.count.default ?? 0,
-  };
+export function sizeOf(scenario: Scenario): Size {
+  return { ...sizeOfScenario(scenario), hostNodes: scenario.hostNodes };
+}
+
+/** The nodes at the top of a manifest have the system's name. */
+function setOf(manifest: SystemManifest, group: string): string {
+  return group === NODE_GROUP ? manifest.name : group;
+}
+
+/** The replicas of each StatefulSet, by its name. */
+export function setSizes(manifest: SystemManifest, size: Size): Map<string, number> {
+  return new Map([...groupCounts(manifest, size)].map(([group, count]) => [setOf(manifest, group), count]));
 }
 
 /** The size as variables of the ConfigMap `gameday`. */
-export function sizeVariables({ processes, hostNodes = 1, backing }: Size): Record<string, string> {
+export function sizeVariables(manifest: SystemManifest, size: Size): Record<string, string> {
+  const counts = groupCounts(manifest, size);
+  const ofGroups = Object.keys(manifest.groups ?? {}).map((group) => [
+    `GAMEDAY_GROUP_${group.toUpperCase().replaceAll('-', '_')}`,
+    String(counts.get(group)),
+  ]);
   return {
-    GAMEDAY_PROCESSES: String(processes),
-    GAMEDAY_HOST_NODES: String(hostNodes),
-    GAMEDAY_BACKING: String(backing),
+    GAMEDAY_PROCESSES: String(size.count),
+    GAMEDAY_HOST_NODES: String(size.hostNodes ?? 1),
+    GAMEDAY_BACKING: String(counts.get(manifest.backing?.name ?? '') ?? 0),
+    ...Object.fromEntries(ofGroups),
   };
 }
 
-/** The pods of the nodes and of the backing servers. `domain` is that of the namespace's services, such as `gameday.svc.cluster.local`. */
-export function podsOf(
-  manifest: SystemManifest,
-  size: Size,
-  domain: string,
-): { readonly nodes: PodPlace[]; readonly servers: PodPlace[] } {
-  const places = (set: string, ports: readonly PortPlan[], length: number) =>
-    Array.from({ length }, (_, index) => {
-      const pod = `${set}-${index}`;
-      const host = `${set}-${index}.${set}.${domain}`;
-      return {
-        index,
-        set,
-        pod,
-        host,
-        url: `http://${host}:${ports[0]!.first}`,
-        dataDirectory: '/data/node',
-        ports: Object.fromEntries(ports.map(({ name, first }) => [name, first])),
-      };
-    });
-  const { name, ports, backing } = manifest;
-  return {
-    nodes: places(name, ports, size.processes),
-    servers: backing === undefined ? [] : places(backing.name, backing.ports, size.backing),
-  };
+/** The pods of the members, by position. `domain` is that of the namespace's services, such as `gameday.svc.cluster.local`. */
+export function podsOf(manifest: SystemManifest, size: Size, domain: string): PodPlace[] {
+  return membersOf(manifest, size).map(({ group, index, position }) => {
+    const set = setOf(manifest, group.name);
+    return {
+      index,
+      ...(manifest.groups && { group: group.name, id: position }),
+      pod: `${set}-${index}`,
+      host: `${set}-${index}.${set}.${domain}`,
+      dataDirectory: '/data/node',
+      ports: Object.fromEntries(group.ports.map(({ name, first }) => [name, first])),
+    };
+  });
 }

@@ -1,12 +1,13 @@
 import { expect, test } from '@jest/globals';
-import type { LoadedScenario } from '../../inputs/scenario/load.ts';
-import { unsentFile } from './limits.ts';
+import { conflictOfNames, missingOverlay } from './limits.ts';
 
-test.each([
-  [['rules/a.yml'], 'k6/load.js', undefined],
-  [['../a.yml'], undefined, expect.stringContaining('move ../a.yml into it')],
-  [[], '../k6/load.js', expect.stringContaining('move ../k6/load.js into it')],
-])('the runner gets the rules %j and the script %s only from the home', (rules, scriptPath, reason) => {
-  const loaded = { home: '/shop/gameday', manifest: { files: { rules } }, scenario: { load: { scriptPath } } };
-  expect(unsentFile(loaded as unknown as LoadedScenario)).toEqual(reason);
+test('a system without a kustomization is refused, unless --overlay names a folder', () => {
+  const loaded = { home: import.meta.dirname, manifest: { name: 'shop' }, scenario: {} } as never;
+  expect(missingOverlay(loaded, undefined, import.meta.dirname)).toContain('shop has no pods: put a kustomization');
+  expect(missingOverlay(loaded, 'pods', import.meta.dirname)).toBeUndefined();
+});
+
+test("a group may have the system's name, unless the nodes beside the groups need it", () => {
+  expect(conflictOfNames({ name: 'shop', groups: { shop: {}, db: {} } } as never)).toBeUndefined();
+  expect(conflictOfNames({ name: 'shop', groups: { shop: {}, node: {} } } as never)).toContain('rename the group');
 });

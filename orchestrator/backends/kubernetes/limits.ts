@@ -1,19 +1,34 @@
 /** The limits that pods and Chaos Mesh put on a scenario. */
 
-import { join } from 'node:path';
+import type { SystemManifest } from '../../../api/system.ts';
+import { messageOf } from '../../../basics/message_of.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { plannedWindows } from '../../inputs/scenario/planned_faults.ts';
-import { isBelow } from '../../inputs/system_files.ts';
 import { FAULTS } from '../../model/fault_kinds.ts';
+import { groupsOf, NODE_GROUP } from '../../model/groups.ts';
 import type { FaultPlan, Scenario } from '../../model/scenario.ts';
 import { isNetworkChaos } from './network_chaos.ts';
+import { chooseOverlay } from './overlay.ts';
 
-/** The reason why the runner would lack a rule file or the script, if one lies outside the folder of the manifest. */
-export function unsentFile({ manifest, scenario, home }: LoadedScenario): string | undefined {
-  const file = [...manifest.files.rules, scenario.load.scriptPath ?? ''].find(
-    (path) => !isBelow(home, join(home, path)),
-  );
-  return file && `its runner gets only the folder of the manifest: move ${file} into it`;
+/** The reason why there is no kustomization to deploy, if there is none. */
+export function missingOverlay(
+  loaded: LoadedScenario,
+  word: string | undefined,
+  workingDirectory: string,
+): string | undefined {
+  try {
+    return void chooseOverlay(loaded, word, workingDirectory);
+  } catch (error) {
+    return messageOf(error);
+  }
+}
+
+/** The reason why two groups would be one StatefulSet, if they would. */
+export function conflictOfNames(manifest: SystemManifest): string | undefined {
+  const alike = groupsOf(manifest).filter(({ name }) => name === NODE_GROUP || name === manifest.name);
+  return alike.length > 1
+    ? `its nodes and its group ${manifest.name} would be one StatefulSet: rename the group`
+    : undefined;
 }
 
 /** The reason why two of the scenario's faults cannot overlap on Kubernetes, if they do. */

@@ -1,13 +1,13 @@
 import type { SystemManifest } from '../../../api/system.ts';
 
 /**
- * The system as a scenario may use it on Kubernetes. The pods say how a node starts, and the network between them can be
- * disturbed whatever the manifest says. Only the number of pods limits a system that hosts many nodes in a process.
+ * The system as a scenario may use it on Kubernetes. The pods say how a node starts.
+ * Only the number of pods limits a system that hosts many nodes in a process.
  */
-export function inPods({ elsewhere: _, programs: __, ...manifest }: SystemManifest): SystemManifest {
+export function inPods({ elsewhere: _, programs: __, compose: ___, ...manifest }: SystemManifest): SystemManifest {
   const start = () => {
     throw new Error(`the manifest of ${manifest.name} has no \`start\``);
   };
   const nodes = manifest.hosting ? { ...manifest.nodes, max: Number.POSITIVE_INFINITY } : manifest.nodes;
-  return { start, links: { port: manifest.ports[0]!.name }, ...manifest, nodes };
+  return { start, ...manifest, nodes };
 }

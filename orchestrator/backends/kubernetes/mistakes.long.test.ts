@@ -191,7 +191,8 @@ test('after `kill -9` the run ends by itself and stops its nodes; the next one s
   );
   const pods = async () => (await playground.kubectl.list(['pods'])).map(({ metadata }) => metadata.name).join();
   await until(
-    async () => (await pods()) === 'runner' && (await playground.kubectl.run(['logs', 'runner'])).includes('isDone'),
+    async () =>
+      (await pods()) === 'runner' && (await playground.kubectl.run(['logs', 'runner'])).includes('the run is over'),
     { withinMs: 120_000, everyMs: 1000 },
   );
   const results = `${playground.directory}/results`;

@@ -19,7 +19,7 @@ const overlay: KubernetesObject[] = [
 ];
 const settings = {
   manifest,
-  size: { processes: 5, backing: 0 },
+  size: { count: 5 },
   operations: 1e6,
   namespace: 'mine',
   mark: 'm',

@@ -2,7 +2,7 @@
 
 import type { SystemManifest } from '../../../api/system.ts';
 import { GamedayError } from '../../model/error.ts';
-import { type Size, sizeVariables } from './layout.ts';
+import { type Size, setSizes, sizeVariables } from './layout.ts';
 import { CHAOS_MESH } from './network_chaos.ts';
 import {
   GAMEDAY,
@@ -13,6 +13,7 @@ import {
   type Role,
   RUN_LABEL,
   RUNNER,
+  type Service,
   type StatefulSet,
 } from './types.ts';
 
@@ -51,6 +52,8 @@ export interface RunSettings {
   /** Variables of the Secret `gameday`. */
   readonly secrets: Readonly<Record<string, string>>;
   readonly withChaosMesh: boolean;
+  /** Whether the scenario pauses a member. */
+  readonly pauses?: boolean;
 }
 
 /** The objects of a run, in the order in which to create them. Throws USAGE if the overlay does not fit. */
@@ -68,7 +71,7 @@ export function runObjects(overlay: readonly KubernetesObject[], settings: RunSe
       `the overlay has the ${foreign.kind} ${foreign.metadata.name}, which a run does not make: apply it yourself, and take it out of the overlay`,
     );
   resize(objects, settings);
-  setVariables(objects, 'ConfigMap', 'data', sizeVariables(settings.size));
+  setVariables(objects, 'ConfigMap', 'data', sizeVariables(settings.manifest, settings.size));
   setVariables(objects, 'Secret', 'stringData', settings.secrets);
   for (const object of objects) adopt(object, settings);
   const order = Object.keys(RESOURCES);
@@ -80,12 +83,8 @@ function podOf(object: KubernetesObject): KubernetesObject & PodTemplate {
   return { apiVersion: 'v1', kind: 'Pod', metadata: { ...metadata, name: RUNNER }, spec };
 }
 
-function resize(objects: readonly KubernetesObject[], { manifest, size, operations }: RunSettings): void {
-  const counts = {
-    [manifest.name]: size.processes,
-    ...(manifest.backing && { [manifest.backing.name]: size.backing }),
-  };
-  for (const [name, replicas] of Object.entries(counts)) {
+function resize(objects: readonly KubernetesObject[], { manifest, size, operations, pauses }: RunSettings): void {
+  for (const [name, replicas] of setSizes(manifest, size)) {
     const [set, service] = ['StatefulSet', 'Service'].map((kind) => find(objects, kind, name));
     if (set === undefined || service === undefined)
       throw new GamedayError(
@@ -98,6 +97,12 @@ function resize(objects: readonly KubernetesObject[], { manifest, size, operatio
     spec.updateStrategy = { type: 'OnDelete' };
     // The node must not be process 1, which ignores signals from its own container.
     spec.template.spec.shareProcessNamespace = true;
+    // Otherwise a pod that a fault holds back would keep those after it from coming back.
+    spec.podManagementPolicy ??= 'Parallel';
+    // A member keeps its name while it is not ready.
+    (service as Service).spec = { ...(service as Service).spec, publishNotReadyAddresses: true };
+    // The kubelet would turn a pause into a kill.
+    if (pauses) for (const container of spec.template.spec.containers) delete container.livenessProbe;
     label(spec.template, ROLE_LABEL, 'node');
     const bytes = operations * Number(set.metadata.annotations?.[BYTES_PER_OPERATION] ?? 0);
     for (const claim of spec.volumeClaimTemplates ?? []) enlarge(claim.spec.resources.requests, bytes);

@@ -1,4 +1,4 @@
-/** The messages between the command and the runner's pod. */
+/** What the command and the runner's pod tell each other. */
 
 import type { RunEvent } from '../../context/events.ts';
 import type { RunRecord } from '../../model/record.ts';
@@ -6,33 +6,54 @@ import type { Endpoint } from '../../programs/prometheus/endpoint.ts';
 
 /** Paths below the runner's `/work`. */
 export const WORK = {
-  /** Gameday's rules and load scripts, copied from the machine of the command. */
-  root: 'root',
-  /** The home of a user's system. */
-  home: 'home',
+  /** Has the files of the command's machine under their absolute paths there, so that they still find each other. */
+  files: 'files',
   /** The order. It is sent last, and the runner starts when it exists. */
   order: 'order.json',
   /** The run directory. */
   run: 'run',
+  /** The socket on which the runner speaks HTTP/2. Only `kubectl exec` reaches it. */
+  socket: 'link.sock',
 } as const;
+
+/** A request to this path has a `Poll` and gets `News`. Any other path is a port of the runner, and the stream is a connection to it. */
+export const NEWS_PATH = '/news';
 
 export interface Order {
   /** The run's record up to the deployment. */
   readonly record: RunRecord;
+  /** The root of Gameday's own files on the command's machine. */
+  readonly root: string;
+  /** See `RunnerInputs`. */
+  readonly links: Readonly<Record<string, string>>;
+  readonly variables: Readonly<Record<string, string>>;
   /** The value of `RUN_LABEL`. */
   readonly mark: string;
+  /** See `ClusterPlan`. */
+  readonly secret: string;
   readonly faultToken?: string;
   readonly remoteWrite?: Endpoint;
+  /** Whether a poll may have `cutShort`. */
+  readonly mayEndEarly: boolean;
 }
 
-/** A line of the runner's log. A line with neither `event` nor `isDone` is a heartbeat. */
-export interface Message {
-  /** The sequence number, from 1. */
-  readonly number: number;
-  readonly event?: RunEvent;
-  /** The run directory is complete. */
-  readonly isDone?: true;
+/** Says what the command has already, so an answer that gets lost does no harm. */
+export interface Poll {
+  readonly events: number;
+  readonly revision: number;
+  /** The lengths of the mirrored files. */
+  readonly bytes: Readonly<Record<string, number>>;
+  /** Asks the runner to end the load early. */
+  readonly cutShort?: RunRecord['cutShort'];
 }
 
-/** The longest time between two messages of the runner. */
-export const HEARTBEAT_MS = 10_000;
+export interface News {
+  readonly events: readonly RunEvent[];
+  readonly revision: number;
+  /** The fields of the record that have changed since the poll's revision. */
+  readonly changes: Partial<RunRecord>;
+  /** What was appended to each mirrored file, in Base64. */
+  readonly appended: Readonly<Record<string, string>>;
+  /** Whether the run directory is complete. */
+  readonly isDone: boolean;
+}

@@ -7,11 +7,13 @@ import { formatDuration } from '../../model/duration.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { Kubectl } from './kubectl.ts';
 import { type Obstacle, obstaclesOf } from './obstacles.ts';
-import { type ClusterEvent, isReady, type Machine, type Pod, RUN_LABEL } from './types.ts';
+import { type ClusterEvent, isReady, isRunning, type Machine, type Pod, RUN_LABEL } from './types.ts';
 
 export interface RolloutOptions {
   readonly mark: string;
   readonly pods: number;
+  /** Pods may get ready only through the manifest's `setUpCluster`. It is then enough that their containers run. */
+  readonly needsSetUp?: boolean;
   readonly timeoutMs: number;
   readonly signal: AbortSignal;
   readonly emit: (event: RunEvent) => void;
@@ -27,7 +29,7 @@ const LINE_MS = 30_000;
 /** Resolves when all pods are ready. Throws KUBERNETES at a permanent obstacle, or at the timeout. */
 export async function untilReady(
   kubectl: Kubectl,
-  { mark, pods: total, timeoutMs, signal, emit }: RolloutOptions,
+  { mark, pods: total, needsSetUp, timeoutMs, signal, emit }: RolloutOptions,
 ): Promise<void> {
   const startedAt = performance.now();
   let since = new Map<string, number>();
@@ -37,7 +39,7 @@ export async function untilReady(
   for (; ; await delay(pauseMs(), undefined, { signal })) {
     const { pods, obstacles } = await poll(kubectl, mark, total, signal);
     const progress = `${pods.filter(isReady).length} of ${total} pods are ready`;
-    if (pods.filter(isReady).length >= total) return;
+    if (pods.filter(needsSetUp ? isRunning : isReady).length >= total) return;
     const now = performance.now();
     emit({ type: 'backend', label: 'kubernetes', text: progress, isPassing: now - lineAt < LINE_MS });
     if (now - lineAt >= LINE_MS) lineAt = now;

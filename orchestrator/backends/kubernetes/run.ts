@@ -7,13 +7,13 @@ import { messageOf } from '../../../basics/message_of.ts';
 import { knownSecrets, mask } from '../../../basics/secrets/mask.ts';
 import { withTimeLimit } from '../../../basics/time_limit.ts';
 import { plannedOperations } from '../../../loadtests/profiles.ts';
-import type { RunEvent } from '../../context/events.ts';
 import type { Journal } from '../../context/journal.ts';
 import type { RunOptions } from '../../context/options.ts';
 import { needsFaultEndpoints, newFaultToken } from '../../faults/run_faults.ts';
 import { yamlOf } from '../../files/kubernetes_yaml.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { GamedayError, recordedError } from '../../model/error.ts';
+import { groupsOf } from '../../model/groups.ts';
 import { type KubernetesRecord, RUN_FILES } from '../../model/record.ts';
 import { kubernetesFacts } from '../../model/repetition.ts';
 import type { LoadPlan } from '../../model/scenario.ts';
@@ -27,8 +27,10 @@ import { find, podCount, runObjects, templateOf } from './objects.ts';
 import { refusal } from './obstacles.ts';
 import { WORK } from './order.ts';
 import { obstacleText, untilReady } from './rollout.ts';
-import { fetchResults, followRunner, sendOrder } from './runner_link.ts';
+import { RunnerInputs } from './runner_inputs.ts';
+import { RunnerLink } from './runner_link.ts';
 import { learnObjects } from './secrets.ts';
+import { fetchResults, sendOrder } from './transfer.ts';
 import { type KubernetesObject, RUN_LABEL, RUNNER } from './types.ts';
 
 export interface Destination {
@@ -63,6 +65,7 @@ class KubernetesRun {
   readonly #destination: Destination;
   readonly #overlay: string;
   readonly #mark = randomBytes(4).toString('hex');
+  readonly #secret = randomBytes(32).toString('hex');
   readonly #kubectl: Kubectl;
   readonly #faultToken: string | undefined;
   readonly #objects: readonly KubernetesObject[];
@@ -80,11 +83,12 @@ class KubernetesRun {
       namespace,
       image,
       mark: this.#mark,
-      size: sizeOf(scenario, manifest),
+      size: sizeOf(scenario),
       withChaosMesh: needsChaosMesh(scenario),
+      pauses: scenario.faults.some(({ kind }) => kind === 'pause'),
       operations: operationsOf(scenario.load),
       secrets: {
-        GAMEDAY_SECRET: randomBytes(32).toString('hex'),
+        GAMEDAY_SECRET: this.#secret,
         ...(this.#faultToken && { GAMEDAY_ADMIN_TOKEN: this.#faultToken }),
       },
     });
@@ -142,7 +146,7 @@ class KubernetesRun {
     return claim;
   }
 
-  async #deploy({ signal, emit }: RunOptions, journal: Journal): Promise<void> {
+  async #deploy({ loaded: { manifest }, signal, emit }: RunOptions, journal: Journal): Promise<void> {
     const shown = this.#objects.filter(({ kind }) => kind !== 'Secret');
     writeFileSync(join(journal.directory.path, RUN_FILES.kubernetes), yamlOf(mask(shown)));
     await this.#kubectl.create(this.#objects, { signal }).catch((error: unknown) => {
@@ -150,8 +154,10 @@ class KubernetesRun {
       throw obstacle === undefined ? error : new GamedayError('KUBERNETES', obstacleText(obstacle));
     });
     const timeoutMs = this.#destination.startTimeoutMs;
+    const needsSetUp = [manifest, ...groupsOf(manifest)].some(({ setUpCluster }) => setUpCluster !== undefined);
+    const pods = podCount(this.#objects);
     try {
-      await untilReady(this.#kubectl, { mark: this.#mark, pods: podCount(this.#objects), timeoutMs, signal, emit });
+      await untilReady(this.#kubectl, { mark: this.#mark, pods, needsSetUp, timeoutMs, signal, emit });
     } catch (error) {
       // Save the logs now, since the pods are about to be removed.
       const words = ['logs', `--selector=${RUN_LABEL}=${this.#mark}`, '--prefix', '--tail=100', '--ignore-errors'];
@@ -161,30 +167,25 @@ class KubernetesRun {
     }
   }
 
-  async #conduct({ root, loaded, remoteWrite, signal, emit }: RunOptions, journal: Journal): Promise<void> {
+  async #conduct(options: RunOptions, journal: Journal): Promise<void> {
+    const { root, loaded, remoteWrite, signal, emit } = options;
     const kubectl = this.#kubectl;
-    await sendOrder(
-      kubectl,
-      root,
-      loaded,
-      { record: journal.record, mark: this.#mark, faultToken: this.#faultToken, remoteWrite },
-      signal,
-    );
-    // Record phases and faults here too, so that the record of an interrupted run shows its progress.
-    const note = (event: RunEvent) => {
-      if (event.type === 'phase' && event.phase !== 'starting') journal.enter(event.phase);
-      if (event.type === 'fault') journal.fault(event.outcome);
-      emit(event);
-    };
+    const { record } = journal;
+    const { files, links, variables } = new RunnerInputs(root, loaded, record.manifestFile);
+    const names = Object.keys(variables).join(', ');
+    if (names !== '') emit({ type: 'backend', label: 'kubernetes', text: `the runner gets the variables ${names}` });
+    const secrets = { secret: this.#secret, faultToken: this.#faultToken, remoteWrite };
+    const order = { record, root, links, variables, mark: this.#mark, mayEndEarly: options.cutShort !== undefined };
+    await sendOrder(kubectl, [...files], { ...order, ...secrets }, signal);
     this.#holdsResults = true;
-    const ending = await followRunner(kubectl, note, signal);
+    const link = new RunnerLink(kubectl, journal, options);
+    const ending = await link.follow().finally(() => link.close());
     this.#holdsResults = ending === undefined;
     if (ending !== undefined) throw new GamedayError('KUBERNETES', `the runner's pod ${ending}`);
     emit({ type: 'backend', label: 'kubernetes', text: 'fetching series, histories and logs', isPassing: true });
-    const { error, tools, ...record } = await fetchResults(kubectl, journal.directory.path, signal);
+    await fetchResults(kubectl, journal.directory.path, signal);
     this.#holdsResults = false;
-    journal.update({ ...record, tools: { ...journal.record.tools, ...tools } });
-    if (error !== undefined) throw recordedError(error);
+    if (journal.record.error !== undefined) throw recordedError(journal.record.error);
   }
 
   /** Deletes the run's objects. An interruption shortens the wait, but does not skip the deletion. */

@@ -1,110 +1,147 @@
-/** The command's side of the runner: sends it the files and the order, follows its log, and fetches the run directory. */
+/**
+ * The command's side of the link to the runner, which is HTTP/2 through one `kubectl exec`. It makes the run look local: the
+ * record and the events arrive here, and the runner's servers get ports on this machine.
+ */
 
-import { rmSync } from 'node:fs';
-import { join } from 'node:path';
-import { createInterface } from 'node:readline';
-import { pipeline } from 'node:stream/promises';
+import { appendFileSync, mkdirSync, rmSync } from 'node:fs';
+import { type ClientHttp2Session, type ClientHttp2Stream, connect } from 'node:http2';
+import { dirname, join } from 'node:path';
+import { pipeline } from 'node:stream';
+import { json } from 'node:stream/consumers';
 import { setTimeout as delay } from 'node:timers/promises';
-import { create, extract } from 'tar';
-import { globSync } from 'tinyglobby';
-import { messageOf } from '../../../basics/message_of.ts';
-import type { RunEvent } from '../../context/events.ts';
-import { K6_LIBRARY } from '../../files/home_library.ts';
-import { orUndefined } from '../../files/or_undefined.ts';
-import type { LoadedScenario } from '../../inputs/scenario/load.ts';
+import type { Journal } from '../../context/journal.ts';
+import type { RunOptions } from '../../context/options.ts';
+import { isBelow } from '../../inputs/system_files.ts';
 import { GamedayError } from '../../model/error.ts';
-import { RUN_FILES, type RunRecord } from '../../model/record.ts';
-import { type Kubectl, succeeded } from './kubectl.ts';
+import { RUN_FILES } from '../../model/record.ts';
+import { type Entrance, openEntrance } from '../../programs/relay.ts';
+import type { Kubectl } from './kubectl.ts';
 import { endingText } from './obstacles.ts';
-import { HEARTBEAT_MS, type Message, type Order, WORK } from './order.ts';
+import { NEWS_PATH, type News, type Poll, WORK } from './order.ts';
 import { type Pod, RUNNER } from './types.ts';
 
+const LINK_COMMAND = ['node', 'orchestrator/backends/kubernetes/pods/link_main.ts', `/work/${WORK.socket}`];
+const POLL_MS = 250;
+const ANSWER_MS = 60_000;
 /** How long to retry a broken connection. The run continues in the cluster meanwhile. */
 const RECONNECT_MS_MAX = 600_000;
 const RETRY_MS = 2000;
-const FETCH_ATTEMPTS = 3;
-/** Files that describe the processes of this machine. The runner's copies must not replace them. */
-const LOCAL_FILES: readonly string[] = [RUN_FILES.record, RUN_FILES.processes, RUN_FILES.lock];
 
-export async function sendOrder(
-  kubectl: Kubectl,
-  root: string,
-  { home, manifest }: LoadedScenario,
-  order: Order,
-  signal: AbortSignal,
-): Promise<void> {
-  const shell = (script: string, input: string | AsyncIterable<Buffer>) =>
-    kubectl.run(['exec', '--stdin', RUNNER, '--', 'sh', '-c', `cd /work && ${script}`], { input, signal });
-  const send = (folder: string, cwd: string, patterns: readonly string[]) => {
-    const files = globSync(patterns, { cwd, ignore: ['**/node_modules', '**/*.test.*'] });
-    return shell(
-      `mkdir ${folder} && tar -xzf - -C ${folder}`,
-      create({ cwd, gzip: true, portable: true, follow: true }, files),
-    );
-  };
-  await send(WORK.root, root, ['alerts/*.yml', 'prometheus/**/*.yml', 'loadtests/**']);
-  // Send only code and the files that the manifest names: a project may also hold hidden or unrelated files.
-  if (order.record.manifestFile !== undefined)
-    await send(WORK.home, home, [
-      '**/*.{ts,mts,cts,js,mjs,cjs}',
-      'package.json',
-      'loadtests/**',
-      `${K6_LIBRARY}/*`,
-      ...manifest.files.rules,
-    ]);
-  await shell(`cat >arriving && mv arriving ${WORK.order}`, JSON.stringify(order));
-}
+export class RunnerLink {
+  readonly #kubectl: Kubectl;
+  readonly #journal: Pick<Journal, 'record' | 'directory' | 'update'>;
+  readonly #options: Pick<RunOptions, 'signal' | 'emit'>;
+  readonly #seen = { events: 0, revision: 0, bytes: {} as Record<string, number> };
+  /** The ports on this machine, by the runner's. */
+  readonly #entrances = new Map<string, Entrance>();
+  #session: ClientHttp2Session | undefined;
 
-/**
- * Forwards the runner's events. Resolves with undefined when the runner is done, or with how its pod ended early.
- * @throws KUBERNETES if the runner can no longer be reached
- */
-export async function followRunner(
-  kubectl: Kubectl,
-  emit: (event: RunEvent) => void,
-  signal: AbortSignal,
-): Promise<string | undefined> {
-  let seen = 0;
-  let disconnectedAt: number | undefined;
-  for (; ; await delay(RETRY_MS, undefined, { signal })) {
-    for await (const { number, event, isDone } of messagesOf(kubectl, signal)) {
-      if (number <= seen) continue;
-      seen = number;
-      disconnectedAt = undefined;
-      if (event !== undefined) emit(event);
-      if (isDone) return undefined;
-    }
-    signal.throwIfAborted();
-    const ending = await kubectl.get<Pod>('pod', RUNNER, { signal }).then(endingOf, () => undefined);
-    if (ending !== undefined) return ending;
-    if (disconnectedAt === undefined)
-      emit({ type: 'warning', message: 'lost the connection to the cluster; the run goes on there. Connecting again' });
-    disconnectedAt ??= performance.now();
-    if (performance.now() - disconnectedAt > RECONNECT_MS_MAX)
-      throw new GamedayError('KUBERNETES', `the runner could not be reached for ${RECONNECT_MS_MAX / 60_000} minutes`);
+  constructor(
+    kubectl: Kubectl,
+    journal: Pick<Journal, 'record' | 'directory' | 'update'>,
+    options: Pick<RunOptions, 'signal' | 'emit'>,
+  ) {
+    this.#kubectl = kubectl;
+    this.#journal = journal;
+    this.#options = options;
   }
-}
 
-/** Yields the runner's messages until the connection ends or falls silent. */
-async function* messagesOf(kubectl: Kubectl, signal: AbortSignal): AsyncIterable<Message> {
-  const child = kubectl.spawn(['logs', '--follow', RUNNER], signal);
-  child.stderr.resume();
-  const silence = setTimeout(() => child.kill('SIGKILL'), 6 * HEARTBEAT_MS);
-  try {
-    for await (const line of createInterface({ input: child.stdout })) {
-      silence.refresh();
-      const message = messageIn(line);
-      if (message !== undefined) yield message;
+  /**
+   * Resolves with undefined when the runner is done, or with how its pod ended early.
+   * @throws KUBERNETES if the runner can no longer be reached
+   */
+  async follow(): Promise<string | undefined> {
+    const { signal, emit } = this.#options;
+    let lostAt: number | undefined;
+    for (; ; await delay(lostAt === undefined ? POLL_MS : RETRY_MS, undefined, { signal })) {
+      const news = await this.#poll().catch(() => void this.#disconnect());
+      signal.throwIfAborted();
+      if (news !== undefined) {
+        lostAt = undefined;
+        await this.#apply(news);
+        if (news.isDone) return undefined;
+        continue;
+      }
+      const ending = await this.#kubectl.get<Pod>('pod', RUNNER, { signal }).then(endingOf, () => undefined);
+      if (ending !== undefined) return ending;
+      if (lostAt === undefined)
+        emit({
+          type: 'warning',
+          message: 'lost the connection to the cluster; the run goes on there. Connecting again',
+        });
+      lostAt ??= performance.now();
+      if (performance.now() - lostAt > RECONNECT_MS_MAX)
+        throw new GamedayError(
+          'KUBERNETES',
+          `the runner could not be reached for ${RECONNECT_MS_MAX / 60_000} minutes`,
+        );
     }
-  } finally {
-    clearTimeout(silence);
-    child.kill('SIGKILL');
   }
-}
 
-/** Parses a log line. Undefined for other output, such as a manifest's, and for a line that a broken connection cut off. */
-function messageIn(line: string): Message | undefined {
-  return line.startsWith('{"number":') ? orUndefined(() => JSON.parse(line) as Message) : undefined;
+  close(): void {
+    for (const entrance of this.#entrances.values()) entrance.close();
+    // The configuration has the full address of `--remote-write`. The results have one without secrets.
+    rmSync(join(this.#journal.directory.path, RUN_FILES.prometheus), { recursive: true, force: true });
+    this.#disconnect();
+  }
+
+  async #poll(): Promise<News> {
+    this.#session ??= this.#connect();
+    const poll: Poll = { ...this.#seen, cutShort: this.#journal.record.cutShort };
+    const stream = this.#open(NEWS_PATH)!.setEncoding('utf8');
+    stream.setTimeout(ANSWER_MS, () => stream.destroy());
+    return (await json(stream.end(JSON.stringify(poll)))) as News;
+  }
+
+  /** The events come last, because those who get them read the record and the files. */
+  async #apply({ events, revision, changes, appended }: News): Promise<void> {
+    const { path } = this.#journal.directory;
+    const seen = this.#seen;
+    for (const [name, text] of Object.entries(appended).filter(([name]) => isBelow(path, join(path, name)))) {
+      mkdirSync(dirname(join(path, name)), { recursive: true });
+      appendFileSync(join(path, name), text, 'base64');
+      seen.bytes[name] = (seen.bytes[name] ?? 0) + Buffer.byteLength(text, 'base64');
+    }
+    const local = { ...changes };
+    for (const field of ['prometheusUrl', 'nodeStatusUrl'] as const)
+      if (changes[field] !== undefined) local[field] = await this.#forward(changes[field]);
+    if (Object.keys(local).length > 0) this.#journal.update(local);
+    for (const event of events)
+      this.#options.emit('url' in event ? { ...event, url: await this.#forward(event.url) } : event);
+    seen.events += events.length;
+    seen.revision = revision;
+  }
+
+  /** Returns the URL on this machine for one on the runner's loopback. It outlasts a broken connection. */
+  async #forward(url: string): Promise<string> {
+    const { port } = new URL(url);
+    const entrance =
+      this.#entrances.get(port) ??
+      (await openEntrance('127.0.0.1', 0, (socket) => {
+        const stream = this.#open(`/${port}`);
+        if (stream === undefined) socket.destroy();
+        else pipeline(socket, stream, socket, () => undefined);
+      }));
+    this.#entrances.set(port, entrance);
+    return `http://127.0.0.1:${entrance.port}`;
+  }
+
+  /** Returns undefined while the connection is broken. */
+  #open(path: string): ClientHttp2Stream | undefined {
+    const session = this.#session;
+    return session?.closed || session?.destroyed ? undefined : session?.request({ ':method': 'POST', ':path': path });
+  }
+
+  #connect(): ClientHttp2Session {
+    const socket = this.#kubectl.socket(['exec', '--stdin', RUNNER, '--', ...LINK_COMMAND], this.#options.signal);
+    // The streams of a session get its errors, too.
+    return connect('http://runner', { createConnection: () => socket }).on('error', () => undefined);
+  }
+
+  #disconnect(): void {
+    this.#session?.destroy();
+    this.#session = undefined;
+  }
 }
 
 function endingOf(pod: Pod | undefined): string | undefined {
@@ -113,31 +150,4 @@ function endingOf(pod: Pod | undefined): string | undefined {
     return `was ended by the cluster: ${pod.status.message}`;
   const ending = pod.status.containerStatuses?.[0]?.state.terminated;
   return ending && endingText(ending);
-}
-
-/** Copies series, histories and logs into the run directory. @returns the runner's record @throws KUBERNETES */
-export async function fetchResults(kubectl: Kubectl, directory: string, signal: AbortSignal): Promise<RunRecord> {
-  for (let attempt = 1; ; attempt += 1) {
-    const child = kubectl.spawn(['exec', RUNNER, '--', 'tar', '-czf', '-', '-C', `/work/${WORK.run}`, '.'], signal);
-    const unpack = extract({
-      cwd: directory,
-      strict: true,
-      preserveOwner: false,
-      filter: (path, entry) =>
-        'type' in entry && /^(File|Directory)$/.test(entry.type) && !LOCAL_FILES.includes(path.replace(/^\.\//, '')),
-    });
-    try {
-      await Promise.all([pipeline(child.stdout, unpack), succeeded(child)]);
-      return JSON.parse(
-        await kubectl.run(['exec', RUNNER, '--', 'cat', `/work/${WORK.run}/${RUN_FILES.record}`], { signal }),
-      ) as RunRecord;
-    } catch (error) {
-      child.kill('SIGKILL');
-      rmSync(join(directory, RUN_FILES.tsdb), { recursive: true, force: true });
-      signal.throwIfAborted();
-      if (attempt === FETCH_ATTEMPTS)
-        throw new GamedayError('KUBERNETES', `the results could not be fetched: ${messageOf(error)}`);
-      await delay(RETRY_MS, undefined, { signal });
-    }
-  }
 }

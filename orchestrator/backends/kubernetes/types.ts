@@ -27,7 +27,7 @@ export interface KubernetesObject {
 }
 
 export interface PodSpec {
-  containers: { name: string; image: string }[];
+  containers: { name: string; image: string; livenessProbe?: object }[];
   initContainers?: { name: string; image: string }[];
   nodeName?: string;
   shareProcessNamespace?: boolean;
@@ -43,10 +43,15 @@ export interface PodTemplate {
 export interface StatefulSet extends KubernetesObject {
   spec: {
     replicas?: number;
+    podManagementPolicy?: string;
     updateStrategy?: { type: string };
     template: PodTemplate;
     volumeClaimTemplates?: { metadata: Metadata; spec: { resources: { requests: { storage: string } } } }[];
   };
+}
+
+export interface Service extends KubernetesObject {
+  spec?: { publishNotReadyAddresses?: boolean };
 }
 
 export interface Role extends KubernetesObject {
@@ -54,6 +59,7 @@ export interface Role extends KubernetesObject {
 }
 
 export interface Ending {
+  readonly containerID?: string;
   readonly exitCode: number;
   readonly reason?: string;
   readonly message?: string;
@@ -61,9 +67,11 @@ export interface Ending {
 }
 
 export interface ContainerStatus {
+  readonly name: string;
   readonly image: string;
   readonly restartCount: number;
   readonly state: {
+    readonly running?: { readonly startedAt?: string };
     readonly waiting?: { readonly reason?: string; readonly message?: string };
     readonly terminated?: Ending;
   };
@@ -98,6 +106,10 @@ export interface ClusterEvent extends KubernetesObject {
   readonly reason: string;
   readonly message: string;
   readonly involvedObject: { readonly kind: string; readonly name: string; readonly uid?: string };
+}
+
+export function isRunning({ status }: Pod): boolean {
+  return status.containerStatuses?.every(({ state }) => state.running !== undefined) === true;
 }
 
 export function isReady({ status }: Pod): boolean {

@@ -57,8 +57,8 @@ function completeCount({ nodes, compose, elsewhere }: System): SystemManifest['n
 }
 
 /** Returns those of `USUAL_FAULTS` that Gameday can inject into the system's nodes. */
-function usualFaults({ start, groups, compose, elsewhere, paths, connect }: System): SystemManifest['faults'] {
-  if ((start ?? compose) !== undefined || (groups !== undefined && elsewhere === undefined)) return USUAL_FAULTS;
+function usualFaults({ start, compose, elsewhere, paths, connect }: System): SystemManifest['faults'] {
+  if ((start ?? compose) !== undefined || elsewhere === undefined) return USUAL_FAULTS;
   const showsPause = (readyPath({ paths }) ?? connect) !== undefined;
   return USUAL_FAULTS.filter((kind) => missingHooks(kind, elsewhere)?.length === 0 && (kind !== 'pause' || showsPause));
 }

@@ -1,10 +1,6 @@
 /** Reads the current state of an alert from the Prometheus of a run in progress. */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { type RunDirectories, type RunDirectory, readRecord } from '../../context/directory.ts';
-import { RUN_FILES } from '../../model/record.ts';
 import { PromApi } from '../../programs/prometheus/api.ts';
-import { listeningUrl } from '../../programs/prometheus/server.ts';
 
 /** The timeout is short, because a user is waiting for the output. */
 const ANSWER_TIMEOUT_MS = 2000;
@@ -35,10 +31,10 @@ export async function currentState(
 /** Returns the URL of the run's Prometheus during the phases `loading` and `settling`, and otherwise undefined. */
 export function livePrometheus(directory: RunDirectory): string | undefined {
   try {
-    const phase = readRecord(directory).phases.at(-1);
+    const { phases, prometheusUrl } = readRecord(directory);
+    const phase = phases.at(-1);
     const isLive = phase?.to === undefined && (phase?.name === 'loading' || phase?.name === 'settling');
-    if (!isLive) return undefined;
-    return listeningUrl(readFileSync(join(directory.path, RUN_FILES.logs, 'prometheus.log'), 'utf8')) ?? undefined;
+    return isLive ? prometheusUrl : undefined;
   } catch {
     return undefined;
   }

@@ -1,6 +1,7 @@
 /** The load of a scenario as a TestRun of k6-operator. */
 
 import type { LoadedScenario } from '../../../inputs/scenario/load.ts';
+import { urlOfPlace } from '../../../model/groups.ts';
 import { loadEnvironment } from '../../../programs/k6/environment.ts';
 import { type Endpoint, urlBelow } from '../../../programs/prometheus/endpoint.ts';
 import { podsOf, sizeOf } from '../layout.ts';
@@ -31,9 +32,9 @@ export function testRun(
   { scenario, manifest }: LoadedScenario,
   { name, namespace, image, pods, seed, prometheus }: TestRunOptions,
 ): object {
-  const targets = podsOf(manifest, sizeOf(scenario, manifest), `${namespace}.svc.cluster.local`).nodes.map(
-    ({ url }) => url,
-  );
+  const size = sizeOf(scenario);
+  const nodes = podsOf(manifest, size, `${namespace}.svc.cluster.local`).slice(0, size.count);
+  const targets = nodes.map((place) => urlOfPlace(manifest, place));
   // No history is recorded, because the pods have no common clock.
   const unrecorded = { ...scenario, load: { ...scenario.load, history: false } };
   const { GAMEDAY_LOAD, ...settings } = loadEnvironment({

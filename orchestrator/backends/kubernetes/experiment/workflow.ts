@@ -7,6 +7,7 @@ import type { LoadedScenario } from '../../../inputs/scenario/load.ts';
 import { waitsForCall } from '../../../model/crash_points.ts';
 import { GamedayError } from '../../../model/error.ts';
 import { picksOf } from '../../../model/group_picks.ts';
+import { membersOf } from '../../../model/groups.ts';
 import { injectionName, plannedInjections } from '../../../model/record.ts';
 import type { FaultPlan } from '../../../model/scenario.ts';
 import { podsOf, sizeOf } from '../layout.ts';
@@ -82,11 +83,11 @@ async function chaosOf(
     throw notExportable(plan, 'its groups are known only during a run: name the nodes');
   if (parameters.clients) throw notExportable(plan, 'the pods of the clients are not known: leave `clients` out');
   if (plan.isPermanent) throw notExportable(plan, 'nothing would undo it: give `heal_after` a duration');
-  const { nodes, servers } = podsOf(manifest, sizeOf(scenario, manifest), '');
-  const everybody = [...nodes, ...servers].map(({ pod, set }, index) => ({
-    pod,
+  const pods = podsOf(manifest, sizeOf(scenario), '');
+  const everybody = membersOf(manifest, sizeOf(scenario)).map(({ group }, index) => ({
+    pod: pods[index]!.pod,
     index,
-    service: index < nodes.length ? undefined : set,
+    service: group.takesLoad ? undefined : group.name,
     state: 'running' as const,
     hasRole: (role: string) =>
       Promise.reject(notExportable(plan, `which node is the ${role} is known only during a run`)),

@@ -1,97 +1,81 @@
-/** The pods of a run as the cluster that the runner loads and breaks. They exist before the runner starts. */
+/** The pods of a run as the members that the runner loads and breaks. They exist before the runner starts. */
 
 import { join } from 'node:path';
+import { createInterface } from 'node:readline';
 import { setTimeout as delay } from 'node:timers/promises';
 import { messageOf } from '../../../../basics/message_of.ts';
-import type { RunEvent } from '../../../context/events.ts';
+import type { RunContext } from '../../../context/run_context.ts';
+import { orUndefined } from '../../../files/or_undefined.ts';
 import { connectCluster } from '../../../members/cluster.ts';
 import type { Cluster, ClusterOptions } from '../../../members/types.ts';
+import { fileNameOf, manifestOfGroup, membersOf, urlOfPlace } from '../../../model/groups.ts';
 import type { ClusterDriver } from '../../../run/index.ts';
 import type { Kubectl } from '../kubectl.ts';
-import { podsOf } from '../layout.ts';
+import { podsOf, setSizes } from '../layout.ts';
+import type { Order } from '../order.ts';
 import { type KubernetesObject, type Pod, ROLE_LABEL, RUN_LABEL } from '../types.ts';
+import { serviceDomain } from './domain.ts';
 import { chaosNetwork } from './network.ts';
-import { PodNode } from './pod_node.ts';
+import { PodMember } from './pod_member.ts';
 
-export interface PodOptions {
-  readonly kubectl: Kubectl;
-  readonly mark: string;
-  readonly domain: string;
-  readonly faultToken: string | undefined;
-  readonly emit: (event: RunEvent) => void;
-  /** Called if a node ends and the cluster may be to blame. */
-  readonly onLost: (name: string, how: string) => void;
-}
-
-/** The interval at which pods are polled, to find those that the cluster has ended. */
-const WATCH_MS = 5000;
+const RECONNECT_MS = 1000;
 const LOGS_AT_ONCE = 8;
 
-export function podDriver(pods: PodOptions): ClusterDriver {
-  return {
-    start: (options) => connect(pods, options),
-  };
+export function podDriver(kubectl: Kubectl, order: Order): ClusterDriver {
+  return { hidesNodes: true, start: (options, run) => connect(kubectl, order, options, run) };
 }
 
-async function connect(
-  { kubectl, mark, domain, faultToken, emit, onLost }: PodOptions,
-  options: ClusterOptions,
-): Promise<Cluster> {
-  const { manifest, count, logDirectory } = options;
-  const places = podsOf(
-    manifest,
-    { processes: count, backing: options.backing ?? manifest.backing?.count.default ?? 0 },
-    domain,
-  );
-  const all = [...places.nodes, ...places.servers].map((place, index) => {
-    const service = index < count ? undefined : manifest.backing!;
-    return new PodNode({
-      kubectl,
-      place,
-      service: service?.name,
-      logFile: join(logDirectory, `${service?.name ?? 'node'}_${place.index}.log`),
-    });
-  });
-  const sets = [...new Set(all.map(({ place }) => place.set))];
-  const poll = async () => {
-    const seen = all.map((node) => node.watch());
-    const pods = await kubectl.list<Pod>(['pods', `--selector=${RUN_LABEL}=${mark},${ROLE_LABEL}=node`]);
-    const byName = new Map(pods.map((pod) => [pod.metadata.name, pod]));
-    for (const [index, node] of all.entries()) {
-      const end = await seen[index]!(byName.get(node.place.pod));
-      if (typeof end === 'string') onLost(node.name, end);
-      else if (end !== undefined)
-        for (const listener of node.listeners) listener({ code: end.code, signal: null }, end);
-    }
-  };
+async function connect(kubectl: Kubectl, order: Order, options: ClusterOptions, run: RunContext): Promise<Cluster> {
+  const { mark, secret, faultToken } = order;
+  const warn = (what: string) => (error: unknown) =>
+    run.options.emit({ type: 'warning', message: `could not ${what}: ${messageOf(error)}` });
+  let isServing = false;
+  const members = podMembers(kubectl, options, run, () => isServing);
+  const sets = [...setSizes(options.manifest, options).keys()];
+  const pods = ['pods', `--selector=${RUN_LABEL}=${mark},${ROLE_LABEL}=node`];
+  const see = (pod: Pod) =>
+    members
+      .find((member) => member.pod === pod.metadata.name)
+      ?.see(pod)
+      .catch(warn('start a pod'));
+  const look = async () => Promise.all((await kubectl.list<Pod>(pods)).map(see));
+  await look();
   const ended = new AbortController();
-  let watching: Promise<void> | undefined;
-  const stop = async () => {
-    ended.abort();
-    await watching;
-    await poll().catch((error: unknown) =>
-      emit({ type: 'warning', message: `could not look at the pods: ${messageOf(error)}` }),
-    );
-    for (let first = 0; first < all.length; first += LOGS_AT_ONCE)
-      await Promise.all(all.slice(first, first + LOGS_AT_ONCE).map((node) => node.saveLog()));
-    // Scale to 0 here: machines cost money, and the command that removes the run may have been killed.
-    for (const set of sets)
-      await kubectl
-        .patch('statefulset', set, { spec: { replicas: 0 } })
-        .catch((error: unknown) =>
-          emit({ type: 'warning', message: `could not stop the pods of ${set}: ${messageOf(error)}` }),
-        );
-  };
-  const begin = async () => {
-    for (const set of sets) await holdNewPods(kubectl, set);
-    await poll();
-    watching = repeat(poll, ended.signal);
-  };
-  const advice = ': their pods are ready, so check DNS and network policies';
-  const network = chaosNetwork(kubectl, mark, (index) =>
-    all[index]!.state === 'stopped' ? undefined : all[index]!.place.pod,
-  );
-  return { ...(await connectCluster(all, options, { begin, stop, advice, plan: { faultToken } })), network };
+  const watching = watch(kubectl, pods, see, ended.signal);
+  const cluster = await connectCluster(members, options, {
+    plan: { secret, faultToken },
+    advice: ': their pods run, so check their ports, DNS and network policies',
+    begin: () => Promise.all(sets.map((set) => holdNewPods(kubectl, set))),
+    async stop() {
+      ended.abort();
+      await watching;
+      await look().catch(warn('look at the pods'));
+      for (let first = 0; first < members.length; first += LOGS_AT_ONCE)
+        await Promise.all(members.slice(first, first + LOGS_AT_ONCE).map(({ log }) => log.close()));
+      // Scale to 0 here: machines cost money, and the command that removes the run may have been killed.
+      for (const set of sets)
+        await kubectl.patch('statefulset', set, { spec: { replicas: 0 } }).catch(warn(`stop the pods of ${set}`));
+    },
+  });
+  isServing = true;
+  const podOf = (position: number) => (members[position]!.state === 'stopped' ? undefined : members[position]!.pod);
+  return { ...cluster, network: chaosNetwork(kubectl, mark, podOf) };
+}
+
+function podMembers(kubectl: Kubectl, options: ClusterOptions, run: RunContext, isServing: () => boolean): PodMember[] {
+  const { manifest, logDirectory } = options;
+  const places = podsOf(manifest, options, serviceDomain());
+  return membersOf(manifest, options).map(({ name, group, position }) => {
+    const { pod, ...place } = places[position]!;
+    // Kubernetes may bring the member back before any alert fires, so its loss makes the run inconclusive.
+    const onLost = (how: string) => {
+      run.journal.update({ inconclusive: [...run.journal.record.inconclusive, `${name} ${how}`] });
+      run.options.emit({ type: 'nodeEnded', name, how });
+    };
+    const address = { place, url: urlOfPlace(manifestOfGroup(manifest, group), place) };
+    const logFile = join(logDirectory, `${fileNameOf({ name })}.log`);
+    return new PodMember({ kubectl, name, group: group.name, pod, address, logFile, isServing, onLost });
+  });
 }
 
 /** A StatefulSet replaces a deleted pod at once. With a scheduling gate the new one waits until the runner lets it start. */
@@ -103,7 +87,19 @@ async function holdNewPods(kubectl: Kubectl, set: string): Promise<void> {
   await kubectl.run(['wait', `statefulset/${set}`, `--for=jsonpath={.status.observedGeneration}=${generation}`]);
 }
 
-/** Polls until the signal aborts. A failed poll is ignored, since the next one sees the same changes. */
-async function repeat(poll: () => Promise<void>, signal: AbortSignal): Promise<void> {
-  while (await delay(WATCH_MS, true, { signal }).catch(() => false)) await poll().catch(() => undefined);
+/** Reports each change of the pods until the signal aborts. A new connection begins with their present state. */
+async function watch(
+  kubectl: Kubectl,
+  pods: readonly string[],
+  see: (pod: Pod) => unknown,
+  signal: AbortSignal,
+): Promise<void> {
+  do {
+    const child = kubectl.spawn(['get', ...pods, '--watch', '--output=jsonpath={@}{"\\n"}'], signal);
+    child.stderr.resume();
+    for await (const line of createInterface({ input: child.stdout })) {
+      const pod = orUndefined(() => JSON.parse(line) as Pod);
+      if (pod !== undefined) await see(pod);
+    }
+  } while (await delay(RECONNECT_MS, true, { signal }).catch(() => false));
 }

@@ -20,11 +20,12 @@ try {
 async function main(system: string, { GAMEDAY_SECRET: secret = '', ...environment }: NodeJS.ProcessEnv): Promise<void> {
   const { systems } = await loadBundle();
   const { default: manifest } = await systems[system]!();
-  const [processes, hostNodes, backing] = ['PROCESSES', 'HOST_NODES', 'BACKING'].map((name) =>
+  const [count, hostNodes, backing] = ['PROCESSES', 'HOST_NODES', 'BACKING'].map((name) =>
     Number(environment[`GAMEDAY_${name}`] ?? 1),
   ) as [number, number, number];
-  const { nodes, servers } = podsOf(manifest, { processes, backing }, serviceDomain());
-  const place = [...nodes, ...servers].find(({ pod }) => pod === hostname());
+  const pods = podsOf(manifest, { count, backing }, serviceDomain());
+  const [nodes, servers] = [pods.slice(0, count), pods.slice(count)];
+  const place = pods.find(({ pod }) => pod === hostname());
   if (place === undefined)
     throw new Error(
       `${hostname()} is not among the pods that the ConfigMap gameday counts: set its numbers to the replicas`,

@@ -1,92 +1,98 @@
 /** `runner_main.ts FOLDER`: waits for an order in the folder, loads, breaks and watches the nodes, and stays until its results are fetched. */
 
-import { existsSync, mkdirSync, readFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { basename, join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { memoryLimitBytes } from '../../../../basics/memory_limit.ts';
+import { knownSecrets } from '../../../../basics/secrets/mask.ts';
 import { until } from '../../../../basics/until.ts';
 import { obtain } from '../../../../tools/obtain.ts';
 import { RunDirectories } from '../../../context/directory.ts';
-import type { RunEvent } from '../../../context/events.ts';
 import { Journal } from '../../../context/journal.ts';
+import type { RunContext } from '../../../context/run_context.ts';
+import { forWorkloads } from '../../../inputs/manifest/connected.ts';
 import { Systems } from '../../../inputs/manifest/systems.ts';
-import { PROJECT_ROOT, projectVersion } from '../../../inputs/project.ts';
-import { errorRecord, GamedayError } from '../../../model/error.ts';
+import type { LoadedScenario } from '../../../inputs/scenario/load.ts';
+import { withWorkloadCheckers } from '../../../inputs/scenario/workload.ts';
+import { errorRecord } from '../../../model/error.ts';
 import { RUN_FILES } from '../../../model/record.ts';
 import { runLive, runRegistry } from '../../../run/index.ts';
 import { Kubectl } from '../kubectl.ts';
 import { inPods } from '../manifest.ts';
-import { HEARTBEAT_MS, type Message, type Order, WORK } from '../order.ts';
-import { serviceDomain } from './domain.ts';
+import { type Order, WORK } from '../order.ts';
 import { podDriver } from './driver.ts';
+import { LinkServer } from './link_server.ts';
 
 const work = process.argv[2]!;
-let number = 0;
 
 // Process 1 has no default action for SIGTERM.
 process.on('SIGTERM', () => process.exit(143));
-setInterval(() => send({}), HEARTBEAT_MS);
 await until(() => existsSync(join(work, WORK.order)), { withinMs: Number.POSITIVE_INFINITY, everyMs: 100 });
 await runOrder(JSON.parse(readFileSync(join(work, WORK.order), 'utf8')) as Order);
-// The message is repeated because the cluster keeps only the end of a log.
-send({ isDone: true });
-setInterval(() => send({ isDone: true }), HEARTBEAT_MS);
-
-function send(message: Omit<Message, 'number'>): void {
-  number += 1;
-  console.log(JSON.stringify({ number, ...message }));
-}
+console.log(`the run is over, and its results are in ${join(work, WORK.run)}`);
 
 async function runOrder(order: Order): Promise<void> {
+  const { record, variables, secret, faultToken, remoteWrite } = order;
   const path = join(work, WORK.run);
   for (const folder of [RUN_FILES.logs, RUN_FILES.history]) mkdirSync(join(path, folder), { recursive: true });
-  const runtime = {
-    node: process.version,
-    platform: `${process.platform}-${process.arch}`,
-    cpus: availableParallelism(),
-    memoryBytes: memoryLimitBytes(),
-  };
-  const journal = new Journal({ id: order.record.id, path }, { ...order.record, runtime });
+  for (const [name, value] of Object.entries(variables)) process.env[name] ??= value;
+  knownSecrets().learnVariables({ ...variables, GAMEDAY_SECRET: secret, GAMEDAY_ADMIN_TOKEN: faultToken }, true);
+  const journal = new Journal({ id: record.id, path }, record);
+  const link = new LinkServer(journal);
+  const early = new AbortController();
+  link.listen(join(work, WORK.socket), (cutShort) => {
+    // All times of the load are on the runner's clock.
+    if (!early.signal.aborted) journal.update({ cutShort: { ...cutShort, at: Date.now() } });
+    early.abort();
+  });
   try {
-    await runOnPods(order, journal);
+    const tools = await obtain(['k6', 'prometheus', 'kubectl']);
+    journal.update({
+      tools: { ...record.tools, k6: tools.get('k6')!.version, prometheus: tools.get('prometheus')!.version },
+      runtime: {
+        node: process.version,
+        platform: `${process.platform}-${process.arch}`,
+        cpus: availableParallelism(),
+        memoryBytes: memoryLimitBytes(),
+      },
+    });
+    const options: RunContext['options'] = {
+      root: sent(order.root),
+      loaded: await loadedScenario(order),
+      seed: record.seed,
+      remoteWrite,
+      emit: (event) => link.emit(event),
+      directories: new RunDirectories(work),
+      signal: new AbortController().signal,
+      cutShort: order.mayEndEarly ? early.signal : undefined,
+    };
+    const kubectl = new Kubectl(tools.get('kubectl')!.path, undefined, record.kubernetes!.namespace);
+    await runLive({ options, journal, registry: runRegistry(journal.directory), tools }, podDriver(kubectl, order));
   } catch (error) {
     journal.update({ error: errorRecord(error) });
   }
+  // The command's record goes on with the verdict. This one is complete, in case the command was killed.
+  link.finish();
   journal.enter('done');
 }
 
-async function runOnPods({ record, mark, faultToken, remoteWrite }: Order, journal: Journal): Promise<void> {
-  const { scenario, seed, manifestFile, gamedayVersion } = record;
-  if (gamedayVersion !== projectVersion(PROJECT_ROOT))
-    throw new GamedayError(
-      'KUBERNETES',
-      `the image has Gameday ${projectVersion(PROJECT_ROOT)}, and this is ${gamedayVersion}: build the image again`,
-    );
-  const root = join(work, WORK.root);
+async function loadedScenario({ record, root, links }: Order): Promise<LoadedScenario> {
+  const { scenario, manifestFile, scenarioPath } = record;
+  for (const [path, target] of Object.entries(links).filter(([path]) => !existsSync(sent(path)))) {
+    mkdirSync(dirname(sent(path)), { recursive: true });
+    symlinkSync(sent(target), sent(path));
+  }
   const systems = await (manifestFile === undefined
-    ? Systems.project(root)
-    : Systems.file(basename(manifestFile), join(work, WORK.home)));
+    ? Systems.project(sent(root))
+    : Systems.file(sent(manifestFile), work));
   // The runner need not obtain the manifest's tools, since the nodes' images have them.
-  const manifest = { ...inPods(await systems.manifest(scenario.system)), tools: [] };
-  const tools = await obtain(['k6', 'prometheus', 'kubectl']);
-  journal.update({ tools: { k6: tools.get('k6')!.version, prometheus: tools.get('prometheus')!.version } });
-  const kubectl = new Kubectl(tools.get('kubectl')!.path, undefined, record.kubernetes!.namespace);
-  const emit = (event: RunEvent) => send({ event: event.type === 'fault' ? { ...event, at: Date.now() } : event });
-  // Kubernetes may restart the node before any alert fires, so its loss makes the run inconclusive.
-  const onLost = (name: string, how: string) => {
-    journal.update({ inconclusive: [...journal.record.inconclusive, `${name} ${how}`] });
-    emit({ type: 'nodeEnded', name, how });
-  };
-  const loaded = { scenario, manifest, home: systems.home, file: record.scenarioPath, warnings: [] };
-  const options = {
-    root,
-    loaded,
-    seed,
-    remoteWrite,
-    emit,
-    directories: new RunDirectories(work),
-    signal: new AbortController().signal,
-  };
-  const driver = podDriver({ kubectl, mark, faultToken, emit, onLost, domain: serviceDomain() });
-  await runLive({ options, journal, registry: runRegistry(journal.directory), tools }, driver);
+  const written = { ...inPods(await systems.manifest(scenario.system)), tools: [] };
+  const { workload } = scenario.load;
+  const manifest = withWorkloadCheckers(workload === undefined ? written : forWorkloads(written), workload);
+  return { scenario, manifest, home: systems.home, file: scenarioPath, warnings: [] };
+}
+
+/** Returns where a file of the command's machine is here. */
+function sent(path: string): string {
+  return join(work, WORK.files, path);
 }

@@ -1,0 +1,93 @@
+/** The runner's side of the link: answers the command's polls, and joins its connections to the runner's ports. */
+
+import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
+import { createServer, type ServerHttp2Stream } from 'node:http2';
+import { join } from 'node:path';
+import { json } from 'node:stream/consumers';
+import { globSync } from 'tinyglobby';
+import type { RunEvent } from '../../../context/events.ts';
+import type { Journal } from '../../../context/journal.ts';
+import { RUN_FILES, type RunRecord } from '../../../model/record.ts';
+import { relayTo } from '../../../programs/relay.ts';
+import { NEWS_PATH, type News, type Poll } from '../order.ts';
+
+/** The files that the live page reads. They only grow while the load runs. */
+const MIRRORED = [RUN_FILES.requests, `${RUN_FILES.prometheus}/**`, `!${RUN_FILES.prometheus}/targets`];
+
+export class LinkServer {
+  readonly #journal: Pick<Journal, 'record' | 'directory'>;
+  /** The events that the command has not confirmed, and the number of those before them. */
+  readonly #events: RunEvent[] = [];
+  #confirmed = 0;
+  /** The revision at which each field of the record changed last. */
+  readonly #changedAt = new Map<keyof RunRecord, number>();
+  #revision = 0;
+  #record: RunRecord;
+  #isDone = false;
+
+  constructor(journal: Pick<Journal, 'record' | 'directory'>) {
+    this.#journal = journal;
+    this.#record = journal.record;
+  }
+
+  listen(socket: string, onCutShort: (cutShort: NonNullable<Poll['cutShort']>) => void): { close(): void } {
+    const answer = async (stream: ServerHttp2Stream, path: string) => {
+      stream.respond();
+      if (path !== NEWS_PATH) return relayTo(Number(path.slice(1)), stream);
+      const poll = (await json(stream.iterator({ destroyOnReturn: false }))) as Poll;
+      if (poll.cutShort !== undefined) onCutShort(poll.cutShort);
+      stream.end(JSON.stringify(this.#news(poll)));
+    };
+    // A broken connection must not end the run. The command polls again.
+    return createServer()
+      .on('stream', (stream: ServerHttp2Stream, headers) => {
+        stream.on('error', () => undefined);
+        answer(stream, headers[':path']!).catch(() => stream.destroy());
+      })
+      .listen(socket);
+  }
+
+  emit(event: RunEvent): void {
+    this.#events.push(event.type === 'fault' ? { ...event, at: event.at ?? Date.now() } : event);
+  }
+
+  /** Says that the run directory is complete. Later changes of the record are not sent. */
+  finish(): void {
+    this.#noteChanges();
+    this.#isDone = true;
+  }
+
+  #news({ events, revision, bytes }: Poll): News {
+    this.#confirmed += this.#events.splice(0, events - this.#confirmed).length;
+    if (!this.#isDone) this.#noteChanges();
+    const changed = [...this.#changedAt].filter(([, at]) => at > revision);
+    const cwd = this.#journal.directory.path;
+    const appended = globSync(MIRRORED, { cwd }).map((file) => [file, tail(join(cwd, file), bytes[file] ?? 0)]);
+    return {
+      events: this.#events,
+      revision: this.#revision,
+      changes: Object.fromEntries(changed.map(([field]) => [field, this.#record[field]])),
+      appended: Object.fromEntries(appended.filter(([, text]) => text !== '')),
+      isDone: this.#isDone,
+    };
+  }
+
+  #noteChanges(): void {
+    const { record } = this.#journal;
+    this.#revision += 1;
+    for (const field of Object.keys(record) as (keyof RunRecord)[])
+      if (record[field] !== this.#record[field]) this.#changedAt.set(field, this.#revision);
+    this.#record = record;
+  }
+}
+
+/** Returns the end of a file in Base64. */
+function tail(file: string, position: number): string {
+  const descriptor = openSync(file, 'r');
+  try {
+    const bytes = Buffer.alloc(Math.max(0, fstatSync(descriptor).size - position));
+    return bytes.toString('base64', 0, readSync(descriptor, bytes, { position }));
+  } finally {
+    closeSync(descriptor);
+  }
+}

@@ -1,0 +1,208 @@
+/** A member that runs as a pod of a StatefulSet. Its program is the pod's first container, and the others are its sidecars. */
+
+import { once } from 'node:events';
+import { until } from '../../../../basics/until.ts';
+import type { Address, EndListener, Ends, Member, NodeState, Shell } from '../../../members/member.ts';
+import type { ExitStatus } from '../../../programs/process/exit_status.ts';
+import { causeIn } from '../../../programs/process/log_cause.ts';
+import type { Ending } from '../../../programs/process/process_tree.ts';
+import { type Kubectl, succeeded } from '../kubectl.ts';
+import { endingText } from '../obstacles.ts';
+import type { ContainerStatus, Pod } from '../types.ts';
+import { PodLog } from './pod_log.ts';
+import { podShell } from './pod_shell.ts';
+
+export interface PodMemberOptions extends Pick<Member, 'name' | 'group'> {
+  readonly kubectl: Kubectl;
+  readonly pod: string;
+  readonly address: Address;
+  readonly logFile: string;
+  /** Before the cluster serves, a container may exit because it started ahead of one that it needs. */
+  isServing(): boolean;
+  /** Called if the member ends and the cluster may be to blame. */
+  onLost(how: string): void;
+}
+
+/** The reasons that Kubernetes gives if a container's own program has ended. A machine that restarts leaves another. */
+const OWN_ENDS = ['Completed', 'Error', 'OOMKilled'];
+const KILLED = 137;
+const REMOVAL_MS_MAX = 60_000;
+/** A volume may have to move to another machine. */
+const START_MS_MAX = 420_000;
+
+export class PodMember implements Member {
+  readonly name: string;
+  readonly group: string;
+  readonly address: Address;
+  readonly pod: string;
+  readonly log: PodLog;
+  readonly supervisor: { readonly noun: string; startedAt?: number } = { noun: 'pod' };
+  readonly ends: Ends = { status: () => this.#exit, listen: (listener) => void this.#listeners.push(listener) };
+  readonly #options: PodMemberOptions;
+  readonly #kubectl: Kubectl;
+  readonly #listeners: EndListener[] = [];
+  /** The ids of the containers and pods whose ends are dealt with. */
+  readonly #ended = new Set<string | undefined>();
+  /** The state that Gameday has ordered. */
+  #ordered: NodeState = 'running';
+  #exit: ExitStatus | undefined;
+  /** The last that was seen of the member's pod. */
+  #current: Pod | undefined;
+  /** The pod that replaces a deleted one, and waits at its scheduling gate. */
+  #next: Pod | undefined;
+
+  constructor(options: PodMemberOptions) {
+    this.#options = options;
+    this.#kubectl = options.kubectl;
+    this.name = options.name;
+    this.group = options.group;
+    this.address = options.address;
+    this.pod = options.pod;
+    this.log = new PodLog(options.kubectl, options.pod, options.logFile);
+  }
+
+  get state(): NodeState {
+    return this.#exit === undefined ? this.#ordered : 'stopped';
+  }
+
+  /**
+   * The kubelet would start a killed container again, so the pod is deleted first. Its processes are stopped meanwhile, and never
+   * act on the SIGTERM of the deletion.
+   */
+  async kill(): Promise<void> {
+    const script = 'trap "" TERM; kill -STOP -1 && echo && read _ && kill -KILL -1';
+    const shell = this.#kubectl.spawn(
+      ['exec', '--stdin', this.pod, '--', 'sh', '-c', script],
+      AbortSignal.timeout(REMOVAL_MS_MAX),
+    );
+    try {
+      await Promise.race([once(shell.stdout, 'data'), succeeded(shell)]);
+      await this.#delete(1);
+    } finally {
+      shell.stdin.end('\n');
+    }
+  }
+
+  async terminate(graceMs: number): Promise<Ending> {
+    await this.#delete(Math.ceil(graceMs / 1000));
+    await this.#untilEnded(graceMs);
+    return this.#main?.state.terminated?.exitCode === KILLED ? 'killed' : 'in order';
+  }
+
+  async verifyDown(): Promise<true | string> {
+    if (this.#ordered === 'paused') return 'its pod was paused';
+    await this.#untilEnded(0);
+    return true;
+  }
+
+  /** The new pod has the volume of the old one, and another address. It rejects if the cluster does not start the pod. */
+  async start(): Promise<void> {
+    this.#current = await this.#until('removal', REMOVAL_MS_MAX, () => this.#next);
+    this.#next = undefined;
+    await this.#release();
+    await this.#until('start', START_MS_MAX, () => hasStarted(this.#current!));
+    this.#ordered = 'running';
+    await this.see(this.#current);
+  }
+
+  async pause(): Promise<void> {
+    await this.#signal('STOP');
+    this.#ordered = 'paused';
+  }
+
+  async resume(): Promise<void> {
+    await this.#signal('CONT');
+    this.#ordered = 'running';
+  }
+
+  openShell(_: unknown, directory: string): Shell {
+    return podShell(this.#kubectl, this.pod, directory);
+  }
+
+  /** Call it with each change of the pod, in order. It reports the ends that Gameday has not ordered. */
+  async see(pod: Pod): Promise<void> {
+    const { uid } = (this.#current ?? pod).metadata;
+    const isNew = pod.metadata.uid !== uid;
+    if (isNew && this.#ordered === 'stopped') this.#next = pod;
+    else this.#current = pod;
+    this.supervisor.startedAt ??= Date.parse(this.#main?.state.running?.startedAt ?? '') || undefined;
+    if (this.#ordered === 'stopped') return;
+    if (!isNew && !isTakenAway(pod)) {
+      for (const container of pod.status.containerStatuses ?? []) await this.#seeContainer(container, pod);
+      return;
+    }
+    if (this.#isFirstEnd(uid)) this.#options.onLost('unexpectedly lost its pod, as when a spot machine is taken back');
+    if (isNew) await this.#release();
+  }
+
+  async #seeContainer({ name, state, lastState }: ContainerStatus, { spec }: Pod): Promise<void> {
+    const isMain = name === spec.containers[0]!.name;
+    const ending = state.terminated ?? lastState?.terminated;
+    if (isMain && state.running) this.#exit = undefined;
+    if (ending === undefined || !this.#isFirstEnd(ending.containerID) || !this.#options.isServing()) return;
+    const { exitCode: code, reason = '', message = '', finishedAt } = ending;
+    if (!OWN_ENDS.includes(reason) || !finishedAt) return this.#options.onLost(`unexpectedly ${endingText(ending)}`);
+    const status = { code, signal: null };
+    if (isMain) {
+      if (!state.running) this.#exit = status;
+      await this.log.save(['--previous']);
+      if (state.terminated) await this.log.save();
+    }
+    const details = {
+      at: Date.parse(finishedAt),
+      ...(reason === 'OOMKilled' && { how: endingText(ending) }),
+      ...(!isMain && { name: `${name} of ${this.name}`, cause: causeIn(message) }),
+    };
+    for (const listener of this.#listeners) listener(status, details);
+  }
+
+  #isFirstEnd(id: string | undefined): boolean {
+    const isFirst = !this.#ended.has(id);
+    this.#ended.add(id);
+    return isFirst;
+  }
+
+  get #main(): ContainerStatus | undefined {
+    const pod = this.#current;
+    return pod?.status.containerStatuses?.find(({ name }) => name === pod.spec.containers[0]!.name);
+  }
+
+  /** Signals every process of the pod except process 1, which holds its namespaces. */
+  async #signal(name: 'STOP' | 'CONT'): Promise<void> {
+    await this.#kubectl.run(['exec', this.pod, '--', 'sh', '-c', `kill -${name} -1`]);
+  }
+
+  async #delete(graceSeconds: number): Promise<void> {
+    this.#ordered = 'stopped';
+    this.#exit = undefined;
+    // The log goes with the pod.
+    void this.log.save(['--follow'], graceSeconds * 1000);
+    await this.#kubectl.run(['delete', 'pod', this.pod, `--grace-period=${graceSeconds}`, '--wait=false']);
+  }
+
+  async #release(): Promise<void> {
+    this.log.renew();
+    await this.#kubectl.patch('pod', this.pod, { spec: { schedulingGates: null } });
+  }
+
+  #untilEnded(graceMs: number): Promise<unknown> {
+    return this.#until('end', graceMs + REMOVAL_MS_MAX, () => this.#main?.state.terminated ?? this.#next);
+  }
+
+  #until<T>(what: string, withinMs: number, condition: () => T) {
+    return until(condition, { withinMs, everyMs: 20, what: `the ${what} of the pod ${this.pod}` });
+  }
+}
+
+/** Whether the rest of the start is up to the pod's own programs. */
+function hasStarted({ status: { containerStatuses = [], initContainerStatuses = [] } }: Pod): boolean {
+  return [...initContainerStatuses, ...containerStatuses].some(
+    ({ state, restartCount }) => !state.waiting || restartCount > 0,
+  );
+}
+
+/** Whether the cluster is deleting or evicting the pod. */
+function isTakenAway({ metadata, status }: Pod): boolean {
+  const isDisrupted = status.conditions?.some((each) => each.type === 'DisruptionTarget' && each.status === 'True');
+  return metadata.deletionTimestamp !== undefined || status.phase === 'Failed' || isDisrupted === true;
+}

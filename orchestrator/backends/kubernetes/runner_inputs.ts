@@ -1,0 +1,101 @@
+/**
+ * Finds what the runner needs of this machine: the rules, the manifest and the script, and the files, packages and environment
+ * variables that their code names. A project may also hold hidden or unrelated files, which stay here.
+ */
+
+import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { dirname, isAbsolute, join, resolve } from 'node:path';
+import { globSync } from 'tinyglobby';
+import { K6_LIBRARY } from '../../files/home_library.ts';
+import { orUndefined } from '../../files/or_undefined.ts';
+import type { LoadedScenario } from '../../inputs/scenario/load.ts';
+import { scriptFile } from '../../inputs/scenario/script_file.ts';
+
+const OF_GAMEDAY = ['alerts/*.yml', 'prometheus/**/*.yml', 'loadtests/**'];
+/** Code may compute the names of these, so all are sent. */
+const OF_HOME = ['**/*.{ts,mts,cts,js,mjs,cjs}', 'loadtests/**', `${K6_LIBRARY}/*`];
+const ENDINGS = ['', '.js', '.ts', '.mjs', '.cjs', '.json', '/index.js', '/index.ts'];
+const WITHOUT_EFFECT = /^\s*(\/\/|\/?\*|(import|export) type ).*/gm;
+const IMPORT = /\b(?:from|import|require)\s*\(?\s*["']([^"'\n]+)["']/g;
+const FILE_NAME = /(?:["'`]|\}\/)([\p{L}\w ./@-]*\.\w+)["'`]/gu;
+const VARIABLE = /\b(?:env|__ENV)(?:\.|\[["'])(\w+)|\{([^{}]*)\}\s*=\s*(?:process\.env|__ENV)\b/g;
+/** These describe this machine, and would mislead the runner's programs. */
+const OF_MACHINE = /^(PATH|HOME|PWD|TMPDIR|NODE_OPTIONS|KUBECONFIG|\w+_PROXY)$/i;
+
+/** All paths are absolute. */
+export class RunnerInputs {
+  /** A folder among them is sent without its contents. */
+  readonly files = new Set<string>();
+  /** The real folder of each package that is installed as a link, as by pnpm or in a workspace. */
+  readonly links: Record<string, string> = {};
+  readonly variables: Record<string, string> = {};
+  readonly #home: string;
+  readonly #environment: NodeJS.ProcessEnv;
+  readonly #followed = new Set<string>();
+
+  /** @param manifestFile undefined for Gameday's own systems, which are in the image */
+  constructor(
+    root: string,
+    { home, manifest, scenario }: LoadedScenario,
+    manifestFile: string | undefined,
+    environment = process.env,
+  ) {
+    this.#home = home;
+    this.#environment = environment;
+    this.#addMatches(root, OF_GAMEDAY);
+    if (scenario.load.workload === undefined) this.#followModule(scriptFile(home, scenario.load));
+    if (manifestFile === undefined) return;
+    this.#addMatches(home, OF_HOME);
+    for (const path of Object.values(manifest.files).flat()) if (path) this.files.add(join(home, path));
+    this.#followModule(manifestFile);
+  }
+
+  #addMatches(cwd: string, patterns: readonly string[]): void {
+    const ignore = ['**/node_modules', '**/*.test.*'];
+    for (const file of globSync(patterns, { cwd, ignore })) this.files.add(join(cwd, file));
+  }
+
+  #followModule(file: string | undefined): void {
+    if (file === undefined || this.#followed.has(file)) return;
+    this.#followed.add(file);
+    const folder = dirname(file);
+    const code = readFileSync(file, 'utf8').replace(WITHOUT_EFFECT, '');
+    const names = [...code.matchAll(FILE_NAME)].map(([, name]) => name!).filter((name) => !isAbsolute(name));
+    const named = names.flatMap((name) => [resolve(folder, name), resolve(this.#home, name)]);
+    // The nearest package.json says which kind of module the file is.
+    for (const path of [file, nearest(folder, 'package.json') ?? file, ...named].filter(isFile)) this.files.add(path);
+    for (const [, name = ''] of code.matchAll(IMPORT)) {
+      const spellings = [...ENDINGS.map((ending) => name + ending), name.replace(/js$/, 'ts')];
+      if (name.startsWith('.')) this.#followModule(spellings.map((each) => resolve(folder, each)).find(isFile));
+      else this.#followPackage(folder, name.split('/', name.startsWith('@') ? 2 : 1).join('/'));
+    }
+    for (const name of [...code.matchAll(VARIABLE)].flatMap(([, one, several]) => one ?? several!.split(/\W+/))) {
+      const value = this.#environment[name];
+      if (typeof value === 'string' && !OF_MACHINE.test(name)) this.variables[name] = value;
+    }
+  }
+
+  /** Adds an installed package and those that it depends on. The runner has its own `gameday`. */
+  #followPackage(from: string, name: string): void {
+    const file = name === 'gameday' ? undefined : nearest(from, join('node_modules', name, 'package.json'));
+    if (file === undefined) return;
+    const folder = realpathSync(dirname(file));
+    if (folder !== dirname(file)) this.links[dirname(file)] = folder;
+    if (this.#followed.has(folder)) return;
+    this.#followed.add(folder);
+    this.#addMatches(folder, ['**']);
+    const { dependencies, optionalDependencies, peerDependencies } = JSON.parse(readFileSync(file, 'utf8'));
+    for (const each of Object.keys({ ...dependencies, ...optionalDependencies, ...peerDependencies }))
+      this.#followPackage(folder, each);
+  }
+}
+
+/** Looks for a path in the folder and in those above it. */
+function nearest(folder: string, path: string): string | undefined {
+  if (existsSync(join(folder, path))) return join(folder, path);
+  return folder === dirname(folder) ? undefined : nearest(dirname(folder), path);
+}
+
+function isFile(path: string): boolean {
+  return orUndefined(() => statSync(path).isFile()) === true;
+}
