@@ -7,10 +7,10 @@ import { isProbed } from '../inputs/manifest/connected.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
 import { readyTimeoutMs } from '../members/readiness.ts';
 import type { Cluster } from '../members/types.ts';
+import type { ClusterWatch, Observations } from '../members/watch/cluster_watch.ts';
 import { familyOf } from '../model/fault_kinds.ts';
 import type { FaultRecord } from '../model/record.ts';
 import { isSharded } from '../model/shards.ts';
-import { ClusterWatch, type Observations } from './events/cluster_watch.ts';
 import { createFaults } from './injectors.ts';
 import { excusedByFaults } from './membership.ts';
 import type { Silencers } from './monitoring.ts';
@@ -66,8 +66,8 @@ export class RunFaults {
     const nodes = cluster.all;
     const notPrepared = 'the cluster was started without support for it';
     if (this.#options.isObserving || scenario.faults.some(({ when, calmMs }) => (when ?? calmMs) !== undefined)) {
-      this.#watch = new ClusterWatch(nodes, Object.keys(manifest.roles ?? {}), systemClock);
-      void this.#watch.run(AbortSignal.any([signal, this.#watchEnd.signal]));
+      this.#watch = cluster.watch;
+      this.#watch.observe(AbortSignal.any([signal, this.#watchEnd.signal]));
     }
     this.#scheduler = new FaultScheduler({
       watch: this.#watch,

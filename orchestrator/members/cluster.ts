@@ -1,6 +1,7 @@
 /** Makes a cluster of the members that a backend provides. */
 
 import type { ClusterPlan, NodePlace } from '../../api/system.ts';
+import { systemClock } from '../context/clock.ts';
 import { remainingNodes } from '../model/permanent_faults.ts';
 import { Bridge } from './bridge/bridge.ts';
 import { untilWritable } from './bridge/first_write.ts';
@@ -12,8 +13,9 @@ import { unreported, waitUntilReady } from './readiness.ts';
 import { startGroups } from './start_groups.ts';
 import { storedSecret } from './stored_secret.ts';
 import type { Cluster, ClusterOptions, ReadyOptions } from './types.ts';
+import { ClusterWatch } from './watch/cluster_watch.ts';
 
-export interface Assembled<M extends Member> extends Pick<Cluster, 'bridge'> {
+export interface Assembled<M extends Member> extends Pick<Cluster, 'bridge' | 'watch'> {
   readonly nodes: readonly ClusterNode<M>[];
   readonly all: readonly ClusterNode<M>[];
 }
@@ -26,7 +28,8 @@ export function assemble<M extends Member>(
   const all: ClusterNode<M>[] = [];
   const around = { ...options, all };
   for (const [index, member] of members.entries()) all.push(new ClusterNode(member, index, around, options.signal));
-  return { all, nodes: all.filter(({ service }) => service === undefined), bridge: options.bridge };
+  const watch = new ClusterWatch(all, Object.keys(options.manifest.roles ?? {}), systemClock);
+  return { all, watch, nodes: all.filter(({ service }) => service === undefined), bridge: options.bridge };
 }
 
 /**

@@ -7,6 +7,7 @@ import type { ExitDetails, NodeState } from './member.ts';
 import type { Network } from './network.ts';
 import type { ClusterNode } from './node.ts';
 import type { ScrapedContainers, TargetGroup } from './scraping.ts';
+import type { ClusterWatch } from './watch/cluster_watch.ts';
 
 export type { ClusterOptions, NodeNetwork, ReadyOptions } from './options.ts';
 export type { ClusterNode, ExitDetails, NodeState };
@@ -15,6 +16,7 @@ export interface Cluster {
   readonly nodes: readonly ClusterNode[];
   /** The nodes followed by the servers and the auxiliary members, indexed by position. */
   readonly all: readonly ClusterNode[];
+  readonly watch: ClusterWatch;
   /** How the nodes were started, where they are processes of this machine. */
   readonly plan?: ClusterPlan;
   /** Present if the manifest has `connect`. */

@@ -20,9 +20,10 @@ import { noteAsked } from '../load/asked/note_asked.ts';
 import { measureReceived } from '../load/received.ts';
 import { noteStrain, watchBridge } from '../members/bridge/in_run.ts';
 import { LogClock } from '../members/log_clock.ts';
-import { MemberWatch } from '../members/member_watch.ts';
 import { serveStatuses } from '../members/node_statuses.ts';
 import { releaseOf } from '../members/releases.ts';
+import type { Cluster } from '../members/types.ts';
+import { Lanes } from '../members/watch/lanes.ts';
 import { processesOf } from '../model/hosting.ts';
 import { absencesOf, changesMembers } from '../model/membership.ts';
 import { remainingNodes } from '../model/permanent_faults.ts';
@@ -81,7 +82,7 @@ class LiveRun {
   readonly #registry: ProcessRegistry;
   readonly #machine: MachineWatch;
   readonly #logClock: LogClock;
-  #members: MemberWatch | undefined;
+  #members: Cluster['watch'] | undefined;
   /** Set with `--remote-write`. */
   readonly #copy: RemoteCopy | undefined;
   readonly #rehearsal: Rehearsal | undefined;
@@ -159,8 +160,11 @@ class LiveRun {
       checkers: this.#metrics.checkers,
       phase: (phase) => {
         this.#metrics.phase(phase);
-        if (phase === 'loading')
-          this.#members ??= new MemberWatch(this.experiment.cluster, this.#options.loaded.manifest, this.#journal);
+        if (phase === 'loading') {
+          const { cluster } = this.experiment;
+          this.#members = cluster.watch;
+          cluster.watch.show(new Lanes(cluster, this.#options.loaded.manifest, this.#journal));
+        }
       },
       fault: (outcome) => {
         this.#logClock.mark();
@@ -383,7 +387,7 @@ class LiveRun {
 
   #cleanUp(graceMs: number) {
     return {
-      beforeHeal: [() => this.#logClock.stop(), () => this.#members?.stop()],
+      beforeHeal: [() => this.#logClock.stop(), () => this.#members?.show(undefined)],
       afterHeal: [
         () => this.#measuringHealthy,
         () => drainCopy(this.#copy, this.#prometheus, this.#journal, this.#options),

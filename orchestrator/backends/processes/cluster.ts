@@ -41,6 +41,7 @@ export class ProcessCluster implements Cluster {
   readonly inStartOrder: readonly ProcessNode[];
   readonly all: readonly ProcessNode[];
   readonly plan: ClusterPlan;
+  readonly watch: Cluster['watch'];
   readonly roster: Roster;
   readonly hooks: HookProcess;
   readonly bridge: Bridge | undefined;
@@ -50,10 +51,11 @@ export class ProcessCluster implements Cluster {
     this.hooks = membershipHooks(options, plan);
     const shared = { ...options, plan, roster: this.roster, hooks: this.hooks };
     const members = membersOf(options.manifest, options).map((member) => new ProcessMember(member, shared));
-    const { all, nodes } = assemble(members, { ...options, bridge, changes: shared });
+    const { all, nodes, watch } = assemble(members, { ...options, bridge, changes: shared });
     this.bridge = bridge;
     this.plan = plan;
     this.all = all;
+    this.watch = watch;
     this.nodes = nodes;
     this.backing = all.filter(({ service }) => service !== undefined);
     this.inStartOrder = groupsOf(options.manifest).flatMap(({ name }) =>

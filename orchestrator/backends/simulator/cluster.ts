@@ -16,7 +16,7 @@ import type { Page } from './scraper.ts';
 
 const NOT_SIMULATED = 'the simulator cannot do this';
 
-export class SimulatedCluster implements Cluster {
+export class SimulatedCluster implements Omit<Cluster, 'watch'> {
   readonly nodes: readonly ClusterNode<SimulatedNode>[];
   readonly all: readonly ClusterNode<SimulatedNode>[];
   readonly network: Network;

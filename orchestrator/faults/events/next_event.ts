@@ -4,8 +4,8 @@ import { mask } from '../../../basics/secrets/mask.ts';
 import type { Clock } from '../../context/clock.ts';
 import { readableLine } from '../../inputs/logs/readable.ts';
 import type { ClusterNode } from '../../members/types.ts';
+import type { ClusterEvent, ClusterWatch } from '../../members/watch/cluster_watch.ts';
 import type { FaultEvent, SeenEvent } from '../../model/fault_events.ts';
-import type { ClusterEvent, ClusterWatch } from './cluster_watch.ts';
 import { LogFollower } from './log_follower.ts';
 
 /** A look at a log that has not grown costs one system call. */

@@ -4,9 +4,9 @@ import type { NodeFaultSet, SystemManifest } from '../../../api/system.ts';
 import { Prng } from '../../../basics/prng.ts';
 import type { Clock } from '../../context/clock.ts';
 import type { ClusterNode } from '../../members/types.ts';
+import { ClusterWatch } from '../../members/watch/cluster_watch.ts';
 import type { FaultRecord } from '../../model/record.ts';
 import type { FaultPlan } from '../../model/scenario.ts';
-import { ClusterWatch } from '../events/cluster_watch.ts';
 import { createFaults } from '../injectors.ts';
 import { FaultScheduler, type SchedulerOptions } from '../scheduler.ts';
 import type { Faults } from '../types.ts';
@@ -182,7 +182,7 @@ export function setUp(
   });
   const abort = new AbortController();
   const run = ({ loadEndsAt = 50_000, isWatched = plans.some(({ when, calmMs }) => when ?? calmMs) } = {}) => {
-    if (isWatched) void watch.run(abort.signal);
+    if (isWatched) watch.observe(abort.signal);
     return scheduler.run({ loadStartedAt: clock.now(), loadEndsAt, giveUpAt: 60_000 }, abort.signal);
   };
   return { clock, cluster, watch, scheduler, changes, abort, run };

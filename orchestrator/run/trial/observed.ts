@@ -1,8 +1,8 @@
 /** What a trial has seen of the system, apart from its checkers. A search draws its next trials from that. */
 
-import type { Observations } from '../../faults/events/cluster_watch.ts';
-import { DOWN } from '../../faults/events/member_view.ts';
 import type { ClusterNode } from '../../members/types.ts';
+import type { Observations } from '../../members/watch/cluster_watch.ts';
+import { DOWN } from '../../members/watch/member_view.ts';
 import { FAULTS } from '../../model/fault_kinds.ts';
 import { type FaultRecord, injectionName, type RunRecord, struckMembers } from '../../model/record.ts';
 import { tookEffect } from '../../model/safety.ts';

@@ -1,7 +1,7 @@
 /** What is known of one member: its roles and its readiness. A member that is slow to answer delays no other. */
 
 import type { Clock } from '../../context/clock.ts';
-import type { ClusterNode } from '../../members/types.ts';
+import type { ClusterNode } from '../node.ts';
 
 export type WatchedNode = Pick<
   ClusterNode,
@@ -49,6 +49,11 @@ export class MemberView {
 
   get isReady(): boolean {
     return this.#isReady;
+  }
+
+  /** Whether its first answer about its roles is still awaited. */
+  get isUnknown(): boolean {
+    return this.#roles === undefined && this.#asking.has('roles');
   }
 
   has(role: string): boolean {

@@ -1,6 +1,6 @@
 /**
- * Polls the members of a cluster for their roles and their readiness. Faults wait for its events, and a trial reports what it has
- * seen. It asks often only for what somebody waits for.
+ * Polls the members of a cluster for their roles and their readiness. Faults wait for its events, a trial reports what it has
+ * seen, and a run draws its lanes from it. It asks often only for what somebody waits for.
  */
 
 import type { Clock } from '../../context/clock.ts';
@@ -27,12 +27,22 @@ export interface Observations {
 
 /** A member's state costs nothing to read, so it is read this often. So are the answers that a fault waits for. */
 const TICK_MS = 20;
+const GLANCE_MS = 100;
 /** Hundreds of members are looked at less often, to leave the processor to them. */
 const MS_PER_MEMBER = 3;
 /** The ticks between two questions for which nobody waits. */
 const IDLE_TICKS = { roles: 5, ready: 25, unready: 2 };
 /** Bounds the memory of a long run. */
 const ENTRIES_MAX = 10_000;
+
+/** What a run needs even while nobody observes the cluster closely. */
+export interface Glance {
+  /** The roles to ask for then. */
+  readonly roles: readonly string[];
+  /** Returns the time between two such questions. */
+  askMs(): number;
+  see(views: readonly MemberView[]): void;
+}
 
 interface Waiter {
   readonly event: ClusterEvent;
@@ -41,8 +51,13 @@ interface Waiter {
 
 export class ClusterWatch {
   readonly #clock: Clock;
-  readonly #views: readonly MemberView[];
-  readonly #hasRoles: boolean;
+  readonly #members: readonly WatchedNode[];
+  readonly #roleNames: readonly string[];
+  #views: readonly MemberView[] = [];
+  #glance: Glance | undefined;
+  #isClose = false;
+  /** Ends the polling of the present views. */
+  #polling = new AbortController();
   readonly #waiters = new Set<Waiter>();
   readonly #roles: DatedRole[] = [];
   readonly #readyAgain: Omit<DatedRole, 'role'>[] = [];
@@ -54,11 +69,8 @@ export class ClusterWatch {
   /** @param roles the names of the manifest's roles */
   constructor(members: readonly WatchedNode[], roles: readonly string[], clock: Clock) {
     this.#clock = clock;
-    this.#hasRoles = roles.length > 0;
-    this.#views = members.map(
-      (node) =>
-        new MemberView(node, node.service === undefined ? roles : [], clock, (change) => this.#changed(node, change)),
-    );
+    this.#members = members;
+    this.#roleNames = roles;
   }
 
   get observations(): Observations {
@@ -82,17 +94,52 @@ export class ClusterWatch {
     return areReady && (!this.#hadLeader || this.#views.some(leads));
   }
 
-  /** Polls until the signal aborts. Never rejects. */
-  async run(signal: AbortSignal): Promise<void> {
-    const tickMs = Math.max(TICK_MS, this.#views.length * MS_PER_MEMBER);
+  /** Polls closely, for events and observations, until the signal aborts. */
+  observe(signal: AbortSignal): void {
+    const set = () => {
+      this.#isClose = !signal.aborted;
+      this.#restart();
+    };
+    signal.addEventListener('abort', set, { once: true });
+    set();
+  }
+
+  /** Shows the members to `glance` from now on. Undefined ends that. */
+  show(glance: Glance | undefined): void {
+    this.#glance = glance;
+    if (!this.#isClose) this.#restart();
+  }
+
+  /** The views begin anew, since an answer from long ago must not make the next one look like an event. */
+  #restart(): void {
+    this.#polling.abort();
+    this.#polling = new AbortController();
+    const { signal } = this.#polling;
+    const roles = this.#isClose ? this.#roleNames : this.#glance?.roles;
+    if (roles === undefined) return;
+    this.#views = this.#members.map((node) => {
+      const onChange = (change: Change) => this.#isClose && !signal.aborted && this.#changed(node, change);
+      return new MemberView(node, node.service === undefined ? roles : [], this.#clock, onChange);
+    });
+    void this.#poll(signal);
+  }
+
+  async #poll(signal: AbortSignal): Promise<void> {
+    const [clock, isClose] = [this.#clock, this.#isClose];
+    const tickMs = isClose ? Math.max(TICK_MS, this.#views.length * MS_PER_MEMBER) : GLANCE_MS;
+    let askedAt = Number.NEGATIVE_INFINITY;
     for (let tick = 0; !signal.aborted; tick += 1) {
       const awaited = [...this.#waiters].map(({ event }) => event.type);
-      const asksRoles = awaited.some((type) => type !== 'ready') || tick % IDLE_TICKS.roles === 0;
+      const asksRoles = isClose
+        ? awaited.some((type) => type !== 'ready') || tick % IDLE_TICKS.roles === 0
+        : clock.now() - askedAt >= this.#glance!.askMs();
+      if (asksRoles) askedAt = clock.now();
       for (const view of this.#views) {
         const idleTicks = view.isReady ? IDLE_TICKS.ready : IDLE_TICKS.unready;
-        view.look({ roles: asksRoles, ready: awaited.includes('ready') || tick % idleTicks === 0 });
+        view.look({ roles: asksRoles, ready: isClose && (awaited.includes('ready') || tick % idleTicks === 0) });
       }
-      await this.#clock.until(this.#clock.now() + tickMs, signal).catch(() => undefined);
+      if (tick % Math.ceil(GLANCE_MS / tickMs) === 0) this.#glance?.see(this.#views);
+      await clock.until(clock.now() + tickMs, signal).catch(() => undefined);
     }
   }
 
@@ -111,7 +158,8 @@ export class ClusterWatch {
     if (change.type === 'took' && change.role === LEADER && this.#leaderlessSince !== undefined)
       keep(this.#electionMs, at - this.#leaderlessSince);
     if (change.type === 'is') {
-      if (this.#hasRoles && node.service === undefined) keep(this.#roles, { at, node: node.index, role: change.role });
+      if (this.#roleNames.length > 0 && node.service === undefined)
+        keep(this.#roles, { at, node: node.index, role: change.role });
       const hasLeader = this.#views.some((view) => view.has(LEADER));
       this.#hadLeader ||= hasLeader;
       this.#leaderlessSince = hasLeader || !this.#hadLeader ? undefined : (this.#leaderlessSince ?? at);
