@@ -53,8 +53,8 @@ interface Ended {
   readonly first: Ending;
   /** Whether `may_exit` names it. It must still start again. */
   readonly isAllowed: boolean;
-  /** Whether Gameday starts it again. A container is left to Docker's restart policy. */
-  readonly isSupervised: boolean;
+  /** Whether Gameday starts it again. A member with a supervisor is left to that. */
+  readonly isRestarted: boolean;
   starts: number;
   /** When it was last started, by `performance.now()`. */
   startedMs?: number;
@@ -107,11 +107,11 @@ function listEnded(given: Findable, expected: readonly Examined[]): Ended[] {
     const exit = exits.find((each) => isOf(member, each));
     const isDown = expected.includes(member) && hasEnded(member);
     if (exit === undefined && !isDown) return [];
-    const isSupervised = isDown && !member.isSupervised;
-    const first = isSupervised || exit === undefined ? endingOfNode(member) : endingOfExit(exit);
+    const isRestarted = isDown && !member.isSupervised;
+    const first = isRestarted || exit === undefined ? endingOfNode(member) : endingOfExit(exit);
     const name = exit?.name ?? member.name;
     const isAllowed = mayExit(member);
-    return [{ name, member, position: member.index, at: exit?.at, first, isAllowed, isSupervised, starts: 0 }];
+    return [{ name, member, position: member.index, at: exit?.at, first, isAllowed, isRestarted, starts: 0 }];
   });
   const ofSidecars = exits.flatMap((exit): Ended[] => {
     const node = members.find(({ name }) => exit.name.endsWith(` of ${name}`));
@@ -119,7 +119,7 @@ function listEnded(given: Findable, expected: readonly Examined[]): Ended[] {
     if (node === undefined || ofMembers.some(({ member }) => member === node)) return [];
     const { name, at, isAllowed = false } = exit;
     const first = endingOfExit(exit);
-    return [{ name, member: undefined, position: node.index, at, first, isAllowed, isSupervised: false, starts: 0 }];
+    return [{ name, member: undefined, position: node.index, at, first, isAllowed, isRestarted: false, starts: 0 }];
   });
   // The first to end may have taken the others with it.
   return [...ofMembers, ...ofSidecars].sort((a, b) => (a.at ?? 0) - (b.at ?? 0));
@@ -144,8 +144,8 @@ async function supervise(
 ): Promise<Map<Examined, string>> {
   const { patienceMs, graceMs, restartMs, signal } = given;
   const began = performance.now();
-  const mayStart = ({ member, isSupervised, starts, obstacle }: Ended) =>
-    isSupervised && hasEnded(member!) && starts < STARTS_MAX && obstacle === undefined;
+  const mayStart = ({ member, isRestarted, starts, obstacle }: Ended) =>
+    isRestarted && hasEnded(member!) && starts < STARTS_MAX && obstacle === undefined;
   for (;;) {
     const isNew = ({ name, member, at }: Ended) =>
       at !== undefined && !ended.some((each) => (member ? each.member === member : each.name === name));

@@ -19,10 +19,14 @@ export async function connectElsewhere(options: ClusterOptions): Promise<Cluster
   const { manifest, signal, logDirectory } = options;
   const { up, down, ...addresses } = manifest.elsewhere!;
   const members = identitiesOf(manifest, addresses).map((each, index) => new HookedMember(each, index, options));
+  let hasBegun = false;
   const cluster = await connectCluster(members, options, {
     advice: ADVICE,
-    begin: () => up?.(signal),
-    stop: () => down?.(logDirectory),
+    begin: () => {
+      hasBegun = true;
+      return up?.(signal);
+    },
+    stop: () => (hasBegun ? down?.(logDirectory) : undefined),
   });
   return { ...cluster, network: hookNetwork(manifest.elsewhere!, members.length) };
 }

@@ -44,6 +44,7 @@ function completeGroups(top: SystemManifest, system: System): Record<string, Nod
   for (const [name, group] of Object.entries<Group>(system.groups!)) {
     const takesLoad = loaded.includes(name);
     const inherited = takesLoad ? top : undefined;
+    const range = completeRange(group.nodes);
     groups[name] = {
       connect: inherited?.connect,
       paths: group.paths ?? inherited?.paths,
@@ -52,7 +53,8 @@ function completeGroups(top: SystemManifest, system: System): Record<string, Nod
       membership: (group.membership as NodeGroup['membership']) ?? inherited?.membership,
       ...wrapNodeFunctions(system, group, `groups.${name}.`),
       takesLoad,
-      nodes: completeRange(group.nodes),
+      // A scenario cannot change how many addresses there are.
+      nodes: system.elsewhere ? { ...range, min: range.default, max: range.default } : range,
       ports: completePorts(group.ports, portsBefore),
     };
     portsBefore += group.ports.length;

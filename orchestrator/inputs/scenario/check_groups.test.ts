@@ -52,10 +52,12 @@ test('two groups make a pair', async () => {
 });
 
 test('a sidecar is named as a group is, and takes only the faults of a process', async () => {
-  const router = { ...manifest.groups!.router!, sidecars: { agent: manifest.start! } };
+  const router = { ...manifest.groups!.router!, sidecars: { exporter: manifest.start! } };
   const withSidecar = { manifest: async () => ({ ...manifest, groups: { ...manifest.groups, router } }) };
-  const { faults } = (await load(scenario(fault('kill: agent:any')), {}, withSidecar)).scenario;
-  expect(faults[0]).toMatchObject({ sidecar: 'agent', candidates: [1, 2] });
-  expect(await mistakes(scenario(fault('kill: agent:2')), {}, withSidecar)).toContain('agent has agent:0 to agent:1');
-  expect(await mistakes(scenario(fault('partition: agent')), {}, withSidecar)).toContain('agent is a sidecar');
+  const { faults } = (await load(scenario(fault('kill: exporter:any')), {}, withSidecar)).scenario;
+  expect(faults[0]).toMatchObject({ sidecar: 'exporter', candidates: [1, 2] });
+  expect(await mistakes(scenario(fault('kill: exporter:2')), {}, withSidecar)).toContain(
+    'exporter has exporter:0 to exporter:1',
+  );
+  expect(await mistakes(scenario(fault('partition: exporter')), {}, withSidecar)).toContain('exporter is a sidecar');
 });
