@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { SystemManifest } from '../../api/system.ts';
-import { manifest, mistakes, VALID } from '../inputs/scenario/testing/scenario.ts';
+import { load, manifest, mistakes, VALID } from '../inputs/scenario/testing/scenario.ts';
 import { supports, whyNotInjected } from '../model/capabilities.ts';
 import { FAULT_KINDS } from '../model/fault_kinds.ts';
 import { Capabilities } from '../search/capabilities.ts';
@@ -38,6 +38,35 @@ test('the manifest is asked for a field only where that would help', async () =>
   expect(await check('compose', 'stall: any, probability: 5%')).not.toContain('`links`');
   expect(await check('elsewhere', 'pause: any')).toContain('needs `elsewhere.pause` and `elsewhere.resume`');
   expect(await check('compose', 'pause: any', { start: undefined })).toBe('no mistake');
+});
+
+test('a sidecar is a target as a process, and not in a pod', async () => {
+  const sidecars = { exporter: manifest.start! };
+  expect(await check('processes', 'kill: exporter:0', { sidecars })).toBe('no mistake');
+  expect(await check('kubernetes', 'kill: exporter:0', { sidecars })).toContain('targets a sidecar, but');
+});
+
+test('a parameter reaches containers only through their images', async () => {
+  const withImages = (images?: () => Record<string, string>) => {
+    const system = { ...manifest, parameters: { version: '1' }, compose: { file: 'a.yml', services: ['a'], images } };
+    return mistakes(
+      VALID,
+      { set: { version: '2' }, placeOf: () => place('compose') },
+      { manifest: async () => system },
+    );
+  };
+  expect(await withImages()).toContain('"version" would have no effect');
+  expect(await withImages(() => ({}))).toBe('no mistake');
+});
+
+test.each([
+  ['partition: any', undefined],
+  ['partition: any, clients: true', expect.stringContaining('"slow" needs proxies')],
+])('processes answer "%s" beside a stall', async (fault, refusal) => {
+  const stall = 'faults:\n  - { name: slow, at: 1s, stall: any, probability: 5%, heal_after: 1s }\n';
+  const text = VALID.replace('kill: leader', fault).replace('faults:\n', stall);
+  const loaded = await load(text, {}, { manifest: async () => ({ ...manifest, links: { port: 'http' } }) });
+  expect(await place('processes').refusal!(loaded, {}, {} as never)).toEqual(refusal);
 });
 
 test('the simulator has the faults of its model', () => {

@@ -18,6 +18,8 @@ export const ABILITIES = [
   'local',
   /** A member's output can be followed while it runs. */
   'logs',
+  /** A member's sidecars can be struck apart from it. */
+  'sidecars',
   /** Each run starts an empty cluster. */
   'freshClusters',
   /** Members start with the scenario's parameters. */
@@ -58,6 +60,8 @@ export interface Place {
   readonly abilities: Readonly<Record<Ability, true | string>>;
   /** The fields that the manifest lacks for a fault in this place, besides those that every place needs. */
   missingFields?(kind: FaultKind, manifest: SystemManifest): string[];
+  /** Says why this system's parameters do not reach its members, although the place can pass them on. */
+  whyNoParameters?(manifest: SystemManifest): string | undefined;
 }
 
 /** What decides the place, if the command line does not. */
@@ -97,6 +101,7 @@ export const FEATURES = {
   live: ['The live page', 'realTime'],
   clientRecovery: ['Whether the clients came back', 'realTime'],
   clientCuts: ['A partition that cuts clients off', 'clients'],
+  sidecars: ["Faults on the manifest's `sidecars`", 'sidecars'],
   parameters: ['Parameters and `--set`', 'parameters'],
   previousRelease: ['`start_from: previous`', 'checkouts'],
   realNodes: ['Real nodes, as `gameday drill` needs', 'realTime'],

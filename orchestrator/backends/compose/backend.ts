@@ -15,6 +15,7 @@ export const compose: Backend = {
   abilities: {
     ...REAL_MEMBERS,
     ...each(['local', 'logs', 'freshClusters', 'parameters', 'versions', 'clients', 'drop', 'delay', 'loss'], true),
+    sidecars: 'a sidecar is a service of the Compose file: name that service',
     checkouts: 'containers run the images that the Compose file names: use the backend processes',
     adoption: 'a copy of the project belongs to one run: remove it with `gameday down --all`, and run again',
     newMembers: 'the Compose file says which containers there are: use `kill`, or the backend processes',
@@ -27,6 +28,8 @@ export const compose: Backend = {
     ),
   },
   missingFields: (kind, { compose }) => (kind === 'upgrade' && !compose?.images ? ['`compose.images`'] : []),
+  whyNoParameters: ({ compose }) =>
+    compose?.images ? undefined : 'the Compose file starts the nodes: set it there, or use it in `compose.images`',
   isAskedForBy: (manifest) => manifest.compose !== undefined && manifest.start === undefined,
   manifest: (manifest, _flags, home) => withContainers(manifest, home),
 

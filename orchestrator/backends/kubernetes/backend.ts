@@ -17,6 +17,7 @@ export const kubernetes: Backend<KubernetesFlags> = {
     ...REAL_MEMBERS,
     ...each(['logs', 'freshClusters', 'faultEndpoints', 'clients', 'drop', 'delay', 'loss', 'rate'], true),
     local: 'the load and Prometheus run in a pod of the cluster: use the backend processes or compose',
+    sidecars: 'the containers of a pod stop and start together: name the node, or use the backend processes',
     parameters: 'the overlay says how the pods start: set it there',
     ...each(['versions', 'checkouts'], 'all pods run one image: use the backend processes'),
     adoption: 'the runner pod finishes the run by itself: copy its results, and use `gameday recheck`',

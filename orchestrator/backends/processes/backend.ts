@@ -2,7 +2,7 @@
 
 import { ABILITIES, each, REAL_MEMBERS } from '../../model/capabilities.ts';
 import type { Backend } from '../../run/index.ts';
-import { diskObstacle, isolationObstacle } from './obstacles.ts';
+import { conflictOfNetworks, diskObstacle, isolationObstacle } from './obstacles.ts';
 import { Orphan } from './orphan.ts';
 import { removeDisksOf } from './own_disks.ts';
 import { processSource } from './source.ts';
@@ -13,6 +13,7 @@ export const processes: Backend = {
   description: "Starts the nodes as processes of this machine, with the manifest's `start`.",
   abilities: { ...each(ABILITIES, true), ...REAL_MEMBERS },
   isDefaultFor: ({ manifest, scenario }) => manifest.start !== undefined && scenario?.simulator === undefined,
+  refusal: conflictOfNetworks,
   obstacle: (loaded) => isolationObstacle(loaded) ?? diskObstacle(loaded) ?? callObstacle(loaded),
   prepare: processSource,
   cleanUp: removeDisksOf,

@@ -22,6 +22,16 @@ export function isolationObstacle({ manifest, scenario }: Subject, machine = THI
   return obstacle(`the fault "${name}" (${kind})`) + proxies;
 }
 
+/** A run has either proxies or namespaces. Says why the scenario would need both, if it does. */
+export function conflictOfNetworks({ manifest, scenario: { faults } }: Subject): string | undefined {
+  const stall = faults.find(({ kind }) => kind === 'stall');
+  const other = stall && faults.find((fault) => isBeyondProxies(fault, manifest));
+  return (
+    other &&
+    `the fault "${stall.name}" needs proxies, and "${other.name}" needs network namespaces: use \`packet_loss\` instead of \`stall\``
+  );
+}
+
 /** Inside its own network namespace, a process skips the check: it has passed before, and would slow down each trial. */
 export function networkAvailable(machine: Machine): true | string {
   return isInOwn('network') || namespaceAvailable('network', machine);

@@ -28,6 +28,7 @@ function* faults(input: CheckInput): Iterable<Problem> {
         `${manifest.name} does not support the fault "${kind}", which needs ${missing} in its manifest${why}. It supports ${supportedFaults(manifest, place).join(', ')}`,
       );
     } else if (waitsForCall(fault)) yield* need('crashPoints', `${subject} waits for a call`, path, input);
+    if (fault.sidecar !== undefined) yield* need('sidecars', `${subject} targets a sidecar`, path, input);
     if (when?.event.type === 'log')
       yield* need('logLines', `${subject} waits for a log line`, ['faults', index, 'when'], input);
   }
@@ -41,8 +42,6 @@ function* clientCuts(input: CheckInput): Iterable<Problem> {
     yield* need('clientCuts', `the fault "${name}" cuts off clients`, path, input);
     if (parameters.direction === 'out')
       yield input.at.problem(path, '`clients` drops what clients send to the target: use `direction: in`, or none');
-    if (faults.some(({ kind }) => kind === 'stall'))
-      yield input.at.problem(path, '`stall` needs proxies, which cannot cut off clients: use `packet_loss` instead');
   }
 }
 
@@ -58,7 +57,7 @@ function* need(feature: Feature, asker: string, path: Path, { place, scenario, a
 
 /** Reports parameters that cannot reach real nodes, so that a run does not record a setting that had no effect. */
 function* parameters({ scenario, manifest, place, at }: CheckInput): Iterable<Problem> {
-  const reason = whyNot(place, 'parameters');
+  const reason = whyNot(place, 'parameters') ?? place.whyNoParameters?.(manifest);
   if (reason === undefined || supports(place, 'virtualTime')) return;
   for (const name of Object.keys(changedParameters(manifest, scenario.parameters))) {
     const path = ['parameters', name];
