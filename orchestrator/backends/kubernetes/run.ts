@@ -211,6 +211,8 @@ class KubernetesRun {
   }
 }
 
-function operationsOf({ closed, profile, ratePerSecond, durationMs }: LoadPlan): number {
+/** Returns 0 if the number is not known beforehand. */
+function operationsOf({ own, clients, closed, profile, ratePerSecond, durationMs }: LoadPlan): number {
+  if (own !== undefined || clients !== undefined) return 0;
   return closed?.count ?? plannedOperations({ profile, ratePerSecond, durationSeconds: durationMs / 1000 });
 }
