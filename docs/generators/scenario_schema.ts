@@ -21,7 +21,7 @@ export function scenarioSchema(): string {
     .replace(/"kill": \{.*?(?="direction": \{)/s, () => properties.join(''))
     .replace(/\{ "required": \["kill"\] \}.*?(?=\n *\],)/s, () => oneOf.join(',\n'))
     .replace(
-      /(?<="if": )\{\s*"anyOf": \[\s*\{ "required": \["operate"\].*?(?=,\s*"else")/s,
+      /(?<="if": )\{\s*"anyOf": \[\s*\{ "required": \["upgrade"\].*?(?=,\s*"else")/s,
       JSON.stringify({ anyOf: [...unhealed, { required: ['one_at_a_time'] }] }),
     )
     .replace(/(?<="exactly one of )kill.*?(?= with its target)/, names);

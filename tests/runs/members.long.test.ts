@@ -1,10 +1,13 @@
 // @needs quiet-machine
 /** Groups, upgrades by image and sidecars as targets, with the store that all backends are tested on. */
+
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from '@jest/globals';
 import { parse, stringify } from 'yaml';
+import { testWith } from '../../basics/testing/needs.ts';
 import { describeWithDocker, docker, works } from '../../orchestrator/backends/compose/testing/docker.ts';
+import { namespaceAvailable } from '../../orchestrator/programs/namespaces/availability.ts';
 import { Playground } from '../../orchestrator/testing/cli.ts';
 import { IMAGE, writeComposeFile } from '../backends/testing/compose.ts';
 import type { Defect } from '../backends/testing/defects.ts';
@@ -34,6 +37,13 @@ test('a fault strikes a sidecar, and spares its node', async () => {
   const { members } = await run(place, 0, { nodes: 2, faults });
   expect([logOf('node_0.agent.log'), logOf('node_1.agent.log')]).toEqual(['started\n', 'started\nstarted\n']);
   expect(members![1]!.states.map(({ state }) => state)).toEqual(['running']);
+});
+
+testWith('namespaces', namespaceAvailable('network') === true)('a partition cuts a pair of groups', async () => {
+  const faults = [{ name: 'fault', at: '3s', partition: ['store', 'db'], heal_after: '2s' }];
+  const record = await run(processes, 0, { hasDatabase: true, seconds: 14, faults });
+  expect(record.faults[0]!.effect).toContain('dropped');
+  expect(record.stdout).toContain('requests failed with 500');
 });
 
 describeWithDocker('groups in a Compose project', () => {

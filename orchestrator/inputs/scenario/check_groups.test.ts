@@ -61,3 +61,10 @@ test('a sidecar is named as a group is, and takes only the faults of a process',
   );
   expect(await mistakes(scenario(fault('partition: exporter')), {}, withSidecar)).toContain('exporter is a sidecar');
 });
+
+test('a restart needs `heal_after` unless it rolls', async () => {
+  const restart = (rolls: boolean) =>
+    scenario(`faults: [{ name: f, at: 1s, restart: router, one_at_a_time: ${rolls} }]`);
+  expect((await load(restart(true), {}, own)).scenario.faults[0]!.roll).toMatchObject({ isOneByOne: true, count: 2 });
+  expect(await mistakes(restart(false), {}, own)).toContain('the fault lasts 0s');
+});
