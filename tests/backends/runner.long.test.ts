@@ -4,6 +4,7 @@
 import { appendFileSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { testWith } from '../../basics/testing/needs.ts';
 import { Playground } from '../../orchestrator/testing/cli.ts';
 import { DEFECTS, type Defect } from './testing/defects.ts';
 import { type Place, storeIn, writeHome } from './testing/home.ts';
@@ -81,4 +82,24 @@ test('--dependencies finds the node that never connects to its database again', 
   const { code, stdout, stderr } = await playground.run('run', ...words);
   expect(code === 1 || stderr).toBe(true);
   expect(JSON.parse(stdout).dependencies[0]).toMatchObject({ service: 'db', fault: 'pause', result: 'fail' });
+});
+
+const withChaosMesh = testWith('chaos-mesh', process.env.GAMEDAY_TEST_CHAOS_MESH === 'running');
+
+withChaosMesh('a pod that starts during a partition keeps the run from passing', async () => {
+  const faults = [
+    { name: 'dies', at: '1s', when: { log: 'compacting' }, kill: 'same', heal_after: '1s' },
+    { name: 'cut', at: '3s', partition: 'db', heal_after: '25s' },
+  ];
+  const words = await planted('lost-writes', { name: 'none', hasDatabase: true, seconds: 30, faults });
+  const { stdout, stderr } = await playground.run('run', ...words);
+  expect(stdout + stderr).toContain('node 0 got a new pod during "cut"');
+  expect(playground.record().verdict!.result).toBe('inconclusive');
+});
+
+withChaosMesh('`clients: true` cuts the runner off, too', async () => {
+  const faults = [{ name: 'cut', at: '5s', partition: 'node:0', clients: true, heal_after: '6s' }];
+  const { stdout, stderr } = await playground.runScenario(...(await planted('stale-alone', { name: 'none', faults })));
+  expect(stdout + stderr).toMatch(/TargetMissing fires/);
+  expect(stdout).toContain('✔ PASS');
 });

@@ -53,6 +53,20 @@ test('everything goes into the namespace of the run, with its mark, its size and
   expect(find(objects, 'ConfigMap', 'gameday')).toHaveProperty('data.GAMEDAY_PROCESSES', '5');
 });
 
+test('each group is a StatefulSet of its own size, whose liveness probe does not end a pause', () => {
+  const probed = { spec: { template: { spec: { containers: [{ image: 'db:1', livenessProbe: {} }] } } } };
+  const all = [...overlay, object('StatefulSet', 'meta-db', probed), object('Service', 'meta-db')];
+  const groups = { 'meta-db': { nodes: { default: 1 } }, node: { takesLoad: true, nodes: { default: 1 } } } as never;
+  const grouped = { ...settings, manifest: { ...manifest, groups }, size: { count: 5, groups: { 'meta-db': 2 } } };
+  const objects = runObjects(all, { ...grouped, pauses: true });
+  expect(['kv', 'meta-db'].map((name) => (find(objects, 'StatefulSet', name) as StatefulSet).spec.replicas)).toEqual([
+    5, 2,
+  ]);
+  expect(find(objects, 'ConfigMap', 'gameday')).toHaveProperty('data.GAMEDAY_GROUP_META_DB', '2');
+  expect(JSON.stringify(objects)).not.toContain('livenessProbe');
+  expect(JSON.stringify(runObjects(all, grouped))).toContain('livenessProbe');
+});
+
 test.each([
   ['1000', '1Gi'],
   ['3000', '3Gi'],

@@ -16,7 +16,7 @@ import type { Order } from '../order.ts';
 import { type KubernetesObject, type Pod, ROLE_LABEL, RUN_LABEL } from '../types.ts';
 import { serviceDomain } from './domain.ts';
 import { chaosNetwork } from './network.ts';
-import { PodMember } from './pod_member.ts';
+import { PodMember, type PodMemberOptions } from './pod_member.ts';
 
 const RECONNECT_MS = 1000;
 const LOGS_AT_ONCE = 8;
@@ -30,7 +30,15 @@ async function connect(kubectl: Kubectl, order: Order, options: ClusterOptions, 
   const warn = (what: string) => (error: unknown) =>
     run.options.emit({ type: 'warning', message: `could not ${what}: ${messageOf(error)}` });
   let isServing = false;
-  const members = podMembers(kubectl, options, run, () => isServing);
+  const podOf = (position: number) => (members[position]!.state === 'stopped' ? undefined : members[position]!.pod);
+  const network = chaosNetwork(kubectl, mark, podOf);
+  // `check` refuses this where the times are known beforehand.
+  const onStarted = (name: string) => {
+    if (run.journal.record.phases.at(-1)!.name !== 'loading') return;
+    for (const fault of network.inForce.values())
+      makeInconclusive(run, `${name} got a new pod during "${fault}", which Chaos Mesh did not apply to it`);
+  };
+  const members: PodMember[] = podMembers(options, run, { kubectl, onStarted, isServing: () => isServing });
   const sets = [...setSizes(options.manifest, options).keys()];
   const pods = ['pods', `--selector=${RUN_LABEL}=${mark},${ROLE_LABEL}=node`];
   const see = (pod: Pod) =>
@@ -58,24 +66,31 @@ async function connect(kubectl: Kubectl, order: Order, options: ClusterOptions, 
     },
   });
   isServing = true;
-  const podOf = (position: number) => (members[position]!.state === 'stopped' ? undefined : members[position]!.pod);
-  return { ...cluster, network: chaosNetwork(kubectl, mark, podOf) };
+  return { ...cluster, network };
 }
 
-function podMembers(kubectl: Kubectl, options: ClusterOptions, run: RunContext, isServing: () => boolean): PodMember[] {
+function podMembers(
+  options: ClusterOptions,
+  run: RunContext,
+  common: Pick<PodMemberOptions, 'kubectl' | 'isServing' | 'onStarted'>,
+): PodMember[] {
   const { manifest, logDirectory } = options;
   const places = podsOf(manifest, options, serviceDomain());
   return membersOf(manifest, options).map(({ name, group, position }) => {
     const { pod, ...place } = places[position]!;
     // Kubernetes may bring the member back before any alert fires, so its loss makes the run inconclusive.
     const onLost = (how: string) => {
-      run.journal.update({ inconclusive: [...run.journal.record.inconclusive, `${name} ${how}`] });
+      makeInconclusive(run, `${name} ${how}`);
       run.options.emit({ type: 'nodeEnded', name, how });
     };
     const address = { place, url: urlOfPlace(manifestOfGroup(manifest, group), place) };
     const logFile = join(logDirectory, `${fileNameOf({ name })}.log`);
-    return new PodMember({ kubectl, name, group: group.name, pod, address, logFile, isServing, onLost });
+    return new PodMember({ ...common, name, group: group.name, pod, address, logFile, onLost });
   });
+}
+
+function makeInconclusive({ journal }: RunContext, reason: string): void {
+  journal.update({ inconclusive: [...journal.record.inconclusive, reason] });
 }
 
 /** A StatefulSet replaces a deleted pod at once. With a scheduling gate the new one waits until the runner lets it start. */

@@ -19,8 +19,18 @@ interface NetworkChaos extends KubernetesObject {
   };
 }
 
+interface ChaosNetwork extends Network {
+  /** The names of the rules that are set, by their ids. Chaos Mesh does not apply them to a new pod. */
+  readonly inForce: ReadonlyMap<string, string>;
+}
+
 /** @param podOf returns the pod of a member, or undefined while the member is stopped: its pod has no network yet */
-export function chaosNetwork(kubectl: Kubectl, mark: string, podOf: (member: number) => string | undefined): Network {
+export function chaosNetwork(
+  kubectl: Kubectl,
+  mark: string,
+  podOf: (member: number) => string | undefined,
+): ChaosNetwork {
+  const inForce = new Map<string, string>();
   const set: Network['set'] = async (rule) => {
     // The clients run in the pod of this process.
     const specs = networkChaos(rule, kubectl.namespace, (end) => (end === CLIENTS ? hostname() : podOf(end)));
@@ -48,11 +58,13 @@ export function chaosNetwork(kubectl: Kubectl, mark: string, podOf: (member: num
       await kubectl.run(['delete', ...these, '--wait=false']).catch(() => undefined);
       throw new GamedayError('FAULT_NOT_IN_FORCE', `Chaos Mesh did not inject it: ${cause ?? messageOf(error)}`);
     }
+    inForce.set(id, rule.name);
     return async () => {
+      inForce.delete(id);
       // Chaos Mesh lets the deletion finish only after it has undone the fault.
       await kubectl.run(['delete', ...these]);
       return { reported: 'Chaos Mesh reported it as injected into all its pods' };
     };
   };
-  return { isGradual: true, set };
+  return { isGradual: true, set, inForce };
 }

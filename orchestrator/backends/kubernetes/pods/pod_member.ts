@@ -21,6 +21,7 @@ export interface PodMemberOptions extends Pick<Member, 'name' | 'group'> {
   isServing(): boolean;
   /** Called if the member ends and the cluster may be to blame. */
   onLost(how: string): void;
+  onStarted?(name: string): void;
 }
 
 /** The reasons that Kubernetes gives if a container's own program has ended. A machine that restarts leaves another. */
@@ -102,6 +103,7 @@ export class PodMember implements Member {
     await this.#release();
     await this.#until('start', START_MS_MAX, () => hasStarted(this.#current!));
     this.#ordered = 'running';
+    this.#options.onStarted?.(this.name);
     await this.see(this.#current);
   }
 
