@@ -25,7 +25,7 @@ export const kubernetes: Backend<KubernetesFlags> = {
     files:
       'Kubernetes owns the volumes, and starts a node that ends again at once: use `kill`, or the backend processes',
     disks:
-      "the volumes are the cluster's: use the backend processes, or a fault that the manifest lists in `nodeFaults.kinds`",
+      "the disks are the cluster's: use the backend processes, or a fault that the manifest lists in `nodeFaults.kinds`",
     calls: 'Kubernetes starts the programs, so Gameday does not see their calls: use the backend processes',
     reset: 'Chaos Mesh cannot reset connections: use `partition`',
     stall: 'no proxy stands between pods: use `packet_loss`, which it stands in for',

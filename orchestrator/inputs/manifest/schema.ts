@@ -266,7 +266,10 @@ function* dependencyMistakes(system: System, { start, connect }: SystemManifest)
     yield 'it has `model`, which needs `checkers` or `connect`: a simulated run checks the acknowledged writes';
   if (system.ownCheckers !== undefined && Object.keys(system.ownCheckers).length === 0)
     yield '`ownCheckers` is empty: add a checker, or leave the field out';
-  for (const field of ['setUp', 'setUpCluster', 'sidecars', 'membership', 'user'] as const)
+  // Pods need no `start`, and are set up all the same.
+  if (system.setUpCluster && start === undefined && (system.compose ?? system.elsewhere))
+    yield 'it has `setUpCluster`, which needs `start`';
+  for (const field of ['setUp', 'sidecars', 'membership', 'user'] as const)
     if (system[field] !== undefined && start === undefined) yield `it has \`${field}\`, which needs \`start\``;
 }
 
