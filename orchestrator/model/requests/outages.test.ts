@@ -163,3 +163,11 @@ test.each<[Answer, string]>([
   const impact = { outages: outagesOfFault(FAULT, [FAULT], finder.gaps()), failed, counted: 'requests' } as const;
   expect(clientsText({ ...FAULT, impact })).toBe(text);
 });
+
+test('a service that fails every other request has no outage, although k6 pushes unevenly', () => {
+  const pushes = Array.from({ length: 30 }, (_, second) => 1000 * second + 150 * (second % 2)).flatMap((at) => [
+    { name: '', from: at - 65, at: at - 60, good: 0, bad: 7 },
+    { name: '', from: at, at, good: 7, bad: 0 },
+  ]);
+  expect(outages(pushes, [FAULT], 1000)).toEqual([]);
+});

@@ -216,7 +216,8 @@ class Track {
       to = Math.max(triedUntil, next.firstGoodAt - this.#blurMs, waitedUntil);
     }
     const leastMs = Math.max(GAP_MS_MIN, this.#blurMs, failed >= FAILURES_MIN ? 0 : TIMES_USUAL * this.#usualMs);
-    if (to - from <= leastMs) return undefined;
+    // The successes of two pushes in a row may lie a little more than one interval apart.
+    if (to - from <= leastMs || (next?.firstGoodAt ?? to) - from < 1.5 * this.#blurMs) return undefined;
     const hasWaited = (since: number, until: number) => 2 * (until - Math.max(from, since)) >= to - from;
     const isShown =
       failed >= FAILURES_MIN ||

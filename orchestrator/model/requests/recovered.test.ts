@@ -57,6 +57,11 @@ test.each<[string, Tally[], number]>([
 
 test.each<[string, Tally[], More?]>([
   ['100 % of the requests failed', load(failing(20, 10))],
+  [
+    '50 % of the requests',
+    load((at) => (at > 12 ? 5 : failing(12, 10)(at))),
+    { faults: [{ ...FAULT, recoveredAt: 12_000 }] },
+  ],
   ['20 % of the requests failed', load(failing(20, 2))],
   ['10 % of the requests failed', load(failing(20, 1)), { faults: [{ ...FAULT, injectedAt: 500 }] }],
   ['no request had been served for 12 s', load(failing(20, undefined))],

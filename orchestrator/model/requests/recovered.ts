@@ -69,7 +69,7 @@ export function withRecoveries(record: RunRecord, tallies: Tallies, loadEnd: num
     const isLast = !peers.some((other) => later.includes(other));
     if (!isLast && until <= healedAt) return [];
     const usual = lostAt === 0 ? calm : usualAfter(lostAt, firstInjection(peers));
-    const times = { usual: usual ?? calm, injectedAt, healedAt, until, mayPause };
+    const times = { usual: usual ?? calm, injectedAt, healedAt, recoveredAt, until, mayPause };
     const back = wayBack(within(tallies, times, until === loadEnd), times);
     const served =
       typeof back === 'number'
@@ -151,7 +151,7 @@ function unserved({ text, isLasting, isSlow }: Wrong, record: RunRecord, times: 
   const waitedMs = Math.max(0, until - healedAt);
   if (isLasting && until >= dueAt)
     return { result: 'fail', text: `${formatDuration(allowedMs ?? waitedMs)} later, ${text}`, isSlow };
-  const seen = `in the ${formatDuration(waitedMs)} of load after the heal, ${text}`;
+  const seen = `the load ended ${formatDuration(waitedMs)} after the heal, and ${text}`;
   return { result: 'inconclusive', text: `${seen}; make the load after the heal longer` };
 }
 

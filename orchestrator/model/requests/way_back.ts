@@ -12,6 +12,8 @@ export interface Times {
   readonly usual: Span;
   readonly injectedAt: number;
   readonly healedAt: number;
+  /** When the members were ready again. */
+  readonly recoveredAt?: number | undefined;
   /** The next injection, the end of the load, or the present. */
   readonly until: number;
   /** Whether the load has times in which it sends nothing. */
@@ -81,7 +83,8 @@ function requestsOf({ requests, checks }: Tallies): Tally[] {
 }
 
 /** Finds the time up to which most failures above the usual share have piled up, so that a stray one later does not count. */
-function badStretch(tallies: readonly Tally[], from: number, { usual, until }: Times, leastShare = USUAL.failed) {
+function badStretch(tallies: readonly Tally[], from: number, times: Times, leastShare = USUAL.failed) {
+  const { usual, until, recoveredAt = from } = times;
   const limit = usualLimit(between(tallies, usual.from, usual.to), leastShare);
   const after = between(tallies, from, until);
   let piled = 0;
@@ -96,12 +99,14 @@ function badStretch(tallies: readonly Tally[], from: number, { usual, until }: T
   const good = between(after, to, until).reduce((count, tally) => count + calmPart(tally), 0);
   const late = between(after, (from + to) / 2, to);
   const avoided = good * badShare(late);
+  // How long a start takes depends on the backend, so the share leaves that time out.
+  const shown = to > recoveredAt ? between(after, recoveredAt, until) : after;
   return {
     excess,
     to,
     isOver: excess === 0 || avoided >= AVOIDED.shown || (good > 0 && until - to >= to - from),
     isLasting: avoided < AVOIDED.none && excess > FAILED_FEW,
-    share: shareText(sum(after, 'bad'), total(after)),
+    share: shareText(sum(shown, 'bad'), total(shown)),
   };
 }
 

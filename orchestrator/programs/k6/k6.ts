@@ -54,9 +54,7 @@ export interface K6Options extends Pick<RunSettings, 'summaryFile' | 'historyFil
 
 export interface LoadProgress {
   readonly iterations: number;
-  /** What `operations` counts. It is the same as in the run's figures. */
-  readonly counted: 'operations' | 'requests' | 'iterations';
-  /** The number of those that have ended. */
+  /** The operations of Gameday's library that have ended, or else the iterations. */
   readonly operations: number;
   /** The number of those that failed; 0 if the script does not count them. */
   readonly failed: number;
@@ -253,19 +251,14 @@ export class K6 {
     // Successes are asked for last. Otherwise an operation that ends between the two answers would look failed.
     const succeeded = (await this.#count('operations_succeeded')) ?? operations ?? 0;
     if (iterations === undefined) return undefined;
-    if (operations !== undefined)
-      return { iterations, counted: 'operations', operations, failed: Math.max(0, operations - succeeded) };
-    const requests = await this.#count('http_reqs');
-    if (!requests) return { iterations, counted: 'iterations', operations: iterations, failed: 0 };
-    const failed = Math.round(requests * ((await this.#count('http_req_failed', 'rate')) ?? 0));
-    return { iterations, counted: 'requests', operations: requests, failed };
+    return { iterations, operations: operations ?? iterations, failed: Math.max(0, (operations ?? 0) - succeeded) };
   }
 
-  async #count(metric: string, field: 'count' | 'rate' = 'count'): Promise<number | undefined> {
+  async #count(metric: string): Promise<number | undefined> {
     const answer = (await this.#ask(`/v1/metrics/${metric}`)) as
-      | { data?: { attributes?: { sample?: { count?: number; rate?: number } } } }
+      | { data?: { attributes?: { sample?: { count?: number } } } }
       | undefined;
-    return answer?.data?.attributes?.sample?.[field];
+    return answer?.data?.attributes?.sample?.count;
   }
 
   /**
