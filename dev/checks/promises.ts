@@ -33,6 +33,7 @@ export const PROMISES: readonly ReadmePromise[] = [
       'the reports are there',
     ),
   },
+  { quotes: ['The same bug gets the same verdict'], guards: long('tests/backends/local') },
   { quotes: ['npm test'], guards: long('dev/checks/run') },
   {
     quotes: ['npm install -g .', 'You need Node 20.18.1 or later'],

@@ -10,6 +10,6 @@ describeWithDocker('elsewhere', () => {
   describeWith('root', process.getuid?.() === 0)('with hooks', () => {
     beforeAll(() => importEmptyImage(IMAGE));
     afterAll(() => void works('image', 'rm', IMAGE));
-    testDefects(elsewhere);
+    testDefects([elsewhere]);
   });
 });

@@ -13,17 +13,20 @@ export interface Defect {
   readonly isWorkload?: true;
   readonly seconds: number;
   readonly faults: readonly object[];
-  /** All reasons why the run fails, with their figures. */
-  readonly reasons: readonly RegExp[];
+  /** The one reason why the run fails, with its figures. */
+  readonly reason: RegExp;
+  /** A further reason, where Gameday can see that a member has ended. */
+  readonly exit?: RegExp;
   /** What `check` says on the backends that cannot run the scenario. */
   readonly refusals?: Partial<Record<BackendName, RegExp>>;
 }
 
 const fault = (fields: object) => ({ name: 'fault', at: '5s', heal_after: '4s', ...fields });
 const KILL = fault({ kill: 'node:0', heal_after: '2s' });
-const staleAnswers = (count: number) => [new RegExp(`stale_answers.*\\b${count}\\b`)];
-const THREE_LOST = [/3 of \d+ acknowledged writes/];
-const FOREIGN_DISK = /disk/;
+const staleAnswers = (count: number) => new RegExp(`^k6 crossed the threshold .* on stale_answers: it was ${count}$`);
+const notBack = (what: string) => new RegExp(`^the service did not come back after the fault .* later, ${what}`);
+const ALL_FAIL = notBack('100 % of the requests failed');
+const THREE_LOST = /^AcknowledgedWriteLost: 3 of \d+ acknowledged writes are lost/;
 
 export const DEFECTS: readonly Defect[] = [
   {
@@ -32,7 +35,7 @@ export const DEFECTS: readonly Defect[] = [
     nodes: 1,
     seconds: 20,
     faults: [KILL],
-    reasons: [/(4[5-9]|5[0-5]) % of/],
+    reason: notBack('(4[7-9]|5[0-3]) % of the requests failed'),
   },
   {
     name: 'stale-lock',
@@ -40,7 +43,7 @@ export const DEFECTS: readonly Defect[] = [
     nodes: 1,
     seconds: 20,
     faults: [KILL],
-    reasons: [/had not got ready/],
+    reason: notBack('node 0 .*answered 503.* had not got ready'),
   },
   {
     name: 'no-reconnect',
@@ -49,15 +52,16 @@ export const DEFECTS: readonly Defect[] = [
     hasDatabase: true,
     seconds: 20,
     faults: [fault({ kill: 'db', heal_after: '2s' })],
-    reasons: [/100 % of/],
+    reason: ALL_FAIL,
   },
   {
     name: 'crash',
     title: 'a node crashes soon after a pause',
     nodes: 1,
-    seconds: 18,
+    seconds: 22,
     faults: [fault({ pause: 'node:0', heal_after: '3s' })],
-    reasons: [/code 7/],
+    reason: ALL_FAIL,
+    exit: /^node 0 .*exited with code 7 .* without a fault/,
   },
   {
     name: 'dead-worker',
@@ -65,7 +69,7 @@ export const DEFECTS: readonly Defect[] = [
     nodes: 1,
     seconds: 15,
     faults: [fault({ pause: 'node:0', heal_after: '3s' })],
-    reasons: [/WorkerDead/],
+    reason: /^WorkerDead: fired .* lowest value 0 of `store_workers`, limit 1, at node 0/,
   },
   {
     name: 'stale-alone',
@@ -73,7 +77,7 @@ export const DEFECTS: readonly Defect[] = [
     nodes: 3,
     seconds: 15,
     faults: [fault({ partition: 'node:2' })],
-    reasons: staleAnswers(3),
+    reason: staleAnswers(3),
   },
   {
     name: 'stale-unheard',
@@ -81,7 +85,7 @@ export const DEFECTS: readonly Defect[] = [
     nodes: 3,
     seconds: 15,
     faults: [fault({ partition: 'node:2', direction: 'out' })],
-    reasons: staleAnswers(3),
+    reason: staleAnswers(3),
   },
   {
     name: 'stale-behind-bridge',
@@ -96,7 +100,7 @@ export const DEFECTS: readonly Defect[] = [
         ],
       }),
     ],
-    reasons: staleAnswers(6),
+    reason: staleAnswers(6),
   },
   {
     name: 'stale-after-loss',
@@ -104,16 +108,16 @@ export const DEFECTS: readonly Defect[] = [
     nodes: 3,
     seconds: 15,
     faults: [fault({ packet_loss: 'node:2', probability: '40%' })],
-    reasons: staleAnswers(3),
-    refusals: { elsewhere: /packet_loss/ },
+    reason: staleAnswers(3),
+    refusals: { elsewhere: /the network is somebody else's/ },
   },
   {
     name: 'stale-after-stop',
     title: 'each node answers with stale values after a rolling restart',
     nodes: 2,
-    seconds: 20,
+    seconds: 28,
     faults: [{ name: 'fault', at: '5s', restart: 'all', one_at_a_time: true }],
-    reasons: staleAnswers(6),
+    reason: staleAnswers(6),
   },
   {
     name: 'lost-writes',
@@ -122,7 +126,7 @@ export const DEFECTS: readonly Defect[] = [
     isWorkload: true,
     seconds: 15,
     faults: [KILL],
-    reasons: THREE_LOST,
+    reason: THREE_LOST,
   },
   {
     name: 'unsafe-compaction',
@@ -131,8 +135,8 @@ export const DEFECTS: readonly Defect[] = [
     isWorkload: true,
     seconds: 16,
     faults: [fault({ at: '1s', when: { log: 'compacting' }, kill: 'same', heal_after: '2s' })],
-    reasons: THREE_LOST,
-    refusals: { elsewhere: /log/ },
+    reason: THREE_LOST,
+    refusals: { elsewhere: /the logs stay where the nodes run/ },
   },
   {
     name: 'no-fsync',
@@ -141,7 +145,11 @@ export const DEFECTS: readonly Defect[] = [
     isWorkload: true,
     seconds: 15,
     faults: [fault({ power_failure: 'node:0', heal_after: '2s' })],
-    reasons: [/\d+ of \d+ acknowledged writes/],
-    refusals: { compose: FOREIGN_DISK, kubernetes: FOREIGN_DISK, elsewhere: FOREIGN_DISK },
+    reason: /^AcknowledgedWriteLost: .* before the fault "fault"/,
+    refusals: {
+      compose: /Docker owns the volumes/,
+      kubernetes: /the volumes are the cluster's/,
+      elsewhere: /the nodes' disks are somebody else's/,
+    },
   },
 ];

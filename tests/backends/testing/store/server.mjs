@@ -85,6 +85,7 @@ setInterval(() => {
   sendHeartbeats();
   if (!IS_STALE[DEFECT]?.()) freshAt = Date.now();
   if (Date.now() - tickAt > 2500) wasPaused = true;
+  if (DEFECT === 'crash' && wasPaused) setTimeout(() => process.exit(7), 2000);
   tickAt = Date.now();
 }, 100);
 
@@ -98,9 +99,7 @@ async function asksDatabase() {
 
 let reads = 0;
 let staleReads = 0;
-let readsSincePause = 0;
 async function read() {
-  if (DEFECT === 'crash' && wasPaused && readsSincePause++ === 75) process.exit(7);
   if (DEFECT === 'half-fail' && wasKilled && reads++ % 2 === 0) return [500];
   if (DATABASE && !(await asksDatabase())) return [500];
   return [200, tickAt - freshAt > SILENCE_MS && staleReads++ < SPOILED ? 'stale' : 'fresh'];
