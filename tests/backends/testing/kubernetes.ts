@@ -29,6 +29,8 @@ function podsOf(name: string, replicas: number, variables: object): object[] {
     image: process.env.GAMEDAY_IMAGE,
     command: ['node', '/server/server.mjs'],
     env: Object.entries(environment).map(([variable, value]) => ({ name: variable, value })),
+    // Without a request, the runner takes all processor time from the pod on a busy machine.
+    resources: { requests: { cpu: '100m' } },
     securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } },
     volumeMounts: ['data', 'server'].map((volume) => ({ name: volume, mountPath: `/${volume}` })),
   };

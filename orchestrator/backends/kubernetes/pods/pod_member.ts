@@ -30,6 +30,12 @@ const KILLED = 137;
 const REMOVAL_MS_MAX = 60_000;
 /** A volume may have to move to another machine. */
 const START_MS_MAX = 420_000;
+/** Prints those of the folders in /proc whose processes are in the shell's container, and are neither stopped nor dead. */
+const LIST_UNSTOPPED = `read -r own </proc/self/cgroup
+for each; do
+  [ $each != /proc/1 ] && read -r group <$each/cgroup && read -r stat <$each/stat || continue
+  case $stat in *') '[TZ]' '*) ;; *) [ "$group" != "$own" ] || echo $each; esac
+done`;
 
 export class PodMember implements Member {
   readonly name: string;
@@ -47,6 +53,9 @@ export class PodMember implements Member {
   /** The state that Gameday has ordered. */
   #ordered: NodeState = 'running';
   #exit: ExitStatus | undefined;
+  #isKilled = false;
+  /** The folders in /proc of the processes that the pod had at the last pause. */
+  #paused: readonly string[] = [];
   /** The last that was seen of the member's pod. */
   #current: Pod | undefined;
   /** The pod that replaces a deleted one, and waits at its scheduling gate. */
@@ -79,6 +88,7 @@ export class PodMember implements Member {
     try {
       await Promise.race([once(shell.stdout, 'data'), succeeded(shell)]);
       await this.#delete(1);
+      this.#isKilled = true;
     } finally {
       shell.stdin.end('\n');
     }
@@ -91,9 +101,14 @@ export class PodMember implements Member {
   }
 
   async verifyDown(): Promise<true | string> {
-    if (this.#ordered === 'paused') return 'its pod was paused';
+    if (this.#ordered === 'paused')
+      return (await this.#shell(LIST_UNSTOPPED, this.#paused)) === '' || 'its pod was paused';
     await this.#untilEnded(0);
-    return true;
+    const { exitCode = KILLED } = this.#main?.state.terminated ?? {};
+    if (!this.#isKilled || exitCode === KILLED) return true;
+    throw new Error(
+      `${this.name} exited with code ${exitCode}, and not by SIGKILL: let it run as its container's user`,
+    );
   }
 
   /** The new pod has the volume of the old one, and another address. It rejects if the cluster does not start the pod. */
@@ -108,12 +123,12 @@ export class PodMember implements Member {
   }
 
   async pause(): Promise<void> {
-    await this.#signal('STOP');
+    this.#paused = (await this.#shell('echo /proc/[0-9]*; kill -STOP -1')).split(' ');
     this.#ordered = 'paused';
   }
 
   async resume(): Promise<void> {
-    await this.#signal('CONT');
+    await this.#shell('kill -CONT -1');
     this.#ordered = 'running';
   }
 
@@ -169,13 +184,14 @@ export class PodMember implements Member {
     return pod?.status.containerStatuses?.find(({ name }) => name === pod.spec.containers[0]!.name);
   }
 
-  /** Signals every process of the pod except process 1, which holds its namespaces. */
-  async #signal(name: 'STOP' | 'CONT'): Promise<void> {
-    await this.#kubectl.run(['exec', this.pod, '--', 'sh', '-c', `kill -${name} -1`]);
+  /** In the script, the target -1 of `kill` is every process of the pod except the shell and process 1, which holds the namespaces. */
+  async #shell(script: string, words: readonly string[] = []): Promise<string> {
+    return (await this.#kubectl.run(['exec', this.pod, '--', 'sh', '-c', script, 'sh', ...words])).trim();
   }
 
   async #delete(graceSeconds: number): Promise<void> {
     this.#ordered = 'stopped';
+    this.#isKilled = false;
     this.#exit = undefined;
     // The log goes with the pod.
     void this.log.save(['--follow'], graceSeconds * 1000);
