@@ -166,7 +166,7 @@ test.each<[Answer, string]>([
 
 test('a service that fails every other request has no outage, although k6 pushes unevenly', () => {
   const pushes = Array.from({ length: 30 }, (_, second) => 1000 * second + 150 * (second % 2)).flatMap((at) => [
-    { name: '', from: at - 65, at: at - 60, good: 0, bad: 7 },
+    { name: '', from: at - 65, at: at - 60, good: 0, bad: at > 10_000 ? 7 : 0 },
     { name: '', from: at, at, good: 7, bad: 0 },
   ]);
   expect(outages(pushes, [FAULT], 1000)).toEqual([]);

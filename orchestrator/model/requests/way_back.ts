@@ -99,8 +99,9 @@ function badStretch(tallies: readonly Tally[], from: number, times: Times, least
   const good = between(after, to, until).reduce((count, tally) => count + calmPart(tally), 0);
   const late = between(after, (from + to) / 2, to);
   const avoided = good * badShare(late);
-  // How long a start takes depends on the backend, so the share leaves that time out.
-  const shown = to > recoveredAt ? between(after, recoveredAt, until) : after;
+  // How long a start takes depends on the backend, so the share is that of the later half of the time after it.
+  const halfway = (Math.max(from, recoveredAt) + until) / 2;
+  const shown = to > halfway ? between(after, halfway, until) : after;
   return {
     excess,
     to,
