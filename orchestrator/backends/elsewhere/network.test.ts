@@ -5,11 +5,11 @@ import type { Strike } from '../../faults/types.ts';
 import type { FaultPlan } from '../../model/scenario.ts';
 import { hookNetwork, shapeRefusal } from './network.ts';
 
-function setUp(kind: 'cut' | 'disconnect', failing?: string) {
+function setUp(kind: 'cut' | 'disconnect', ...failing: string[]) {
   const calls: string[] = [];
   const call = async (text: string) => {
     calls.push(text);
-    if (text === failing) throw new Error('ssh failed');
+    if (failing.includes(text)) throw new Error('ssh failed');
   };
   const hooks: Partial<Elsewhere> =
     kind === 'cut'
@@ -33,7 +33,7 @@ test('the smaller side of a partition is disconnected, until the last fault on i
 
 test('nodes that should still reach each other, or be reached in one direction, cannot be disconnected', async () => {
   const { calls, inject } = setUp('disconnect');
-  const refusal = 'these nodes can only be cut off one by one, and in both directions';
+  const refusal = 'needs the hook `elsewhere.cut`';
   await expect(inject([0, 1], { peers: [2] })).rejects.toThrow(refusal);
   await expect(inject([0], { parameters: { direction: 'in' } })).rejects.toThrow(refusal);
   expect(calls).toEqual([]);
@@ -54,6 +54,18 @@ test.each([
   const { calls, inject } = setUp(kind, failing);
   await expect(inject([0])).rejects.toThrow('ssh failed');
   expect(calls).toEqual([failing, undoing]);
+});
+
+test('a cut that can be neither made nor undone warns of what may be left', async () => {
+  const { inject } = setUp('disconnect', 'disconnect 0', 'connect 0');
+  await expect(inject([0])).rejects.toThrow('Links may still be cut');
+});
+
+test('of two faults that begin together, the one whose hook fails is not in force', async () => {
+  const { calls, inject } = setUp('disconnect', 'disconnect 1');
+  const results = await Promise.allSettled([inject([0]), inject([1])]);
+  expect(results.map(({ status }) => status)).toEqual(['fulfilled', 'rejected']);
+  expect(calls).toEqual(['disconnect 0', 'disconnect 1', 'connect 1']);
 });
 
 const picks = (shape: string) => ({

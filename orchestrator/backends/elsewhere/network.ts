@@ -1,6 +1,7 @@
 /** The network of nodes that Gameday did not start. The manifest's hooks cut it, and nothing counts its traffic. */
 
 import type { Elsewhere } from '../../../api/system.ts';
+import { messageOf } from '../../../basics/message_of.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { CLIENTS, type LinkRule, type Network } from '../../members/network.ts';
 import { GamedayError } from '../../model/error.ts';
@@ -9,6 +10,9 @@ import { processesOf } from '../../model/hosting.ts';
 import type { FaultPlan } from '../../model/scenario.ts';
 import { quorumOf, quorumSize } from '../../model/targets.ts';
 import { callHook } from './hook.ts';
+
+const NEEDS_CUT =
+  'needs the hook `elsewhere.cut`: `disconnect` only cuts single nodes off from all others, in both directions';
 
 /** @param count the number of members */
 export function hookNetwork(hooks: Elsewhere, count: number): Network {
@@ -33,28 +37,27 @@ export function hookNetwork(hooks: Elsewhere, count: number): Network {
     await Promise.allSettled(calls);
     await Promise.all(calls);
   };
-  /** Tells the hooks what all rules add up to, after the calls before have ended. */
-  const update = ({ signal }: LinkRule) => {
-    lastUpdate = lastUpdate.catch(() => undefined).then(() => (hooks.cut ? cut : disconnect)(signal));
+  /** Tells the hooks what all rules add up to, after the calls before have ended. A new rule counts only from its own turn. */
+  const update = ({ signal }: LinkRule, added?: LinkRule) => {
+    const turn = lastUpdate.catch(() => undefined).then(() => added && inForce.add(added));
+    lastUpdate = turn.then(() => (hooks.cut ? cut : disconnect)(signal));
     return lastUpdate;
   };
 
   return {
     async set(rule) {
       if (hooks.cut === undefined && !isDisconnection(rule, count))
-        throw new GamedayError(
-          'FAULT_NOT_IN_FORCE',
-          'these nodes can only be cut off one by one, and in both directions',
-        );
+        throw new GamedayError('FAULT_NOT_IN_FORCE', `it ${NEEDS_CUT}`);
       const lift = async () => {
         inForce.delete(rule);
         await update(rule);
         const hook = hooks.cut ? 'cut' : 'disconnect';
         return { reported: `the hook \`${hook}\` reported success; the traffic of nodes elsewhere cannot be seen` };
       };
-      inForce.add(rule);
-      await update(rule).catch(async (error: unknown) => {
-        await lift().catch(() => undefined);
+      await update(rule, rule).catch(async (error: unknown) => {
+        await lift().catch((failure: unknown) => {
+          throw new Error(`${messageOf(error)}. Links may still be cut, as the heal failed too: ${messageOf(failure)}`);
+        });
         throw error;
       });
       return lift;
@@ -75,8 +78,7 @@ export function shapeRefusal({
 }: Pick<LoadedScenario, 'manifest' | 'scenario'>): string | undefined {
   if (manifest.elsewhere?.cut !== undefined) return undefined;
   const fault = scenario.faults.find((plan) => plan.kind === 'partition' && needsCut(plan, processesOf(scenario)));
-  const limit = '`disconnect` only cuts single nodes off from all others, in both directions';
-  return fault && `the fault "${fault.name}" needs the hook \`elsewhere.cut\`: ${limit}`;
+  return fault && `the fault "${fault.name}" ${NEEDS_CUT}`;
 }
 
 function needsCut(plan: FaultPlan, nodes: number): boolean {

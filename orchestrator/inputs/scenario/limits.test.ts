@@ -43,6 +43,11 @@ describe('what a manifest leaves out', () => {
     );
   });
 
+  test('is nothing if a Compose file with labels starts the nodes', () => {
+    const containers = { members: [], refusals: new Map(), networks: new Map() };
+    expect(limitsOf({ ...without('start', 'roles'), containers }, RULES)).toEqual([]);
+  });
+
   test('start, paths, roles, faults', () => {
     expect(limitsOf(without('start', 'paths', 'roles', 'faults'), [])).toEqual([
       'no `start` and no `elsewhere`: a run needs running nodes, given with `--targets URL,…`',

@@ -6,6 +6,7 @@
 import type { SystemManifest } from '../../../api/system.ts';
 import { appliesTo } from '../../../checkers/index.ts';
 import { LEADER_METRIC } from '../../model/bridge.ts';
+import type { WithContainers } from '../../model/containers.ts';
 import { baseUrl, urlOf } from '../../model/node_address.ts';
 import { readyPath } from '../../model/older_forms.ts';
 import { CHECKERS, type Checker, missingHook } from '../checkers/list.ts';
@@ -28,11 +29,7 @@ const ALERTS_SHOWN = 6;
 
 /** Returns why a rule that needs these metrics can never be decided for the system, or undefined when it may be. */
 export function neverJudged(metrics: readonly string[], manifest: SystemManifest): string | undefined {
-  for (const metric of metrics) {
-    const reason = whyNeverExported(metric, manifest);
-    if (reason !== undefined) return reason;
-  }
-  return undefined;
+  return metrics.map((metric) => whyNeverExported(metric, manifest)).find((reason) => reason !== undefined);
 }
 
 function whyNeverExported(metric: string, manifest: SystemManifest): string | undefined {
@@ -63,8 +60,8 @@ function isNodeMetric(metric: string): boolean {
 }
 
 /** Returns one sentence for each thing that the manifest leaves out. The list is empty if everything can be judged. */
-export function limitsOf(manifest: SystemManifest, alerts: Iterable<JudgedRule>): string[] {
-  const { elsewhere, metrics, checkers, roles, faults, compose } = manifest;
+export function limitsOf(manifest: WithContainers, alerts: Iterable<JudgedRule>): string[] {
+  const { elsewhere, metrics, checkers, roles, faults, compose, containers } = manifest;
   // With `connect`, the connection reports readiness and roles.
   const hasOnlyHttp = manifest.connect === undefined;
   const rules = [...alerts];
@@ -75,7 +72,7 @@ export function limitsOf(manifest: SystemManifest, alerts: Iterable<JudgedRule>)
       checkers !== undefined && appliesTo(checker, checkers.model) && missingHook(checker, checkers) !== undefined,
   );
   const limits: [boolean, string][] = [
-    [manifest.start === undefined && compose === undefined && elsewhere?.up === undefined, noStartText(elsewhere)],
+    [(manifest.start ?? compose ?? containers ?? elsewhere?.up) === undefined, noStartText(elsewhere)],
     [
       (metrics ?? compose?.prometheus) === undefined,
       `no \`metrics\`: alerts on metrics of the nodes cannot be judged${alertsNeeding(isNodeMetric)}`,
@@ -94,7 +91,7 @@ export function limitsOf(manifest: SystemManifest, alerts: Iterable<JudgedRule>)
       `no \`checkers.${checker.requires?.hook}\`: ${checker.requires?.question} is not checked${alertsNeeding((metric) => checkerExporting(metric) === checker)}`,
     ]),
     [
-      hasOnlyHttp && roles === undefined && compose === undefined,
+      hasOnlyHttp && (roles ?? compose ?? containers) === undefined,
       'no `roles`: faults can only target `any`, `all` and `node:N`',
     ],
     [(faults ?? []).length === 0, 'no `faults`: nodes cannot be killed, paused or restarted'],

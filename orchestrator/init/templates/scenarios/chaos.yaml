@@ -14,7 +14,7 @@ objectives: { availability: 99%, recovery: 5s }
 faults:
   - { name: crash, at: 8s, every: 12s, count: 3, kill: any, heal_after: 3s }
   - { name: freeze, at: 14s, every: 12s, count: 3, pause: any, heal_after: 2s }
-  # A partition needs `links` in system.ts, or Linux and nodes that listen on HOST. A delay needs `links`.
+  # These act between the nodes. They need `links` in system.ts, or Linux and nodes that listen on HOST.
   # - { name: cut-off, at: 17s, every: 12s, count: 2, partition: any, heal_after: 2s }
   # - { name: slow-network, at: 8s, latency: all, delay: 20ms, jitter: 10ms, heal_after: 35s }
 
