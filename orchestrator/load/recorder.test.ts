@@ -55,11 +55,11 @@ test('a thousand slugs make few series, and leave room for another route', async
   expect([countOf(batches), nameOf(batches.at(-1)!)]).toEqual([1001, '/pay']);
 });
 
-test('a resumed run counts each operation once, despite half a line in the history and in the record', async () => {
+test('a resumed run counts each operation once, despite half a line in the history and half a write in the record', async () => {
   const line = `${timedLine('write', 1000, 0.01, 'ok')}\n`;
   append('history/0.ndjson', line + line + line.slice(0, 20));
   expect(countOf(await recorded())).toBe(2);
-  append(RUN_FILES.requests, '[0,10');
+  append(RUN_FILES.requests, '[0,1010,0,10,1,0,10000]\n[0,10');
   append('history/0.ndjson', line.slice(20));
   append('history/1.ndjson', line);
   expect(countOf(await recorded())).toBe(4);

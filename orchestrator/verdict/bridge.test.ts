@@ -55,3 +55,12 @@ test("a missed objective and k6's thresholds are not blamed on the system either
     concludeRun({ ...input, load: { ...input.load!, crossed: [{ metric, expression: 'count<=0', value: 3 }] } }).result;
   expect(['operations{outcome:failed}', 'stale_reads'].map(withCrossed)).toEqual(['inconclusive', 'fail']);
 });
+
+test('what explains failed operations also explains clients that did not come back', () => {
+  const notBack = { result: 'fail', text: '9 s later, 20 % of the requests failed' } as const;
+  const faults = [{ name: 'dies', kind: 'kill', target: 'any', injectedAt: 2000, healedAt: 3000, notBack } as const];
+  const starved = (alert: string) => [{ alert, result: 'inconclusive', excuse: 'busy machine', reason: '' } as const];
+  const result = (bridge: object, alerts?: Given['alerts']) => verdictWith(bridge, { faults, alerts }).result;
+  expect([result(BUSY), result({ url }, starved('ErrorBudgetSpent'))]).toEqual(['inconclusive', 'inconclusive']);
+  expect([result(LATE), result({ url }, starved('WriteLatencyHigh'))]).toEqual(['fail', 'fail']);
+});

@@ -71,12 +71,12 @@ const ON_LATENCY = /(^|\bk6_)(operation|http_req|iteration)_(duration|waiting)/;
 const ON_SERVICE = /(^|\bk6_|\brun:)(operations|attempts|dropped_iterations|http_req|checks)|\bgameday_recover/;
 
 /** Lost or wrong data always count, since the bridge acknowledges only what the driver has acknowledged. */
-function slowBridge({ criterion, measure }: Failure, { record: { bridge } }: EvidenceInput) {
+function slowBridge({ kind, criterion, measure }: Failure, { record: { bridge } }: EvidenceInput) {
   const read = criterion?.expr ?? measure?.metric ?? '';
   // A bridge that stalls misses the nodes' answers, and so may hide a second leader. It never shows one too many.
   if (criterion?.expect === 'firing' && read.includes(LEADER_METRIC)) return bridge?.bottleneck;
   if (ON_LATENCY.test(read)) return bridge?.bottleneck ?? bridge?.delay;
-  return ON_SERVICE.test(read) && bridge?.bottleneck;
+  return (kind === 'recovery' || ON_SERVICE.test(read)) && bridge?.bottleneck;
 }
 
 /** A fault that is in force when the orchestrator is killed lasts until the run is resumed, while k6's totals keep growing. */
@@ -94,7 +94,9 @@ function unattendedFault({ criterion, measure }: Failure, { record }: EvidenceIn
 const RANGE_MS = 4000;
 
 /** For an alert, `evaluate.ts` asks the machine about each firing, since one without an excuse is enough to fail. */
-function busyMachine({ measure }: Failure, { record, machine, alerts, results }: EvidenceInput) {
+function busyMachine({ kind, measure }: Failure, { record, machine, alerts, results }: EvidenceInput) {
+  if (kind === 'recovery' && measure === undefined)
+    return results.some(({ alert, excuse }) => isTwin('operations', alert) && excuse === 'busy machine');
   if (measure === undefined || machine === undefined) return false;
   const { metric, seconds, span } = measure;
   const { from = 0, to = from } = record.load ?? {};

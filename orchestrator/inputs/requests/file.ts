@@ -9,6 +9,7 @@
  * ```
  *
  * A later line may give the number of a series another meaning. `read` says how far the sources were read, for `gameday resume`.
+ * Rows count only once it follows, since a resumed run reads them from their sources again otherwise.
  */
 import { appendFileSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -52,6 +53,7 @@ export class RequestReader {
   readonly #file: string;
   readonly #series = new Map<number | undefined, Series>();
   #position = 0;
+  #unconfirmed: Batch[] = [];
   /** How far the writer had read its sources. */
   readonly positions: Positions = {};
 
@@ -62,55 +64,55 @@ export class RequestReader {
   /** Passes on what was written since the last call. It skips a damaged line, and rejects if the version is unknown. */
   async read(take?: TakeBatch): Promise<void> {
     this.#position = await readNewLines(this.#file, this.#position, (line) => {
-      if (line.startsWith('[')) return take && this.#takeRow(parsed<number[]>(line), take);
+      if (line.startsWith('[')) return take && this.#addRow(parsed<number[]>(line));
       const entry = parsed<Series & { version: number; series: number; read: Positions }>(line);
       const { version = VERSION, series, kind, tags, isPushed } = entry;
       if (version !== VERSION) throw new Error(`${this.#file} has version ${version}: use the Gameday that wrote it`);
       if (kind && tags) this.#series.set(series, { kind, tags, isPushed });
+      if (entry.read) for (const batch of this.#unconfirmed) take?.(batch);
+      if (entry.read || entry.version) this.#unconfirmed = [];
       Object.assign(this.positions, entry.read);
     });
   }
 
-  #takeRow(row: Partial<number[]>, take: TakeBatch): void {
+  #addRow(row: Partial<number[]>): void {
     const series = this.#series.get(row[0]);
     if (series === undefined || !row.every(Number.isFinite)) return;
     const [, to = 0, endedMs = 0, startedMs = 0, count, failed, microseconds = 0] = row;
     const tally = new RequestTally(count, failed, microseconds / 1e6);
     for (let place = 8; place < row.length; place += 2) tally.buckets.set(row[place - 1]!, row[place]!);
     const { kind, tags, isPushed } = series;
-    take({ kind, tags, isPushed, startedAt: to - startedMs, from: to - endedMs, to, tally });
+    this.#unconfirmed.push({ kind, tags, isPushed, startedAt: to - startedMs, from: to - endedMs, to, tally });
   }
 }
+
+const lineOf = (entry: object) => `${JSON.stringify(entry)}\n`;
 
 export class RequestWriter {
   readonly #file: string;
   readonly #numbers = new Map<string, number>();
-  #lines: unknown[] = [{ version: VERSION }];
-  /** A killed run may have left half a line. */
-  #isTorn: boolean;
+  #text: string;
 
   constructor(runDirectory: string) {
     this.#file = join(runDirectory, RUN_FILES.requests);
-    this.#isTorn = existsSync(this.#file);
+    // A killed run may have left half a line.
+    this.#text = (existsSync(this.#file) ? '\n' : '') + lineOf({ version: VERSION });
   }
 
   add({ kind, tags, isPushed, startedAt, from, to, tally }: Batch): void {
     const key = JSON.stringify([kind, tags, isPushed]);
     if (!this.#numbers.has(key)) {
       if (this.#numbers.size === SERIES_MAX) this.#numbers.clear();
-      this.#lines.push({ series: this.#numbers.size, kind, tags, isPushed });
+      this.#text += lineOf({ series: this.#numbers.size, kind, tags, isPushed });
       this.#numbers.set(key, this.#numbers.size);
     }
     const times = [to, to - from, to - startedAt].map(Math.round);
     const counts = [tally.count, Number(tally.failed.toFixed(3)), Math.round(tally.seconds * 1e6)];
-    this.#lines.push([this.#numbers.get(key), ...times, ...counts, ...[...tally.buckets].flat()]);
+    this.#text += lineOf([this.#numbers.get(key), ...times, ...counts, ...[...tally.buckets].flat()]);
   }
 
   flush(read: Positions): void {
-    if (this.#lines.length === 0) return;
-    const text = [...this.#lines, { read }].map((line) => `${JSON.stringify(line)}\n`).join('');
-    appendFileSync(this.#file, this.#isTorn ? `\n${text}` : text);
-    this.#isTorn = false;
-    this.#lines = [];
+    if (this.#text !== '') appendFileSync(this.#file, this.#text + lineOf({ read }));
+    this.#text = '';
   }
 }

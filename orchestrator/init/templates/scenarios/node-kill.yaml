@@ -6,7 +6,7 @@ id: mysystem-node-kill
 title: A node is killed under load and comes back
 system: mysystem
 
-load: { script: steady.ts, profile: steady, rate: 120/s, duration: 15s }
+load: { script: steady.ts, profile: steady, rate: 120/s, duration: 19s }
 settle: 3s
 
 objectives: { availability: 99%, recovery: 5s }
