@@ -23,17 +23,19 @@ interface More {
   readonly recovery?: number;
   readonly scenario?: object;
   readonly cutShort?: RunRecord['cutShort'];
+  readonly pauses?: RunRecord['pauses'];
   readonly unready?: Unready['members'];
 }
 
 function recovered(
   requests: Tally[],
-  { faults = [FAULT], checks = [], recovery, cutShort, scenario, unready = [] }: More = {},
+  { faults = [FAULT], checks = [], recovery, cutShort, pauses, scenario, unready = [] }: More = {},
 ) {
   const objectives = recovery === undefined ? {} : { recovery: { unit: 'seconds', value: recovery } };
   const record = {
     faults,
     cutShort,
+    pauses,
     load: { from: 0, to: 50_000 },
     scenario: { load: { durationMs: 20_000 }, objectives, ...scenario },
   } as unknown as RunRecord;
@@ -209,10 +211,21 @@ test('a drill or a probe needs no load after the recovery, but neither excuses f
   const probed = { ...FAULT, serviceRecoveredAt: 8500 };
   expect([result({ scenario, recovery: 30 }), result({ scenario })]).toEqual([undefined, 'fail']);
   expect(result({ faults: [{ ...probed, recoveredAt: 19_000 }] })).toBeUndefined();
+  expect(result({ faults: [{ ...probed, recoveredAt: 17_000 }] })).toBe('inconclusive');
   expect([result({ faults: [probed], recovery: 30 }), result({ faults: [probed] })]).toEqual(['inconclusive', 'fail']);
 });
 
 test('no requests are missed after a load that was cut short', () => {
   const requests = load((second) => (second > 13 ? undefined : 0));
   expect(recovered(requests, { cutShort: { at: 13_000 } })[0]!.notBack).toBeUndefined();
+});
+
+test.each([8600, 20_000])('the pause of a resumed run, from %d ms, is neither an outage nor a calm', (from) => {
+  const pauses = [{ from, killedAt: from, to: from + 600_000 }];
+  const resumed = (requests: Tally[]) => {
+    const moved = requests.map((tally) => (tally.at > from ? { ...tally, at: tally.at + 600_000 } : tally));
+    return recovered(moved, { pauses })[0]!;
+  };
+  expect(resumed(load(failing(8, 10)))).toMatchObject({ clientsServedAt: 8000, notBack: undefined });
+  expect(resumed(load(failing(20, 5))).notBack).toEqual({ result: 'fail', text: expect.stringMatching(/^12 s later/) });
 });

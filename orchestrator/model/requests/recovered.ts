@@ -8,7 +8,7 @@ import { CALM_MS, type NotBack } from '../clients.ts';
 import { formatDuration } from '../duration.ts';
 import { FAULTS } from '../fault_kinds.ts';
 import { OTHERS } from '../other_alerts.ts';
-import type { FaultRecord, RunRecord } from '../record.ts';
+import { type FaultRecord, loadedMs, type RunRecord } from '../record.ts';
 import { durationLiteral } from '../units.ts';
 import type { Span } from '../verdict.ts';
 import type { Batch } from './batch.ts';
@@ -49,46 +49,50 @@ export function isRecoveryDecided(batches: readonly Batch[], record: RunRecord, 
  * what is still wrong, and one that ends while another is in force is left out.
  */
 export function withRecoveries(record: RunRecord, tallies: Tallies, loadEnd: number, unready: Unready): FaultRecord[] {
-  const { faults } = record;
-  const injected = faults.filter((fault) => fault.injectedAt !== undefined && !isHarmless(fault));
+  const injected = record.faults.filter((fault) => fault.injectedAt !== undefined && !isHarmless(fault));
   const healed = injected.filter(isHealed);
-  const calm = { from: firstInjection(injected) - USUAL_MS, to: firstInjection(injected) };
   const { closed, idle, durationMs } = record.scenario.load;
   const mayPause = (closed ?? idle) !== undefined || durationMs === 0;
-  const lastLoss = ({ healedAt }: Healed) =>
-    Math.max(
-      0,
-      ...injected.flatMap(({ isPermanent, injectedAt }) => (isPermanent && injectedAt! < healedAt ? injectedAt! : [])),
-    );
+  const losses = injected.flatMap(({ isPermanent, injectedAt }) => (isPermanent ? injectedAt! : []));
+  const lastLoss = ({ healedAt }: Healed) => Math.max(0, ...losses.filter((at) => at < healedAt));
   return healed.flatMap((fault) => {
     const { injectedAt, healedAt, recoveredAt } = fault;
+    // This clock is right at the heal, and stands still in the pauses of a resumed run.
+    const clock = (at: number) => healedAt + loadedMs(record, at) - loadedMs(record, healedAt);
     const lostAt = lastLoss(fault);
     const later = injected.filter((other) => (other.healedAt ?? other.injectedAt!) > healedAt);
-    const until = Math.min(loadEnd, firstInjection(later));
+    const until = clock(Math.min(loadEnd, firstInjection(later)));
     const peers = healed.filter((other) => lastLoss(other) === lostAt);
-    const isLast = !peers.some((other) => later.includes(other));
+    const isLast = peers.every((other) => other.healedAt <= healedAt);
     if (!isLast && until <= healedAt) return [];
+    const calm = { from: clock(firstInjection(injected)) - USUAL_MS, to: clock(firstInjection(injected)) };
     const usual = lostAt === 0 ? calm : usualAfter(lostAt, firstInjection(peers));
     const times = { usual: usual ?? calm, injectedAt, healedAt, recoveredAt, until, mayPause };
-    const back = wayBack(within(tallies, times, until === loadEnd), times);
-    const served =
-      typeof back === 'number'
-        ? {
-            ...fault,
-            clientsServedAt: back,
-            nodesReadyAt: recoveredAt,
-            recoveredAt: recoveredAt && Math.max(recoveredAt, back),
-          }
-        : fault;
-    if (!isLast) return [served];
+    const seen = record.pauses ? onClock(tallies, clock) : tallies;
+    const back = wayBack(within(seen, times, until === clock(loadEnd)), times);
     const notReady = later.length === 0 ? stuck(fault, record, unready) : undefined;
-    if (typeof back === 'number') return [{ ...served, notBack: notReady }];
+    if (typeof back === 'number') {
+      const served = { clientsServedAt: back, nodesReadyAt: recoveredAt, notBack: notReady };
+      return [{ ...fault, ...served, recoveredAt: recoveredAt && Math.max(recoveredAt, back) }];
+    }
+    if (!isLast) return [fault];
     // A member that has crashed keeps the recovery from ending, and gives the others no more time.
     const readyAt = recoveredAt ?? (unready.members.length > 0 ? Number.POSITIVE_INFINITY : healedAt);
     const notServed = usual === undefined ? incomparable(back) : unserved(back, record, times, readyAt);
-    const counts = notServed.result === 'fail' || needsProof(fault, record, until);
+    const counts = notServed.result === 'fail' || needsProof(fault, record, until, back);
     return [{ ...fault, notBack: notReady ?? (counts ? notServed : undefined) }];
   });
+}
+
+function onClock({ requests, checks, speeds, users, iterations }: Tallies, clock: (at: number) => number): Tallies {
+  const move = (tally: Tally) => ({ ...tally, since: clock(tally.since ?? tally.at), at: clock(tally.at) });
+  return {
+    requests: requests.map(move),
+    checks: checks.map(move),
+    speeds: speeds?.map(move),
+    users: users.map(({ at, count }) => ({ at: clock(at), count })),
+    iterations: iterations.map((each) => ({ ...each, from: clock(each.from), to: clock(each.to) })),
+  };
 }
 
 /** Returns the tallies that bear on one fault. Those that reach beyond the end of the load end with it. */
@@ -104,11 +108,12 @@ function within(tallies: Tallies, { usual, injectedAt, until }: Times, isEnd: bo
  * Whether a load that is too short to show the recovery keeps the run from passing. A drill only shows that its alerts fire. And
  * where the load ends with the recovery, the manifest's probe speaks for the clients.
  */
-function needsProof({ recoveredAt, serviceRecoveredAt }: Healed, { scenario }: RunRecord, until: number): boolean {
+function needsProof(fault: Healed, { scenario }: RunRecord, until: number, { isLasting }: Wrong): boolean {
   if (scenario.load.endsAtRecovery) return true;
   const judgesOnlyNamed = scenario.notJudged?.some(({ alert }) => alert === OTHERS);
   if (judgesOnlyNamed && scenario.criteria.some(({ expect }) => expect === 'firing')) return false;
-  return serviceRecoveredAt === undefined || recoveredAt === undefined || until - recoveredAt >= CALM_MS;
+  if (fault.serviceRecoveredAt === undefined || fault.recoveredAt === undefined) return true;
+  return until - fault.recoveredAt >= (isLasting ? CALM_MS / 2 : CALM_MS);
 }
 
 function firstInjection(faults: readonly FaultRecord[]): number {
