@@ -140,7 +140,10 @@ export class FilterNetwork implements Network {
       throw new GamedayError('FAULT_NOT_IN_FORCE', `the filter of ${name} failed: ${messageOf(error)}`);
     }
     const ms = performance.now() - (this.#unfiltered.get(member) ?? begunAt);
-    for (const rule of this.#inForce) if (isNew && this.#hasEscaped(member, rule)) rule.gaps.push({ name, ms });
+    for (const rule of [...this.#inForce].filter((each) => isNew && this.#hasEscaped(member, each))) {
+      if (rule.kind === 'partition') rule.lapse ??= `${name} started again, and was not cut off at first`;
+      else rule.gaps.push({ name, ms });
+    }
     this.#unfiltered.delete(member);
   }
 
