@@ -1,9 +1,11 @@
-/** Makes a stored run longer without waiting for it: the last period of its load is repeated, in the series and in `run.json`. */
+/** Makes a stored run longer without waiting for it: the last period of its load is repeated, in series, requests and `run.json`. */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { type RunDirectory, readRecord, writeRecord } from '../../orchestrator/context/directory.ts';
 import type { StageInput } from '../../orchestrator/context/options.ts';
+import { RequestReader, RequestWriter } from '../../orchestrator/inputs/requests/file.ts';
 import { RUN_FILES, type RunRecord } from '../../orchestrator/model/record.ts';
+import type { Batch } from '../../orchestrator/model/requests/batch.ts';
 import type { MatrixSeries } from '../../orchestrator/programs/prometheus/api.ts';
 import { exponentialHistogram } from '../../orchestrator/programs/prometheus/histogram.ts';
 import type { WrittenSample } from '../../orchestrator/programs/prometheus/remote_write.ts';
@@ -44,7 +46,21 @@ export async function lengthen(
       await write(some.map((series) => ({ labels: series.labels, samples: repeated(series, repetition) })));
     }
   });
+  await repeatRequests(directory.path, repetition);
   writeRecord(directory.path, begunEarlier(record, repetition));
+}
+
+export async function repeatRequests(path: string, { at, times }: Repetition): Promise<void> {
+  const batches: Batch[] = [];
+  await new RequestReader(path).read(({ startedAt, from, to, ...rest }) => {
+    const [first, last] = [at, at - PERIOD_MS].map((edge) => (to < edge ? -times * PERIOD_MS : 0));
+    for (let ms = first!; ms <= last!; ms += PERIOD_MS)
+      batches.push({ ...rest, startedAt: startedAt + ms, from: from + ms, to: to + ms });
+  });
+  rmSync(join(path, RUN_FILES.requests));
+  const writer = new RequestWriter(path);
+  for (const batch of batches.sort((a, b) => a.to - b.to)) writer.add(batch);
+  writer.flush({});
 }
 
 /** Counters begin again in each repetition, as after a restart. */

@@ -57,7 +57,7 @@ export interface Documents {
   status: { systems: SystemStatus[] };
   doctor: { findings: MachineFinding[] };
   faults: { faults: ListedFault[] };
-  gate: { exitCode: ExitCode; directory: string; record: GateRecord };
+  gate: { exitCode: ExitCode; directory: string; record: GateRecord; error?: ErrorDocument['error'] };
   simulate: Simulation;
   exhaustive: SimulatorOutcome & { spaces: Explored[] };
   bench: BenchResult;

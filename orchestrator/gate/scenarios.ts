@@ -6,6 +6,7 @@ import { scenarioLoader } from '../inputs/project.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
 import { whyNot } from '../model/capabilities.ts';
 import { GamedayError } from '../model/error.ts';
+import { assertFitsLoopback } from '../model/isolation.ts';
 import { changedParameters, parameterValues } from '../model/parameters.ts';
 import type { GateHost } from './context.ts';
 import type { GateOptions } from './options.ts';
@@ -62,9 +63,10 @@ export async function loadScenario(
 
 /** Returns the scenario as one version runs it: with its own manifest, on loopback, and without faults. */
 export async function scenarioOfSide(loaded: LoadedScenario, systems: Systems): Promise<LoadedScenario> {
-  const manifest = { ...(await systems.manifest(loaded.scenario.system)), network: undefined };
+  const manifest = await systems.manifest(loaded.scenario.system);
+  assertFitsLoopback(manifest);
   // Each side keeps its own defaults, since a changed default may be what is compared.
   const parameters = parameterValues(manifest, {}, changedParameters(loaded.manifest, loaded.scenario.parameters));
   const scenario = { ...loaded.scenario, parameters, faults: [], startFrom: undefined };
-  return { ...loaded, scenario, manifest, home: systems.home };
+  return { ...loaded, scenario, manifest: { ...manifest, network: undefined }, home: systems.home };
 }

@@ -106,11 +106,11 @@ test(
   async () => {
     project.write(nodeThat("return setTimeout(() => response.end('ok'), 200)"));
     project.commit('Wait');
-    const { exitCode, record, directory } = await resultOf(
+    const { exitCode, error, record, directory } = await resultOf(
       project.gate('--base', 'main', '--all', '--json'),
       'pair 2:',
     );
-    expect(exitCode).toBe(130);
+    expect([exitCode, error]).toEqual([130, { code: 'INTERRUPTED', message: 'ended by SIGINT' }]);
     expect(record.systems).toMatchObject([{ result: 'inconclusive', reason: 'interrupted by SIGINT after 2 pairs' }]);
     expect(record.systems[0].figures).not.toEqual([]);
     expect(readdirSync(directory)).not.toContain('scratch');

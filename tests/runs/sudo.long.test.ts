@@ -62,7 +62,7 @@ describeWith('root', process.platform === 'linux' && process.getuid?.() === 0)('
     execFileSync('chown', ['-R', String(USER), home]);
     for (const id of ids.slice(1, 3)) chownSync(join(runs, id), 0, 0);
     const script = `
-      const { RunDirectories } = await import('./orchestrator/run/directory.ts');
+      const { RunDirectories } = await import('./orchestrator/context/directory.ts');
       (await import('./orchestrator/files/housekeeping.ts')).onHousekeepingWarning(console.log);
       process.setuid(${USER});
       new RunDirectories(process.argv[1]).prune();`;

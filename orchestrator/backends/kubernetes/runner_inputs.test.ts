@@ -12,6 +12,7 @@ const SENT = {
     import { check } from 'gameday/checkers';
     import { Client } from '@db/driver/client';
     // import 'unused';
+    const start = ['--env-file', '.env', '../.env', '.keys/node.pem'];
     const { DB_USER, PATH } = process.env;`,
   'k6/load.js': `import { pick } from './pick';\nopen('users.csv'); __ENV.API_KEY;`,
   'k6/pick.js': '',
@@ -20,7 +21,7 @@ const SENT = {
   'store/node_modules/driver/lib/client.js': '',
   'store/node_modules/wire/package.json': '{"peerDependencies":{"driver":"1"}}',
 };
-const KEPT = ['.env', 'gameday/.env', 'gameday/dump.sql', 'k6/other.js'];
+const KEPT = ['.env', 'gameday/.env', 'gameday/.keys/node.pem', 'gameday/dump.sql', 'k6/other.js'];
 
 test('the runner gets the files, packages and variables that the manifest and the script name, and no others', () => {
   const top = realpathSync(mkdtempSync(join(tmpdir(), 'gameday-inputs-')));

@@ -4,7 +4,7 @@
  */
 
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
-import { dirname, isAbsolute, join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { K6_LIBRARY } from '../../files/home_library.ts';
 import { orUndefined } from '../../files/or_undefined.ts';
@@ -18,6 +18,8 @@ const ENDINGS = ['', '.js', '.ts', '.mjs', '.cjs', '.json', '/index.js', '/index
 const WITHOUT_EFFECT = /^\s*(\/\/|\/?\*|(import|export) type ).*/gm;
 const IMPORT = /\b(?:from|import|require)\s*\(?\s*["']([^"'\n]+)["']/g;
 const FILE_NAME = /(?:["'`]|\}\/)([\p{L}\w ./@-]*\.\w+)["'`]/gu;
+/** An absolute path, or a hidden file such as `.env`, which a manifest may name only to start processes or containers. */
+const NOT_SENT = /^\/|(^|\/)\.[^./]/;
 const VARIABLE = /\b(?:env|__ENV)(?:\.|\[["'])(\w+)|\{([^{}]*)\}\s*=\s*(?:process\.env|__ENV)\b/g;
 /** These describe this machine, and would mislead the runner's programs. */
 const OF_MACHINE = /^(PATH|HOME|PWD|TMPDIR|NODE_OPTIONS|KUBECONFIG|\w+_PROXY)$/i;
@@ -60,7 +62,7 @@ export class RunnerInputs {
     this.#followed.add(file);
     const folder = dirname(file);
     const code = readFileSync(file, 'utf8').replace(WITHOUT_EFFECT, '');
-    const names = [...code.matchAll(FILE_NAME)].map(([, name]) => name!).filter((name) => !isAbsolute(name));
+    const names = [...code.matchAll(FILE_NAME)].map(([, name]) => name!).filter((name) => !NOT_SENT.test(name));
     const named = names.flatMap((name) => [resolve(folder, name), resolve(this.#home, name)]);
     // The nearest package.json says which kind of module the file is.
     for (const path of [file, nearest(folder, 'package.json') ?? file, ...named].filter(isFile)) this.files.add(path);

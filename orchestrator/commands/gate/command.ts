@@ -7,6 +7,7 @@ import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { hostOf } from '../cli/backend_choice.ts';
 import { type Context, note, pathWord, print, printJson } from '../cli/context.ts';
+import { errorDocument } from '../cli/error_document.ts';
 import { worstExitCode } from '../cli/exit_code.ts';
 import { remoteWriteOf } from '../cli/remote_write.ts';
 import { contextOf } from '../cli/system_choice.ts';
@@ -23,13 +24,15 @@ export interface GateFlags extends Omit<GateOptions, 'remoteWrite'> {
 export async function gateCommand(command: Context, flags: GateFlags): Promise<ExitCode> {
   const options = { ...flags, remoteWrite: remoteWriteOf(flags) };
   const context = await contextOf(command, flags);
+  const { signal } = context.signals;
   const { record, directory } = await runGate(options, {
     ...createEngine(context, new BackendChoice({}, hostOf(context)), {}),
-    signal: context.signals.signal,
+    signal,
     say: (topic, text) => note(context, `${context.terminal.errColors.dim(topic.padEnd(10))} ${text}`),
   });
-  const exitCode = worstExitCode(exitCodes(record, flags), context.signals.signal);
-  if (flags.json) printJson(context, { exitCode, directory: directory.path, record });
+  const exitCode = worstExitCode(exitCodes(record, flags), signal);
+  const ending = signal.aborted ? errorDocument(signal.reason, exitCode) : { exitCode };
+  if (flags.json) printJson(context, { ...ending, directory: directory.path, record });
   else printResult(context, record, directory.path);
   return exitCode;
 }

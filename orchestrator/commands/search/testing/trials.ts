@@ -41,12 +41,7 @@ async function trials(called: Context, files: readonly string[], flags: Flags): 
       for (const loaded of scenarios) {
         const plan = await choice.plan(loaded, []);
         const before = processorTimes();
-        const result = await runTrial(engine, plan, {
-          seed,
-          signal: signals.signal,
-
-          recordsCalls: flags.calls,
-        });
+        const result = await runTrial(engine, plan, { seed, signal: signals.signal, recordsCalls: flags.calls });
         const [own, children] = processorTimes().map((ms, place) => ms - before[place]!);
         const { phases } = readRecord({ id: '', path: result.directory });
         const phasesMs = Object.fromEntries(phases.map(({ name, from, to = from }) => [name, to - from]));
