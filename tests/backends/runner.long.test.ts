@@ -88,11 +88,12 @@ const withChaosMesh = testWith('chaos-mesh', process.env.GAMEDAY_TEST_CHAOS_MESH
 
 withChaosMesh('a pod that starts during a partition keeps the run from passing', async () => {
   const faults = [
-    { name: 'dies', at: '1s', when: { log: 'compacting' }, kill: 'same', heal_after: '1s' },
-    { name: 'cut', at: '3s', partition: 'db', heal_after: '25s' },
+    { name: 'dies', at: '1s', when: { log: 'compacting' }, within: '30s', kill: 'same', heal_after: '1s' },
+    { name: 'cut', at: '3s', partition: 'db', heal_after: '35s' },
   ];
-  const words = await planted('lost-writes', { name: 'none', hasDatabase: true, seconds: 30, faults });
-  const { stdout, stderr } = await playground.run('run', ...words);
+  const words = await planted('lost-writes', { name: 'none', hasDatabase: true, seconds: 45, faults });
+  // The line comes after 20 s, which `check` cannot know.
+  const { stdout, stderr } = await playground.run('run', ...words, '--rate', '3/s');
   expect(stdout + stderr).toContain('node 0 got a new pod during "cut"');
   expect(playground.record().verdict!.result).toBe('inconclusive');
 });
