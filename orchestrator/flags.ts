@@ -1,7 +1,7 @@
 /** The entry for the files in which a system's commands declare their flags and help. It loads no room but `model/`. */
-export type { Cli } from './commands/cli/cli.ts';
+
 export { millisecondsFrom, secondsFrom } from './commands/cli/duration_flags.ts';
-export { JSON_ONLY } from './commands/cli/flags.ts';
+export { type Cli, JSON_ONLY } from './commands/cli/flags.ts';
 export { COMPLETION_SUMMARY, EXIT_CODES, examples, pointToOwnHelp, section, withHelp } from './commands/cli/help.ts';
 export { runCommandLine } from './commands/command_line.ts';
 export { declareCompletion } from './commands/completion.ts';

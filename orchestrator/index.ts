@@ -1,23 +1,27 @@
 /** The entry for the commands of a system, and for `simulate`. The files that declare their flags import `flags.ts` instead. */
 
-export type { Context } from './commands/cli/context.ts';
-export { note, pathWord, print, printJson, withProgramNames } from './commands/cli/context.ts';
+export { type Context, note, pathWord, print, printJson, withProgramNames } from './commands/cli/context.ts';
 export { exitCodeOfError } from './commands/cli/exit_code.ts';
 export { type Colors, columns, resultPaints, shorten, type Terminal, widthOf } from './commands/cli/terminal.ts';
 export { openCluster } from './commands/operations/cluster.ts';
 export { readYamlFile, scenarioReader } from './commands/operations/input_files.ts';
 export { gamedayCommand, startJob } from './commands/operations/job.ts';
-export type { Block, Cell, Headline, Picture, Section } from './commands/operations/summary_report.ts';
-export { writeSummaryReport } from './commands/operations/summary_report.ts';
+export {
+  type Block,
+  type Cell,
+  type Headline,
+  type Picture,
+  type Section,
+  writeSummaryReport,
+} from './commands/operations/summary_report.ts';
 export { printVerification, verdictLine } from './commands/verify/output.ts';
 export { keepWatching } from './commands/watch/loop.ts';
 export { makeFolder } from './files/data_directory.ts';
 export { formatDuration } from './model/duration.ts';
-export { GamedayError } from './model/error.ts';
+export { GamedayError, interruptedBy } from './model/error.ts';
 export { EXIT, type ExitCode } from './model/exit_code.ts';
 export { formatSeconds, formatValue } from './model/format.ts';
 export { describeNodes, hostingMistake, processesOf } from './model/hosting.ts';
-export { interruptedBy } from './model/interruption.ts';
 export { shareOf } from './model/process_share.ts';
 export { injectionName, RUN_FILES, type RunRecord, sampledText } from './model/record.ts';
 export type { LoadPlan, Scenario } from './model/scenario.ts';
@@ -30,5 +34,4 @@ export type { LoadSummary } from './programs/k6/summary.ts';
 export type { WrittenSeries } from './programs/prometheus/remote_write.ts';
 export { samplesOf, sumOf } from './programs/prometheus/text_format.ts';
 export type { Firing } from './run/index.ts';
-export type { StandingNodes } from './standing/index.ts';
-export { compareStates, recordState, StateAgreement, type Verification } from './standing/index.ts';
+export { compareStates, recordState, type StandingNodes, StateAgreement, type Verification } from './standing/index.ts';

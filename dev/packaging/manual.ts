@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { marked } from 'marked';
-import { relativeLinksOf } from '../../orchestrator/inputs/runbook_links.ts';
+import { relativeLinksOf } from '../../orchestrator/inputs/pages.ts';
 
 /** `gameday init` writes them into a user's folder, with other links. */
 export const TEMPLATES = 'orchestrator/init/templates';

@@ -1,7 +1,7 @@
 /** docs/reference/commands.md, from the same definitions that parse the command line. */
 import { join } from 'node:path';
 import type { Command } from 'commander';
-import type { Cli } from '../../orchestrator/commands/cli/cli.ts';
+import type { Cli } from '../../orchestrator/commands/cli/flags.ts';
 import { createTerminal } from '../../orchestrator/commands/cli/terminal.ts';
 import { createProgram } from '../../orchestrator/commands/program.ts';
 import { EXIT } from '../../orchestrator/model/exit_code.ts';

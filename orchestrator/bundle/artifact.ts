@@ -6,7 +6,7 @@ import { mask } from '../../basics/secrets/mask.ts';
 import { jsonOrUndefined, orUndefined } from '../files/or_undefined.ts';
 import { recallSecrets } from '../files/secret_digests.ts';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
-import { copyMasked } from './masked_file.ts';
+import { copyMasked } from './run_files.ts';
 import { secretsInLabels } from './stored_labels.ts';
 
 /** Only what is named here is copied: the nodes' data is large, and other files of a run may hold tokens. */

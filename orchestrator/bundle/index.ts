@@ -1,5 +1,4 @@
 /** Keeps the setup of a run, and writes what leaves the machine: a bundle, or an artifact of CI. */
 export { copyRun } from './artifact.ts';
-export { SetupRecorder } from './setup.ts';
-export { recallRun } from './stored_setup.ts';
+export { recallRun, SetupRecorder } from './setup.ts';
 export { writeBundle } from './write.ts';

@@ -5,14 +5,21 @@
 import { isUtf8 } from 'node:buffer';
 import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path';
+import { parse } from 'yaml';
 import { PROJECT_ROOT } from '../../basics/installation.ts';
 import { knownSecrets } from '../../basics/secrets/mask.ts';
 import { isSecretFile, secretCells, secretFilesOfSettings } from '../../basics/secrets/secret_files.ts';
 import { orUndefined } from '../files/or_undefined.ts';
 import { isBelow } from '../inputs/system_files.ts';
 import { classPathOf, pathsIn } from './command_files.ts';
-import { secretFilesOfCompose } from './declared_secrets.ts';
 import { listFolder, nearestWith, projectTop, SKIPPED_FOLDERS } from './project_folders.ts';
+
+type EnvironmentFile = string | { readonly path: string };
+
+interface ComposeFile {
+  readonly secrets?: Record<string, { readonly file?: string } | null>;
+  readonly services?: Record<string, { readonly env_file?: EnvironmentFile | EnvironmentFile[] } | null>;
+}
 
 const FILE_BYTES_MAX = 5 * 2 ** 20;
 const BYTES_MAX = 20 * 2 ** 20;
@@ -235,4 +242,20 @@ function wordsOf(code: string): Set<string> {
 
 function realPath(path: string): string {
   return orUndefined(() => realpathSync(path)) ?? path;
+}
+
+/**
+ * Finds the files that a Compose file uses as secrets, whatever their own names say. Only base names are returned,
+ * since a path may be that inside a container.
+ */
+function secretFilesOfCompose(text: string): string[] {
+  const compose = orUndefined(() => parse(text, { merge: true, logLevel: 'silent' }) as ComposeFile | null);
+  const secrets = Object.values(compose?.secrets ?? {}).map((secret) => secret?.file);
+  const variables = Object.values(compose?.services ?? {})
+    .flatMap((service) => service?.env_file ?? [])
+    .map((file) => (typeof file === 'string' ? file : file?.path));
+  // A variable in a path stands for its default.
+  return [...secrets, ...variables]
+    .filter((path) => typeof path === 'string')
+    .map((path) => basename(path.replace(/\$\{\w+:?-(.*?)\}/g, '$1')));
 }

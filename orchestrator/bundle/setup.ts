@@ -2,15 +2,16 @@
  * The setup of a run: the user's files as they were when it began, and the commands that started its nodes. A run that
  * does not pass keeps it in `setup/setup.json`, with the secrets masked.
  */
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { parseEnv } from 'node:util';
 import { knownSecrets, mask } from '../../basics/secrets/mask.ts';
 import { isEnvironmentFile, kindOf, learnFileText } from '../../basics/secrets/secret_files.ts';
 import { DATA_FOLDER } from '../files/data_directory.ts';
 import { jsonOrUndefined, orUndefined } from '../files/or_undefined.ts';
+import { recallSecrets } from '../files/secret_digests.ts';
 import { scriptFile } from '../inputs/scenario/script_file.ts';
-import { isBelow } from '../inputs/system_files.ts';
+import { isBelow, isDownloaded, type RunLocation } from '../inputs/system_files.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { StartedCommand } from '../programs/process/started_commands.ts';
 import { type NeededFile, NeededFiles } from './needed_files.ts';
@@ -42,6 +43,13 @@ export interface Setup {
   readonly ofMachine?: readonly string[];
   /** Only 0.5.0 wrote this: the secrets that other files of the run contain, with their names. */
   readonly exposed?: readonly (readonly [value: string, name: string])[];
+}
+
+export interface LocatedRun {
+  /** The root of Gameday's own files. */
+  readonly root: string;
+  readonly record: RunRecord;
+  readonly directory: RunLocation;
 }
 
 /** Returns undefined if the run has none, or a damaged one. */
@@ -195,4 +203,27 @@ function portable(file: string, text: string): string {
 
 function commonFolder(folder: string, files: readonly string[]): string {
   return files.every((file) => isBelow(folder, file)) ? folder : commonFolder(dirname(folder), files);
+}
+
+/** Makes `mask` hide the run's secrets. For a run without digests, they come from its record and today's files. */
+export function recallRun(run: LocatedRun): void {
+  const { record, directory } = run;
+  const secrets = knownSecrets();
+  secrets.keepReadable([directory.path, record.home, record.id, record.system]);
+  if (recallSecrets(directory.path) === 'recalled') return;
+  const { commands = [], exposed = [] } = readSetup(directory.path) ?? {};
+  secrets.keepReadable(commands.flatMap(({ name, image, words }) => [name, image, words[0]]));
+  for (const [value, name] of exposed) secrets.add(name, value);
+  secrets.learnData([record.scenario, record.arguments, commands]);
+  orUndefined(() => presentFiles(run));
+}
+
+/** Reads the files as they are now. A downloaded record may name any file, so it gets none. */
+export function presentFiles({ root, record, directory }: LocatedRun): SetupRecorder | undefined {
+  const { home = root } = record;
+  if (isDownloaded(record, directory) && !isBelow(join(home, DATA_FOLDER), directory.path)) return undefined;
+  // A search keeps the scenario of a trial beside its folder.
+  const ofTrial = `${directory.path}.yaml`;
+  const scenarioPath = existsSync(ofTrial) ? ofTrial : record.scenarioPath;
+  return new SetupRecorder({ ...record, scenarioPath }, home);
 }

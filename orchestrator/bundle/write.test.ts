@@ -9,8 +9,7 @@ import { keepSecretDigests } from '../files/secret_digests.ts';
 import type { RunRecord } from '../model/record.ts';
 import { START, syntheticRecord } from '../report/testdata/synthetic.ts';
 import { filesIn } from './run_files.ts';
-import { SetupRecorder } from './setup.ts';
-import { recallRun } from './stored_setup.ts';
+import { recallRun, SetupRecorder } from './setup.ts';
 import { type BundleOptions, writeBundle } from './write.ts';
 
 const folder = folderForEachTest();

@@ -10,12 +10,10 @@ import { type MaskedCopy, readWorst } from '../report/index.ts';
 import { checkDestination, writeWhole } from './destination.ts';
 import { failuresOf, titleOf } from './failure.ts';
 import { issueText } from './issue.ts';
-import { copyMasked } from './masked_file.ts';
 import { omissionsOf } from './omissions.ts';
 import { repeatScript, repetitionOf } from './repeat.ts';
-import { bundledFiles, filesIn } from './run_files.ts';
-import { readSetup, type Setup } from './setup.ts';
-import { type LocatedRun, presentFiles } from './stored_setup.ts';
+import { bundledFiles, copyMasked, filesIn } from './run_files.ts';
+import { type LocatedRun, presentFiles, readSetup, type Setup } from './setup.ts';
 
 export interface BundleOptions extends LocatedRun {
   /** The folder or archive to write, absolute. */

@@ -2,8 +2,7 @@
 import { type Command, InvalidArgumentError } from 'commander';
 import { commaSeparated, integerFrom } from '../model/flag_values.ts';
 import type { BenchFlags } from './bench.ts';
-import type { Cli } from './cli/cli.ts';
-import { JSON_ONLY } from './cli/flags.ts';
+import { type Cli, JSON_ONLY } from './cli/flags.ts';
 import { examples } from './cli/help.ts';
 
 const JOBS_MAX = 256;

@@ -2,8 +2,7 @@
 import type { Command } from 'commander';
 import type { CheckFlags } from './check.ts';
 import { withBackends } from './cli/backend_flags.ts';
-import type { Cli } from './cli/cli.ts';
-import { AS_JSON, setOption, withSystem } from './cli/flags.ts';
+import { AS_JSON, type Cli, setOption, withSystem } from './cli/flags.ts';
 import { examples } from './cli/help.ts';
 
 export function declareCheck(command: Command, cli: Cli): void {

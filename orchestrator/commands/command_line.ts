@@ -6,7 +6,7 @@ import { printable } from '../../basics/printable.ts';
 import { mask } from '../../basics/secrets/mask.ts';
 import { VERSION } from '../../basics/version.ts';
 import { EXIT, type ExitCode, QuietExit } from '../model/exit_code.ts';
-import type { Cli } from './cli/cli.ts';
+import type { Cli } from './cli/flags.ts';
 import { createTerminal } from './cli/terminal.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');

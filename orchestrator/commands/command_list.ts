@@ -3,7 +3,7 @@
 import type { Command } from 'commander';
 import { loadBundle } from '../../basics/bundle.ts';
 import { IS_CLONE } from '../../basics/installation.ts';
-import type { Cli } from './cli/cli.ts';
+import type { Cli } from './cli/flags.ts';
 import { COMPLETION_SUMMARY } from './cli/help.ts';
 
 export interface CommandEntry {

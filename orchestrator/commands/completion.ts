@@ -4,8 +4,8 @@ import type { Command } from 'commander';
 import { GamedayError } from '../model/error.ts';
 import { EXIT, type ExitCode } from '../model/exit_code.ts';
 import { FAULT_KINDS } from '../model/fault_kinds.ts';
-import type { Cli } from './cli/cli.ts';
 import { type Context, printExport } from './cli/context.ts';
+import type { Cli } from './cli/flags.ts';
 
 const SHELLS = ['bash', 'zsh', 'fish'] as const;
 

@@ -1,7 +1,6 @@
 /** The flags and help of `doctor`. */
 import type { Command } from 'commander';
-import type { Cli } from './cli/cli.ts';
-import { AS_JSON } from './cli/flags.ts';
+import { AS_JSON, type Cli } from './cli/flags.ts';
 
 export function declareDoctor(command: Command, cli: Cli): void {
   command

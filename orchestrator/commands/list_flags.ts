@@ -1,8 +1,7 @@
 /** The flags and help of `list`. */
 import { type Command, Option } from 'commander';
 import { GamedayError } from '../model/error.ts';
-import type { Cli } from './cli/cli.ts';
-import { AS_JSON, withSystem } from './cli/flags.ts';
+import { AS_JSON, type Cli, withSystem } from './cli/flags.ts';
 import type { ListFlags } from './list.ts';
 
 export function declareList(command: Command, cli: Cli): void {

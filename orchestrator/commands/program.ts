@@ -5,8 +5,8 @@ import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { Command } from 'commander';
 import { variablesHelp } from '../model/environment.ts';
-import type { Cli } from './cli/cli.ts';
 import { MANIFEST, pathWord } from './cli/context.ts';
+import type { Cli } from './cli/flags.ts';
 import { EXIT_CODES, examples, HELP_COMMAND, pointToOwnHelp, section, withHelp } from './cli/help.ts';
 import { COMMANDS } from './command_list.ts';
 

@@ -1,8 +1,7 @@
 /** The flags and help of `script`. */
 import type { Command } from 'commander';
 import { targetsOption } from '../backends/index.ts';
-import type { Cli } from './cli/cli.ts';
-import { withSystem } from './cli/flags.ts';
+import { type Cli, withSystem } from './cli/flags.ts';
 import { examples } from './cli/help.ts';
 import type { ScriptFlags } from './script.ts';
 

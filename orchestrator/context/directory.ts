@@ -3,6 +3,7 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { globSync } from 'tinyglobby';
 import { mask } from '../../basics/secrets/mask.ts';
 import { nearest } from '../../basics/suggestion.ts';
 import { DataDirectory, makeFolder } from '../files/data_directory.ts';
@@ -12,8 +13,11 @@ import { replaceFile } from '../files/replace_file.ts';
 import { GamedayError } from '../model/error.ts';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
 import { withTerms } from '../model/terms.ts';
-import { identify, isRunning, type ProcessIdentity } from '../programs/process/identity.ts';
-import { holdsRuns, runsBelow } from './artifact.ts';
+import { identify, isRunning, type ProcessIdentity } from '../programs/process/process_tree.ts';
+
+/** `ci/summary.mjs` writes this file beside the runs. */
+const RESULTS_FILE = 'results.json';
+const ORDER: readonly (string | undefined)[] = ['fail', undefined, 'inconclusive', 'pass'];
 
 const KEEP_FILE = 'keep';
 /** Older runs are deleted unless they were started with `--keep`. One run of a minute is about 5 MB. */
@@ -285,4 +289,25 @@ function tryMakeDirectory(path: string): boolean {
     if ((error as NodeJS.ErrnoException).code === 'EEXIST') return false;
     throw error;
   }
+}
+
+/** Returns whether the folder is a run, or an artifact with runs. */
+function holdsRuns(folder: string): boolean {
+  if (existsSync(join(folder, RUN_FILES.record))) return existsSync(join(folder, RUN_FILES.reportHtml));
+  return existsSync(join(folder, RESULTS_FILE)) && runsBelow(folder).length > 0;
+}
+
+/** Returns the absolute paths of the runs in the folder and its subfolders, the worst result first, and then the oldest. */
+function runsBelow(folder: string): string[] {
+  return globSync([`*/${RUN_FILES.record}`, `*/*/${RUN_FILES.record}`], { cwd: folder })
+    .map((file) => join(folder, dirname(file)))
+    .filter((path) => /^\d{8}T\d{6}Z-/.test(basename(path)))
+    .map((path) => ({ path, rank: ORDER.indexOf(readResult(path)) }))
+    .sort((a, b) => a.rank - b.rank || basename(a.path).localeCompare(basename(b.path)))
+    .map(({ path }) => path);
+}
+
+/** Returns the run's result, or undefined if it has no verdict or its record is damaged. */
+function readResult(path: string): string | undefined {
+  return jsonOrUndefined<RunRecord>(join(path, RUN_FILES.record))?.verdict?.result;
 }

@@ -8,7 +8,7 @@ import type { ProcessRegistry } from '../programs/process/registry.ts';
 import type { Endpoint } from '../programs/prometheus/endpoint.ts';
 import type { RunDirectories, RunDirectory } from './directory.ts';
 import type { RunEvent } from './events.ts';
-import type { KilledRun } from './killed_run.ts';
+import type { KilledRun } from './resume_state.ts';
 
 export type Tools = ReadonlyMap<ToolName, ObtainedTool>;
 

@@ -7,9 +7,13 @@ import { join } from 'node:path';
 import type { ClusterPlan } from '../../api/system.ts';
 import { tidyAway } from '../files/housekeeping.ts';
 import { jsonOrUndefined } from '../files/or_undefined.ts';
+import type { RunRecord } from '../model/record.ts';
 import type { Scenario } from '../model/scenario.ts';
 import type { Segment } from '../model/segment.ts';
+import type { K6 } from '../programs/k6/k6.ts';
 import { isInNamespaces } from '../programs/namespaces/own.ts';
+import type { RegisteredProcess } from '../programs/process/registry.ts';
+import type { Prometheus } from '../programs/prometheus/server.ts';
 
 const FILE = 'resume.json';
 
@@ -29,6 +33,26 @@ export interface ResumeState {
   readonly segment: Segment;
   /** The segments before it whose end is not recorded yet. */
   readonly earlierSegments?: readonly Segment[];
+}
+
+/** The parts of a killed run that another orchestrator takes over. */
+export interface KilledRun {
+  /** The run directory. */
+  readonly path: string;
+  /** The record as the killed orchestrator left it. */
+  readonly record: RunRecord;
+  readonly state: ResumeState;
+  /** The processes that still run. */
+  readonly processes: readonly RegisteredProcess[];
+  /** Whether the segment's k6 still runs. */
+  isRunning(segment: Segment): boolean;
+  /** Returns the time at which Prometheus last scraped the killed orchestrator. */
+  lastSeen(): Promise<number>;
+  prometheus(): Prometheus;
+  /** Returns the segment's k6 process, which may have ended meanwhile. */
+  k6(segment: Segment): K6;
+  /** Ends the processes that were not taken over, and deletes the run's credentials. */
+  cleanUpLeftovers(processes: readonly RegisteredProcess[], graceMs: number): Promise<void>;
 }
 
 export function writeResumeState(runDirectory: string, state: ResumeState): void {

@@ -1,20 +1,28 @@
-/** Finds the drills of alerts, and runs them. */
+/** Finds the drills of alerts, runs them, and stores the last one of each in `.gameday/drills.json`, for `explain`. */
 
+import { mkdirSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import type { DataDirectory } from '../files/data_directory.ts';
+import { tidy } from '../files/housekeeping.ts';
+import { replaceFile } from '../files/replace_file.ts';
 import { type Alerts, readAlerts } from '../inputs/alerts.ts';
 import { readRules } from '../inputs/rules/catalogue.ts';
 import { GamedayError } from '../model/error.ts';
-import { expectedRunMs } from '../model/expected_time.ts';
 import type { RunRecord } from '../model/record.ts';
+import { expectedRunMs } from '../model/scenario.ts';
 import { type Routes, readRoutes } from '../programs/alertmanager/routes.ts';
-import type { Engine } from '../run/index.ts';
-import { commandRules, conductEach, type PlannedRun } from '../run/index.ts';
+import { commandRules, conductEach, type Engine, type PlannedRun } from '../run/index.ts';
 import { DrillHomes, type HomeScenario } from './homes.ts';
-import { DrillLedger } from './ledger.ts';
 import { type DrillOutcome, describeCause, describeFault, drillOutcome, falseAlarm } from './outcome.ts';
 import { withPaging } from './paged.ts';
 import { healthyBeside, planDrills } from './plan.ts';
 import { DrilledRunbooks } from './runbook/drilled.ts';
 import { type RunbookResult, withRunbook } from './runbook/result.ts';
+
+interface LedgerDocument {
+  readonly version: 1;
+  readonly drills: Readonly<Record<string, DrillOutcome>>;
+}
 
 export interface DrillChoice {
   /** The names of the alerts. If it is empty, all alerts are chosen whose drills are in the home. */
@@ -196,4 +204,46 @@ function judgeDrill({ name, alerts }: Drill, finished: ReadonlyMap<string, Finis
     const outcome = drillOutcome(alert, name, record, healthy);
     return withRunbook(withPaging(outcome, record.paging, record.verdict?.criteria ?? []), runbooks.get(alert));
   });
+}
+
+/** Stores the last drill of each alert in `.gameday/drills.json`, for `explain`. */
+export class DrillLedger {
+  readonly #file: string;
+
+  /** @param base the absolute path of `.gameday` */
+  constructor(base: string) {
+    this.#file = join(base, 'drills.json');
+  }
+
+  /**
+   * Returns undefined if the alert was never drilled here. An unreadable file counts as empty, since drills can be run
+   * again.
+   */
+  last(alert: string): DrillOutcome | undefined {
+    return this.#read().drills[alert];
+  }
+
+  /** Stores the outcomes, replacing earlier ones of the same alerts. */
+  record(outcomes: readonly DrillOutcome[]): void {
+    const drills = { ...this.#read().drills, ...Object.fromEntries(outcomes.map((each) => [each.alert, each])) };
+    tidy(`write ${this.#file}`, () => {
+      mkdirSync(dirname(this.#file), { recursive: true });
+      replaceFile(this.#file, `${JSON.stringify({ version: 1, drills } satisfies LedgerDocument, null, 2)}\n`);
+    });
+  }
+
+  #read(): LedgerDocument {
+    try {
+      const document = JSON.parse(readFileSync(this.#file, 'utf8')) as LedgerDocument | null;
+      if (document?.version === 1) return document;
+    } catch {
+      // The file is missing or damaged.
+    }
+    return { version: 1, drills: {} };
+  }
+}
+
+/** Returns the last drill of an alert. It also looks in the folder in which earlier versions kept their data. */
+export function lastDrill({ own, earlier }: DataDirectory, alert: string): DrillOutcome | undefined {
+  return new DrillLedger(own).last(alert) ?? new DrillLedger(earlier).last(alert);
 }

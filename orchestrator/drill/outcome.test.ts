@@ -5,7 +5,7 @@ import { folderForEachTest } from '../../basics/testing/folders.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { CriterionResult } from '../model/verdict.ts';
 import { writeRecord } from '../verdict/testing/game.ts';
-import { DrillLedger } from './ledger.ts';
+import { DrillLedger } from './drills.ts';
 import { drillOutcome } from './outcome.ts';
 
 const START = 1_000_000;

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { parseRules } from '../inputs/rules/rule_set.ts';
-import { expectedRunMs } from '../model/expected_time.ts';
+import { expectedRunMs } from '../model/scenario.ts';
 import { healthyBeside, planDrills } from './plan.ts';
 
 const RULES = `

@@ -14,7 +14,7 @@ import type { RunRecord } from '../model/record.ts';
 import { runbookFor } from '../model/runbook_text.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
 import { withStoredSeries } from '../programs/prometheus/stored.ts';
-import { DrillLedger } from './ledger.ts';
+import { DrillLedger } from './drills.ts';
 import { valuesText } from './runbook/queries.ts';
 import { parseSteps } from './runbook/steps.ts';
 

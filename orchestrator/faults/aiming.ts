@@ -4,13 +4,18 @@ import type { Prng } from '../../basics/prng.ts';
 import type { Clock } from '../context/clock.ts';
 import type { ClusterNode } from '../members/types.ts';
 import { changesNode, whyUnstrikable } from '../model/overlap.ts';
-import { lostNodes } from '../model/permanent_faults.ts';
+import { lostBy, lostNodes } from '../model/permanent_faults.ts';
+import type { FaultRecord } from '../model/record.ts';
+import type { FaultPlan } from '../model/scenario.ts';
 import { meansOther, meansSame } from '../model/targets.ts';
-import type { Aim } from './aim.ts';
 import type { Injection, Injections } from './injections.ts';
 import { POLL_MS } from './recovery.ts';
 import { groupsAt, otherThan, targetsOf } from './target.ts';
 import type { Release, Turns } from './turns.ts';
+import type { Strike } from './types.ts';
+
+/** The nodes that a target means, and the groups that the fault separates, if any. */
+export type Aim = Pick<Strike, 'nodes' | 'groups' | 'silenced'>;
 
 /** How long to search for a target, unless the fault has `within`. During an election, for example, there is no leader. */
 export const TARGET_TIMEOUT_MS = 3000;
@@ -72,4 +77,30 @@ export class Aiming {
     const release = canStrike ? this.#turns.tryTake(changesNode(plan.kind) ? targets : []) : undefined;
     return release && { aim: { nodes: targets }, release };
   }
+}
+
+/** Returns the fields of a record that name the targeted nodes. */
+export function targetFields({ nodes, groups, silenced }: Aim): Partial<FaultRecord> {
+  if (silenced !== undefined) return {};
+  // The target already names the services of a Compose project.
+  const servers = nodes.flatMap(({ service, isAuxiliary, index, name }) =>
+    service === undefined || isAuxiliary ? [] : [{ position: index, name }],
+  );
+  const ofServers = servers.length === 0 ? {} : { servers };
+  if (groups !== undefined) return { groups, ...ofServers };
+  const indices = nodes.filter(({ service }) => service === undefined).map(({ index }) => index);
+  if (indices.length === 0) return ofServers;
+  return { ...(indices.length === 1 ? { node: indices[0] } : { nodes: indices }), ...ofServers };
+}
+
+export function lossFields({ kind, peers }: FaultPlan, { nodes, groups }: Aim): Pick<FaultRecord, 'lost'> {
+  // Both services of a pair keep their other links, so both are still judged.
+  if (peers !== undefined) return { lost: [] };
+  return {
+    lost: lostBy(
+      kind,
+      nodes.map(({ index }) => index),
+      groups,
+    ),
+  };
 }

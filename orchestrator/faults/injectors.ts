@@ -14,9 +14,8 @@ import { type MembershipOptions, membershipFaults } from './membership.ts';
 import { type Silencers, silence } from './monitoring.ts';
 import { networkFaults } from './network/faults.ts';
 import { NodeFaultState, nodeFaults } from './node_faults.ts';
-import { operate } from './operations.ts';
-import { processFaults } from './process.ts';
-import type { Faults } from './types.ts';
+import { injectWithEffect, processFaults } from './process.ts';
+import type { Fault, Faults } from './types.ts';
 
 export interface FaultsOptions {
   readonly manifest: SystemManifest;
@@ -33,6 +32,19 @@ export interface FaultsOptions {
   /** The advice to show if the links or the nodes were not set up for faults. */
   readonly remedy: { readonly links: string; readonly nodes: string };
 }
+
+/** The fault `operate` runs an operator's procedure on a running node. There is nothing to heal. */
+const operate: Fault = {
+  kind: 'operate',
+  available: () => true,
+  inject: (strike) =>
+    injectWithEffect(strike, 'the system accepted the operation', async (node) => {
+      const { as } = strike.parameters;
+      if (as === undefined) throw new Error('`as` is missing: the name of an operation');
+      await node.operate(as);
+      return async () => {};
+    }),
+};
 
 export function createFaults({
   manifest,

@@ -12,11 +12,12 @@ import { deferred } from '../../basics/deferred.ts';
 import { messageOf } from '../../basics/message_of.ts';
 import { signalAt, untilOrSkipped } from '../context/clock.ts';
 import type { ClusterNode } from '../members/types.ts';
+import { rivalsText } from '../model/bridge.ts';
 import { waitsForCall } from '../model/crash_points.ts';
 import { describeEvent, EVENT_WITHIN_MS } from '../model/fault_events.ts';
 import { FAULTS } from '../model/fault_kinds.ts';
 import { changesMembers, unfinishedChanges } from '../model/membership.ts';
-import { lostNodes, remainingNodes } from '../model/permanent_faults.ts';
+import { lostNodes, recoveryStart, remainingNodes } from '../model/permanent_faults.ts';
 import { type FaultRecord, injectionName } from '../model/record.ts';
 import type { FaultPlan } from '../model/scenario.ts';
 import { meansSame } from '../model/targets.ts';
@@ -29,7 +30,6 @@ import { type Injection, Injections, type InjectionsOptions } from './injections
 import { RecoveryWatch, type Wait } from './recovery.ts';
 import { Roll, type RollHost } from './roll.ts';
 import { Striking, type StrikingOptions } from './striking.ts';
-import { whyInvalid } from './validity.ts';
 
 export interface SchedulerOptions extends InjectionsOptions, StrikingOptions {
   readonly hasShards?: boolean;
@@ -319,4 +319,34 @@ function takesCopy(plan: FaultPlan): boolean {
 /** Returns the last time at which a fault may start, so that the load covers half of it. */
 function lastStart({ isPermanent, healAfterMs }: FaultPlan, { loadEndsAt }: Schedule): number {
   return loadEndsAt - (isPermanent ? 0 : healAfterMs / 2);
+}
+
+// Decides whether an injection proves anything. Pure.
+
+/** Returns the reason why a completed injection proves nothing, or undefined if it is valid. */
+export function whyInvalid(outcome: FaultRecord, outcomes: readonly FaultRecord[]): string | undefined {
+  const { kind, armedAt, injectedAt, recoveredAt, healthBefore, healthAskedAt, isPermanent, rivalLeaders } = outcome;
+  if (injectedAt === undefined || recoveryStart(outcome) === undefined) return undefined;
+  const struckAt = armedAt ?? injectedAt;
+  const explains = (other: FaultRecord) =>
+    other !== outcome && (isUnderWay(other, struckAt) || isUnderWay(other, healthAskedAt ?? struckAt));
+  if (!isAllReady(healthBefore) && !outcomes.some(explains))
+    return `it was injected when only ${healthBefore} nodes were ready`;
+  // If the run ends before the objective `recovery` expires, no alert can say whether the recovery was in time.
+  if (recoveredAt !== undefined) return undefined;
+  const ending = kind === 'operate' ? 'it was accepted' : `it was ${FAULTS[kind].needsNoHeal ? 'complete' : 'healed'}`;
+  const what = isPermanent ? 'it is never healed, and the rest of the system' : `${ending}, but the system`;
+  const why = rivalLeaders === undefined ? '' : `: ${rivalsText(rivalLeaders, outcome.rivalShard)}`;
+  return `${what} had not recovered when the run ended${why}`;
+}
+
+/** Whether the time lies between the fault's injection and the end of its recovery. */
+function isUnderWay({ injectedAt, recoveredAt }: FaultRecord, time: number): boolean {
+  return injectedAt !== undefined && injectedAt <= time && time <= (recoveredAt ?? Number.POSITIVE_INFINITY);
+}
+
+/** Whether a count such as `3/3` says that all nodes are ready. */
+function isAllReady(health: string | undefined): boolean {
+  const [ready, all] = health?.split('/') ?? [];
+  return ready === all;
 }

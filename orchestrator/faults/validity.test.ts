@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { FaultRecord } from '../model/record.ts';
-import { whyInvalid } from './validity.ts';
+import { whyInvalid } from './scheduler.ts';
 
 test('an earlier fault explains an unready node if it had not recovered when the nodes were asked', () => {
   const earlier = { kind: 'pause', injectedAt: 1000, healedAt: 4000, recoveredAt: 5500 } as FaultRecord;

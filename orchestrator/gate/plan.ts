@@ -2,7 +2,7 @@
 
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
 import { GamedayError } from '../model/error.ts';
-import { expectedRunMs } from '../model/expected_time.ts';
+import { expectedRunMs } from '../model/scenario.ts';
 import { describeWorkload, unmeasured } from './compare.ts';
 import type { GateHost } from './context.ts';
 import type { GateOptions } from './options.ts';

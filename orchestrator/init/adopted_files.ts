@@ -7,9 +7,8 @@ import type { AlertNotJudged } from '../model/scenario.ts';
 import { sourcesOf } from '../programs/k6/imports.ts';
 import { STAND_IN } from '../programs/k6/own_load.ts';
 import { namedStatuses } from '../programs/k6/statuses.ts';
-import type { Adoption } from './adoption.ts';
+import { type Adoption, unfitAlerts } from './adoption.ts';
 import { type HomeFile, nearestName, quoted } from './home.ts';
-import { unfitAlerts } from './team_rules.ts';
 
 /** With more criteria on lines of their own, manifest and scenario together would exceed 20 lines. */
 const CRITERION_LINES_MAX = 4;

@@ -5,13 +5,18 @@ import { join, relative } from 'node:path';
 import type { ComposeNodes, SystemMetrics } from '../../api/system.ts';
 import { groupBy } from '../../basics/group_by.ts';
 import { listText } from '../../basics/list_text.ts';
+import { readText } from '../files/read_text.ts';
 import { type Layout, layoutOf, namedEndpoint } from '../inputs/compose/layout.ts';
 import type { ComposeProject } from '../inputs/compose/project.ts';
 import { readProject } from '../inputs/compose/reading.ts';
 import { readScrapeJobs } from '../inputs/compose/scrape_jobs.ts';
 import { whyLeftOut } from '../inputs/compose/services.ts';
-import type { FileRule } from '../inputs/rules/file.ts';
+import { labelMatchers, readExpression, type Selector, selectorsOf } from '../inputs/rules/expression.ts';
+import { type FileRule, readRuleFile } from '../inputs/rules/file.ts';
 import { GamedayError } from '../model/error.ts';
+import { EXIT } from '../model/exit_code.ts';
+import { formatProblem } from '../model/problems.ts';
+import type { AlertNotJudged } from '../model/scenario.ts';
 import { shellWord } from '../model/shell_word.ts';
 import { chooseNodes, contextsAround, endpointWord, mountedConfiguration, mountedRules } from './compose_nodes.ts';
 import { calledEntries, localAddress, portOf, strayAddress } from './entry_choice.ts';
@@ -19,7 +24,6 @@ import type { HomeOptions } from './home.ts';
 import { chooseEntry, filesWithApplication } from './load_target.ts';
 import type { Repository } from './repository.ts';
 import { assertAddressable, rankScripts, whyUnusable } from './script_choice.ts';
-import { jobsNamedBy, readTeamRules } from './team_rules.ts';
 
 /** The user's choices. Paths are absolute. */
 export interface AdoptionRequest extends Pick<HomeOptions, 'command' | 'targets'> {
@@ -201,4 +205,35 @@ function composeNotes({ project, started }: Layout, { home, workingDirectory }: 
     .filter((file) => !existsSync(file) || !readFileSync(file, 'utf8').includes('.gameday'))
     .map((file) => `Add **/.gameday to ${relative(workingDirectory, file)}, so that runs do not get into your image.`);
   return [...leftOut, ...unignored];
+}
+
+/** @throws RULES_INVALID with the place of each mistake */
+export function readTeamRules(files: readonly string[]): FileRule[] {
+  const read = files.map((name) => readRuleFile({ name, text: readText(name) }));
+  const errors = read.flatMap(({ problems }) => problems.filter(({ severity }) => severity === 'error'));
+  const details = { problems: errors, exitCode: EXIT.usage };
+  if (errors.length > 0) throw new GamedayError('RULES_INVALID', errors.map(formatProblem).join('\n'), details);
+  return read.flatMap(({ groups }) => groups.flatMap(({ rules }) => rules));
+}
+
+/** Returns the values that the rules give as `job="…"`, the most frequent first. */
+function jobsNamedBy(rules: readonly FileRule[]): string[] {
+  const selectors = rules.flatMap(({ expr }) => selectorsIn(expr));
+  const named = selectors
+    .flatMap(({ text }) => labelMatchers(text))
+    .flatMap(({ label, operator, value }) => (label === 'job' && operator === '=' ? value : []));
+  const countOf = (job: string) => named.filter((each) => each === job).length;
+  return [...new Set(named)].sort((a, b) => countOf(b) - countOf(a));
+}
+
+/** Returns the watchdogs, which fire in every run, whatever the system does. */
+export function unfitAlerts(rules: readonly FileRule[]): AlertNotJudged[] {
+  const watchdogs = rules.flatMap(({ alert, expr }) => (alert && /^\s*vector\(\d+\)\s*$/.test(expr) ? alert : []));
+  return [...new Set(watchdogs)].map((alert) => ({ alert, reason: 'it always fires' }));
+}
+
+/** Returns no selector for an expression that cannot be read. `gameday check` and a run say what is wrong with it. */
+function selectorsIn(expr: string): readonly Selector[] {
+  const expression = readExpression(expr);
+  return expression.unreadAt === undefined ? selectorsOf(expression) : [];
 }

@@ -1,9 +1,17 @@
-import { resolve } from 'node:path';
+import { basename, resolve } from 'node:path';
+import { writeHomeLibrary } from '../files/home_library.ts';
 import { initFromExample } from './from_example.ts';
 import { initFromRepository, searchRepository } from './from_repository.ts';
-import { initFromTemplate } from './from_template.ts';
-import { checkDirectory, type InitOptions, type Surroundings } from './options.ts';
-import type { CreatedHome } from './writing.ts';
+import { homeFiles } from './home.ts';
+import {
+  checkDirectory,
+  checkedName,
+  checkedNodeOptions,
+  type Destination,
+  type InitOptions,
+  type Surroundings,
+} from './options.ts';
+import { type CreatedHome, writeFiles } from './writing.ts';
 
 /**
  * Writes a home for a user's system: from an example, from the files of the user's repository, or from the template.
@@ -18,4 +26,17 @@ export async function createHome(surroundings: Surroundings, word: string, optio
   return 'repository' in search
     ? initFromRepository(destination, options, search.repository)
     : initFromTemplate(destination, options, search.note);
+}
+
+/** @param note says why the template is used */
+function initFromTemplate(destination: Destination, flags: InitOptions, note?: string): CreatedHome {
+  const { directory } = destination;
+  const name = checkedName(flags.name ?? basename(directory), flags.name === undefined, destination.takenNames);
+  const files = homeFiles({ name, ...checkedNodeOptions(flags, destination.workingDirectory, directory) });
+  const written = writeFiles(destination, name, files);
+  writeHomeLibrary(directory);
+  const isStartGiven = flags.command !== undefined || flags.targets !== undefined;
+  const start = 'system.ts starts each node with `node server.mjs`: change that to your own command.';
+  const summary = isStartGiven ? undefined : { rows: [], notes: [...(note === undefined ? [] : [note]), start] };
+  return { ...written, summary, commands: ['check', 'run', 'drill --all'] };
 }

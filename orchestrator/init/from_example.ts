@@ -1,13 +1,15 @@
 /** The mode of `init` that copies an example, such as Redis with Sentinel. */
 
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { globSync } from 'tinyglobby';
 import { suggestion } from '../../basics/suggestion.ts';
-import { writeHomeLibrary } from '../files/home_library.ts';
+import { DATA_FOLDER } from '../files/data_directory.ts';
+import { K6_LIBRARY, writeHomeLibrary } from '../files/home_library.ts';
 import { GamedayError } from '../model/error.ts';
 import { shellWord } from '../model/shell_word.ts';
-import { exampleFiles, exampleNames, examplePackages, PACKAGE_FILE, repositoryFiles } from './examples.ts';
 import { initFromRepository } from './from_repository.ts';
+import type { HomeFile } from './home.ts';
 import { checkedName, type Destination, type InitOptions, pathWord } from './options.ts';
 import { Repository } from './repository.ts';
 import { type CreatedHome, writeFiles } from './writing.ts';
@@ -24,6 +26,12 @@ const INSTALLERS = [
   { lockFile: 'pnpm-lock.yaml', program: 'pnpm', verb: 'add', folderFlag: '--dir', devFlag: '--save-dev' },
   { lockFile: 'yarn.lock', program: 'yarn', verb: 'add', folderFlag: '--cwd', devFlag: '--dev' },
 ];
+
+const EXAMPLES = join(import.meta.dirname, '../../examples');
+const PACKAGE_FILE = 'package.json';
+const COMPOSE_FILE = 'compose.yaml';
+/** What works only in a clone of Gameday: the tests, what only its compiler reads, and the generator of a dashboard. */
+const NOT_COPIED = ['**/node_modules/**', '**/*.test.ts', '**/tsconfig.json', '**/*.d.mts', 'dashboard.ts'];
 
 /** Returns the package manager of the project around the folder. npm would damage what another one has installed. */
 function installerFor(folder: string): typeof NPM {
@@ -64,4 +72,51 @@ export async function initFromExample(
     ...(hasPackageFile ? [installer.devFlag, ...packages.map(shellWord)] : []),
   ];
   return { ...written, preparation: install.join(' '), commands: ['run'] };
+}
+
+/** The examples that `init --from` copies: the folders of `examples/` that stand alone, by a `package.json` or a Compose file. */
+export function exampleNames(): string[] {
+  return globSync(`*/{${PACKAGE_FILE},${COMPOSE_FILE}}`, { cwd: EXAMPLES }).map(dirname).sort();
+}
+
+/** Returns all files of an example that is a team's repository, and so has no manifest. Undefined for the others. */
+function repositoryFiles(example: string): HomeFile[] | undefined {
+  const folder = join(EXAMPLES, example);
+  if (!existsSync(join(folder, COMPOSE_FILE))) return undefined;
+  const paths = globSync('**/*', { cwd: folder, ignore: ['**/node_modules/**', 'system.ts', 'scenarios/**'] });
+  return paths.sort().map((path) => ({ path, text: readFileSync(join(folder, path), 'utf8') }));
+}
+
+/** Returns the files of an example, for a system called `name`. None of them refers to a path outside the home. */
+function exampleFiles(example: string, name: string): HomeFile[] {
+  const folder = join(EXAMPLES, example);
+  const others = globSync('**/*', { cwd: folder, ignore: ['README.md', PACKAGE_FILE, ...NOT_COPIED] });
+  const depth = (path: string) => path.split('/').length;
+  others.sort((one, other) => depth(one) - depth(other) || one.localeCompare(other, 'en'));
+  return ['README.md', ...others, PACKAGE_FILE].map((path) => ({
+    path,
+    text: standingAlone(readFileSync(join(folder, path), 'utf8'), example)
+      .replace(`  name: '${example}',`, `  name: '${name}',`)
+      .replace(new RegExp(`^(system|id): ${example}`, 'gm'), `$1: ${name}`),
+  }));
+}
+
+/** Replaces the paths that lead from an example into Gameday's tree by what a user's home has instead. */
+function standingAlone(text: string, example: string): string {
+  return text
+    .replace(/'(?:\.\.\/)+api\/system\.ts'/g, "'gameday'")
+    .replaceAll('../../scenarios/scenario.schema.json', `${DATA_FOLDER}/scenario.schema.json`)
+    .replaceAll('../../loadtests/lib/', `${K6_LIBRARY}/`)
+    .replace(/\[([^\]]+)\]\((?:\.\.\/){2,}(docs\/[^)#]+)[^)]*\)/g, "$1 (Gameday's `$2`)")
+    .replace(/^npx gameday /gm, 'gameday ')
+    .replace(/^> Commands on this page .* need a clone of Gameday\.\n\n/m, '')
+    .replace(new RegExp(` --system (?:\\./)?examples/${example}/system\\.ts`, 'g'), '')
+    .replace(new RegExp(`(}}|runbook_url: )examples/${example}/`, 'g'), '$1');
+}
+
+/** Returns the packages that an example imports, as arguments for `npm install`. */
+function examplePackages(example: string): string[] {
+  const text = readFileSync(join(EXAMPLES, example, PACKAGE_FILE), 'utf8');
+  const { dependencies = {} } = JSON.parse(text) as { readonly dependencies?: Readonly<Record<string, string>> };
+  return Object.entries(dependencies).map(([name, range]) => `${name}@${range}`);
 }

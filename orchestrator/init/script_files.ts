@@ -6,13 +6,12 @@ import { type DataDirectory, makeFolder } from '../files/data_directory.ts';
 import { replaceFile } from '../files/replace_file.ts';
 import { readLayout } from '../inputs/compose/layout.ts';
 import { adoptedFiles, scenarioName, scenarioText } from './adopted_files.ts';
-import { adopt } from './adoption.ts';
+import { adopt, readTeamRules, unfitAlerts } from './adoption.ts';
 import { suggestedName } from './from_repository.ts';
 import { checkedTargets, type Surroundings } from './options.ts';
 import { Repository } from './repository.ts';
 import { assertAddressable } from './script_choice.ts';
 import { summarize } from './summary.ts';
-import { readTeamRules, unfitAlerts } from './team_rules.ts';
 import type { Summary } from './writing.ts';
 
 const FOLDER = 'scripts';

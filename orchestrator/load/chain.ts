@@ -6,8 +6,8 @@
 import { addAbortListener } from 'node:events';
 import { join } from 'node:path';
 import { systemClock, untilOrSkipped } from '../context/clock.ts';
-import type { KilledRun } from '../context/killed_run.ts';
 import { WARM_UP_MS } from '../context/pause.ts';
+import type { KilledRun } from '../context/resume_state.ts';
 import { loadTimeMaxMs } from '../inputs/scenario/load_plan.ts';
 import { scriptFile } from '../inputs/scenario/script_file.ts';
 import { formatDuration } from '../model/duration.ts';

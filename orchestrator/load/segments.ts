@@ -3,7 +3,7 @@
 import { appendFile, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { plannedOperations } from '../../loadtests/profiles.ts';
-import type { KilledRun } from '../context/killed_run.ts';
+import type { KilledRun } from '../context/resume_state.ts';
 import { toolPaths } from '../inputs/manifest/systems.ts';
 import { RUN_FILES } from '../model/record.ts';
 import type { LoadPlan } from '../model/scenario.ts';

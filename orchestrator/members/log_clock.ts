@@ -3,7 +3,7 @@ import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { appendLogMarks, type LogMark } from '../files/log_marks.ts';
 import { orUndefined } from '../files/or_undefined.ts';
-import { listLogs } from '../inputs/logs/sources.ts';
+import { listLogs } from '../inputs/logs/lines.ts';
 
 const EVERY_MS = 50;
 /** Hundreds of logs are looked at less often, to leave the processor to their nodes. */

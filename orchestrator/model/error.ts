@@ -106,6 +106,10 @@ export interface ErrorDetails {
   readonly cause?: unknown;
 }
 
+/** The signals that end a run gracefully. SIGHUP means that the terminal was closed. */
+export const INTERRUPTIONS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+export type InterruptionSignal = (typeof INTERRUPTIONS)[number];
+
 /** An expected failure. The message says what is wrong, with the values. */
 export class GamedayError extends Error {
   override name = 'GamedayError';
@@ -160,4 +164,14 @@ export function recordedError({ code, message, hint }: ErrorRecord): Error {
 /** Returns the message, with the hint on a line below it. */
 export function errorText({ message, hint }: ErrorRecord): string {
   return hint === undefined ? message : `${message}\nhint: ${hint}`;
+}
+
+/** Returns the abort reason for a command that a signal ends. */
+export function interruption(signal: InterruptionSignal): GamedayError {
+  return new GamedayError('INTERRUPTED', `ended by ${signal}`, { exitCode: EXIT[signal], reason: signal });
+}
+
+/** Returns the process signal that caused the abort, if one did. */
+export function interruptedBy({ reason }: AbortSignal): InterruptionSignal | undefined {
+  return hasCode(reason, 'INTERRUPTED') ? (reason.details.reason as InterruptionSignal) : undefined;
 }

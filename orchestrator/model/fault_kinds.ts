@@ -322,6 +322,9 @@ export type FaultKind = keyof typeof TABLE;
 export const FAULTS: Readonly<Record<FaultKind, FaultSpec>> = TABLE;
 export const FAULT_KINDS = Object.keys(TABLE) as readonly FaultKind[];
 
+/** The kinds of fault that a trial can inject. `silence` strikes the monitoring, which a trial lacks. */
+export const TRIAL_FAULTS: readonly FaultKind[] = FAULT_KINDS.filter((kind) => kind !== 'silence');
+
 /** Whether any of the faults belongs to the family. */
 export function hasFamily(faults: readonly { readonly kind: FaultKind }[], family: FaultFamily): boolean {
   return faults.some(({ kind }) => FAULTS[kind].family === family);

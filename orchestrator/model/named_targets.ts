@@ -1,9 +1,7 @@
 /** Targets that name members. A group, a Compose service and a sidecar are named alike: `db`, `db:1` or `db:leader`. */
 
-import type { WithContainers } from './containers.ts';
-import { isReservedTarget, parseServiceTarget } from './containers.ts';
-import type { Member } from './groups.ts';
-import { groupNames, groupsOf } from './groups.ts';
+import { isReservedTarget, parseServiceTarget, type WithContainers } from './containers.ts';
+import { groupNames, groupsOf, type Member } from './groups.ts';
 
 export interface NamedTarget {
   readonly kind: 'group' | 'service' | 'sidecar';

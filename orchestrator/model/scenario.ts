@@ -201,6 +201,9 @@ export interface HealthyMeasure {
 /** Matches the name of a latency objective, such as `write_p99`. */
 export const LATENCY_OBJECTIVE = /^(write|read)_p(\d{2,3})$/;
 
+/** The time that a run needs to start nodes, Prometheus and k6, to judge and to report. Measured on two cores. */
+const OVERHEAD_MS = 12_000;
+
 /** The metric that a rule compares with: `write_p99` in seconds → `gameday_objective_write_p99_seconds`. */
 export function objectiveMetricName(name: string, objective: Objective): string {
   return `gameday_objective_${name}_${objective.unit}`;
@@ -357,4 +360,9 @@ export function percent(share: number): string {
 /** Whether `outside` of a criterion allows its alert to fire during the fault. */
 export function isExcused(outside: string | undefined, fault: { readonly name: string }): boolean {
   return outside === 'faults' || outside === fault.name;
+}
+
+/** Estimates how long the run of a scenario takes. */
+export function expectedRunMs({ load, settleMs }: Pick<Scenario, 'load' | 'settleMs'>): number {
+  return load.durationMs + settleMs + OVERHEAD_MS;
 }

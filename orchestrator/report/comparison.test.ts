@@ -3,8 +3,8 @@ import { beforeAll, expect, test } from '@jest/globals';
 import { compareRuns } from './comparison.ts';
 import { loadDashboards } from './dashboards.ts';
 import type { ReportInput } from './input.ts';
-import { loadAssets } from './page/assets.ts';
 import { renderComparison } from './page/comparison.ts';
+import { loadAssets } from './page/frame.ts';
 import { collectPanels, type PanelData, type Panels, windowOf } from './panels.ts';
 import { START, SyntheticQueries, syntheticRecord } from './testdata/synthetic.ts';
 

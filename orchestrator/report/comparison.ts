@@ -5,13 +5,11 @@ import { describeNodes } from '../model/hosting.ts';
 import { describeFaultRecord, injectionName, plannedInjections, type RunRecord } from '../model/record.ts';
 import { recoveryOf } from '../model/recovery.ts';
 import type { Result } from '../model/verdict.ts';
-import { expectationText } from './criteria_table.ts';
+import { expectationText, formatObjective } from './criteria_table.ts';
 import { type ReportInput, sortedCriteria } from './input.ts';
-import { formatLoad, loadName } from './load_sentence.ts';
-import { formatObjective } from './objectives.ts';
 import { type TileValue, tileObjective, tileText, tileValue } from './page/tiles.ts';
 import { hasData, type PanelData } from './panels.ts';
-import { environmentFacts, setupFacts } from './setup_facts.ts';
+import { environmentFacts, formatLoad, loadName, setupFacts } from './setup_facts.ts';
 
 /** A fact with its value in each run. The value is `–` for a run that has none. */
 export interface ComparedText {

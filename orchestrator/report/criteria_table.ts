@@ -1,7 +1,7 @@
-/** The columns of the table of criteria in `report.html` and `report.md`. `page/style.css` gives their widths. */
+/** The table of criteria and the objectives in `report.html` and `report.md`. `page/style.css` gives the columns' widths. */
 
-import { formatSeconds } from '../model/format.ts';
-import type { Criterion } from '../model/scenario.ts';
+import { formatSeconds, formatValue } from '../model/format.ts';
+import type { Criterion, Objective, Scenario } from '../model/scenario.ts';
 import type { CriterionResult } from '../model/verdict.ts';
 import { OUTCOMES } from './input.ts';
 
@@ -18,6 +18,8 @@ export const CRITERIA_COLUMNS: readonly CriteriaColumn[] = [
   { title: 'What happened', text: ({ reason }) => reason },
 ];
 
+const UNITS = { seconds: 's', ratio: 'percentunit', per_second: 'ops' } as const;
+
 /** Describes what a criterion expects, such as `firing during leader-kill within 10 s`. */
 export function expectationText(criterion: Criterion & { readonly stretched?: unknown }): string {
   const during = criterion.during === undefined ? '' : ` during ${criterion.during}`;
@@ -28,4 +30,24 @@ export function expectationText(criterion: Criterion & { readonly stretched?: un
   const factor = criterion.stretch === undefined ? '' : `, time × ${criterion.stretch}`;
   const stretch = isChosen ? ', time stretched' : factor;
   return `${criterion.expect}${during}${within}${outside}${stretch}`;
+}
+
+/** Describes the objectives of a scenario. */
+export function formatObjective({ value, unit, timesHealthy }: Objective): string {
+  const text = formatValue(value, UNITS[unit]);
+  if (timesHealthy === undefined) return text;
+  return value === 0 ? `${timesHealthy} × healthy` : `${timesHealthy} × healthy + ${text}`;
+}
+
+function listText(objectives: Readonly<Record<string, Objective | null>>): string {
+  const texts = Object.entries(objectives).map(
+    ([name, objective]) => `${name.replaceAll('_', ' ')} ${objective === null ? 'none' : formatObjective(objective)}`,
+  );
+  return texts.join(' · ');
+}
+
+/** Lists the objectives of the whole run, and then those of each fault. The text is empty if there are none. */
+export function objectivesText({ objectives, faults }: Scenario): string {
+  const ofFaults = faults.flatMap(({ name, objectives: own }) => (own ? [`during ${name}: ${listText(own)}`] : []));
+  return [listText(objectives), ...ofFaults].filter((text) => text !== '').join('; ');
 }

@@ -1,8 +1,7 @@
 /** A run's throughput, latency and availability: from its history, or else from k6's summary. */
 import { type Coverage, type FailedAttempt, readTimings, type Timing } from '../inputs/history/timings.ts';
 import { loadedMs, type RunRecord } from '../model/record.ts';
-import type { LoadSummary } from '../programs/k6/summary.ts';
-import { operationsOf, readLoadSummary, totalOf, usesLibrary } from '../programs/k6/totals.ts';
+import { type LoadSummary, operationsOf, readLoadSummary, totalOf, usesLibrary } from '../programs/k6/summary.ts';
 import { Latencies, type Latency } from './latencies.ts';
 import { loadEnd } from './periods.ts';
 

@@ -8,7 +8,7 @@ import { parseLoadSummary } from '../programs/k6/summary.ts';
 import { loadDashboards } from './dashboards.ts';
 import { renderHtml } from './html.ts';
 import type { ReportInput } from './input.ts';
-import { loadAssets, type PageAssets } from './page/assets.ts';
+import { loadAssets, type PageAssets } from './page/frame.ts';
 import { outdatedScripts } from './page/generate.ts';
 import { collectPanels, type Panels, windowOf } from './panels.ts';
 import {

@@ -27,15 +27,12 @@ export {
   trafficOfLoad,
   trafficOfNodes,
 } from './live/traffic.ts';
-export { formatLoad, loadName } from './load_sentence.ts';
 export { CLUES_TITLE, clueLines } from './logs/clue_text.ts';
-export { type MaskedCopy, reportMaskedCopy } from './masked_copy.ts';
 export { serveReport } from './open.ts';
-export { loadAssets } from './page/assets.ts';
-export { renderFrame } from './page/frame.ts';
+export { loadAssets, renderFrame } from './page/frame.ts';
 export { renderTable } from './page/table.ts';
 export { readWorst } from './requests/worst.ts';
-export { environmentFacts, setupFacts } from './setup_facts.ts';
-export { compareStoredRuns, reportRun } from './stored_run.ts';
+export { environmentFacts, formatLoad, loadName, setupFacts } from './setup_facts.ts';
+export { compareStoredRuns, type MaskedCopy, reportMaskedCopy, reportRun } from './stored_run.ts';
 export { blindSpots, whatWasTested } from './tested.ts';
 export { describeSlowTraces } from './waterfall.ts';

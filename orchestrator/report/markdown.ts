@@ -31,11 +31,10 @@ import {
   startedFromText,
 } from './input.ts';
 import { listedFaults } from './listed_faults.ts';
-import { formatLoad } from './load_sentence.ts';
 import { CLUES_TITLE, clueLines } from './logs/clue_text.ts';
 import { tileName, tileText, topTiles } from './page/tiles.ts';
 import { PERFORMANCE_COLUMNS, performanceRow } from './performance.ts';
-import { setupWords } from './setup_facts.ts';
+import { formatLoad, setupWords } from './setup_facts.ts';
 import { blindSpots, whatWasTested } from './tested.ts';
 import { describeSlowTraces } from './waterfall.ts';
 

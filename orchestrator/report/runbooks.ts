@@ -6,9 +6,8 @@ import path from 'node:path';
 import { Lexer, Marked, type Tokens } from 'marked';
 import { escapeMarkup, type Markup, trusted } from '../../basics/markup.ts';
 import { printable, withoutColors } from '../../basics/printable.ts';
-import { isPage } from '../inputs/pages.ts';
+import { decoded, isPage, isRelative, type RelativeLink, withLinkTargets } from '../inputs/pages.ts';
 import { PROJECT_ROOT } from '../inputs/project.ts';
-import { decoded, isRelative, type RelativeLink, withLinkTargets } from '../inputs/runbook_links.ts';
 import type { RunRecord } from '../model/record.ts';
 import { runbookFor } from '../model/runbook_text.ts';
 

@@ -1,10 +1,18 @@
-/** Writes the reports of a stored run, or its comparison with another one. */
+/** Writes the reports of a stored run or of its masked copy, or its comparison with another run. */
+
+import type { RunRecord } from '../model/record.ts';
 import { openRunSeries, type SeriesAccess } from '../programs/prometheus/stored.ts';
 import { type Comparison, compareRuns } from './comparison.ts';
 import { type ReportedRun, reportOptions, requestsDashboard } from './run_options.ts';
 import { collectInput, type ReportOptions, type WrittenReports, writeComparison, writeReports } from './write.ts';
 
 type StoredRun = ReportedRun & SeriesAccess & { readonly onProgress: (what: string) => void };
+
+export interface MaskedCopy {
+  readonly record: RunRecord;
+  /** The directory of the copy. */
+  readonly path: string;
+}
 
 /** Writes the reports, and returns their clues. They have no charts if the stored series cannot be opened or the signal aborts. */
 export async function reportRun(run: StoredRun): Promise<WrittenReports['clues']> {
@@ -30,4 +38,16 @@ async function withSeries<T>(run: StoredRun, work: (options: ReportOptions) => P
     // useful.
     return work(options);
   }
+}
+
+/** Prometheus' database cannot be masked, so the copy has none. The charts come from the original's, with masked labels. */
+export async function reportMaskedCopy(original: ReportedRun & SeriesAccess, { record, path }: MaskedCopy) {
+  const { root, signal } = original;
+  // Dashboards and runbooks are then read from the copy, as for a download.
+  const options = reportOptions({ root, record, directory: { path, isOutside: true } });
+  const series = await openRunSeries(original).catch(() => void signal.throwIfAborted());
+  if (series === undefined) return writeReports({ ...options, signal });
+  const { api } = series;
+  const requests = { api, dashboard: requestsDashboard(root) };
+  return writeReports({ ...options, prometheus: api, requests, signal }).finally(() => series.stop());
 }

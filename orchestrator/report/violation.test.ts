@@ -1,10 +1,9 @@
 import { describe, expect, test } from '@jest/globals';
-import type { Operation, Violation } from '../../checkers/index.ts';
-import { FINAL_READER } from '../../checkers/index.ts';
+import { FINAL_READER, type Operation, type Violation } from '../../checkers/index.ts';
 import type { CheckersRecord } from '../model/checkers.ts';
 import { renderHtml } from './html.ts';
 import { renderMarkdown } from './markdown.ts';
-import { loadAssets } from './page/assets.ts';
+import { loadAssets } from './page/frame.ts';
 import { renderViolation } from './page/violation.ts';
 import { syntheticRecord } from './testdata/synthetic.ts';
 import { describeViolation } from './violation.ts';

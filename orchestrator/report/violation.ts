@@ -1,6 +1,5 @@
 /** Describes a violation of linearizability as text. The drawing uses the same labels and moments. */
-import type { Operation, Violation } from '../../checkers/index.ts';
-import { FINAL_READER } from '../../checkers/index.ts';
+import { FINAL_READER, type Operation, type Violation } from '../../checkers/index.ts';
 
 /** Longer values are shortened. A load script may write values of any length. */
 const VALUE_LENGTH_MAX = 24;

@@ -7,11 +7,12 @@ import { type CheckerMetrics, createCheckerMetrics } from '../checking/metrics.t
 import { createRecoveryMetrics, type RecoveryMetricsOptions } from '../faults/recovery_metrics.ts';
 import type { CheckerName } from '../model/checkers.ts';
 import { objectivesAt } from '../model/fault_objectives.ts';
+import { parseThreshold, selectionText } from '../model/k6_thresholds.ts';
 import { type PeakRecord, speedRatio } from '../model/peak.ts';
 import { lostNodes, stopsNodes } from '../model/permanent_faults.ts';
 import { type FaultRecord, injectionName, plannedInjections } from '../model/record.ts';
-import { objectiveMetricName, type Scenario } from '../model/scenario.ts';
-import { createThresholdMetrics } from './threshold_metrics.ts';
+import { type LoadPlan, objectiveMetricName, type Scenario } from '../model/scenario.ts';
+import { canFail } from '../verdict/index.ts';
 
 /** The window for the machine's speed. It equals the range over which rules compute the goodput. */
 const SPEED_SECONDS = 10;
@@ -166,4 +167,20 @@ function createFaultMetrics(
 
 function isInForce({ injectedAt, healedAt }: FaultRecord): boolean {
   return injectedAt !== undefined && healedAt === undefined;
+}
+
+/** Exports the thresholds of a script, so that dashboards can draw them. k6 does not push them. */
+function createThresholdMetrics(metrics: Metrics, { own }: LoadPlan): void {
+  if (own?.thresholds === undefined) return;
+  const limits = metrics.gauge({
+    name: 'gameday_script_threshold',
+    help: "The limit of each threshold of the script, in k6's unit: milliseconds for a duration.",
+    labels: ['metric', 'tags', 'statistic', 'operator'],
+  });
+  for (const written of own.thresholds.filter(canFail)) {
+    const threshold = parseThreshold(written.metric, written.expression);
+    if (threshold === undefined) continue;
+    const { metric, statistic, operator, limit } = threshold;
+    limits.set({ metric, tags: selectionText(threshold), statistic, operator }, limit);
+  }
 }

@@ -9,13 +9,12 @@ import { missingFor, supportedFaults } from '../inputs/scenario/fault_support.ts
 import { type ConnectionMethods, LEADER } from '../model/bridge.ts';
 import { ANYWHERE, type Place, whyNot, whyNotInjected } from '../model/capabilities.ts';
 import { GamedayError } from '../model/error.ts';
-import { FAULTS, type FaultKind, familyOf } from '../model/fault_kinds.ts';
+import { FAULTS, type FaultKind, familyOf, TRIAL_FAULTS } from '../model/fault_kinds.ts';
 import { groupsOf } from '../model/groups.ts';
 import { canBeIsolated } from '../model/isolation.ts';
 import { hasLinks } from '../model/links.ts';
 import { parameterValues } from '../model/parameters.ts';
 import type { TrialResult } from '../model/trial.ts';
-import { TRIAL_FAULTS } from '../model/trial_faults.ts';
 import { isJudged, whyUnjudged } from './coverage.ts';
 import type { Design, Load } from './design.ts';
 import { fits } from './draw/targets.ts';

@@ -1,8 +1,7 @@
 /** The findings of a search, one for each kind of objection. */
 import type { FaultKind } from '../model/fault_kinds.ts';
 import type { SearchContext } from './context.ts';
-import { Bug, type FailedTrial, findingResult } from './finding.ts';
-import { isSameKind } from './kinds.ts';
+import { Bug, type FailedTrial, findingResult, isSameKind } from './finding.ts';
 
 /** A kind that was found so often is known, and should no longer hide others. */
 const KNOWN_FROM = 2;

@@ -1,9 +1,8 @@
 /** Says in one line how a trial has ended. It names only the faults that really struck. */
 import { counted } from '../../basics/counted.ts';
 import type { TrialResult } from '../model/trial.ts';
-import { isJudged, whyUnjudged } from './coverage.ts';
+import { isJudged, struckPoints, whyUnjudged } from './coverage.ts';
 import type { Design } from './design.ts';
-import { struckPoints } from './points.ts';
 
 /** @param design without it, crash points count as kills and power failures */
 export function outcomeText(result: TrialResult, design?: Design): string {

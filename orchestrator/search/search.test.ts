@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
 import { parse } from 'yaml';
 import { temporaryFolder } from '../../basics/testing/folders.ts';
-import { interruption } from '../model/interruption.ts';
+import { interruption } from '../model/error.ts';
 import type { Design } from './design.ts';
 import type { SearchResult } from './search.ts';
 import { type Behaviour, type FakeOptions, fakeManifest, fakeSearch, LOST, METHODS } from './testing/fake_search.ts';

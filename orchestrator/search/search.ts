@@ -1,8 +1,7 @@
 /** A whole search, and its result as `--json` prints it. */
 import { tidy } from '../files/housekeeping.ts';
-import { errorRecord, errorText } from '../model/error.ts';
+import { errorRecord, errorText, interruptedBy } from '../model/error.ts';
 import { EXIT, type ExitCode } from '../model/exit_code.ts';
-import { interruptedBy } from '../model/interruption.ts';
 import type { Capabilities } from './capabilities.ts';
 import type { SearchContext } from './context.ts';
 import type { Coverage } from './coverage.ts';

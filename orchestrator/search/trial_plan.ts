@@ -5,10 +5,9 @@ import { searchSpaceOf, upgradesOf } from '../inputs/manifest/claims.ts';
 import { supportedFaults } from '../inputs/scenario/fault_support.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
 import { GamedayError } from '../model/error.ts';
-import { FAULTS, type FaultKind } from '../model/fault_kinds.ts';
+import { FAULTS, type FaultKind, TRIAL_FAULTS } from '../model/fault_kinds.ts';
 import { membersOf, sizeOfScenario } from '../model/groups.ts';
 import { hasLinks } from '../model/links.ts';
-import { TRIAL_FAULTS } from '../model/trial_faults.ts';
 import { loopbackLossAvailable } from '../programs/nftables.ts';
 import { type Backend, type Engine, type PlannedRun, scenarioOfChild } from '../run/index.ts';
 

@@ -9,9 +9,8 @@ import { readyTimeoutMs, waitUntilReady } from '../members/readiness.ts';
 import type { ReadyOptions } from '../members/types.ts';
 import { GamedayError } from '../model/error.ts';
 import { AdoptedProcess } from '../programs/process/adopted.ts';
-import { identify, isRunning } from '../programs/process/identity.ts';
 import { endLeftovers, type Leftover } from '../programs/process/leftovers.ts';
-import type { TreeRoot } from '../programs/process/process_tree.ts';
+import { identify, isRunning, type TreeRoot } from '../programs/process/process_tree.ts';
 import { ProcessRegistry, type RegisteredProcess, readRegistry } from '../programs/process/registry.ts';
 import { describeTakenPorts, type NodePorts, refuseTakenPorts } from './ports.ts';
 

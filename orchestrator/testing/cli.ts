@@ -7,7 +7,7 @@ import { join, resolve } from 'node:path';
 import { portOwner } from '../../basics/port_owner.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { Verdict } from '../model/verdict.ts';
-import { identify } from '../programs/process/identity.ts';
+import { identify } from '../programs/process/process_tree.ts';
 import { RUN_DIRECTORY_VARIABLE } from '../programs/process/registry.ts';
 
 export const root = resolve(import.meta.dirname, '../..');

@@ -1,6 +1,6 @@
 /** Cuts the firings of a rule to the times that a criterion applies to. Pure. */
 
-import { Overlaps } from '../model/span_overlaps.ts';
+import { Overlaps } from '../model/spans.ts';
 import type { Interval, Span } from '../model/verdict.ts';
 import type { Firing } from './firing_text.ts';
 

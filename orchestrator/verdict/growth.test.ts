@@ -3,7 +3,7 @@ import { expect, test } from '@jest/globals';
 import { stringify } from 'yaml';
 import { parseRules } from '../inputs/rules/rule_set.ts';
 import type { RunRecord } from '../model/record.ts';
-import { Overlaps } from '../model/span_overlaps.ts';
+import { Overlaps } from '../model/spans.ts';
 import type { Grid, Span } from '../model/verdict.ts';
 import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
 import { encodeWriteRequest } from '../programs/prometheus/remote_write.ts';

@@ -1,8 +1,7 @@
 /** Judges a stored run by its alert rules. */
 
-export { findingsSoFar, withFindings } from './conclusion.ts';
+export { compareFindings, findingsSoFar, withFindings } from './conclusion.ts';
 export { judgeFiring, reportsLastingDamage } from './expectation.ts';
 export { judgeRun } from './judge.ts';
 export { judgedExpression, materialise } from './materialise.ts';
-export { compareFindings } from './order.ts';
 export { canFail } from './thresholds.ts';

@@ -4,8 +4,7 @@ import { createReadStream } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { RUN_FILES } from '../model/record.ts';
-import type { LoadSummary } from '../programs/k6/summary.ts';
-import { matchingFiles, mergeSummaryTexts, readSummaryTexts } from '../programs/k6/totals.ts';
+import { type LoadSummary, matchingFiles, mergeSummaryTexts, readSummaryTexts } from '../programs/k6/summary.ts';
 import { type CrossedThreshold, crossedThresholds } from './thresholds.ts';
 
 export interface K6Output {

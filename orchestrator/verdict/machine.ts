@@ -4,7 +4,7 @@
  */
 
 import { formatDuration } from '../model/duration.ts';
-import { firstWhere } from '../model/span_overlaps.ts';
+import { firstWhere } from '../model/spans.ts';
 import { type SpeedDependence, speedDependence } from '../model/speed.ts';
 import type { Interval, Span } from '../model/verdict.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';

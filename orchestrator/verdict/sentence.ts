@@ -3,8 +3,7 @@
 import { listText } from '../../basics/list_text.ts';
 import { formatDuration } from '../model/duration.ts';
 import type { Excuse } from '../model/findings.ts';
-import { Overlaps } from '../model/span_overlaps.ts';
-import { intersect, lengthOf } from '../model/spans.ts';
+import { intersect, lengthOf, Overlaps } from '../model/spans.ts';
 import type { Span } from '../model/verdict.ts';
 import type { FaultWindow, RunFacts } from './inputs.ts';
 

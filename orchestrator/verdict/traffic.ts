@@ -13,8 +13,7 @@ import { LATENCY_OBJECTIVE } from '../model/scenario.ts';
 import { union } from '../model/spans.ts';
 import { ADDRESS_TAG, type Tags } from '../model/traffic.ts';
 import type { Span } from '../model/verdict.ts';
-import type { LoadSummary } from '../programs/k6/summary.ts';
-import { usesLibrary } from '../programs/k6/totals.ts';
+import { type LoadSummary, usesLibrary } from '../programs/k6/summary.ts';
 import { faultWindows } from './facts.ts';
 import { failureSelectors } from './thresholds.ts';
 

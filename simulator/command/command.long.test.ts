@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from '@jest/globals';
 import { commandLine } from '../../orchestrator/commands/testing/command_line.ts';
-import { interruption } from '../../orchestrator/model/interruption.ts';
+import { interruption } from '../../orchestrator/model/error.ts';
 
 const simulate = (words: readonly string[], signal?: AbortSignal) =>
   commandLine(['simulate', ...words], signal === undefined ? {} : { signal });

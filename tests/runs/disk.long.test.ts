@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { until } from '../../basics/until.ts';
 import { describeWithDisks } from '../../orchestrator/programs/disk/testing/needs.ts';
-import { identify } from '../../orchestrator/programs/process/identity.ts';
+import { identify } from '../../orchestrator/programs/process/process_tree.ts';
 import { DiskRuns } from './testing/disk_runs.ts';
 
 describeWithDisks('a run with faults of disks', () => {

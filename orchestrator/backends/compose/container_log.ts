@@ -1,7 +1,6 @@
 /** Copies the output of a service's containers into one file. That costs CPU time, so it waits for the run's end unless it is followed. */
 
-import type { ChildProcess } from 'node:child_process';
-import { spawn } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
 import { mask } from '../../../basics/secrets/mask.ts';
 import { appendStampedLog } from '../../files/log_marks.ts';
 import type { Log } from '../../members/member.ts';

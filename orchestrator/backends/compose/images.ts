@@ -1,6 +1,7 @@
-/** The images that the manifest's `compose.images` names for the values of its parameters, and upgrades between them. */
+/** The images of a run: those that `compose.images` names, upgrades between them, and those that several runs share. */
 
 import type { ParameterValues, SystemManifest } from '../../../api/system.ts';
+import type { SharedBuilds } from '../../context/options.ts';
 import type { Layout } from '../../inputs/compose/layout.ts';
 import { containersOf } from '../../inputs/compose/members.ts';
 import type { NodeUpgrades, RunningVersion } from '../../members/running_version.ts';
@@ -8,7 +9,9 @@ import type { ClusterOptions } from '../../members/types.ts';
 import type { ContainerName } from '../../model/containers.ts';
 import { GamedayError } from '../../model/error.ts';
 import { docker } from '../../programs/docker.ts';
+import { type CopyPlace, helperImage } from './copy_place.ts';
 import { serviceOfReplica } from './own_copy.ts';
+import { removeCopy } from './removal.ts';
 import type { RunningCopy } from './running_copy.ts';
 
 type Options = Pick<ClusterOptions, 'manifest' | 'parameters' | 'versions' | 'signal'>;
@@ -81,4 +84,20 @@ export class ImageUpgrades implements NodeUpgrades {
 
 function idOf(image: string): Promise<string> {
   return docker(['image', 'inspect', '--format', '{{.Id}}', image]);
+}
+
+// Lets the runs of one command build their images once. The first run's images stay, and the others give them their own tags.
+
+/** @param build builds the images of the copy */
+export async function obtainImages(place: CopyPlace, shared: SharedBuilds | undefined, build: () => Promise<void>) {
+  const from = shared?.kept?.name;
+  if (from === undefined) {
+    await build();
+    // The first run's folder keeps naming its copy, so `down --all` finds the images if the command is killed.
+    if (shared !== undefined) shared.kept = { name: place.name, remove: () => removeCopy(place) };
+    return;
+  }
+  const tags = await docker(['image', 'ls', '--format', '{{.Repository}}', '--filter', `reference=${from}-*`]);
+  const built = tags.split('\n').filter((tag) => tag !== '' && !tag.startsWith(helperImage(from, '')));
+  for (const tag of built) await docker(['tag', tag, tag.replace(from, place.name)]);
 }

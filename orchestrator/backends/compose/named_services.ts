@@ -13,8 +13,7 @@ import { containersOf } from '../../inputs/compose/members.ts';
 import { healthRequest } from '../../inputs/compose/services.ts';
 import { serviceTargets } from '../../inputs/scenario/check_services.ts';
 import type { Cluster, ClusterOptions } from '../../members/types.ts';
-import type { WithContainers } from '../../model/containers.ts';
-import { serviceTarget } from '../../model/containers.ts';
+import { serviceTarget, type WithContainers } from '../../model/containers.ts';
 import type { WithDependencies } from '../../model/dependencies.ts';
 import { readyPath } from '../../model/older_forms.ts';
 import { reservePorts } from '../../programs/process/ports.ts';
@@ -27,7 +26,7 @@ import { containerCommands } from './container_commands.ts';
 import { type CopyPlace, claimCopy, placeInCache } from './copy_place.ts';
 import { assertLocalDocker } from './engine.ts';
 import { callsOf, openFront, readScript } from './front.ts';
-import { useFirstImages } from './images.ts';
+import { obtainImages, useFirstImages } from './images.ts';
 import { copySources } from './mounts/host_copies.ts';
 import { isMounted, OwnMounts } from './mounts/own_mounts.ts';
 import { ownCopy, serviceOfReplica } from './own_copy.ts';
@@ -37,11 +36,9 @@ import { assertOffHostNetwork, runningContainers, withRunningPorts } from './rea
 import { expectationsOf, mustRun, type Needed, succeeds, untilContainersReady } from './readiness.ts';
 import { removeCopy } from './removal.ts';
 import { RunningCopy } from './running_copy.ts';
-import { withScrapedContainers } from './scraped_containers.ts';
-import { answersAnywhere } from './scraped_readiness.ts';
+import { answersAnywhere, withScrapedContainers } from './scraped_containers.ts';
 import { scriptVariables } from './script_address.ts';
 import { withSecret } from './secret.ts';
-import { obtainImages } from './shared_images.ts';
 
 /** Images start their databases and run their migrations, and a health check may first run after 30 s. */
 const READY_SECONDS = 120;

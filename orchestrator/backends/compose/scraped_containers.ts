@@ -1,15 +1,20 @@
-/** Tells the run's Prometheus where the containers are, if the manifest names a `prometheus.yml`. */
+/** The containers that a team's `prometheus.yml` scrapes: where they are, and when they are ready. */
 
-import { isSameReplica } from '../../inputs/compose/hosts.ts';
+import { isSameReplica, type ReplicaPort } from '../../inputs/compose/hosts.ts';
 import type { Layout } from '../../inputs/compose/layout.ts';
+import { isProxy } from '../../inputs/compose/roles.ts';
 import type { Cluster } from '../../members/types.ts';
 import { docker } from '../../programs/docker.ts';
-import { publishedPort } from './addresses.ts';
+import { type Addresses, publishedPort } from './addresses.ts';
 import { ContainerNode } from './container_node.ts';
 import type { Publication } from './own_copy.ts';
+import { answers, type Probe } from './readiness.ts';
 
 /** Prints a line for each container, with its addresses in the order of its networks' names. */
 const ADDRESSES = '{{range .NetworkSettings.Networks}}{{.IPAddress}} {{end}};';
+
+/** How long a node that takes no load is waited for. Its target may be dead at home, too. */
+const PATIENCE_MS = 20_000;
 
 /** @param folder the folder of the copy, for the jobs and their secrets */
 export async function withScrapedContainers(
@@ -33,4 +38,27 @@ export async function withScrapedContainers(
         members.some(({ container, state }) => isSameReplica(container, replica) && state === 'stopped'),
     },
   };
+}
+
+/** Counts a container as ready when its port, or one that is scraped, answers at all. */
+export function answersAnywhere(place: ReplicaPort, layout: Layout, addresses: Addresses): Probe {
+  const scraped = layout.scrapes.filter((each) => isSameReplica(each, place));
+  // The node may count a request for another path than that of its metrics as an error.
+  const paths = new Map([[place.port, '/'], ...scraped.map(({ port, path }) => [port, path] as const).reverse()]);
+  const isOptional = layout.scrapeSources.file !== undefined && !takesLoad(place.service, layout);
+  let giveUpAt = isOptional ? Date.now() + PATIENCE_MS : Number.POSITIVE_INFINITY;
+  return async () => {
+    const all = await Promise.all([...paths].map(([port, path]) => answers(addresses.of({ ...place, port }), path)()));
+    if (!all.includes(true)) return Date.now() > giveUpAt || all[0]!;
+    giveUpAt = Number.POSITIVE_INFINITY;
+    return true;
+  };
+}
+
+/** Whether the service is the entry, one that the entry needs, or one that may be behind a proxy which does not say. */
+function takesLoad(service: string, { project, entry }: Layout): boolean {
+  const needs = (name: string) => Object.keys(project.services[name]?.depends_on ?? {});
+  const needed = new Set([entry.service]);
+  for (const name of needed) for (const other of needs(name)) needed.add(other);
+  return needed.has(service) || (needed.size === 1 && isProxy(entry.service, project.services[entry.service]!));
 }

@@ -1,8 +1,7 @@
 /** Nodes that Gameday did not start. It sends them load and scrapes them; only the manifest's hooks can stop, pause and start them. */
 
 import type { SystemManifest } from '../../../api/system.ts';
-import type { Identity } from '../../members/addresses.ts';
-import { identitiesOf } from '../../members/addresses.ts';
+import { type Identity, identitiesOf } from '../../members/addresses.ts';
 import { connectCluster } from '../../members/cluster.ts';
 import type { Address, Member } from '../../members/member.ts';
 import type { Cluster, ClusterOptions, NodeState } from '../../members/types.ts';

@@ -1,12 +1,20 @@
 /** Nodes as processes of this machine, started as the manifest's `start` says. */
 
+import type { SystemManifest } from '../../../api/system.ts';
+import type { RunContext } from '../../context/run_context.ts';
+import { systemTools } from '../../inputs/manifest/systems.ts';
+import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { ABILITIES, each, REAL_MEMBERS } from '../../model/capabilities.ts';
-import type { Backend } from '../../run/index.ts';
+import { hasFamily } from '../../model/fault_kinds.ts';
+import { obtainCallWatcher } from '../../programs/call_watcher/availability.ts';
+import { type Backend, type ClusterDriver, liveSource, type Source } from '../../run/index.ts';
+import { ProcessCluster } from './cluster.ts';
+import { inNamespaces, isIsolated, obtainFilter } from './isolated.ts';
+import { onLoopback } from './network/loopback.ts';
 import { conflictOfNetworks, diskObstacle, isolationObstacle } from './obstacles.ts';
 import { Orphan } from './orphan.ts';
-import { removeDisksOf } from './own_disks.ts';
-import { processSource } from './source.ts';
-import { callObstacle } from './watched_calls.ts';
+import { assertOwnMounts, ownDiskBytes, removeDisksOf } from './own_disks.ts';
+import { callObstacle, needsCallWatcher } from './watched_calls.ts';
 
 export const processes: Backend = {
   name: 'processes',
@@ -19,3 +27,48 @@ export const processes: Backend = {
   cleanUp: removeDisksOf,
   findKilledRun: async ({ directory, record }) => Orphan.find(directory.path, record),
 };
+
+/** The source of a run whose nodes are processes of this machine. */
+function processSource(loaded: LoadedScenario): Source {
+  const { manifest, scenario } = loaded;
+  const diskBytes = ownDiskBytes(loaded);
+  const hasOwnNetwork = isIsolated(loaded);
+  const watchesCalls = needsCallWatcher(loaded);
+  const driver: ClusterDriver = {
+    tools: systemTools(manifest),
+    async start(options, run) {
+      if (diskBytes !== undefined) assertOwnMounts();
+      const isWatched = watchesCalls || run.options.recordsCalls;
+      const callWatcher = isWatched ? await watcherFor(run) : undefined;
+      return ProcessCluster.start({ ...options, diskBytes, callWatcher, earlier: await earlierManifest(run) });
+    },
+  };
+  return {
+    ...liveSource(hasOwnNetwork ? inNamespaces(driver) : onLoopback(driver, hasFamily(scenario.faults, 'link'))),
+    async obtain(options) {
+      // A search asks for all its kinds at once, and its trials without `stall` may have namespaces.
+      const faults = scenario.faults.filter(({ kind }) => kind !== 'stall');
+      if (isIsolated({ manifest, scenario: { ...scenario, faults } })) await obtainFilter(loaded, options);
+      if (watchesCalls) await obtainCallWatcher(options);
+    },
+    namespaces: [
+      ...(hasOwnNetwork ? ['network' as const] : []),
+      ...(diskBytes === undefined ? [] : ['mount' as const]),
+    ],
+  };
+}
+
+function watcherFor({ options: { signal, emit } }: RunContext): Promise<string> {
+  return obtainCallWatcher({ signal, onProgress: (progress) => emit({ type: 'tool', progress }) });
+}
+
+/** The manifest of the release that the nodes start from, if the scenario upgrades them. */
+async function earlierManifest({ options, journal }: RunContext): Promise<SystemManifest | undefined> {
+  const { loaded, root, directories } = options;
+  if (loaded.scenario.startFrom === undefined) return undefined;
+  // This is imported late, because it needs the package `tar`.
+  const { manifestOf, obtainPreviousVersion } = await import('./previous_version.ts');
+  const previous = await obtainPreviousVersion(root, directories.base);
+  journal.update({ startedFrom: { version: previous.version, ref: previous.ref } });
+  return manifestOf(previous, loaded.scenario.system);
+}

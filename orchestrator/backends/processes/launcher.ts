@@ -6,6 +6,8 @@ import type { ClusterPlan, NodeCommand, NodePlace } from '../../../api/system.ts
 import { giveTree } from '../../files/owned_tree.ts';
 import { keepSecretDigests } from '../../files/secret_digests.ts';
 import { learnCommand } from '../../inputs/secrets/system.ts';
+import { GamedayError } from '../../model/error.ts';
+import { hasSecret } from '../../model/secret.ts';
 import { Child } from '../../programs/process/child.ts';
 import { findProgram, newMark } from '../../programs/process/mark.ts';
 import type { ProcessRegistry } from '../../programs/process/registry.ts';
@@ -13,7 +15,6 @@ import { type Account, accountOf, asAccount, variablesOf, withoutCapabilities } 
 import { behindCovers } from './covers.ts';
 import { refuseForeignData } from './foreign_data.ts';
 import { coversOf } from './reach.ts';
-import { holdsSecret, refuseSecretInWords } from './secret_use.ts';
 
 export interface LauncherOptions {
   readonly place: NodePlace;
@@ -101,4 +102,19 @@ function makePrivate(logFile: string): void {
 function handOver(logFile: string, account: Account): void {
   appendFileSync(logFile, '');
   giveTree(logFile, account, ({ stats }) => (stats.isFile() ? 'give' : 'leave'));
+}
+
+/** How a command may use `plan.secret`. */
+export function holdsSecret({ environment, files = {} }: NodeCommand): boolean {
+  return hasSecret(JSON.stringify([environment, files]));
+}
+
+/** @throws MANIFEST_ANSWER */
+function refuseSecretInWords(name: string, command: NodeCommand): void {
+  if (![command.command, ...command.arguments].some(hasSecret)) return;
+  throw new GamedayError(
+    'MANIFEST_ANSWER',
+    `the command line of ${name} has \`plan.secret\`, and every user of this machine can read a command line`,
+    { hint: "pass the secret in the command's `environment` or `files`" },
+  );
 }

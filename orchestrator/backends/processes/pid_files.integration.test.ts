@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { expect, test } from '@jest/globals';
 import { until } from '../../../basics/until.ts';
-import { identify } from '../../programs/process/identity.ts';
 import { isStopped, readProcess } from '../../programs/process/process_table.ts';
+import { identify } from '../../programs/process/process_tree.ts';
 import { untilPidFilesAreStale } from './pid_files.ts';
 
 test('a start waits until the zombie that a pid file names is collected', async () => {

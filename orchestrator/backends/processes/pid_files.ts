@@ -5,7 +5,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { globSync } from 'tinyglobby';
 import { textOrEmpty } from '../../files/or_undefined.ts';
-import { identify } from '../../programs/process/identity.ts';
+import { identify } from '../../programs/process/process_tree.ts';
 
 /** The longest wait, since some containers have no init that reaps zombies. */
 const COLLECTED_MS_MAX = 4000;

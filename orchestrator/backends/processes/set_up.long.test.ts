@@ -6,7 +6,7 @@ import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import type { NodePlace, System } from '../../../api/system.ts';
 import { describeWith } from '../../../basics/testing/needs.ts';
 import { until } from '../../../basics/until.ts';
-import { identify } from '../../programs/process/identity.ts';
+import { identify } from '../../programs/process/process_tree.ts';
 import { accountOf } from './account.ts';
 import { coversOf } from './reach.ts';
 import { inData, ShortClusters, server } from './testing/short_cluster.ts';

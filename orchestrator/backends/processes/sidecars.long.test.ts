@@ -3,10 +3,10 @@
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import type { System } from '../../../api/system.ts';
 import { until } from '../../../basics/until.ts';
-import { identify } from '../../programs/process/identity.ts';
 import { endLeftovers, findLeftovers } from '../../programs/process/leftovers.ts';
 import { freePort } from '../../programs/process/ports.ts';
 import { isStopped, readProcess } from '../../programs/process/process_table.ts';
+import { identify } from '../../programs/process/process_tree.ts';
 import type { RegisteredProcess } from '../../programs/process/registry.ts';
 import { StandingClusters } from '../../standing/clusters.ts';
 import { ShortClusters } from './testing/short_cluster.ts';

@@ -1,12 +1,12 @@
-/** Checks that the replicas come to hold the same once the load is over and the faults are healed. */
+/** Checks that replicas hold the same data: at the same entry of the log, and once the load is over and the faults are healed. */
 
+import type { SystemCheckers } from '../../../api/checkers.ts';
 import { counted } from '../../../basics/counted.ts';
-import type { NoResult } from '../../../checkers/index.ts';
+import type { NodeEntries, NoResult } from '../../../checkers/index.ts';
 import { states } from '../../inputs/checkers/replicas.ts';
-import type { ConvergenceResult, NodeState } from '../../model/checkers.ts';
+import type { ConvergenceResult, NodeState, StateComparison } from '../../model/checkers.ts';
 import { compareStates } from './compare.ts';
 import { describeStuck, nodesText } from './describe.ts';
-import { NOTHING_SUCCEEDED, type NodesInput, ONE_NODE } from './input.ts';
 import type { Settled } from './watch.ts';
 
 type Outcome = { readonly result: ConvergenceResult } | NoResult;
@@ -15,6 +15,29 @@ const NO_DIFFERENCES = { differentEntries: 0, differences: [] };
 const NO_VIEW: NoResult = {
   problem: 'only `state()` of the connection can show what each node holds',
   isNotAsked: true,
+};
+
+/** What the checkers of states and of convergence know about the running nodes. */
+export interface NodesInput {
+  /** The manifest's `checkers`. */
+  readonly hooks: SystemCheckers;
+  readonly nodes: readonly { readonly index: number }[];
+  /** Why the replicas are not expected to converge in this run; undefined if they are. */
+  readonly exemption: string | undefined;
+  /** Waits until the nodes' indices settle. Resolves with undefined if the nodes report none. */
+  byState(): Promise<Settled<NodeState> | undefined>;
+  /** Waits until the nodes' entries settle. Resolves with undefined unless the final reads have read every node. */
+  byEntries(): Promise<Settled<NodeEntries> | NoResult | undefined>;
+  /** Whether every operation of the load failed. It is false if the load script does not count its operations. */
+  hasNothingSucceeded(): boolean;
+}
+
+export const ONE_NODE: NoResult = {
+  problem: 'there is only one node, so there is nothing to compare',
+  isNotAsked: true,
+};
+export const NOTHING_SUCCEEDED: NoResult = {
+  problem: 'no operation of the load succeeded, so there is nothing to compare',
 };
 
 export async function checkConvergence(input: NodesInput): Promise<Outcome> {
@@ -58,4 +81,18 @@ function judgeSettled(settled: Settled, { nodes: all, exemption }: NodesInput): 
   const unread = all.map(({ index }) => index).filter((index) => !nodes.includes(index));
   const reason = `${nodes.length} replicas ${same}${unread.length === 0 ? '' : `; ${nodesText(unread)} could not be read`}`;
   return { result: { converged: true, nodes, odd: [], reason, ...NO_DIFFERENCES } };
+}
+
+/** Waits until all nodes are at one applied index, then compares their hashes. */
+export async function checkStates(input: NodesInput): Promise<{ result: StateComparison } | NoResult> {
+  const { nodes } = input;
+  if (nodes.length === 1) return ONE_NODE;
+  const { outcome, replicas, seconds } = (await input.byState())!;
+  const comparison = compareStates(replicas);
+  // The checker of convergence reports stuck replicas, so no result is missing.
+  if (outcome === 'stuck') return { problem: comparison.reason, isNotAsked: true };
+  if (replicas.length < nodes.length)
+    return { problem: `only ${replicas.length} of ${nodes.length} nodes reported their state after ${seconds} s` };
+  if (outcome !== 'met') return { problem: `${comparison.reason} after ${seconds} s` };
+  return comparison.result === 'equal' && input.hasNothingSucceeded() ? NOTHING_SUCCEEDED : { result: comparison };
 }

@@ -3,8 +3,7 @@ import { counted } from '../../../basics/counted.ts';
 import type { NoResult } from '../../../checkers/index.ts';
 import type { ConvergenceResult } from '../../model/checkers.ts';
 import type { FinalReaderInput, WatchedShard } from '../final_reader.ts';
-import { checkConvergence } from '../replicas/check_convergence.ts';
-import type { NodesInput } from '../replicas/input.ts';
+import { checkConvergence, type NodesInput } from '../replicas/check_convergence.ts';
 import { watchStates } from '../replicas/state_watch.ts';
 import { byShardText, Layout } from './layout.ts';
 

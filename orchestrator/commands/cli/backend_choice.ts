@@ -1,11 +1,9 @@
 /** Chooses the backend, for the commands that check or run scenarios. */
 
-import type { BackendFlagValues } from '../../backends/index.ts';
-import { BackendChoice } from '../../backends/index.ts';
+import { BackendChoice, type BackendFlagValues } from '../../backends/index.ts';
 import type { Host } from '../../run/index.ts';
 import type { Context } from './context.ts';
-import type { Named, SystemFlags } from './system_choice.ts';
-import { contextOf } from './system_choice.ts';
+import { contextOf, type Named, type SystemFlags } from './system_choice.ts';
 
 export function hostOf(context: Context): Host {
   return {

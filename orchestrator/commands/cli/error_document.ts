@@ -5,9 +5,9 @@ import { messageOf } from '../../../basics/message_of.ts';
 import { type ErrorRecord, errorRecord, errorText, GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import type { Problem } from '../../model/problems.ts';
-import type { Cli } from './cli.ts';
 import { withProgramNames } from './context.ts';
 import { exitCodeOfError } from './exit_code.ts';
+import type { Cli } from './flags.ts';
 
 /** A chain of causes is cut here, because it can form a cycle. */
 const CAUSES_MAX = 10;

@@ -1,7 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 import { CommanderError } from 'commander';
-import { GamedayError, problemsError } from '../../model/error.ts';
-import { interruption } from '../../model/interruption.ts';
+import { GamedayError, interruption, problemsError } from '../../model/error.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { Verdict } from '../../model/verdict.ts';
 import { exitCodeOfError, exitCodeOfRun, exitCodeOfVerdict, worstExitCode } from './exit_code.ts';

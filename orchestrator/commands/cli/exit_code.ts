@@ -1,9 +1,8 @@
 /** Derives a command's exit code from its result or its error. */
 
 import { CommanderError } from 'commander';
-import { GamedayError } from '../../model/error.ts';
+import { GamedayError, interruptedBy } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
-import { interruptedBy } from '../../model/interruption.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { Verdict } from '../../model/verdict.ts';
 

@@ -2,12 +2,26 @@
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { ParameterValues } from '../../../api/system.ts';
+import type { ExitCode } from '../../model/exit_code.ts';
+import type { Context, Place } from './context.ts';
+import type { Terminal } from './terminal.ts';
 
 export const HOST_NODES = 'Number of nodes in each process, for systems that can host several';
 export const SEED = 'Repeat the random choices of an earlier run';
 export const JSON_ONLY = 'Print one JSON document on stdout, and progress on stderr';
 export const RUN = "Id of a run, the start of one, or the folder of a run or of CI's artifact (default: the last run)";
 export const AS_JSON = 'Print JSON';
+
+/** What a command needs to declare its flags and its help. Unlike the `Context`, it is cheap to load. */
+export interface Cli extends Place {
+  readonly terminal: Terminal;
+  readonly version: string;
+  readonly environment: NodeJS.ProcessEnv;
+  /** Creates the context, runs the command in it, and records its exit code. */
+  run(command: (context: Context) => Promise<ExitCode>): Promise<void>;
+  /** Records the exit code of a command that needs no context. A signal ends such a command at once. */
+  done(code: ExitCode): void;
+}
 
 export function withSystem(command: Command): Command {
   return command.option('--system <name or path>', 'System to use: its name, or the path of its manifest');

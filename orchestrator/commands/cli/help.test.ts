@@ -3,7 +3,7 @@ import type { Command } from 'commander';
 import { createBombarder } from '../../../services/kv/commands/program.ts';
 import { createProgram } from '../program.ts';
 import { root } from '../testing/command_line.ts';
-import type { Cli } from './cli.ts';
+import type { Cli } from './flags.ts';
 import { createTerminal } from './terminal.ts';
 
 /** Of a terminal with so many columns; without any, as in a pipe. */

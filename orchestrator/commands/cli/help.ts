@@ -1,7 +1,7 @@
 /** Lays out the help of a program, and the pointer to it after a usage error. */
 import { type Command, Help, type Option } from 'commander';
-import type { Cli } from './cli.ts';
 import { type Place, withProgramNames } from './context.ts';
+import type { Cli } from './flags.ts';
 
 /** Longer lines are hard to read, however wide the terminal. */
 const WIDTH_MAX = 100;

@@ -5,8 +5,8 @@
  */
 
 import { join } from 'node:path';
+import { INTERRUPTIONS, type InterruptionSignal, interruption } from '../../model/error.ts';
 import { EXIT } from '../../model/exit_code.ts';
-import { INTERRUPTIONS, type InterruptionSignal, interruption } from '../../model/interruption.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { ProcessTree } from '../../programs/process/process_tree.ts';
 import { readRegistry } from '../../programs/process/registry.ts';

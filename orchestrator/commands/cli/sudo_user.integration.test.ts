@@ -17,7 +17,7 @@ import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { describeWith } from '../../../basics/testing/needs.ts';
 import { until } from '../../../basics/until.ts';
 import { giveTree } from '../../files/owned_tree.ts';
-import { identify } from '../../programs/process/identity.ts';
+import { identify } from '../../programs/process/process_tree.ts';
 import { SudoUser } from './sudo_user.ts';
 
 const [ROOT, USER, NODE, OTHER] = [0, 4711, 4712, 4713];

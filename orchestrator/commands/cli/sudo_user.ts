@@ -8,8 +8,7 @@ import { onWritten, tidy } from '../../files/housekeeping.ts';
 import { type Choice, type Entry, giveTree, type Owner } from '../../files/owned_tree.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { IMAGE_ENDING } from '../../programs/disk/image.ts';
-import { isRunning } from '../../programs/process/identity.ts';
-import { isAlive } from '../../programs/process/process_tree.ts';
+import { isAlive, isRunning } from '../../programs/process/process_tree.ts';
 import { readRegistry } from '../../programs/process/registry.ts';
 
 /** Where npm, Go and conda clients write below a home while they obtain a tool. */

@@ -1,8 +1,7 @@
 /** The flags and help of `up`, `down` and `status`. */
 import type { Command } from 'commander';
 import { integerFrom } from '../../model/flag_values.ts';
-import type { Cli } from '../cli/cli.ts';
-import { AS_JSON, HOST_NODES, setOption, withSystem } from '../cli/flags.ts';
+import { AS_JSON, type Cli, HOST_NODES, setOption, withSystem } from '../cli/flags.ts';
 import { examples } from '../cli/help.ts';
 import type { SystemFlags } from '../cli/system_choice.ts';
 import type { DownFlags } from './down.ts';

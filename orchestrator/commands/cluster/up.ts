@@ -1,21 +1,24 @@
 /** `up`: starts a standing cluster. */
 
 import type { SystemManifest } from '../../../api/system.ts';
+import { isSwitchedOff } from '../../../tools/locate.ts';
+import type { Tools } from '../../context/options.ts';
+import { newFaultToken } from '../../faults/run_faults.ts';
 import { systemTools, toolPaths } from '../../inputs/manifest/systems.ts';
 import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { membersOf } from '../../model/groups.ts';
 import { hostingMistake, processesOf } from '../../model/hosting.ts';
+import { hasLinks } from '../../model/links.ts';
 import { parameterValues } from '../../model/parameters.ts';
-import { describeObserver, startObservers } from '../../standing/index.ts';
+import { describeObserver, linkOpener, startObservers, TRACING_TOOLS, type UpOptions } from '../../standing/index.ts';
 import { standingClusters } from '../cli/clusters_seen.ts';
 import { type Context, commandFor, note, print, programName } from '../cli/context.ts';
 import type { SetFlags } from '../cli/flags.ts';
-import { obtainProgramFolders, obtainTools } from '../cli/obtain_tools.ts';
+import { obtainOptionalTools, obtainProgramFolders, obtainTools } from '../cli/obtain_tools.ts';
 import { manifestHere, oneSystem } from '../cli/system_choice.ts';
 import { readyText } from '../run/progress.ts';
 import { notRunningError, replacementHint } from './running.ts';
-import { obtainObserverTools, prepareForFaults } from './up_preparation.ts';
 
 export interface UpFlags extends SetFlags {
   readonly nodes?: number;
@@ -116,4 +119,38 @@ function systemWord(context: Context, argument: string | undefined, flag: string
       `name one system, such as \`${programName(context)} up kv\` or \`${programName(context)} up --system ./my-system/system.ts\``,
     );
   return word;
+}
+
+/** Prepares what the flags `--links`, `--faults` and `--observe` of `up` need. */
+async function prepareForFaults(
+  context: Context,
+  manifest: SystemManifest,
+  flags: { readonly links: boolean; readonly faults: boolean },
+): Promise<Pick<UpOptions, 'openLinks' | 'faultToken'>> {
+  const { name, nodeFaults } = manifest;
+  if (flags.links && !hasLinks(manifest))
+    throw new GamedayError(
+      'USAGE',
+      `--links: ${name} does not support proxies between its nodes (its manifest has no \`links\`)`,
+    );
+  if (flags.faults && nodeFaults === undefined)
+    throw new GamedayError(
+      'USAGE',
+      `--faults: the nodes of ${name} have no fault endpoints (its manifest has no \`nodeFaults\`)`,
+    );
+  const toxiproxy = (await obtainTools(context, flags.links ? ['toxiproxy-server'] : [])).get('toxiproxy-server');
+  return {
+    openLinks: toxiproxy && linkOpener(toxiproxy.path),
+    faultToken: flags.faults ? newFaultToken() : undefined,
+  };
+}
+
+/** Obtains Prometheus, and those of the other tools that are available. The collector and Jaeger come together or not at all. */
+async function obtainObserverTools(context: Context): Promise<Tools> {
+  const needed = await obtainTools(context, ['prometheus']);
+  const isTraced = !TRACING_TOOLS.some((name) => isSwitchedOff(name, { environment: process.env }));
+  const others = await obtainOptionalTools(context, ['alertmanager', ...(isTraced ? TRACING_TOOLS : []), 'grafana']);
+  const tools = new Map([...needed, ...others]);
+  if (!TRACING_TOOLS.every((name) => tools.has(name))) for (const name of TRACING_TOOLS) tools.delete(name);
+  return tools;
 }

@@ -1,7 +1,6 @@
 /** The flags and help of `dashboards`. */
 import { type Command, Option } from 'commander';
-import type { Cli } from '../cli/cli.ts';
-import { withSystem } from '../cli/flags.ts';
+import { type Cli, withSystem } from '../cli/flags.ts';
 import { examples } from '../cli/help.ts';
 import type { ExportFlags } from './command.ts';
 

@@ -3,8 +3,7 @@
 import { type Command, Option } from 'commander';
 import { integerFrom } from '../../model/flag_values.ts';
 import { withBackends } from '../cli/backend_flags.ts';
-import type { Cli } from '../cli/cli.ts';
-import { JSON_ONLY, SEED, setOption, withSystem } from '../cli/flags.ts';
+import { type Cli, JSON_ONLY, SEED, setOption, withSystem } from '../cli/flags.ts';
 import { EXIT_CODES, examples } from '../cli/help.ts';
 import type { DrillFlags } from './command.ts';
 

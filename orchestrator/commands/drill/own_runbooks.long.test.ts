@@ -6,7 +6,7 @@ import type { Command } from 'commander';
 import { marked } from 'marked';
 import { parseSteps } from '../../drill/runbook/steps.ts';
 import { PROJECT_ROOT as root } from '../../inputs/project.ts';
-import type { Cli } from '../cli/cli.ts';
+import type { Cli } from '../cli/flags.ts';
 import { createTerminal } from '../cli/terminal.ts';
 import { createProgram } from '../program.ts';
 

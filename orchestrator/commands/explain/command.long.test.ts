@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from '@jest/globals';
-import { identify } from '../../programs/process/identity.ts';
+import { identify } from '../../programs/process/process_tree.ts';
 import { commandLine, root } from '../testing/command_line.ts';
 
 const base = mkdtempSync(join(tmpdir(), 'gameday-explain-'));

@@ -1,7 +1,6 @@
 /** The flags and help of `explain`. */
 import type { Command } from 'commander';
-import type { Cli } from '../cli/cli.ts';
-import { AS_JSON, withSystem } from '../cli/flags.ts';
+import { AS_JSON, type Cli, withSystem } from '../cli/flags.ts';
 import { examples } from '../cli/help.ts';
 import type { SystemFlags } from '../cli/system_choice.ts';
 

@@ -4,8 +4,7 @@ import { type Command, InvalidArgumentError, Option } from 'commander';
 import { parseDuration } from '../../model/duration.ts';
 import type { ParameterName } from '../../model/fault_kinds.ts';
 import { parseDataRate, parseOffset, parsePercent } from '../../model/units.ts';
-import type { Cli } from '../cli/cli.ts';
-import { AS_JSON } from '../cli/flags.ts';
+import { AS_JSON, type Cli } from '../cli/flags.ts';
 import { examples } from '../cli/help.ts';
 import type { FaultFlags, InjectFlags } from './command.ts';
 

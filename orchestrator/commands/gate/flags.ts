@@ -1,8 +1,7 @@
 /** The command `gate`, its flags and its help. */
 import type { Command } from 'commander';
 import { integerFrom } from '../../model/flag_values.ts';
-import type { Cli } from '../cli/cli.ts';
-import { inconclusiveOption, withSystem } from '../cli/flags.ts';
+import { type Cli, inconclusiveOption, withSystem } from '../cli/flags.ts';
 import { examples, section } from '../cli/help.ts';
 import type { GateFlags } from './command.ts';
 

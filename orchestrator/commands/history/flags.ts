@@ -1,7 +1,6 @@
 /** The command `history`, with its subcommands and their help. */
 import { type Command, Option } from 'commander';
-import type { Cli } from '../cli/cli.ts';
-import { RUN } from '../cli/flags.ts';
+import { type Cli, RUN } from '../cli/flags.ts';
 import { examples, section } from '../cli/help.ts';
 import { type CheckFlags, withCheckFlags } from './check_flags.ts';
 import type { ExportFlags } from './export.ts';

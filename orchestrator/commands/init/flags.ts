@@ -2,7 +2,7 @@
 import { type Command, Option } from 'commander';
 import type { InitOptions } from '../../init/index.ts';
 import { commaSeparated } from '../../model/flag_values.ts';
-import type { Cli } from '../cli/cli.ts';
+import type { Cli } from '../cli/flags.ts';
 import { examples } from '../cli/help.ts';
 
 export function declareInit(command: Command, cli: Cli): void {

@@ -4,7 +4,7 @@ import { expect, test } from '@jest/globals';
 import { satisfies } from 'semver';
 import { globSync } from 'tinyglobby';
 import { folderForEachTest } from '../../../basics/testing/folders.ts';
-import { exampleNames } from '../../init/examples.ts';
+import { exampleNames } from '../../init/from_example.ts';
 import { commandLine, root } from '../testing/command_line.ts';
 
 const folder = folderForEachTest();

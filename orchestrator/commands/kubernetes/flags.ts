@@ -3,7 +3,7 @@
 import type { Command } from 'commander';
 import { imageOption, namespaceOption } from '../../backends/index.ts';
 import { integerFrom } from '../../model/flag_values.ts';
-import type { Cli } from '../cli/cli.ts';
+import type { Cli } from '../cli/flags.ts';
 import { examples } from '../cli/help.ts';
 import type { KubernetesExportFlags } from './export.ts';
 

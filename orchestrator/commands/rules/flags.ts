@@ -2,8 +2,7 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { duration, integerFrom } from '../../model/flag_values.ts';
 import { durationLiteral } from '../../model/units.ts';
-import type { Cli } from '../cli/cli.ts';
-import { withSystem } from '../cli/flags.ts';
+import { type Cli, withSystem } from '../cli/flags.ts';
 import { examples } from '../cli/help.ts';
 import type { ExportFlags } from './command.ts';
 

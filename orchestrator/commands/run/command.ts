@@ -28,9 +28,8 @@ import { manifestHere } from '../cli/system_choice.ts';
 import { widthOf } from '../cli/terminal.ts';
 import { withRun } from '../runs/stored_run.ts';
 import { viewerHost } from '../runs/viewer_host.ts';
-import { type EndedRun, nextSteps, resultText, withFigures } from './ending.ts';
+import { type EndedRun, nextSteps, resultText, suiteTable, withFigures } from './ending.ts';
 import { createEngine, type RunFlags } from './engine.ts';
-import { suiteTable } from './suite_table.ts';
 
 /** Runs the default scenario of one system, or of every system. */
 export async function startCommand(context: Context, system: string | undefined, flags: RunFlags): Promise<ExitCode> {

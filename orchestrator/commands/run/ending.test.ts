@@ -4,9 +4,7 @@ import type { RunRecord } from '../../model/record.ts';
 import type { Result } from '../../model/verdict.ts';
 import type { Figures } from '../../report/figures.ts';
 import { interruptedRecord, syntheticRecord } from '../../report/testdata/synthetic.ts';
-import { type EndedRun, nextSteps, resultText } from './ending.ts';
-import { figureRows } from './figure_lines.ts';
-import { suiteTable } from './suite_table.ts';
+import { type EndedRun, figureRows, nextSteps, resultText, suiteTable } from './ending.ts';
 
 const place = { root: '/opt/gameday', workingDirectory: '/home/ada/store' };
 const page = (width: number) => ({ width, colors: createColors(false) });

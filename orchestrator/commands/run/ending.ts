@@ -8,6 +8,7 @@ import { counted } from '../../../basics/counted.ts';
 import { printableLine } from '../../../basics/printable.ts';
 import { wrap } from '../../../basics/wrap.ts';
 import { errorText } from '../../model/error.ts';
+import { formatSeconds, formatValue } from '../../model/format.ts';
 import { reasonsOf, withCausesOnce } from '../../model/reasons.ts';
 import {
   describeFaultRecord,
@@ -25,8 +26,12 @@ import {
   blindSpots,
   CLUES_TITLE,
   clueLines,
+  explainOutcome,
   type Figures,
   loadStart,
+  OUTCOMES,
+  type Outcome,
+  outcomeOf,
   pausesText,
   readFigures,
   readWorst,
@@ -34,9 +39,12 @@ import {
 } from '../../report/index.ts';
 import type { StoredRun } from '../../run/index.ts';
 import { type Place, programName, withProgramNames } from '../cli/context.ts';
-import { type Colors, labelledLines, resultPaints } from '../cli/terminal.ts';
-import { figureRows, type Row } from './figure_lines.ts';
+import { type Colors, columns, labelledLines, resultPaints } from '../cli/terminal.ts';
 import { SYMBOL, verdictTable } from './verdict_table.ts';
+
+export type Row = readonly [label: string, text: string];
+
+const NOUNS = { operations: 'operation', requests: 'request', iterations: 'iteration' } as const;
 
 export interface EndedRun extends StoredRun {
   readonly figures: Figures | null;
@@ -55,6 +63,9 @@ const LABEL_WIDTH = 14;
 const REASON_LINES_MAX = 8;
 /** The width at which the viewer of a CI log is assumed to break lines. */
 const LOG_WIDTH = 100;
+
+const HEAD = ['result', 'scenario', 'served', 'p50', 'p95', 'availability'];
+const NOT_PASSED: readonly Outcome[] = ['inconclusive', 'none', 'fail'];
 
 export async function withFigures(run: StoredRun): Promise<EndedRun> {
   const { path } = run.directory;
@@ -213,4 +224,67 @@ function reasonLines(record: RunRecord, page: Page): { gravest: string[]; furthe
 /** Indents and wraps a sentence below a verdict. A line break in a label's value does not start a new line. */
 export function indented(sentence: string, width: number): string {
   return `  ${wrap(printableLine(sentence), width - 2, 4)}`;
+}
+
+/**
+ * Summarizes several runs: one line for each, then the reasons of those that did not pass. Failures come last, where a
+ * log ends.
+ */
+export function suiteTable(place: Place, runs: readonly EndedRun[], { width, colors }: Page): string {
+  const paints = { ...resultPaints(colors), none: colors.red };
+  const table = columns([HEAD, ...runs.map(row)], (cell, column, line) => {
+    if (line === 0) return colors.dim(cell);
+    return column === 0 ? paints[outcomeOf(runs[line - 1]!.record)](cell) : cell;
+  });
+  const withOutcome = (outcome: Outcome) => runs.filter(({ record }) => outcomeOf(record) === outcome);
+  const explanations = NOT_PASSED.flatMap((outcome) =>
+    withOutcome(outcome).map(({ record }) => {
+      const { symbol, word } = OUTCOMES[outcome];
+      const repeat = repeatCommand(record, programName(place));
+      return [
+        `${paints[outcome](colors.bold(`${symbol} ${word}`))}  ${record.scenario.id}`,
+        indented(withProgramNames(place, explainOutcome(record)), width),
+        `  open    ${programName(place)} open ${record.id}`,
+        ...(repeat === undefined ? [] : [`  repeat  ${repeat}`]),
+      ].join('\n');
+    }),
+  );
+  const counts = (['pass', 'fail', 'inconclusive', 'none'] as const)
+    .filter((outcome) => withOutcome(outcome).length > 0)
+    .map((outcome) => `${withOutcome(outcome).length} ${wordOf(outcome)}`);
+  return [table, ...explanations, `${counted(runs.length, 'run')}: ${counts.join(', ')}`].join('\n\n');
+}
+
+function wordOf(outcome: Outcome): string {
+  return OUTCOMES[outcome].word.toLowerCase();
+}
+
+function row({ record, figures }: EndedRun): string[] {
+  const names = [wordOf(outcomeOf(record)), record.scenario.id];
+  if (figures === null) return [...names, '–', '–', '–', '–'];
+  const latencies = [figures.latency?.p50, figures.latency?.p95].map((seconds) => formatValue(seconds, 's'));
+  return [...names, throughputText(figures), ...latencies, availabilityText(figures)];
+}
+
+/** Leaves out a figure that the load did not measure. */
+export function figureRows(figures: Figures): Row[] {
+  const { latency, failed, total } = figures;
+  const all = counted(total, NOUNS[figures.counted]);
+  const rows: Row[] = [['throughput', `${throughputText(figures)} ${failed === null ? `(${all})` : 'served'}`]];
+  if (latency !== null) {
+    const known = (['p50', 'p95', 'p99', 'max'] as const).filter((name) => !Number.isNaN(latency[name]));
+    rows.push(['latency', known.map((name) => `${name} ${formatSeconds(latency[name])}`).join('   ')]);
+  }
+  if (failed !== null)
+    rows.push(['availability', `${availabilityText(figures)} (${failed.toLocaleString('en')} of ${all} failed)`]);
+  return rows;
+}
+
+function throughputText({ servedPerSecond }: Figures): string {
+  return `${formatValue(servedPerSecond, 'none')}/s`;
+}
+
+/** Rounds down, so that 100 % means that nothing failed. */
+function availabilityText({ total, failed }: Figures): string {
+  return failed === null ? '–' : `${Math.floor(((total - failed) * 10_000) / total) / 100} %`;
 }

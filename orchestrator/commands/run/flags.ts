@@ -6,8 +6,7 @@ import { variablesHelp } from '../../model/environment.ts';
 import { integerFrom, share } from '../../model/flag_values.ts';
 import { parseRate } from '../../model/units.ts';
 import { withBackends } from '../cli/backend_flags.ts';
-import type { Cli } from '../cli/cli.ts';
-import { HOST_NODES, inconclusiveOption, JSON_ONLY, SEED, setOption, withSystem } from '../cli/flags.ts';
+import { type Cli, HOST_NODES, inconclusiveOption, JSON_ONLY, SEED, setOption, withSystem } from '../cli/flags.ts';
 import { EXIT_CODES, examples, section } from '../cli/help.ts';
 import type { RunFlags } from './engine.ts';
 

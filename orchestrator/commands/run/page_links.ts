@@ -4,9 +4,8 @@
  */
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { findPage } from '../../inputs/pages.ts';
+import { decoded, findPage, isRelative } from '../../inputs/pages.ts';
 import { PROJECT_ROOT } from '../../inputs/project.ts';
-import { decoded, isRelative } from '../../inputs/runbook_links.ts';
 import { RUN_FILES } from '../../model/record.ts';
 
 export interface PagedRun {

@@ -7,21 +7,26 @@ import { printableLine } from '../../../basics/printable.ts';
 import { CLEAR_LINE } from '../../../basics/text_stream.ts';
 import { createProgressRenderer, type ProgressRenderer } from '../../../tools/progress.ts';
 import type { RunEvent } from '../../context/events.ts';
+import { CHECKERS_IN_RUN_ORDER, recordedResult } from '../../inputs/checkers/list.ts';
 import { rivalsText } from '../../model/bridge.ts';
 import { describeEvent } from '../../model/fault_events.ts';
 import { FAULTS } from '../../model/fault_kinds.ts';
 import { describeValues } from '../../model/parameters.ts';
-import { describeFaultRecord, type FaultRecord, injectionName } from '../../model/record.ts';
+import { describeFaultRecord, type FaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
 import { heldText, outagesOf, recoveryOf } from '../../model/recovery.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import { durationLiteral } from '../../model/units.ts';
-import { firingName, withShortValues } from '../../report/index.ts';
+import { describeExample, firingName, withShortValues } from '../../report/index.ts';
 import { shorten, type Terminal, widthOf } from '../cli/terminal.ts';
-import { describeCheckers } from './checker_lines.ts';
 import { linkLines, type PagedRun } from './page_links.ts';
 
 /** Without a terminal, the interval between two lines about the load. */
 const PLAIN_LOAD_MS = 10_000;
+
+export interface CheckerLine {
+  readonly text: string;
+  readonly good: boolean;
+}
 
 export class RunProgress {
   readonly #terminal: Terminal;
@@ -324,4 +329,22 @@ function roundedToSeconds(milliseconds: number): number {
 function bar(ratio: number): string {
   const full = Math.round(Math.min(1, ratio) * 20);
   return `${'█'.repeat(full)}${'░'.repeat(20 - full)}`;
+}
+
+/** Formats the checkers' results for the terminal: one line each, with the first example of what is wrong. */
+function describeCheckers(record: NonNullable<RunRecord['checkers']>): CheckerLine[] {
+  const lines: CheckerLine[] = [];
+  for (const checker of CHECKERS_IN_RUN_ORDER) {
+    const result = recordedResult(record, checker);
+    if (result == null) continue;
+    const summary = checker.summary(result);
+    lines.push({ text: summary.line, good: summary.result === 'pass' });
+    const example = checker.examples?.(result).items[0];
+    if (example === undefined) continue;
+    lines.push({ text: describeExample(example), good: false });
+  }
+  if (record.finalReads !== undefined) lines.push({ text: record.finalReads, good: true });
+  for (const [name, problem] of Object.entries(record.problems))
+    lines.push({ text: `${name} not checked: ${problem}`, good: false });
+  return lines;
 }

@@ -1,7 +1,6 @@
 /** The flags and help of `resume`. */
 import type { Command } from 'commander';
-import type { Cli } from '../cli/cli.ts';
-import { inconclusiveOption, JSON_ONLY, RUN } from '../cli/flags.ts';
+import { type Cli, inconclusiveOption, JSON_ONLY, RUN } from '../cli/flags.ts';
 import { EXIT_CODES } from '../cli/help.ts';
 import type { ResumeFlags } from './resume.ts';
 

@@ -1,8 +1,7 @@
 /** The flags and help of `open`, `recheck` and `report`. */
 import { type Command, Option } from 'commander';
 import { integerFrom } from '../../model/flag_values.ts';
-import type { Cli } from '../cli/cli.ts';
-import { inconclusiveOption, JSON_ONLY, RUN } from '../cli/flags.ts';
+import { type Cli, inconclusiveOption, JSON_ONLY, RUN } from '../cli/flags.ts';
 import { EXIT_CODES, examples } from '../cli/help.ts';
 import type { RecheckFlags } from './recheck.ts';
 import type { ReportFlags } from './report.ts';

@@ -1,15 +1,20 @@
 /** `report`: writes a run's reports again, for example after a dashboard has changed, compares two runs, or bundles one. */
 
+import { resolve } from 'node:path';
+import { counted } from '../../../basics/counted.ts';
+import { writeBundle } from '../../bundle/index.ts';
 import type { StageInput } from '../../context/options.ts';
 import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { pathFrom } from '../../model/shell_word.ts';
-import { compareStoredRuns, reportRun } from '../../report/index.ts';
-import { type Context, print, printJson } from '../cli/context.ts';
-import { widthOf } from '../cli/terminal.ts';
-import { bundleRun } from './bundle.ts';
+import { compareStoredRuns, reportMaskedCopy, reportRun } from '../../report/index.ts';
+import { type Context, pathWord, print, printJson } from '../cli/context.ts';
+import { labelledLines, widthOf } from '../cli/terminal.ts';
 import { comparisonTable } from './comparison_table.ts';
 import { printReportPath, withRun } from './stored_run.ts';
+
+const LABEL_WIDTH = 12;
+const FILES_SHOWN = 20;
 
 export interface ReportFlags {
   /** The run to compare with: an id, the start of one, or a directory. */
@@ -50,4 +55,28 @@ async function compare(context: Context, a: StageInput, against: string, json: b
     }
     return EXIT.pass;
   });
+}
+
+/** `report --bundle`: writes a finding for the system's maintainers, and says what is in it. */
+async function bundleRun(context: Context, input: StageInput, word: string): Promise<ExitCode> {
+  if (word.trim() === '' || word.startsWith('-'))
+    throw new GamedayError('USAGE', '--bundle needs a path, such as finding.zip');
+  const path = resolve(context.workingDirectory, word);
+  const { title, projectFiles, omissions } = await writeBundle({
+    ...input,
+    path,
+    report: (copy) => reportMaskedCopy(input, copy),
+  });
+  const more = projectFiles.length - FILES_SHOWN;
+  const files = [...projectFiles.slice(0, FILES_SHOWN), ...(more > 0 ? [`and ${counted(more, 'more file')}`] : [])];
+  const rows = [
+    ['finding', title] as const,
+    ['your files', files.join(', ') || 'none'] as const,
+    ...omissions.map((text, index) => [index === 0 ? 'left out' : '', text] as const),
+  ];
+  const { stdout, outColors: colors } = context.terminal;
+  print(context, labelledLines(rows, LABEL_WIDTH, { width: widthOf(stdout), colors }).join('\n'));
+  print(context, `\nWrote ${pathWord(context, path)}. Its issue.md is the text for the issue.`);
+  print(context, 'Look through it before you send it: secrets are found only by their names and forms.');
+  return EXIT.pass;
 }

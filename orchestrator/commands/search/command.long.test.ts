@@ -5,7 +5,7 @@ import { temporaryFolder } from '../../../basics/testing/folders.ts';
 import { Systems } from '../../inputs/manifest/systems.ts';
 import { scenarioLoader } from '../../inputs/project.ts';
 import { ScenarioCatalogue } from '../../inputs/scenario/catalogue.ts';
-import { TRIAL_FAULTS } from '../../model/trial_faults.ts';
+import { TRIAL_FAULTS } from '../../model/fault_kinds.ts';
 import { Capabilities } from '../../search/capabilities.ts';
 import { scenarioText } from '../../search/design.ts';
 import { Generator } from '../../search/generator.ts';

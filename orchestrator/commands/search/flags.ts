@@ -2,10 +2,9 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { suggestion } from '../../../basics/suggestion.ts';
 import { WORKLOADS } from '../../../loadtests/workloads/list.ts';
+import { TRIAL_FAULTS } from '../../model/fault_kinds.ts';
 import { commaSeparated, integerFrom } from '../../model/flag_values.ts';
-import { TRIAL_FAULTS } from '../../model/trial_faults.ts';
-import type { Cli } from '../cli/cli.ts';
-import { JSON_ONLY, setOption, withSystem } from '../cli/flags.ts';
+import { type Cli, JSON_ONLY, setOption, withSystem } from '../cli/flags.ts';
 import { examples, section } from '../cli/help.ts';
 import type { SearchFlags } from './command.ts';
 

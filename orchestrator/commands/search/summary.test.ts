@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { temporaryFolder } from '../../../basics/testing/folders.ts';
 import { createColors } from '../../../basics/text_stream.ts';
-import { interruption } from '../../model/interruption.ts';
+import { interruption } from '../../model/error.ts';
 import { type Behaviour, type FakeOptions, fakeSearch, LOST } from '../../search/testing/fake_search.ts';
 import { summaryText } from './summary.ts';
 

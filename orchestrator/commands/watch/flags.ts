@@ -1,8 +1,7 @@
 /** The flags and help of `watch`. */
 import { type Command, Option } from 'commander';
-import type { Cli } from '../cli/cli.ts';
 import { secondsFrom } from '../cli/duration_flags.ts';
-import { withSystem } from '../cli/flags.ts';
+import { type Cli, withSystem } from '../cli/flags.ts';
 import type { SystemFlags } from '../cli/system_choice.ts';
 
 export function declareWatch(command: Command, cli: Cli): void {

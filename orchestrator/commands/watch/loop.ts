@@ -3,8 +3,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { WatchRow, WatchView } from '../../../api/watch.ts';
 import { control } from '../../../basics/text_stream.ts';
+import { interruptedBy } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
-import { interruptedBy } from '../../model/interruption.ts';
 import { type Context, print, withProgramNames } from '../cli/context.ts';
 import { type PastEvent, renderScreen } from './screen.ts';
 

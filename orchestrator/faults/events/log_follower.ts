@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { type Context, createContext, runInContext } from 'node:vm';
 import { withoutColors } from '../../../basics/printable.ts';
 import { orUndefined } from '../../files/or_undefined.ts';
-import { listLogs } from '../../inputs/logs/sources.ts';
+import { listLogs } from '../../inputs/logs/lines.ts';
 import type { ClusterNode } from '../../members/types.ts';
 
 type Logging = Pick<ClusterNode, 'name' | 'logFile'>;

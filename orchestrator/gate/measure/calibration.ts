@@ -2,8 +2,14 @@
 
 import { mean } from '../../model/statistics.ts';
 import type { GateLoad, ScenarioLoad } from '../record.ts';
-import { CLIENTS, clientsPerScenario, pauses, scenarioThroughputs, sortedLatencies } from './figures.ts';
-import type { LoadResult } from './load_result.ts';
+import {
+  CLIENTS,
+  clientsPerScenario,
+  type LoadResult,
+  pauses,
+  scenarioThroughputs,
+  sortedLatencies,
+} from './figures.ts';
 import type { ScenarioSamples } from './samples.ts';
 
 /** The time that each side works in each measured load. */

@@ -3,8 +3,7 @@ import { expect, test } from '@jest/globals';
 import { parseLoadSummary } from '../../programs/k6/summary.ts';
 import { fittingLoad, isComparable } from './calibration.ts';
 import { Evidence, fewerAnswers, whyUnusable, wrongAnswers } from './evidence.ts';
-import { latencyFigures, overallThroughput } from './figures.ts';
-import type { LoadResult } from './load_result.ts';
+import { type LoadResult, latencyFigures, overallThroughput } from './figures.ts';
 import { Samples } from './samples.ts';
 import { Summary } from './summary.ts';
 

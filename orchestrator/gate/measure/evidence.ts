@@ -1,7 +1,7 @@
 /** Checks that the whole script ran against the nodes, and that it found their answers right. */
 import type { Side } from '../record.ts';
 import { percent } from '../regression/outcome.ts';
-import type { LoadResult } from './load_result.ts';
+import type { LoadResult } from './figures.ts';
 import type { ScenarioSamples, Tally } from './samples.ts';
 
 const FAILED_SHARE_MAX = 0.01;

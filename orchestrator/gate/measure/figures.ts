@@ -2,13 +2,24 @@
 
 import { mean } from '../../model/statistics.ts';
 import type { GateLoad, Trial } from '../record.ts';
-import type { LoadResult } from './load_result.ts';
-import type { ScenarioSamples } from './samples.ts';
+import type { Samples, ScenarioSamples } from './samples.ts';
+import type { Summary } from './summary.ts';
 
 export const CLIENTS = 24;
 
 /** Returns the number of clients that each scenario has in a closed load. */
 export const clientsPerScenario = (scenarios: number) => Math.ceil(CLIENTS / scenarios);
+
+/** The output of one run of k6 against one side. */
+export interface LoadResult {
+  readonly summary: Summary;
+  /** The samples are present only if the load was sampled. */
+  readonly samples?: Samples;
+  /** The exceptions that iterations or their callbacks threw. */
+  readonly errors: readonly { readonly scenario: string; readonly message: string }[];
+  /** Whether some iterations were cut off, or never began. */
+  readonly isCutShort: boolean;
+}
 
 /**
  * Returns each scenario's operations per second in a closed load. They are computed by Little's law, so that the other side's

@@ -16,7 +16,7 @@ import { blockingOptions } from '../../programs/k6/named_hosts.ts';
 import { type K6Result, runK6 } from '../../programs/k6/run.ts';
 import type { GateContext } from '../context.ts';
 import type { Side } from '../record.ts';
-import type { LoadResult } from './load_result.ts';
+import type { LoadResult } from './figures.ts';
 import { Samples } from './samples.ts';
 import { type Shape, toExecutor } from './shapes.ts';
 import { Summary } from './summary.ts';

@@ -12,8 +12,7 @@ import { Child } from '../../programs/process/child.ts';
 import type { GateContext } from '../context.ts';
 import type { Side } from '../record.ts';
 import { checkOut, type MissingSubmodule } from './checkout.ts';
-import { WITHOUT_HOOK_VARIABLES } from './git.ts';
-import type { Repository, Version } from './repository.ts';
+import { type Repository, type Version, WITHOUT_HOOK_VARIABLES } from './repository.ts';
 
 const LOCK = 'package-lock.json';
 

@@ -7,8 +7,7 @@ import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { messageOf } from '../../../basics/message_of.ts';
 import { withTimeLimit } from '../../../basics/time_limit.ts';
-import { git, listSubmodules, splitOutput, tryGit, withIndex } from './git.ts';
-import type { Version } from './repository.ts';
+import { git, listSubmodules, splitOutput, tryGit, type Version, withIndex } from './repository.ts';
 
 const FETCH_MS_MAX = 600_000;
 /** Turns off settings that apply to the user's own folder, and not to the checkout. */

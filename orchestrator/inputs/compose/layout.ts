@@ -11,7 +11,7 @@ import { harmlessPart } from './keys.ts';
 import type { ComposeProject } from './project.ts';
 import { readProject } from './reading.ts';
 import { readPrometheusFile } from './scrape_file.ts';
-import { planScrapes, type ScrapePlan, type ScrapeSources } from './scrape_plan.ts';
+import { planScrapes, type ScrapePlan, type ScrapeSources } from './scrape_jobs.ts';
 import { type Endpoint, mainPort, replicasOf, usualServices, whyLeftOut } from './services.ts';
 
 export interface Layout extends ScrapePlan {

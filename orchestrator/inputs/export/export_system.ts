@@ -1,24 +1,34 @@
 /** Turns the rules of a system into rules for a Prometheus in production. */
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import type { SystemManifest } from '../../../api/system.ts';
+import { suggestion } from '../../../basics/suggestion.ts';
 import { formatDuration } from '../../model/duration.ts';
 import { GamedayError } from '../../model/error.ts';
 import { parseLabels } from '../../model/kubernetes_labels.ts';
-import { objectiveMetricName, type Scenario } from '../../model/scenario.ts';
+import { NODE_ALERT } from '../../model/other_alerts.ts';
+import { type Objective, objectiveMetricName, type Scenario } from '../../model/scenario.ts';
 import { SCRAPE_MS } from '../../model/scrape_times.ts';
-import { durationLiteral } from '../../model/units.ts';
+import { durationLiteral, parseObjective } from '../../model/units.ts';
 import { ruleFiles, type Systems } from '../manifest/systems.ts';
 import { RUNBOOKS } from '../project.ts';
 import { type Export, type ExportOptions, exportRules } from '../rules/export.ts';
-import { type FileGroup, rulesYaml } from '../rules/file.ts';
+import { type FileGroup, type RuleSource, readRuleFile, rulesYaml } from '../rules/file.ts';
 import { HomeRules } from '../rules/home_rules.ts';
+import { pathOfLink, RUNBOOK_LINK } from '../rules/link_bases.ts';
+import { isInRepository } from '../rules/links.ts';
+import { nodeRules, type WatchedNodes } from '../rules/node_rules.ts';
 import { readRuleSources } from '../rules/rule_set.ts';
 import { seriesRules } from '../rules/series_rules.ts';
 import { SAMPLES_IN_RANGE_MIN } from '../rules/short_range.ts';
-import { nodeAlert } from './node_alert.ts';
-import { parseAssignment, refuseMissing, refuseUnknown } from './objectives.ts';
 import { exportRemarks } from './remarks.ts';
 import { runbookWarnings } from './runbook_ranges.ts';
+
+const RUNBOOK = `docs/runbooks/${NODE_ALERT}.md`;
+
+interface NodeAlert {
+  readonly source: RuleSource;
+  readonly remarks: readonly string[];
+}
 
 export interface ExportRequest {
   readonly format: 'prometheus' | 'prometheusrule';
@@ -139,4 +149,77 @@ function prometheusRule(groups: readonly FileGroup[], system: string, request: E
     metadata: { name, ...(request.label.length > 0 && { labels: parseLabels(request.label) }) },
     spec: { groups },
   };
+}
+
+// The alert for dead nodes in an export. Its runbook is Gameday's, so the repository of a user's system needs a copy.
+
+/** @param own the system's rule files */
+function nodeAlert(
+  { root, systems }: { readonly root: string; readonly systems: Systems },
+  nodes: WatchedNodes,
+  own: readonly RuleSource[],
+): NodeAlert {
+  const expected =
+    nodes.count === undefined
+      ? 'as many as in the last day: without --nodes, it is silent if your Prometheus has no such job'
+      : `${nodes.count} of them`;
+  const remarks = [`${NODE_ALERT} watches the targets with job="${nodes.job}" (--job), and expects ${expected}`];
+  const runbook = systems.manifestFile === undefined ? RUNBOOK : posix.join(runbookFolder(own), `${NODE_ALERT}.md`);
+  if (isInRepository(runbook, systems.home)) return { source: nodeRules(root, nodes, runbook), remarks };
+  const advice = `${NODE_ALERT} has no link to a runbook: copy ${join(root, RUNBOOK)} to ${runbook}, and export again`;
+  return { source: nodeRules(root, nodes, null), remarks: [...remarks, advice] };
+}
+
+/** Returns the folder of the system's runbooks, as its links name it. */
+function runbookFolder(own: readonly RuleSource[]): string {
+  const rules = own.flatMap((source) => readRuleFile(source).groups.flatMap((group) => group.rules));
+  const [path] = rules.flatMap((rule) => pathOfLink(rule, RUNBOOK_LINK) ?? []);
+  return path === undefined ? 'runbooks' : posix.dirname(path);
+}
+
+/** Reads the objectives of an export, and checks that they are those which its rules need. */
+function parseAssignment(text: string): readonly [string, Objective] {
+  const [name = '', value = ''] = text.split(/=(.*)/s);
+  const objective = parseObjective(value);
+  if (!/^[a-z][a-z0-9_]*$/.test(name) || objective === undefined)
+    throw new GamedayError(
+      'USAGE',
+      `--objective ${text}: expected name=value, such as write_p99=50ms, availability=99.9% or throughput=100/s`,
+    );
+  return [name, objective];
+}
+
+const METRIC = /^gameday_objective_(\w+)_(seconds|ratio|per_second)$/;
+const UNIT_EXAMPLE = { seconds: '50ms', ratio: '99.9%', per_second: '100/s' } as const;
+
+function parseMetricName(metric: string): { readonly name: string; readonly unit: keyof typeof UNIT_EXAMPLE } {
+  const [, name = metric, unit = 'seconds'] = METRIC.exec(metric) ?? [];
+  return { name, unit: unit as keyof typeof UNIT_EXAMPLE };
+}
+
+function refuseUnknown(given: readonly (readonly [string, Objective])[], { objectives }: Export): void {
+  const known = [...objectives].map(parseMetricName);
+  for (const [name, objective] of given) {
+    if (objectives.has(objectiveMetricName(name, objective))) continue;
+    const other = known.find((one) => one.name === name);
+    if (other !== undefined)
+      throw new GamedayError(
+        'USAGE',
+        `the objective ${name} has another unit: write it like ${name}=${UNIT_EXAMPLE[other.unit]}`,
+      );
+    const names = known.map((one) => one.name);
+    throw new GamedayError(
+      'USAGE',
+      `unknown objective "${name}": ${names.length === 0 ? 'the rules of this system have none' : `expected ${names.join(', ')}`}${suggestion(name, names)}`,
+    );
+  }
+}
+
+function refuseMissing({ missing }: Export): void {
+  if (missing.size === 0) return;
+  const parts = [...missing].map(([metric, rules]) => {
+    const { name, unit } = parseMetricName(metric);
+    return `${rules.join(', ')} ${rules.length === 1 ? 'needs' : 'need'} the objective ${name}: --objective ${name}=${UNIT_EXAMPLE[unit]}`;
+  });
+  throw new GamedayError('USAGE', `${parts.join('; ')}, or --scenario with one that has it`);
 }

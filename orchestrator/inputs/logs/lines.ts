@@ -1,8 +1,11 @@
-/** Streams the lines of a log with the times at which they arrived, in bounded memory. */
-import { createReadStream } from 'node:fs';
+/** Finds the logs of a run, and streams their lines with the times at which they arrived, in bounded memory. */
+import { createReadStream, readdirSync } from 'node:fs';
 import { printable, withoutColors } from '../../../basics/printable.ts';
 import { mask } from '../../../basics/secrets/mask.ts';
 import type { LogMark } from '../../files/log_marks.ts';
+import { orUndefined } from '../../files/or_undefined.ts';
+import { BRIDGE } from '../../model/bridge.ts';
+import { sidecarName } from '../../model/members.ts';
 import type { EpochMs } from '../../model/verdict.ts';
 
 export interface LogLine {
@@ -18,6 +21,15 @@ const LENGTH_MAX = 16_000;
 /** The bytes that are read of a line. A character has up to four, so a secret that is cut here is not shown. */
 const BYTES_MAX = 5 * LENGTH_MAX;
 const NEWLINE = 10;
+
+export interface LogSource {
+  /** The name of the file in the folder of logs. */
+  readonly file: string;
+  /** Such as `node 0`, `sentinel of node 0`, `db` or `driver`. */
+  readonly name: string;
+  /** The name of the cluster's member that wrote the log, or whose sidecar did. Absent for a client. */
+  readonly member?: string;
+}
 
 /** Yields the lines that are not blank, in batches. A line has the time of its last byte. */
 export async function* readLogLines(file: string, marks: readonly LogMark[]): AsyncGenerator<LogLine[]> {
@@ -61,4 +73,22 @@ function shown(lines: readonly LogLine[]): LogLine[] {
     const text = texts[index]!;
     return { at, number, text: text.length > LENGTH_MAX ? `${text.slice(0, LENGTH_MAX)}…` : text };
   });
+}
+
+/** Finds the logs of the system and of its clients. Those of Prometheus and Gameday's other tools are not among them. */
+export function listLogs(logDirectory: string): LogSource[] {
+  const files = orUndefined(() => readdirSync(logDirectory)) ?? [];
+  return files.flatMap((file) => identify(file) ?? []);
+}
+
+function identify(file: string): LogSource | undefined {
+  if (file === `${BRIDGE}.log`) return { file, name: 'driver' };
+  if (/^k6(-\d+)?\.log$/.test(file)) return { file, name: 'k6' };
+  if (file.startsWith('runbook-')) return undefined;
+  const container = /^container-(.+)\.log$/.exec(file)?.[1];
+  if (container !== undefined) return { file, name: container, member: container };
+  const [, group, index, sidecar] = /^([^.]+)_(\d+)(?:\.(.+))?\.log$/.exec(file) ?? [];
+  if (group === undefined) return undefined;
+  const member = `${group} ${index}`;
+  return { file, member, name: sidecar === undefined ? member : sidecarName(sidecar, member) };
 }

@@ -3,30 +3,34 @@
  * problems, so that all mistakes in a file are reported at once.
  */
 
+import { messageOf } from '../../../basics/message_of.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
 import { PROFILES, plannedOperations } from '../../../loadtests/profiles.ts';
+import { CALM_MS } from '../../model/clients.ts';
 import { parseDuration } from '../../model/duration.ts';
 import { FAULTS } from '../../model/fault_kinds.ts';
+import { groupCounts, groupNames, groupsOf, sizeOfScenario } from '../../model/groups.ts';
 import { describeNodes, hostingMistake, processesOf } from '../../model/hosting.ts';
+import { unknownParameter } from '../../model/parameters.ts';
 import type { Problem } from '../../model/problems.ts';
 import { percent } from '../../model/scenario.ts';
 import { durationLiteral, parseRate } from '../../model/units.ts';
+import { programsOf } from '../manifest/programs.ts';
 import { CAPABILITY_CHECKS } from './check_capabilities.ts';
 import { CRITERION_CHECKS } from './check_criteria.ts';
 import { FAULT_CHECKS } from './check_faults.ts';
-import { groupSizes } from './check_groups.ts';
 import type { Check, CheckInput } from './check_input.ts';
-import { PARAMETER_CHECKS } from './check_parameters.ts';
 import { allowedExits } from './check_services.ts';
 import type { Path } from './document.ts';
 import { FAULT_OBJECTIVE_CHECKS } from './fault_objectives.ts';
 import { scriptFolder } from './folders.ts';
 import { objectivePath } from './overlay_objectives.ts';
-import { recoveryProblems } from './recovery.ts';
 import { safetyProblems } from './safety.ts';
 import { loopOperationsMax, workloadProblems } from './workload.ts';
 
 export type { AlertShape } from './check_input.ts';
+
+const PARAMETER_CHECKS: readonly Check[] = [names, programs];
 
 export function checkScenario(input: CheckInput): Problem[] {
   const checks: readonly Check[] = [
@@ -229,4 +233,75 @@ function* overlay({ source, at }: CheckInput): Iterable<Problem> {
 
 function optional<T>(text: string | undefined, parser: (text: string) => T | undefined): T | undefined {
   return text === undefined ? undefined : parser(text);
+}
+
+function* names({ source, manifest, at }: CheckInput): Iterable<Problem> {
+  for (const [name, value] of Object.entries(source.parameters ?? {})) {
+    const mistake = unknownParameter(name, manifest);
+    if (mistake !== undefined) yield at.problemOfName(['parameters', name], mistake);
+    else if (/\p{Cc}/u.test(value))
+      yield at.problem(['parameters', name], `parameter "${name}" has a control character: expected one line of text`);
+  }
+}
+
+function* programs({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
+  try {
+    programsOf(manifest, scenario.parameters);
+  } catch (error) {
+    yield at.problemOfName(['parameters'], messageOf(error));
+  }
+}
+
+/** Checks scenarios with `judge: recovery`, which compare how clients are served before and after one fault. */
+function* recoveryProblems({ source, scenario, at }: CheckInput): Iterable<Problem> {
+  const { judge, faults, objectives, load } = scenario;
+  if (judge !== 'recovery') {
+    if (source.may_go_unnoticed) yield at.problemOfName(['may_go_unnoticed'], 'this field needs `judge: recovery`');
+    return;
+  }
+  const needs = (what: string) => at.problem(['judge'], `\`judge: recovery\` needs ${what}`);
+  const [fault] = faults;
+  if (source.version === 1) yield needs('`version: 2`');
+  if (scenario.simulator || load.segmentMs || load.ofPeak || load.closed)
+    yield needs('one k6 that runs for a time: leave out `simulator`, `segment`, `of_peak` and `count`');
+  if (fault === undefined || faults.length > 1 || fault.repeat || fault.isPermanent)
+    yield needs('exactly one fault, which is injected once and healed');
+  else if (objectives.recovery?.unit !== 'seconds') yield needs('the objective `recovery`, such as 30s');
+  else {
+    const leastMs = fault.atMs + fault.healAfterMs + objectives.recovery.value * 1000 + CALM_MS;
+    if (load.durationMs < leastMs)
+      yield needs(`a load of ${durationLiteral(leastMs)}; it ends sooner if the clients are served again`);
+  }
+}
+
+/** Checks the sizes that a scenario gives the manifest's groups. */
+function* groupSizes({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
+  const known = groupNames(manifest);
+  if (scenario.backing !== undefined && manifest.backing === undefined) {
+    const advice =
+      known.length === 0 ? 'leave `backing` out' : `write \`groups: { ${known[0]}: ${scenario.backing} }\``;
+    yield at.problem(['backing'], `${manifest.name} has no backing service: ${advice}`);
+  }
+  for (const name of Object.keys(scenario.groups ?? {}).filter((each) => !known.includes(each))) {
+    const advice = known.length === 0 ? 'leave `groups` out' : `expected ${known.join(', ')}${suggestion(name, known)}`;
+    yield at.problemOfName(['groups', name], `${manifest.name} has no group "${name}": ${advice}`);
+  }
+  const counts = groupCounts(manifest, sizeOfScenario(scenario));
+  for (const { name, nodes, takesLoad } of groupsOf(manifest)) {
+    if (takesLoad && manifest.groups === undefined) continue;
+    const count = counts.get(name)!;
+    const given = scenario.groups?.[name];
+    const path = given === count ? ['groups', name] : [takesLoad ? 'nodes' : 'backing'];
+    const kind = takesLoad ? 'nodes' : 'servers';
+    if (given !== undefined && given !== count)
+      yield at.problem(
+        ['groups', name],
+        `${name} is to have ${given} ${kind}, but \`${path[0]}\` gives it ${Math.max(0, count)}: leave out one of the two`,
+      );
+    else if (count < nodes.min || count > nodes.max)
+      yield at.problem(
+        path,
+        `${Math.max(0, count)} ${kind} of ${name}: ${manifest.name} can have ${nodes.min} to ${nodes.max}`,
+      );
+  }
 }

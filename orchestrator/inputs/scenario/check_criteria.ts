@@ -5,11 +5,11 @@ import { isAutomatic, OTHERS, withOthers } from '../../model/other_alerts.ts';
 import type { Problem } from '../../model/problems.ts';
 import { type Criterion, isExcused, type Objective, objectiveMetricName, type Scenario } from '../../model/scenario.ts';
 import { noticeMs, QUERY_OFFSET_MS, RESULTS_SEEN_MS, SCRAPE_MS, scrapeTimes } from '../../model/scrape_times.ts';
+import { SPEED_DEPENDENCES } from '../../model/speed.ts';
 import { durationLiteral } from '../../model/units.ts';
 import { stretchObstacle, unstretchableOthers } from './check_criteria_stretch.ts';
 import { faultPath } from './check_faults.ts';
 import type { AlertShape, Check, CheckInput } from './check_input.ts';
-import { speedDeclarations } from './check_speed.ts';
 import { isJudgedByName } from './criteria.ts';
 import type { Path } from './document.ts';
 import { neverJudged } from './limits.ts';
@@ -314,4 +314,23 @@ function scaleNote(scenario: Scenario): string {
 /** How long a fault must last to be visible for `shownMs`. Each scrape shows it until the next one. */
 function lastingMs(shownMs: number, scrapeIntervalMs: number): number {
   return scrapeIntervalMs <= SCRAPE_MS ? shownMs : Math.ceil(shownMs / scrapeIntervalMs) * scrapeIntervalMs;
+}
+
+/** The checks of `depends_on_speed`, in rules and in criteria. */
+function* speedDeclarations({ source, alerts, at }: CheckInput): Iterable<Problem> {
+  for (const { name, declaredSpeeds = [] } of alerts.values()) {
+    const unknown = declaredSpeeds.find((declared) => !SPEED_DEPENDENCES.some((known) => known === declared));
+    if (unknown !== undefined)
+      yield at.problem(
+        ['system'],
+        `the rule ${name} has the annotation \`depends_on_speed: ${unknown}\`: expected ${SPEED_DEPENDENCES.join(' or ')}`,
+      );
+  }
+  for (const [index, { alert, depends_on_speed: declared }] of (source.criteria ?? []).entries()) {
+    if (declared === undefined) continue;
+    const path = ['criteria', index, 'depends_on_speed'];
+    if (alert === OTHERS) yield at.problem(path, '`others` takes no `depends_on_speed`: name each alert');
+    else if (declared !== 'never' && alerts.get(alert)?.isNeverExcused)
+      yield at.problem(path, `a slow machine never excuses ${alert}: remove \`depends_on_speed\``);
+  }
 }

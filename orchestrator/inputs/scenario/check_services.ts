@@ -10,8 +10,7 @@ import {
   type WithContainers,
 } from '../../model/containers.ts';
 import { groupNames, groupsOf, membersOf, sizeOfScenario } from '../../model/groups.ts';
-import type { NamedTarget } from '../../model/named_targets.ts';
-import { fixedPositions, readNamedTarget } from '../../model/named_targets.ts';
+import { fixedPositions, type NamedTarget, readNamedTarget } from '../../model/named_targets.ts';
 import type { Problem } from '../../model/problems.ts';
 import type { FaultPlan, Scenario } from '../../model/scenario.ts';
 import { GROUP_PICKS, quorumSize } from '../../model/targets.ts';

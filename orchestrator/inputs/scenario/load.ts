@@ -11,7 +11,7 @@ import { readNamedTarget } from '../../model/named_targets.ts';
 import { NODE_ALERT, withOthers } from '../../model/other_alerts.ts';
 import { parameterValues } from '../../model/parameters.ts';
 import { formatProblem, type Problem } from '../../model/problems.ts';
-import type { LoadPlan, Scenario } from '../../model/scenario.ts';
+import { type AlertNotJudged, type LoadPlan, objectiveMetricName, type Scenario } from '../../model/scenario.ts';
 import { ownTargets } from '../../model/targets.ts';
 import { checkPromises } from '../manifest/claims.ts';
 import { forWorkloads } from '../manifest/connected.ts';
@@ -22,11 +22,13 @@ import type { AlertShape } from './check_input.ts';
 import { scriptThatCannotFollow } from './check_membership.ts';
 import { type Locator, type ParsedDocument, parseScenario, type ScenarioSource } from './document.ts';
 import { withFaultObjectives } from './fault_objectives.ts';
-import { withInapplicable } from './inapplicable.ts';
+import { neverJudged } from './limits.ts';
 import { resolveScenario, type ScenarioOptions } from './resolve.ts';
 import type { ScriptLoad } from './script_load.ts';
-import { withWorkloadCheckers } from './workload.ts';
+import { neverCounted, withWorkloadCheckers } from './workload.ts';
 import { readYamlText } from './yaml_text.ts';
+
+const OBJECTIVE = /^gameday_objective_(\w+?)_(seconds|ratio|per_second)$/;
 
 /** The dependencies of the loader. */
 export interface ScenarioSurroundings {
@@ -157,4 +159,27 @@ type Checked = Pick<LoadedScenario, 'scenario' | 'manifest'> & { readonly proble
 function commonProblems([first = [], ...others]: readonly (readonly Problem[])[]): Problem[] {
   const texts = others.map((problems) => new Set(problems.map(formatProblem)));
   return first.filter((problem) => texts.every((known) => known.has(formatProblem(problem))));
+}
+
+// Finds the shared alerts that cannot apply to a scenario, so that they do not hide those that a run failed to judge.
+
+/**
+ * Adds the inapplicable alerts to the scenario. The system's own alerts never count as such, because one that cannot be
+ * judged is a blind spot.
+ */
+function withInapplicable(scenario: Scenario, alerts: Iterable<AlertShape>, manifest: SystemManifest): Scenario {
+  const inapplicable = [...alerts].flatMap(({ name, isOwn, metrics }): AlertNotJudged[] => {
+    const reason =
+      neverJudged(metrics, manifest) ?? neverCounted(metrics, scenario.load) ?? unstated(metrics, scenario);
+    return isOwn || reason === undefined ? [] : [{ alert: name, reason }];
+  });
+  return scenario.others === undefined || inapplicable.length === 0 ? scenario : { ...scenario, inapplicable };
+}
+
+function unstated(metrics: readonly string[], { objectives }: Scenario): string | undefined {
+  const stated = Object.entries(objectives).map(([name, objective]) => objectiveMetricName(name, objective));
+  const [name] = metrics
+    .filter((metric) => !stated.includes(metric))
+    .flatMap((metric) => OBJECTIVE.exec(metric)?.[1] ?? []);
+  return name && `the scenario has no objective \`${name}\``;
 }

@@ -1,13 +1,13 @@
-/** Checks what a ready-made workload (`loadtests/workloads/`) needs of a scenario and its manifest. */
+/** Checks what a ready-made workload (`loadtests/workloads/`) and `load.idle` need of a scenario and its manifest. */
 import type { SystemManifest } from '../../../api/system.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
 import { WAYS, WORKLOADS, type Workload, workloadNamed } from '../../../loadtests/workloads/list.ts';
+import { formatDuration } from '../../model/duration.ts';
 import type { Problem } from '../../model/problems.ts';
 import type { LoadPlan } from '../../model/scenario.ts';
 import { entriesAtBridge } from '../../programs/bridge_api.ts';
 import { claimsOf } from '../manifest/claims.ts';
 import type { CheckInput } from './check_input.ts';
-import { idleProblems } from './idle.ts';
 
 /** The script of all workloads, under Gameday's own `loadtests/`. */
 export const WORKLOAD_SCRIPT = 'workloads/main.ts';
@@ -153,4 +153,30 @@ function* figureProblems(workload: Workload, { scenario, at }: CheckInput): Iter
     yield at.problemOfName(['load', 'read_share'], `${noReads}: leave \`read_share\` out`);
   for (const objective of Object.keys(scenario.objectives).filter((each) => /^read_p\d+$/.test(each)))
     yield at.problemOfName(['objectives', objective], `${noReads}: leave "${objective}" out`);
+}
+
+/** Checks `load.idle`: that the times lie in the load, and that nothing is judged which they would spoil. */
+function* idleProblems({ scenario, source, at }: CheckInput): Iterable<Problem> {
+  const { idle = [], clients, durationMs } = scenario.load;
+  if (idle.length === 0) return;
+  const refusal = (message: string) => at.problemOfName(['load', 'idle'], message);
+  if (!scenario.ignores?.includes('objective'))
+    yield refusal('objectives and alerts on rates cannot be judged while the clients are idle: add `judge: safety`');
+  if (clients === undefined)
+    yield refusal('only the clients of a closed loop can be idle: give the load `concurrency` and `duration`');
+  else if (source.load.segment !== undefined)
+    yield refusal('a load with `idle` has one k6 process: leave `segment` out');
+  if (clients === undefined) return;
+  let lastEndMs = 0;
+  for (const [index, { atMs, forMs }] of idle.entries()) {
+    const problem = (field: string, message: string) => at.problem(['load', 'idle', index, field], message);
+    if (forMs === 0) yield problem('for', 'an idle time of no length: expected more than 0s');
+    else if (atMs < lastEndMs)
+      yield problem('at', `the idle time before this one lasts until ${formatDuration(lastEndMs)}: begin later`);
+    else if (atMs + forMs > durationMs)
+      yield problem('for', `this idle time ends after the load, which lasts ${formatDuration(durationMs)}: shorten it`);
+    lastEndMs = atMs + forMs;
+  }
+  if (idle.reduce((sum, { forMs }) => sum + forMs, 0) === durationMs)
+    yield refusal('the clients would be idle for the whole load: shorten `idle`');
 }

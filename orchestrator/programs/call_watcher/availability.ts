@@ -1,11 +1,15 @@
 /** Says whether the call watcher works on this machine. `tools/call_watcher/main.go` is its source. */
-import { spawnSync } from 'node:child_process';
-import { release } from 'node:os';
+import { execFile, spawnSync } from 'node:child_process';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { release, tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { promisify } from 'node:util';
 import { messageOf } from '../../../basics/message_of.ts';
 import type { ObtainOptions } from '../../../tools/obtain.ts';
 import { CALL_WATCHER, obtainOwnProgram } from '../../../tools/programs/obtain.ts';
 import { GamedayError } from '../../model/error.ts';
+import { howToSeeCalls } from './permissions.ts';
+import { CallWatcher } from './watcher.ts';
 
 export interface WatcherMachine {
   readonly platform: string;
@@ -17,6 +21,20 @@ export interface WatcherMachine {
 /** Before this version, a signal can take a call away from the watcher. */
 const LINUX_MIN = { major: 5, minor: 19 };
 const PROBE_MS = 30_000;
+
+const WITHIN_MS = 30_000;
+const NOBODY = 65534;
+
+/**
+ * The watcher reads the names of a rename from the program's memory, which takes the most rights. The rename itself need not succeed.
+ * A root that cannot change its user stays root, as its nodes do.
+ */
+const PROGRAM = `
+const [, folder, uid] = process.argv;
+try {
+  if (uid) process.setuid(Number(uid));
+} catch {}
+require('node:fs').rename(folder + '/old', folder + '/new', () => {});`;
 
 /** Returns what this machine lacks, with the next step, or undefined if nothing. It starts no program. */
 export function whyNoCallWatcher(
@@ -47,4 +65,39 @@ export async function obtainCallWatcher(options: ObtainOptions): Promise<string>
   throw new GamedayError('FAULT_UNAVAILABLE', `the calls of nodes cannot be watched here: ${why}`, {
     hint: 'run Gameday outside the sandbox, or start its container with --security-opt seccomp=unconfined',
   });
+}
+
+/**
+ * Returns why a crash point is not reached here, with the next step, or undefined if it is.
+ * @param program the call watcher
+ */
+export async function tryCrashPoint(program: string): Promise<string | undefined> {
+  const flaw = await tryAs(program, undefined);
+  if (flaw !== undefined || process.geteuid?.() !== 0) return flaw;
+  const ofOthers = await tryAs(program, NOBODY);
+  return ofOthers && `only for nodes that run as root. With another \`user\`, ${ofOthers}`;
+}
+
+async function tryAs(program: string, uid: number | undefined): Promise<string | undefined> {
+  const folder = await mkdtemp(join(tmpdir(), 'gameday-point-'));
+  const watcher = new CallWatcher(program, 'the self-test', folder);
+  try {
+    await writeFile(join(folder, 'old'), '');
+    const point = await watcher.arm({ call: 'rename', action: 'before', file: 'new' });
+    const [command, ...prefix] = await watcher.prefix();
+    const words = [...prefix, process.execPath, '--eval', PROGRAM, folder, String(uid ?? '')];
+    const options = { env: { ...process.env, NODE_OPTIONS: '', UV_USE_IO_URING: '0' }, timeout: WITHIN_MS };
+    const running = promisify(execFile)(command!, words, { ...options, killSignal: 'SIGKILL' });
+    const complaint = running.catch((error: { stderr?: string }) => error).then(({ stderr }) => stderr?.trim());
+    const { isStopped, hidden } = await Promise.race([point.hit, complaint])
+      .then(() => point.disarm())
+      .finally(() => running.child.kill('SIGKILL'));
+    const said = await complaint;
+    if (isStopped) return undefined;
+    if (hidden > 0) return `Gameday may not see the files of a call: ${howToSeeCalls()}`;
+    return `a test program was not stopped at its rename${said ? ` (${said})` : ''}: run Gameday outside the sandbox`;
+  } finally {
+    await watcher.stop();
+    await rm(folder, { recursive: true });
+  }
 }

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { testWith } from '../../../basics/testing/needs.ts';
 import { until } from '../../../basics/until.ts';
-import { identify } from '../process/identity.ts';
+import { identify } from '../process/process_tree.ts';
 import { DiskImage } from './image.ts';
 import { findProgram } from './system_programs.ts';
 import { describeWithDisks } from './testing/needs.ts';

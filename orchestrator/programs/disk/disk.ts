@@ -1,11 +1,10 @@
 /** A node's own disk during a run, and the faults that it can have, one at a time. */
-import { mkdirSync } from 'node:fs';
+import { type Dirent, lstatSync, mkdirSync, readdirSync } from 'node:fs';
 import { rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { messageOf } from '../../../basics/message_of.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { DiskFault } from '../../model/overlap.ts';
-import { type FileList, type FileLoss, hasNewWrites, listFiles, lossesBetween } from './file_list.ts';
 import { DiskImage } from './image.ts';
 import { Filler, freeze, pathOf, shutDown, syncAll } from './operations.ts';
 
@@ -19,6 +18,14 @@ export interface PowerLoss {
   readonly isWitnessLost: boolean;
   readonly files: readonly FileLoss[];
 }
+
+export interface FileState {
+  readonly bytes: number;
+  readonly changedAt: number;
+}
+
+/** The state of each file, by its path relative to the folder. */
+export type FileList = ReadonlyMap<string, FileState>;
 
 export class Disk {
   readonly #image: DiskImage;
@@ -202,4 +209,47 @@ async function fillUp(filler: Filler): Promise<void> {
     if (await filler.isFull()) return;
   }
   throw new Error('the disk still takes writes after it was filled');
+}
+
+/** Follows no symbolic link, and skips what a running node deletes meanwhile. */
+function listFiles(folder: string): FileList {
+  const files = new Map<string, FileState>();
+  const folders = [''];
+  for (const parent of folders) {
+    for (const entry of readEntries(join(folder, parent))) {
+      const path = join(parent, entry.name);
+      if (entry.isDirectory()) folders.push(path);
+      const stats = entry.isFile() ? lstatSync(join(folder, path), { throwIfNoEntry: false }) : undefined;
+      if (stats !== undefined) files.set(path, { bytes: stats.size, changedAt: stats.mtimeMs });
+    }
+  }
+  return files;
+}
+
+function readEntries(folder: string): Dirent[] {
+  try {
+    return readdirSync(folder, { withFileTypes: true });
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return [];
+    throw error;
+  }
+}
+
+function hasNewWrites(before: FileList, now: FileList): boolean {
+  return [...now].some(([path, { bytes, changedAt }]) => {
+    const earlier = before.get(path);
+    return earlier?.bytes !== bytes || earlier.changedAt !== changedAt;
+  });
+}
+
+export interface FileLoss {
+  readonly path: string;
+  readonly bytes: number;
+}
+
+/** Returns the files that are shorter or gone. Lost overwrites do not show in a file's size. */
+function lossesBetween(before: FileList, after: FileList): FileLoss[] {
+  return [...before]
+    .map(([path, { bytes }]) => ({ path, bytes: bytes - (after.get(path)?.bytes ?? 0) }))
+    .filter(({ path, bytes }) => bytes > 0 || !after.has(path));
 }

@@ -13,8 +13,7 @@ import { freePort } from '../process/ports.ts';
 import { ProcessRegistry } from '../process/registry.ts';
 import { startServer } from '../process/server.ts';
 import { readDashboards, sharedDashboardFiles } from './dashboard_files.ts';
-import { installationOf } from './installation.ts';
-import { dashboardLink, type GrafanaOptions, grafanaProgram } from './server.ts';
+import { dashboardLink, type GrafanaOptions, grafanaProgram, installationOf } from './server.ts';
 import { installDeb, installHomebrew, installRelease } from './testing/installations.ts';
 
 let folder: string;

@@ -1,11 +1,25 @@
-/** Describes a Grafana for one user on loopback: no login, nothing to save, and a folder of its own. */
+/** Describes and starts a Grafana for one user on loopback: no login, nothing to save, and a folder of its own. */
 import { randomBytes } from 'node:crypto';
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import type { ServerProgram } from '../process/server.ts';
-import type { SharedDashboard } from './dashboard_files.ts';
-import type { Installation } from './installation.ts';
+import { existsSync, mkdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import satisfies from 'semver/functions/satisfies.js';
+import { messageOf } from '../../../basics/message_of.ts';
+import type { Environment } from '../../../tools/distribution.ts';
+import { packageHome } from '../../../tools/grafana.ts';
+import type { ObtainedTool } from '../../../tools/obtain.ts';
+import { cacheDirectory } from '../../../tools/places.mjs';
+import { GamedayError } from '../../model/error.ts';
+import { type ServerPlace, type ServerProgram, startServer } from '../process/server.ts';
+import { readDashboards, type SharedDashboard, sharedDashboardFiles } from './dashboard_files.ts';
 import { type Provisioned, writeProvisioning } from './provisioning.ts';
+
+export interface Installation {
+  readonly binary: string;
+  /** Grafana's `--homepath`: the folder with its defaults and its web pages. */
+  readonly home: string;
+  /** Set if Grafana must download its plugin for Prometheus: the folder that keeps it for the next time. */
+  readonly pluginCache?: string;
+}
 
 export interface GrafanaOptions extends Provisioned {
   readonly installation: Installation;
@@ -43,6 +57,14 @@ const SETTINGS = {
 
 /** Settings in the user's shell that are meant for another Grafana: they name its database, its address and its logins. */
 const FOREIGN_SETTING = /^GF_(DATABASE|REMOTE_CACHE|SERVER|AUTH|SECURITY|PATHS)_/;
+
+export interface GrafanaSetup
+  extends Pick<GrafanaOptions, 'port' | 'prometheusUrl' | 'scrapeIntervalMs' | 'jaegerUrl'> {
+  /** The first of these dashboards is Grafana's home page. */
+  readonly sharedDashboards: readonly SharedDashboard[];
+  /** The files of the system's own dashboards. */
+  readonly ownDashboards: readonly string[];
+}
 
 function withoutForeignSettings(): Record<string, undefined> {
   const names = Object.keys(process.env).filter((name) => FOREIGN_SETTING.test(name));
@@ -100,4 +122,49 @@ export function dashboardLink(grafanaUrl: string, dashboard: SharedDashboard, { 
 
 function timeText(time: number | string): string {
   return typeof time === 'number' ? String(Math.round(time)) : time;
+}
+
+/** Resolves when Grafana answers. If it does not start, a note says why, and the result is undefined. */
+export async function startGrafana(
+  { root, note }: { readonly root: string; note(text: string): void },
+  tool: ObtainedTool,
+  { sharedDashboards, ownDashboards, ...setup }: GrafanaSetup,
+  place: ServerPlace,
+): Promise<ServerProgram | undefined> {
+  const { dashboards, problems } = readDashboards([...sharedDashboardFiles(root, sharedDashboards), ...ownDashboards]);
+  for (const problem of problems) note(`warning: Grafana does not get ${problem}`);
+  try {
+    const installation = installationOf(tool, process.env);
+    const plugins = installation.pluginCache === undefined ? '' : ', which downloads its plugins the first time';
+    note(`starting Grafana ${tool.version}${plugins}`);
+    const directory = join(place.directory, 'grafana');
+    const program = grafanaProgram({ ...setup, root, installation, dashboards, directory });
+    await startServer(program, place);
+    return program;
+  } catch (error) {
+    place.signal.throwIfAborted();
+    note(`going on without grafana: ${messageOf(error)}`);
+    return undefined;
+  }
+}
+
+/** @throws PROCESS_START if the binary's files are not found */
+export function installationOf(
+  { path, version }: Pick<ObtainedTool, 'path' | 'version'>,
+  environment: Environment,
+): Installation {
+  const prefix = dirname(dirname(realpathSync(path)));
+  // An archive and the deb and rpm packages have `bin` in the home. Homebrew, Nix and Arch Linux have `share` next to it.
+  const places = [prefix, join(prefix, 'share/grafana'), packageHome(environment)];
+  const home = places.find((place) => existsSync(join(place, 'conf/defaults.ini')));
+  if (home === undefined) {
+    throw new GamedayError(
+      'PROCESS_START',
+      `${path} needs its conf/defaults.ini, which is in none of ${places.join(', ')}: set GRAFANA_HOME to the folder that has it`,
+    );
+  }
+  // From 13.2 on, the data source is a plugin. Releases bring it along, and a build from source, as Homebrew's, does not.
+  const hasPlugin = satisfies(version, '<13.2') || existsSync(join(home, 'data/plugins-bundled/prometheus'));
+  const pluginCache = hasPlugin ? undefined : join(cacheDirectory(environment), 'grafana', `plugins-${version}`);
+  return { binary: path, home, pluginCache };
 }

@@ -6,9 +6,12 @@ import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { knownSecrets } from '../../../basics/secrets/mask.ts';
 import {
+  ARCHIVE_VARIABLES,
+  archiveArguments,
   CONFIG,
   END,
   FAILED_TEST,
+  inputVariables,
   REMOTE_WRITE_URL,
   RESUME,
   type RunSettings,
@@ -16,17 +19,18 @@ import {
   STATUS,
 } from '../../../tools/k6/interface.ts';
 import { orUndefined } from '../../files/or_undefined.ts';
-import { GamedayError } from '../../model/error.ts';
+import { GamedayError, hasCode } from '../../model/error.ts';
 import { Child, type ChildOptions } from '../process/child.ts';
 import type { ExitStatus } from '../process/exit_status.ts';
 import { tailOf } from '../process/log_cause.ts';
 import { freePort } from '../process/ports.ts';
 import type { ProcessRegistry } from '../process/registry.ts';
 import { trustForGo } from '../trust.ts';
+import { sourcesOf } from './imports.ts';
 import { k6Environment } from './k6_environment.ts';
 import { readJsonLog } from './log.ts';
 import { onOwnCore, pidsExceptK6 } from './own_core.ts';
-import { sourceFor } from './source.ts';
+import { type Reading, read, readsOutside } from './reading.ts';
 
 export interface K6Options extends Pick<RunSettings, 'summaryFile' | 'historyFile' | 'samplesFile' | 'logFormat'> {
   /** The process's name in the registry; `k6` by default. */
@@ -82,6 +86,23 @@ const POLL_MS = 25;
 const RESUMED_MS = 2;
 const ANSWER_TIMEOUT_MS = 1000;
 const COLLECTION_TIMEOUT_MS = 30_000;
+
+/** Matches the import of a URL, and `require`, which may compute one. */
+const MAY_FETCH = /\b(?:from|import)\s*['"]https:|\brequire\s*\(/;
+
+interface Script extends Pick<Reading, 'binary' | 'environment' | 'workingDirectory'> {
+  readonly script: string;
+  /** Source of a module that imports the script, and is run in its place. */
+  readonly entry: string | undefined;
+  readonly configFile: string;
+}
+
+export interface ScriptSource {
+  /** The last argument of k6. */
+  readonly word: string;
+  readonly input: string | Uint8Array | undefined;
+  readonly variables: Readonly<Record<string, string>>;
+}
 
 /** Interprets k6's exit status. Returns undefined for a passed test, and throws LOAD_FAILED if k6 itself failed. */
 export function interpretExit(status: ExitStatus, logTail: string): TestFailure | undefined {
@@ -318,5 +339,19 @@ export class K6 {
       asked.once('error', () => resolve(undefined));
       asked.end(sent);
     });
+  }
+}
+
+/** Throws LOAD_FAILED if an archive is needed and k6 cannot make it. */
+async function sourceFor({ script, entry: input, configFile, ...k6 }: Script): Promise<ScriptSource> {
+  const word = input === undefined ? script : '-';
+  if (!readsOutside() || !sourcesOf(script).some((source) => MAY_FETCH.test(source)))
+    return { word, input, variables: inputVariables(input) };
+  try {
+    const archive = await read({ ...k6, words: [...archiveArguments(configFile, '-'), word], input });
+    return { word: '-', input: archive, variables: ARCHIVE_VARIABLES };
+  } catch (error) {
+    if (!hasCode(error, 'LOAD_FAILED')) throw error;
+    throw new GamedayError('LOAD_FAILED', `k6 cannot load ${script}: ${error.message}`);
   }
 }

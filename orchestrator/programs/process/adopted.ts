@@ -3,8 +3,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { type Child, signalGroup } from './child.ts';
 import type { ExitStatus } from './exit_status.ts';
-import { isRunning } from './identity.ts';
-import type { TreeRoot } from './process_tree.ts';
+import { isRunning, type TreeRoot } from './process_tree.ts';
 
 /** The parts of `Child` that a node uses. */
 export type NodeProcess = Pick<Child, 'pid' | 'root' | 'status' | 'exited' | 'signal' | 'stop' | 'release'>;

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { Child } from './child.ts';
-import { identify } from './identity.ts';
+import { identify } from './process_tree.ts';
 import { ProcessRegistry } from './registry.ts';
 
 let directory: string;

@@ -6,10 +6,9 @@ import { Readable } from 'node:stream';
 import { setTimeout as delay } from 'node:timers/promises';
 import { GamedayError } from '../../model/error.ts';
 import type { ExitStatus } from './exit_status.ts';
-import { ENDED_AT_ONCE, identify } from './identity.ts';
 import { tailOf } from './log_cause.ts';
 import { MARK_VARIABLE, withMarkAsLimit } from './mark.ts';
-import { ProcessTree, type TreeRoot } from './process_tree.ts';
+import { ENDED_AT_ONCE, identify, ProcessTree, type TreeRoot } from './process_tree.ts';
 import type { ProcessRegistry } from './registry.ts';
 
 export interface ChildOptions {

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import { testOnLinux } from '../../../basics/testing/needs.ts';
-import { identify, isRunning } from './identity.ts';
 import { endLeftovers, findLeftovers, removeJudgeCopies } from './leftovers.ts';
+import { identify, isRunning } from './process_tree.ts';
 import { ProcessRegistry, RUN_DIRECTORY_VARIABLE, RUN_ID_VARIABLE, readRegistry } from './registry.ts';
 
 let base: string;

@@ -8,8 +8,7 @@ import { globSync } from 'tinyglobby';
 import { JOB_FOLDERS } from '../../files/data_directory.ts';
 import { tidyAway } from '../../files/housekeeping.ts';
 import { textOrEmpty } from '../../files/or_undefined.ts';
-import { identify, isRunning, type ProcessIdentity } from './identity.ts';
-import { ProcessTree } from './process_tree.ts';
+import { identify, isRunning, type ProcessIdentity, ProcessTree } from './process_tree.ts';
 import {
   type RegisteredProcess,
   type RegistryContent,

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { afterEach, expect, jest, test } from '@jest/globals';
 import { isOnPath, testWith } from '../../../basics/testing/needs.ts';
 import { signalGroup } from './child.ts';
-import { isSameProcess } from './identity.ts';
+import { isSameProcess } from './process_tree.ts';
 
 /** Above the largest pid of Linux and macOS. */
 const ENDED = 2 ** 22 + 1;

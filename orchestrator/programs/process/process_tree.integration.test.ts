@@ -8,10 +8,9 @@ import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
 import { describeOnLinux, describeWith, isOnPath } from '../../../basics/testing/needs.ts';
 import { until } from '../../../basics/until.ts';
 import { Child } from './child.ts';
-import { identify } from './identity.ts';
 import { MARK_VARIABLE, newMark } from './mark.ts';
 import { isStopped, readProcess, readProcessTable, tableFromPs } from './process_table.ts';
-import { ProcessTree } from './process_tree.ts';
+import { identify, ProcessTree } from './process_tree.ts';
 import { ProcessRegistry } from './registry.ts';
 
 let directory: string;

@@ -5,8 +5,7 @@
 
 import { jsonOrUndefined } from '../../files/or_undefined.ts';
 import { replaceFile } from '../../files/replace_file.ts';
-import { ENDED_AT_ONCE, identify, type ProcessIdentity } from './identity.ts';
-import { isAlive, type TreeRoot } from './process_tree.ts';
+import { ENDED_AT_ONCE, identify, isAlive, type ProcessIdentity, type TreeRoot } from './process_tree.ts';
 import { StartedCommands } from './started_commands.ts';
 
 /** Every child gets these environment variables. On Linux they identify even a child that was never registered. */

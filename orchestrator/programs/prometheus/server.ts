@@ -1,13 +1,24 @@
 /** Starts and stops a real Prometheus: one that watches a run, or one that judges what a run has stored. */
 
 import { type ChildProcess, spawn } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
 import { closeSync, openSync } from 'node:fs';
-import { mkdir, readFile } from 'node:fs/promises';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { GamedayError } from '../../model/error.ts';
 import { PromApi } from './api.ts';
-import type { Login } from './login.ts';
+
+export interface Login {
+  /** The file for `--web.config.file`. */
+  readonly webConfigFile: string;
+  /** The value of the header `Authorization`. */
+  readonly authorization: string;
+}
+
+/** Prometheus takes passwords only as bcrypt hashes, which Node cannot make. So the password is fixed, and the user's name is the secret. */
+const PASSWORD = 'gameday';
+const PASSWORD_HASH = '$2b$04$GamedayGamedayGamedayekP85YFvDI2qau3VqN.av92rzG9iBGUK';
 
 export interface PrometheusOptions {
   /** Path of the executable. */
@@ -244,4 +255,14 @@ async function isReady(url: string, options: PrometheusOptions): Promise<boolean
   } catch {
     return false;
   }
+}
+
+/**
+ * Protects a Prometheus with a login that only the process which started it knows. This is needed because Prometheus
+ * cannot check the header `Host`.
+ */
+export async function writeLogin(webConfigFile: string): Promise<Login> {
+  const user = randomBytes(16).toString('hex');
+  await writeFile(webConfigFile, JSON.stringify({ basic_auth_users: { [user]: PASSWORD_HASH } }), { mode: 0o600 });
+  return { webConfigFile, authorization: `Basic ${Buffer.from(`${user}:${PASSWORD}`).toString('base64')}` };
 }

@@ -5,8 +5,7 @@ import type { ObtainedTool, ToolName } from '../../../tools/obtain.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import type { ProcessRegistry } from '../process/registry.ts';
 import type { PromApi } from './api.ts';
-import { writeLogin } from './login.ts';
-import { judgeConfiguration, startPrometheus } from './server.ts';
+import { judgeConfiguration, startPrometheus, writeLogin } from './server.ts';
 import { checkStore, checkUndamaged, cloneFolder, cloneStore } from './store.ts';
 
 export interface StoredOptions {

@@ -3,8 +3,7 @@
 import { join } from 'node:path';
 import { messageOf } from '../../../basics/message_of.ts';
 import { readLogMarks } from '../../files/log_marks.ts';
-import { readLogLines } from '../../inputs/logs/lines.ts';
-import { type LogSource, listLogs } from '../../inputs/logs/sources.ts';
+import { type LogSource, listLogs, readLogLines } from '../../inputs/logs/lines.ts';
 import type { Clue } from '../../model/clues.ts';
 import { RUN_FILES, type RunRecord, struckMembers } from '../../model/record.ts';
 import type { CriterionResult, Span } from '../../model/verdict.ts';

@@ -1,10 +1,9 @@
 /** Finds the patterns of log lines that are new around a failure: those that did not occur while all was well. */
 
 import { groupBy } from '../../../basics/group_by.ts';
-import type { LogLine } from '../../inputs/logs/lines.ts';
+import type { LogLine, LogSource } from '../../inputs/logs/lines.ts';
 import { isAlarming, LogPatterns } from '../../inputs/logs/patterns.ts';
 import { readableLine } from '../../inputs/logs/readable.ts';
-import type { LogSource } from '../../inputs/logs/sources.ts';
 import { lengthOf } from '../../model/spans.ts';
 import type { Span } from '../../model/verdict.ts';
 import { distance, type FailureTimes, SLACK_MS } from './failure_times.ts';

@@ -4,8 +4,13 @@
  */
 import { counted } from '../../../basics/counted.ts';
 import { html, type Markup } from '../../../basics/markup.ts';
-import type { AnomalyExample, CycleLink, DependencyKind, TitledAnomaly } from '../../../checkers/index.ts';
-import { processName } from '../../../checkers/index.ts';
+import {
+  type AnomalyExample,
+  type CycleLink,
+  type DependencyKind,
+  processName,
+  type TitledAnomaly,
+} from '../../../checkers/index.ts';
 
 /** The width of a character of the monospace font in `style.css`. */
 const CHARACTER_WIDTH = 7.3;

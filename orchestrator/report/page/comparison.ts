@@ -6,9 +6,8 @@ import type { Result } from '../../model/verdict.ts';
 import type { ComparedFigure, Comparison } from '../comparison.ts';
 import { outcomeOf, type ReportInput } from '../input.ts';
 import { hasData, type PanelData, type Panels, withoutEmptyPanels } from '../panels.ts';
-import type { PageAssets } from './assets.ts';
 import { renderDashboards, renderData } from './charts.ts';
-import { renderFrame, renderNavigation } from './frame.ts';
+import { type PageAssets, renderFrame, renderNavigation } from './frame.ts';
 import { renderSentence } from './sentence.ts';
 import { renderBadge, renderTable } from './table.ts';
 

@@ -1,7 +1,15 @@
 /** The frame that all pages share. A page is one file that needs neither network nor server. */
 import { createHash } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
+import { createRequire } from 'node:module';
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { html, type Markup, trusted } from '../../../basics/markup.ts';
-import type { PageAssets } from './assets.ts';
+
+export interface PageAssets {
+  readonly style: string;
+  readonly script: string;
+}
 
 function source(text: string): string {
   return `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
@@ -43,4 +51,25 @@ export function renderFrame(
 <script>${trusted(assets.script)}</script>
 ${afterScript}</body></html>
 `.text;
+}
+
+/** Loads the page's style and script: uPlot from node_modules, the style sheets, and the scripts generated from `browser/`. */
+export async function loadAssets(script = 'page.js'): Promise<PageAssets> {
+  const uplot = path.dirname(createRequire(import.meta.url).resolve('uplot/package.json'));
+  const files = [
+    path.join(uplot, 'dist/uPlot.iife.min.js'),
+    path.join(uplot, 'dist/uPlot.min.css'),
+    fileURLToPath(new URL('../generated/shared.js', import.meta.url)),
+    fileURLToPath(new URL(`../generated/${script}`, import.meta.url)),
+    fileURLToPath(new URL('./style.css', import.meta.url)),
+    fileURLToPath(new URL('./timeline.css', import.meta.url)),
+    fileURLToPath(new URL('./requests.css', import.meta.url)),
+  ];
+  const [library = '', libraryStyle = '', shared = '', page = '', ...styles] = await Promise.all(
+    files.map((file) => readFile(file, 'utf8')),
+  );
+  return {
+    style: [libraryStyle, ...styles].join('\n'),
+    script: `${library}\n(() => {\n'use strict';\n${shared}\n${page}\n})();\n`,
+  };
 }

@@ -9,6 +9,7 @@ import { describeCluster } from '../../model/hosting.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { repeatCommand } from '../../model/repetition.ts';
 import type { Objective } from '../../model/scenario.ts';
+import { formatObjective } from '../criteria_table.ts';
 import {
   alertHeadline,
   explainOutcome,
@@ -22,10 +23,8 @@ import {
   runEnd,
   startedFromText,
 } from '../input.ts';
-import { formatLoad } from '../load_sentence.ts';
-import { formatObjective } from '../objectives.ts';
 import type { PanelData } from '../panels.ts';
-import { setupWords } from '../setup_facts.ts';
+import { formatLoad, setupWords } from '../setup_facts.ts';
 import { renderWorst } from './requests.ts';
 import { renderSentence } from './sentence.ts';
 import { isLatencyUnderFault, type TileValue, tileName, tileObjective, tileText, tileValue } from './tiles.ts';

@@ -4,7 +4,7 @@ import { html, type Markup } from '../../../basics/markup.ts';
 import { formatSeconds, formatValue } from '../../model/format.ts';
 import type { LoadMetric } from '../../programs/k6/summary.ts';
 import type { ReportInput } from '../input.ts';
-import { loadName } from '../load_sentence.ts';
+import { loadName } from '../setup_facts.ts';
 
 /** The statistics of a trend, in the order of the table's columns. */
 const TREND_COLUMNS = ['min', 'avg', 'med', 'p(90)', 'p(95)', 'p(99)', 'p(99.9)', 'max', 'count'] as const;

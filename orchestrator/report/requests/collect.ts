@@ -3,8 +3,7 @@
 import { messageOf } from '../../../basics/message_of.ts';
 import { type RequestSource, readRequests } from '../../inputs/requests/file.ts';
 import { isOutsideLoad, isRequest, type Protocol } from '../../model/requests/batch.ts';
-import type { LoadSummary } from '../../programs/k6/summary.ts';
-import { usesLibrary } from '../../programs/k6/totals.ts';
+import { type LoadSummary, usesLibrary } from '../../programs/k6/summary.ts';
 import { loadDashboards } from '../dashboards.ts';
 import { type ReportInput, runEnd } from '../input.ts';
 import { Breakdown } from './breakdown.ts';

@@ -3,8 +3,7 @@
 import { counted, grouped } from '../../../basics/counted.ts';
 import { groupBy } from '../../../basics/group_by.ts';
 import { formatValue } from '../../model/format.ts';
-import type { LoadCheck, LoadSummary } from '../../programs/k6/summary.ts';
-import { totalOf } from '../../programs/k6/totals.ts';
+import { type LoadCheck, type LoadSummary, totalOf } from '../../programs/k6/summary.ts';
 import { spanText } from '../input.ts';
 import { type RouteRow, sumOf } from './breakdown.ts';
 import { groupName, shown } from './names.ts';

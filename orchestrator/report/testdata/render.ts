@@ -5,7 +5,7 @@ import { loadDashboards } from '../dashboards.ts';
 import { renderHtml } from '../html.ts';
 import { type ReportInput, reportWindow } from '../input.ts';
 import { parseLoadSummary } from '../../programs/k6/summary.ts';
-import { loadAssets } from '../page/assets.ts';
+import { loadAssets } from '../page/frame.ts';
 import { collectPanels, windowOf } from '../panels.ts';
 import { interruptedRecord, K6_SUMMARY, RUNBOOKS, SyntheticQueries, syntheticRecord } from './synthetic.ts';
 

@@ -1,7 +1,8 @@
 /** Collects a dot for each operation of the history, and a thinned overview if the chart has no room for all. */
 
+import { printableLine } from '../../../basics/printable.ts';
 import { mask } from '../../../basics/secrets/mask.ts';
-import { identityOf } from '../../../checkers/index.ts';
+import { identityOf, type Operation } from '../../../checkers/index.ts';
 import { readTimedOperations, type Timing } from '../../inputs/history/timings.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { Span } from '../../model/verdict.ts';
@@ -9,8 +10,18 @@ import { loadStart, reportWindow } from '../input.ts';
 import type { FailureTimes } from '../logs/failure_times.ts';
 import { type MarkedOperation, readMarkedOperations } from '../marked_operations.ts';
 import { DOT_KINDS, type Dot, type DotKind, LATENCY_MS_MIN, type OperationData, type Pack } from './data.ts';
-import { operationText } from './operation_text.ts';
 import { Packer } from './packer.ts';
+
+const VALUE_LENGTH_MAX = 80;
+const REASON_LENGTH_MAX = 500;
+
+const OUTCOME_TEXTS = {
+  ok: 'ok',
+  absent: 'not found',
+  refused: 'refused',
+  failed: 'failed',
+  unknown: 'not acknowledged, may have taken effect',
+};
 
 /** Up to this many dots of one kind are all in the overview. */
 const DOTS_MAX = 5000;
@@ -146,4 +157,39 @@ export async function readOperationDots(
     collector.add(timing);
   });
   return coverage === null ? null : collector.finish(coverage === 'all');
+}
+
+/** Describes the operation of a dot: `Client 7 at node 1: write k12 = a (ok)`. */
+function operationText(timing: Partial<Timing>, finding?: MarkedOperation): string {
+  const { operation } = timing;
+  const { process, node, outcome } = operation ?? timing;
+  const who = process === undefined ? 'A client' : `Client ${process}`;
+  const where = node === undefined || node < 0 ? '' : ` at node ${node}`;
+  const text = `${who}${where}: ${operation === undefined ? timing.kind : request(operation)} (${OUTCOME_TEXTS[outcome!]})`;
+  return (
+    printableLine(text) +
+    (finding === undefined ? '' : `\n${finding.what}: ${printableLine(short(finding.reason, REASON_LENGTH_MAX))}`)
+  );
+}
+
+function request({ operation, key, value, expected, steps }: Operation): string {
+  if (Array.isArray(steps)) {
+    const texts = steps.map(([kind, list, what]) =>
+      kind === 'read' ? `read ${list} → [${short(what ?? '?')}]` : `append ${what} to ${list}`,
+    );
+    return `transaction: ${short(texts.join('; '), REASON_LENGTH_MAX)}`;
+  }
+  const entry = short(key ?? 'a new entry');
+  if (operation === 'compare_and_set') return `set ${entry} from ${short(expected)} to ${short(value)}`;
+  if (operation === 'clear') return `delete ${entry}`;
+  if (value === null) return `${operation} ${entry}`;
+  if (operation === 'transfer') return `transfer ${short(value)}`;
+  if (operation === 'add' || operation === 'append') return `${operation} ${short(value)} to ${entry}`;
+  if (operation === 'read' || operation === 'take') return `${operation} ${entry} → ${short(value)}`;
+  return `write ${entry} = ${short(value)}`;
+}
+
+function short(value: unknown, lengthMax = VALUE_LENGTH_MAX): string {
+  const text = String(value);
+  return text.length > lengthMax ? `${mask(text).slice(0, lengthMax)}…` : text;
 }

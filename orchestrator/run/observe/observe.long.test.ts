@@ -12,7 +12,7 @@ import { grafana } from '../../../tools/grafana.ts';
 import { obtain } from '../../../tools/obtain.ts';
 import { serveRelease } from '../../../tools/testing/release_server.ts';
 import { installRelease, packRelease } from '../../programs/grafana/testing/installations.ts';
-import { identify } from '../../programs/process/identity.ts';
+import { identify } from '../../programs/process/process_tree.ts';
 import { PromApi } from '../../programs/prometheus/api.ts';
 import { listeningUrl } from '../../programs/prometheus/server.ts';
 import { Homes } from '../../testing/bare/home.ts';

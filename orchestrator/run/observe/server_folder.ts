@@ -9,8 +9,7 @@ import { globSync } from 'tinyglobby';
 import { type DataDirectory, makeFolder } from '../../files/data_directory.ts';
 import { tidyAway } from '../../files/housekeeping.ts';
 import { RUN_FILES } from '../../model/record.ts';
-import { isRunning } from '../../programs/process/identity.ts';
-import { ProcessTree } from '../../programs/process/process_tree.ts';
+import { isRunning, ProcessTree } from '../../programs/process/process_tree.ts';
 import { type ProcessRegistry, readRegistry } from '../../programs/process/registry.ts';
 import { runRegistry } from '../open_run.ts';
 

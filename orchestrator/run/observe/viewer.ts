@@ -6,7 +6,7 @@
 import type { ObtainedTool } from '../../../tools/obtain.ts';
 import type { StageInput } from '../../context/options.ts';
 import type { DataDirectory } from '../../files/data_directory.ts';
-import { type GrafanaSetup, startGrafana } from '../../programs/grafana/start.ts';
+import { type GrafanaSetup, startGrafana } from '../../programs/grafana/server.ts';
 import { Child } from '../../programs/process/child.ts';
 import { freePort } from '../../programs/process/ports.ts';
 import { openRunSeries, type StoredSeries } from '../../programs/prometheus/stored.ts';

@@ -15,8 +15,7 @@ import type { Prometheus } from '../../programs/prometheus/server.ts';
 import { store } from '../../programs/prometheus/write_series.ts';
 import { startScraper } from '../../testing/prometheus.ts';
 import { writePrometheusFiles, writeTargets } from './files.ts';
-import { nodeTarget, slowPages, untilScraped } from './scrape.ts';
-import { unboundedSeries } from './series_growth.ts';
+import { nodeTarget, slowPages, unboundedSeries, untilScraped } from './scrape.ts';
 import { renamedMetrics } from './taken_names.ts';
 
 const root = resolve(import.meta.dirname, '../../..');

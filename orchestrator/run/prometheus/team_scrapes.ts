@@ -11,8 +11,13 @@ import { groupBy } from '../../../basics/group_by.ts';
 import { replaceFile } from '../../files/replace_file.ts';
 import { Hosts, type ReplicaPort } from '../../inputs/compose/hosts.ts';
 import { timesAtHome } from '../../inputs/compose/scrape_file.ts';
-import type { TeamTarget } from '../../inputs/compose/scrape_jobs.ts';
-import { instanceName, planScrapes, type Scrape, type ScrapePlan } from '../../inputs/compose/scrape_plan.ts';
+import {
+  instanceName,
+  planScrapes,
+  type Scrape,
+  type ScrapePlan,
+  type TeamTarget,
+} from '../../inputs/compose/scrape_jobs.ts';
 import { type Fields, isFields } from '../../inputs/compose/yaml_file.ts';
 import type { FileRule } from '../../inputs/rules/file.ts';
 import type { ScrapedContainers } from '../../members/scraping.ts';

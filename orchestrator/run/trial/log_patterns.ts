@@ -2,10 +2,9 @@
 import { join } from 'node:path';
 import { groupBy } from '../../../basics/group_by.ts';
 import { readLogMarks } from '../../files/log_marks.ts';
-import { readLogLines } from '../../inputs/logs/lines.ts';
+import { listLogs, readLogLines } from '../../inputs/logs/lines.ts';
 import { gistOf, patternRegex } from '../../inputs/logs/pattern_regex.ts';
 import { LogPatterns } from '../../inputs/logs/patterns.ts';
-import { listLogs } from '../../inputs/logs/sources.ts';
 import type { LogPattern } from '../../model/trial.ts';
 
 /** These bound the time that a talkative system costs, and the size of the result. */

@@ -4,6 +4,7 @@
  */
 
 import { join } from 'node:path';
+import { groupBy } from '../../../basics/group_by.ts';
 import { mask } from '../../../basics/secrets/mask.ts';
 import type { CheckerMetrics } from '../../checking/metrics.ts';
 import { expectedCheckers } from '../../checking/stage.ts';
@@ -17,11 +18,14 @@ import { LogClock } from '../../members/log_clock.ts';
 import { recordCalls } from '../../members/node_calls.ts';
 import type { Cluster } from '../../members/types.ts';
 import { type ConnectionMethods, LEADER } from '../../model/bridge.ts';
-import { errorRecord } from '../../model/error.ts';
-import { RUN_FILES } from '../../model/record.ts';
+import { errorRecord, errorText } from '../../model/error.ts';
+import { isReason } from '../../model/reasons.ts';
+import { RUN_FILES, type RunRecord } from '../../model/record.ts';
+import { tookEffect } from '../../model/safety.ts';
 import { withTerms } from '../../model/terms.ts';
 import type { TrialResult } from '../../model/trial.ts';
 import { askBridge } from '../../programs/bridge_api.ts';
+import { findingsSoFar } from '../../verdict/index.ts';
 import { obtainRunTools, type PlannedRun } from '../conductor.ts';
 import type { Engine } from '../engine.ts';
 import type { Experiment } from '../experiment.ts';
@@ -29,8 +33,8 @@ import { learnProjectFiles } from '../kept_setup.ts';
 import { type Procedure, runExperiment } from '../lifecycle.ts';
 import { openRun } from '../open_run.ts';
 import { keepData } from './kept_data.ts';
+import { objectionOf } from './objections.ts';
 import { observedIn } from './observed.ts';
-import { trialResult } from './result.ts';
 
 export interface TrialOptions extends Pick<RunOptions, 'seed' | 'signal'> {
   /** Asks for `calls` in the result. Set it only if `whyNoCrashPoints` has no reason. */
@@ -157,4 +161,31 @@ async function askCapabilities({ nodes, bridge }: Cluster, { loaded, signal }: R
   if (bridge === undefined) return { hasLeader };
   const answer = await askBridge(`${bridge.urlOf(0)}/methods`, { timeoutMs: METHODS_MS, signal });
   return { hasLeader, methods: JSON.parse(answer) as ConnectionMethods };
+}
+
+/** @param notAsked the checkers that had nothing to judge, such as that of equal states in a cluster of one */
+export function trialResult(
+  record: RunRecord,
+  notAsked: ReadonlySet<string>,
+): Omit<TrialResult, 'seconds' | 'directory' | 'methods' | 'hasLeader'> {
+  const { casualties, error } = record;
+  // The checkers may have read through a bridge that had failed. An ordinary run has no verdict then, either.
+  const findings = findingsSoFar(record).filter(({ kind }) => kind !== 'checker' || error === undefined);
+  const checkers = findings.filter(({ kind }) => kind === 'checker');
+  const undecided = checkers.filter(({ result, subject }) => result === 'inconclusive' && !notAsked.has(subject!));
+  const others = findings.filter((finding) => finding.kind !== 'checker' && isReason(finding));
+  // A trial that broke off gave its members no time to come back.
+  const texts = others.filter(({ kind }) => kind !== 'breakdown' || error === undefined).map(({ text }) => text);
+  const problems = error === undefined ? texts : [errorText(error), ...texts];
+  const byKind = groupBy(record.faults.filter(tookEffect), ({ kind }) => kind);
+  return {
+    objections: findings.filter(({ result }) => result === 'fail').map((failure) => objectionOf(failure, record)),
+    judged: checkers.filter(({ result }) => result !== 'inconclusive').map(({ subject }) => subject!),
+    undecided: Object.fromEntries(undecided.map(({ subject, text }) => [subject, text])),
+    operations: record.checkers?.history.operations ?? 0,
+    faults: Object.fromEntries([...byKind].map(([kind, faults]) => [kind, faults.length])),
+    ...(problems.length > 0 && { problem: problems.join('; ') }),
+    ...(casualties && { casualties }),
+    ...(record.isLeftBroken && { isLeftBroken: true }),
+  };
 }

@@ -3,12 +3,14 @@
  * its faults overlap or come before the recovery.
  */
 import type { FaultKind } from '../../model/fault_kinds.ts';
+import { changesMembers } from '../../model/membership.ts';
+import { whyNotDuring } from '../../model/overlap.ts';
 import { TAIL_MS } from '../design.ts';
-import { addAsides } from './asides.ts';
 import type { Changes } from './changes.ts';
 import type { Ending } from './endings.ts';
 import { drawFollower } from './followers.ts';
 import {
+  BAD_DISKS,
   CRASHES,
   CUTS,
   drawCrash,
@@ -17,15 +19,22 @@ import {
   hasChange,
   isChange,
   isCore,
+  keepsNode,
   type Move,
   timedMove,
 } from './moves.ts';
 import { evenly, oneIn, type Weights } from './sampler.ts';
-import { drawSequel } from './sequels.ts';
 import { between, briefMs, type Pace } from './settings.ts';
-import { ANY_NODE, SCOPES, type Scope, targetsOf } from './targets.ts';
+import { ANY_NODE, SCOPES, type Scope, type Target, targetsOf } from './targets.ts';
 import { type Drawing, type Drawn, type Start, Timeline } from './timeline.ts';
-import { FREQUENT_MS, nextPoint } from './triggers.ts';
+import { FREQUENT_MS, nextLine, nextPoint, nextRarePoint } from './triggers.ts';
+
+/** A node that has ended over its bad disk is not waited for longer than this. */
+const DEAD_NODE_MS = 500;
+
+const POINT_EVERY_MS = 3000;
+const LINE_EVERY_MS = 8000;
+const WITHIN_MS = 12_000;
 
 /** The mean time between two faults. While a trial is behind, fewer chains cost an election, and recoveries are disturbed. */
 const PACE_MS = 1200;
@@ -188,4 +197,63 @@ function paceOf({ kind }: Move, mayDisturb: boolean, processes: number): Pace {
   if (!isCore(kind)) return kind === 'disk_stall' || kind === 'clock_skew' ? 'lasting' : 'leading';
   if (!mayDisturb) return 'brief';
   return processes === 1 ? 'sudden' : 'lasting';
+}
+
+/** Faults that wait for a rare call or line of the log. They take no turn, and strike in whichever chain that comes. */
+function addAsides(timeline: Timeline, fromMs: number, untilMs: number, drawing: Drawing): void {
+  const { moves, observations, sampler, random } = drawing;
+  const starts = (everyMs: number) =>
+    Array.from({ length: Math.floor((untilMs - fromMs) / everyMs) }, (_, place) => {
+      const atMs = fromMs + place * everyMs;
+      return { atMs, withinMs: Math.min(WITHIN_MS, untilMs - atMs - 1000) };
+    });
+  const atCalls = moves.filter(({ isAtCall }) => isAtCall);
+  for (const start of atCalls.length === 0 ? [] : starts(POINT_EVERY_MS)) {
+    const { kind } = sampler.draw('at a rare call', evenly(atCalls));
+    const settings = nextRarePoint(kind, observations, sampler);
+    if (settings !== undefined)
+      timeline.add({ kind, target: 'any', settings, lastsMs: briefMs(kind, random), ...start });
+  }
+  const onLines = moves.filter((move) => isCore(move.kind) && !move.isAtCall);
+  for (const start of onLines.length === 0 ? [] : starts(LINE_EVERY_MS)) {
+    const when = nextLine(observations);
+    if (when === undefined) return;
+    const { kind } = sampler.draw('on a line', evenly(onLines));
+    const waitMs = random.pick([0, between(random, 0, 300)]);
+    timeline.add({ kind, target: 'same', settings: {}, lastsMs: briefMs(kind, random), when, waitMs, ...start });
+  }
+}
+
+/**
+ * The second fault of a chain, where the first one calls for it. Most damage lies on a disk and shows only at the next start,
+ * and a system soon writes over it. So the crash has to come at once.
+ */
+function drawSequel(first: Drawn, timeline: Timeline, drawing: Drawing): Drawn | undefined {
+  const { moves, processes, choices, sampler, random } = drawing;
+  const { kind: before, lastsMs, target } = first.fault;
+  const crash = (aim: Target, waitMs: (canOverlap: boolean) => number, withinMs?: number) => {
+    const kind = drawCrash(moves, `after ${before}`, sampler);
+    if (kind === undefined) return undefined;
+    const wait = waitMs(whyNotDuring(before, kind, {}) === undefined);
+    const start = { follows: true, waitMs: wait, atMs: first.strikesAtMs + wait, withinMs } as const;
+    return timeline.draw(timedMove(kind), aim, start, { pace: 'brief' });
+  };
+  const afterHeal = () => lastsMs + between(random, 200, 1000);
+  const same = { ...first.aim, target: 'same', hasLeader: false };
+  const all = { target: 'all', nodes: processes, hasLeader: choices.hasLeader };
+  if (changesMembers(first.fault))
+    return crash(sampler.draw('one crashes after a change', oneIn(3)) ? ANY_NODE : all, afterHeal);
+  if (lastsMs === 0) return undefined;
+  // A later sync may store what a failed one has not.
+  if (BAD_DISKS.includes(before))
+    return crash(same, (canOverlap) => (canOverlap ? lastsMs - 100 : afterHeal()), DEAD_NODE_MS);
+  // Behind a slow network some nodes lack writes, and a crash then tests whether these were safe.
+  if (keepsNode(before))
+    return crash(
+      choices.hasLeader && processes > 1 ? { ...ANY_NODE, target: 'leader', hasLeader: true } : ANY_NODE,
+      () => lastsMs - 100,
+    );
+  // A node that was cut off drops entries and takes others when it returns.
+  const isCut = CUTS.includes(before) && typeof target === 'string';
+  return isCut && sampler.draw(`crash after ${before}`, oneIn(3)) ? crash(same, afterHeal) : undefined;
 }

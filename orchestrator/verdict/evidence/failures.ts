@@ -3,8 +3,7 @@
 import { counted, grouped } from '../../../basics/counted.ts';
 import { groupBy } from '../../../basics/group_by.ts';
 import type { RunRecord } from '../../model/record.ts';
-import type { LoadCheck, LoadSummary } from '../../programs/k6/summary.ts';
-import { operationsOf, totalOf, usesLibrary } from '../../programs/k6/totals.ts';
+import { type LoadCheck, type LoadSummary, operationsOf, totalOf, usesLibrary } from '../../programs/k6/summary.ts';
 import { canFail } from '../thresholds.ts';
 import type { Requests } from '../traffic.ts';
 import {

@@ -8,7 +8,7 @@ import { listText } from '../../../basics/list_text.ts';
 import { CHECKERS, recordedResult } from '../../inputs/checkers/list.ts';
 import { lackOfCores } from '../../model/cores.ts';
 import type { CriterionResult } from '../../model/verdict.ts';
-import { operationsOf } from '../../programs/k6/totals.ts';
+import { operationsOf } from '../../programs/k6/summary.ts';
 import { runReasons } from '../facts.ts';
 import { canFail } from '../thresholds.ts';
 import {

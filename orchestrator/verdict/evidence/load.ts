@@ -10,16 +10,21 @@ import { earlyEndText, wasLoadStopped } from '../../model/early_end.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { LoadPlan } from '../../model/scenario.ts';
 import { intersect, lengthOf } from '../../model/spans.ts';
-import { operationsOf, totalOf, usesLibrary } from '../../programs/k6/totals.ts';
+import { operationsOf, totalOf, usesLibrary } from '../../programs/k6/summary.ts';
 import { EXIT_CODE_THRESHOLDS, faultWindows, hasLoaded } from '../facts.ts';
 import { thresholdsWithoutSamples } from '../thresholds.ts';
 import { clientFindings } from './clients.ts';
-import { checksOfLoad, exceptionFindings, failureFindings, loopFindings } from './failures.ts';
+import { checksOfLoad, disturbedShare, exceptionFindings, failureFindings, loopFindings } from './failures.ts';
 import { type EvidenceInput, isDrill, type Load, missing, type RawFinding, shown } from './inputs.ts';
 import { peakFindings } from './peak.ts';
 import { receivedFindings } from './received.ts';
 import { addressFindings, placesText, requestFindings, unpushed } from './requests.ts';
-import { streamFindings } from './streams.ts';
+
+/** For each kind of stream, k6's metrics of opened streams, sent messages and received messages. */
+const STREAMS = [
+  ['WebSocket', 'ws_sessions', 'ws_msgs_sent', 'ws_msgs_received'],
+  ['gRPC stream', 'grpc_streams', 'grpc_streams_msgs_sent', 'grpc_streams_msgs_received'],
+] as const;
 
 /** The share by which the load may differ from the plan, to allow for the ends of ramps and the last operations. */
 const DIFFERENCE_MAX = 0.2;
@@ -150,4 +155,27 @@ function difference({ summary }: Load, record: RunRecord): string[] {
 /** The shortest valid duration of the load. With a fixed number of operations, the last one starts before the end. */
 function shortestMs({ durationMs, closed }: LoadPlan): number {
   return closed === undefined ? durationMs : durationMs * (1 - 1 / closed.count);
+}
+
+/**
+ * Checks that streams were answered, since a server may accept one and do nothing else. Outside faults, at least half
+ * of the streams on which something was sent need an answer.
+ */
+function streamFindings(load: Load): RawFinding[] {
+  const { summary } = load;
+  return STREAMS.flatMap(([what, openedMetric, sentMetric, receivedMetric]) => {
+    const opened = totalOf(summary, openedMetric);
+    const sent = totalOf(summary, sentMetric);
+    const received = totalOf(summary, receivedMetric);
+    if (sent + received === 0) return [];
+    const counts = `${what} messages, as k6 counts them: ${sent} sent, ${received} received`;
+    const isOneWay = summary.thresholds.some(({ metric }) => metric.startsWith(sentMetric));
+    const due = (Math.min(opened, sent) * (1 - disturbedShare(load))) / 2;
+    if (isOneWay || (received > 0 && received >= due)) return [shown(counts)];
+    return [
+      missing(
+        `${counts}; let the script wait for answers or, if none are to come, give it a threshold on \`${sentMetric}\``,
+      ),
+    ];
+  });
 }

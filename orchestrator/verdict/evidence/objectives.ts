@@ -10,7 +10,7 @@ import { absoluteObjective } from '../../model/fault_objectives.ts';
 import { injectionName } from '../../model/record.ts';
 import { slowestRecovery } from '../../model/recovery.ts';
 import { LATENCY_OBJECTIVE, type Objective, percent } from '../../model/scenario.ts';
-import { operationsOf, totalOf, usesLibrary } from '../../programs/k6/totals.ts';
+import { operationsOf, totalOf, usesLibrary } from '../../programs/k6/summary.ts';
 import type { Period } from '../traffic.ts';
 import {
   alertsOnObjective,

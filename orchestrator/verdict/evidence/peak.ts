@@ -4,7 +4,7 @@ import { counted } from '../../../basics/counted.ts';
 import { capacityText, fastestPeak, speedRatio } from '../../model/peak.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { percent } from '../../model/scenario.ts';
-import { totalOf } from '../../programs/k6/totals.ts';
+import { totalOf } from '../../programs/k6/summary.ts';
 import { type Load, missing, type RawFinding, shown } from './inputs.ts';
 
 /** The share of the planned operations that k6 must start. */

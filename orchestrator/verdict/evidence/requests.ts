@@ -5,7 +5,7 @@ import { groupBy } from '../../../basics/group_by.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { nodeFinder } from '../../model/node_finder.ts';
 import type { RunRecord } from '../../model/record.ts';
-import { totalOf } from '../../programs/k6/totals.ts';
+import { totalOf } from '../../programs/k6/summary.ts';
 import type { Outcome, Protocol, Requests, Traffic } from '../traffic.ts';
 import { type Load, missing, type RawFinding, shown } from './inputs.ts';
 

@@ -2,8 +2,7 @@ import { expect, test } from '@jest/globals';
 import type { FaultRecord } from '../../model/record.ts';
 import type { TraceSpan } from '../../model/traces.ts';
 import type { CriterionResult } from '../../model/verdict.ts';
-import { slowTraces } from './slowest.ts';
-import { buildWaterfall } from './waterfall.ts';
+import { buildWaterfall, slowTraces } from './slowest.ts';
 
 const span = (trace: string, from: number, took: number, more = {}): TraceSpan => ({
   trace,

@@ -8,8 +8,8 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
 import { until } from '../../../basics/until.ts';
-import { identify, isRunning } from '../../../orchestrator/programs/process/identity.ts';
 import { isPortFree } from '../../../orchestrator/programs/process/ports.ts';
+import { identify, isRunning } from '../../../orchestrator/programs/process/process_tree.ts';
 import { readRegistry } from '../../../orchestrator/programs/process/registry.ts';
 import { findHolder } from './data_directory.ts';
 

@@ -4,8 +4,7 @@ import { expect, test } from '@jest/globals';
 import { temporaryFolder } from '../../../../basics/testing/folders.ts';
 import { historyOf } from '../../../../checkers/history/history.ts';
 import { FINAL_READER } from '../../../../checkers/index.ts';
-import { own } from './checker.ts';
-import { runOwnCheckers } from './threads.ts';
+import { own, runOwnCheckers } from './checker.ts';
 
 const directory = temporaryFolder();
 

@@ -2,8 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import type { ProbeNames } from '../probe_names.ts';
 import { Holdings } from './holdings.ts';
 import { ShardProbes } from './probes.ts';
-import { type Client, type ShardNode, ShardRouter } from './router.ts';
-import { ShardKeys } from './shard_keys.ts';
+import { type Client, ShardKeys, type ShardNode, ShardRouter } from './router.ts';
 
 /** A key of the load names its shard by its first letter. The probes' keys alternate between a and b. */
 const shardOf = (key: string) => (key.startsWith('gameday') ? 'ab'[Number(key.at(-1)) % 2] : key[0]);

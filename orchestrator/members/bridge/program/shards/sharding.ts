@@ -9,8 +9,7 @@ import type { DrivenNode } from '../driven_node.ts';
 import type { MethodCall } from '../methods.ts';
 import { Mistake } from '../mistakes.ts';
 import { ShardProbes } from './probes.ts';
-import { ShardRouter } from './router.ts';
-import { ShardKeys } from './shard_keys.ts';
+import { ShardKeys, ShardRouter } from './router.ts';
 
 type ShardFields = Pick<System, 'shardOf' | 'routes'>;
 

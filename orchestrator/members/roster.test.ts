@@ -2,7 +2,7 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { folderForEachTest } from '../../tools/testing/folders.ts';
-import { generationAt, moveDataAside } from './replacement.ts';
+import { generationAt, moveDataAside } from './roster.ts';
 
 const folder = folderForEachTest();
 const placeAt = (id: number) => ({ index: 0, id, host: '', ports: {}, dataDirectory: join(folder, `node_${id}`) });
