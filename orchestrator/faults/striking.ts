@@ -11,7 +11,7 @@ import { roundingOf } from '../model/process_share.ts';
 import type { FaultRecord } from '../model/record.ts';
 import { NOT_HEALED } from '../model/safety.ts';
 import type { FaultPlan } from '../model/scenario.ts';
-import { namesServices, quorumOf } from '../model/targets.ts';
+import { quorumOf } from '../model/targets.ts';
 import { type Aim, Aiming, lossFields, targetFields } from './aiming.ts';
 import type { Injection, Injections } from './injections.ts';
 import type { RecoveryWatch, Wait } from './recovery.ts';
@@ -215,9 +215,8 @@ export class Striking {
   }
 
   #makeStrike(strike: Omit<TargetedStrike, keyof Aim>, plan: FaultPlan, aim: Aim): TargetedStrike {
-    const { nodes, plans } = this.#options;
-    const others = nodes.filter((node) => !aim.nodes.includes(node)).map(({ index }) => index);
-    if (namesServices(plan, plans)) return { ...strike, ...aim, peers: plan.peers ?? others };
+    const { nodes } = this.#options;
+    if (plan.peers !== undefined) return { ...strike, ...aim, peers: plan.peers };
     const groups = sidesOf(plan, aim.nodes, nodes);
     return groups === undefined ? { ...strike, ...aim } : { ...strike, nodes, groups };
   }

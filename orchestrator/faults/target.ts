@@ -171,18 +171,19 @@ function drawQuorum<N extends TargetNode>(
  * The members of other groups stay with the majority. Undefined for any other fault.
  */
 export function sidesOf(
-  fault: Targeted & Pick<FaultPlan, 'kind' | 'parameters'>,
+  fault: Targeted & Pick<FaultPlan, 'kind' | 'parameters' | 'candidates'>,
   targets: readonly TargetNode[],
   members: readonly TargetNode[],
 ): number[][] | undefined {
   const { kind, parameters } = fault;
   const ofNodes = quorumOf(fault);
-  const quorum = ofNodes ?? quorumOf({ target: parseGroupTarget(fault.target).pick ?? '' });
+  const quorum = ofNodes ?? quorumOf({ target: parseServiceTarget(fault.target).pick ?? '' });
   if (quorum === undefined || !FAULTS[kind].takesGroups || (parameters.direction ?? 'both') !== 'both')
     return undefined;
   const groupOf = ({ service, place }: TargetNode) => service ?? (ofNodes ? undefined : place?.group);
   const isInside = (member: TargetNode) =>
-    groupOf(member) === (ofNodes ? undefined : parseGroupTarget(fault.target).group)
+    (fault.candidates?.includes(member.index) ??
+    groupOf(member) === (ofNodes ? undefined : parseGroupTarget(fault.target).group))
       ? targets.includes(member)
       : quorum === 'majority';
   return [members.filter(isInside), members.filter((member) => !isInside(member))].map((side) =>

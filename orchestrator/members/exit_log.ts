@@ -83,6 +83,7 @@ export class ExitLog {
     }
     const target = exitTargets(member, scenario, manifest)[0]!;
     const marks = {
+      ...(member.name !== name && { member: member.name }),
       ...(wasRestarted && { wasRestarted }),
       ...(mayExit(member, scenario, manifest) && { isAllowed: true as const }),
     };

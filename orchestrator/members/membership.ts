@@ -6,7 +6,7 @@ import { MEMBERS_FRESH_MS } from '../../loadtests/profiles.ts';
 import { GamedayError, hasCode } from '../model/error.ts';
 import { endingOfNode, givesUpJoining } from './endings.ts';
 import type { MembershipStep, NodeMembership } from './membership_hooks.ts';
-import { assertRunning, exitText, waitUntilReady } from './readiness.ts';
+import { areReadyWithin, exitText, waitUntilReady } from './readiness.ts';
 import type { ClusterNode } from './types.ts';
 
 const POLL_MS = 100;
@@ -172,13 +172,8 @@ export class MemberChange {
 
   async #untilListening(): Promise<void> {
     const { readyTimeoutMs } = this.#own;
-    const deadline = performance.now() + readyTimeoutMs;
-    while (!(await this.#node.listens())) {
-      assertRunning([this.#node]);
-      if (performance.now() > deadline)
-        throw failure(`${this.#node.name} did not listen on its first port within ${readyTimeoutMs / 1000} s`);
-      await this.#pause();
-    }
+    if (!(await areReadyWithin([this.#node], readyTimeoutMs, this.#signal, (node) => node.listens())))
+      throw failure(`${this.#node.name} did not listen on its first port within ${readyTimeoutMs / 1000} s`);
   }
 
   /** A failed question is asked again, since the members may be electing a leader. */

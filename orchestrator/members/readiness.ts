@@ -71,16 +71,17 @@ export function unreported<Options extends ReadyOptions>(options: Options): Opti
 }
 
 /** @throws CLUSTER_START if a node has ended */
-export async function areReadyWithin(
-  nodes: readonly Starting[],
+export async function areReadyWithin<Node extends Starting>(
+  nodes: readonly Node[],
   waitMs: number,
   signal: AbortSignal,
+  isReady = (node: Node) => node.isReady(),
 ): Promise<boolean> {
   const deadline = performance.now() + waitMs;
   for (;;) {
     signal.throwIfAborted();
     assertRunning(nodes);
-    if ((await Promise.all(nodes.map((node) => node.isReady()))).every(Boolean)) return true;
+    if ((await Promise.all(nodes.map(isReady))).every(Boolean)) return true;
     if (performance.now() >= deadline) return false;
     await delay(POLL_MS);
   }

@@ -1,14 +1,11 @@
 /** Starts the groups of a cluster one after the other, with the set-up of the cluster in between. */
 
-import { setTimeout as delay } from 'node:timers/promises';
 import type { ClusterPlan } from '../../api/system.ts';
 import { groupsOf } from '../model/groups.ts';
 import { remainingNodes } from '../model/permanent_faults.ts';
 import { setUpCluster, WAIT_SHARE } from './cluster_set_up.ts';
-import { areReadyWithin, assertRunning, notReady, unreported, waitUntilReady } from './readiness.ts';
+import { areReadyWithin, notReady, unreported, waitUntilReady } from './readiness.ts';
 import type { ClusterNode, ClusterOptions } from './types.ts';
-
-const POLL_MS = 50;
 
 /**
  * Resolves when all members have started and the cluster is set up, which is before the nodes are ready. The nodes may need each
@@ -45,13 +42,7 @@ export async function startGroups<Node extends ClusterNode>(
 
 /** @throws CLUSTER_START */
 async function untilListening(members: readonly ClusterNode[], options: ClusterOptions): Promise<void> {
-  const deadline = performance.now() + options.readyTimeoutMs;
-  for (;;) {
-    options.signal.throwIfAborted();
-    assertRunning(members);
-    const listens = await Promise.all(members.map((member) => member.listens()));
-    if (listens.every(Boolean)) return;
-    if (performance.now() > deadline) throw await notReady(members, options.readyTimeoutMs);
-    await delay(POLL_MS);
-  }
+  const { readyTimeoutMs, signal } = options;
+  if (!(await areReadyWithin(members, readyTimeoutMs, signal, (member) => member.listens())))
+    throw await notReady(members, readyTimeoutMs);
 }

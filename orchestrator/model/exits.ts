@@ -10,6 +10,8 @@ import type { EpochMs } from './verdict.ts';
 export interface ExitRecord {
   /** Such as `worker`, `node 0` or `exporter of node 1`. */
   readonly name: string;
+  /** Its name in the cluster, if that is another: `node 0` for the container `api`. */
+  readonly member?: string;
   /** The word for it in the scenario's `may_exit`. */
   readonly target: string;
   readonly at: EpochMs;

@@ -31,12 +31,6 @@ export function meansOther({
   return target === OTHER && !isOwnTarget && (containers ?? sidecar) === undefined;
 }
 
-/** Whether the fault's target names services of a Compose project, itself or through `same`. */
-export function namesServices(plan: FaultPlan, plans: readonly FaultPlan[]): boolean {
-  const before = meansSame(plan) && !plan.when ? plans.find(({ name }) => name === plan.after?.fault) : undefined;
-  return before === undefined ? (plan.containers ?? plan.candidates) !== undefined : namesServices(before, plans);
-}
-
 /** Returns `minority` or `majority` if that is the fault's target. */
 export function quorumOf({ target, isOwnTarget }: Targeted): QuorumTarget | undefined {
   return isOwnTarget ? undefined : QUORUM_TARGETS.find((name) => name === target);

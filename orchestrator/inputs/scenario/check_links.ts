@@ -42,7 +42,7 @@ function networkMistake({ containers, peers, parameters }: FaultPlan, manifest: 
   const without = [own, peer].find((service) => service !== undefined && networks.get(service)!.length === 0);
   if (without !== undefined)
     return `${without} has a \`network_mode\`, and so no network of its own: name the service whose network it uses, or use \`pause\``;
-  const others = members.filter((_, position) => peers?.includes(position) ?? !containers.includes(position));
+  const others = members.filter((_, position) => peers?.includes(position) ?? position !== containers[0]);
   const isShared = (network: string) => networks.get(own!)!.includes(network);
   if (parameters.clients || others.some(({ service }) => networks.get(service)!.some(isShared))) return undefined;
   return peer === undefined

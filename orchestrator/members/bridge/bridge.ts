@@ -2,6 +2,7 @@
  * Starts and watches the bridge: the process that serves a manifest's `connect` over HTTP. It belongs to the cluster but to no
  * node, so no fault strikes it.
  */
+
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -23,6 +24,7 @@ import { Child } from '../../programs/process/child.ts';
 import type { ExitStatus } from '../../programs/process/exit_status.ts';
 import { causeIn } from '../../programs/process/log_cause.ts';
 import type { ProcessRegistry } from '../../programs/process/registry.ts';
+import { exitText } from '../readiness.ts';
 
 const ADDRESS_FILE = 'bridge-url';
 const CONNECTIONS = 64;
@@ -100,8 +102,7 @@ export class Bridge {
     const deadline = performance.now() + START_MS;
     while (!existsSync(addressFile)) {
       if (child.status !== undefined || signal.aborted || performance.now() > deadline) {
-        const how =
-          child.status === undefined ? `did not start within ${START_MS / 1000} s` : describeExit(child.status);
+        const how = child.status === undefined ? `did not start within ${START_MS / 1000} s` : exitText(child.status);
         await child.stop(0);
         signal.throwIfAborted();
         const cause = causeIn(child.logTail(LOG_LINES));
@@ -229,7 +230,7 @@ export class Bridge {
 
   #ended(status: ExitStatus): void {
     const hint = status.code === null ? undefined : 'neither the driver nor the manifest may call `process.exit`';
-    this.#fail(describeExit(status), hint);
+    this.#fail(exitText(status), hint);
   }
 
   #fail(what: string, hint: string | undefined): void {
@@ -240,11 +241,6 @@ export class Bridge {
 function failure(what: string, logFile: string, hint?: string): GamedayError {
   const message = `the bridge, which runs the manifest's \`connect\`, ${what}. This says nothing about the system`;
   return new GamedayError('BRIDGE_FAILED', `${message}\n  log: ${logFile}`, { hint });
-}
-
-function describeExit({ code, signal }: ExitStatus): string {
-  if (signal !== null) return `was ended by ${signal}`;
-  return code === null ? 'has ended' : `exited with code ${code}`;
 }
 
 function logFileIn(logDirectory: string): string {

@@ -14,7 +14,8 @@ export function exitFindings({ record }: EvidenceInput): RawFinding[] {
     return breakdowns.map(({ name, text }) => ({ kind: 'breakdown', result: 'fail', text, subject: name }));
   return exits.map((exit) => {
     const about = { subject: exit.name, count: exit.count };
-    const what = `${exit.name} ${exit.how} ${whenText(exit, record)}${sequelText(exit)}`;
+    const who = exit.member === undefined ? exit.name : `${exit.member} (${exit.name})`;
+    const what = `${who} ${exit.how} ${whenText(exit, record)}${sequelText(exit)}`;
     if (exit.isAllowed) return { ...shown(`${what}; \`may_exit\` allows that`), ...about };
     const cause = exit.cause === undefined ? 'its log gives no cause' : `its log says: ${exit.cause}`;
     const text = `${what}; ${cause} (if that is expected, write \`may_exit: [${exit.target}]\` in the scenario)`;

@@ -3,6 +3,7 @@
  * it in the fault's record.
  */
 
+import { counted } from '../../../basics/counted.ts';
 import { groupBy } from '../../../basics/group_by.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { PLACEHOLDERS } from '../../model/evidence.ts';
@@ -128,12 +129,21 @@ function tooFew(name: string, planned: number, injections: readonly FaultRecord[
   return [`fault "${name}" was injected only ${injected} of ${planned} times${why}`];
 }
 
-/** Evidence that an upgrade has moved each of its targets, and what they run now. */
-function rollFindings({ name, kind, target }: FaultPlan, { faults }: RunRecord): RawFinding[] {
+/** Evidence that a roll has moved each of its targets, and what they run after an upgrade. */
+export function rollFindings({ name, kind, target }: FaultPlan, { faults }: RunRecord): RawFinding[] {
   const steps = faults.filter((fault) => fault.name === name);
-  const failed = steps.find(({ error, upgraded }) => error !== undefined || upgraded === undefined);
+  const failed = steps.find(
+    ({ error, upgraded, recoveredAt }) =>
+      error !== undefined || (kind === 'upgrade' ? upgraded : recoveredAt) === undefined,
+  );
   if (failed !== undefined)
     return [missing(`fault "${injectionName(failed)}" (${kind} ${target}): ${failed.error ?? 'it was not finished'}`)];
+  if (kind !== 'upgrade')
+    return [
+      shown(
+        `${name}: ${[...new Set(steps.map(({ effect }) => effect))].join('; ')}, in ${counted(steps.length, 'step')}`,
+      ),
+    ];
   const moves = steps.flatMap(({ upgraded }) => upgraded!);
   const texts = [...groupBy(moves, ({ change }) => change)].map(([change, alike]) => {
     const names = listText(alike.map(({ node }) => node));
