@@ -26,7 +26,7 @@ export { changesOfFiles } from './prometheus/changes.ts';
 export { commandRules, type Firing, firingRules } from './prometheus/command_rules.ts';
 export { judgeByCurrentRules } from './prometheus/current_rules.ts';
 export { currentState, livePrometheus } from './prometheus/current_state.ts';
-export { type TargetGroup, writePrometheusFiles, writeTargets } from './prometheus/files.ts';
+export { writePrometheusFiles, writeTargets } from './prometheus/files.ts';
 export { delayRules, memberTarget } from './prometheus/scrape.ts';
 export { conductEach, hasFailed, inTurn } from './series.ts';
 export { whyNoCrashPoints } from './trial/crash_points.ts';

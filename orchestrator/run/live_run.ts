@@ -152,6 +152,7 @@ class LiveRun {
         if (hidesNodes) await this.#serveStatuses();
         await watchBridge(experiment.cluster, this.#metrics.metrics, this.#journal);
         await (killedRun === undefined ? this.#startMonitoring() : this.#resumeMonitoring());
+        this.#journal.update({ prometheusUrl: prometheusUrl() });
         await experiment.load();
         await this.#settle();
       },
@@ -233,7 +234,6 @@ class LiveRun {
       environment: { ...this.#registry.environment(), ...trustForGo(process.env, () => path) },
       onProcess: (pid) => this.#registry.add('prometheus', pid),
     }).catch(explainRefusal);
-    this.#journal.update({ prometheusUrl: this.#prometheus.url });
     emit({ type: 'prometheus', url: this.#prometheus.url });
   }
 

@@ -4,7 +4,6 @@ import type { ParameterValues } from '../../api/system.ts';
 import { searchSpaceOf, upgradesOf } from '../inputs/manifest/claims.ts';
 import { supportedFaults } from '../inputs/scenario/fault_support.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
-import { GamedayError } from '../model/error.ts';
 import { FAULTS, type FaultKind, TRIAL_FAULTS } from '../model/fault_kinds.ts';
 import { membersOf, sizeOfScenario } from '../model/groups.ts';
 import { hasLinks } from '../model/links.ts';
@@ -29,10 +28,6 @@ export async function planTrials(
   wanted: readonly FaultKind[] = TRIAL_FAULTS,
 ): Promise<TrialFaults & { readonly plan: PlannedRun }> {
   const plain = await engine.plan(withFaults(loaded, []));
-  if (plain.source.driver === undefined)
-    throw new GamedayError('USAGE', `the backend ${plain.backend.name} makes no trials`, {
-      hint: 'they need nodes that Gameday starts as processes or containers of this machine, or reaches by hooks',
-    });
   const found = trialFaults(plain.backend, loaded);
   if (scenarioOfChild() !== undefined) return { ...found, plan: plain };
   // A system that prefers namespaces does without them for faults that only proxies inject, so the namespaces of both

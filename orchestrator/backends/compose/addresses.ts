@@ -4,9 +4,9 @@ import type { ElsewhereTarget, SystemManifest, SystemMetrics } from '../../../ap
 import { isSameReplica, type ReplicaPort } from '../../inputs/compose/hosts.ts';
 import { groupOfService, type Layout, replicaPorts } from '../../inputs/compose/layout.ts';
 import { type Endpoint, healthRequest, tcpPorts } from '../../inputs/compose/services.ts';
+import type { TargetGroup } from '../../members/scraping.ts';
 import { pathLabels } from '../../model/scrape_targets.ts';
 import { scrapeTimes } from '../../model/scrape_times.ts';
-import type { TargetGroup } from '../../run/index.ts';
 import type { Publication } from './own_copy.ts';
 
 /**

@@ -40,7 +40,6 @@ export class RunProgress {
   #loadStartedAt = Number.POSITIVE_INFINITY;
   #live = false;
   #obtaining = false;
-  /** Whether the load ends when the clients are served again, after which nothing has to settle. */
   #lastLoadLineMs = 0;
   readonly #faults = new Map<string, FaultRecord>();
 

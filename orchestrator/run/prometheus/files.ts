@@ -19,8 +19,6 @@ import { relabelNodes, restoreNodeLabel } from './taken_names.ts';
 const TEMPLATE = 'prometheus/prometheus.yml';
 const TARGETS = 'targets/run.json';
 
-export type { TargetGroup };
-
 export interface PrometheusFiles {
   readonly configFile: string;
   /** The paths of the copied rule files. */

@@ -3,6 +3,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Document } from 'yaml';
 import type { NodePlace, SystemManifest, SystemMetrics } from '../../../api/system.ts';
+import type { TargetGroup } from '../../members/scraping.ts';
 import type { Cluster } from '../../members/types.ts';
 import { parsePrometheusDuration } from '../../model/duration.ts';
 import { GamedayError } from '../../model/error.ts';
@@ -13,7 +14,6 @@ import { pathLabels } from '../../model/scrape_targets.ts';
 import { SCRAPE_MS, type ScrapeTimes, scrapeTimes } from '../../model/scrape_times.ts';
 import { union } from '../../model/spans.ts';
 import type { PromApi, ScrapeTarget } from '../../programs/prometheus/api.ts';
-import type { TargetGroup } from './files.ts';
 
 export const SCRAPED_TIMEOUT_MS = 12_000;
 /** After this many scrape intervals, a node that still gives an invalid response fails the run. */

@@ -20,13 +20,12 @@ import {
 } from '../../inputs/compose/scrape_jobs.ts';
 import { type Fields, isFields } from '../../inputs/compose/yaml_file.ts';
 import type { FileRule } from '../../inputs/rules/file.ts';
-import type { ScrapedContainers } from '../../members/scraping.ts';
+import type { ScrapedContainers, TargetGroup } from '../../members/scraping.ts';
 import { parsePrometheusDuration } from '../../model/duration.ts';
 import type { NodeRecord, RunRecord } from '../../model/record.ts';
 import { pathLabels } from '../../model/scrape_targets.ts';
 import { REDISCOVERY_MS, scrapeTimes } from '../../model/scrape_times.ts';
 import type { Span } from '../../model/verdict.ts';
-import type { TargetGroup } from './files.ts';
 import { proxiedAddress, type ScrapeProxy, startScrapeProxy } from './scrape_proxy.ts';
 import { relabelTaken } from './taken_names.ts';
 import { type JobContext, jobOfRun, requestSettings } from './team_jobs.ts';

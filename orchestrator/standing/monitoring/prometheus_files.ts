@@ -7,8 +7,9 @@ import { type RuleSource, readRuleFile, rulesYaml } from '../../inputs/rules/fil
 import { LINKS, type LinkBases, withLinkBases } from '../../inputs/rules/link_bases.ts';
 import { nodeRules } from '../../inputs/rules/node_rules.ts';
 import { seriesRules } from '../../inputs/rules/series_rules.ts';
+import type { TargetGroup } from '../../members/scraping.ts';
 import { membersOf } from '../../model/groups.ts';
-import { delayRules, memberTarget, type TargetGroup, writePrometheusFiles, writeTargets } from '../../run/index.ts';
+import { delayRules, memberTarget, writePrometheusFiles, writeTargets } from '../../run/index.ts';
 import type { StandingCluster } from '../clusters.ts';
 
 export interface WatchedCluster {
