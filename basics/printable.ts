@@ -31,7 +31,7 @@ export function isEscapedInOutput(text: string): boolean {
   return withoutWorkflowCommands(printable(text)) !== text;
 }
 
-function escaped(character: string): string {
+export function escaped(character: string): string {
   return `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
 }
 

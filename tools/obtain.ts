@@ -31,7 +31,6 @@ import { isSkippedInCi, type Surroundings, siteOf, thisMachine } from './surroun
 
 export type { ToolName } from './catalogue.ts';
 export type { ToolProgress } from './progress.ts';
-export { type SurveyRow, survey } from './survey.ts';
 
 export interface ObtainedTool {
   readonly name: ToolName;

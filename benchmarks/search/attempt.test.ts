@@ -7,7 +7,7 @@ import { sampleBug } from './testing/samples.ts';
 const BUG = sampleBug({ symptoms: [{ checker: 'transactions', text: /G2-item/ }, { crash: /torn/ }] });
 const PLAIN = {
   findings: [],
-  casualties: [],
+  nodeLosses: [],
   isInterrupted: false,
   judgedTrials: 9,
   seconds: 310,
@@ -44,11 +44,11 @@ test.each([
   ['a crash with the text', at(9, 'crash', 'panic: torn'), { outcome: 'found' }],
   [
     'a finding after the time',
-    { ...at(301, 'crash', 'panic: torn'), casualties: ['panic: torn'] },
+    { ...at(301, 'crash', 'panic: torn'), nodeLosses: ['panic: torn'] },
     { outcome: 'missed', listedCrash: false },
   ],
-  ['a crash that is only listed', { casualties: ['panic: torn'] }, { outcome: 'missed', listedCrash: true }],
-  ['another crash that is listed', { casualties: ['panic: nil'] }, { outcome: 'missed', listedCrash: false }],
+  ['a crash that is only listed', { nodeLosses: ['panic: torn'] }, { outcome: 'missed', listedCrash: true }],
+  ['another crash that is listed', { nodeLosses: ['panic: nil'] }, { outcome: 'missed', listedCrash: false }],
   ['an inconclusive search', { reason: 'no fault' }, { outcome: 'missed', problem: 'no fault' }],
   [
     'a search without a judged trial',

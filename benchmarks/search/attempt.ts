@@ -34,7 +34,7 @@ export async function attempt({ subject, seed, minutes }: Task, search: Searcher
     spent.seconds += searched.seconds;
     spent.faults += searched.faults;
     spent.loadSeconds += searched.loadSeconds;
-    listedCrash ||= searched.casualties.some((text) => hasSymptom(subject, { checker: CRASH, text }));
+    listedCrash ||= searched.nodeLosses.some((text) => hasSymptom(subject, { checker: CRASH, text }));
 
     const counts = (finding: Sighting) =>
       subject.symptoms === undefined || (isWanted(finding) && finding.secondsToFinding <= limit);
@@ -45,7 +45,7 @@ export async function attempt({ subject, seed, minutes }: Task, search: Searcher
     if (searched.findings.length > 0 && spent.seconds < limit) continue;
     if (searched.findings.length === 0 && searched.judgedTrials === 0 && isFirst)
       return notRun(searched.reason ?? 'no trial was judged');
-    // A late finding is also among the casualties.
+    // A late finding is also among the lost nodes.
     return {
       outcome: 'missed',
       problem: searched.reason,

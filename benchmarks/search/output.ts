@@ -20,7 +20,7 @@ interface Document {
 export interface Searched {
   readonly findings: readonly Sighting[];
   /** The sentences about dead nodes that it lists besides. */
-  readonly casualties: readonly string[];
+  readonly nodeLosses: readonly string[];
   /** Why it is inconclusive. */
   readonly reason?: string;
   readonly isInterrupted: boolean;
@@ -45,7 +45,7 @@ export function readOutput(output: string): Searched | Failure {
     findings: (findings ?? (finding === null ? [] : objectionsBeside(finding, output))).map(
       ({ checker, text, secondsToFinding }) => ({ checker, text, secondsToFinding }),
     ),
-    casualties: document.casualties.map((casualty) => casualty.text),
+    nodeLosses: document.casualties.map(({ text }) => text),
     reason,
     isInterrupted: document.interrupted !== undefined,
     judgedTrials,

@@ -5,7 +5,6 @@ export type {
   Figure,
   GateRecord,
   Side,
-  SystemResult,
   Trial,
   Trials,
 } from './record.ts';

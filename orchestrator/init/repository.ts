@@ -3,6 +3,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join, sep } from 'node:path';
 import { globSync } from 'tinyglobby';
+import { orUndefined } from '../files/or_undefined.ts';
 import { readText } from '../files/read_text.ts';
 import { DEFAULT_FILES, listedFiles } from '../inputs/compose/reading.ts';
 import { filesOf, sourcesOf } from '../programs/k6/imports.ts';
@@ -105,9 +106,5 @@ function depthOf(file: string): number {
 
 /** Returns an empty text for a file that is too large, or that this user may not read. */
 export function readOrEmpty(file: string): string {
-  try {
-    return statSync(file).size > BYTES_MAX ? '' : readText(file);
-  } catch {
-    return '';
-  }
+  return orUndefined(() => (statSync(file).size > BYTES_MAX ? '' : readText(file))) ?? '';
 }

@@ -38,7 +38,7 @@ function findingsOf({
   const times = { load: { from, to: LOAD_SECONDS * 1000 }, faults } as unknown as RunRecord;
   const replicas = { api: bytes.map(stepsOf), auth: beside > 0 ? [stepsOf(proxy)] : [] };
   const reception = { before: [stepsOf(proxy)], tested: new Map(Object.entries(replicas)) };
-  const intakes = receivedRates(reception, new Map([['api', requests.map(stepsOf)]]), times);
+  const rates = receivedRates(reception, new Map([['api', requests.map(stepsOf)]]), times);
   const all = [
     { address: '*:80', service: 'nginx' },
     { address: 'api:3000', service: 'api' },
@@ -46,7 +46,7 @@ function findingsOf({
   ];
   const { record, load } = inputOf({
     record: JSON.parse(
-      JSON.stringify({ routes: { all, tested: ['api', 'auth'], behind: { nginx: ['api'] }, intakes } }),
+      JSON.stringify({ routes: { all, tested: ['api', 'auth'], behind: { nginx: ['api'] }, intakes: rates } }),
     ),
     requests: [
       { address: 'http://shop.test', all: 150 },

@@ -9,7 +9,7 @@ import type { ClusterNode } from './node.ts';
 import type { ScrapedContainers, TargetGroup } from './scraping.ts';
 import type { ClusterWatch } from './watch/cluster_watch.ts';
 
-export type { ClusterOptions, NodeNetwork, ReadyOptions } from './options.ts';
+export type { ClusterOptions, ReadyOptions } from './options.ts';
 export type { ClusterNode, ExitDetails, NodeState };
 
 export interface Cluster {

@@ -87,3 +87,8 @@ export function firstWhere<Item>(items: readonly Item[], test: (item: Item) => b
   }
   return low;
 }
+
+/** Returns the sum of the lengths. Time in which spans overlap counts for each of them. */
+export function totalMs(spans: readonly Span[]): number {
+  return spans.reduce((sum, span) => sum + lengthOf(span), 0);
+}

@@ -5,8 +5,7 @@ import { GamedayError } from '../model/error.ts';
 import type { Refusal, SearchContext } from './context.ts';
 import { Coverage, isJudged, whyUnjudged } from './coverage.ts';
 import { type Design, designText, scenarioText } from './design.ts';
-import type { FailedTrial } from './finding.ts';
-import type { Findings } from './findings.ts';
+import type { FailedTrial, Findings } from './finding.ts';
 import { Generator } from './generator.ts';
 import { outcomeText } from './outcome.ts';
 

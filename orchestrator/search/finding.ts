@@ -85,6 +85,9 @@ export interface Origin {
   readonly all: readonly Bug[];
 }
 
+/** A kind that was found so often is known, and should no longer hide others. */
+const KNOWN_FROM = 2;
+
 export class Bug {
   readonly firstTrial: FailedTrial;
   /** The objection that defines its kind. */
@@ -224,4 +227,57 @@ function blamedFor({ checker, anomaly = checker, suspects = [] }: Objection): Fa
 function strongestOf(kinds: readonly FaultKind[]): FaultKind | undefined {
   const rank = (kind: FaultKind) => (BY_FORCE.includes(kind) ? BY_FORCE.indexOf(kind) : BY_FORCE.length);
   return kinds.toSorted((a, b) => rank(a) - rank(b) || a.localeCompare(b))[0];
+}
+
+/** The findings of a search, one for each kind of objection. */
+export class Findings {
+  /** In the order in which they were found. */
+  readonly all: Bug[] = [];
+  readonly #context: SearchContext;
+  readonly #keepsGoing: boolean;
+
+  /** @param keepsGoing without it, only the first objection makes a finding */
+  constructor(context: SearchContext, keepsGoing: boolean) {
+    this.#context = context;
+    this.#keepsGoing = keepsGoing;
+  }
+
+  /** Whether no further trial is wanted. */
+  get isComplete(): boolean {
+    return !this.#keepsGoing && this.all.length > 0;
+  }
+
+  /** The kinds of fault behind the known findings. */
+  get toAvoid(): FaultKind[] {
+    return [...new Set(this.all.flatMap(({ count, faults }) => (count >= KNOWN_FROM ? faults : [])))];
+  }
+
+  /** Keeps the trial's folder if it shows a new kind, and returns its path then. */
+  add(failed: FailedTrial): string | undefined {
+    const { folder, progress } = this.#context;
+    const { objections } = failed.result;
+    const counted = new Set<Bug>();
+    let directory: string | undefined;
+    for (const objection of objections) {
+      const known = this.all.find(({ first }) => isSameKind(first, objection));
+      if (known !== undefined && !counted.has(known)) known.addCase(objection);
+      if (known !== undefined) counted.add(known);
+      if (known !== undefined || this.isComplete) continue;
+      const suffix = this.all.length === 0 ? '' : `-${this.all.length + 1}`;
+      directory ??= folder.keep(`original${suffix}`, failed.result);
+      const origin = { objections: this.#keepsGoing ? [objection] : objections, suffix, directory, all: this.all };
+      const finding = new Bug(failed, origin, this.#context);
+      this.all.push(finding);
+      counted.add(finding);
+      progress.found(finding.scenario);
+    }
+    this.save();
+    return directory;
+  }
+
+  /** A search that goes on keeps `findings.json` up to date, for whoever follows it. */
+  save(): void {
+    if (!this.#keepsGoing || this.all.length === 0) return;
+    this.#context.folder.write('findings.json', `${JSON.stringify(this.all.map(findingResult), null, 2)}\n`);
+  }
 }

@@ -1,6 +1,7 @@
 /** The loads that a search takes from the scenarios of a system without `connect`. */
 import { join } from 'node:path';
 import { groupBy } from '../../basics/group_by.ts';
+import { orUndefined } from '../files/or_undefined.ts';
 import { isDrill, type ScenarioCatalogue } from '../inputs/scenario/catalogue.ts';
 import type { LoadSource } from '../inputs/scenario/document.ts';
 import { ALL_ALIASES, parseYamlText, readYamlText } from '../inputs/scenario/yaml_text.ts';
@@ -25,11 +26,7 @@ export function scriptLoads(catalogue: ScenarioCatalogue, home: string, system: 
 
 /** Returns an empty load for a file that cannot be read. `gameday check` reports such files. */
 function sourceIn(file: string): Partial<LoadSource> {
-  try {
-    return parseYamlText(readYamlText(file)).document?.toJS(ALL_ALIASES)?.load ?? {};
-  } catch {
-    return {};
-  }
+  return orUndefined(() => parseYamlText(readYamlText(file)).document?.toJS(ALL_ALIASES)?.load) ?? {};
 }
 
 function toLoad(source: Partial<LoadSource>): Load | undefined {

@@ -6,8 +6,7 @@ import type { Capabilities } from './capabilities.ts';
 import type { SearchContext } from './context.ts';
 import type { Coverage } from './coverage.ts';
 import { Exploration, type Incident } from './exploration.ts';
-import { type Bug, type FindingResult, findingResult } from './finding.ts';
-import { Findings } from './findings.ts';
+import { type Bug, type FindingResult, Findings, findingResult } from './finding.ts';
 import { Reduction } from './reduction.ts';
 import type { Space } from './space.ts';
 

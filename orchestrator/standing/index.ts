@@ -9,7 +9,6 @@ export { TRACING_TOOLS } from './monitoring/programs.ts';
 export { withTemporaryPrometheus } from './monitoring/temporary_prometheus.ts';
 export { assertStopped, STOP_GRACE_MS, StandingNodes } from './nodes.ts';
 export { assignPorts } from './ports.ts';
-export { type Snapshot, trySnapshot } from './snapshot.ts';
-export { stateReader } from './state_reader.ts';
+export { type Snapshot, stateReader, trySnapshot } from './snapshot.ts';
 export { readStatus, type SystemStatus } from './status.ts';
 export { compareStates, recordState, type Verification } from './verification.ts';

@@ -1,12 +1,14 @@
 /** Reads the current state of any system from a Prometheus and from the nodes. */
 import type { SystemManifest } from '../../api/system.ts';
 import { messageOf } from '../../basics/message_of.ts';
+import { withTimeLimit } from '../../basics/time_limit.ts';
 import { NodeClient } from '../members/node_client.ts';
 import { askStatuses, statusOf } from '../members/node_statuses.ts';
 import { bridgeUrlOf } from '../model/bridge.ts';
 import { instanceOf } from '../model/node_address.ts';
 import { PromApi } from '../programs/prometheus/api.ts';
 import { presentRates, type Traffic, type TrafficSource, trafficOfNodes } from '../report/index.ts';
+import type { ReadState } from './verification.ts';
 
 /** A figure that is not known is undefined. */
 export interface Snapshot {
@@ -45,6 +47,8 @@ interface Watched {
 }
 
 const ANSWER_MS = 5000;
+
+const ANSWER_MS_MAX = 1000;
 
 /** Resolves with the snapshot, or with the reason why the Prometheus at `url` gave none. */
 export function trySnapshot(url: string, watched: Watched): Promise<Snapshot | string> {
@@ -97,4 +101,15 @@ async function budgetLeft(api: PromApi, { of, total }: Traffic): Promise<number 
   if (total === undefined || of === 'iterations') return undefined;
   const [objective] = await api.query('max(gameday_objective_availability_ratio >= 0)');
   return objective && Math.max(0, 1 - total.failed / Math.max(1e-9, total.count * (1 - objective.value)));
+}
+
+/** Reads `checkers.state`. If the answer names no role, `roles.leader` supplies it. */
+export function stateReader(manifest: SystemManifest): ReadState {
+  return async (url) => {
+    const signal = withTimeLimit(undefined, ANSWER_MS_MAX);
+    const state = await manifest.checkers?.state?.(url, signal).catch(() => undefined);
+    if (state === undefined || state.role !== undefined || manifest.roles?.leader === undefined) return state;
+    const isLeader = await new NodeClient(manifest, url).hasRole('leader');
+    return { ...state, role: isLeader ? 'leader' : 'follower' };
+  };
 }

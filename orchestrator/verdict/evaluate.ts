@@ -5,7 +5,7 @@
 
 import { formatDuration } from '../model/duration.ts';
 import type { Criterion } from '../model/scenario.ts';
-import { intersect, lengthOf, longest, subtract, union } from '../model/spans.ts';
+import { intersect, lengthOf, longest, subtract, totalMs, union } from '../model/spans.ts';
 import { speedDependence, withSpeedDependence } from '../model/speed.ts';
 import type { CriterionResult, Interval, Result, Span } from '../model/verdict.ts';
 import { describeFirings, type Firing } from './firing_text.ts';
@@ -172,7 +172,7 @@ class Judgement {
       this.#pendingAtEnd(scope);
     // The time of a fault includes its shadow.
     const when = `${this.#scopeText()}${this.#criterion.during === undefined ? '' : ' and after it'}`;
-    const reason = `silent for ${formatDuration(sum(scope))}${when}`;
+    const reason = `silent for ${formatDuration(totalMs(scope))}${when}`;
     return objection ?? { result: 'pass', reason };
   }
 
@@ -441,10 +441,6 @@ class Judgement {
       `still pending at the end of the load, for ${formatDuration(lengthOf(pending))} of the ${formatDuration(this.#rule.forMs)} that \`for\` requires: make the load longer`,
     );
   }
-}
-
-function sum(spans: readonly Span[]): number {
-  return spans.reduce((total, span) => total + lengthOf(span), 0);
 }
 
 /**

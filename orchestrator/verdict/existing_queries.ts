@@ -5,11 +5,11 @@
 
 import { groupBy } from '../../basics/group_by.ts';
 import { type Selector, selectorsOf } from '../inputs/rules/expression.ts';
-import { type AlertingRule, dependencies, type Rule, type RuleSet } from '../inputs/rules/rule_set.ts';
+import { type AlertingRule, dependencies, type Rule, type RuleSet, rawSelectors } from '../inputs/rules/rule_set.ts';
 import { shortRange } from '../inputs/rules/short_range.ts';
 import { SCRAPES, slowestCadenceMs } from '../model/observed.ts';
 import type { Span } from '../model/verdict.ts';
-import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
+import { type MatrixSeries, type PromApi, timesOf } from '../programs/prometheus/api.ts';
 import type { RuleData, RunFacts } from './inputs.ts';
 import { gaps, INTERVALS_MAX } from './scrapes.ts';
 
@@ -103,13 +103,6 @@ export class ExistingSystem {
   }
 }
 
-/** The selectors of raw series in the rule and in all recording rules that it reads. */
-function rawSelectors(rule: AlertingRule, rules: RuleSet): Selector[] {
-  return [rule, ...dependencies(rule, rules)]
-    .flatMap((part) => selectorsOf(part.expression))
-    .filter(({ name }) => name === null || !rules.recordings.has(name));
-}
-
 interface Source {
   readonly target: string;
   readonly times: readonly number[];
@@ -144,8 +137,4 @@ function isScrapeOf(scrape: Readonly<Record<string, string>>, series: Readonly<R
   return Object.entries(scrape).every(
     ([label, value]) => label === '__name__' || series[label] === undefined || series[label] === value,
   );
-}
-
-function timesOf({ points, histograms }: MatrixSeries): number[] {
-  return [...points, ...histograms].map(([time]) => time).sort((a, b) => a - b);
 }

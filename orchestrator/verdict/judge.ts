@@ -39,8 +39,7 @@ import { scrapeGaps } from './scrapes.ts';
 import { findTimeouts, forecasts } from './short_timeout.ts';
 import { withSlowPages } from './slow_pages.ts';
 import { Stretch, storeStretched, stretchableSelectors } from './stretch.ts';
-import { slowTraces } from './traces/slowest.ts';
-import { eachSpan } from './traces/stored.ts';
+import { eachSpan, slowTraces } from './traces/slowest.ts';
 import { readTraffic } from './traffic.ts';
 
 export interface JudgeOptions extends Pick<EvidenceInput, 'history'> {

@@ -6,9 +6,10 @@
 import type { LabelMatcher, Selector } from '../../inputs/rules/expression.ts';
 import { formatDuration } from '../../model/duration.ts';
 import { GamedayError } from '../../model/error.ts';
+import { anyOf } from '../../model/jobs.ts';
 import { cadenceMs, SCRAPES } from '../../model/observed.ts';
 import type { Span } from '../../model/verdict.ts';
-import type { MatrixSeries, NativeHistogram, PromApi } from '../../programs/prometheus/api.ts';
+import { type MatrixSeries, type NativeHistogram, type PromApi, timesOf } from '../../programs/prometheus/api.ts';
 import { type ExponentialHistogram, exponentialHistogram } from '../../programs/prometheus/histogram.ts';
 import { keyOf } from '../../programs/prometheus/pieces.ts';
 import type { WrittenSample, WrittenSeries } from '../../programs/prometheus/remote_write.ts';
@@ -84,7 +85,7 @@ class Copier {
     }
     const jobs = [...new Set([...targets.values()].map(({ foreign }) => foreign.job!))];
     if (jobs.length === 0) return;
-    const wanted = `job=~${JSON.stringify(jobs.map(escapedRegex).join('|'))}`;
+    const wanted = `job=~${JSON.stringify(anyOf(jobs))}`;
     const text = `{__name__="up", ${[wanted, ...this.#options.matchers.map((matcher) => matcher.text)].join(', ')}}`;
     const present = (foreign: Readonly<Record<string, string>>) =>
       targets.get(JSON.stringify([foreign.job, foreign.instance]));
@@ -98,7 +99,7 @@ class Copier {
 
   async finish(): Promise<Copy> {
     const all = [...this.#series.values()];
-    const cadences = all.flatMap(({ points, histograms }) => cadenceMs(timesOf(points, histograms)) ?? []);
+    const cadences = all.flatMap((series) => cadenceMs(timesOf(series)) ?? []);
     const intervalMs = cadences.length === 0 ? null : Math.min(...cadences);
     const stale = intervalMs === null ? new Map<string, number[]>() : await this.#staleMarkers(intervalMs);
     return {
@@ -207,7 +208,7 @@ class Copier {
       const seen = new Map(
         (await source.queryRange(selector.text, grid)).map((series) => [
           keyOf(series.labels),
-          new Set(timesOf(series.points, series.histograms)),
+          new Set(timesOf(series)),
         ]),
       );
       for (const { key, gap } of gaps) {
@@ -261,13 +262,9 @@ function copiedHistogram(histogram: NativeHistogram, labels: Copied['labels']): 
   }
 }
 
-function timesOf(points: MatrixSeries['points'], histograms: MatrixSeries['histograms']): number[] {
-  return [...points, ...histograms].map(([time]) => time).sort((a, b) => a - b);
-}
-
 /** The gaps longer than `apartMs` between two samples, or after the last sample. */
 function gapsOf({ points, histograms }: Copied, endMs: number, apartMs: number): Span[] {
-  const times = [...timesOf(points, histograms), endMs + 1];
+  const times = [...timesOf({ points, histograms }), endMs + 1];
   return times.slice(1).flatMap((to, i) => (to - times[i]! > apartMs ? [{ from: times[i]!, to }] : []));
 }
 
@@ -275,8 +272,4 @@ function shownLabels({ __name__ = '', ...labels }: Readonly<Record<string, strin
   return `${__name__}{${Object.entries(labels)
     .map(([label, value]) => `${label}=${JSON.stringify(value)}`)
     .join(', ')}}`;
-}
-
-function escapedRegex(text: string): string {
-  return text.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 }

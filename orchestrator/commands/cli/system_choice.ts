@@ -6,6 +6,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { RunDirectories } from '../../context/directory.ts';
+import { orUndefined } from '../../files/or_undefined.ts';
 import { knownRuleFiles, Systems, unknownSystem } from '../../inputs/manifest/systems.ts';
 import { readRules } from '../../inputs/rules/catalogue.ts';
 import { type CatalogueEntry, ScenarioCatalogue } from '../../inputs/scenario/catalogue.ts';
@@ -84,11 +85,7 @@ async function contextHere(context: Context, { scenarios = [], alerts = [] }: Na
 /** Whether the words name scenarios of Gameday's own systems. Unknown words count as the home's. */
 function areOwnScenarios(context: Context, manifestFile: string, words: readonly string[]): boolean {
   const find = (catalogue: ScenarioCatalogue): readonly CatalogueEntry[] | undefined => {
-    try {
-      return catalogue.find(words, context.workingDirectory);
-    } catch {
-      return undefined;
-    }
+    return orUndefined(() => catalogue.find(words, context.workingDirectory));
   };
   const entries = find(new ScenarioCatalogue(dirname(manifestFile))) ?? find(context.catalogue) ?? [];
   return entries.length > 0 && entries.every(({ system }) => context.systems.names().includes(system));

@@ -8,14 +8,8 @@ import { endLeftovers, removeJudgeCopies } from '../../programs/process/leftover
 import { removeAbandonedServerFolders } from '../../run/index.ts';
 import { assertStopped, cleanUpKilledRuns, STOP_GRACE_MS, thawKilledRuns } from '../../standing/index.ts';
 import { hostOf } from '../cli/backend_choice.ts';
-import {
-  allClusters,
-  basesSeen,
-  clusterNamed,
-  clustersSeen,
-  leftoversOf,
-  leftoversSeen,
-} from '../cli/clusters_seen.ts';
+import { clusterNamed } from '../cli/cluster_choice.ts';
+import { allClusters, basesSeen, clustersSeen, leftoversOf, leftoversSeen } from '../cli/clusters_seen.ts';
 import { type Context, note, print, programName } from '../cli/context.ts';
 import { manifestHere } from '../cli/system_choice.ts';
 

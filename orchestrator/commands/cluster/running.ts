@@ -5,7 +5,8 @@ import { GamedayError } from '../../model/error.ts';
 import { groupsOf } from '../../model/groups.ts';
 import { canChange } from '../../model/membership.ts';
 import type { StandingCluster } from '../../standing/index.ts';
-import { standingClusters, standingSystem } from '../cli/clusters_seen.ts';
+import { standingSystem } from '../cli/cluster_choice.ts';
+import { standingClusters } from '../cli/clusters_seen.ts';
 import { type Context, commandFor } from '../cli/context.ts';
 import type { ChosenSystem } from '../cli/system_choice.ts';
 

@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import { messageOf } from '../../../basics/message_of.ts';
 import { type KnownCluster, runbookVariables, type Variables } from '../../model/runbook_variables.ts';
 import { type ActiveAlert, PromApi } from '../../programs/prometheus/api.ts';
-import { standingClusters, systemsSeen } from '../cli/clusters_seen.ts';
+import { systemsSeen } from '../cli/cluster_choice.ts';
+import { standingClusters } from '../cli/clusters_seen.ts';
 import { type Context, commandFor, note } from '../cli/context.ts';
 import { type ChosenSystem, oneSystem } from '../cli/system_choice.ts';
 

@@ -3,7 +3,7 @@
 /** Ordinary k6 scripts under the gate. The node waits instead of working, so the figures hold on a busy machine. */
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import type { SystemResult } from '../../gate/index.ts';
+import type { SystemResult } from '../../gate/record.ts';
 import { nodeThat, Project } from '../../gate/testing/project.ts';
 
 const IMPORTS = `import { check, fail, sleep } from 'k6';

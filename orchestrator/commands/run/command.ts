@@ -26,8 +26,7 @@ import { remoteWriteOf } from '../cli/remote_write.ts';
 import { withScriptScenarios } from '../cli/script_scenarios.ts';
 import { manifestHere } from '../cli/system_choice.ts';
 import { widthOf } from '../cli/terminal.ts';
-import { withRun } from '../runs/stored_run.ts';
-import { viewerHost } from '../runs/viewer_host.ts';
+import { viewerHost, withRun } from '../runs/stored_run.ts';
 import { type EndedRun, nextSteps, resultText, suiteTable, withFigures } from './ending.ts';
 import { createEngine, type RunFlags } from './engine.ts';
 

@@ -1,8 +1,7 @@
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { serveRun, Viewer } from '../../run/index.ts';
 import type { Context } from '../cli/context.ts';
-import { withRun } from './stored_run.ts';
-import { viewerHost } from './viewer_host.ts';
+import { viewerHost, withRun } from './stored_run.ts';
 
 export async function openCommand(
   context: Context,

@@ -10,9 +10,9 @@ import type { ExitCode } from '../../model/exit_code.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { pathFrom } from '../../model/shell_word.ts';
 import { findLeftovers } from '../../programs/process/leftovers.ts';
-import { readConfinedRecord, runRegistry } from '../../run/index.ts';
+import { readConfinedRecord, runRegistry, type ViewerHost } from '../../run/index.ts';
 import { type Context, note, pathWord, print, programName } from '../cli/context.ts';
-import { obtainTools } from '../cli/obtain_tools.ts';
+import { obtainOptionalTools, obtainTools } from '../cli/obtain_tools.ts';
 
 /** Finds the run, locks its directory, and obtains Prometheus to read its series. */
 export async function withRun(
@@ -70,4 +70,16 @@ export function nameOf({ directories, workingDirectory }: Context, { id, path }:
 
 export function printReportPath(context: Context, directory: RunDirectory): void {
   print(context, `report  ${pathFrom(context.workingDirectory, join(directory.path, RUN_FILES.reportHtml))}`);
+}
+
+/** Connects the viewer of `open` and `run --observe` to the terminal. */
+export function viewerHost(context: Context): ViewerHost {
+  return {
+    root: context.root,
+    data: context.directories.data,
+    signal: context.signals.signal,
+    print: (text) => print(context, text),
+    note: (text) => note(context, text),
+    obtainGrafana: async () => (await obtainOptionalTools(context, ['grafana'])).get('grafana'),
+  };
 }

@@ -3,6 +3,7 @@
 import { statSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { globSync } from 'tinyglobby';
+import { orUndefined } from '../../files/or_undefined.ts';
 import { readText } from '../../files/read_text.ts';
 import type { ComposeProject, Service } from './project.ts';
 import { dockerfileOf, programOf } from './services.ts';
@@ -73,11 +74,7 @@ export class PrometheusContainer {
   read(path: string): string | undefined {
     const file = this.hostPath(path);
     if (file === undefined) return this.#mountOf(this.#absolute(path))?.text;
-    try {
-      return statSync(file).isFile() ? readText(file) : undefined;
-    } catch {
-      return undefined;
-    }
+    return orUndefined(() => (statSync(file).isFile() ? readText(file) : undefined));
   }
 
   /** Returns the paths in the container that match. Each file may have a mount of its own. */

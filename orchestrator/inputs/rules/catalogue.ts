@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import { GamedayError } from '../../model/error.ts';
 import { isOwnRule } from '../../model/other_alerts.ts';
 import { isNeverExcused } from '../../model/speed.ts';
-import type { AlertShape } from '../scenario/check.ts';
+import type { AlertShape } from '../scenario/check_input.ts';
 import type { RuleSource } from './file.ts';
 import { comparisonOf } from './limit.ts';
 import {

@@ -4,7 +4,7 @@
  */
 
 import { Document, isNode, visit } from 'yaml';
-import { isEscapedInOutput } from '../../../basics/printable.ts';
+import { escaped, isEscapedInOutput } from '../../../basics/printable.ts';
 import { type ParsedYaml, parseYaml, YAML_LIMITS } from '../../files/yaml_limits.ts';
 import { parsePrometheusDuration } from '../../model/duration.ts';
 import { type GamedayError, hasCode, problemsError } from '../../model/error.ts';
@@ -155,10 +155,6 @@ export function rulesYaml(content: object): string {
 /** Writes rules as JSON, for input that only a program reads. Every YAML parser accepts JSON. */
 export function rulesJson(content: object): string {
   return JSON.stringify(content).replace(ODD_CHARACTERS, escaped).replaceAll('\ufeff', escaped);
-}
-
-function escaped(character: string): string {
-  return `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
 }
 
 /** Characters that other YAML parsers treat as line breaks or reject. */

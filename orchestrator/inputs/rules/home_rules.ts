@@ -5,7 +5,7 @@ import type { SystemManifest } from '../../../api/system.ts';
 import { problemsError } from '../../model/error.ts';
 import type { Problem } from '../../model/problems.ts';
 import { knownRuleFiles } from '../manifest/systems.ts';
-import type { AlertShape } from '../scenario/check.ts';
+import type { AlertShape } from '../scenario/check_input.ts';
 import { alertShapes, EVALUATION_INTERVAL_MS } from './catalogue.ts';
 import { readExpression } from './expression.ts';
 import { type RuleFile, readRuleFile, warningsOf } from './file.ts';

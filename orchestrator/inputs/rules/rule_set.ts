@@ -345,3 +345,10 @@ export function definition(rule: AlertingRule, rules: RuleSet): string {
   }));
   return JSON.stringify(parts);
 }
+
+/** Returns the selectors of series that no rule records, in an alert and in the recording rules that it depends on. */
+export function rawSelectors(rule: AlertingRule, rules: RuleSet): Selector[] {
+  return [rule, ...dependencies(rule, rules)]
+    .flatMap((part) => selectorsOf(part.expression))
+    .filter(({ name }) => name === null || !rules.recordings.has(name));
+}

@@ -9,6 +9,7 @@ import { globSync } from 'tinyglobby';
 import { PROJECT_ROOT } from '../../../basics/installation.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
+import { orUndefined } from '../../files/or_undefined.ts';
 import { parseDuration } from '../../model/duration.ts';
 import { GamedayError } from '../../model/error.ts';
 import { ALL_ALIASES, parseYamlText, readYamlText } from './yaml_text.ts';
@@ -214,9 +215,5 @@ export function folderOf({ name }: Listed): string {
  * file is selected.
  */
 function readFields(path: string): Fields {
-  try {
-    return parseYamlText(readYamlText(path)).document?.toJS(ALL_ALIASES) ?? {};
-  } catch {
-    return {};
-  }
+  return orUndefined(() => parseYamlText(readYamlText(path)).document?.toJS(ALL_ALIASES)) ?? {};
 }

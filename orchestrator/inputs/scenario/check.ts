@@ -28,8 +28,6 @@ import { objectivePath } from './overlay_objectives.ts';
 import { safetyProblems } from './safety.ts';
 import { loopOperationsMax, workloadProblems } from './workload.ts';
 
-export type { AlertShape } from './check_input.ts';
-
 const PARAMETER_CHECKS: readonly Check[] = [names, programs];
 
 export function checkScenario(input: CheckInput): Problem[] {

@@ -18,10 +18,9 @@ import { meansOther, meansSame, QUORUM_TARGETS, quorumOf, SAME } from '../../mod
 import { durationLiteral } from '../../model/units.ts';
 import { eventProblems } from './check_events.ts';
 import type { Check, CheckInput } from './check_input.ts';
-import { serviceLinks } from './check_links.ts';
 import { membershipProblems } from './check_membership.ts';
 import { SEQUENCE_CHECKS } from './check_sequence.ts';
-import { namedIn, namedTargetMistake, serviceTargets, shadowedService } from './check_services.ts';
+import { namedIn, namedTargetMistake, serviceLinks, serviceTargets, shadowedService } from './check_services.ts';
 import { UPGRADE_CHECKS } from './check_upgrades.ts';
 import { pointProblems } from './crash_points.ts';
 import type { FaultSource, Path, ScenarioSource } from './document.ts';

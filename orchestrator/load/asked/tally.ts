@@ -2,14 +2,13 @@
 import { isReaderProcess } from '../../../loadtests/workloads/list.ts';
 import type { NodeCall } from '../../inputs/history/calls.ts';
 import type { Answers, AskedNode } from '../../model/asked.ts';
-import { intersect, lengthOf, union } from '../../model/spans.ts';
+import { intersect, totalMs, union } from '../../model/spans.ts';
 import type { Span } from '../../model/verdict.ts';
 
 /** A read speaks for this long after its end. */
 const READ_COVERS_MS = 1000;
 
 const none = (): Record<keyof Answers, number> => ({ answered: 0, failed: 0, unanswered: 0, unsent: 0 });
-const totalMs = (spans: readonly Span[]) => spans.reduce((sum, span) => sum + lengthOf(span), 0);
 
 export class AskedTally {
   readonly node: number;

@@ -363,3 +363,8 @@ export function parseValue(text: string): number {
   if (text === '-Inf') return Number.NEGATIVE_INFINITY;
   return Number(text);
 }
+
+/** Returns the times of all samples of a series, in order. */
+export function timesOf({ points, histograms }: Pick<MatrixSeries, 'points' | 'histograms'>): number[] {
+  return [...points, ...histograms].map(([time]) => time).sort((a, b) => a - b);
+}

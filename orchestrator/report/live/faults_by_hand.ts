@@ -1,6 +1,7 @@
 /** The faults that `gameday fault` injects into a standing cluster. They are noted in a file, so that its page can show them. */
 import { appendFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { orUndefined } from '../../files/or_undefined.ts';
 import type { FaultRecord } from '../../model/record.ts';
 
 /**
@@ -35,18 +36,10 @@ export function faultsByHand(directory: string): FaultRecord[] {
 }
 
 function readNotes(file: string): Note[] {
-  try {
-    return readFileSync(file, 'utf8').split('\n').flatMap(parseNote);
-  } catch {
-    return [];
-  }
+  return orUndefined(() => readFileSync(file, 'utf8').split('\n').flatMap(parseNote)) ?? [];
 }
 
 /** Returns no note for a line that is empty or cut short. */
 function parseNote(line: string): Note[] {
-  try {
-    return [JSON.parse(line) as Note];
-  } catch {
-    return [];
-  }
+  return orUndefined(() => [JSON.parse(line) as Note]) ?? [];
 }

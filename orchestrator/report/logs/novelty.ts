@@ -4,7 +4,7 @@ import { groupBy } from '../../../basics/group_by.ts';
 import type { LogLine, LogSource } from '../../inputs/logs/lines.ts';
 import { isAlarming, LogPatterns } from '../../inputs/logs/patterns.ts';
 import { readableLine } from '../../inputs/logs/readable.ts';
-import { lengthOf } from '../../model/spans.ts';
+import { totalMs } from '../../model/spans.ts';
 import type { Span } from '../../model/verdict.ts';
 import { distance, type FailureTimes, SLACK_MS } from './failure_times.ts';
 
@@ -134,8 +134,4 @@ function occurs(sightings: readonly Sighting[], period: Period): boolean {
 
 function alarms(line: LogLine | undefined): boolean {
   return line !== undefined && isAlarming(readableLine(line.text));
-}
-
-function totalMs(spans: readonly Span[]): number {
-  return spans.reduce((sum, span) => sum + lengthOf(span), 0);
 }

@@ -3,7 +3,7 @@
 import { listText } from '../../../basics/list_text.ts';
 import { isAbsent, selectorsOf } from '../../inputs/rules/expression.ts';
 import { lowIsBad } from '../../inputs/rules/required_series.ts';
-import { type AlertingRule, dependencies, type RuleSet } from '../../inputs/rules/rule_set.ts';
+import { type AlertingRule, dependencies, type RuleSet, rawSelectors } from '../../inputs/rules/rule_set.ts';
 import { partsOf } from '../../inputs/rules/stretch/parts.ts';
 import type { Situation } from '../../inputs/rules/stretch/plan.ts';
 import { findTraits, fitsInto } from '../../inputs/rules/stretch/traits.ts';
@@ -14,7 +14,7 @@ import type { Interval } from '../../model/verdict.ts';
 import type { RuleReaderOptions } from '../rule_reader.ts';
 import { at } from '../sentence.ts';
 import { GROWTH_MS, type Subject, windowOf } from './layout.ts';
-import { type ErrorsAbsent, type Measured, rawSelectors } from './measured.ts';
+import type { ErrorsAbsent, Measured } from './measured.ts';
 import { findOutlook, type Outlook } from './outlook.ts';
 import { withoutOwnScrapes } from './own_scrapes.ts';
 import { beginsCalmly } from './readings.ts';

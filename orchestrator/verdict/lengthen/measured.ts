@@ -1,7 +1,7 @@
 /** Reads what a run measured for a rule: the raw series behind it, and which missing ones mean "no errors". */
 
 import { parseExpression, selectorsOf } from '../../inputs/rules/expression.ts';
-import { type AlertingRule, dependencies, type RuleSet } from '../../inputs/rules/rule_set.ts';
+import { type AlertingRule, dependencies } from '../../inputs/rules/rule_set.ts';
 import type { Span } from '../../model/verdict.ts';
 import type { MatrixSeries } from '../../programs/prometheus/api.ts';
 import { keyOf } from '../../programs/prometheus/pieces.ts';
@@ -94,11 +94,4 @@ export class Measured {
     if (!this.#labels.has(selector)) this.#labels.set(selector, ask());
     return this.#labels.get(selector)!;
   }
-}
-
-/** The selectors of the scraped series that a rule reads, itself or through recording rules. */
-export function rawSelectors(rule: AlertingRule, rules: RuleSet) {
-  return [rule, ...dependencies(rule, rules)]
-    .flatMap(({ expression }) => selectorsOf(expression))
-    .filter(({ name }) => name === null || !rules.recordings.has(name));
 }

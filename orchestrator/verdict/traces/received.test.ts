@@ -6,7 +6,7 @@ import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { RUN_FILES } from '../../model/record.ts';
 import type { TraceSpan } from '../../model/traces.ts';
 import { receiveSpans, type SpanReceiver } from '../../programs/otlp/receiver.ts';
-import { eachSpan } from './stored.ts';
+import { eachSpan } from './slowest.ts';
 
 const SPAN = {
   trace: 'ab'.repeat(16),

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { SystemManifest } from '../../../../api/system.ts';
 import { hasCode } from '../../../model/error.ts';
-import type { AlertShape } from '../check.ts';
+import type { AlertShape } from '../check_input.ts';
 import { parseScenario } from '../document.ts';
 import { type LoadedScenario, ScenarioLoader, type ScenarioSurroundings } from '../load.ts';
 import type { ScenarioOptions } from '../resolve.ts';
