@@ -12,7 +12,7 @@ function setUp(isTTY: boolean, environment: Record<string, string> = {}) {
   progress.show({
     type: 'created',
     directory: '/runs/1',
-    record: { scenario: { id: 'kv-x', title: 'A title' } } as unknown as RunRecord,
+    record: { scenario: { id: 'kv-x', title: 'A title', load: {} } } as unknown as RunRecord,
   });
   return { progress, time, text: () => written.join('') };
 }

@@ -34,7 +34,7 @@ function create(...paths: string[]): void {
 async function copy(byService: Record<string, object[]>, volumes = {}) {
   const services = Object.fromEntries(Object.entries(byService).map(([name, each]) => [name, { volumes: each }]));
   const started = Object.keys(services).filter((name) => name !== 'stopped');
-  const layout = { project: { services, volumes }, started, nodes: [], entry: {} } as unknown as Layout;
+  const layout = { project: { services, volumes }, started, nodes: [], servers: [], entry: {} } as unknown as Layout;
   const mounts = new OwnMounts(layout, folder);
   const emptied = await copySources(mounts, { name: 'copy', folder }, new AbortController().signal);
   return { mounts, emptied, sockets: mounts.sockets, api: mounts.replace(layout.project.services.api!.volumes!) };
