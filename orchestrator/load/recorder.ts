@@ -30,6 +30,8 @@ export class Recorder {
   #positions: Positions | undefined;
   /** The batches that are not written yet. Those with the same key are one. */
   readonly #pending = new Map<string | number, Batch>();
+  /** How many batches were stored before the run was resumed. */
+  earlierBatches = 0;
 
   constructor(directory: string, { scenario, startedAt }: RunRecord, api: PushQueries | undefined) {
     this.#directory = directory;
@@ -73,7 +75,8 @@ export class Recorder {
   /** A resumed run goes on where the killed one stopped reading. */
   async #earlierPositions(): Promise<Positions> {
     const reader = new RequestReader(this.#directory);
-    await reader.read();
+    this.earlierBatches = 0;
+    await reader.read(() => this.earlierBatches++);
     if (reader.positions.pushed) await this.#pushes?.skipTo(reader.positions.pushed);
     return reader.positions;
   }

@@ -2,19 +2,16 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { messageOf } from '../../basics/message_of.ts';
 import type { RunContext } from '../context/run_context.ts';
-import { readRequests } from '../inputs/requests/file.ts';
 import type { PushQueries } from '../inputs/requests/pushed.ts';
 import type { ClusterNode } from '../members/types.ts';
-import { CALM_MS } from '../model/clients.ts';
-import { sendingEnd } from '../model/early_end.ts';
+import { CALM_MS, type Unready } from '../model/clients.ts';
 import { remainingNodes } from '../model/permanent_faults.ts';
 import { type FaultRecord, loadedMs } from '../model/record.ts';
 import { type Batch, COUNTED, countedAs } from '../model/requests/batch.ts';
-import { experienceOf } from '../model/requests/experience.ts';
-import { isRecoveryDecided, type Unready, withRecoveries } from '../model/requests/recovered.ts';
-import { TallyCollector } from '../model/requests/tallies.ts';
+import { isRecoveryDecided } from '../model/requests/recovered.ts';
 import { type ImpactListener, Impacts } from './impacts.ts';
 import { Recorder } from './recorder.ts';
+import { readRecoveries } from './recoveries.ts';
 
 const POLL_MS = 500;
 /** The watch rests this many times as long as a look took, so that it costs the run little. News of an outage cannot wait long. */
@@ -86,18 +83,13 @@ export class LoadWatch {
     const { record, directory } = journal;
     if (!this.#isComplete || record.faults.length === 0 || record.scenario.ignores?.includes('recovery')) return [];
     const unready = await unreadyOf(remainingNodes(this.#watched.members, record.faults));
-    // k6 may wait much longer than the load lasts for requests that hang.
-    const until = Math.min(this.#decidedAt ?? record.load!.to!, sendingEnd(record));
-    if (record.scenario.load.endsAtRecovery) {
-      const seen = experienceOf(this.#kept, record, this.#decidedAt ?? record.load!.to!);
-      journal.update({ clients: seen?.clients });
-      return seen === undefined ? [] : withRecoveries(record, seen.tallies, until, unready);
-    }
-    const collector = new TallyCollector(record, until);
-    await readRequests({ record, runDirectory: directory.path, signal: options.signal }, (batch) =>
-      collector.add(batch),
-    );
-    return withRecoveries(record, collector.result(), until, unready);
+    const { earlierBatches } = this.#recorder;
+    const batches = this.#decidedAt === undefined ? Number.POSITIVE_INFINITY : earlierBatches + this.#kept.length;
+    const wait = { loadedUntil: this.#decidedAt ?? record.load!.to!, batches, earlierBatches, unready };
+    const source = { record, runDirectory: directory.path, signal: options.signal };
+    const { healed, ...found } = await readRecoveries(source, wait);
+    journal.update(found);
+    return healed;
   }
 
   async #follow(): Promise<void> {

@@ -11,6 +11,26 @@ export interface NotBack extends Statement {
   readonly isSlow?: true;
 }
 
+/** The members that ran and were not ready when the wait for the recovery ended. `RunRecord.exits` has those that ended. */
+export interface Unready {
+  readonly at: number;
+  readonly members: readonly {
+    readonly name: string;
+    readonly startMs?: number | undefined;
+    readonly reason: string;
+  }[];
+}
+
+export interface RecoveryWait {
+  /** When the load ended, or had shown enough if it ends at the recovery. */
+  readonly loadedUntil: number;
+  /** How many rows the record of the load had by then. */
+  readonly batches: number;
+  /** How many of them are from before the run was resumed. A load that ends at the recovery is judged without these. */
+  readonly earlierBatches: number;
+  readonly unready: Unready;
+}
+
 export interface Served {
   readonly requests: number;
   readonly failed: number;

@@ -6,7 +6,7 @@ import type { AskedNode } from './asked.ts';
 import type { Breakdown } from './breakdowns.ts';
 import type { BridgeRecord } from './bridge.ts';
 import type { CheckerName, CheckersRecord } from './checkers.ts';
-import type { ClientsRecord, NotBack } from './clients.ts';
+import type { ClientsRecord, NotBack, RecoveryWait } from './clients.ts';
 import type { Clue } from './clues.ts';
 import type { ErrorRecord, InterruptionSignal } from './error.ts';
 import type { ExitRecord } from './exits.ts';
@@ -258,6 +258,8 @@ export interface RunRecord {
   readonly isLeftBroken?: true;
   /** Only with `judge: recovery`: what the clients saw of the fault. Absent if the load ended before the heal. */
   readonly clients?: ClientsRecord;
+  /** What the recoveries are computed from, besides the record of the load. Absent if none was judged, and in older records. */
+  readonly recoveryWait?: RecoveryWait;
   /** The checkers' results; absent if the checkers did not run. */
   readonly checkers?: CheckersRecord & {
     /** Why a checker has no result, by its name. */

@@ -3,6 +3,7 @@ import { writeRecord } from '../../context/directory.ts';
 import type { StageInput } from '../../context/options.ts';
 import { ownCheckersOf } from '../../inputs/manifest/own_checkers.ts';
 import { homeHere } from '../../inputs/system_files.ts';
+import { recheckRecoveries } from '../../load/recoveries.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { ExitCode } from '../../model/exit_code.ts';
 import type { RunRecord } from '../../model/record.ts';
@@ -41,7 +42,12 @@ export async function recheckCommand(
       await ownCheckersFor(context, flags, input.record),
     );
     const contradictions = history.flatMap(({ result, text }) => (result ? [{ result, text }] : []));
-    const completed = { ...input, record: withCompletedCheckers(input.record, history), history: contradictions };
+    const recovered = await recheckRecoveries({
+      record: input.record,
+      runDirectory: input.directory.path,
+      signal: input.signal,
+    });
+    const completed = { ...input, record: withCompletedCheckers(recovered, history), history: contradictions };
     const judged = isCurrent
       ? await byCurrentRules(context, completed)
       : { ...completed.record, verdict: await judgeRun(completed) };

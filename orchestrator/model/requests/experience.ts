@@ -46,7 +46,8 @@ function resultsOf(batches: readonly Batch[], { load }: RunRecord): Results {
   const outcomes = (batch: Batch): Outcome[] =>
     new Array(isOutsideLoad(batch.tags) ? 0 : batch.tally.count).fill({
       name: nameOf(batch),
-      from: isRequest(batch) ? batch.startedAt : batch.to,
+      // `startedAt` is stored in whole milliseconds.
+      from: batch.to - (isRequest(batch) ? 1000 * batch.tally.seconds : 0),
       to: batch.to,
       isFailed: batch.tally.failed > 0,
       isRejected: isRejected(batch, load?.namedStatuses),

@@ -1,9 +1,10 @@
 import { expect, test } from '@jest/globals';
 import { Prng } from '../../../basics/prng.ts';
+import type { Unready } from '../clients.ts';
 import { sendingEnd } from '../early_end.ts';
 import type { RunRecord } from '../record.ts';
 import type { Batch } from './batch.ts';
-import { type Unready, withRecoveries } from './recovered.ts';
+import { withRecoveries } from './recovered.ts';
 import { type Tally, TallyCollector } from './tallies.ts';
 import { RequestTally } from './tally.ts';
 

@@ -4,7 +4,7 @@
  */
 
 import { listText } from '../../../basics/list_text.ts';
-import { CALM_MS, type NotBack } from '../clients.ts';
+import { CALM_MS, type NotBack, type Unready } from '../clients.ts';
 import { formatDuration } from '../duration.ts';
 import { FAULTS } from '../fault_kinds.ts';
 import { OTHERS } from '../other_alerts.ts';
@@ -20,16 +20,6 @@ import { hasSeenEnough, type Times, type Wrong, wayBack } from './way_back.ts';
 const RECONNECT_MS = 5000;
 
 type Healed = FaultRecord & Required<Pick<FaultRecord, 'injectedAt' | 'healedAt'>>;
-
-/** The members that ran and were not ready when the wait for the recovery ended. `RunRecord.exits` has those that ended. */
-export interface Unready {
-  readonly at: number;
-  readonly members: readonly {
-    readonly name: string;
-    readonly startMs?: number | undefined;
-    readonly reason: string;
-  }[];
-}
 
 /** Whether a load that waits for the recovery can end: `settle` after the clients are back, or when their time is over. */
 export function isRecoveryDecided(batches: readonly Batch[], record: RunRecord, now: number): boolean {
