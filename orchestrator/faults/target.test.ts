@@ -68,6 +68,12 @@ describe('a target', () => {
     expect(sidesOf(minority, [all[4]!], all)).toEqual([[4], [0, 1, 2, 3, 5]]);
   });
 
+  test('the majority of a service keeps the other containers', () => {
+    const all = [...THREE, { ...node(3), service: 'db', isAuxiliary: true }];
+    const fault = { kind: 'partition', target: 'api:majority', candidates: [0, 1, 2], parameters: {} } as const;
+    expect(sidesOf(fault, all.slice(0, 2), all)).toEqual([[0, 1, 3], [2]]);
+  });
+
   test('only nodes that run are struck, and `all` means all of them', async () => {
     const two = [node(0, false, 'stopped'), node(1, true), node(2)];
     expect(await chosen('node:0', two)).toEqual([]);

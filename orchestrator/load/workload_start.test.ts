@@ -1,6 +1,8 @@
 import { expect, test } from '@jest/globals';
+import { temporaryFolder } from '../../basics/testing/folders.ts';
+import { earlierKeys } from '../checking/earlier_keys.ts';
 import { fakeBridge } from '../checking/testing/fake_bridge.ts';
-import { chooseSendTo } from './workload_start.ts';
+import { chooseSendTo, noteEarlierEntries } from './workload_start.ts';
 
 async function choose(load: Parameters<typeof chooseSendTo>[0], word: string, methods = { read: true, role: true }) {
   using bridge = await fakeBridge(
@@ -24,4 +26,19 @@ test('send_to: leader is refused without a leader', async () => {
   const load = { workload: 'set', sendTo: 'leader' } as const;
   await expect(choose(load, 'master')).rejects.toThrow('no node\'s `role()` has said "leader"');
   await expect(choose(load, 'leader', NO_ROLE)).rejects.toThrow('returns no `role()`: add it, or use `send_to: any`');
+});
+
+const folder = temporaryFolder();
+
+test.each([
+  ['processes', {}, new Set(['seed'])],
+  ['containers', { elsewhere: {}, containers: {} }, new Set(['seed'])],
+  ['running nodes', { elsewhere: {} }, undefined],
+])('the keys from before the load are noted unless others may write too: %s', async (place, manifest, keys) => {
+  using bridge = await fakeBridge([{ role: 'leader', entries: { seed: '1' } }]);
+  const path = `${folder}/${place}`;
+  const loaded = { manifest, scenario: { load: { workload: 'set', history: true } } };
+  const options = { loaded, signal: new AbortController().signal };
+  await noteEarlierEntries({ options, journal: { directory: { path } }, targets: bridge.urls } as never);
+  expect(earlierKeys(path)).toEqual(keys);
 });

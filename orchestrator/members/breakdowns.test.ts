@@ -283,3 +283,28 @@ describe('a node that is not ready', () => {
     },
   );
 });
+
+describe('a container', () => {
+  const container = { log: NO_PEERS, more: { label: 'store', isSupervised: true } };
+  const exit = { name: 'store', target: 'store', at: AT, how: 'exited with code 1', cause: NO_PEERS, count: 1 };
+
+  test('is named as a node, also for a crash after an excused end', () => {
+    const exits = () => [{ ...exit, laterCrashes: [{ at: AT + 1, how: exit.how, cause: PANIC }] }];
+    const given = { members: [node(0, container)], exits, faults: [CUT as FaultRecord], mayExit: () => false };
+    expect(breakdownsAmongExits(given)).toMatchObject([
+      { name: 'node 0', text: `node 0 (store) stopped by itself (it exited with code 1): ${PANIC}` },
+    ]);
+  });
+
+  test.each([
+    [1, 'excused'],
+    [132, 'crash'],
+    [133, 'crash'],
+    [135, 'crash'],
+    [136, 'crash'],
+    [137, 'excused'],
+  ])('that lacks its peers and exits with code %i: %s', async (code, kind) => {
+    const exits = () => [{ ...exit, how: `exited with code ${code}` }];
+    expect(await kinds([container], [CUT], { exits })).toEqual([kind]);
+  });
+});

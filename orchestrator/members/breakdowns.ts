@@ -89,7 +89,7 @@ export function breakdownsAmongExits(given: Findable & Pick<Examination, 'faults
   const excuses = new Excuses(given.faults);
   return listEnded(given, []).flatMap((ended) => {
     // What excuses the first end of a member need not excuse its later ones.
-    const { laterCrashes = [] } = given.exits().find(({ name }) => name === ended.name) ?? {};
+    const { laterCrashes = [] } = given.exits().find(({ name }) => name === (ended.member?.label ?? ended.name)) ?? {};
     const later = laterCrashes.map((crash) => ({ ...ended, at: crash.at, first: endingOfExit(crash) }));
     return [ended, ...later].flatMap((each) => judgeEnded(each, excuses, {})).find(isBreakdown) ?? [];
   });
@@ -102,14 +102,13 @@ export function isBreakdown(diagnosis: Diagnosis): diagnosis is Breakdown {
 function listEnded(given: Findable, expected: readonly Examined[]): Ended[] {
   const { members, mayExit } = given;
   const exits = given.exits();
-  const isOf = (member: Examined, { name }: ExitRecord) => name === member.name || name === member.label;
   const ofMembers = members.flatMap((member): Ended[] => {
-    const exit = exits.find((each) => isOf(member, each));
+    const { name } = member;
+    const exit = exits.find((each) => each.name === name || each.name === member.label);
     const isDown = expected.includes(member) && hasEnded(member);
     if (exit === undefined && !isDown) return [];
     const isRestarted = isDown && !member.isSupervised;
     const first = isRestarted || exit === undefined ? endingOfNode(member) : endingOfExit(exit);
-    const name = exit?.name ?? member.name;
     const isAllowed = mayExit(member);
     return [{ name, member, position: member.index, at: exit?.at, first, isAllowed, isRestarted, starts: 0 }];
   });
@@ -186,9 +185,10 @@ async function startAgain(ended: Ended): Promise<void> {
 
 function judgeEnded(ended: Ended, excuses: Excuses, { arePeersAway = false, isUnready = false }): Diagnosis | [] {
   const { name, member, position, at, first, last, isAllowed, starts, obstacle } = ended;
+  const who = (member?.label ?? name) === name ? name : `${name} (${member!.label})`;
   const describe = (ending: Ending, sequel: string, kind: Breakdown['kind'], excuse: string | undefined): Diagnosis => {
     const remark = excuse === undefined ? '' : `, which is no finding, as ${excuse}`;
-    const text = `${name} stopped by itself (it ${ending.how})${sequel}${remark}${ending.cause ? `: ${ending.cause}` : ''}`;
+    const text = `${who} stopped by itself (it ${ending.how})${sequel}${remark}${ending.cause ? `: ${ending.cause}` : ''}`;
     return { name, text, at, ...(ending.isTelling && { cause: ending.cause }), ...(excuse === undefined && { kind }) };
   };
   const forEnd = isAllowed ? '`may_exit` names it' : excuses.forEnd(position, first, at);

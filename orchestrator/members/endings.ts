@@ -33,10 +33,10 @@ const WARNING = /\bwarn(?:ing)?\b/i;
 const OF_MEMBERSHIP = /\b(?:has been|was) (?:permanently )?removed|cluster ID mismatch|already been bootstrapped/i;
 /** No program ends so on purpose. */
 const RUNTIME_ERROR =
-  /runtime error|^fatal error: |segmentation fault|\bSIG(?:SEGV|BUS|ILL|FPE)\b|exited with code 139$/i;
+  /runtime error|^fatal error: |segmentation fault|\bSIG(?:SEGV|BUS|ILL|FPE)\b|exited with code 13[2569]$/i;
 /** Signals that only another program sends, such as the kernel's killer when memory is short. Docker adds 128 to them. */
 const FROM_OUTSIDE = /^(?:was ended by SIG(?:KILL|TERM|INT|HUP)|exited with code (?:137|143))$/;
-const FATAL_SIGNAL = /^was ended by SIG|^exited with code (?:134|139)$|out of memory/;
+const FATAL_SIGNAL = /^was ended by SIG|^exited with code 13[2-69]$|out of memory/;
 
 export interface Ending {
   /** Words that follow the name, such as `exited with code 2`. */

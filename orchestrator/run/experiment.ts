@@ -258,6 +258,7 @@ export class Experiment {
     const unfinished = unfinishedChanges(faults).find(
       (fault) => fault.kind !== 'add' && this.cluster.all[struckMembers(fault)[0]!]!.isOutside,
     );
+    if (scenario.examinesMembers) await Promise.all(this.cluster.all.map(({ member }) => member.log?.follow?.()));
     const toCheck = scenario.examinesMembers ? await examineCluster(this.cluster, this.#context) : { nodes };
     if (unfinished === undefined) return toCheck;
     return { nodes, unreadable: `"${unfinished.name}" failed halfway, and its node may hold what the others lack` };

@@ -11,6 +11,7 @@ import { LABELLED_FILE, labelledTargets, readLabelledLayout } from '../../inputs
 import { groupOfService, type Layout, readLayout, replicaPorts } from '../../inputs/compose/layout.ts';
 import { containersOf } from '../../inputs/compose/members.ts';
 import { healthRequest } from '../../inputs/compose/services.ts';
+import { systemTools } from '../../inputs/manifest/systems.ts';
 import { serviceTargets } from '../../inputs/scenario/check_services.ts';
 import type { Cluster, ClusterOptions } from '../../members/types.ts';
 import { serviceTarget, type WithContainers } from '../../model/containers.ts';
@@ -18,7 +19,6 @@ import type { WithDependencies } from '../../model/dependencies.ts';
 import { readyPath } from '../../model/older_forms.ts';
 import { reservePorts } from '../../programs/process/ports.ts';
 import type { ClusterDriver } from '../../run/index.ts';
-import { hookDriver } from '../elsewhere/source.ts';
 import { Addresses, portsToPublish } from './addresses.ts';
 import { withBaseImages } from './base_images.ts';
 import { containerCluster, labelledCluster } from './container_cluster.ts';
@@ -82,7 +82,7 @@ export async function copyDriver(manifest: SystemManifest, home: string): Promis
   await assertLocalDocker();
   const layout = await layoutFor(manifest, home);
   const projectDirectory = dirname(resolve(home, [manifest.compose?.file ?? LABELLED_FILE].flat()[0]!));
-  return { ...hookDriver(manifest), start: (options, run) => startCopy(layout, projectDirectory, options, run) };
+  return { tools: systemTools(manifest), start: (options, run) => startCopy(layout, projectDirectory, options, run) };
 }
 
 /** The Compose file says how many members a group has. */

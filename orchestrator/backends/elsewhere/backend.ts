@@ -2,13 +2,14 @@
 
 import { Option } from 'commander';
 import { mask } from '../../../basics/secrets/mask.ts';
+import { systemTools } from '../../inputs/manifest/systems.ts';
 import { missingHooks } from '../../inputs/scenario/fault_support.ts';
 import { each, REAL_MEMBERS } from '../../model/capabilities.ts';
 import { GamedayError } from '../../model/error.ts';
 import { commaSeparated } from '../../model/flag_values.ts';
 import { type Backend, liveSource } from '../../run/index.ts';
+import { connectElsewhere } from './cluster.ts';
 import { shapeRefusal } from './network.ts';
-import { hookDriver } from './source.ts';
 import { atTargets } from './targets.ts';
 
 export interface ElsewhereFlags {
@@ -58,7 +59,7 @@ export const elsewhere: Backend<ElsewhereFlags> = {
         `the manifest of ${manifest.name} has no ${lack}: give the addresses of running nodes, such as --targets http://10.0.0.1:2379, or set \`elsewhere\` in the manifest`,
       );
     }
-    return liveSource(hookDriver(manifest));
+    return liveSource({ tools: systemTools(manifest), start: connectElsewhere });
   },
 };
 

@@ -92,6 +92,6 @@ test('a hook that hangs is not waited for once the run is interrupted', async ()
   const run = new AbortController();
   const interruption = { signal: run.signal, abort: () => run.abort(new Error('SIGINT')) };
   await expect(inject('pause', { pause: () => new Promise(() => {}) }, interruption)).rejects.toThrow(
-    'elsewhere.pause(0) has not finished 1.5 s after the run was interrupted',
+    'elsewhere.pause(0) has not finished 1.5 s after the run was interrupted, and may still take effect',
   );
 });

@@ -1,5 +1,6 @@
 /** Calls the hooks of the manifest's `elsewhere`. */
 
+import { messageOf } from '../../../basics/message_of.ts';
 import { within } from '../../../basics/within.ts';
 
 /** The timeout of a hook, which may have to reach its node by ssh or through an API. */
@@ -22,8 +23,13 @@ export async function callHook(
   };
   if (signal.aborted) shortenTimeout();
   else signal.addEventListener('abort', shortenTimeout, { once: true });
+  const ended = Promise.allSettled([(async () => work())()]);
   try {
-    return await within(HOOK_MS + extraMs, what, work, aborter.signal);
+    const [result] = await within(HOOK_MS + extraMs, what, () => ended, aborter.signal).catch((late: unknown) => {
+      throw new Error(`${messageOf(late)}, and may still take effect: check that no node is left down or cut off`);
+    });
+    if (result.status === 'rejected') throw result.reason;
+    return result.value;
   } finally {
     clearTimeout(timer);
     signal.removeEventListener('abort', shortenTimeout);

@@ -36,6 +36,7 @@ export class PodLog implements Log {
 
   async follow(): Promise<void> {
     await this.save();
+    if (this.#isFollowed) return;
     this.#isFollowed = true;
     void this.#keepReading();
   }
