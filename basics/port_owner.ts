@@ -1,6 +1,7 @@
 /** Finds the process that listens on a port, so that an error message can name it. */
 import { execFileSync } from 'node:child_process';
-import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import { readdirSync, readlinkSync } from 'node:fs';
+import { orUndefined, textOrEmpty } from './or_undefined.ts';
 
 export interface PortOwner {
   readonly pid: number;
@@ -16,30 +17,30 @@ export function portOwner(port: number): PortOwner | undefined {
 const LISTEN = '0A';
 
 function findListenerInProc(port: number): number | undefined {
-  const inodes = new Set(['/proc/net/tcp', '/proc/net/tcp6'].flatMap((table) => listeningInodes(table, port)));
+  const inodes = new Set(listeningInodes(port));
   if (inodes.size === 0) return undefined;
   const pids = readdirSync('/proc').filter((name) => /^\d+$/.test(name));
-  return pids.map(Number).find((pid) => openSockets(pid).some((inode) => inodes.has(inode)));
+  return pids.map(Number).find((pid) => socketInodes(pid).some((inode) => inodes.has(inode)));
 }
 
-function listeningInodes(table: string, port: number): string[] {
+/** Returns the inodes of the TCP sockets that listen on the port. Linux only. */
+export function listeningInodes(port: number): string[] {
   const hex = port.toString(16).toUpperCase().padStart(4, '0');
-  return readText(table)
-    .split('\n')
+  return ['/proc/net/tcp', '/proc/net/tcp6']
+    .flatMap((table) => textOrEmpty(table).split('\n'))
     .map((line) => line.trim().split(/\s+/))
     .filter((fields) => fields[1]?.endsWith(`:${hex}`) && fields[3] === LISTEN)
     .map((fields) => fields[9]!);
 }
 
-function openSockets(pid: number): string[] {
-  try {
-    return readdirSync(`/proc/${pid}/fd`).flatMap((fd) => {
-      const match = /^socket:\[(\d+)\]$/.exec(readLink(`/proc/${pid}/fd/${fd}`));
-      return match ? [match[1]!] : [];
-    });
-  } catch {
-    return [];
+/** Returns the inodes of the sockets that a process holds. Linux only. */
+export function socketInodes(pid: number): string[] {
+  const inodes: string[] = [];
+  for (const descriptor of orUndefined(() => readdirSync(`/proc/${pid}/fd`)) ?? []) {
+    const inode = orUndefined(() => readlinkSync(`/proc/${pid}/fd/${descriptor}`))?.match(/^socket:\[(\d+)\]$/)?.[1];
+    if (inode !== undefined) inodes.push(inode);
   }
+  return inodes;
 }
 
 function findListenerWithLsof(port: number): number | undefined {
@@ -50,31 +51,13 @@ function findListenerWithLsof(port: number): number | undefined {
 function readCommandLine(pid: number): string {
   const line =
     process.platform === 'linux'
-      ? readText(`/proc/${pid}/cmdline`).replaceAll('\0', ' ')
+      ? textOrEmpty(`/proc/${pid}/cmdline`).replaceAll('\0', ' ')
       : output('ps', ['-o', 'command=', '-p', String(pid)]);
   return line.trim();
 }
 
 function output(command: string, words: readonly string[]): string {
-  try {
-    return execFileSync(command, words, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] });
-  } catch {
-    return '';
-  }
-}
-
-function readText(file: string): string {
-  try {
-    return readFileSync(file, 'utf8');
-  } catch {
-    return '';
-  }
-}
-
-function readLink(file: string): string {
-  try {
-    return readlinkSync(file);
-  } catch {
-    return '';
-  }
+  return (
+    orUndefined(() => execFileSync(command, words, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] })) ?? ''
+  );
 }

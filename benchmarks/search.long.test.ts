@@ -3,10 +3,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
+import { textOrEmpty } from '../basics/or_undefined.ts';
 import { temporaryFolder } from '../basics/testing/folders.ts';
 import { testOnLinux } from '../basics/testing/needs.ts';
 import { until } from '../basics/until.ts';
-import { textOrEmpty } from '../orchestrator/files/or_undefined.ts';
 import { measureSearches } from './search/measure.ts';
 import { sampleBug } from './search/testing/samples.ts';
 import { testContext } from './testing/context.ts';

@@ -7,6 +7,7 @@
 import type { ClosedLoad, LoadInput } from './lib/environment.ts';
 import { COUNT } from './lib/environment.ts';
 
+export type { LoadInput } from './lib/environment.ts';
 export { MEMBERS_FRESH_MS } from './lib/members.ts';
 
 /** Holds `rateTo` operations a second at the end of `seconds`; the rate changes linearly from the one before. */

@@ -1,5 +1,5 @@
 /** Reads what `gameday search --json` has printed, today or in an older checkout. */
-import { orUndefined } from '../../orchestrator/files/or_undefined.ts';
+import { orUndefined } from '../../basics/or_undefined.ts';
 import type { Sighting } from './results.ts';
 
 /** The fields of the JSON that the benchmark needs. An older search has no `findings` and no `loadShare`. */

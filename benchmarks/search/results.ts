@@ -2,9 +2,9 @@
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { messageOf } from '../../basics/message_of.ts';
+import { orUndefined } from '../../basics/or_undefined.ts';
 import { makeFolder } from '../../orchestrator/files/data_directory.ts';
 import { noteWritten } from '../../orchestrator/files/housekeeping.ts';
-import { orUndefined } from '../../orchestrator/files/or_undefined.ts';
 import { GamedayError } from '../../orchestrator/model/error.ts';
 import type { Contender } from './plan.ts';
 

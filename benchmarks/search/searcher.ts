@@ -3,9 +3,9 @@ import { cpSync, existsSync, mkdtempSync, readFileSync, statSync } from 'node:fs
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { globSync } from 'tinyglobby';
+import { jsonOrUndefined } from '../../basics/or_undefined.ts';
 import { LAUNCHER_VARIABLE } from '../../orchestrator/commands/cli/signals.ts';
 import { tidyAway } from '../../orchestrator/files/housekeeping.ts';
-import { jsonOrUndefined } from '../../orchestrator/files/or_undefined.ts';
 import type { BenchContext } from '../../orchestrator/model/benchmark.ts';
 import { setWords } from '../../orchestrator/model/parameters.ts';
 import { Child } from '../../orchestrator/programs/process/child.ts';

@@ -2,6 +2,8 @@
  * Checks the reads of counters. A read may lag behind other nodes, but it must include every amount that its own node
  * acknowledged, and no amount whose operation has not begun.
  */
+
+import { firstWhere } from '../../basics/first_where.ts';
 import { groupBy } from '../../basics/group_by.ts';
 import { FINAL_READER } from '../history/final_reads.ts';
 import { ADD, clockReason, type History, OK, operationAt, READ, UNKNOWN } from '../history/history.ts';
@@ -99,16 +101,9 @@ class Timeline {
 
   /** Returns the sums of the amounts before the moment, and with `isIncluded` also of those at it. */
   until(moment: number, isIncluded: boolean): { readonly added: bigint; readonly subtracted: bigint } {
-    let low = 0;
-    let high = this.#times.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      const at = this.#times[middle]!;
-      if (at < moment || (isIncluded && at === moment)) low = middle + 1;
-      else high = middle;
-    }
-    if (low === 0) return { added: 0n, subtracted: 0n };
-    return { added: BigInt(this.#added[low - 1]!), subtracted: BigInt(this.#subtracted[low - 1]!) };
+    const count = firstWhere(this.#times, (at) => (isIncluded ? at > moment : at >= moment));
+    if (count === 0) return { added: 0n, subtracted: 0n };
+    return { added: BigInt(this.#added[count - 1]!), subtracted: BigInt(this.#subtracted[count - 1]!) };
   }
 }
 

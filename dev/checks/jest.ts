@@ -1,7 +1,8 @@
 /** Runs test files with jest, and judges its report. */
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
+import { jsonOrUndefined } from '../../basics/or_undefined.ts';
 import type { Ended } from './processes.ts';
 import { judgeSkips, missingNeed, SKIPPED_GROUP, type SkipPolicy } from './skips.ts';
 import { describeTally, type StageContext, type StageResult } from './stage.ts';
@@ -64,7 +65,7 @@ export async function startJest(
   };
   try {
     const ended = await processes.run(process.execPath, words, onLine, variables);
-    return { ...ended, report: readReport(reportFile) };
+    return { ...ended, report: jsonOrUndefined<JestReport>(reportFile) };
   } finally {
     rmSync(directory, { recursive: true, force: true });
   }
@@ -120,12 +121,4 @@ export function judgeReport(report: JestReport, { root, titles, skipPolicy }: Ju
 
 function asPattern(text: string): string {
   return text.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&');
-}
-
-function readReport(file: string): JestReport | undefined {
-  try {
-    return JSON.parse(readFileSync(file, 'utf8')) as JestReport;
-  } catch {
-    return undefined;
-  }
 }

@@ -3,6 +3,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { createInterface } from 'node:readline';
 import { setTimeout as delay } from 'node:timers/promises';
 import { promisify } from 'node:util';
+import { orUndefined } from '../../basics/or_undefined.ts';
 import { COMPILE_CACHE } from '../../basics/program_command.ts';
 
 export interface Ended {
@@ -100,11 +101,7 @@ async function pidsWithParents(): Promise<number[][]> {
 }
 
 function isAlive(pid: number): boolean {
-  try {
-    return process.kill(pid, 0);
-  } catch {
-    return false;
-  }
+  return orUndefined(() => process.kill(pid, 0)) ?? false;
 }
 
 function signalAll(pids: readonly number[], signal: NodeJS.Signals): void {

@@ -2,8 +2,8 @@
 import { chmodSync, copyFileSync, lstatSync, mkdirSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { parse } from 'yaml';
+import { jsonOrUndefined, orUndefined } from '../../basics/or_undefined.ts';
 import { mask } from '../../basics/secrets/mask.ts';
-import { jsonOrUndefined, orUndefined } from '../files/or_undefined.ts';
 import { recallSecrets } from '../files/secret_digests.ts';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
 import { copyMasked } from './run_files.ts';

@@ -3,8 +3,8 @@ import { createWriteStream, lstatSync, openAsBlob } from 'node:fs';
 import { mkdir, mkdtemp, open, rename, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
+import { orUndefined } from '../../basics/or_undefined.ts';
 import { noteWritten, tidyAway } from '../files/housekeeping.ts';
-import { orUndefined } from '../files/or_undefined.ts';
 import { GamedayError } from '../model/error.ts';
 import { filesIn } from './run_files.ts';
 

@@ -2,9 +2,9 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { orUndefined } from '../../basics/or_undefined.ts';
 import { isSecretFile } from '../../basics/secrets/secret_files.ts';
 import { DATA_FOLDER } from '../files/data_directory.ts';
-import { orUndefined } from '../files/or_undefined.ts';
 
 export const SKIPPED_FOLDERS = ['node_modules', '.git', '.venv', '__pycache__', DATA_FOLDER];
 

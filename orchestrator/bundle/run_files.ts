@@ -4,8 +4,8 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { globSync } from 'tinyglobby';
+import { jsonOrUndefined } from '../../basics/or_undefined.ts';
 import { type MaskKind, mask } from '../../basics/secrets/mask.ts';
-import { jsonOrUndefined } from '../files/or_undefined.ts';
 import { OWN_FILES_FOLDER } from '../inputs/system_files.ts';
 import { RUN_FILES } from '../model/record.ts';
 

@@ -5,10 +5,10 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { parseEnv } from 'node:util';
+import { jsonOrUndefined, orUndefined } from '../../basics/or_undefined.ts';
 import { knownSecrets, mask } from '../../basics/secrets/mask.ts';
 import { isEnvironmentFile, kindOf, learnFileText } from '../../basics/secrets/secret_files.ts';
 import { DATA_FOLDER } from '../files/data_directory.ts';
-import { jsonOrUndefined, orUndefined } from '../files/or_undefined.ts';
 import { recallSecrets } from '../files/secret_digests.ts';
 import { scriptFile } from '../inputs/scenario/script_file.ts';
 import { isBelow, isDownloaded, type RunLocation } from '../inputs/system_files.ts';

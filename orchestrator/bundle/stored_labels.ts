@@ -5,8 +5,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { uncompress } from 'snappyjs';
+import { orUndefined } from '../../basics/or_undefined.ts';
 import { knownSecrets } from '../../basics/secrets/mask.ts';
-import { orUndefined } from '../files/or_undefined.ts';
 import { filesIn } from './run_files.ts';
 
 const PAGE_BYTES = 32 * 1024;

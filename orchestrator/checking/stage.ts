@@ -23,8 +23,8 @@ import { type FaultRecord, RUN_FILES, type RunRecord } from '../model/record.ts'
 import type { StepFiles } from '../model/segment.ts';
 import { readBanks } from './bank_reads.ts';
 import { readEntries } from './entry_reads.ts';
-import type { FinalReader, FinalReads } from './final_reader.ts';
-import { FINAL_FILE, type ReadNode, writeFinalReads } from './final_reads.ts';
+import type { FinalReader, FinalReaderInput, FinalReads } from './final_reader.ts';
+import { FINAL_FILE, writeFinalReads } from './final_reads.ts';
 import { readLists } from './list_reads.ts';
 import { hasNothingSucceeded, readCounts, whyIncomplete } from './load_counts.ts';
 import { readLogs } from './log_reads.ts';
@@ -38,13 +38,11 @@ import { convergenceTerms, EQUAL_WITHIN_MS, type RunTerms } from './replicas/ter
 import { checkShardConvergence, differingShard } from './shards/convergence.ts';
 import { readShards } from './shards/readers.ts';
 
-export interface CheckersStageOptions {
-  readonly checkers: SystemCheckers;
+export interface CheckersStageOptions
+  extends Pick<FinalReaderInput, 'checkers' | 'nodes' | 'runDirectory' | 'ranBefore' | 'workload' | 'signal'> {
   /** The manifest's `claims` for the run's parameters. */
   readonly claims?: Claims | undefined;
   readonly own?: OwnCheckersSource | undefined;
-  /** The nodes, without those that a fault has removed permanently. */
-  readonly nodes: readonly ReadNode[];
   /**
    * Why the nodes' data prove nothing. If it is set, the nodes are not asked, and only the clients' history is checked.
    */
@@ -56,7 +54,6 @@ export interface CheckersStageOptions {
   /** The number of nodes that are members in the end. Default: `clusterSize`. */
   readonly memberCount?: number;
   readonly faults?: readonly FaultRecord[];
-  readonly runDirectory: string;
   readonly runId: string;
   /** History files of the load, relative to the run directory; empty when none was recorded. */
   readonly historyFiles: readonly string[];
@@ -69,13 +66,8 @@ export interface CheckersStageOptions {
   /** Steps of the orchestrator's own clock during the load, in words. */
   readonly clockSteps: readonly string[];
   readonly metrics: CheckerMetrics;
-  /** True if the nodes were not started for this run. They may then hold entries that its load did not write. */
-  readonly ranBefore: boolean;
-  /** The name of the load's ready-made workload, if it has one. */
-  readonly workload?: string | undefined;
   /** How long to wait for nodes that are behind. Default: 30 s. */
   readonly equalWithinMs?: number;
-  readonly signal: AbortSignal;
   readonly onProgress: (what: string) => void;
 }
 

@@ -5,8 +5,8 @@
 import { renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterPlan } from '../../api/system.ts';
+import { jsonOrUndefined } from '../../basics/or_undefined.ts';
 import { tidyAway } from '../files/housekeeping.ts';
-import { jsonOrUndefined } from '../files/or_undefined.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { Scenario } from '../model/scenario.ts';
 import type { Segment } from '../model/segment.ts';

@@ -1,7 +1,8 @@
 /** Finds the drills of alerts, runs them, and stores the last one of each in `.gameday/drills.json`, for `explain`. */
 
-import { mkdirSync, readFileSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { jsonOrUndefined } from '../../basics/or_undefined.ts';
 import type { DataDirectory } from '../files/data_directory.ts';
 import { tidy } from '../files/housekeeping.ts';
 import { replaceFile } from '../files/replace_file.ts';
@@ -233,13 +234,8 @@ export class DrillLedger {
   }
 
   #read(): LedgerDocument {
-    try {
-      const document = JSON.parse(readFileSync(this.#file, 'utf8')) as LedgerDocument | null;
-      if (document?.version === 1) return document;
-    } catch {
-      // The file is missing or damaged.
-    }
-    return { version: 1, drills: {} };
+    const document = jsonOrUndefined<LedgerDocument>(this.#file);
+    return document?.version === 1 ? document : { version: 1, drills: {} };
   }
 }
 

@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { counted } from '../../basics/counted.ts';
 import { listText } from '../../basics/list_text.ts';
-import { orUndefined, textOrEmpty } from '../files/or_undefined.ts';
+import { orUndefined, textOrEmpty } from '../../basics/or_undefined.ts';
 import type { ClusterNode } from '../members/types.ts';
 import type { Disk, PowerLoss } from '../programs/disk/disk.ts';
 import { forAll } from '../programs/disk/node_disks.ts';

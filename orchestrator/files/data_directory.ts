@@ -16,10 +16,10 @@ import { accessSync, constants, existsSync, mkdirSync, readFileSync, realpathSyn
 import { homedir } from 'node:os';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { globSync } from 'tinyglobby';
+import { orUndefined } from '../../basics/or_undefined.ts';
 import { GamedayError } from '../model/error.ts';
 import { RUN_FILES } from '../model/record.ts';
 import { AFTER_SUDO, noteWritten, tidy } from './housekeeping.ts';
-import { orUndefined } from './or_undefined.ts';
 import { replaceFile } from './replace_file.ts';
 
 export const DATA_FOLDER = '.gameday';

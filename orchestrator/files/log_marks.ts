@@ -5,9 +5,9 @@
 import { appendFileSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { groupBy } from '../../basics/group_by.ts';
+import { orUndefined, textOrEmpty } from '../../basics/or_undefined.ts';
 import { mask } from '../../basics/secrets/mask.ts';
 import type { EpochMs } from '../model/verdict.ts';
-import { orUndefined, textOrEmpty } from './or_undefined.ts';
 
 const MARKS_FILE = 'marks.ndjson';
 

@@ -6,10 +6,10 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { readdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { jsonOrUndefined, orUndefined } from '../../basics/or_undefined.ts';
 import { knownSecrets } from '../../basics/secrets/mask.ts';
 import { type SearchEntry, ValueSearch } from '../../basics/secrets/value_search.ts';
 import { tidy } from './housekeeping.ts';
-import { jsonOrUndefined, orUndefined } from './or_undefined.ts';
 
 /** Each process that works on a run writes a file of its own. The name ends with the salt. */
 const FILE = /^\.secret-digests-([\da-f]+)$/;

@@ -1,7 +1,8 @@
 /** Reads an earlier gate or run as the base, for a version that can no longer be built. */
 
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
+import { jsonOrUndefined } from '../../basics/or_undefined.ts';
 import { type RunDirectories, type RunDirectory, readRecord } from '../context/directory.ts';
 import { GamedayError } from '../model/error.ts';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
@@ -43,12 +44,7 @@ export function readTrial({ path }: RunDirectory, { load }: RunRecord): Trial {
 }
 
 function readStoredGate(file: string): Stored {
-  let record: GateRecord | undefined;
-  try {
-    record = JSON.parse(readFileSync(file, 'utf8'));
-  } catch {
-    // The next check refuses a file that cannot be read.
-  }
+  const record = jsonOrUndefined<GateRecord>(file);
   if (record?.version !== 1 || !Array.isArray(record.systems))
     throw new GamedayError('USAGE', `${file} is not the record of a gate in version 1`);
   requireSameMachine(record.id, record.machine);

@@ -2,6 +2,7 @@
 
 import { existsSync, lstatSync, statSync } from 'node:fs';
 import { dirname, relative, resolve } from 'node:path';
+import { orUndefined } from '../../basics/or_undefined.ts';
 import { mask } from '../../basics/secrets/mask.ts';
 import { BASE_URL_FORM, duplicateTargets, isBaseUrl } from '../inputs/manifest/targets.ts';
 import { GamedayError } from '../model/error.ts';
@@ -61,12 +62,8 @@ export function checkDirectory(word: string, directory: string): void {
 
 /** A dangling symbolic link exists, too. */
 function entryExists(place: string): boolean {
-  try {
-    return lstatSync(place, { throwIfNoEntry: false }) !== undefined;
-  } catch {
-    // The error is ENOTDIR if an ancestor is a file.
-    return false;
-  }
+  // The error is ENOTDIR if an ancestor is a file.
+  return orUndefined(() => lstatSync(place)) !== undefined;
 }
 
 export function checkedName(name: string, isFromDirectory: boolean, taken: readonly string[]): string {

@@ -3,7 +3,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join, sep } from 'node:path';
 import { globSync } from 'tinyglobby';
-import { orUndefined } from '../files/or_undefined.ts';
+import { orUndefined } from '../../basics/or_undefined.ts';
 import { readText } from '../files/read_text.ts';
 import { DEFAULT_FILES, listedFiles } from '../inputs/compose/reading.ts';
 import { filesOf, sourcesOf } from '../programs/k6/imports.ts';
@@ -92,12 +92,8 @@ export class Repository {
 }
 
 function isK6Script(file: string): boolean {
-  try {
-    return sourcesOf(file).some((source) => IMPORTS_K6.test(source));
-  } catch {
-    // The file imports a folder, which k6 cannot do.
-    return false;
-  }
+  // `sourcesOf` throws if the file imports a folder, which k6 cannot do.
+  return orUndefined(() => sourcesOf(file).some((source) => IMPORTS_K6.test(source))) ?? false;
 }
 
 function depthOf(file: string): number {

@@ -2,6 +2,7 @@
 import { existsSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { marked } from 'marked';
+import { orUndefined } from '../../basics/or_undefined.ts';
 
 export interface PageFolders {
   /** The root of Gameday's own files. */
@@ -85,9 +86,5 @@ export function withLinkTargets(markdown: string, targetOf: (link: RelativeLink)
 
 /** The text itself if its percent signs are no valid encoding. */
 export function decoded(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
+  return orUndefined(() => decodeURIComponent(text)) ?? text;
 }

@@ -1,14 +1,8 @@
-import type { Journal } from '../context/journal.ts';
-import type { RunOptions, Tools } from '../context/options.ts';
+import type { RunContext } from '../context/run_context.ts';
 import type { Front } from '../members/front.ts';
-import type { ProcessRegistry } from '../programs/process/registry.ts';
 
 /** The parts of a run that the load and the search for the peak need. */
-export interface LoadContext {
-  readonly options: RunOptions;
-  readonly journal: Journal;
-  readonly registry: ProcessRegistry;
-  readonly tools: Tools;
+export interface LoadContext extends RunContext {
   readonly targets: readonly string[];
   /** Set if the scenario changes the members of the cluster. */
   readonly membersUrl?: string | undefined;

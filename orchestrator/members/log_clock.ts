@@ -1,8 +1,8 @@
 /** Notes how long each log is as time passes. So each line has a time, and no format has to be parsed. */
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
+import { orUndefined } from '../../basics/or_undefined.ts';
 import { appendLogMarks, type LogMark } from '../files/log_marks.ts';
-import { orUndefined } from '../files/or_undefined.ts';
 import { listLogs } from '../inputs/logs/lines.ts';
 
 const EVERY_MS = 50;

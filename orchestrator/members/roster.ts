@@ -3,7 +3,7 @@
 import { mkdirSync, readdirSync, renameSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import type { ClusterPlan, NodePlace } from '../../api/system.ts';
-import { orUndefined } from '../files/or_undefined.ts';
+import { orUndefined } from '../../basics/or_undefined.ts';
 
 export class Roster {
   readonly #plan: ClusterPlan;

@@ -4,7 +4,7 @@
  */
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { textOrEmpty } from '../files/or_undefined.ts';
+import { textOrEmpty } from '../../basics/or_undefined.ts';
 import { hasSecret, newSecret } from '../model/secret.ts';
 
 export const SECRET_FILE = '.gameday-secret';

@@ -1,5 +1,6 @@
 /** Set operations on time ranges. A set is a sorted list of disjoint spans [from, to). */
 
+import { firstWhere } from '../../basics/first_where.ts';
 import type { Span } from './verdict.ts';
 
 export function lengthOf(span: Span): number {
@@ -71,21 +72,6 @@ export class Overlaps {
     }
     return found.sort((a, b) => a - b);
   }
-}
-
-/**
- * Returns the index of the first item that passes the test, or the length if none does. It is a binary search, so all
- * later items must pass too.
- */
-export function firstWhere<Item>(items: readonly Item[], test: (item: Item) => boolean): number {
-  let low = 0;
-  let high = items.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (test(items[middle]!)) high = middle;
-    else low = middle + 1;
-  }
-  return low;
 }
 
 /** Returns the sum of the lengths. Time in which spans overlap counts for each of them. */

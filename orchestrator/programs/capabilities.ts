@@ -1,6 +1,6 @@
 /** Tells which capabilities of Linux this process has, and how to give it more. Root in a container lacks most. */
 import { listText } from '../../basics/list_text.ts';
-import { textOrEmpty } from '../files/or_undefined.ts';
+import { textOrEmpty } from '../../basics/or_undefined.ts';
 
 /** The numbers of the capabilities that faults need: see capabilities(7). */
 const BITS = { NET_ADMIN: 12n, NET_RAW: 13n, SYS_PTRACE: 19n, SYS_ADMIN: 21n } as const;

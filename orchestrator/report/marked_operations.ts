@@ -1,8 +1,8 @@
 /** Reads the clients' operations behind the checkers' findings, which the timeline draws in red. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { orUndefined } from '../../basics/or_undefined.ts';
 import { FINAL_READER, type MarkedOperation, type Operation } from '../../checkers/index.ts';
-import { orUndefined } from '../files/or_undefined.ts';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
 
 export type { MarkedOperation };

@@ -1,7 +1,7 @@
 /** The loads that a search takes from the scenarios of a system without `connect`. */
 import { join } from 'node:path';
 import { groupBy } from '../../basics/group_by.ts';
-import { orUndefined } from '../files/or_undefined.ts';
+import { orUndefined } from '../../basics/or_undefined.ts';
 import { isDrill, type ScenarioCatalogue } from '../inputs/scenario/catalogue.ts';
 import type { LoadSource } from '../inputs/scenario/document.ts';
 import { ALL_ALIASES, parseYamlText, readYamlText } from '../inputs/scenario/yaml_text.ts';

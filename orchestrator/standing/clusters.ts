@@ -3,10 +3,11 @@
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterPlan, LinkPlan, SystemManifest } from '../../api/system.ts';
+import { jsonOrUndefined } from '../../basics/or_undefined.ts';
 import { ProcessCluster } from '../backends/index.ts';
 import { makeFolder } from '../files/data_directory.ts';
-import { jsonOrUndefined } from '../files/or_undefined.ts';
 import { replaceFile } from '../files/replace_file.ts';
+import type { ReadyOptions } from '../members/options.ts';
 import { LOG_LINES, readyTimeoutMs, staysInForeground } from '../members/readiness.ts';
 import type { ClusterNode, ClusterOptions } from '../members/types.ts';
 import { BRIDGE } from '../model/bridge.ts';
@@ -72,27 +73,18 @@ export interface StandingLinks {
   readonly plan: readonly LinkPlan[];
 }
 
-export interface UpOptions extends Pick<ClusterPlan, 'parameters' | 'programFolders'> {
-  readonly manifest: SystemManifest;
-  /** The home of the system, and the working directory of its nodes. */
-  readonly home: string;
+export interface UpOptions
+  extends Omit<ReadyOptions, 'readyTimeoutMs'>,
+    Pick<ClusterOptions, 'manifest' | 'home' | 'tools' | 'hostNodes' | 'parameters' | 'programFolders' | 'faultToken'> {
   readonly manifestFile?: string;
-  readonly tools?: Readonly<Record<string, string>>;
   /** The number of processes. */
   readonly count: number;
-  /** See `ClusterPlan.hostNodes`. */
-  readonly hostNodes?: number;
   /** The first port of node 0. The other ports follow as in the manifest. */
   readonly firstPort?: number;
-  readonly signal: AbortSignal;
-  readonly onReady: (ready: number, total: number) => void;
-  /** See `ClusterOptions`. */
-  readonly onMissing?: ClusterOptions['onMissing'];
   /** Starts the proxies between the nodes, with `spawn`. */
   readonly openLinks?: (dialled: readonly DialledLink[], logDirectory: string, spawn: Spawn) => Promise<StandingLinks>;
   /** Starts the observers. It is called before the nodes start. */
   readonly observe?: (nodes: StandingCluster['nodes'], directory: string, spawn: Spawn) => Promise<Observation>;
-  readonly faultToken?: string;
   /** Formats a Gameday command for messages. Its words depend on the working directory. */
   readonly commandFor?: (command: string, rest?: string) => string;
 }

@@ -1,9 +1,9 @@
 /** For `down --all`: lets each backend remove what its killed runs have left, such as containers and pods. */
 
 import { join } from 'node:path';
+import { orUndefined } from '../../basics/or_undefined.ts';
 import { backendOfRun } from '../backends/index.ts';
 import { isLocked, readRecord, runsIn } from '../context/directory.ts';
-import { orUndefined } from '../files/or_undefined.ts';
 import { errorRecord, errorText } from '../model/error.ts';
 import { RUN_FILES } from '../model/record.ts';
 import { thawLeftDisks } from '../programs/disk/node_disks.ts';

@@ -3,8 +3,8 @@
  * recorded.
  */
 
+import { firstWhere } from '../../basics/first_where.ts';
 import { formatDuration } from '../model/duration.ts';
-import { firstWhere } from '../model/spans.ts';
 import { type SpeedDependence, speedDependence } from '../model/speed.ts';
 import type { Interval, Span } from '../model/verdict.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';

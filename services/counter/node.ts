@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
 import { v4 as uuid } from 'uuid';
+import { firstWhere } from '../../basics/first_where.ts';
 import { hash64 } from '../../basics/hash.ts';
 import { messageOf } from '../../basics/message_of.ts';
 import type { Metrics } from '../../basics/metrics.ts';
@@ -177,7 +178,7 @@ export class CounterNode implements CounterNodeApi {
     this.#requireState();
     const { counters } = this.#reader.replica;
     if (this.#names?.length !== counters.size) this.#names = [...counters.keys()].sort();
-    const from = after === undefined ? 0 : firstAfter(this.#names, after);
+    const from = after === undefined ? 0 : firstWhere(this.#names, (name) => name > after);
     const page = this.#names.slice(from, from + limit).map((name) => ({ name, value: this.#valueOf(name) }));
     return from + limit < this.#names.length ? { counters: page, next: page.at(-1)!.name } : { counters: page };
   }
@@ -371,16 +372,4 @@ export class CounterNode implements CounterNodeApi {
 function wordsOf(key: string, name: string, amount: number): KeyWords {
   const digest = createHash('sha256').update(key).digest();
   return [digest.readUInt32BE(0), digest.readUInt32BE(4), digest.readUInt32BE(8), hash64(`${name} ${amount}`).lo];
-}
-
-/** Index of the first name after this one. */
-function firstAfter(names: readonly string[], after: string): number {
-  let low = 0;
-  let high = names.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (names[middle]! <= after) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }

@@ -1,6 +1,7 @@
 /** Reads the text of a request. It refuses a request whose characters or numbers would change on the way. */
 import { isAscii, isUtf8 } from 'node:buffer';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
+import { orUndefined } from '../../basics/or_undefined.ts';
 import { ServiceError } from './errors.ts';
 import { findFlaw } from './exact_json.ts';
 
@@ -61,10 +62,5 @@ export function urlRefusal(url: string): ServiceError | null {
 }
 
 function isDecodable(url: string): boolean {
-  try {
-    decodeURIComponent(url);
-    return true;
-  } catch {
-    return false;
-  }
+  return orUndefined(() => decodeURIComponent(url)) !== undefined;
 }

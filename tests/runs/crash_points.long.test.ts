@@ -3,10 +3,10 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
+import { textOrEmpty } from '../../basics/or_undefined.ts';
 import { describeWith } from '../../basics/testing/needs.ts';
 import { until } from '../../basics/until.ts';
 import { resultsOf, startTrials } from '../../orchestrator/commands/search/testing/trial_home.ts';
-import { textOrEmpty } from '../../orchestrator/files/or_undefined.ts';
 import type { RunRecord } from '../../orchestrator/model/record.ts';
 import { whyNoCallWatcher } from '../../orchestrator/programs/call_watcher/availability.ts';
 import { describeWithDisks } from '../../orchestrator/programs/disk/testing/needs.ts';

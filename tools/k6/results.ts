@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { extname, join } from 'node:path';
+import { jsonOrUndefined } from '../../basics/or_undefined.ts';
 import { lockCache } from '../cache.mjs';
 import type { Environment } from '../distribution.ts';
 import { cacheDirectory } from '../places.mjs';
@@ -43,12 +44,8 @@ export async function flawOfK6(
 
 /** A failure may be the machine's fault. So it is forgotten after a while, and at once if the user asks for this k6. */
 function remembered(file: string, { GAMEDAY_K6 }: Environment): Result | undefined {
-  try {
-    const result = JSON.parse(readFileSync(file, 'utf8')) as Result;
-    return result.flaw === undefined || (!GAMEDAY_K6 && Date.now() - result.at < FAILURE_KEPT_MS) ? result : undefined;
-  } catch {
-    return undefined;
-  }
+  const result = jsonOrUndefined<Result>(file);
+  return result?.flaw === undefined || (!GAMEDAY_K6 && Date.now() - result.at < FAILURE_KEPT_MS) ? result : undefined;
 }
 
 /**

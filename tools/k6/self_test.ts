@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { buffer, json } from 'node:stream/consumers';
 import { setTimeout as delay } from 'node:timers/promises';
 import { uncompress } from 'snappyjs';
+import { jsonOrUndefined, parseJson, textOrEmpty } from '../../basics/or_undefined.ts';
 import { withTimeLimit } from '../../basics/time_limit.ts';
 import { type ClientResult, runClient } from '../client.ts';
 import type { Environment } from '../distribution.ts';
@@ -105,7 +106,7 @@ function assertThat(isMet: boolean, flaw: string): void {
 
 async function tryInspection({ folder, k6 }: Fixture): Promise<void> {
   const { output } = await k6([...INSPECT, join(folder, 'script.ts')]);
-  const options = parsed(output.join('\n'));
+  const options = parseJson(output.join('\n'));
   assertThat(
     valueAt(options, 'scenarios', 'only', 'iterations') === 2 && valueAt(options, 'totalDuration') === '1m30s',
     "`k6 inspect` does not tell a script's executors and their length",
@@ -170,16 +171,16 @@ async function tryLoad(fixture: Fixture): Promise<void> {
     code === FAILED_TEST.threshold,
     `it exits with ${code}, not ${FAILED_TEST.threshold}, after a crossed threshold`,
   );
-  const printed = readOrEmpty(settings.historyFile).trim();
+  const printed = textOrEmpty(settings.historyFile).trim();
   assertThat(printed === CONSOLE_LINE, `its console output is ${printed || 'empty'}, not ${CONSOLE_LINE}`);
-  const metrics = valueAt(parsed(readOrEmpty(settings.summaryFile)), 'metrics');
+  const metrics = valueAt(jsonOrUndefined(settings.summaryFile), 'metrics');
   assertThat(
     valueAt(metrics, 'http_req_duration', 'count') === 2 &&
       valueAt(metrics, 'operations', 'thresholds', 'count<1') === true,
     'the file of `--summary-export` lacks its counts or its crossed threshold',
   );
   assertThat(
-    readOrEmpty(join(folder, HANDLED_SUMMARY)) === '2',
+    textOrEmpty(join(folder, HANDLED_SUMMARY)) === '2',
     'handleSummary() gets other data, or its file is not written',
   );
   for (const name of SERIES) assertThat(server.hasReceived(name), `its remote write has no series ${name}`);
@@ -295,20 +296,4 @@ function errorText({ code, errors, output }: ClientResult): string {
 
 function valueAt(value: unknown, ...path: readonly string[]): unknown {
   return path.reduce((inner, key) => (inner as Record<string, unknown> | null | undefined)?.[key], value);
-}
-
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
-}
-
-function readOrEmpty(file: string): string {
-  try {
-    return readFileSync(file, 'utf8');
-  } catch {
-    return '';
-  }
 }

@@ -1,5 +1,6 @@
 /** Jepsen's `set`, which judges the last read, and its `set-full`, which follows each element through all reads, as Maelstrom's `broadcast` does. */
 import { counted } from '../../../basics/counted.ts';
+import { firstWhere } from '../../../basics/first_where.ts';
 import {
   type Answer,
   byKey,
@@ -221,11 +222,5 @@ function elementsAdded(calls: readonly Call[]): Map<Identity, Element> {
 
 /** @param reads in the order of their starts */
 function countBegunAfter(reads: readonly Call[], position: number): number {
-  let [low, high] = [0, reads.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (reads[middle]!.start > position) high = middle;
-    else low = middle + 1;
-  }
-  return reads.length - low;
+  return reads.length - firstWhere(reads, ({ start }) => start > position);
 }

@@ -5,7 +5,7 @@
 
 import { copyFileSync, existsSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { textOrEmpty } from '../../files/or_undefined.ts';
+import { textOrEmpty } from '../../../basics/or_undefined.ts';
 import type { Layout } from '../../inputs/compose/layout.ts';
 import type { Service } from '../../inputs/compose/project.ts';
 import { replicasOf } from '../../inputs/compose/services.ts';

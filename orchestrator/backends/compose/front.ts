@@ -1,8 +1,8 @@
 /** Leads a script into the run's copy of a project. The script keeps its URLs, and k6's option `hosts` changes where it connects. */
 
 import { isIPv6 } from 'node:net';
+import { textOrEmpty } from '../../../basics/or_undefined.ts';
 import type { RunContext } from '../../context/run_context.ts';
-import { textOrEmpty } from '../../files/or_undefined.ts';
 import type { ReplicaPort } from '../../inputs/compose/hosts.ts';
 import { type Layout, replicaPorts } from '../../inputs/compose/layout.ts';
 import { testedOf } from '../../inputs/compose/tested.ts';

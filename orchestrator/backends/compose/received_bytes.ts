@@ -5,7 +5,7 @@
 
 import { get, type RequestOptions } from 'node:http';
 import { createInterface } from 'node:readline';
-import { orUndefined } from '../../files/or_undefined.ts';
+import { orUndefined } from '../../../basics/or_undefined.ts';
 import type { Layout } from '../../inputs/compose/layout.ts';
 import { replicasOf } from '../../inputs/compose/services.ts';
 import type { Reception, Step } from '../../members/front.ts';

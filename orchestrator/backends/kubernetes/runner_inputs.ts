@@ -6,8 +6,8 @@
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { globSync } from 'tinyglobby';
+import { orUndefined } from '../../../basics/or_undefined.ts';
 import { K6_LIBRARY } from '../../files/home_library.ts';
-import { orUndefined } from '../../files/or_undefined.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { scriptFile } from '../../inputs/scenario/script_file.ts';
 

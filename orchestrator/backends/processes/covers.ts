@@ -4,7 +4,7 @@
  */
 import { lstatSync, readlinkSync, type Stats, statSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, sep } from 'node:path';
-import { orUndefined } from '../../files/or_undefined.ts';
+import { orUndefined } from '../../../basics/or_undefined.ts';
 import type { Owner } from '../../files/owned_tree.ts';
 import { shellWord } from '../../model/shell_word.ts';
 import { hasCapability } from '../../programs/capabilities.ts';

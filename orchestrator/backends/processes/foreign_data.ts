@@ -4,7 +4,7 @@ import { constants, lstatSync, readdirSync, readlinkSync, realpathSync, statSync
 import { basename, join, sep } from 'node:path';
 import { globSync } from 'tinyglobby';
 import type { NodeCommand } from '../../../api/system.ts';
-import { orUndefined, textOrEmpty } from '../../files/or_undefined.ts';
+import { orUndefined, textOrEmpty } from '../../../basics/or_undefined.ts';
 import { GamedayError } from '../../model/error.ts';
 import { markOf } from '../../programs/process/mark.ts';
 import { listeningPorts } from './listening.ts';

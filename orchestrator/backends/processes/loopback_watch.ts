@@ -1,6 +1,6 @@
 /** Finds nodes that listen only on loopback. In a namespace of their own, nobody can reach them there. */
 import { statSync } from 'node:fs';
-import { orUndefined, textOrEmpty } from '../../files/or_undefined.ts';
+import { orUndefined, textOrEmpty } from '../../../basics/or_undefined.ts';
 import { hasCode } from '../../model/error.ts';
 import type { NodeNetwork } from '../../programs/namespaces/node_network.ts';
 import type { ProcessRegistry } from '../../programs/process/registry.ts';

@@ -4,7 +4,7 @@
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { globSync } from 'tinyglobby';
-import { textOrEmpty } from '../../files/or_undefined.ts';
+import { orUndefined, textOrEmpty } from '../../../basics/or_undefined.ts';
 import { identify } from '../../programs/process/process_tree.ts';
 
 /** The longest wait, since some containers have no init that reaps zombies. */
@@ -20,10 +20,6 @@ export async function untilPidFilesAreStale(dataDirectory: string): Promise<void
 }
 
 function isZombie(pid: number): boolean {
-  try {
-    // Signal 0 only tests whether the pid exists.
-    return pid > 0 && process.kill(pid, 0) && identify(pid) === undefined;
-  } catch {
-    return false;
-  }
+  // Signal 0 only tests whether the pid exists.
+  return orUndefined(() => pid > 0 && process.kill(pid, 0) && identify(pid) === undefined) ?? false;
 }

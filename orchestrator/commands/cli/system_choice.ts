@@ -5,8 +5,8 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { orUndefined } from '../../../basics/or_undefined.ts';
 import { RunDirectories } from '../../context/directory.ts';
-import { orUndefined } from '../../files/or_undefined.ts';
 import { knownRuleFiles, Systems, unknownSystem } from '../../inputs/manifest/systems.ts';
 import { readRules } from '../../inputs/rules/catalogue.ts';
 import { type CatalogueEntry, ScenarioCatalogue } from '../../inputs/scenario/catalogue.ts';

@@ -2,8 +2,8 @@
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { type Context, createContext, runInContext } from 'node:vm';
+import { orUndefined } from '../../../basics/or_undefined.ts';
 import { withoutColors } from '../../../basics/printable.ts';
-import { orUndefined } from '../../files/or_undefined.ts';
 import { listLogs } from '../../inputs/logs/lines.ts';
 import type { ClusterNode } from '../../members/types.ts';
 

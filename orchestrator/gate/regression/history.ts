@@ -4,6 +4,7 @@
  */
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { parseJson } from '../../../basics/or_undefined.ts';
 import { makeFolder } from '../../files/data_directory.ts';
 import { noteWritten } from '../../files/housekeeping.ts';
 import type { Figure, FigureResult, GateRecord } from '../record.ts';
@@ -23,12 +24,8 @@ export interface HistoryEntry {
 /** Leaves out lines that were cut off, or are of another version. */
 export function readHistory(file: string): HistoryEntry[] {
   return (existsSync(file) ? readFileSync(file, 'utf8') : '').split('\n').flatMap((line) => {
-    try {
-      const entry = JSON.parse(line) as HistoryEntry;
-      return entry.version === 1 && Array.isArray(entry.figures) ? [entry] : [];
-    } catch {
-      return [];
-    }
+    const entry = parseJson<HistoryEntry>(line);
+    return entry?.version === 1 && Array.isArray(entry.figures) ? [entry] : [];
   });
 }
 

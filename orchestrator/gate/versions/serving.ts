@@ -1,7 +1,6 @@
 /** Finds out from Linux which programs serve a node's port. `start` may name only a wrapper, such as a shell script or `npm start`. */
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
-
-const LISTENING = '0A';
+import { listeningInodes, socketInodes } from '../../../basics/port_owner.ts';
 
 export interface Invocation {
   /** An absolute path. */
@@ -16,26 +15,17 @@ export interface Invocation {
  */
 export function servingChain(port: number, nodePid: number): Invocation[] {
   if (process.platform !== 'linux') return [];
-  const sockets = listeningSockets(port);
+  const sockets = listeningInodes(port);
   for (const pid of readdirSync('/proc').filter((name) => /^\d+$/.test(name))) {
     try {
       const chain = ancestorsUpTo(Number(pid), nodePid);
-      if (chain.length > 0 && holdsAny(pid, sockets)) return chain.map(readInvocation);
+      if (chain.length > 0 && socketInodes(Number(pid)).some((inode) => sockets.includes(inode)))
+        return chain.map(readInvocation);
     } catch {
       // The process has ended, or is another user's.
     }
   }
   return [];
-}
-
-/** Returns the sockets that listen on the port, named as the links in /proc/PID/fd name them. */
-function listeningSockets(port: number): string[] {
-  const tables = readdirSync('/proc/net').filter((name) => /^tcp6?$/.test(name));
-  const rows = tables.flatMap((name) => readFileSync(`/proc/net/${name}`, 'utf8').split('\n'));
-  return rows.flatMap((row) => {
-    const [, address = '', , state, , , , , , inode] = row.trim().split(/\s+/);
-    return state === LISTENING && Number.parseInt(address.split(':')[1]!, 16) === port ? [`socket:[${inode}]`] : [];
-  });
 }
 
 function ancestorsUpTo(pid: number, nodePid: number): number[] {
@@ -46,17 +36,6 @@ function ancestorsUpTo(pid: number, nodePid: number): number[] {
     chain.push(parent);
   }
   return chain;
-}
-
-function holdsAny(pid: string, sockets: readonly string[]): boolean {
-  return readdirSync(`/proc/${pid}/fd`).some((descriptor) => {
-    try {
-      return sockets.includes(readlinkSync(`/proc/${pid}/fd/${descriptor}`));
-    } catch {
-      // The descriptor was closed meanwhile.
-      return false;
-    }
-  });
 }
 
 function readInvocation(pid: number): Invocation {

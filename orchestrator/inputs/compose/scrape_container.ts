@@ -3,7 +3,7 @@
 import { statSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { globSync } from 'tinyglobby';
-import { orUndefined } from '../../files/or_undefined.ts';
+import { orUndefined } from '../../../basics/or_undefined.ts';
 import { readText } from '../../files/read_text.ts';
 import type { ComposeProject, Service } from './project.ts';
 import { dockerfileOf, programOf } from './services.ts';

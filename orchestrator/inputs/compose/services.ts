@@ -1,7 +1,7 @@
 /** Reads from a Compose project the roles of its services, their ports and their names. */
 
 import { resolve } from 'node:path';
-import { textOrEmpty } from '../../files/or_undefined.ts';
+import { textOrEmpty } from '../../../basics/or_undefined.ts';
 import type { ComposeProject, Port, Service } from './project.ts';
 
 /** A port in the containers of a service. */

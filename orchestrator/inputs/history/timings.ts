@@ -1,6 +1,7 @@
 /** Streams the start, latency and outcome of each operation from `history/*.ndjson`, in constant memory. */
 import { createReadStream } from 'node:fs';
 import { basename } from 'node:path';
+import { parseJson } from '../../../basics/or_undefined.ts';
 import type { Operation } from '../../../checkers/index.ts';
 import { historyFiles } from './files.ts';
 
@@ -136,9 +137,5 @@ function parseOperationLine(line: string): Timing | undefined {
 }
 
 export function parsed<T>(line: string): Partial<T> {
-  try {
-    return (JSON.parse(line) ?? {}) as Partial<T>;
-  } catch {
-    return {};
-  }
+  return parseJson<Partial<T>>(line) ?? {};
 }

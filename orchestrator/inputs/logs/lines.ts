@@ -1,9 +1,9 @@
 /** Finds the logs of a run, and streams their lines with the times at which they arrived, in bounded memory. */
 import { createReadStream, readdirSync } from 'node:fs';
+import { orUndefined } from '../../../basics/or_undefined.ts';
 import { printable, withoutColors } from '../../../basics/printable.ts';
 import { mask } from '../../../basics/secrets/mask.ts';
 import type { LogMark } from '../../files/log_marks.ts';
-import { orUndefined } from '../../files/or_undefined.ts';
 import { BRIDGE } from '../../model/bridge.ts';
 import { sidecarName } from '../../model/members.ts';
 import type { EpochMs } from '../../model/verdict.ts';

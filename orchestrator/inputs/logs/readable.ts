@@ -1,6 +1,7 @@
 /** Shortens a log line to what a person reads of it: its level, its message and its fields. */
+
+import { orUndefined } from '../../../basics/or_undefined.ts';
 import { printableLine, withoutColors } from '../../../basics/printable.ts';
-import { orUndefined } from '../../files/or_undefined.ts';
 
 /** The fields of a JSON line that say when and where it was written. */
 const ORIGIN = new Set(['time', 'timestamp', '@timestamp', 'ts', 't', 'node', 'system', 'pid', 'hostname', 'caller']);

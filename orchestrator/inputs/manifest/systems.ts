@@ -4,6 +4,7 @@ import { dirname, join, relative } from 'node:path';
 import { globSync } from 'tinyglobby';
 import type { SystemManifest } from '../../../api/system.ts';
 import { loadBundle } from '../../../basics/bundle.ts';
+import { orUndefined } from '../../../basics/or_undefined.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
 import type { ObtainedTool, ToolName } from '../../../tools/obtain.ts';
 import { readText } from '../../files/read_text.ts';
@@ -107,12 +108,8 @@ export function knownRuleFiles(root: string, home: string, own: readonly string[
 export function hasOwnNodeAlert(home: string, own: readonly string[]): boolean {
   const definition = new RegExp(`^[^#\\n]*\\balert["']?\\s*:\\s*["']?${NODE_ALERT}\\b`, 'm');
   return own.some((file) => {
-    try {
-      return definition.test(readText(join(home, file)));
-    } catch {
-      // The code that reads the rules reports a file that cannot be read.
-      return false;
-    }
+    // The code that reads the rules reports a file that cannot be read.
+    return orUndefined(() => definition.test(readText(join(home, file)))) ?? false;
   });
 }
 

@@ -1,6 +1,7 @@
 /** Validates the addresses of remote nodes. */
 
 import type { ElsewhereTarget, SystemManifest } from '../../../api/system.ts';
+import { orUndefined } from '../../../basics/or_undefined.ts';
 import { mask } from '../../../basics/secrets/mask.ts';
 import { baseUrl, urlOf } from '../../model/node_address.ts';
 
@@ -22,12 +23,7 @@ export function isBaseUrl(it: unknown): boolean {
   const { protocol, pathname, search, hash, username, password } = new URL(it);
   // An `@` after the host is the end of a password that has a slash in it.
   if (!/^https?:$/.test(protocol) || search !== '' || hash !== '' || pathname.includes('@')) return false;
-  try {
-    decodeURIComponent(`${username}:${password}${pathname}`);
-    return true;
-  } catch {
-    return false;
-  }
+  return orUndefined(() => decodeURIComponent(`${username}:${password}${pathname}`)) !== undefined;
 }
 
 /** Yields a problem for each repeated address: a node that is listed twice would always agree with itself. */

@@ -1,5 +1,5 @@
 /** Applies the label matchers of a selector as Prometheus does. */
-import { orUndefined } from '../../files/or_undefined.ts';
+import { orUndefined } from '../../../basics/or_undefined.ts';
 import { goRegexp } from '../go_regexp.ts';
 import type { LabelMatcher } from './expression.ts';
 

@@ -1,9 +1,9 @@
 /** Learns the secrets of a Compose project: those in its settings, and in the files that it gives to its services. */
 import { readdirSync } from 'node:fs';
 import { basename, dirname, join, posix } from 'node:path';
+import { orUndefined } from '../../../basics/or_undefined.ts';
 import { knownSecrets } from '../../../basics/secrets/mask.ts';
 import { isSecretFile, learnFileText } from '../../../basics/secrets/secret_files.ts';
-import { orUndefined } from '../../files/or_undefined.ts';
 import { COMPOSE_SECRET } from '../../model/secret.ts';
 import type { ComposeProject, Service } from '../compose/project.ts';
 import { isFields } from '../compose/yaml_file.ts';

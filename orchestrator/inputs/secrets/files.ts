@@ -1,9 +1,9 @@
 /** Learns the secrets in the files of this machine that a system uses. */
 import { readFileSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
+import { orUndefined } from '../../../basics/or_undefined.ts';
 import { knownSecrets } from '../../../basics/secrets/mask.ts';
 import { learnFileText, secretFilesOfSettings } from '../../../basics/secrets/secret_files.ts';
-import { orUndefined } from '../../files/or_undefined.ts';
 
 /** A larger file is data or a program. */
 const BYTES_MAX = 2 ** 20;

@@ -2,8 +2,8 @@
 
 import { relative } from 'node:path';
 import type { SystemManifest } from '../../../api/system.ts';
+import { orUndefined } from '../../../basics/or_undefined.ts';
 import type { Journal } from '../../context/journal.ts';
-import { orUndefined } from '../../files/or_undefined.ts';
 import { LEADER } from '../../model/bridge.ts';
 import { fileNameOf } from '../../model/groups.ts';
 import type { MemberState } from '../../model/members.ts';

@@ -1,5 +1,5 @@
 /** Turns the names of a node's files into globs, and globs into regular expressions. Pure. */
-import { orUndefined } from '../../files/or_undefined.ts';
+import { orUndefined } from '../../../basics/or_undefined.ts';
 import type { CallCount } from '../../model/crash_points.ts';
 
 const GLOB_PART = /\*\*\/|\*\*|\*|\?|\[[!^]?[\w.-]+\]|\{[^{}]*\}|./gs;

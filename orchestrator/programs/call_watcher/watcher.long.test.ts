@@ -17,10 +17,10 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeAll, beforeEach, expect, jest, test } from '@jest/globals';
+import { textOrEmpty } from '../../../basics/or_undefined.ts';
 import { describeWith, testWith } from '../../../basics/testing/needs.ts';
 import { until } from '../../../basics/until.ts';
 import { thisMachine } from '../../../tools/surroundings.ts';
-import { textOrEmpty } from '../../files/or_undefined.ts';
 import { signalGroup } from '../process/child.ts';
 import { findProgram } from '../process/mark.ts';
 import { isStopped, readProcess } from '../process/process_table.ts';

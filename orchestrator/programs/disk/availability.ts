@@ -1,5 +1,6 @@
 /** Says whether this machine can give each node a disk of its own. It starts no program. */
 import { accessSync, constants, readFileSync } from 'node:fs';
+import { orUndefined } from '../../../basics/or_undefined.ts';
 import { type Capability, hasCapability } from '../capabilities.ts';
 import { findProgram } from './system_programs.ts';
 
@@ -56,11 +57,8 @@ function thisMachine(): DiskMachine {
 }
 
 function isInUserNamespace(): boolean {
-  try {
-    return !/^\s*0\s+0\s+4294967295\s*$/.test(readFileSync('/proc/self/uid_map', 'utf8'));
-  } catch {
-    return false; // The kernel has no user namespaces.
-  }
+  // A kernel without user namespaces lacks the file.
+  return orUndefined(() => !/^\s*0\s+0\s+4294967295\s*$/.test(readFileSync('/proc/self/uid_map', 'utf8'))) ?? false;
 }
 
 function hasLoopDevices(): boolean {

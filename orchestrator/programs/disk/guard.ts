@@ -4,7 +4,7 @@
  */
 import { constants, readdirSync, readFileSync } from 'node:fs';
 import { open } from 'node:fs/promises';
-import { orUndefined } from '../../files/or_undefined.ts';
+import { orUndefined } from '../../../basics/or_undefined.ts';
 import { GamedayError } from '../../model/error.ts';
 import { runProgram } from './system_programs.ts';
 

@@ -4,6 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { request } from 'node:http';
 import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { orUndefined } from '../../../basics/or_undefined.ts';
 import { knownSecrets } from '../../../basics/secrets/mask.ts';
 import {
   ARCHIVE_VARIABLES,
@@ -18,7 +19,6 @@ import {
   runArguments,
   STATUS,
 } from '../../../tools/k6/interface.ts';
-import { orUndefined } from '../../files/or_undefined.ts';
 import { GamedayError, hasCode } from '../../model/error.ts';
 import { Child, type ChildOptions } from '../process/child.ts';
 import type { ExitStatus } from '../process/exit_status.ts';

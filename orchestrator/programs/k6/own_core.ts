@@ -5,7 +5,7 @@
 
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
-import { textOrEmpty } from '../../files/or_undefined.ts';
+import { textOrEmpty } from '../../../basics/or_undefined.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { ChildOptions } from '../process/child.ts';
 import type { ProcessRegistry } from '../process/registry.ts';

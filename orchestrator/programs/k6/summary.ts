@@ -1,6 +1,7 @@
 /** Reads k6's end-of-test summaries (`k6-summary.json`) in either of their two formats, and the totals in them. */
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { parseJson } from '../../../basics/or_undefined.ts';
 
 export interface LoadMetric {
   readonly name: string;
@@ -80,12 +81,7 @@ function readChecks(group: unknown): LoadCheck[] {
 
 /** Parses a summary. Returns null if the text is not one. */
 export function parseLoadSummary(text: string): LoadSummary | null {
-  let parsed: unknown;
-  try {
-    parsed = JSON.parse(text);
-  } catch {
-    return null;
-  }
+  const parsed = parseJson(text);
   if (!isRecord(parsed) || !isRecord(parsed.metrics)) return null;
   const entries = Object.entries(parsed.metrics).filter((entry): entry is [string, Record<string, unknown>] =>
     isRecord(entry[1]),

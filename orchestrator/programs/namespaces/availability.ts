@@ -4,7 +4,7 @@
  */
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { orUndefined } from '../../files/or_undefined.ts';
+import { orUndefined } from '../../../basics/or_undefined.ts';
 import { type Capability, hasCapability, whatRootLacks } from '../capabilities.ts';
 import { type Namespace, unshareWords } from './own.ts';
 import { findSystemProgram, PACKAGES, type SystemProgram, systemProgram } from './system_programs.ts';

@@ -1,8 +1,8 @@
 /** Lists this machine's TCP connections, with their processes and byte counts. */
 import { execFile } from 'node:child_process';
-import { readdirSync, readlinkSync } from 'node:fs';
 import { promisify } from 'node:util';
-import { orUndefined, textOrEmpty } from '../../files/or_undefined.ts';
+import { textOrEmpty } from '../../../basics/or_undefined.ts';
+import { socketInodes } from '../../../basics/port_owner.ts';
 
 /** One end of a connection. If both ends are on this machine, the two ports identify it. */
 export interface Socket {
@@ -71,15 +71,6 @@ function socketsFromProc(pids: readonly number[]): Socket[] {
 function parseHost(hex: string): string {
   const bytes = Buffer.from(hex, 'hex').swap32();
   return bytes.length === 4 ? bytes.join('.') : bytes.toString('hex').replace(/.{4}(?!$)/g, '$&:');
-}
-
-function socketInodes(pid: number): string[] {
-  const inodes: string[] = [];
-  for (const descriptor of orUndefined(() => readdirSync(`/proc/${pid}/fd`)) ?? []) {
-    const inode = orUndefined(() => readlinkSync(`/proc/${pid}/fd/${descriptor}`))?.match(/^socket:\[(\d+)\]$/)?.[1];
-    if (inode !== undefined) inodes.push(inode);
-  }
-  return inodes;
 }
 
 /** Reads the sockets from `lsof`. It is exported so that it is tested on Linux, too. */

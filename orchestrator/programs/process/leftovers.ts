@@ -5,9 +5,9 @@
 import { readdirSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
 import { globSync } from 'tinyglobby';
+import { textOrEmpty } from '../../../basics/or_undefined.ts';
 import { JOB_FOLDERS } from '../../files/data_directory.ts';
 import { tidyAway } from '../../files/housekeeping.ts';
-import { textOrEmpty } from '../../files/or_undefined.ts';
 import { identify, isRunning, type ProcessIdentity, ProcessTree } from './process_tree.ts';
 import {
   type RegisteredProcess,

@@ -1,8 +1,8 @@
 /** Extracts the cause of a process's failure from the end of its log, as one readable line, for any log format. */
 import { readFileSync } from 'node:fs';
+import { orUndefined } from '../../../basics/or_undefined.ts';
 import { withoutColors } from '../../../basics/printable.ts';
 import { mask } from '../../../basics/secrets/mask.ts';
-import { orUndefined } from '../../files/or_undefined.ts';
 
 const SERIOUS =
   /\b(error|exception|panic|fatal|cannot|could not|failed|refused|denied|in use|requires?|invalid|unknown)\b/i;

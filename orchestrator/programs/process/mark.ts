@@ -8,7 +8,7 @@
 import { randomInt } from 'node:crypto';
 import { accessSync, constants, statSync } from 'node:fs';
 import { delimiter, resolve } from 'node:path';
-import { textOrEmpty } from '../../files/or_undefined.ts';
+import { textOrEmpty } from '../../../basics/or_undefined.ts';
 
 export const MARK_VARIABLE = 'GAMEDAY_NODE_MARK';
 

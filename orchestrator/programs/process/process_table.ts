@@ -1,7 +1,7 @@
 /** Lists the live processes of this machine: from `/proc` on Linux, from `ps` elsewhere. */
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
-import { orUndefined } from '../../files/or_undefined.ts';
+import { orUndefined } from '../../../basics/or_undefined.ts';
 import { markIn, markOf } from './mark.ts';
 
 export interface ProcessRow {

@@ -3,7 +3,7 @@
  * even after the orchestrator was killed.
  */
 
-import { jsonOrUndefined } from '../../files/or_undefined.ts';
+import { jsonOrUndefined } from '../../../basics/or_undefined.ts';
 import { replaceFile } from '../../files/replace_file.ts';
 import { ENDED_AT_ONCE, identify, isAlive, type ProcessIdentity, type TreeRoot } from './process_tree.ts';
 import { StartedCommands } from './started_commands.ts';

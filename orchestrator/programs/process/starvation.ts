@@ -1,6 +1,6 @@
 /** Tells a program that hangs from one that does not get its turn on a busy machine. */
 import { readdirSync } from 'node:fs';
-import { orUndefined, textOrEmpty } from '../../files/or_undefined.ts';
+import { orUndefined, textOrEmpty } from '../../../basics/or_undefined.ts';
 import { watchProcessors } from './processors.ts';
 
 /** A process is starved if its threads together have waited for a processor for this share of the time. */

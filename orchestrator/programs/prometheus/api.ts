@@ -3,6 +3,7 @@
  */
 
 import type { Agent } from 'undici';
+import { parseJson } from '../../../basics/or_undefined.ts';
 import { GamedayError, hasCode } from '../../model/error.ts';
 import type { Grid } from '../../model/verdict.ts';
 import { tlsMistake } from '../trust.ts';
@@ -329,12 +330,8 @@ interface Answer<T> {
 
 /** Parses a response; null if it does not have the form of Prometheus' API. */
 function parsedAnswer<T>(text: string): Answer<T> | null {
-  try {
-    const answer = JSON.parse(text) as Answer<T> | null;
-    return answer?.status === 'success' || answer?.status === 'error' ? answer : null;
-  } catch {
-    return null;
-  }
+  const answer = parseJson<Answer<T>>(text);
+  return answer?.status === 'success' || answer?.status === 'error' ? answer : null;
 }
 
 function time(timeMs: number | undefined): Record<string, string> {

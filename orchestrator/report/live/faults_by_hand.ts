@@ -1,7 +1,7 @@
 /** The faults that `gameday fault` injects into a standing cluster. They are noted in a file, so that its page can show them. */
 import { appendFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { orUndefined } from '../../files/or_undefined.ts';
+import { orUndefined } from '../../../basics/or_undefined.ts';
 import type { FaultRecord } from '../../model/record.ts';
 
 /**

@@ -1,5 +1,6 @@
 /** The value, name and objective of a tile, which is the report's form of a stat panel. */
 
+import { orUndefined } from '../../../basics/or_undefined.ts';
 import { CHECKERS } from '../../inputs/checkers/list.ts';
 import { parseExpression, selectorsOf } from '../../inputs/rules/expression.ts';
 import { formatDuration } from '../../model/duration.ts';
@@ -197,10 +198,7 @@ function caveatOf({ title, queries }: PanelData, { verdict }: RunRecord): string
 const AUXILIARY = /^gameday_(run_info|phase|objective_|checker_pending)/;
 
 function metricsIn(query: string): string[] {
-  try {
-    return selectorsOf(parseExpression(query)).flatMap(({ name }) => (name && !AUXILIARY.test(name) ? name : []));
-  } catch {
-    // The panel shows the error of its query.
-    return [];
-  }
+  // If the query is invalid, its panel shows the error.
+  const selectors = orUndefined(() => selectorsOf(parseExpression(query))) ?? [];
+  return selectors.flatMap(({ name }) => (name && !AUXILIARY.test(name) ? name : []));
 }

@@ -6,7 +6,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { type FileHandle, open, rm } from 'node:fs/promises';
 import type { Metrics } from '../../../basics/metrics.ts';
-import { textOrEmpty } from '../../files/or_undefined.ts';
+import { textOrEmpty } from '../../../basics/or_undefined.ts';
 import { processStat } from '../../programs/process/process_stat.ts';
 import { watchBusyShare } from '../../programs/process/processors.ts';
 

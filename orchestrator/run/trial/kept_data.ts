@@ -1,7 +1,7 @@
 /** Keeps the nodes' data of a trial that has found something. */
 import { lstatSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { orUndefined } from '../../files/or_undefined.ts';
+import { orUndefined } from '../../../basics/or_undefined.ts';
 import type { ClusterNode } from '../../members/types.ts';
 import type { KeptData } from '../../model/trial.ts';
 

@@ -3,10 +3,10 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect } from '@jest/globals';
+import { orUndefined } from '../../../basics/or_undefined.ts';
 import { testOnLinux, testWith } from '../../../basics/testing/needs.ts';
 import { until } from '../../../basics/until.ts';
 import { trialHome } from '../../commands/search/testing/trial_home.ts';
-import { orUndefined } from '../../files/or_undefined.ts';
 import { Playground } from '../../testing/cli.ts';
 import type { SearchResult } from '../search.ts';
 

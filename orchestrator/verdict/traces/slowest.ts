@@ -3,6 +3,7 @@
 import { open, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { groupBy } from '../../../basics/group_by.ts';
+import { parseJson } from '../../../basics/or_undefined.ts';
 import { parsePrometheusDuration } from '../../model/duration.ts';
 import { describeFaultRecord, type FaultRecord, injectionName, RUN_FILES } from '../../model/record.ts';
 import { isExcused } from '../../model/scenario.ts';
@@ -141,9 +142,5 @@ export async function eachSpan(
 
 /** Parses the spans of one line. A line that was cut off when its writer was killed has none. */
 function spansIn(line: string): TraceSpan[] {
-  try {
-    return (JSON.parse(line) as { spans: TraceSpan[] }).spans;
-  } catch {
-    return [];
-  }
+  return parseJson<{ spans: TraceSpan[] }>(line)?.spans ?? [];
 }

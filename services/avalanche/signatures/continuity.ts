@@ -1,6 +1,7 @@
 /** Whether the keys in a data directory may sign: only where everything is known that they have signed, and for the same validators. */
 import { hash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
+import { unlessMissing } from '../../../basics/or_undefined.ts';
 import { replaceFile } from '../../kit/durable_files.ts';
 import { makeSyncedDirectory } from '../../kit/synced_directory.ts';
 
@@ -44,10 +45,5 @@ export async function refuseOtherValidators(dataDirectory: string, validators: s
 
 /** Null when there is no such file. */
 export async function readText(path: string): Promise<string | null> {
-  try {
-    return await readFile(path, 'utf8');
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return null;
-    throw error;
-  }
+  return unlessMissing(readFile(path, 'utf8'));
 }

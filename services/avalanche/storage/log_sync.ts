@@ -1,6 +1,7 @@
 import { fstatSync } from 'node:fs';
 import { type FileHandle, open, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import { unlessMissing } from '../../../basics/or_undefined.ts';
 import { syncDirectory } from '../../kit/durable_files.ts';
 
 /** Returns when all that was written to the file survives a power cut. */
@@ -68,10 +69,5 @@ export async function logsIn(directory: string): Promise<{ readonly path: string
 }
 
 async function openIfThere(path: string): Promise<FileHandle | null> {
-  try {
-    return await open(path, 'r+');
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return null;
-    throw error;
-  }
+  return unlessMissing(open(path, 'r+'));
 }

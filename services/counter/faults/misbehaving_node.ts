@@ -1,3 +1,4 @@
+import { orUndefined } from '../../../basics/or_undefined.ts';
 import type { RequestOptions } from '../../kit/request_options.ts';
 import type { CounterAnswer, CounterNodeApi } from '../api.ts';
 import type { Misbehaviour } from './fault_set.ts';
@@ -25,10 +26,6 @@ export function misbehaving(node: CounterNodeApi, misbehaves: (how: Misbehaviour
 }
 
 function shownBy(node: CounterNodeApi, name: string): bigint {
-  try {
-    return node.get(name).value;
-  } catch {
-    // There is no such counter yet.
-    return 0n;
-  }
+  // `get` throws if there is no such counter yet.
+  return orUndefined(() => node.get(name).value) ?? 0n;
 }

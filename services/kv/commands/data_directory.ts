@@ -1,8 +1,9 @@
 /** The data directory of `bombarder`: `cluster.json` holds the first port, and a node's lock file says which process is that node. */
 import { createHash } from 'node:crypto';
-import { closeSync, existsSync, openSync, readFileSync, writeFileSync } from 'node:fs';
+import { closeSync, existsSync, openSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { tryLock } from 'fs-native-extensions';
+import { jsonOrUndefined, textOrEmpty } from '../../../basics/or_undefined.ts';
 import { GamedayError, makeFolder, openCluster, type StandingNodes } from '../../../orchestrator/index.ts';
 import type { BombarderContext } from './context.ts';
 import { NODES } from './flags.ts';
@@ -31,10 +32,8 @@ export function storePort(dataDirectory: string, firstPort: number): void {
 function storedPort(dataDirectory: string): number | undefined {
   const file = join(dataDirectory, 'cluster.json');
   if (!existsSync(file)) return undefined;
-  try {
-    const { version, firstPort } = JSON.parse(readFileSync(file, 'utf8')) as { version: number; firstPort: number };
-    if (version === 1 && Number.isInteger(firstPort)) return firstPort;
-  } catch {}
+  const stored = jsonOrUndefined<{ version: number; firstPort: number }>(file);
+  if (stored?.version === 1 && Number.isInteger(stored.firstPort)) return stored.firstPort;
   throw new GamedayError('CLUSTER_FILE', `${file} is damaged: delete it and start the cluster again`);
 }
 
@@ -44,20 +43,12 @@ function storedPort(dataDirectory: string): number | undefined {
  */
 export function findHolder(nodeDirectory: string): number | undefined {
   const file = join(nodeDirectory, 'LOCK');
-  const pid = Number(readText(file));
+  const pid = Number(textOrEmpty(file));
   if (!(pid > 0)) return undefined;
   const descriptor = openSync(file, 'r+');
   try {
     return tryLock(descriptor) ? undefined : pid;
   } finally {
     closeSync(descriptor); // This also releases the lock, if `tryLock` took it.
-  }
-}
-
-function readText(file: string): string {
-  try {
-    return readFileSync(file, 'utf8').trim();
-  } catch {
-    return '';
   }
 }

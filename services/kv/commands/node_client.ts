@@ -1,6 +1,7 @@
 /** HTTP client for one key-value node. Each request has its own connection, since the node may have restarted. */
 
 import { request } from 'node:http';
+import { parseJson } from '../../../basics/or_undefined.ts';
 import { samplesOf, sumOf } from '../../../orchestrator/index.ts';
 import type { NodeStatus, RaftHealth, ResyncAccepted, ResyncStats, SyncStatus } from '../api.ts';
 
@@ -61,11 +62,8 @@ export class NodeClient {
   async #json<T>(path: string): Promise<T | undefined> {
     const answer = await this.#ask('GET', path, this.#timeoutMs);
     if (answer?.status !== 200) return undefined;
-    try {
-      return JSON.parse(answer.body) as T;
-    } catch {
-      return undefined; // Something else listens there.
-    }
+    // Something else may listen there.
+    return parseJson<T>(answer.body);
   }
 
   #ask(method: string, path: string, timeoutMs: number): Promise<Answer | undefined> {

@@ -1,6 +1,8 @@
 import { constants, fdatasync, writeSync } from 'node:fs';
 import { type FileHandle, mkdir, open, readdir, readFile, rename, rm } from 'node:fs/promises';
 import { freeBytes } from '../../../basics/free_bytes.ts';
+import { unlessMissing } from '../../../basics/or_undefined.ts';
+import { syncDirectory } from '../../kit/durable_files.ts';
 import { DiskFullError, isDiskFull } from './errors.ts';
 
 /** An open file. One writer at a time: calls are not made concurrently, except `readAt`. */
@@ -85,25 +87,15 @@ export class FileSystemDisk implements Disk {
   }
 
   async list(directory: string): Promise<string[]> {
-    try {
-      return (await readdir(directory)).sort();
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code === 'ENOENT') return [];
-      throw error;
-    }
+    return (await unlessMissing(readdir(directory)))?.sort() ?? [];
   }
 
   async makeDirectory(path: string): Promise<void> {
     await mkdir(path, { recursive: true, mode: 0o700 });
   }
 
-  async syncDirectory(path: string): Promise<void> {
-    const handle = await open(path, constants.O_RDONLY);
-    try {
-      await handle.sync();
-    } finally {
-      await handle.close();
-    }
+  syncDirectory(path: string): Promise<void> {
+    return syncDirectory(path);
   }
 
   freeBytes(path: string): Promise<number> {

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { jsonOrUndefined } from '../../../basics/or_undefined.ts';
 import type { NodeId } from '../core/raft/types.ts';
 import { type Disk, replaceFile } from './disk.ts';
 import { DataDirectoryError, StorageCorruptError } from './errors.ts';
@@ -44,12 +44,8 @@ export async function loadIdentity(disk: Disk, directory: string): Promise<Ident
 
 /** For programs that start nodes. Undefined when there is no identity, or none that can be read: the node itself says what is wrong. */
 export function storedNodeId(directory: string): NodeId | undefined {
-  try {
-    const { nodeId } = JSON.parse(readFileSync(`${directory}/${NAME}`, 'utf8')) as Partial<Identity>;
-    return Number.isSafeInteger(nodeId) ? nodeId : undefined;
-  } catch {
-    return undefined;
-  }
+  const nodeId = jsonOrUndefined<Partial<Identity>>(`${directory}/${NAME}`)?.nodeId;
+  return Number.isSafeInteger(nodeId) ? nodeId : undefined;
 }
 
 function validate(path: string, value: unknown): Identity {

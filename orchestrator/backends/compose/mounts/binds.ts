@@ -2,7 +2,7 @@
 
 import { existsSync, readdirSync, readlinkSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, posix, resolve } from 'node:path';
-import { orUndefined } from '../../../files/or_undefined.ts';
+import { orUndefined } from '../../../../basics/or_undefined.ts';
 import { SHAREABLE_DEVICE } from '../../../inputs/compose/keys.ts';
 import type { Layout } from '../../../inputs/compose/layout.ts';
 import { isJob } from '../../../inputs/compose/members.ts';

@@ -5,7 +5,7 @@
 
 import { realpathSync, statSync } from 'node:fs';
 import { join, posix, relative } from 'node:path';
-import { orUndefined } from '../../../files/or_undefined.ts';
+import { orUndefined } from '../../../../basics/or_undefined.ts';
 import { SECOND_FILE } from '../../../inputs/compose/keys.ts';
 import type { Layout } from '../../../inputs/compose/layout.ts';
 import type { ComposeProject, Mount } from '../../../inputs/compose/project.ts';

@@ -2,7 +2,7 @@
 
 import { readdirSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { orUndefined, textOrEmpty } from '../../../files/or_undefined.ts';
+import { orUndefined, textOrEmpty } from '../../../../basics/or_undefined.ts';
 import type { ComposeProject, Service } from '../../../inputs/compose/project.ts';
 import { unescaped } from '../dollars.ts';
 

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { mapConcurrently } from '../../../../basics/map_concurrently.ts';
+import { parseJson } from '../../../../basics/or_undefined.ts';
 import {
   gamedayCommand,
   type Result,
@@ -66,7 +67,8 @@ async function runOne(
   signal.addEventListener('abort', stop);
   const [output, errors] = await Promise.all([text(child.stdout), text(child.stderr)]);
   signal.removeEventListener('abort', stop);
-  const { runs = [], error } = parseOutput(output);
+  // A process that was killed, or ran out of memory, has printed nothing.
+  const { runs = [], error } = parseJson<Printed>(output) ?? {};
   const { directory, record } = runs[0] ?? {};
   if (record?.verdict === undefined || directory === undefined) {
     const reason = (record?.error ?? error)?.message ?? errors.trim().split('\n').at(-1)!;
@@ -79,13 +81,4 @@ async function runOne(
 interface Printed {
   readonly runs?: readonly { readonly directory: string; readonly record: RunRecord }[];
   readonly error?: { readonly message: string };
-}
-
-/** Parses a run's JSON output. A process that was killed, or ran out of memory, has printed nothing. */
-function parseOutput(output: string): Printed {
-  try {
-    return JSON.parse(output) as Printed;
-  } catch {
-    return {};
-  }
 }

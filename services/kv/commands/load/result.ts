@@ -1,5 +1,6 @@
 /** Computes a load's figures from k6's summary and history, and formats them. */
 
+import { parseJson } from '../../../../basics/or_undefined.ts';
 import type { Colors, LoadSummary } from '../../../../orchestrator/index.ts';
 
 export interface LoadResult {
@@ -72,11 +73,7 @@ export function historySeconds(lines: Iterable<string>): number | undefined {
 }
 
 function parseLine(line: string): { readonly start?: number; readonly end?: number | null; readonly process?: number } {
-  try {
-    return JSON.parse(line) as ReturnType<typeof parseLine>;
-  } catch {
-    return {};
-  }
+  return parseJson<ReturnType<typeof parseLine>>(line) ?? {};
 }
 
 /** Whether every planned operation succeeded, without stale reads or duplicate writes. */

@@ -17,5 +17,15 @@ export function textOrEmpty(file: string): string {
 
 /** Returns the parsed content of a file, or undefined if it cannot be read or is not JSON. Its type is not checked. */
 export function jsonOrUndefined<T>(file: string): T | undefined {
-  return orUndefined(() => JSON.parse(readFileSync(file, 'utf8')) as T | null) ?? undefined;
+  return parseJson<T>(textOrEmpty(file));
+}
+
+/** Returns the parsed text, or undefined if it is `null` or not JSON. Its type is not checked. */
+export function parseJson<T>(text: string): T | undefined {
+  return orUndefined(() => JSON.parse(text) as T | null) ?? undefined;
+}
+
+/** Resolves with null if the file or folder does not exist. Other errors pass. */
+export function unlessMissing<T>(reading: Promise<T>): Promise<T | null> {
+  return reading.catch((error: NodeJS.ErrnoException) => (error.code === 'ENOENT' ? null : Promise.reject(error)));
 }
