@@ -33,7 +33,7 @@ test.each([
 ])('gameday %s loads no command and no manifest', (word, exitCode) => {
   const { status, packages, files } = gameday(word);
   expect(status).toBe(exitCode);
-  expect(packages).toEqual(['commander', 'fastest-levenshtein', 'picocolors']);
+  expect(packages).toEqual(['commander', 'picocolors']);
   expect(roomsOf(files)).toEqual(['commands', 'model']);
   expect(files.filter((file) => /flags\.ts$|^services\/\w+\//.test(file))).toEqual([]);
 });
