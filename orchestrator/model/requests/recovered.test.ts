@@ -107,6 +107,14 @@ test('the last of several faults answers for the end', () => {
   ]);
 });
 
+test('a later fault that cures the service does not hide a missed objective', () => {
+  const faults = [FAULT, { ...FAULT, name: 'later', injectedAt: 14_000, healedAt: 15_000, recoveredAt: 15_500 }];
+  const results = (recovery: number) =>
+    recovered(load(failing(15, 5)), { faults, recovery }).map(({ notBack }) => notBack?.result);
+  expect(results(5)).toEqual(['fail', undefined]);
+  expect(results(7)).toEqual([undefined, undefined]);
+});
+
 test('a fault after a permanent one is compared with the time between them', () => {
   const loss = { name: 'lost', kind: 'kill', target: 'api:1', isPermanent: true, injectedAt: 2000 };
   const after = (failed: number, injectedAt = 10_000) => {

@@ -36,7 +36,7 @@ export function isRecoveryDecided(batches: readonly Batch[], record: RunRecord, 
 
 /**
  * Returns the record of each healed fault with what the clients saw. Of the faults that follow each other, the last one answers for
- * what is still wrong, and one that ends while another is in force is left out.
+ * what is still wrong, and an earlier one only for the objective. One that ends while another is in force is left out.
  */
 export function withRecoveries(record: RunRecord, tallies: Tallies, loadEnd: number, unready: Unready): FaultRecord[] {
   const injected = record.faults.filter((fault) => fault.injectedAt !== undefined && !isHarmless(fault));
@@ -65,11 +65,11 @@ export function withRecoveries(record: RunRecord, tallies: Tallies, loadEnd: num
       const served = { clientsServedAt: back, nodesReadyAt: recoveredAt, notBack: notReady };
       return [{ ...fault, ...served, recoveredAt: recoveredAt && Math.max(recoveredAt, back) }];
     }
-    if (!isLast) return [fault];
+    if (!isLast && objectiveMs(record) === undefined) return [fault];
     // A member that has crashed keeps the recovery from ending, and gives the others no more time.
     const readyAt = recoveredAt ?? (unready.members.length > 0 ? Number.POSITIVE_INFINITY : healedAt);
     const notServed = usual === undefined ? incomparable(back) : unserved(back, record, times, readyAt);
-    const counts = notServed.result === 'fail' || needsProof(fault, record, until, back);
+    const counts = notServed.result === 'fail' || (isLast && needsProof(fault, record, until, back));
     return [{ ...fault, notBack: notReady ?? (counts ? notServed : undefined) }];
   });
 }
