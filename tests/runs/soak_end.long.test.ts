@@ -71,7 +71,8 @@ test(
     run.signal('SIGINT');
     await run.says('press Ctrl-C again', RUN_MS);
     // Signals that follow each other within half a second count as one.
-    await until(() => Date.now() > playground.record().cutShort!.at + 1000, { what: 'a second to pass' });
+    const saidAt = Date.now();
+    await until(() => Date.now() > saidAt + 1000, { what: 'a second to pass' });
     run.signal('SIGINT');
     expect(await run.ended).toMatchObject({ code: 130, stdout: expect.stringMatching(/no verdict.*TargetMissing/s) });
     expect(playground.processes()).toEqual([]);
