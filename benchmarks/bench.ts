@@ -50,3 +50,12 @@ export async function inTurns<Side, Result>(
     for (const { side, results } of round % 2 === 0 ? all : all.toReversed()) results.push(await measure(side, round));
   return all.map(({ results }) => results);
 }
+
+/** Makes `count` numbered calls by so many clients, of which each waits for its last one. */
+export async function byClients(count: number, clients: number, call: (number: number) => Promise<void>) {
+  let next = 0;
+  const client = async () => {
+    while (next < count) await call(next++);
+  };
+  await Promise.all(Array.from({ length: clients }, client));
+}

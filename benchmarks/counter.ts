@@ -33,12 +33,11 @@ export const counter: Bench = {
   summary: "compare with the crdts crate, JetStream's own counters and reference values",
   selectable: PARTS.flatMap(([names]) => names),
   async run(context) {
-    const { root, signal } = context;
-    const tools = await obtain(['k6', 'nats-server'], { signal });
+    const tools = await obtain(['k6', 'nats-server'], { signal: context.signal });
     const k6 = tools.get('k6')!;
     const nats = tools.get('nats-server')!;
     const shared = await createPlan(context, 'counter', { pairs: 3, seconds: 4 });
-    const programs = new Programs({ k6: k6.path, root, registry: shared.registry, signal });
+    const programs = new Programs(context, shared.registry, k6.path);
     const plan = { ...shared, programs, tools: { 'nats-server': nats.path } };
     const { metrics, notes } = await measureParts(PARTS, plan, plan.wants);
     const conditions =

@@ -4,6 +4,7 @@
  */
 import { join } from 'node:path';
 import type { SystemManifest } from '../api/system.ts';
+import { forAll } from '../basics/for_all.ts';
 import type { Bench, BenchContext, Metric } from '../orchestrator/model/benchmark.ts';
 import { systems } from '../services/index.ts';
 import { alone, beside, median } from './bench.ts';
@@ -88,8 +89,7 @@ async function measurePair(
     return new Map([...sides].map(([mode, side]) => [mode, side.figures()]));
   };
   try {
-    for (const started of await Promise.allSettled(modes.map(start)))
-      if (started.status === 'rejected') throw started.reason;
+    await forAll(modes, start);
     await run((turn) => turn < WARM_UP_TURNS);
     const endMs = performance.now() + 1000 * seconds * modes.length;
     const pair = await run(() => performance.now() < endMs);

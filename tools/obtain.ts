@@ -32,12 +32,7 @@ import { isSkippedInCi, type Surroundings, siteOf, thisMachine } from './surroun
 export type { ToolName } from './catalogue.ts';
 export type { ToolProgress } from './progress.ts';
 
-export interface ObtainedTool {
-  readonly name: ToolName;
-  readonly version: string;
-  readonly path: string;
-  readonly source: Source;
-}
+export type ObtainedTool = Pick<LocatedTool, 'name' | 'version' | 'path' | 'source'>;
 
 export interface ObtainOptions {
   readonly onProgress?: (line: ToolProgress) => void;

@@ -5,7 +5,7 @@ import { until } from '../../basics/until.ts';
 import type { RunningCluster } from '../cluster.ts';
 import { watchUsage } from '../kv/process_usage.ts';
 import { logTail, type Programs } from '../kv/programs.ts';
-import { parseCounter, pidsOf } from '../kv/sides.ts';
+import { pidsOf, sumOfMetric } from '../kv/sides.ts';
 
 export interface Load {
   readonly wait: 'accepted' | 'confirmed' | 'final';
@@ -69,13 +69,8 @@ export class Network {
   }
 
   /** Over all processes. @param series as it stands in the text of a scrape */
-  async sum(series: string): Promise<number> {
-    let sum = 0;
-    for (const url of this.#running.urls) {
-      const text = await (await fetch(`${url}/metrics`)).text();
-      sum += parseCounter(text, series);
-    }
-    return sum;
+  sum(series: string): Promise<number> {
+    return sumOfMetric(this.#running.urls, series);
   }
 
   async #run({ wait, rate, clients, warmUp, count }: Load): Promise<Summary> {

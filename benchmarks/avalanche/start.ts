@@ -44,12 +44,12 @@ export async function onNetwork<T>(
   bodies: readonly string[],
   measure: (network: Network) => Promise<T>,
 ): Promise<T> {
-  const { root, signal, settings } = context;
+  const { signal, settings } = context;
   const nodes = processes * hostNodes;
   const variables = directMax === undefined ? undefined : { AVALANCHE_NODE_DIRECT_MAX: String(directMax) };
   const system = peer ?? startedWith(await manifestOf(), [], variables);
   const registry = createRegistry(context);
-  const programs = new Programs({ k6: (await obtain(['k6'], { signal })).get('k6')!.path, root, registry, signal });
+  const programs = new Programs(context, registry, (await obtain(['k6'], { signal })).get('k6')!.path);
   const manifest = settings.profile === undefined ? system : profiled(system, `${settings.profile}-${nodes}`);
   const running = await startCluster(context, {
     registry,

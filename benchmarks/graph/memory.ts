@@ -1,7 +1,8 @@
 /** Whether changes without end take memory without end, once the history is full. */
 
-import { alone, type Findings } from '../bench.ts';
+import { alone, byClients, type Findings } from '../bench.ts';
 import { startedWith } from '../cluster.ts';
+import { sumOfMetric } from '../kv/sides.ts';
 import type { Plan } from '../plan.ts';
 import { startSide } from './side.ts';
 
@@ -22,23 +23,18 @@ export async function measureMemory(plan: Plan): Promise<Findings> {
   await writers.burst(ELEMENTS, 1);
   const ids = await idsOf(urls[0]!);
   let changes = 0;
-  const change = async (count: number) => {
-    const last = changes + count;
-    const client = async () => {
-      while (changes < last) {
-        const number = changes++;
-        await writers.change(ids[number % ids.length]!, number, 0);
-      }
-    };
-    await Promise.all(Array.from({ length: CLIENTS }, client));
-  };
+  const change = (count: number) =>
+    byClients(count, CLIENTS, () => {
+      const number = changes++;
+      return writers.change(ids[number % ids.length]!, number, 0);
+    });
   const heapAfter = async (count: number) => {
     context.onProgress(`${count} changes of ${ELEMENTS} elements`);
     // The least of many looks is one right after a collection.
     const heaps: number[] = [];
     for (let look = 0; look < LOOKS; look++) {
       await change(count / LOOKS);
-      heaps.push(await heapOf(urls[0]!));
+      heaps.push(await sumOfMetric([urls[0]!], 'nodejs_heap_size_used_bytes'));
     }
     return Math.min(...heaps.slice(LOOKS / 2));
   };
@@ -58,9 +54,4 @@ async function idsOf(url: string): Promise<string[]> {
     readonly nodes: readonly { readonly id: string }[];
   };
   return nodes.map(({ id }) => id);
-}
-
-async function heapOf(url: string): Promise<number> {
-  const text = await (await fetch(`${url}/metrics`)).text();
-  return Number(/^nodejs_heap_size_used_bytes (\S+)/m.exec(text)![1]);
 }

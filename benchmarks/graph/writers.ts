@@ -2,6 +2,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { Agent, request } from 'undici';
 import { until } from '../../basics/until.ts';
+import { byClients } from '../bench.ts';
 import { machineSeconds } from './arrivals.ts';
 
 const CONNECTIONS = 32;
@@ -48,11 +49,7 @@ export class Writers implements AsyncDisposable {
 
   /** So many by as many clients, of which each waits for its answer. */
   async burst(count: number, clients: number): Promise<void> {
-    let left = count;
-    const client = async () => {
-      while (left-- > 0) await this.create();
-    };
-    await Promise.all(Array.from({ length: clients }, client));
+    await byClients(count, clients, () => this.create());
   }
 
   async change(id: string, value: number, at: number): Promise<void> {

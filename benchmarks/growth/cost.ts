@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { EXIT } from '../../orchestrator/model/exit_code.ts';
-import { parseStat } from '../kv/process_usage.ts';
+import { cpuSecondsOf } from '../kv/process_usage.ts';
 
 /** A process' last moments are not seen. */
 const LOOK_MS = 20;
@@ -83,7 +83,7 @@ function usagesFrom(pid: number): Usage[] {
     const name = /^Name:\s+(.*)$/m.exec(status)![1]!;
     const peakBytes = 1024 * Number(/^VmHWM:\s+(\d+)/m.exec(status)![1]);
     const children = read(`task/${pid}/children`).match(/\d+/g) ?? [];
-    const usage = { pid, name, peakBytes, cpuSeconds: parseStat(read('stat')).own };
+    const usage = { pid, name, peakBytes, cpuSeconds: cpuSecondsOf([pid]) };
     return [usage, ...children.map(Number).flatMap(usagesFrom)];
   } catch {
     return [];

@@ -1,5 +1,6 @@
 /** Writes much in little time, from this process: what k6 would need three times as long for. */
 import { Pool } from 'undici';
+import { byClients } from '../bench.ts';
 import type { Api, HttpRequest } from './api.ts';
 
 const CONCURRENCY = 96;
@@ -17,7 +18,8 @@ export class BulkClient implements AsyncDisposable {
   /** Resolves with what the new entries are read by. Rejects at the first write that is not acknowledged. */
   async create(entries: number, signal: AbortSignal): Promise<string[]> {
     const handles: string[] = [];
-    await this.#inTurn(entries, signal, async (number) => {
+    await byClients(entries, CONCURRENCY, async (number) => {
+      signal.throwIfAborted();
       const key = `bulk-${number}`;
       handles[number] = this.#api.handle(key, await this.#send(number, this.#api.create(key)));
     });
@@ -26,21 +28,11 @@ export class BulkClient implements AsyncDisposable {
 
   /** Changes these entries one after the other, again and again, `writes` times in all. */
   async change(handles: readonly string[], writes: number, signal: AbortSignal, onWrite = () => {}): Promise<void> {
-    await this.#inTurn(writes, signal, async (number) => {
+    await byClients(writes, CONCURRENCY, async (number) => {
+      signal.throwIfAborted();
       await this.#send(number, this.#api.change(handles[number % handles.length]!, number));
       onWrite();
     });
-  }
-
-  async #inTurn(count: number, signal: AbortSignal, each: (number: number) => Promise<void>): Promise<void> {
-    let next = 0;
-    const worker = async () => {
-      while (next < count) {
-        signal.throwIfAborted();
-        await each(next++);
-      }
-    };
-    await Promise.all(Array.from({ length: CONCURRENCY }, worker));
   }
 
   async #send(number: number, { method, path, body }: HttpRequest): Promise<string> {

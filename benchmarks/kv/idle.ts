@@ -1,6 +1,5 @@
 /** Measures the CPU usage of a node that gets no requests. */
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Metric } from '../../orchestrator/model/benchmark.ts';
 import { beside, type Findings } from '../bench.ts';
 import type { KvPlan } from './plan.ts';
 import { cpuSecondsOf, usageIsKnown } from './process_usage.ts';
@@ -32,15 +31,12 @@ export async function measureIdle(plan: KvPlan): Promise<Findings> {
   const cores = sides.map((side, at) =>
     cpuOfNodes(side).map((cpu, node) => Math.max(0, cpu - before[at]![node]!) / seconds),
   );
-  return { metrics: [metricOf(cores[0]!, cores[1]!)], notes: [noteOf(cores[0]!, cores[1]!, seconds)] };
+  const metric = beside('idle_cpu_cores', Math.max(...cores[0]!), 'cores', 'etcd', Math.max(...cores[1]!));
+  return { metrics: [metric], notes: [noteOf(cores[0]!, cores[1]!, seconds)] };
 }
 
 function cpuOfNodes(side: Side): number[] {
   return pidsOf(side).map((pid) => cpuSecondsOf([pid]));
-}
-
-function metricOf(kv: readonly number[], etcd: readonly number[]): Metric {
-  return beside('idle_cpu_cores', Math.max(...kv), 'cores', 'etcd', Math.max(...etcd));
 }
 
 function noteOf(kv: readonly number[], etcd: readonly number[], seconds: number): string {

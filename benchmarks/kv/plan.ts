@@ -23,7 +23,7 @@ export interface KvPlan extends Plan {
 }
 
 export async function planOf(context: BenchContext): Promise<KvPlan> {
-  const { root, directory, signal } = context;
+  const { directory, signal } = context;
   const tools = await obtain(['k6', 'etcd'], { signal });
   const plan = await createPlan(context, 'kv', { pairs: PAIRS, seconds: SECONDS });
   const { registry } = plan;
@@ -32,7 +32,7 @@ export async function planOf(context: BenchContext): Promise<KvPlan> {
   const manifests = { kv: plan.manifest, etcd: etcdManifest(etcd.path), bare: bareManifest(directory) };
   return {
     ...plan,
-    programs: new Programs({ k6: k6.path, root, registry, signal }),
+    programs: new Programs(context, registry, k6.path),
     conditions:
       `etcd ${etcd.version} with default settings, k6 ${k6.version}; three nodes of each side, asked in turn, on this machine, nothing ` +
       'between clients and nodes or between nodes; both fsync before they acknowledge; fresh data directories for every comparison',

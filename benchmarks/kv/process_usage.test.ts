@@ -1,16 +1,9 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, test } from '@jest/globals';
 import { testWith } from '../../basics/testing/needs.ts';
-import { parseBusy, parseResident, parseStat, usageIsKnown, watchUsage } from './process_usage.ts';
+import { parseBusy, parseResident, usageIsKnown, watchUsage } from './process_usage.ts';
 
 describe('what /proc says', () => {
-  const fields = (command: string) =>
-    `4711 (${command}) S 1 4711 4711 0 -1 4194304 99 98 97 96 150 25 1000 234 20 0 11 0 5000 1 2 3`;
-
-  test.each(['node', 'stress_node --no', 'a) R 7 (b'])('CPU time of a process called "%s"', (command) => {
-    expect(parseStat(fields(command))).toEqual({ own: 1.75, children: 12.34 });
-  });
-
   test('resident memory; none of a process that has ended', () => {
     expect(parseResident('Name:\tnode\nVmPeak:\t 9 kB\nVmRSS:\t   81920 kB\nThreads:\t11\n')).toBe(83_886_080);
     expect(() => parseResident('Name:\tnode\nState:\tZ (zombie)\n')).toThrow('has ended');

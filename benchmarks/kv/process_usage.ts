@@ -1,5 +1,6 @@
 /** Reads the resource usage of processes from Linux's `/proc`. On other systems these figures are left out. */
 import { readFileSync } from 'node:fs';
+import { processStat } from '../../orchestrator/programs/process/process_stat.ts';
 
 /**
  * The unit of `/proc/PID/stat`, in ticks per second: `sysconf(_SC_CLK_TCK)`. It is the same on every Linux that Node
@@ -7,25 +8,7 @@ import { readFileSync } from 'node:fs';
  */
 const TICKS_PER_SECOND = 100;
 
-export interface CpuSeconds {
-  /** The CPU time of the process itself, over all its threads. */
-  readonly own: number;
-  /** The CPU time of its children that have exited and were waited for. */
-  readonly children: number;
-}
-
 export const usageIsKnown = process.platform === 'linux';
-
-/** @param stat content of `/proc/PID/stat`; see proc_pid_stat(5), fields 14 to 17 */
-export function parseStat(stat: string): CpuSeconds {
-  // Field 2, the command, is in parentheses and may hold spaces and parentheses itself; field 3 follows.
-  const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-  const ticks = (field: number) => Number(fields[field - 3]);
-  return {
-    own: (ticks(14) + ticks(15)) / TICKS_PER_SECOND,
-    children: (ticks(16) + ticks(17)) / TICKS_PER_SECOND,
-  };
-}
 
 /** @param status content of `/proc/PID/status`; bytes of memory that are in RAM */
 export function parseResident(status: string): number {
@@ -37,12 +20,12 @@ export function parseResident(status: string): number {
 /** Seconds of CPU time of these processes together. */
 export function cpuSecondsOf(pids: readonly number[]): number {
   if (!usageIsKnown) return Number.NaN;
-  return pids.reduce((sum, pid) => sum + parseStat(readFileSync(`/proc/${pid}/stat`, 'utf8')).own, 0);
+  return pids.reduce((sum, pid) => sum + processStat(pid)!.ticks / TICKS_PER_SECOND, 0);
 }
 
 /** Seconds of CPU time of all children of this process that have ended. */
 function endedChildrenCpuSeconds(): number {
-  return usageIsKnown ? parseStat(readFileSync('/proc/self/stat', 'utf8')).children : Number.NaN;
+  return usageIsKnown ? processStat(process.pid)!.childTicks / TICKS_PER_SECOND : Number.NaN;
 }
 
 export function residentBytes(pid: number): number {

@@ -1,7 +1,10 @@
 /** The programs that a benchmark runs to their end beside the nodes. */
 
+import { addAbortListener } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { exitText } from '../../orchestrator/members/readiness.ts';
+import type { BenchContext } from '../../orchestrator/model/benchmark.ts';
 import { runK6 } from '../../orchestrator/programs/k6/run.ts';
 import { Child, type ChildOptions } from '../../orchestrator/programs/process/child.ts';
 import type { ProcessRegistry } from '../../orchestrator/programs/process/registry.ts';
@@ -16,16 +19,11 @@ export class Programs {
   readonly #root: string;
   readonly #registry: ProcessRegistry;
 
-  constructor(given: {
-    readonly k6: string;
-    readonly root: string;
-    readonly registry: ProcessRegistry;
-    readonly signal: AbortSignal;
-  }) {
-    this.#k6 = given.k6;
-    this.#root = given.root;
-    this.#registry = given.registry;
-    this.signal = given.signal;
+  constructor({ root, signal }: BenchContext, registry: ProcessRegistry, k6: string) {
+    this.#k6 = k6;
+    this.#root = root;
+    this.#registry = registry;
+    this.signal = signal;
   }
 
   /** Runs k6 on a script of `loadtests/`, and rejects unless it passes. */
@@ -47,15 +45,10 @@ export class Programs {
   async run(options: Omit<ChildOptions, 'workingDirectory'>): Promise<void> {
     this.signal.throwIfAborted();
     const child = await Child.start({ ...options, workingDirectory: this.#root }, this.#registry);
-    const end = () => void child.stop(STOP_MS);
-    this.signal.addEventListener('abort', end, { once: true });
-    const { code, signal } = await child.exited;
-    this.signal.removeEventListener('abort', end);
+    using _ = addAbortListener(this.signal, () => void child.stop(STOP_MS));
+    const status = await child.exited;
     this.signal.throwIfAborted();
-    if (code === 0) return;
-    throw new Error(
-      `${options.name} ${signal ? `was ended by ${signal}` : `exited with code ${code}`}:\n${logTail(options.logFile)}`,
-    );
+    if (status.code !== 0) throw new Error(`${options.name} ${exitText(status)}:\n${logTail(options.logFile)}`);
   }
 }
 

@@ -31,8 +31,10 @@ export async function prefill({ api, urls, directory }: Side, entries: number, s
 
 /** Returns how often all nodes together have made their log durable since they started. */
 export async function countFsyncs({ api, urls }: Side, signal: AbortSignal): Promise<number> {
-  const name = api.fsyncs;
-  if (name === null) return 0;
+  return api.fsyncs === null ? 0 : sumOfMetric(urls, api.fsyncs, signal);
+}
+
+export async function sumOfMetric(urls: readonly string[], name: string, signal?: AbortSignal): Promise<number> {
   const texts = await Promise.all(urls.map(async (url) => (await fetch(`${url}/metrics`, { signal })).text()));
   return texts.reduce((sum, text) => sum + parseCounter(text, name), 0);
 }

@@ -1,5 +1,6 @@
 /** The Gamedays that search: this one, and an older one from the history of the clone. */
 import { spawnSync } from 'node:child_process';
+import { addAbortListener } from 'node:events';
 import { existsSync, mkdirSync, renameSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { BenchContext } from '../../orchestrator/model/benchmark.ts';
@@ -79,11 +80,8 @@ async function run(
     { name: command, command, arguments: words, environment: {}, workingDirectory, logFile },
     registry,
   );
-  const stop = () => void child.stop(STOP_MS);
-  if (signal.aborted) stop();
-  signal.addEventListener('abort', stop);
+  using _ = addAbortListener(signal, () => void child.stop(STOP_MS));
   const { code } = await child.exited;
-  signal.removeEventListener('abort', stop);
   signal.throwIfAborted();
   if (code !== 0)
     throw new GamedayError(

@@ -4,6 +4,7 @@
  */
 
 import { isIPv4 } from 'node:net';
+import { forAll } from '../../basics/for_all.ts';
 import { messageOf } from '../../basics/message_of.ts';
 import { CLIENTS, type Lift, type LinkRule, type Network } from '../members/network.ts';
 import { GamedayError } from '../model/error.ts';
@@ -52,9 +53,7 @@ export class FilterNetwork implements Network {
     this.#nextUpdate ??= this.#lastUpdate.then(async () => {
       this.#nextUpdate = undefined;
       this.#places = await this.#look();
-      const instructed = this.#places.map((place, member) => this.#instruct(member, place));
-      await Promise.allSettled(instructed);
-      await Promise.all(instructed);
+      await forAll([...this.#places.entries()], ([member, place]) => this.#instruct(member, place));
     });
     this.#lastUpdate = this.#nextUpdate.catch((error: unknown) => this.noteLapse(messageOf(error)));
     return this.#nextUpdate;

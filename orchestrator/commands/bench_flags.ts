@@ -1,8 +1,7 @@
 /** The flags and help of `bench`. */
 import { type Command, InvalidArgumentError } from 'commander';
 import { commaSeparated, integerFrom } from '../model/flag_values.ts';
-import type { BenchFlags } from './bench.ts';
-import { type Cli, JSON_ONLY } from './cli/flags.ts';
+import { type Cli, JSON_ONLY, lazyAction } from './cli/flags.ts';
 import { examples } from './cli/help.ts';
 
 const JOBS_MAX = 256;
@@ -36,9 +35,7 @@ export function declareBench(command: Command, cli: Cli): void {
         'gameday bench search --half known --seeds 3',
       ),
     )
-    .action((name: string | undefined, flags: BenchFlags) =>
-      cli.run(async (context) => (await import('./bench.ts')).benchCommand(context, name, flags)),
-    );
+    .action(lazyAction(cli, async () => (await import('./bench.ts')).benchCommand));
 }
 
 function minutes(text: string): number {

@@ -8,7 +8,7 @@ import type { BackendChoice, BackendFlagValues } from '../backends/index.ts';
 import { limitsOfSystem, scenarioLoader } from '../inputs/project.ts';
 import { HomeRules } from '../inputs/rules/home_rules.ts';
 import { type ScenarioCheck, scenarioFinder } from '../inputs/rules/links.ts';
-import { type CatalogueEntry, ScenarioCatalogue } from '../inputs/scenario/catalogue.ts';
+import { ScenarioCatalogue } from '../inputs/scenario/catalogue.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
 import { LINES_HOME } from '../model/drill.ts';
 import { GamedayError, hasCode } from '../model/error.ts';
@@ -37,7 +37,8 @@ export async function checkCommand(called: Context, named: readonly string[], gi
   const rules = new HomeRules(context.root, context.systems.home, { despiteMistakes: true });
   const entries = words.length === 0 ? catalogue.list() : catalogue.find(words, context.workingDirectory);
   const loader = scenarioLoader(context.root, context.systems, rules);
-  const manifests = await loadManifests(context, words.length === 0 ? context.systems.names() : systemNames(entries));
+  const names = words.length === 0 ? context.systems.names() : [...new Set(entries.map(({ system }) => system))];
+  const manifests = await loadManifests(context, names);
   const limits = await listLimits(manifests, rules);
   if ((await rules.promtool()) === undefined)
     limits.push('no promtool yet: functions and templates in rules are checked once a run has obtained Prometheus');
@@ -85,40 +86,26 @@ export async function checkCommand(called: Context, named: readonly string[], gi
   return errors === 0 ? EXIT.pass : EXIT.usage;
 }
 
+/** What this machine lacks for the scenario is no mistake in the scenario, so it is a warning. */
 async function backendProblems(loaded: LoadedScenario, choice: BackendChoice): Promise<Problem[]> {
-  const message = await choice.refusal(loaded);
-  if (message === undefined) return obstacleWarnings(loaded, choice);
+  const { home, file } = loaded;
+  const at = (section: string) => ({ file, line: lineContaining(resolve(home, file), `${section}:`), column: 1 });
+  const refusal = await choice.refusal(loaded);
+  const backend = choice.backendFor(loaded);
   // A scenario that chooses its backend has a section of that name.
-  const line = lineContaining(resolve(loaded.home, loaded.file), `${choice.backendFor(loaded).name}:`);
-  return [{ severity: 'error', file: loaded.file, line, column: 1, message }];
-}
-
-/** Reports what this machine lacks for the scenario. That is no mistake in the scenario, so it is a warning. */
-function obstacleWarnings(loaded: LoadedScenario, choice: BackendChoice): Problem[] {
-  const message = choice.backendFor(loaded).obstacle?.(loaded);
-  if (message === undefined) return [];
-  const line = lineContaining(resolve(loaded.home, loaded.file), 'faults:');
-  return [{ severity: 'warning', file: loaded.file, line, column: 1, message }];
+  if (refusal !== undefined) return [{ severity: 'error', ...at(backend.name), message: refusal }];
+  const message = backend.obstacle?.(loaded);
+  return message === undefined ? [] : [{ severity: 'warning', ...at('faults'), message }];
 }
 
 function lineContaining(path: string, word: string): number {
   const lines = readFileSync(path, 'utf8').split('\n');
-  return (
-    1 +
-    Math.max(
-      0,
-      lines.findIndex((text) => text.includes(word)),
-    )
-  );
+  return lines.findIndex((text) => text.includes(word)) + 1 || 1;
 }
 
 function versionNote(files: readonly string[]): string {
   const which = files.length === 1 ? `${files[0]} has` : `${files.length} of them have`;
   return `${which} \`version: 1\`, which judges only the alerts that it names. With \`version: 2\` all others must stay silent, and lines with only \`expect: silent\` can go.`;
-}
-
-function systemNames(entries: readonly CatalogueEntry[]): string[] {
-  return [...new Set(entries.map(({ system }) => system))];
 }
 
 /** Loads the manifests. Unknown systems are skipped, because loading their scenarios reports them. */

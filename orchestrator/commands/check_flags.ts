@@ -1,8 +1,7 @@
 /** The flags and help of `check`. */
 import type { Command } from 'commander';
-import type { CheckFlags } from './check.ts';
 import { withBackends } from './cli/backend_flags.ts';
-import { AS_JSON, type Cli, setOption, withSystem } from './cli/flags.ts';
+import { AS_JSON, type Cli, lazyAction, setOption, withSystem } from './cli/flags.ts';
 import { examples } from './cli/help.ts';
 
 export function declareCheck(command: Command, cli: Cli): void {
@@ -17,7 +16,5 @@ export function declareCheck(command: Command, cli: Cli): void {
         'gameday check --system ./my-system/system.ts',
       ),
     )
-    .action((words: string[], flags: CheckFlags) =>
-      cli.run(async (context) => (await import('./check.ts')).checkCommand(context, words, flags)),
-    );
+    .action(lazyAction(cli, async () => (await import('./check.ts')).checkCommand));
 }

@@ -8,7 +8,7 @@ import { EXIT, type ExitCode } from '../model/exit_code.ts';
 import { durationLiteral } from '../model/units.ts';
 import { type Context, note, print, printJson, programName } from './cli/context.ts';
 import { contextOf, isChosen, type SystemFlags } from './cli/system_choice.ts';
-import { type Colors, columns, shorten, widthOf } from './cli/terminal.ts';
+import { type Colors, columns, headedColumns, shorten, widthOf } from './cli/terminal.ts';
 
 export interface ListFlags extends SystemFlags {
   readonly drills: boolean;
@@ -79,10 +79,8 @@ function table(group: readonly CatalogueEntry[], width: number, colors: Colors):
   const narrowest = withoutIds.map((row) => row.slice(0, -1));
   const rows = [withIds, withoutIds].find((each) => roomAfter(each) >= TITLE_WIDTH_MIN) ?? narrowest;
   const room = roomAfter(rows);
-  return columns(
-    rows.map((row, place) => [...row, shorten(titles[place]!, room)]),
-    (cell, _column, row) => (row === 0 ? colors.dim(cell) : cell),
-  );
+  const titled = rows.map((row, place) => [...row, shorten(titles[place]!, room)]);
+  return headedColumns(titled, colors);
 }
 
 function lengthText(length: LoadLength | undefined): string {

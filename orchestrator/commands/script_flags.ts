@@ -1,9 +1,8 @@
 /** The flags and help of `script`. */
 import type { Command } from 'commander';
 import { targetsOption } from '../backends/index.ts';
-import { type Cli, withSystem } from './cli/flags.ts';
+import { type Cli, lazyAction, withSystem } from './cli/flags.ts';
 import { examples } from './cli/help.ts';
-import type { ScriptFlags } from './script.ts';
 
 export function declareScript(command: Command, cli: Cli): void {
   withSystem(command)
@@ -18,7 +17,5 @@ export function declareScript(command: Command, cli: Cli): void {
         'gameday script my-test.ts --targets http://10.0.0.1:3001',
       ),
     )
-    .action((file: string, words: string[], flags: ScriptFlags) =>
-      cli.run(async (context) => (await import('./script.ts')).scriptCommand(context, file, words, flags)),
-    );
+    .action(lazyAction(cli, async () => (await import('./script.ts')).scriptCommand));
 }

@@ -62,7 +62,7 @@ export function drillOutcome(alert: string, scenario: string, run: RunRecord, he
     };
   const times = firingTimes(criterion, causeSpan(criterion.during, run));
   const { stays: because } = criterion.annotations;
-  const verdict = judgeAlert(criterion, times.stays && because === undefined, common.healthy, alert, healthy);
+  const verdict = judgeAlert(criterion, times.stays && because === undefined, healthy);
   return {
     ...common,
     ...verdict,
@@ -131,14 +131,15 @@ function firingTimes(
 function judgeAlert(
   criterion: CriterionResult,
   neverEnded: boolean,
-  healthy: Result | null,
-  alert: string,
-  healthyRun: RunRecord | undefined,
+  healthy: RunRecord | undefined,
 ): Pick<DrillOutcome, 'result' | 'reason'> {
-  const { result, reason } = criterion;
+  const { alert, result, reason } = criterion;
   if (result !== 'pass') return { result, reason };
-  if (healthy === 'fail' || healthy === 'inconclusive')
-    return { result: healthy, reason: `in the run without a fault: ${healthReason(alert, healthyRun)}` };
+  if (healthy !== undefined && healthResult(alert, healthy) !== 'pass')
+    return {
+      result: healthResult(alert, healthy),
+      reason: `in the run without a fault: ${healthReason(alert, healthy)}`,
+    };
   if (neverEnded)
     return {
       result: 'inconclusive',
@@ -151,8 +152,7 @@ function healthResult(alert: string, healthy: RunRecord): Result {
   return healthy.verdict?.criteria.find((each) => each.alert === alert)?.result ?? 'inconclusive';
 }
 
-function healthReason(alert: string, healthy: RunRecord | undefined): string {
-  if (healthy === undefined) return 'not run';
+function healthReason(alert: string, healthy: RunRecord): string {
   const { criteria = [], notJudged = [] } = healthy.verdict ?? {};
   return [...criteria, ...notJudged].find((each) => each.alert === alert)?.reason ?? whyNoCriterion(healthy);
 }

@@ -2,7 +2,7 @@
 import { Prng } from '../../basics/prng.ts';
 import type { ClusterNode } from '../members/types.ts';
 import { type Damage, damageFile } from './damage.ts';
-import { injectIntoEach, type RestartListener } from './process.ts';
+import { injectIntoEach, type RestartListener, startAgain } from './process.ts';
 import type { Fault, Heal, Strike } from './types.ts';
 
 /** The longest time that a timer takes. The heal ends the wait. */
@@ -33,10 +33,6 @@ async function corrupt(
   nodeState: RestartListener,
   report: (effect: string) => void,
 ): Promise<Heal> {
-  const start = async () => {
-    await node.start();
-    await nodeState.restarted(node);
-  };
   await node.kill();
   struck();
   let damage: Damage;
@@ -45,7 +41,7 @@ async function corrupt(
     const how = parameters.as === 'truncate' ? 'truncate' : 'flip-bit';
     damage = await damageFile(node.place.dataDirectory, parameters.file!, how, new Prng(seed).fork(node.name));
   } catch (error) {
-    await start().catch(() => undefined);
+    await startAgain(node, nodeState).catch(() => undefined);
     throw error;
   }
   report(damage.description);
@@ -62,6 +58,6 @@ async function corrupt(
       return report(`${damage.description}, and the node ran on these data`);
     const file = (await damage.undo()) ? 'was put back' : 'had changed again, and stayed';
     report(`${damage.description}; the node stopped (${exit}), and the file ${file}`);
-    await start();
+    await startAgain(node, nodeState);
   };
 }

@@ -2,14 +2,14 @@
 import { readdirSync } from 'node:fs';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { counted } from '../../basics/counted.ts';
-import { listText } from '../../basics/list_text.ts';
+import { forAll } from '../../basics/for_all.ts';
+import { listNames } from '../../basics/list_text.ts';
 import { orUndefined, textOrEmpty } from '../../basics/or_undefined.ts';
 import type { ClusterNode } from '../members/types.ts';
 import type { Disk, PowerLoss } from '../programs/disk/disk.ts';
-import { forAll } from '../programs/disk/node_disks.ts';
 import { readProcessTable } from '../programs/process/process_table.ts';
 import { send } from '../programs/process/process_tree.ts';
-import { injectIntoEach, type RestartListener } from './process.ts';
+import { injectIntoEach, type RestartListener, startAgain } from './process.ts';
 import type { Effect, Fault, Heal, Strike } from './types.ts';
 
 type DiskFaultKind = 'power_failure' | 'disk_stall' | 'disk_full';
@@ -19,10 +19,7 @@ const LOOK_MS = 500;
 const WHERE_DATA_BELONG = "a node's data must lie in `node.dataDirectory`";
 
 export function diskFaults(nodeState: RestartListener, hasOwnDisks: boolean): Readonly<Record<DiskFaultKind, Fault>> {
-  const start = async (node: ClusterNode) => {
-    await node.start();
-    await nodeState.restarted(node);
-  };
+  const start = (node: ClusterNode) => startAgain(node, nodeState);
   const available = () => hasOwnDisks || 'only in scenarios: the nodes need disks of their own';
   return {
     power_failure: { kind: 'power_failure', available, inject: (strike) => failPower(strike, start) },
@@ -194,8 +191,4 @@ async function fill(strike: Strike, start: Start): Promise<Heal> {
     if (exited.length === 0) strike.note(unusedDisks(nodes, written) ?? { effect });
     else strike.note({ effect, restarted: exited.map(({ index }) => index) });
   };
-}
-
-function listNames(nodes: readonly Pick<ClusterNode, 'name'>[]): string {
-  return listText(nodes.map(({ name }) => name));
 }

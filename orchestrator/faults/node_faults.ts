@@ -9,8 +9,8 @@ import { messageOf } from '../../basics/message_of.ts';
 import type { ClusterNode } from '../members/types.ts';
 import { GamedayError } from '../model/error.ts';
 import type { FaultParameters } from '../model/scenario.ts';
-import { injectWithEffect } from './process.ts';
-import type { Fault, Strike } from './types.ts';
+import { injectWithEffect, startAgain } from './process.ts';
+import type { Fault, Heal, Strike } from './types.ts';
 
 /** How long a restarted node may take to accept its faults again, even on a busy machine. */
 const RESTARTED_MS_MAX = 30_000;
@@ -209,16 +209,19 @@ export interface NodeFaultsOptions {
   readonly available: (kind: NodeFaultKind) => true | string;
 }
 
+type InjectInto = (nodeState: NodeFaultState, strike: Strike, node: ClusterNode) => Promise<Heal>;
+
 export function nodeFaults({ nodeState, available }: NodeFaultsOptions): Readonly<Record<NodeFaultKind, Fault>> {
-  const lasting = (kind: NodeFaultKind): Fault => ({
+  const fault = (kind: NodeFaultKind, effect: string, injectInto: InjectInto): Fault => ({
     kind,
     available: () => available(kind),
-    inject: (strike) =>
-      injectWithEffect(strike, 'each target confirmed that it was active', async (node) => {
-        await nodeState.add(node, strike.name, partOf(kind, strike.parameters));
-        return () => nodeState.remove(node, strike.name);
-      }),
+    inject: (strike) => injectWithEffect(strike, effect, (node) => injectInto(nodeState, strike, node)),
   });
+  const lasting = (kind: NodeFaultKind) =>
+    fault(kind, 'each target confirmed that it was active', async (state, { name, parameters }, node) => {
+      await state.add(node, name, partOf(kind, parameters));
+      return () => state.remove(node, name);
+    });
   return {
     message_loss: lasting('message_loss'),
     message_duplication: lasting('message_duplication'),
@@ -228,20 +231,8 @@ export function nodeFaults({ nodeState, available }: NodeFaultsOptions): Readonl
     lying_fsync: lasting('lying_fsync'),
     clock_skew: lasting('clock_skew'),
     misbehave: lasting('misbehave'),
-    torn_write: {
-      kind: 'torn_write',
-      available: () => available('torn_write'),
-      inject: (strike) =>
-        injectWithEffect(strike, 'each target died of its torn write', (node) => tearWrite(nodeState, strike, node)),
-    },
-    flipped_bit: {
-      kind: 'flipped_bit',
-      available: () => available('flipped_bit'),
-      inject: (strike) =>
-        injectWithEffect(strike, 'each target refused to start on its damaged data', (node) =>
-          flipBit(nodeState, strike, node),
-        ),
-    },
+    torn_write: fault('torn_write', 'each target died of its torn write', tearWrite),
+    flipped_bit: fault('flipped_bit', 'each target refused to start on its damaged data', flipBit),
   };
 }
 
@@ -263,10 +254,7 @@ async function tearWrite(nodeState: NodeFaultState, strike: Strike, node: Cluste
     );
   }
   nodeState.forget(node, strike.name);
-  return async () => {
-    await node.start();
-    await nodeState.restarted(node);
-  };
+  return () => startAgain(node, nodeState);
 }
 
 /** Injects `flipped_bit`. Resolves once the node has refused to start on the damaged data. */

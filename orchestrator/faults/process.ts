@@ -1,7 +1,8 @@
 /** Faults that kill, pause, restart or upgrade the process of a node. */
 
 import type { ProcessFaultKind } from '../../api/system.ts';
-import { listText } from '../../basics/list_text.ts';
+import { forAll } from '../../basics/for_all.ts';
+import { listNames, listText } from '../../basics/list_text.ts';
 import type { ClusterNode } from '../members/types.ts';
 import type { Fault, Heal, Strike } from './types.ts';
 
@@ -18,10 +19,6 @@ export function processFaults(
   nodeState: RestartListener,
   stopTimeoutMs: number,
 ): Readonly<Record<ProcessFaultKind, Fault>> {
-  const start = async (node: ClusterNode) => {
-    await node.start();
-    await nodeState.restarted(node);
-  };
   const resume = async (node: ClusterNode) => {
     try {
       await node.resume();
@@ -32,7 +29,7 @@ export function processFaults(
   const kill = async (strike: Strike) => {
     const heal = await takeOutOfService(strike, async (node) => {
       await node.kill();
-      return () => start(node);
+      return () => startAgain(node, nodeState);
     });
     strike.note({ effect: effectOn(strike, 'ended by SIGKILL') });
     return heal;
@@ -65,7 +62,7 @@ export function processFaults(
         strike.note({ deviation: describeKills(killed, strike.signal.aborted ? undefined : stopTimeoutMs) });
       }
       await whileDown?.(node);
-      return () => start(node);
+      return () => startAgain(node, nodeState);
     });
     strike.note({ effect: effectOn(strike, killed.length === 0 ? 'ended after SIGTERM' : 'ended') });
     return heal;
@@ -79,11 +76,7 @@ export function processFaults(
       available: () => (process.platform === 'win32' ? 'Windows has no SIGSTOP' : true),
       inject: pause,
     },
-    upgrade: {
-      kind: 'upgrade',
-      available,
-      inject: upgrade,
-    },
+    upgrade: { kind: 'upgrade', available, inject: upgrade },
     restart: { kind: 'restart', available, inject: (strike) => restart(strike) },
   };
 }
@@ -103,7 +96,7 @@ function effectOn({ nodes }: Strike, what: string): string {
 
 /** Describes the nodes that had to be killed. `waitedMs` is undefined if an interruption cut the wait short. */
 function describeKills(nodes: readonly ClusterNode[], waitedMs: number | undefined): string {
-  const names = listText(nodes.map(({ name }) => name));
+  const names = listNames(nodes);
   const killed = nodes.length === 1 ? 'was killed' : 'were killed';
   if (waitedMs === undefined) return `${names} had not ended after SIGTERM when Gameday was interrupted, and ${killed}`;
   const own = nodes.map(({ member }) => member.supervisor?.stopTimeout);
@@ -143,14 +136,13 @@ export async function injectIntoEach(
   const struck = await Promise.allSettled(nodes.map(injectInto));
   const heals = struck.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
   const failed = struck.find((result) => result.status === 'rejected');
-  if (failed === undefined) return () => healEach(heals);
-  await healEach(heals);
+  const healAll = async () => void (await forAll(heals, (heal) => heal()));
+  if (failed === undefined) return healAll;
+  await healAll();
   throw failed.reason;
 }
 
-/** Runs every heal, even if some fail, and rejects with the first error. */
-async function healEach(heals: readonly Heal[]): Promise<void> {
-  const healed = await Promise.allSettled(heals.map((heal) => heal()));
-  const failed = healed.find((result) => result.status === 'rejected');
-  if (failed !== undefined) throw failed.reason;
+export async function startAgain(node: ClusterNode, nodeState: RestartListener): Promise<void> {
+  await node.start();
+  await nodeState.restarted(node);
 }

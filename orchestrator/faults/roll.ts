@@ -4,10 +4,10 @@
  */
 
 import { deferred } from '../../basics/deferred.ts';
-import { listText } from '../../basics/list_text.ts';
+import { listNames } from '../../basics/list_text.ts';
 import { messageOf } from '../../basics/message_of.ts';
 import { type Clock, untilOrSkipped } from '../context/clock.ts';
-import { assertRunning, causeFromLog } from '../members/readiness.ts';
+import { assertRunning, whyNotReady } from '../members/readiness.ts';
 import {
   describeChange,
   ignoresNewPrograms,
@@ -22,15 +22,9 @@ import type { FaultPlan } from '../model/scenario.ts';
 import { parseGroupTarget } from '../model/targets.ts';
 import { hasValues, ROLL_REST_MS, type UpgradedNode } from '../model/upgrades.ts';
 import { POLL_MS } from './recovery.ts';
+import type { Schedule } from './schedule.ts';
 
 const PROBE_MS = 1000;
-
-/** The end of the load, the end of all waiting, and a signal that cuts the run short. See the scheduler's `Schedule`. */
-interface Limits {
-  readonly loadEndsAt: number;
-  readonly giveUpAt: number;
-  readonly cutShort?: AbortSignal | undefined;
-}
 
 /** What a roll needs of the scheduler. */
 export interface RollHost {
@@ -55,7 +49,7 @@ export interface RollHost {
 export class Roll {
   readonly #plan: FaultPlan;
   readonly #host: RollHost;
-  readonly #schedule: Limits;
+  readonly #schedule: Schedule;
   readonly #signal: AbortSignal;
   readonly #moved: ClusterNode[] = [];
   /** Whether the upgrade changes programs, and no node so far was seen to use one of the new ones. */
@@ -65,7 +59,7 @@ export class Roll {
   /** The nodes that become targets if they join the cluster. */
   #joiners: readonly ClusterNode[] = [];
 
-  constructor(plan: FaultPlan, host: RollHost, schedule: Limits, signal: AbortSignal) {
+  constructor(plan: FaultPlan, host: RollHost, schedule: Schedule, signal: AbortSignal) {
     this.#plan = plan;
     this.#host = host;
     this.#schedule = schedule;
@@ -141,7 +135,7 @@ export class Roll {
     const all = [...servers.filter(({ upgrades }) => to && upgrades!.isAffectedBy(to)), ...named];
     const others = all.filter((node) => to === undefined || !hasValues(node.upgrades!.parameters, to));
     if (others.length > 0) return others;
-    throw new Error(`${namesOf(all)} already had ${describeValues(to)}, so nothing was upgraded`);
+    throw new Error(`${listNames(all)} already had ${describeValues(to)}, so nothing was upgraded`);
   }
 
   /**
@@ -162,7 +156,7 @@ export class Roll {
       const [change] = this.#host.changes();
       if (change?.error !== undefined) throw new Error(`the change "${change.name}" has failed`);
       if (change === undefined && unready.length === 0) return;
-      awaited = change === undefined ? `${namesOf(unready)} to be ready` : `the change "${change.name}"`;
+      awaited = change === undefined ? `${listNames(unready)} to be ready` : `the change "${change.name}"`;
     }
   }
 
@@ -239,8 +233,9 @@ export class Roll {
       if (isReady && (await serves())) return;
       if (clock.now() < Math.min(since + readyTimeoutMs, this.#schedule.giveUpAt)) continue;
       const waited = `${Math.round((clock.now() - since) / 1000)} s`;
-      if (isReady) throw new Error(`${namesOf(nodes)} was ready, but no probe succeeded within ${waited}`);
-      throw new Error(`not ready after ${waited}: ${await whyNotReady(nodes)}`);
+      if (isReady) throw new Error(`${listNames(nodes)} was ready, but no probe succeeded within ${waited}`);
+      for (const { member } of nodes) await member.log?.follow?.();
+      throw new Error(`not ready after ${waited}: ${(await whyNotReady(nodes)).join('; ')}`);
     }
   }
 
@@ -256,7 +251,7 @@ export class Roll {
   }
 
   #stop(step: FaultRecord, why: unknown): void {
-    const before = this.#left.length === 0 ? '' : ` before ${namesOf(this.#left)}`;
+    const before = this.#left.length === 0 ? '' : ` before ${listNames(this.#left)}`;
     this.#host.note(step, { error: `the roll stopped${before}: ${messageOf(why).replaceAll(/\n\s*/g, '; ')}` });
   }
 }
@@ -269,16 +264,4 @@ async function versionOf(node: ClusterNode): Promise<RunningVersion | undefined>
 async function assertNoneEnded(nodes: readonly ClusterNode[]): Promise<void> {
   for (const { exitStatus, member } of nodes) if (exitStatus !== undefined) await member.log?.follow?.();
   assertRunning(nodes.filter(({ state, exitStatus }) => state !== 'stopped' || exitStatus !== undefined));
-}
-
-async function whyNotReady(nodes: readonly ClusterNode[]): Promise<string> {
-  for (const { member } of nodes) await member.log?.follow?.();
-  const answers = await Promise.all(nodes.map((node) => node.readiness()));
-  return nodes
-    .flatMap((node, place) => (answers[place] === true ? [] : `${node.name}: ${answers[place]}${causeFromLog(node)}`))
-    .join('; ');
-}
-
-function namesOf(nodes: readonly ClusterNode[]): string {
-  return listText(nodes.map(({ name }) => name));
 }

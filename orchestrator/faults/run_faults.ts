@@ -14,7 +14,8 @@ import { isSharded } from '../model/shards.ts';
 import { createFaults } from './injectors.ts';
 import { excusedByFaults } from './membership.ts';
 import type { Silencers } from './monitoring.ts';
-import { FaultScheduler, type Schedule } from './scheduler.ts';
+import type { Schedule } from './schedule.ts';
+import { FaultScheduler } from './scheduler.ts';
 
 export interface RunFaultsOptions {
   readonly loaded: LoadedScenario;

@@ -1,5 +1,17 @@
 import type { RunRecord } from '../model/record.ts';
-import type { Schedule } from './scheduler.ts';
+
+/** The time limits of a run's faults, in epoch milliseconds. */
+export interface Schedule {
+  readonly loadStartedAt: number;
+  /** The end of a resumed run's pause. Overdue faults wait until then. */
+  readonly notBefore?: number;
+  /** The end of the load. A late injection that would last beyond it is skipped. */
+  readonly loadEndsAt: number;
+  /** The time at which waiting for recoveries ends. */
+  readonly giveUpAt: number;
+  /** When this aborts, no further fault is injected, and those in force are healed. The two times above then move up. */
+  readonly cutShort?: AbortSignal | undefined;
+}
 
 /** The least time to recover that a run gets when it is cut short, unless it would have ended sooner. */
 const RECOVERY_MS_MIN = 30_000;

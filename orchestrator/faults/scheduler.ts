@@ -29,25 +29,13 @@ import { nextEvent } from './events/next_event.ts';
 import { type Injection, Injections, type InjectionsOptions } from './injections.ts';
 import { RecoveryWatch, type Wait } from './recovery.ts';
 import { Roll, type RollHost } from './roll.ts';
+import type { Schedule } from './schedule.ts';
 import { Striking, type StrikingOptions } from './striking.ts';
 
 export interface SchedulerOptions extends InjectionsOptions, StrikingOptions {
   readonly hasShards?: boolean;
   /** How long an upgraded node may take to be ready. Without it, only the end of the run limits that. */
   readonly readyTimeoutMs?: number;
-}
-
-/** The time limits of a run's faults, in epoch milliseconds. */
-export interface Schedule {
-  readonly loadStartedAt: number;
-  /** The end of a resumed run's pause. Overdue faults wait until then. */
-  readonly notBefore?: number;
-  /** The end of the load. A late injection that would last beyond it is skipped. */
-  readonly loadEndsAt: number;
-  /** The time at which waiting for recoveries ends. */
-  readonly giveUpAt: number;
-  /** When this aborts, no further fault is injected, and those in force are healed. The two times above then move up. */
-  readonly cutShort?: AbortSignal | undefined;
 }
 
 /** An injection that is delayed by no more than this counts as on time. */

@@ -1,5 +1,5 @@
-/** Reads the lines of a file while another process writes it. */
-import { createReadStream, existsSync } from 'node:fs';
+/** Reads a file while another process writes it. */
+import { closeSync, createReadStream, existsSync, fstatSync, openSync, readSync } from 'node:fs';
 
 /**
  * Passes on each whole line from a byte position on, and returns the position after the last one. A file that does not exist has
@@ -20,4 +20,14 @@ export async function readNewLines(file: string, start: number, take: (line: str
     unfinished.push(chunk.subarray(end));
   }
   return position;
+}
+
+export function readFrom(file: string, position: number, bytesMax = Number.POSITIVE_INFINITY): Buffer {
+  const descriptor = openSync(file, 'r');
+  try {
+    const bytes = Buffer.allocUnsafe(Math.min(bytesMax, Math.max(0, fstatSync(descriptor).size - position)));
+    return bytes.subarray(0, readSync(descriptor, bytes, { position }));
+  } finally {
+    closeSync(descriptor);
+  }
 }

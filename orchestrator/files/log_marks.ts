@@ -44,15 +44,18 @@ const STAMP = /^(\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:\d\d)) /;
 /** Lines that arrived this close to each other share a mark. */
 const SHARED_MS = 10;
 
+/** Chooses the lines to append. `isUnfinished` is set for a last line without its line break. */
+type LineFilter = (lines: string[], isUnfinished?: true) => string[];
+
 /** Appends the output of a container to its log. The times at which the lines arrived become marks. */
-export async function appendStampedLog(file: string, output: AsyncIterable<string>): Promise<void> {
+export async function appendStampedLog(file: string, output: AsyncIterable<string>, keep: LineFilter = (all) => all) {
   let rest = '';
   for await (const piece of output) {
     const lines = (rest + piece).split('\n');
     rest = lines.pop()!;
-    appendStampedLines(file, lines);
+    appendStampedLines(file, keep(lines));
   }
-  appendStampedLines(file, rest === '' ? [] : [rest]);
+  appendStampedLines(file, rest === '' ? [] : keep([rest], true));
 }
 
 function appendStampedLines(file: string, lines: readonly string[]): void {

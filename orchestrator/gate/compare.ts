@@ -78,10 +78,12 @@ interface Method extends Pick<SystemResult, 'load' | 'workload'>, Pick<SequenceO
 
 async function chooseMethod(comparison: Comparison, context: GateContext): Promise<Method> {
   const { loaded, built, checkouts, stored } = comparison;
+  const runner = new TrialRunner(loaded, built, checkouts, context);
   if (stored?.run !== undefined) {
-    const doubts = await inspectHead(comparison, context);
+    // The repeated runs start their own nodes, which the gate cannot inspect. So the head is started once before them.
+    await runner.inspect('head');
     const measure = async () => [await repeatRun(stored.run, comparison, context)];
-    return { workload: describeWorkload(stored.run), measure, doubts: () => doubts };
+    return { workload: describeWorkload(stored.run), measure, doubts: () => runner.doubts() };
   }
   const workload = describeWorkload(loaded);
   if (stored !== undefined && stored.workload !== workload)
@@ -89,7 +91,6 @@ async function chooseMethod(comparison: Comparison, context: GateContext): Promi
       'GATE_FAILED',
       `the base ran ${stored.workload}, and this would be ${workload}: give the same --scenario`,
     );
-  const runner = new TrialRunner(loaded, built, checkouts, context);
   const fitting = await runner.calibrate(stored === undefined ? 'base' : 'head');
   const load = stored?.load ?? fitting;
   if (!isComparable(load, fitting))
@@ -102,13 +103,6 @@ async function chooseMethod(comparison: Comparison, context: GateContext): Promi
     `each trial: a warm-up, ${load.operations} operations at full speed, then ${load.ratePerSecond} a second`,
   );
   return { workload, load, measure: (sides) => runner.measure(sides, load), doubts: () => runner.doubts() };
-}
-
-/** Starts the head once to check which program it runs. The repeated runs start their own nodes, which the gate cannot inspect. */
-async function inspectHead({ loaded, built, checkouts }: Comparison, context: GateContext): Promise<readonly string[]> {
-  const runner = new TrialRunner(loaded, built, checkouts, context);
-  await runner.inspect('head');
-  return runner.doubts();
 }
 
 /** Measures the head by repeating a stored run. Prometheus and the history cost time in a run, so only another run is comparable. */

@@ -54,14 +54,10 @@ export interface Ending {
 }
 
 export function endingOfNode(node: Pick<ClusterNode, 'exitStatus' | 'logTail'>): Ending {
-  return endingOf(exitText(node.exitStatus), causeOfEnd(node));
+  return endingOfExit({ how: exitText(node.exitStatus), cause: causeOfEnd(node) });
 }
 
-export function endingOfExit({ how, cause }: Pick<ExitRecord, 'how' | 'cause'>): Ending {
-  return endingOf(how, cause);
-}
-
-function endingOf(how: string, line: string | undefined): Ending {
+export function endingOfExit({ how, cause: line }: Pick<ExitRecord, 'how' | 'cause'>): Ending {
   const isReported = line !== undefined && crashLineIn(line) !== undefined;
   const cause = line && readableLine(line).slice(0, CAUSE_LENGTH_MAX);
   const isSignal = FATAL_SIGNAL.test(how) && !FROM_OUTSIDE.test(how);

@@ -2,10 +2,10 @@
 import type { SystemManifest } from '../../api/system.ts';
 import type { ExitRecord } from '../model/exits.ts';
 import { remainingNodes } from '../model/permanent_faults.ts';
-import { type FaultRecord, struckMembers } from '../model/record.ts';
+import { struckMembers } from '../model/record.ts';
 import { isSharded } from '../model/shards.ts';
 import { watchStarvation } from '../programs/process/starvation.ts';
-import type { Diagnosis } from './breakdowns.ts';
+import type { Diagnosis, Examination } from './breakdowns.ts';
 import { Excuses } from './endings.ts';
 import { waitUntilServing } from './final_health.ts';
 import type { ClusterNode } from './types.ts';
@@ -21,18 +21,13 @@ type Member = Pick<
   'index' | 'name' | 'service' | 'hasFinished' | 'isOutside' | 'state' | 'serves' | 'processIds' | 'logTail'
 >;
 
-export interface Outage {
+export interface Outage extends Pick<Examination, 'faults' | 'exits' | 'signal' | 'watchStarvation'> {
   readonly members: readonly Member[];
-  readonly faults: readonly FaultRecord[];
-  /** Returns the ends that are recorded by now. */
-  exits(): readonly ExitRecord[];
   readonly manifest: SystemManifest;
   /** When `settle` was over and all members were ready, in epoch milliseconds. */
   readonly settledAt: number;
   /** How long after that the cluster may take to serve a client. */
   readonly patienceMs: number;
-  readonly signal: AbortSignal;
-  readonly watchStarvation?: typeof watchStarvation;
 }
 
 /** Waits for a client to be served, and then returns undefined. It does not wait if the outage has an excuse. */

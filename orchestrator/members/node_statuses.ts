@@ -1,8 +1,5 @@
 /** Tells `gameday watch` how the nodes of a run are, where only the run itself can reach them. */
-import { once } from 'node:events';
-import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import { refusalOf } from '../programs/loopback.ts';
+import { serveJson } from '../programs/loopback.ts';
 import type { ClusterNode } from './types.ts';
 
 export interface NodeStatus {
@@ -21,23 +18,8 @@ export async function statusOf(node: Asked, roles: readonly string[]): Promise<N
 }
 
 /** Answers every request with the status of each node, in their order. */
-export async function serveStatuses(
-  nodes: readonly Asked[],
-  roles: readonly string[],
-): Promise<{ readonly url: string; stop(): void }> {
-  const server = createServer(({ headers }, response) => {
-    const refusal = refusalOf(headers);
-    if (refusal !== undefined) return void response.writeHead(refusal.status).end(refusal.message);
-    Promise.all(nodes.map((node) => statusOf(node, roles))).then(
-      (statuses) => response.end(JSON.stringify(statuses)),
-      () => response.writeHead(500).end(),
-    );
-  });
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-  return {
-    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
-    stop: () => server.close().closeAllConnections(),
-  };
+export function serveStatuses(nodes: readonly Asked[], roles: readonly string[]) {
+  return serveJson(() => Promise.all(nodes.map((node) => statusOf(node, roles))));
 }
 
 export async function askStatuses(url: string): Promise<readonly NodeStatus[]> {

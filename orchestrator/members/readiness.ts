@@ -145,20 +145,22 @@ export function failedStart(node: Pick<Starting, 'name' | 'exitStatus' | 'logFil
 
 /** Returns the error that says why each node is not ready. */
 export async function notReady(nodes: readonly Starting[], timeoutMs: number, advice = ''): Promise<GamedayError> {
-  const answers = await Promise.all(nodes.map((node) => node.readiness()));
-  const lacking = nodes.flatMap((node, index) => {
-    const answer = answers[index]!;
-    return answer === true ? [] : [`${node.name}: ${answer}${causeFromLog(node)}`];
-  });
-  const ready = answers.length - lacking.length;
+  const lacking = await whyNotReady(nodes);
+  const ready = nodes.length - lacking.length;
   return new GamedayError(
     'CLUSTER_START',
-    `${ready} of ${answers.length} nodes are ready after ${timeoutMs / 1000} s${advice}\n${lacking.join('\n')}`,
+    `${ready} of ${nodes.length} nodes are ready after ${timeoutMs / 1000} s${advice}\n${lacking.join('\n')}`,
   );
 }
 
+/** Returns a sentence for each node that is not ready. */
+export async function whyNotReady(nodes: readonly Starting[]): Promise<string[]> {
+  const answers = await Promise.all(nodes.map((node) => node.readiness()));
+  return nodes.flatMap((node, at) => (answers[at] === true ? [] : `${node.name}: ${answers[at]}${causeFromLog(node)}`));
+}
+
 /** Returns the end of an error message: the cause found in the node's log, and the log's path. */
-export function causeFromLog(node: Pick<Starting, 'logFile' | 'logTail'>): string {
+function causeFromLog(node: Pick<Starting, 'logFile' | 'logTail'>): string {
   const cause = causeIn(node.logTail(LOG_LINES));
   const log = node.logFile === undefined ? '' : `\n  log: ${node.logFile}`;
   return `${cause === undefined ? '' : `: ${cause}`}${log}`;

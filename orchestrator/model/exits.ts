@@ -29,11 +29,7 @@ export interface ExitRecord {
   readonly isAllowed?: true;
 }
 
-interface LaterCrash {
-  readonly at: EpochMs;
-  readonly how: string;
-  readonly cause?: string;
-}
+type LaterCrash = Pick<ExitRecord, 'at' | 'how' | 'cause'>;
 
 /** A member of the cluster, or a sidecar with the position of its node. */
 export interface Exiting {

@@ -1,5 +1,8 @@
 /** Protects a server on loopback from foreign web pages, which could otherwise reach it through the user's browser. */
-import type { IncomingHttpHeaders } from 'node:http';
+
+import { once } from 'node:events';
+import { createServer, type IncomingHttpHeaders, type ServerOptions } from 'node:http';
+import type { AddressInfo } from 'node:net';
 
 const LOOPBACK = /^(127\.0\.0\.1|localhost)(:\d+)?$/;
 
@@ -10,4 +13,19 @@ export function refusalOf({ host = '', origin }: IncomingHttpHeaders): { status:
   if (origin !== undefined && !LOOPBACK.test(origin.replace(/^http:\/\//, '')))
     return { status: 403, message: `this server does not answer pages of ${origin}` };
   return undefined;
+}
+
+/** Answers every request that is not refused with what `answer` gives then. */
+export async function serveJson(answer: () => Promise<unknown>, options: ServerOptions = {}) {
+  const server = createServer(options, ({ headers }, response) => {
+    const refusal = refusalOf(headers);
+    if (refusal !== undefined) return void response.writeHead(refusal.status).end(refusal.message);
+    answer().then(
+      (value) => response.end(JSON.stringify(value)),
+      () => response.writeHead(500).end(),
+    );
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const stop = () => server.close().closeAllConnections();
+  return { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, stop, [Symbol.dispose]: stop };
 }

@@ -2,6 +2,8 @@
  * Loads tables into nftables, and reads their counters.
  * All tables are of the family `inet`. No kernel of WSL2 has the family `bridge`, and its 5.15 has no `netdev` either.
  */
+
+import { forAll } from '../../basics/for_all.ts';
 import { GamedayError } from '../model/error.ts';
 import { whatRootLacks } from './capabilities.ts';
 import { THIS_MACHINE } from './namespaces/availability.ts';
@@ -77,7 +79,5 @@ function tableText(name: string, rank: number, chains: Table['chains']): string 
 async function change(tables: readonly Table[], input: (table: Table) => string): Promise<void> {
   const started = tables.map(({ nft }) => startProgram([...nft, '-f', '-']));
   await Promise.allSettled(started);
-  const ended = started.map(async (program, index) => (await program).finish(input(tables[index]!)));
-  await Promise.allSettled(ended);
-  await Promise.all(ended);
+  await forAll([...started.entries()], async ([index, program]) => (await program).finish(input(tables[index]!)));
 }

@@ -74,8 +74,12 @@ export class Reduction {
     const longer = doubled(found);
     for (let trials = 1; trials <= 2 * REPEATS_EACH && (trials === 1 || this.#leftMs > 0); trials += 1) {
       const design = trials <= REPEATS_EACH ? found : longer;
-      const options = { seed: trials === 1 ? seed : undefined };
-      const objection = await this.#try(`repeat ${trials}`, designText(design), design, options);
+      const objection = await this.#try(
+        `repeat ${trials}`,
+        designText(design),
+        design,
+        trials === 1 ? seed : undefined,
+      );
       if (!objection) {
         finding.record(finding.counterexample, { objected: 0, trials });
         continue;
@@ -195,7 +199,7 @@ export class Reduction {
     label: string,
     text: string,
     design: Design,
-    { seed = this.#seeds.nextUint32() }: TryOptions = {},
+    seed = this.#seeds.nextUint32(),
   ): Promise<Objection | undefined | null> {
     const { runner, folder, progress } = this.#context;
     progress.began(label, text);
@@ -212,8 +216,4 @@ export class Reduction {
       this.#struckAtMs.set(objection, struck && new Map(struck.map(({ name, atMs = 0 }) => [name, atMs])));
     return result.objections.find((objection) => this.#finding.matches(objection));
   }
-}
-
-interface TryOptions {
-  readonly seed?: number;
 }

@@ -125,7 +125,7 @@ function summarize(
     system,
     seed,
     jobs: runner.jobs,
-    seconds: toSeconds(elapsedMs),
+    seconds: Math.round(elapsedMs / 100) / 10,
     trials: coverage.trials,
     judgedTrials: coverage.judgedTrials,
     trialsPerMinute: perMinute(coverage.trials),
@@ -167,8 +167,4 @@ function untried({ parameters, varied, choices }: Space, coverage: Coverage): st
     ),
     ...missing(values, coverage.parameters),
   ];
-}
-
-function toSeconds(milliseconds: number): number {
-  return Math.round(milliseconds / 100) / 10;
 }

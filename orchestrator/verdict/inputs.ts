@@ -4,7 +4,7 @@ import type { Pause } from '../model/record.ts';
 import type { Objective } from '../model/scenario.ts';
 import type { Grid, Interval, Span } from '../model/verdict.ts';
 import type { Disagreement } from './agreement.ts';
-import type { AlertLife, Measurements } from './alert_state.ts';
+import type { AlertLife, AlertTimes, Measurements } from './alert_state.ts';
 
 /**
  * The time in which a fault may affect alerts: from the injection to the end of the recovery, limited by the objective
@@ -49,15 +49,11 @@ export interface RunFacts {
   readonly machine?: MachineSeries;
 }
 
-export interface RuleFacts {
+export interface RuleFacts extends AlertTimes {
   readonly expr: string;
-  readonly forMs: number;
-  readonly keepFiringForMs: number;
   /** How far back the rule looks, recording rules included. */
   readonly spanMs: number;
   readonly intervalMs: number;
-  readonly lowIsBad: boolean;
-  readonly labels: Readonly<Record<string, string>>;
   readonly annotations: Readonly<Record<string, string>>;
 }
 

@@ -71,24 +71,15 @@ export class ContainerLog implements Log {
     const child = spawn('sh', words, { stdio: ['ignore', 'pipe', 'ignore'], detached: true });
     child.once('error', (error) => child.stdout.destroy(error));
     if (follows) this.#follower = child;
-    await appendStampedLog(this.file, this.#linesAfter(since, child.stdout.setEncoding('utf8')));
+    await appendStampedLog(this.file, child.stdout.setEncoding('utf8'), (lines) => this.#takeAfter(since, lines));
   }
 
   /** `--since` includes the line of that time. */
-  async *#linesAfter(since: string, output: AsyncIterable<string>): AsyncIterable<string> {
-    const take = (lines: readonly string[]) => {
-      const later = lines.filter((line) => line !== '' && (stampOf(line) === '' || stampOf(line) > since));
-      for (const stamp of later.map(stampOf)) if (stamp > this.#copiedUntil) this.#copiedUntil = stamp;
-      this.#last = [...this.#last, ...later].slice(-CRASH_LINES);
-      return later.map((line) => `${line}\n`).join('');
-    };
-    let rest = '';
-    for await (const piece of output) {
-      const lines = (rest + piece).split('\n');
-      rest = lines.pop()!;
-      yield take(lines);
-    }
-    yield take([rest]);
+  #takeAfter(since: string, lines: readonly string[]): string[] {
+    const later = lines.filter((line) => line !== '' && (stampOf(line) === '' || stampOf(line) > since));
+    for (const stamp of later.map(stampOf)) if (stamp > this.#copiedUntil) this.#copiedUntil = stamp;
+    this.#last = [...this.#last, ...later].slice(-CRASH_LINES);
+    return later;
   }
 }
 

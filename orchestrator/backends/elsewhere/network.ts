@@ -1,6 +1,7 @@
 /** The network of nodes that Gameday did not start. The manifest's hooks cut it, and nothing counts its traffic. */
 
 import type { Elsewhere } from '../../../api/system.ts';
+import { forAll } from '../../../basics/for_all.ts';
 import { messageOf } from '../../../basics/message_of.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { CLIENTS, type LinkRule, type Network } from '../../members/network.ts';
@@ -29,13 +30,11 @@ export function hookNetwork(hooks: Elsewhere, count: number): Network {
   const disconnect = async (signal: AbortSignal) => {
     const wanted = new Set([...inForce].flatMap(({ cutOff }) => cutOff));
     const changed = [...wanted, ...disconnected].filter((member) => wanted.has(member) !== disconnected.has(member));
-    const calls = changed.map((member) => {
+    await forAll(changed, (member) => {
       const hook = disconnected.delete(member) ? 'connect' : 'disconnect';
       if (hook === 'disconnect') disconnected.add(member);
       return callHook(`elsewhere.${hook}(${member})`, () => hooks[hook]!(member), signal);
     });
-    await Promise.allSettled(calls);
-    await Promise.all(calls);
   };
   /** Tells the hooks what all rules add up to, after the calls before have ended. A new rule counts only from its own turn. */
   const update = ({ signal }: LinkRule, added?: LinkRule) => {

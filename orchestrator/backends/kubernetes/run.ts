@@ -12,8 +12,8 @@ import type { RunOptions } from '../../context/options.ts';
 import { needsFaultEndpoints, newFaultToken } from '../../faults/run_faults.ts';
 import { yamlOf } from '../../files/kubernetes_yaml.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
+import { hasClusterSetUp } from '../../members/cluster_set_up.ts';
 import { GamedayError, recordedError } from '../../model/error.ts';
-import { groupsOf } from '../../model/groups.ts';
 import { type KubernetesRecord, RUN_FILES } from '../../model/record.ts';
 import { kubernetesFacts } from '../../model/repetition.ts';
 import type { LoadPlan } from '../../model/scenario.ts';
@@ -107,11 +107,7 @@ class KubernetesRun {
     const kubernetes = { context, namespace, image, overlay: this.#overlay, version };
     const note = (now: KubernetesRecord) => journal.update({ kubernetes: now, backendFacts: kubernetesFacts(now) });
     note({ ...kubernetes, cleanUp: claim.cleanUp, owned: claim.owned });
-    emit({
-      type: 'backend',
-      label: 'kubernetes',
-      text: `${podCount(this.#objects)} pods in the namespace ${namespace} of ${context}`,
-    });
+    emit(progress(`${podCount(this.#objects)} pods in the namespace ${namespace} of ${context}`));
     try {
       signal.throwIfAborted();
       await claim.take();
@@ -123,11 +119,7 @@ class KubernetesRun {
       if (left === undefined) note(kubernetes);
       // The runner has the only copy of the results, so `down --all` must leave it alone.
       else if (this.#holdsResults && !signal.aborted) note({ ...kubernetes, cleanUp: claim.cleanUp });
-      emit(
-        left === undefined
-          ? { type: 'backend', label: 'kubernetes', text: 'removed all that the run made' }
-          : { type: 'warning', message: left },
-      );
+      emit(left === undefined ? progress('removed all that the run made') : { type: 'warning', message: left });
     }
   }
 
@@ -136,7 +128,7 @@ class KubernetesRun {
     const kubectl = this.#kubectl;
     const objects = this.#objects;
     const withChaosMesh = needsChaosMesh(loaded.scenario);
-    emit({ type: 'backend', label: 'kubernetes', text: 'checking the cluster', isPassing: true });
+    emit(progress('checking the cluster', true));
     if (withChaosMesh) await requireChaosMesh(kubectl, signal);
     const isNew = this.#destination.namespace === undefined || (await isNewNamespace(kubectl, signal));
     await requireRights(kubectl, objects, isNew, signal);
@@ -154,7 +146,7 @@ class KubernetesRun {
       throw obstacle === undefined ? error : new GamedayError('KUBERNETES', obstacleText(obstacle));
     });
     const timeoutMs = this.#destination.startTimeoutMs;
-    const needsSetUp = [manifest, ...groupsOf(manifest)].some(({ setUpCluster }) => setUpCluster !== undefined);
+    const needsSetUp = hasClusterSetUp(manifest);
     const pods = podCount(this.#objects);
     try {
       await untilReady(this.#kubectl, { mark: this.#mark, pods, needsSetUp, timeoutMs, signal, emit });
@@ -173,7 +165,7 @@ class KubernetesRun {
     const { record } = journal;
     const { files, links, variables } = new RunnerInputs(root, loaded, record.manifestFile);
     const names = Object.keys(variables).join(', ');
-    if (names !== '') emit({ type: 'backend', label: 'kubernetes', text: `the runner gets the variables ${names}` });
+    if (names !== '') emit(progress(`the runner gets the variables ${names}`));
     const secrets = { secret: this.#secret, faultToken: this.#faultToken, remoteWrite };
     const order = { record, root, links, variables, mark: this.#mark, mayEndEarly: options.cutShort !== undefined };
     await sendOrder(kubectl, [...files], { ...order, ...secrets }, signal);
@@ -182,7 +174,7 @@ class KubernetesRun {
     const ending = await link.follow().finally(() => link.close());
     this.#holdsResults = ending === undefined;
     if (ending !== undefined) throw new GamedayError('KUBERNETES', `the runner's pod ${ending}`);
-    emit({ type: 'backend', label: 'kubernetes', text: 'fetching series, histories and logs', isPassing: true });
+    emit(progress('fetching series, histories and logs', true));
     await fetchResults(kubectl, journal.directory.path, signal);
     this.#holdsResults = false;
     if (journal.record.error !== undefined) throw recordedError(journal.record.error);
@@ -190,12 +182,7 @@ class KubernetesRun {
 
   /** Deletes the run's objects. An interruption shortens the wait, but does not skip the deletion. */
   async #remove(claim: Claim, { signal, emit }: RunOptions): Promise<string | undefined> {
-    emit({
-      type: 'backend',
-      label: 'kubernetes',
-      text: `removing the run: ${claim.cleanUp}`,
-      isPassing: !signal.aborted,
-    });
+    emit(progress(`removing the run: ${claim.cleanUp}`, !signal.aborted));
     const limited = withTimeLimit(signal, REMOVAL_MS.normal);
     const left = await claim.release(limited);
     const isInterrupted = signal.aborted && limited.reason === signal.reason;
@@ -215,4 +202,8 @@ class KubernetesRun {
 function operationsOf({ own, clients, closed, profile, ratePerSecond, durationMs }: LoadPlan): number {
   if (own !== undefined || clients !== undefined) return 0;
   return closed?.count ?? plannedOperations({ profile, ratePerSecond, durationSeconds: durationMs / 1000 });
+}
+
+function progress(text: string, isPassing?: boolean) {
+  return { type: 'backend', label: 'kubernetes', text, isPassing } as const;
 }

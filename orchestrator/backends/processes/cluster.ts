@@ -4,6 +4,7 @@ import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { ClusterPlan, LinkPlan, NodePlace } from '../../../api/system.ts';
+import { forAll } from '../../../basics/for_all.ts';
 import { Bridge } from '../../members/bridge/bridge.ts';
 import type { HookProcess } from '../../members/bridge/hook.ts';
 import { assemble, planOf, untilServing } from '../../members/cluster.ts';
@@ -19,7 +20,7 @@ import { fileNameOf, groupsOf, membersOf } from '../../model/groups.ts';
 import { assertFitsLoopback } from '../../model/isolation.ts';
 import { dialledLinks } from '../../model/links.ts';
 import { remainingNodes } from '../../model/permanent_faults.ts';
-import { forAll, forEachDisk } from '../../programs/disk/node_disks.ts';
+import { forEachDisk } from '../../programs/disk/node_disks.ts';
 import { type PortReservation, reservePorts } from '../../programs/process/ports.ts';
 import { ProcessMember, type ProcessNode } from './node.ts';
 

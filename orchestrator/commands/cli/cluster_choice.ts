@@ -1,6 +1,6 @@
 /** Chooses the standing cluster that a command is about. */
 import { GamedayError } from '../../model/error.ts';
-import { type ClusterSeen, clustersSeen, standingClusters } from './clusters_seen.ts';
+import { type ClusterSeen, clustersRunning, clustersSeen, standingClusters } from './clusters_seen.ts';
 import { type Context, commandFor } from './context.ts';
 import { type ChosenSystem, manifestHere, oneSystem } from './system_choice.ts';
 
@@ -11,7 +11,7 @@ import { type ChosenSystem, manifestHere, oneSystem } from './system_choice.ts';
 export async function standingSystem(context: Context, word: string | undefined): Promise<ChosenSystem> {
   if (word !== undefined) return oneSystem(context, word);
   const here = manifestHere(context);
-  const up = clustersSeen(context).filter(({ name, clusters }) => clusters.running(name).length > 0);
+  const up = clustersRunning(context);
   if (here !== undefined) {
     const chosen = await oneSystem(context, here);
     // Choose another running system only if the one in this folder is not running.
@@ -46,17 +46,10 @@ export async function clusterNamed(context: Context, word: string): Promise<Clus
  * and all running ones. Elsewhere they are all known systems.
  */
 export function systemsSeen(context: Context): string[] {
-  const seen = clustersSeen(context).map(({ name, clusters, manifestFile }) => ({
-    name,
-    clusters,
-    word: manifestFile ?? name,
-  }));
+  const wordOf = ({ name, manifestFile }: Omit<ClusterSeen, 'clusters'>) => manifestFile ?? name;
   const here = manifestHere(context);
-  if (here !== undefined) {
-    const others = seen.filter(({ name, clusters, word }) => word !== here && clusters.running(name).length > 0);
-    return [here, ...others.map(({ word }) => word)];
-  }
-  const own = context.systems.names().map((name) => ({ name, word: name }));
-  const words = new Map([...own, ...seen].map(({ name, word }) => [word, name]));
+  if (here !== undefined) return [...new Set([here, ...clustersRunning(context).map(wordOf)])];
+  const own = context.systems.names().map((name) => ({ name }));
+  const words = new Map([...own, ...clustersSeen(context)].map((each) => [wordOf(each), each.name]));
   return [...words].sort(([, a], [, b]) => (a < b ? -1 : 1)).map(([word]) => word);
 }

@@ -27,6 +27,10 @@ export function clustersSeen({ directories: { data } }: Pick<Context, 'directori
   return [...seen.values()].reverse();
 }
 
+export function clustersRunning(context: Pick<Context, 'directories'>): ClusterSeen[] {
+  return clustersSeen(context).filter(({ name, clusters }) => clusters.running(name).length > 0);
+}
+
 function clustersIn(base: string): ClusterSeen[] {
   const clusters = new StandingClusters(base);
   return clusters.names().map((name) => {
@@ -53,7 +57,7 @@ export function basesSeen({ directories: { data } }: Pick<Context, 'directories'
 /** Returns the processes of killed runs and of all standing clusters. */
 export function leftoversSeen(context: Pick<Context, 'directories'>): LeftoverSearch {
   const searches = basesSeen(context).map(findLeftovers);
-  const standing = clustersSeen(context).filter(({ name, clusters }) => clusters.running(name).length > 0);
+  const standing = clustersRunning(context);
   const leftovers = [...searches.flatMap((search) => search.leftovers), ...standing.flatMap(leftoversOf)];
   const alive = searches.flatMap((search) => search.alive);
   return {

@@ -18,8 +18,7 @@ export function exitCodeOfRun(record: RunRecord, warnInconclusive: boolean): Exi
  * interruption of the command.
  */
 export function exitCodeOfVerdict({ result }: Verdict, warnInconclusive: boolean): ExitCode {
-  if (result === 'inconclusive') return warnInconclusive ? EXIT.pass : EXIT.inconclusive;
-  return result === 'fail' ? EXIT.fail : EXIT.pass;
+  return result === 'inconclusive' && warnInconclusive ? EXIT.pass : EXIT[result];
 }
 
 /** Returns the most severe of the exit codes of several runs, and of the signal if it has interrupted the command. */

@@ -23,6 +23,14 @@ export interface Cli extends Place {
   done(code: ExitCode): void;
 }
 
+/** Returns an action that loads a command's code, and calls it with the context, the arguments and the flags. */
+export function lazyAction<Given extends unknown[]>(
+  cli: Cli,
+  load: () => Promise<(context: Context, ...given: Given) => Promise<ExitCode>>,
+) {
+  return (...given: Given) => cli.run(async (context) => (await load())(context, ...given));
+}
+
 export function withSystem(command: Command): Command {
   return command.option('--system <name or path>', 'System to use: its name, or the path of its manifest');
 }

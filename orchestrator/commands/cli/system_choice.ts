@@ -9,7 +9,7 @@ import { orUndefined } from '../../../basics/or_undefined.ts';
 import { RunDirectories } from '../../context/directory.ts';
 import { knownRuleFiles, Systems, unknownSystem } from '../../inputs/manifest/systems.ts';
 import { readRules } from '../../inputs/rules/catalogue.ts';
-import { type CatalogueEntry, ScenarioCatalogue } from '../../inputs/scenario/catalogue.ts';
+import { ScenarioCatalogue } from '../../inputs/scenario/catalogue.ts';
 import { pathFrom } from '../../model/shell_word.ts';
 import { type Context, commandFor, MANIFEST } from './context.ts';
 
@@ -84,9 +84,7 @@ async function contextHere(context: Context, { scenarios = [], alerts = [] }: Na
 
 /** Whether the words name scenarios of Gameday's own systems. Unknown words count as the home's. */
 function areOwnScenarios(context: Context, manifestFile: string, words: readonly string[]): boolean {
-  const find = (catalogue: ScenarioCatalogue): readonly CatalogueEntry[] | undefined => {
-    return orUndefined(() => catalogue.find(words, context.workingDirectory));
-  };
+  const find = (catalogue: ScenarioCatalogue) => orUndefined(() => catalogue.find(words, context.workingDirectory));
   const entries = find(new ScenarioCatalogue(dirname(manifestFile))) ?? find(context.catalogue) ?? [];
   return entries.length > 0 && entries.every(({ system }) => context.systems.names().includes(system));
 }
@@ -112,14 +110,14 @@ export async function oneSystem(context: Context, word: string): Promise<ChosenS
   if (isPath(word)) return loadSystem(context, word);
   const here = manifestHere(context);
   const isOwn = context.systems.names().includes(word);
-  if (here !== undefined && !isOwn && (await isNamed(context, here, word))) return loadSystem(context, here);
+  if (here !== undefined && !isOwn && (await namesIn(context, here))[0] === word) return loadSystem(context, here);
   const { clustersSeen } = await import('./clusters_seen.ts');
   const { manifestFile } = clustersSeen(context).find(({ name }) => name === word) ?? {};
   if (manifestFile !== undefined) return loadSystem(context, manifestFile);
   if (!isOwn)
     for (const other of context.directories.data.others())
-      if (await isNamed(context, other.manifestFile, word)) return loadSystem(context, other.manifestFile);
-  if (!isOwn) throw unknownSystem(word, [...(await namesHere(context, here)), ...context.systems.names()]);
+      if ((await namesIn(context, other.manifestFile))[0] === word) return loadSystem(context, other.manifestFile);
+  if (!isOwn) throw unknownSystem(word, [...(await namesIn(context, here)), ...context.systems.names()]);
   return { context, name: word };
 }
 
@@ -130,13 +128,8 @@ async function loadSystem(context: Context, manifestFile: string): Promise<Chose
   return { context: chosen, name: chosen.systems.names()[0]! };
 }
 
-async function namesHere(context: Context, manifestFile: string | undefined): Promise<readonly string[]> {
+/** A broken manifest has no name here: the word may mean another system. */
+async function namesIn(context: Context, manifestFile: string | undefined): Promise<readonly string[]> {
   if (manifestFile === undefined) return [];
   return (await Systems.file(manifestFile, context.workingDirectory).catch(() => undefined))?.names() ?? [];
-}
-
-async function isNamed(context: Context, manifestFile: string, name: string): Promise<boolean> {
-  // Ignore a broken manifest here: the name may mean another system.
-  const systems = await Systems.file(manifestFile, context.workingDirectory).catch(() => undefined);
-  return systems?.names()[0] === name;
 }

@@ -42,11 +42,10 @@ export function shorten(text: string, width: number): string {
   return line.length <= width ? line : `${line.slice(0, Math.max(0, width - 1))}…`;
 }
 
+type Paint = (cell: string, column: number, row: number) => string;
+
 /** Formats left-aligned columns, two spaces apart. The cells must have no colour: `paint` adds it after the padding. */
-export function columns(
-  cellsOfRows: readonly (readonly string[])[],
-  paint: (cell: string, column: number, row: number) => string = (cell) => cell,
-): string {
+export function columns(cellsOfRows: readonly (readonly string[])[], paint: Paint = (cell) => cell): string {
   // A cell from a node's answer may be missing, or no string.
   const rows = cellsOfRows.map((cells) => cells.map((cell) => printableLine(String(cell ?? ''))));
   const widths = rows[0]?.map((_, column) => Math.max(...rows.map((row) => row[column]?.length ?? 0))) ?? [];
@@ -60,6 +59,11 @@ export function columns(
         .trimEnd(),
     )
     .join('\n');
+}
+
+/** As `columns`, with a dim first row. `paint` gets the other rows. */
+export function headedColumns(rows: readonly (readonly string[])[], colors: Colors, paint?: Paint): string {
+  return columns(rows, (cell, column, row) => (row === 0 ? colors.dim(cell) : (paint?.(cell, column, row) ?? cell)));
 }
 
 /** Formats each row as a dim label, and a text that is wrapped beside it. */

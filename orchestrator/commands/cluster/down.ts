@@ -9,7 +9,7 @@ import { removeAbandonedServerFolders } from '../../run/index.ts';
 import { assertStopped, cleanUpKilledRuns, STOP_GRACE_MS, thawKilledRuns } from '../../standing/index.ts';
 import { hostOf } from '../cli/backend_choice.ts';
 import { clusterNamed } from '../cli/cluster_choice.ts';
-import { allClusters, basesSeen, clustersSeen, leftoversOf, leftoversSeen } from '../cli/clusters_seen.ts';
+import { allClusters, basesSeen, clustersRunning, leftoversOf, leftoversSeen } from '../cli/clusters_seen.ts';
 import { type Context, note, print, programName } from '../cli/context.ts';
 import { manifestHere } from '../cli/system_choice.ts';
 
@@ -61,9 +61,7 @@ export async function downCommand(context: Context, word: string | undefined, fl
 
 /** Says that a cluster was not running. It also names the clusters that do run, since the user may have meant one of them. */
 function notRunning(context: Context, name: string): string {
-  const others = clustersSeen(context).filter(
-    (other) => other.name !== name && other.clusters.running(other.name).length > 0,
-  );
+  const others = clustersRunning(context).filter((other) => other.name !== name);
   const hint = others.map((other) => `${other.name} is: stop it with \`${programName(context)} down ${other.name}\``);
   return [`${name} was not running`, ...hint].join('; ');
 }

@@ -1,11 +1,9 @@
 /** The flags and help of `up`, `down` and `status`. */
 import type { Command } from 'commander';
 import { integerFrom } from '../../model/flag_values.ts';
-import { AS_JSON, type Cli, HOST_NODES, setOption, withSystem } from '../cli/flags.ts';
+import { AS_JSON, type Cli, HOST_NODES, lazyAction, setOption, withSystem } from '../cli/flags.ts';
 import { examples } from '../cli/help.ts';
 import type { SystemFlags } from '../cli/system_choice.ts';
-import type { DownFlags } from './down.ts';
-import type { UpFlags } from './up.ts';
 
 export function declareUp(command: Command, cli: Cli): void {
   withSystem(command)
@@ -19,9 +17,7 @@ export function declareUp(command: Command, cli: Cli): void {
     .option('--observe', 'Also start Grafana, a live page, Prometheus, Alertmanager and tracing', false)
     .option('--replace <node>', 'In a running cluster, put an empty node in place of this damaged one', integerFrom(0))
     .addHelpText('after', examples('gameday up kv', 'gameday up kv --port 18080', 'curl http://127.0.0.1:18080/status'))
-    .action((system: string | undefined, flags: UpFlags) =>
-      cli.run(async (context) => (await import('./up.ts')).upCommand(context, system, flags)),
-    );
+    .action(lazyAction(cli, async () => (await import('./up.ts')).upCommand));
 }
 
 export function declareDown(command: Command, cli: Cli): void {
@@ -29,9 +25,7 @@ export function declareDown(command: Command, cli: Cli): void {
     .argument('[system]', 'Name of the system')
     .option('--all', 'Stop all clusters, and remove the processes, disks, containers and pods of killed runs', false)
     .option('--delete-data', 'Also delete the data of the nodes', false)
-    .action((system: string | undefined, flags: DownFlags) =>
-      cli.run(async (context) => (await import('./down.ts')).downCommand(context, system, flags)),
-    );
+    .action(lazyAction(cli, async () => (await import('./down.ts')).downCommand));
 }
 
 export function declareStatus(command: Command, cli: Cli): void {

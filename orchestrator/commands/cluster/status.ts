@@ -10,7 +10,7 @@ import { systemsSeen } from '../cli/cluster_choice.ts';
 import { standingClusters } from '../cli/clusters_seen.ts';
 import { type Context, commandFor, note, print, printJson } from '../cli/context.ts';
 import { oneSystem } from '../cli/system_choice.ts';
-import { columns } from '../cli/terminal.ts';
+import { headedColumns } from '../cli/terminal.ts';
 import { replacementHint } from './running.ts';
 
 export async function statusCommand(
@@ -81,8 +81,7 @@ function table({ context, manifest, status }: SeenSystem): string {
   if (bridge !== undefined && rivals.length > 1) causes.push(`${rivalsText(rivals, shard)}: writes may be lost`);
   if (bridge?.ready === false)
     causes.push('the nodes cannot be asked without the bridge: stop the cluster, and start it again');
-  const states = columns([[system, 'url', 'process', 'state', 'role'], ...rows], (cell, column, row) => {
-    if (row === 0) return outColors.dim(cell);
+  const states = headedColumns([[system, 'url', 'process', 'state', 'role'], ...rows], outColors, (cell, column) => {
     if (column !== 3) return cell;
     return cell.trim() === 'ready' ? outColors.green(cell) : outColors.yellow(cell);
   });

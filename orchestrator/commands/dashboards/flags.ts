@@ -1,8 +1,7 @@
 /** The flags and help of `dashboards`. */
 import { type Command, Option } from 'commander';
-import { type Cli, withSystem } from '../cli/flags.ts';
+import { type Cli, lazyAction, withSystem } from '../cli/flags.ts';
 import { examples } from '../cli/help.ts';
-import type { ExportFlags } from './command.ts';
 
 export function declareDashboards(command: Command, cli: Cli): void {
   const several = (text: string, before: readonly string[]) => [...before, text];
@@ -29,7 +28,5 @@ export function declareDashboards(command: Command, cli: Cli): void {
         'gameday dashboards export --format configmaps --datasource prometheus',
       ),
     )
-    .action((flags: ExportFlags) =>
-      cli.run(async (context) => (await import('./command.ts')).exportCommand(context, flags)),
-    );
+    .action(lazyAction(cli, async () => (await import('./command.ts')).exportCommand));
 }

@@ -13,7 +13,7 @@ import { type Context, note, print, printJson, programName } from '../cli/contex
 import { exitCodeOfRun, worstExitCode } from '../cli/exit_code.ts';
 import type { SetFlags } from '../cli/flags.ts';
 import type { SystemFlags } from '../cli/system_choice.ts';
-import { columns } from '../cli/terminal.ts';
+import { columns, headedColumns } from '../cli/terminal.ts';
 import { createEngine } from '../run/engine.ts';
 import { drillTable } from './table.ts';
 
@@ -66,10 +66,8 @@ function list(context: Context, drills: Drills, flags: DrillFlags): ExitCode {
   const rows = drills.list();
   if (flags.json) printJson(context, { drills: rows });
   else {
-    const { outColors } = context.terminal;
     const cells = rows.map(({ alert, scenario, fault }) => [alert, scenario, fault]);
-    const paint = (cell: string, _column: number, row: number) => (row === 0 ? outColors.dim(cell) : cell);
-    print(context, columns([['alert', 'drill', 'fault'], ...cells], paint));
+    print(context, headedColumns([['alert', 'drill', 'fault'], ...cells], context.terminal.outColors));
   }
   return EXIT.pass;
 }

@@ -3,9 +3,8 @@
 import { type Command, Option } from 'commander';
 import { integerFrom } from '../../model/flag_values.ts';
 import { withBackends } from '../cli/backend_flags.ts';
-import { type Cli, JSON_ONLY, SEED, setOption, withSystem } from '../cli/flags.ts';
+import { type Cli, JSON_ONLY, lazyAction, SEED, setOption, withSystem } from '../cli/flags.ts';
 import { EXIT_CODES, examples } from '../cli/help.ts';
-import type { DrillFlags } from './command.ts';
 
 export function declareDrill(command: Command, cli: Cli): void {
   const drill = withSystem(command)
@@ -28,7 +27,5 @@ export function declareDrill(command: Command, cli: Cli): void {
       'after',
       `${EXIT_CODES}\n${examples('gameday drill KvNoLeader', 'gameday drill KvNoLeader --page', 'gameday drill --all', 'gameday drill --list')}`,
     )
-    .action((alerts: string[], flags: DrillFlags) =>
-      cli.run(async (context) => (await import('./command.ts')).drillCommand(context, alerts, flags)),
-    );
+    .action(lazyAction(cli, async () => (await import('./command.ts')).drillCommand));
 }

@@ -3,7 +3,7 @@
 import { groupBy } from '../../../basics/group_by.ts';
 import { type DrillOutcome, oneLine, stepSentence } from '../../drill/index.ts';
 import { formatDuration } from '../../model/duration.ts';
-import { type Colors, columns, resultPaints } from '../cli/terminal.ts';
+import { type Colors, headedColumns, resultPaints } from '../cli/terminal.ts';
 import { SYMBOL } from '../run/verdict_table.ts';
 
 const HEAD = ['alert', 'fault', 'expected', 'fired after', 'resolved after', 'without fault'];
@@ -24,10 +24,9 @@ export function drillTable(outcomes: readonly DrillOutcome[], colors: Colors): s
     ...(hasRunbooks ? [runbookText(outcome)] : []),
     `${SYMBOL[outcome.result]} ${outcome.result}`,
   ]);
-  const table = columns([head, ...rows], (cell, column, row) => {
-    if (row === 0) return colors.dim(cell);
-    return column === head.length - 1 ? paints[outcomes[row - 1]!.result](cell) : cell;
-  });
+  const table = headedColumns([head, ...rows], colors, (cell, column, row) =>
+    column === head.length - 1 ? paints[outcomes[row - 1]!.result](cell) : cell,
+  );
   const notes = [
     ...outcomes.filter(({ result }) => result !== 'pass').flatMap(reasonLines),
     ...outcomes.flatMap(notRunLines).map(colors.dim),

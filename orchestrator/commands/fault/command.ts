@@ -22,21 +22,18 @@ import type { AttachedCluster } from '../../standing/index.ts';
 import { standingSystem } from '../cli/cluster_choice.ts';
 import { standingClusters } from '../cli/clusters_seen.ts';
 import { type Context, commandFor, note, print, printJson, programName } from '../cli/context.ts';
+import type { SystemFlags } from '../cli/system_choice.ts';
 import { columns } from '../cli/terminal.ts';
 import { notRunningError } from '../cluster/running.ts';
 
-export interface FaultFlags {
-  readonly system?: string;
-}
-
-export type InjectFlags = FaultFlags & { readonly for?: string } & Readonly<Partial<Record<ParameterName, string>>>;
+export type InjectFlags = SystemFlags & { readonly for?: string } & Readonly<Partial<Record<ParameterName, string>>>;
 
 const READY_MS_MAX = 15_000;
 const POLL_MS = 100;
 
 export async function faultListCommand(
   context: Context,
-  flags: FaultFlags & { readonly json: boolean },
+  flags: SystemFlags & { readonly json: boolean },
 ): Promise<ExitCode> {
   const attached = await attach(context, flags);
   const rows = FAULT_KINDS.map((kind) => {
@@ -53,10 +50,7 @@ export async function faultListCommand(
       // The rest of the reason is a remedy, which is the same in many rows.
       available === true ? 'yes' : `no, ${available.split(': ', 1)[0]}`,
     ]);
-    print(
-      context,
-      columns([['fault', 'parameters', 'available'], ...cells], (cell) => cell),
-    );
+    print(context, columns([['fault', 'parameters', 'available'], ...cells]));
   }
   return EXIT.pass;
 }
@@ -94,7 +88,7 @@ export async function faultInjectCommand(
   return EXIT.pass;
 }
 
-export async function faultHealCommand(context: Context, flags: FaultFlags): Promise<ExitCode> {
+export async function faultHealCommand(context: Context, flags: SystemFlags): Promise<ExitCode> {
   const attached = await attach(context, flags);
   const { context: attachedTo, manifest, cluster, standing, faultToken } = attached;
   if (standing.links) await new ToxiproxyApi(standing.links.api).reset();
@@ -140,7 +134,7 @@ interface Attached extends AttachedCluster {
 }
 
 /** Attaches to the cluster of the named system, or of the only one that is running. */
-async function attach(command: Context, { system }: FaultFlags): Promise<Attached> {
+async function attach(command: Context, { system }: SystemFlags): Promise<Attached> {
   const { context, name } = await standingSystem(command, system);
   const manifest = await context.systems.manifest(name);
   const attached = standingClusters(context).attach(manifest, context.systems.home);

@@ -4,27 +4,24 @@ import { type Command, InvalidArgumentError, Option } from 'commander';
 import { parseDuration } from '../../model/duration.ts';
 import type { ParameterName } from '../../model/fault_kinds.ts';
 import { parseDataRate, parseOffset, parsePercent } from '../../model/units.ts';
-import { AS_JSON, type Cli } from '../cli/flags.ts';
+import { AS_JSON, type Cli, lazyAction } from '../cli/flags.ts';
 import { examples } from '../cli/help.ts';
-import type { FaultFlags, InjectFlags } from './command.ts';
 
-export function declareFault(command: Command, cli: Cli): void {
+export function declareFault(fault: Command, cli: Cli): void {
   const system = ['--system <name or path>', 'System to use (default: the one that is running)'] as const;
-  const fault = command;
   fault
     .command('list')
     .description('List faults, and which of them the running cluster supports')
     .option(...system)
     .option('--json', AS_JSON, false)
-    .action((flags: FaultFlags & { json: boolean }) =>
-      cli.run(async (context) => (await import('./command.ts')).faultListCommand(context, flags)),
-    );
+    .action(lazyAction(cli, async () => (await import('./command.ts')).faultListCommand));
   const inject = fault
     .command('inject')
     .description('Inject a fault, for some time or until "gameday fault heal"')
     .argument('<kind>', 'Kind of fault, see "gameday fault list"')
-    .argument('<target>', 'leader, follower, followers, any, all, minority, majority or node:N');
-  for (const option of faultOptions()) inject.addOption(option);
+    .argument('<target>', 'leader, follower, followers, any, all, minority, majority or node:N')
+    .option('--for <duration>', 'Heal the fault after this time, e.g. 10s or 1m30s', DURATION);
+  for (const option of Object.values(PARAMETERS)) inject.addOption(option);
   inject
     .option(...system)
     .addHelpText(
@@ -34,16 +31,12 @@ export function declareFault(command: Command, cli: Cli): void {
         'gameday fault inject latency follower --delay 50ms --for 10s',
       ),
     )
-    .action((kind: string, target: string, flags: InjectFlags) =>
-      cli.run(async (context) => (await import('./command.ts')).faultInjectCommand(context, kind, target, flags)),
-    );
+    .action(lazyAction(cli, async () => (await import('./command.ts')).faultInjectCommand));
   fault
     .command('heal')
     .description('Undo all faults: start and resume nodes, restore links')
     .option(...system)
-    .action((flags: FaultFlags) =>
-      cli.run(async (context) => (await import('./command.ts')).faultHealCommand(context, flags)),
-    );
+    .action(lazyAction(cli, async () => (await import('./command.ts')).faultHealCommand));
 }
 
 /** Makes a flag parser that checks a value with `parse` and keeps it as it was written. */
@@ -89,8 +82,3 @@ const PARAMETERS: Readonly<Record<Exclude<ParameterName, WithoutFlag>, Option>> 
   ),
   file: new Option('--file <pattern>', 'For corrupt_file: files in the data directory, e.g. "wal/*.log"'),
 };
-
-function faultOptions(): readonly Option[] {
-  const time = new Option('--for <duration>', 'Heal the fault after this time, e.g. 10s or 1m30s').argParser(DURATION);
-  return [time, ...Object.values(PARAMETERS)];
-}

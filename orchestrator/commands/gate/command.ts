@@ -11,7 +11,7 @@ import { errorDocument } from '../cli/error_document.ts';
 import { worstExitCode } from '../cli/exit_code.ts';
 import { remoteWriteOf } from '../cli/remote_write.ts';
 import { contextOf } from '../cli/system_choice.ts';
-import { columns, resultPaints } from '../cli/terminal.ts';
+import { headedColumns, resultPaints } from '../cli/terminal.ts';
 import { createEngine } from '../run/engine.ts';
 
 /** The flags that change the measurement are in `GateOptions`. These change only the output and the exit code, or need parsing. */
@@ -52,8 +52,7 @@ function printResult(context: Context, record: GateRecord, path: string): void {
   const { outColors } = context.terminal;
   const paints = { ...resultPaints(outColors), skipped: outColors.dim, error: outColors.red };
   for (const rows of record.systems.map(resultTable))
-    if (rows.length > 0)
-      print(context, `\n${columns(rows, (cell, _, row) => (row === 0 ? outColors.dim(cell) : cell))}`);
+    if (rows.length > 0) print(context, `\n${headedColumns(rows, outColors)}`);
   print(context, `\n${record.systems.map((each) => paints[each.result](verdictText(each, record))).join('\n')}`);
   print(context, `\nreport  ${pathWord(context, join(path, RUN_FILES.reportMarkdown))}\nid      ${record.id}`);
 }

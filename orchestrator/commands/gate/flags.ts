@@ -1,9 +1,8 @@
 /** The command `gate`, its flags and its help. */
 import type { Command } from 'commander';
 import { integerFrom } from '../../model/flag_values.ts';
-import { type Cli, inconclusiveOption, withSystem } from '../cli/flags.ts';
+import { type Cli, inconclusiveOption, lazyAction, withSystem } from '../cli/flags.ts';
 import { examples, section } from '../cli/help.ts';
-import type { GateFlags } from './command.ts';
 
 export function declareGate(command: Command, cli: Cli): void {
   const results = section('Exit codes', [
@@ -29,8 +28,6 @@ export function declareGate(command: Command, cli: Cli): void {
       'after',
       `${results}\n${examples('gameday gate --base main', 'gameday gate --base v1.2.0 --head HEAD --build make')}`,
     )
-    .action((flags: GateFlags) =>
-      cli.run(async (context) => (await import('./command.ts')).gateCommand(context, flags)),
-    );
+    .action(lazyAction(cli, async () => (await import('./command.ts')).gateCommand));
   withSystem(gate).addOption(inconclusiveOption());
 }

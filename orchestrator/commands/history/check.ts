@@ -5,13 +5,11 @@ import { printableLine } from '../../../basics/printable.ts';
 import { checkJepsen, type Judgement } from '../../../checkers/jepsen/index.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { worstExitCode } from '../cli/exit_code.ts';
-import type { Colors, Terminal } from '../cli/terminal.ts';
+import type { Cli } from '../cli/flags.ts';
+import type { Colors } from '../cli/terminal.ts';
 import { type CheckFlags, MEGABYTE } from './check_flags.ts';
 
-export interface CheckPlace {
-  readonly terminal: Terminal;
-  readonly workingDirectory: string;
-}
+export type CheckPlace = Pick<Cli, 'terminal' | 'workingDirectory'>;
 
 /** One element of `histories` in the output of `--json`. */
 export interface FileJudgement extends Judgement {

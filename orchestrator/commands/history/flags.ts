@@ -1,9 +1,8 @@
 /** The command `history`, with its subcommands and their help. */
 import { type Command, Option } from 'commander';
-import { type Cli, RUN } from '../cli/flags.ts';
+import { type Cli, lazyAction, RUN } from '../cli/flags.ts';
 import { examples, section } from '../cli/help.ts';
 import { type CheckFlags, withCheckFlags } from './check_flags.ts';
-import type { ExportFlags } from './export.ts';
 
 export function declareHistory(history: Command, cli: Cli): void {
   withCheckFlags(history.command('check').description('Say whether histories of Jepsen are valid, and why not'))
@@ -28,7 +27,5 @@ export function declareHistory(history: Command, cli: Cli): void {
     .argument('[run]', RUN)
     .addOption(new Option('--format <name>', 'Format of the history').choices(['edn', 'json']).default('edn'))
     .addHelpText('after', examples('gameday history export > history.edn'))
-    .action((word: string | undefined, flags: ExportFlags) =>
-      cli.run(async (context) => (await import('./export.ts')).exportCommand(context, word, flags)),
-    );
+    .action(lazyAction(cli, async () => (await import('./export.ts')).exportCommand));
 }

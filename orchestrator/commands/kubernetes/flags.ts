@@ -3,9 +3,8 @@
 import type { Command } from 'commander';
 import { imageOption, namespaceOption } from '../../backends/index.ts';
 import { integerFrom } from '../../model/flag_values.ts';
-import type { Cli } from '../cli/flags.ts';
+import { type Cli, lazyAction } from '../cli/flags.ts';
 import { examples } from '../cli/help.ts';
-import type { KubernetesExportFlags } from './export.ts';
 
 export function declareKubernetes(command: Command, cli: Cli): void {
   command
@@ -21,7 +20,5 @@ export function declareKubernetes(command: Command, cli: Cli): void {
     .option('--load-pods <count>', 'Number of k6 pods that share the load', integerFrom(1), 2)
     .option('--prometheus <url>', 'Prometheus that k6 writes to', 'http://prometheus-operated.monitoring:9090')
     .addHelpText('after', examples('gameday kubernetes export avalanche/scale/CT-004 > experiment.yaml'))
-    .action((word: string, flags: KubernetesExportFlags) =>
-      cli.run(async (context) => (await import('./export.ts')).kubernetesExportCommand(context, word, flags)),
-    );
+    .action(lazyAction(cli, async () => (await import('./export.ts')).kubernetesExportCommand));
 }

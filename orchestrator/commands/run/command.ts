@@ -32,13 +32,12 @@ import { createEngine, type RunFlags } from './engine.ts';
 
 /** Runs the default scenario of one system, or of every system. */
 export async function startCommand(context: Context, system: string | undefined, flags: RunFlags): Promise<ExitCode> {
-  if (system === 'all') return runCommand(context, await defaultScenarios(context), flags);
+  if (system === 'all') {
+    const defaults = (await context.systems.manifests()).map((manifest) => manifest.defaultScenario);
+    return runCommand(context, defaults, flags);
+  }
   const word = system ?? flags.system ?? manifestHere(context) ?? context.systems.names()[0]!;
   return runCommand(context, [], { ...flags, system: word });
-}
-
-async function defaultScenarios({ systems }: Context): Promise<string[]> {
-  return (await systems.manifests()).map((manifest) => manifest.defaultScenario);
 }
 
 /**

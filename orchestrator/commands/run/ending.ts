@@ -39,7 +39,7 @@ import {
 } from '../../report/index.ts';
 import type { StoredRun } from '../../run/index.ts';
 import { type Place, programName, withProgramNames } from '../cli/context.ts';
-import { type Colors, columns, labelledLines, resultPaints } from '../cli/terminal.ts';
+import { type Colors, headedColumns, labelledLines, resultPaints } from '../cli/terminal.ts';
 import { SYMBOL, verdictTable } from './verdict_table.ts';
 
 export type Row = readonly [label: string, text: string];
@@ -232,10 +232,9 @@ export function indented(sentence: string, width: number): string {
  */
 export function suiteTable(place: Place, runs: readonly EndedRun[], { width, colors }: Page): string {
   const paints = { ...resultPaints(colors), none: colors.red };
-  const table = columns([HEAD, ...runs.map(row)], (cell, column, line) => {
-    if (line === 0) return colors.dim(cell);
-    return column === 0 ? paints[outcomeOf(runs[line - 1]!.record)](cell) : cell;
-  });
+  const table = headedColumns([HEAD, ...runs.map(row)], colors, (cell, column, line) =>
+    column === 0 ? paints[outcomeOf(runs[line - 1]!.record)](cell) : cell,
+  );
   const withOutcome = (outcome: Outcome) => runs.filter(({ record }) => outcomeOf(record) === outcome);
   const explanations = NOT_PASSED.flatMap((outcome) =>
     withOutcome(outcome).map(({ record }) => {

@@ -6,7 +6,16 @@ import { variablesHelp } from '../../model/environment.ts';
 import { integerFrom, share } from '../../model/flag_values.ts';
 import { parseRate } from '../../model/units.ts';
 import { withBackends } from '../cli/backend_flags.ts';
-import { type Cli, HOST_NODES, inconclusiveOption, JSON_ONLY, SEED, setOption, withSystem } from '../cli/flags.ts';
+import {
+  type Cli,
+  HOST_NODES,
+  inconclusiveOption,
+  JSON_ONLY,
+  lazyAction,
+  SEED,
+  setOption,
+  withSystem,
+} from '../cli/flags.ts';
 import { EXIT_CODES, examples, section } from '../cli/help.ts';
 import type { RunFlags } from './engine.ts';
 
@@ -15,9 +24,7 @@ const CREDENTIALS = section('Environment variables', variablesHelp('run'));
 export function declareStart(command: Command, cli: Cli): void {
   withBackends(withRunFlags(command.argument('[system]', 'System to run, or "all"')), 'load')
     .addHelpText('after', `${EXIT_CODES}\n${examples('gameday start', 'gameday start counter', 'gameday start all')}`)
-    .action((system: string | undefined, flags: RunFlags) =>
-      cli.run(async (context) => (await import('./command.ts')).startCommand(context, system, flags)),
-    );
+    .action(lazyAction(cli, async () => (await import('./command.ts')).startCommand));
 }
 
 export function declareRun(command: Command, cli: Cli): void {

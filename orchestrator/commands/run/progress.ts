@@ -56,9 +56,8 @@ export class RunProgress {
         this.#scenario = event.record.scenario;
         this.#runId = event.record.id;
         this.#paged = { home: event.record.home, directory: event.directory };
-        this.#title(event.record.scenario.id, event.record.scenario.title);
-        if (event.record.scenario.parameters)
-          this.#line('parameters', describeValues(event.record.scenario.parameters));
+        this.#write(`${this.#terminal.errColors.bold(this.#scenario.id)}  ${printableLine(this.#scenario.title)}\n`);
+        if (this.#scenario.parameters) this.#line('parameters', describeValues(this.#scenario.parameters));
         break;
       case 'limit':
         this.#line('note', event.text);
@@ -113,7 +112,7 @@ export class RunProgress {
         break;
       case 'checked':
         for (const { text, good } of describeCheckers(withShortValues(event.checkers, this.#runId)))
-          this.#check(text, good);
+          this.#line('check', good ? text : this.#terminal.errColors.red(text));
         break;
       case 'judging':
         this.#temporary('judge', event.what);
@@ -157,10 +156,6 @@ export class RunProgress {
   #endTools(): void {
     if (this.#obtaining) this.#tools.end();
     this.#obtaining = false;
-  }
-
-  #title(id: string, title: string): void {
-    this.#write(`${this.#terminal.errColors.bold(id)}  ${printableLine(title)}\n`);
   }
 
   #phase({ phase, expectedMs }: RunEvent & { type: 'phase' }): void {
@@ -236,11 +231,6 @@ export class RunProgress {
     if (status === 'resolved') return;
     for (const text of [annotations.summary ?? annotations.description, ...linkLines(annotations, this.#paged)])
       if (text) this.#line('', text.trim().replaceAll(/[\s\p{Cc}]+/gu, ' '));
-  }
-
-  #check(text: string, good: boolean): void {
-    const { errColors } = this.#terminal;
-    this.#line('check', good ? text : errColors.red(text));
   }
 
   #since(): string {

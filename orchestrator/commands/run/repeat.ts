@@ -1,5 +1,6 @@
 /** Builds the command that repeats a run, in a form that also works in another checkout of the project. */
-import { isAbsolute, relative, resolve, sep } from 'node:path';
+import { isAbsolute, resolve } from 'node:path';
+import { isBelow } from '../../inputs/system_files.ts';
 import { runCommandText } from '../../model/repetition.ts';
 import { pathFrom } from '../../model/shell_word.ts';
 import type { PlannedRun } from '../../run/index.ts';
@@ -17,15 +18,12 @@ export function commandToRepeat(place: Place, plan: Pick<PlannedRun, 'loaded' | 
   const path = resolve(home, file);
   const isGiven = manifestFile !== undefined && scripts?.hasManifest !== false;
   const needsSystem = isGiven && manifestFile !== manifestHere(place);
+  const isPathHere = (word: string) => isAbsolute(word) && isBelow(workingDirectory, word);
   return runCommandText({
     program: programName(place),
     scenario: catalogue.nameOf(file) ?? pathFrom(workingDirectory, scripts?.scriptOf.get(path) ?? path),
     system: needsSystem ? pathFrom(workingDirectory, manifestFile) : undefined,
     seed,
-    flags: plan.arguments.map((word) => (isInside(workingDirectory, word) ? pathFrom(workingDirectory, word) : word)),
+    flags: plan.arguments.map((word) => (isPathHere(word) ? pathFrom(workingDirectory, word) : word)),
   });
-}
-
-function isInside(folder: string, word: string): boolean {
-  return isAbsolute(word) && !`${relative(folder, word)}${sep}`.startsWith(`..${sep}`);
 }

@@ -1,8 +1,7 @@
 /** The flags and help of `resume`. */
 import type { Command } from 'commander';
-import { type Cli, inconclusiveOption, JSON_ONLY, RUN } from '../cli/flags.ts';
+import { type Cli, inconclusiveOption, JSON_ONLY, lazyAction, RUN } from '../cli/flags.ts';
 import { EXIT_CODES } from '../cli/help.ts';
-import type { ResumeFlags } from './resume.ts';
 
 export function declareResume(command: Command, cli: Cli): void {
   command
@@ -10,7 +9,5 @@ export function declareResume(command: Command, cli: Cli): void {
     .option('--json', JSON_ONLY, false)
     .addOption(inconclusiveOption())
     .addHelpText('after', EXIT_CODES)
-    .action((run: string | undefined, flags: ResumeFlags) =>
-      cli.run(async (context) => (await import('./resume.ts')).resumeCommand(context, run, flags)),
-    );
+    .action(lazyAction(cli, async () => (await import('./resume.ts')).resumeCommand));
 }

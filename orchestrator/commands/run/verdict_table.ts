@@ -10,7 +10,7 @@ import type { RunRecord } from '../../model/record.ts';
 import { durationLiteral } from '../../model/units.ts';
 import { blindSpotsOf, type CriterionResult, type Result } from '../../model/verdict.ts';
 import { describeSlowTraces, whatWasTested } from '../../report/index.ts';
-import { type Colors, columns, resultPaints, shorten } from '../cli/terminal.ts';
+import { type Colors, headedColumns, resultPaints, shorten } from '../cli/terminal.ts';
 
 export const SYMBOL: Readonly<Record<Result, string>> = { pass: '✔', fail: '✘', inconclusive: '?' };
 const HEAD = ['criterion', 'expected', 'result', 'why'];
@@ -28,10 +28,9 @@ export function verdictTable(record: RunRecord, width: number, colors: Colors): 
     ...shown.map((criterion) => row(criterion.alert, criterion, shortReason(criterion))),
     ...othersRow(verdict.criteria.filter(isMetByDefault), shown.length === 0 ? 'alert' : 'other alert'),
   ];
-  const table = columns(fitWhy([HEAD, ...rows], width), (cell, column, row) => {
-    if (row === 0) return colors.dim(cell);
-    return column === 2 ? paints[shown[row - 1]?.result ?? 'pass'](cell) : cell;
-  });
+  const table = headedColumns(fitWhy([HEAD, ...rows], width), colors, (cell, column, row) =>
+    column === 2 ? paints[shown[row - 1]?.result ?? 'pass'](cell) : cell,
+  );
   const left = blindSpotsOf(verdict).map(({ alert }) => alert);
   const notJudged = left.length === 0 ? [] : [colors.dim(notJudgedLine(left, width))];
   const judged = rows.length === 0 ? [] : [table];

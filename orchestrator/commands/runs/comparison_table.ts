@@ -3,7 +3,7 @@ import { wrap } from '../../../basics/wrap.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { Result } from '../../model/verdict.ts';
 import type { ComparedFigure, Comparison } from '../../report/index.ts';
-import { type Colors, columns, resultPaints } from '../cli/terminal.ts';
+import { type Colors, headedColumns, resultPaints } from '../cli/terminal.ts';
 
 /** @param width the terminal's width, which is infinite for a file */
 export function comparisonTable(comparison: Comparison, width: number, colors: Colors): string {
@@ -14,7 +14,7 @@ export function comparisonTable(comparison: Comparison, width: number, colors: C
     worse: colors.red,
   };
   const table = (rows: readonly (readonly string[])[]) =>
-    columns(rows, (cell, _, row) => (row === 0 ? colors.dim(cell) : (paints[cell.trim()]?.(cell) ?? cell)));
+    headedColumns(rows, colors, (cell) => paints[cell.trim()]?.(cell) ?? cell);
   const run = (name: string, { id, verdict }: RunRecord) => [name, verdict?.result ?? 'none', id];
   const changed = criteria.filter((row) => row.reason !== null);
   return [

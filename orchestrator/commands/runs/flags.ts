@@ -1,18 +1,14 @@
 /** The flags and help of `open`, `recheck` and `report`. */
 import { type Command, Option } from 'commander';
 import { integerFrom } from '../../model/flag_values.ts';
-import { type Cli, inconclusiveOption, JSON_ONLY, RUN } from '../cli/flags.ts';
+import { type Cli, inconclusiveOption, JSON_ONLY, lazyAction, RUN } from '../cli/flags.ts';
 import { EXIT_CODES, examples } from '../cli/help.ts';
-import type { RecheckFlags } from './recheck.ts';
-import type { ReportFlags } from './report.ts';
 
 export function declareOpen(command: Command, cli: Cli): void {
   command
     .argument('[run]', RUN)
     .option('--port <port>', 'Port of the report (default: any free port)', integerFrom(1, 65_535))
-    .action((run: string | undefined, flags: { port?: number }) =>
-      cli.run(async (context) => (await import('./open.ts')).openCommand(context, run, flags)),
-    );
+    .action(lazyAction(cli, async () => (await import('./open.ts')).openCommand));
 }
 
 export function declareRecheck(command: Command, cli: Cli): void {
@@ -30,9 +26,7 @@ export function declareRecheck(command: Command, cli: Cli): void {
     .option('--json', JSON_ONLY, false)
     .addOption(inconclusiveOption())
     .addHelpText('after', EXIT_CODES)
-    .action((run: string | undefined, flags: RecheckFlags) =>
-      cli.run(async (context) => (await import('./recheck.ts')).recheckCommand(context, run, flags)),
-    );
+    .action(lazyAction(cli, async () => (await import('./recheck.ts')).recheckCommand));
 }
 
 export function declareReport(command: Command, cli: Cli): void {
@@ -54,7 +48,5 @@ export function declareReport(command: Command, cli: Cli): void {
         'gameday report 20260304T03 --against 20260303T03',
       ),
     )
-    .action((run: string | undefined, flags: ReportFlags) =>
-      cli.run(async (context) => (await import('./report.ts')).reportCommand(context, run, flags)),
-    );
+    .action(lazyAction(cli, async () => (await import('./report.ts')).reportCommand));
 }

@@ -6,7 +6,7 @@ import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import type { Result } from '../../model/verdict.ts';
 import { type Context, note, print, printJson, programName } from '../cli/context.ts';
 import { contextOf, isChosen, type SystemFlags } from '../cli/system_choice.ts';
-import { columns, resultPaints, widthOf } from '../cli/terminal.ts';
+import { columns, headedColumns, resultPaints, widthOf } from '../cli/terminal.ts';
 
 /** The state `none` means that the run was interrupted or could not run, and has no verdict. */
 type State = Result | 'running' | 'none' | 'unreadable';
@@ -75,7 +75,7 @@ function table({ terminal }: Context, runs: readonly ListedRun[]): string {
     .split('\n')
     .some((line) => line.length > widthOf(terminal.stdout));
   const paints: Partial<Record<string, (text: string) => string>> = resultPaints(outColors);
-  return columns(isNarrow ? rows.map((row) => row.slice(0, -1)) : rows, (cell, column, row) =>
-    row === 0 ? outColors.dim(cell) : column === 0 ? (paints[cell.trim()]?.(cell) ?? cell) : cell,
+  return headedColumns(isNarrow ? rows.map((row) => row.slice(0, -1)) : rows, outColors, (cell, column) =>
+    column === 0 ? (paints[cell.trim()]?.(cell) ?? cell) : cell,
   );
 }

@@ -1,17 +1,18 @@
 /** `report`: writes a run's reports again, for example after a dashboard has changed, compares two runs, or bundles one. */
 
-import { resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { counted } from '../../../basics/counted.ts';
 import { writeBundle } from '../../bundle/index.ts';
 import type { StageInput } from '../../context/options.ts';
 import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
+import { RUN_FILES } from '../../model/record.ts';
 import { pathFrom } from '../../model/shell_word.ts';
 import { compareStoredRuns, reportMaskedCopy, reportRun } from '../../report/index.ts';
 import { type Context, pathWord, print, printJson } from '../cli/context.ts';
 import { labelledLines, widthOf } from '../cli/terminal.ts';
 import { comparisonTable } from './comparison_table.ts';
-import { printReportPath, withRun } from './stored_run.ts';
+import { withRun } from './stored_run.ts';
 
 const LABEL_WIDTH = 12;
 const FILES_SHOWN = 20;
@@ -34,7 +35,7 @@ export async function reportCommand(
     if (against !== undefined) return compare(context, input, against, json);
     if (json) throw new GamedayError('USAGE', '--json needs --against: the report of one run as JSON is its run.json');
     await reportRun(input);
-    printReportPath(context, input.directory);
+    print(context, `report  ${pathFrom(context.workingDirectory, join(input.directory.path, RUN_FILES.reportHtml))}`);
     return EXIT.pass;
   });
 }

@@ -68,10 +68,6 @@ export function nameOf({ directories, workingDirectory }: Context, { id, path }:
   return directories.ofProject().some((run) => run.path === path) ? id : pathFrom(workingDirectory, path);
 }
 
-export function printReportPath(context: Context, directory: RunDirectory): void {
-  print(context, `report  ${pathFrom(context.workingDirectory, join(directory.path, RUN_FILES.reportHtml))}`);
-}
-
 /** Connects the viewer of `open` and `run --observe` to the terminal. */
 export function viewerHost(context: Context): ViewerHost {
   return {

@@ -4,7 +4,7 @@ import { suggestion } from '../../../basics/suggestion.ts';
 import { WORKLOADS } from '../../../loadtests/workloads/list.ts';
 import { TRIAL_FAULTS } from '../../model/fault_kinds.ts';
 import { commaSeparated, integerFrom } from '../../model/flag_values.ts';
-import { type Cli, JSON_ONLY, setOption, withSystem } from '../cli/flags.ts';
+import { type Cli, JSON_ONLY, lazyAction, setOption, withSystem } from '../cli/flags.ts';
 import { examples, section } from '../cli/help.ts';
 import type { SearchFlags } from './command.ts';
 
@@ -61,9 +61,7 @@ export function declareSearch(command: Command, cli: Cli): void {
         ),
       ].join('\n'),
     )
-    .action((flags: SearchFlags) =>
-      cli.run(async (context) => (await import('./command.ts')).searchCommand(context, flags)),
-    );
+    .action(lazyAction(cli, async () => (await import('./command.ts')).searchCommand));
 }
 
 function minutes(mayBeZero: boolean): (text: string) => number {

@@ -4,7 +4,7 @@ import { printableLine } from '../../../basics/printable.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import type { Verification } from '../../standing/index.ts';
 import { type Context, print, printJson } from '../cli/context.ts';
-import { columns } from '../cli/terminal.ts';
+import { headedColumns } from '../cli/terminal.ts';
 
 /** @returns the exit code for the result */
 export function printVerification(
@@ -31,10 +31,11 @@ function verificationTable(context: Context, { nodes, index }: Verification): st
     String(entries ?? '–'),
     state_hash ?? '–',
   ]);
-  return columns([['node', 'address', 'role', 'applied', 'entries', at], ...rows], (cell, column, row) => {
-    if (row === 0) return outColors.dim(cell);
-    return column === 2 && !nodes[row - 1]!.reachable ? outColors.yellow(cell) : cell;
-  });
+  return headedColumns(
+    [['node', 'address', 'role', 'applied', 'entries', at], ...rows],
+    outColors,
+    (cell, column, row) => (column === 2 && !nodes[row - 1]!.reachable ? outColors.yellow(cell) : cell),
+  );
 }
 
 /** Returns the conclusion as one line, coloured by the result. */

@@ -1,6 +1,6 @@
 /** What the faults that wait for a call share: the wait, and the words for its result. */
 import { counted } from '../../../basics/counted.ts';
-import { listText } from '../../../basics/list_text.ts';
+import { listNames, listText } from '../../../basics/list_text.ts';
 import type { ClusterNode } from '../../members/types.ts';
 import type { FaultParameters } from '../../model/scenario.ts';
 import { howToSeeCalls } from '../../programs/call_watcher/permissions.ts';
@@ -64,5 +64,5 @@ export function describeMiss(
 
 /** Returns the remark on the targets that did not reach the point while others did. */
 export function describeSpared(nodes: readonly ClusterNode[]): string[] {
-  return nodes.length === 0 ? [] : [`${listText(nodes.map(({ name }) => name))} did not reach the point`];
+  return nodes.length === 0 ? [] : [`${listNames(nodes)} did not reach the point`];
 }

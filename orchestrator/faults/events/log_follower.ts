@@ -1,9 +1,10 @@
 /** Follows the logs of some members from their present ends, and finds the first line that matches. */
-import { closeSync, openSync, readSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { type Context, createContext, runInContext } from 'node:vm';
 import { orUndefined } from '../../../basics/or_undefined.ts';
 import { withoutColors } from '../../../basics/printable.ts';
+import { readFrom } from '../../files/growing_file.ts';
 import { listLogs } from '../../inputs/logs/lines.ts';
 import type { ClusterNode } from '../../members/types.ts';
 
@@ -72,7 +73,7 @@ function newLines(log: Followed<unknown>): string[] {
   const size = sizeOf(log.file);
   // Something has cut the log.
   if (size < log.offset) log.offset = 0;
-  const piece = size > log.offset && orUndefined(() => read(log.file, log.offset, size - log.offset));
+  const piece = size > log.offset && orUndefined(() => readFrom(log.file, log.offset, READ_BYTES_MAX));
   if (!piece) return [];
   log.offset += piece.length;
   const bytes = Buffer.concat([log.rest, piece]);
@@ -84,14 +85,4 @@ function newLines(log: Followed<unknown>): string[] {
   }
   log.rest = bytes.subarray(start, start + LINE_BYTES_MAX);
   return lines;
-}
-
-function read(file: string, offset: number, length: number): Buffer {
-  const descriptor = openSync(file, 'r');
-  try {
-    const bytes = Buffer.allocUnsafe(Math.min(length, READ_BYTES_MAX));
-    return bytes.subarray(0, readSync(descriptor, bytes, 0, bytes.length, offset));
-  } finally {
-    closeSync(descriptor);
-  }
 }

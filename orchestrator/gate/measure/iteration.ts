@@ -2,12 +2,7 @@
  * Computes from k6's samples how long one iteration of a script waited for the nodes. Think time of any form, the script's own
  * work and requests to other addresses do not count.
  */
-
-/** An interval, in epoch milliseconds. */
-export interface Span {
-  readonly from: number;
-  readonly to: number;
-}
+import type { Span } from '../../model/verdict.ts';
 
 /** The times of the messages of a WebSocket connection or a gRPC stream. */
 export interface Session {

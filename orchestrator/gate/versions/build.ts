@@ -110,9 +110,8 @@ async function run(
     },
     registry,
   );
-  const listener = addAbortListener(signal, () => child.stop(1000));
+  using _ = addAbortListener(signal, () => child.stop(1000));
   const status = await child.exited;
-  listener[Symbol.dispose]();
   if (status.code !== 0)
     throw new Error(`\`${command}\` ended with ${status.code ?? status.signal}\n${child.logTail(10)}`);
 }

@@ -158,15 +158,7 @@ export interface OverlaySource {
   readonly faults?: readonly FaultChange[];
 }
 
-export interface FaultChange {
-  readonly name: string;
-  readonly at?: string;
-  readonly wait?: string;
-  readonly heal_after?: string;
-  readonly every?: string;
-  readonly count?: number;
-  readonly objectives?: Readonly<Record<string, string>>;
-}
+export type FaultChange = Pick<FaultSource, 'name' | 'at' | 'wait' | 'heal_after' | 'every' | 'count' | 'objectives'>;
 
 export type Path = readonly (string | number)[];
 

@@ -6,7 +6,7 @@
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { ClusterPlan, SystemManifest } from '../../../api/system.ts';
+import type { ClusterPlan } from '../../../api/system.ts';
 import { programCommand } from '../../../basics/program_command.ts';
 import { fileOfConnect } from '../../inputs/manifest/connected.ts';
 import {
@@ -23,7 +23,7 @@ import { AdoptedProcess, type NodeProcess } from '../../programs/process/adopted
 import { Child } from '../../programs/process/child.ts';
 import type { ExitStatus } from '../../programs/process/exit_status.ts';
 import { causeIn } from '../../programs/process/log_cause.ts';
-import type { ProcessRegistry } from '../../programs/process/registry.ts';
+import type { ClusterOptions } from '../options.ts';
 import { exitText } from '../readiness.ts';
 
 const ADDRESS_FILE = 'bridge-url';
@@ -46,13 +46,7 @@ const STRAIN_MS = 10_000;
 const LOG_LINES = 20;
 
 /** The fields of `ClusterOptions` that the bridge needs. */
-interface BridgePlace {
-  readonly manifest: SystemManifest;
-  readonly registry: ProcessRegistry;
-  readonly home: string;
-  readonly dataDirectory: string;
-  readonly logDirectory: string;
-}
+type BridgePlace = Pick<ClusterOptions, 'manifest' | 'registry' | 'home' | 'dataDirectory' | 'logDirectory'>;
 
 export class Bridge {
   readonly url: string;

@@ -1,9 +1,10 @@
 /** The image of a node's disk: a sparse file with ext4 beside the data directory, on which it is mounted through a loop device. */
 import { createHash } from 'node:crypto';
-import { closeSync, existsSync, lstatSync, mkdirSync, openSync, readdirSync, readSync, realpathSync } from 'node:fs';
+import { existsSync, lstatSync, mkdirSync, readdirSync, realpathSync } from 'node:fs';
 import { open, rename, rm, rmdir } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { readFrom } from '../../files/growing_file.ts';
 import { GamedayError, hasCode } from '../../model/error.ts';
 import { loopDeviceOf, type OwnDescriptor, onOwnDisk } from './guard.ts';
 import { BLOCK_BYTES, copyOut, pathOf, shutDown, thaw, unmount } from './operations.ts';
@@ -41,7 +42,8 @@ export class DiskImage {
       const stats = lstatSync(file);
       const isOfRoot = stats.isFile() && stats.uid === 0 && (stats.mode & 0o777) === MODE;
       // Only root can read the label. Other users skip that check, since they cannot mount the image anyway.
-      return isOfRoot && (process.geteuid?.() !== 0 || labelIn(file) === labelFor(file));
+      const label = () => readFrom(file, LABEL.position, LABEL.length).toString();
+      return isOfRoot && (process.geteuid?.() !== 0 || label() === labelFor(file));
     };
     return readdirSync(parent)
       .filter((name) => name.endsWith(IMAGE_ENDING) && isMadeHere(name))
@@ -148,15 +150,4 @@ export class DiskImage {
 function labelFor(file: string): string {
   const { ino, birthtimeNs } = lstatSync(file, { bigint: true });
   return createHash('sha256').update(`${ino} ${birthtimeNs}`).digest('hex').slice(0, LABEL.length);
-}
-
-function labelIn(file: string): string {
-  const label = Buffer.alloc(LABEL.length);
-  const descriptor = openSync(file, 'r');
-  try {
-    readSync(descriptor, label, LABEL);
-  } finally {
-    closeSync(descriptor);
-  }
-  return label.toString();
 }

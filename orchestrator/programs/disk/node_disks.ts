@@ -1,5 +1,6 @@
 /** Handles the disks of all nodes of a run together. */
 import { counted } from '../../../basics/counted.ts';
+import { forAll } from '../../../basics/for_all.ts';
 import { GamedayError } from '../../model/error.ts';
 import { whyNoOwnDisks } from './availability.ts';
 import type { Disk } from './disk.ts';
@@ -27,18 +28,6 @@ export async function forEachDisk(
     nodes.flatMap(({ disk }) => disk ?? []),
     action,
   );
-}
-
-/**
- * Runs the action on all items at once. It rejects with the first error only after all have ended, so that no clean-up begins
- * while an action still runs.
- */
-export async function forAll<T, R>(items: readonly T[], action: (item: T) => Promise<R>): Promise<R[]> {
-  const results = await Promise.allSettled(items.map(action));
-  return results.map((result) => {
-    if (result.status === 'rejected') throw result.reason;
-    return result.value;
-  });
 }
 
 /**

@@ -7,6 +7,7 @@ import { parseDuration } from '../../model/duration.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { LoadPlan } from '../../model/scenario.ts';
 import { entryWithoutLoneUsers } from './entry.ts';
+import type { K6Options } from './k6.ts';
 import { type Reading, read } from './reading.ts';
 
 /** One of k6's `scenarios`. Only the fields that say how long and how fast it runs are typed. */
@@ -42,13 +43,7 @@ const GRACEFUL_STOP_MS = 30_000;
 
 type Fitted = Pick<LoadPlan, 'durationMs' | 'ratePerSecond' | 'own'>;
 
-export interface InspectOptions {
-  /** k6's binary. */
-  readonly binary: string;
-  readonly script: string;
-  readonly environment: Readonly<Record<string, string>>;
-  readonly workingDirectory: string;
-}
+export type InspectOptions = Pick<K6Options, 'binary' | 'script' | 'environment' | 'workingDirectory'>;
 
 /** Lets k6 run the top level of the script, which can send no request. Throws LOAD_FAILED with k6's reason. */
 export async function inspect({ script, ...k6 }: InspectOptions): Promise<Inspection> {

@@ -1,7 +1,7 @@
 /** The faults that `gameday fault` injects into a standing cluster. They are noted in a file, so that its page can show them. */
-import { appendFileSync, readFileSync } from 'node:fs';
+import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { orUndefined } from '../../../basics/or_undefined.ts';
+import { parseJson, textOrEmpty } from '../../../basics/or_undefined.ts';
 import type { FaultRecord } from '../../model/record.ts';
 
 /**
@@ -23,7 +23,9 @@ export function noteFault(directory: string, note: Note): void {
 
 export function faultsByHand(directory: string): FaultRecord[] {
   let faults: FaultRecord[] = [];
-  for (const note of readNotes(join(directory, FAULTS_FILE))) {
+  const lines = textOrEmpty(join(directory, FAULTS_FILE)).split('\n');
+  // A line may be empty or cut short.
+  for (const note of lines.flatMap((line) => parseJson<Note>(line) ?? [])) {
     if ('fault' in note) {
       faults.push(note.fault);
       continue;
@@ -33,13 +35,4 @@ export function faultsByHand(directory: string): FaultRecord[] {
     faults = faults.map((fault) => (isHealed(fault) ? { ...fault, healedAt: note.healedAt } : fault));
   }
   return faults;
-}
-
-function readNotes(file: string): Note[] {
-  return orUndefined(() => readFileSync(file, 'utf8').split('\n').flatMap(parseNote)) ?? [];
-}
-
-/** Returns no note for a line that is empty or cut short. */
-function parseNote(line: string): Note[] {
-  return orUndefined(() => [JSON.parse(line) as Note]) ?? [];
 }

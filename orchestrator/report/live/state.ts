@@ -47,7 +47,7 @@ export function liveState(input: StateInput): LiveState {
   return {
     now,
     hasCharts,
-    headline: isBlind ? { tone: 'unsure', symbol: '?', word: 'NO DATA', what: notice, details: '' } : headline,
+    headline: isBlind ? noData(notice) : headline,
     notice: isBlind ? '' : notice,
     progress: record === undefined ? '' : progressText(record, now),
     adviceIfGone:
@@ -64,10 +64,9 @@ export function liveState(input: StateInput): LiveState {
 /** What the page shows if `liveState` fails. */
 export function brokenState(now: number, error: string): LiveState {
   const what = 'This page cannot show the present state. Nothing else is affected.';
-  const headline: Headline = { tone: 'unsure', symbol: '?', word: 'NO DATA', what, details: error };
   return {
     now,
-    headline,
+    headline: noData(what, error),
     hasCharts: false,
     notice: '',
     progress: '',
@@ -76,6 +75,10 @@ export function brokenState(now: number, error: string): LiveState {
     alerts: [],
     faults: [],
   };
+}
+
+function noData(what: string, details = ''): Headline {
+  return { tone: 'unsure', symbol: '?', word: 'NO DATA', what, details };
 }
 
 function wholeRun({ load, scenario }: RunRecord, now: number): LiveState['whole'] {
@@ -178,13 +181,7 @@ function runHeadline(input: StateInput, record: RunRecord): Headline {
     ? 'No forbidden alert has fired in real time. Stretched rules are judged after the load.'
     : 'No forbidden alert has fired.';
   if (input.alerts === undefined && record.load.to === undefined)
-    return {
-      tone: 'unsure',
-      symbol: '?',
-      word: 'NO DATA',
-      what: 'The alerts of this run are not watched.',
-      details: '',
-    };
+    return noData('The alerts of this run are not watched.');
   if (!input.isMonitored) {
     const details = 'The run is being judged. The report follows.';
     return { tone: 'plain', symbol: '▶', word: 'JUDGING', what, details };
@@ -231,8 +228,7 @@ function clusterHeadline(input: StateInput): Headline {
   }
   const details = faultsInForce(input).join(' ');
   if (wrong !== undefined) return { tone: 'unsure', symbol: '!', word: 'DEGRADED', what: wrong, details };
-  if (input.readings.nodes.length === 0)
-    return { tone: 'unsure', symbol: '?', word: 'NO DATA', what: 'Prometheus has scraped no node.', details };
+  if (input.readings.nodes.length === 0) return noData('Prometheus has scraped no node.', details);
   return { tone: 'good', symbol: '✓', word: 'UP', what: 'All nodes answer, and no alert is firing.', details };
 }
 

@@ -13,13 +13,10 @@ import type { FaultPlan } from '../../../model/scenario.ts';
 import { podsOf, sizeOf } from '../layout.ts';
 import { CHAOS_MESH, isNetworkChaos, networkChaos, selection } from '../network_chaos.ts';
 import { ROLE_LABEL } from '../types.ts';
+import type { TestRunOptions } from './test_run.ts';
 
-export interface WorkflowOptions {
-  readonly name: string;
-  readonly namespace: string;
-  /** The workflow targets the same pods as a run with this seed. */
-  readonly seed: number;
-}
+/** The workflow targets the same pods as a run with this `seed`. */
+export type WorkflowOptions = Pick<TestRunOptions, 'name' | 'namespace' | 'seed'>;
 
 /** The error for a fault that a Workflow cannot express. */
 function notExportable({ name }: FaultPlan, reason: string): GamedayError {

@@ -1,12 +1,12 @@
 /** The runner's side of the link: answers the command's polls, and joins its connections to the runner's ports. */
 
-import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { createServer, type ServerHttp2Stream } from 'node:http2';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { globSync } from 'tinyglobby';
 import type { RunEvent } from '../../../context/events.ts';
 import type { Journal } from '../../../context/journal.ts';
+import { readFrom } from '../../../files/growing_file.ts';
 import { RUN_FILES, type RunRecord } from '../../../model/record.ts';
 import { relayTo } from '../../../programs/relay.ts';
 import { NEWS_PATH, type News, type Poll } from '../order.ts';
@@ -62,7 +62,8 @@ export class LinkServer {
     if (!this.#isDone) this.#noteChanges();
     const changed = [...this.#changedAt].filter(([, at]) => at > revision);
     const cwd = this.#journal.directory.path;
-    const appended = globSync(MIRRORED, { cwd }).map((file) => [file, tail(join(cwd, file), bytes[file] ?? 0)]);
+    const tail = (file: string) => readFrom(join(cwd, file), bytes[file] ?? 0).toString('base64');
+    const appended = globSync(MIRRORED, { cwd }).map((file) => [file, tail(file)]);
     return {
       events: this.#events,
       revision: this.#revision,
@@ -78,16 +79,5 @@ export class LinkServer {
     for (const field of Object.keys(record) as (keyof RunRecord)[])
       if (record[field] !== this.#record[field]) this.#changedAt.set(field, this.#revision);
     this.#record = record;
-  }
-}
-
-/** Returns the end of a file in Base64. */
-function tail(file: string, position: number): string {
-  const descriptor = openSync(file, 'r');
-  try {
-    const bytes = Buffer.alloc(Math.max(0, fstatSync(descriptor).size - position));
-    return bytes.toString('base64', 0, readSync(descriptor, bytes, { position }));
-  } finally {
-    closeSync(descriptor);
   }
 }

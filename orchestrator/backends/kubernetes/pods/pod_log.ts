@@ -66,28 +66,21 @@ export class PodLog implements Log {
   }
 
   #read(words: readonly string[], signal: AbortSignal): Promise<void> {
-    const append = () => appendStampedLog(this.file, this.#newLines(words, signal)).catch(() => undefined);
-    this.#reading = this.#reading.then(append);
+    this.#reading = this.#reading.then(() => this.#append(words, signal)).catch(() => undefined);
     return this.#reading;
   }
 
-  async *#newLines(words: readonly string[], signal: AbortSignal): AsyncIterable<string> {
+  async #append(words: readonly string[], signal: AbortSignal): Promise<void> {
     const known = this.#last;
     // `--since-time` counts whole seconds, so some lines come again.
     const since = known === '' ? [] : [`--since-time=${known}`];
     const child = this.#kubectl.spawn(['logs', this.#pod, '--timestamps', ...since, ...words], signal);
     child.stderr.resume();
-    const take = (lines: readonly string[]) => {
+    await appendStampedLog(this.file, child.stdout.setEncoding('utf8'), (lines, isUnfinished) => {
+      if (isUnfinished && signal.aborted) return [];
       const stamps = lines.map((line) => STAMP.exec(line)?.[0] ?? '');
       for (const stamp of stamps) if (stamp > this.#last) this.#last = stamp;
-      return lines.flatMap((line, place) => (stamps[place]! > known ? `${line}\n` : [])).join('');
-    };
-    let rest = '';
-    for await (const piece of child.stdout.setEncoding('utf8')) {
-      const lines = `${rest}${piece}`.split('\n');
-      rest = lines.pop()!;
-      yield take(lines);
-    }
-    if (!signal.aborted) yield take([rest]);
+      return lines.filter((_, place) => stamps[place]! > known);
+    });
   }
 }

@@ -3,14 +3,12 @@
 import { counted } from '../../../../basics/counted.ts';
 import { groupBy } from '../../../../basics/group_by.ts';
 import { listText } from '../../../../basics/list_text.ts';
-import { printableLine } from '../../../../basics/printable.ts';
-import { wrap } from '../../../../basics/wrap.ts';
 import type { DependencyRow } from '../../../dependencies/index.ts';
 import { shareText } from '../../../model/clients.ts';
 import { formatDuration } from '../../../model/duration.ts';
 import { OUTCOMES, type Outcome } from '../../../report/index.ts';
-import { columns, resultPaints } from '../../cli/terminal.ts';
-import type { Page } from '../ending.ts';
+import { headedColumns, resultPaints } from '../../cli/terminal.ts';
+import { indented, type Page } from '../ending.ts';
 
 const HEAD = ['', 'service', 'fault', 'failed', 'p95', 'first alert, if it lasted', 'came back'];
 /** Takes the place of the tick in a row that passes with a finding, such as a missing alert. */
@@ -19,12 +17,11 @@ const GRAVEST_FIRST: readonly Outcome[] = ['fail', 'inconclusive', 'none', 'pass
 
 export function dependencyTable(rows: readonly DependencyRow[], { width, colors }: Page): string {
   const paints = { ...resultPaints(colors), none: colors.red };
-  const table = columns([HEAD, ...rows.map(cells)], (cell, column, line) => {
-    if (line === 0) return colors.dim(cell);
+  const table = headedColumns([HEAD, ...rows.map(cells)], colors, (cell, column, line) => {
     if (column > 0) return cell;
     return cell === NOTE ? colors.yellow(cell) : paints[rows[line - 1]!.result](cell);
   });
-  const findings = sentences(rows).map((sentence) => `  ${wrap(printableLine(sentence), width - 2, 4)}`);
+  const findings = sentences(rows).map((sentence) => indented(sentence, width));
   const count = (outcome: Outcome) => rows.filter(({ result }) => result === outcome).length;
   const worst = GRAVEST_FIRST.find((outcome) => count(outcome) > 0)!;
   const lacking = rows.filter(({ lacksAlert }) => lacksAlert).length;
