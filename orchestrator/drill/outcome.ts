@@ -76,7 +76,7 @@ export function drillOutcome(alert: string, scenario: string, run: RunRecord, he
 /** Returns the outcome of an alert whose own scenario was not run, if it has fired in the healthy run. */
 export function falseAlarm(alert: string, scenario: string, healthy: RunRecord): DrillOutcome | undefined {
   if (healthResult(alert, healthy) !== 'fail') return undefined;
-  const reason = `in the run without a fault: ${healthReason(alert, healthy)}`;
+  const reason = healthReason(alert, healthy);
   return { ...drillOutcome(alert, scenario, healthy, healthy), fault: '', result: 'fail', reason, isSkipped: true };
 }
 
@@ -136,10 +136,7 @@ function judgeAlert(
   const { alert, result, reason } = criterion;
   if (result !== 'pass') return { result, reason };
   if (healthy !== undefined && healthResult(alert, healthy) !== 'pass')
-    return {
-      result: healthResult(alert, healthy),
-      reason: `in the run without a fault: ${healthReason(alert, healthy)}`,
-    };
+    return { result: healthResult(alert, healthy), reason: healthReason(alert, healthy) };
   if (neverEnded)
     return {
       result: 'inconclusive',
@@ -154,7 +151,8 @@ function healthResult(alert: string, healthy: RunRecord): Result {
 
 function healthReason(alert: string, healthy: RunRecord): string {
   const { criteria = [], notJudged = [] } = healthy.verdict ?? {};
-  return [...criteria, ...notJudged].find((each) => each.alert === alert)?.reason ?? whyNoCriterion(healthy);
+  const reason = [...criteria, ...notJudged].find((each) => each.alert === alert)?.reason ?? whyNoCriterion(healthy);
+  return `in the run without a fault: ${reason}`;
 }
 
 function whyNoCriterion({ error, interrupted, scenarioPath }: RunRecord): string {
