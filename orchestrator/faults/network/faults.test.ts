@@ -20,7 +20,7 @@ test.each<[string, Partial<FaultPlan>, string]>([
   ['a pair', { containers: [0], peers: [2] }, '0>2 2>0'],
   ['what the first of a pair sends', { containers: [0], peers: [2], parameters: { direction: 'out' } }, '0>2'],
   ['what the first of a pair is sent', { containers: [0], peers: [2], parameters: { direction: 'in' } }, '2>0'],
-  ['a service, whose replicas still reach each other', { containers: [0, 1] }, '0>2 1>2 2>0 2>1'],
+  ['each replica of a service, as of a group', { containers: [0, 1] }, '0>1 0>2 1>0 1>2 2>0 2>1'],
   ['a node', { target: 'node:1' }, '0>1 1>0 1>2 2>1'],
   ['what a node sends', { target: 'node:0', parameters: { direction: 'out' } }, '0>1 0>2'],
   ['what a node is sent', { target: 'node:0', parameters: { direction: 'in' } }, '1>0 2>0'],
