@@ -59,40 +59,6 @@ export function exitTargets({ index, name }: Exiting, scenario: Scenario, manife
 /** Whether the scenario lets a member end without a fault. */
 export function mayExit(member: Exiting, scenario: Scenario, manifest: WithContainers): boolean {
   const own = exitTargets(member, scenario, manifest);
-  return (scenario.mayExit ?? []).some(
-    (word) => own.includes(word) || containersNamed(word, manifest)?.includes(member.index),
-  );
-}
-  /** Set if the scenario's `may_exit` names it. */
-  readonly isAllowed?: true;
-}
-
-type LaterCrash = Pick<ExitRecord, 'at' | 'how' | 'cause'>;
-
-/** A member of the cluster, or a sidecar with the position of its node. */
-export interface Exiting {
-  readonly index: number;
-  readonly name: string;
-}
-
-/** Returns the words that name a member in `may_exit`, the most fitting one first. */
-export function exitTargets({ index, name }: Exiting, scenario: Scenario, manifest: WithContainers): string[] {
-  const member = membersOf(manifest, sizeOfScenario(scenario))[index];
-  const service = manifest.containers?.members[index]?.service;
-  const ofService = service === undefined ? [] : [service];
-  // The position of a server that the Compose file lacks may be that of another container.
-  if (member === undefined || !(member.group.takesLoad || name.endsWith(member.name))) return ofService;
-  const { name: group, takesLoad, sidecars = {} } = member.group;
-  const sidecar = Object.keys(sidecars).filter((each) => name.startsWith(`${each} of `));
-  const inGroup = group === NODE_GROUP ? [] : [group, `${group}:${member.index}`];
-  // A service may have the name that otherwise stands for every node.
-  const every = manifest.containers?.members.some((each) => each.service === NODE_GROUP) ? [] : [NODE_GROUP];
-  return [...sidecar, ...(takesLoad ? [...ofService, `node:${index}`, ...every] : []), ...inGroup];
-}
-
-/** Whether the scenario lets a member end without a fault. */
-export function mayExit(member: Exiting, scenario: Scenario, manifest: WithContainers): boolean {
-  const own = exitTargets(member, scenario, manifest);
   const namesItsService = (word: string) => {
     const named = readNamedTarget(word, manifest, []);
     return named?.kind === 'service' && fixedPositions(named)?.includes(member.index);
