@@ -20,14 +20,14 @@ afterEach(async () => {
 });
 
 /** Presses Ctrl-C once the command has said the text, if there is one. Returns its JSON document. */
-async function resultOf(command: Gameday, text?: string) {
+async function resultOf(command: Gameday, text?: string, error?: object) {
   if (text !== undefined) {
     await command.says(text, TEST_MS);
     command.signal('SIGINT');
   }
   const { code, stdout } = await command.ended;
   const result = JSON.parse(stdout);
-  expect([result.error, result.exitCode]).toEqual([undefined, code]);
+  expect([result.error, result.exitCode]).toEqual([error, code]);
   return result;
 }
 
@@ -106,11 +106,12 @@ test(
   async () => {
     project.write(nodeThat("return setTimeout(() => response.end('ok'), 200)"));
     project.commit('Wait');
-    const { exitCode, error, record, directory } = await resultOf(
+    const { exitCode, record, directory } = await resultOf(
       project.gate('--base', 'main', '--all', '--json'),
       'pair 2:',
+      { code: 'INTERRUPTED', message: 'ended by SIGINT' },
     );
-    expect([exitCode, error]).toEqual([130, { code: 'INTERRUPTED', message: 'ended by SIGINT' }]);
+    expect(exitCode).toBe(130);
     expect(record.systems).toMatchObject([{ result: 'inconclusive', reason: 'interrupted by SIGINT after 2 pairs' }]);
     expect(record.systems[0].figures).not.toEqual([]);
     expect(readdirSync(directory)).not.toContain('scratch');

@@ -127,7 +127,8 @@ describeWithNamespaces('no bridge is made', () => {
 });
 
 describeWithNamespaces('three members in namespaces, with no more of nftables than WSL2 has', () => {
-  const ownRoutes = () => readFileSync('/proc/self/net/route', 'utf8');
+  // Other tests make and remove networks of Docker meanwhile.
+  const ownRoutes = () => readFileSync('/proc/self/net/route', 'utf8').replace(/^br-.*\n/gm, '');
   let observed: NetworkResult;
   let routesBefore: string;
   const outcome = (name: keyof typeof EXPERIMENTS) => observed.outcomes[name]!;
