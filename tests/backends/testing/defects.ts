@@ -148,7 +148,7 @@ export const DEFECTS: readonly Defect[] = [
     reason: /^AcknowledgedWriteLost: .* before the fault "fault"/,
     refusals: {
       compose: /Docker owns the volumes/,
-      kubernetes: /the volumes are the cluster's/,
+      kubernetes: /the disks are the cluster's/,
       elsewhere: /the nodes' disks are somebody else's/,
     },
   },
