@@ -6,7 +6,7 @@ import { duration } from '../../model/flag_values.ts';
 import { durationLiteral } from '../../model/units.ts';
 import type { Backend } from '../../run/index.ts';
 import { imageOf, imageOption, type KubernetesFlags, namespaceOption, overlayName } from './flags.ts';
-import { conflictOfFaults, conflictOfNames, missingOverlay } from './limits.ts';
+import { conflictOfFaults, conflictOfNames, overlayMistake } from './limits.ts';
 import { inPods } from './manifest.ts';
 
 const PODS_MAX = 1000;
@@ -51,10 +51,10 @@ export const kubernetes: Backend<KubernetesFlags> = {
   manifest: inPods,
   // A cluster is large enough for the scenarios that are written for the simulator.
   scenarioOptions: () => ({ simulator: false, processesMax: PODS_MAX }),
-  refusal: (loaded, flags, { workingDirectory }) =>
+  refusal: (loaded, flags, host) =>
     conflictOfFaults(loaded.scenario) ??
     conflictOfNames(loaded.manifest) ??
-    missingOverlay(loaded, flags.overlay, workingDirectory),
+    overlayMistake(loaded, flags.overlay, host),
   // These are imported late, because they need the package `tar`.
   prepare: async (loaded, flags, host) => (await import('./connection.ts')).prepareRun(loaded, flags, host),
   cleanUp: async (run, host) => (await import('./connection.ts')).removeLeft(run, host),

@@ -68,3 +68,14 @@ test('without a kubeconfig it says how to get a cluster', async () => {
     .finally(() => bare.remove());
   expect({ code, stderr }).toEqual({ code: 2, stderr: expect.stringContaining('kubectl knows no cluster') });
 });
+
+test.each([
+  ['systems/kv', 0, /^$/],
+  ['systems/graph', 2, /it needs a StatefulSet and a headless Service named kv/],
+  ['systems', 2, /systems cannot be built: /],
+])('check builds the overlay %s, without a cluster', async (name, code, output) => {
+  const overlay = join(import.meta.dirname, '../../../deploy/kubernetes', name);
+  requests.length = 0;
+  const ended = await playground.run('check', 'kv/smoke', '--backend', 'kubernetes', '--overlay', overlay);
+  expect({ ...ended, requests }).toMatchObject({ code, stdout: expect.stringMatching(output), requests: [] });
+});

@@ -1,10 +1,10 @@
 import { expect, test } from '@jest/globals';
-import { conflictOfNames, missingOverlay } from './limits.ts';
+import { conflictOfNames, overlayMistake } from './limits.ts';
 
-test('a system without a kustomization is refused, unless --overlay names a folder', () => {
+test('a system without a kustomization is refused', async () => {
   const loaded = { home: import.meta.dirname, manifest: { name: 'shop' }, scenario: {} } as never;
-  expect(missingOverlay(loaded, undefined, import.meta.dirname)).toContain('shop has no pods: put a kustomization');
-  expect(missingOverlay(loaded, 'pods', import.meta.dirname)).toBeUndefined();
+  const host = { workingDirectory: import.meta.dirname, signal: new AbortController().signal } as never;
+  expect(await overlayMistake(loaded, undefined, host)).toContain('shop has no pods: put a kustomization');
 });
 
 test("a group may have the system's name, unless the nodes beside the groups need it", () => {

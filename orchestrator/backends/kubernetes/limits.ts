@@ -2,23 +2,30 @@
 
 import type { SystemManifest } from '../../../api/system.ts';
 import { messageOf } from '../../../basics/message_of.ts';
+import { locate } from '../../../tools/locate.ts';
+import { thisMachine } from '../../../tools/surroundings.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { plannedWindows } from '../../inputs/scenario/planned_faults.ts';
 import { FAULTS } from '../../model/fault_kinds.ts';
 import { groupsOf, NODE_GROUP } from '../../model/groups.ts';
 import type { FaultPlan, Scenario } from '../../model/scenario.ts';
+import type { Host } from '../../run/index.ts';
+import { Kubectl } from './kubectl.ts';
+import { sizeOf } from './layout.ts';
 import { isNetworkChaos } from './network_chaos.ts';
-import { chooseOverlay } from './overlay.ts';
+import { fittedObjects } from './objects.ts';
+import { buildOverlay, chooseOverlay } from './overlay.ts';
 
-/** The reason why there is no kustomization to deploy, if there is none. */
-export function missingOverlay(
-  loaded: LoadedScenario,
-  word: string | undefined,
-  workingDirectory: string,
-): string | undefined {
+/** The reason why the kustomization cannot be deployed. It is built only if kubectl is at hand. */
+export async function overlayMistake(loaded: LoadedScenario, word: string | undefined, host: Host) {
   try {
-    return void chooseOverlay(loaded, word, workingDirectory);
+    const folder = chooseOverlay(loaded, word, host.workingDirectory);
+    const { tool } = await locate('kubectl', thisMachine());
+    if (tool === undefined) return undefined;
+    const objects = await buildOverlay(new Kubectl(tool.path, undefined, ''), host.root, folder, host.signal);
+    return void fittedObjects(objects, { manifest: loaded.manifest, size: sizeOf(loaded.scenario), operations: 0 });
   } catch (error) {
+    host.signal.throwIfAborted();
     return messageOf(error);
   }
 }

@@ -56,8 +56,10 @@ export interface RunSettings {
   readonly pauses?: boolean;
 }
 
-/** The objects of a run, in the order in which to create them. Throws USAGE if the overlay does not fit. */
-export function runObjects(overlay: readonly KubernetesObject[], settings: RunSettings): KubernetesObject[] {
+type Sizing = Pick<RunSettings, 'manifest' | 'size' | 'operations' | 'pauses'>;
+
+/** The objects that a run makes, at the scenario's size. Throws USAGE if the overlay does not fit. */
+export function fittedObjects(overlay: readonly KubernetesObject[], settings: Sizing): KubernetesObject[] {
   const kept = structuredClone(overlay).filter(
     ({ kind, metadata }) => !LEFT_OUT.includes(kind) && metadata.labels?.grafana_dashboard === undefined,
   );
@@ -71,6 +73,12 @@ export function runObjects(overlay: readonly KubernetesObject[], settings: RunSe
       `the overlay has the ${foreign.kind} ${foreign.metadata.name}, which a run does not make: apply it yourself, and take it out of the overlay`,
     );
   resize(objects, settings);
+  return objects;
+}
+
+/** The objects of a run, in the order in which to create them. */
+export function runObjects(overlay: readonly KubernetesObject[], settings: RunSettings): KubernetesObject[] {
+  const objects = fittedObjects(overlay, settings);
   setVariables(objects, 'ConfigMap', 'data', sizeVariables(settings.manifest, settings.size));
   setVariables(objects, 'Secret', 'stringData', settings.secrets);
   for (const object of objects) adopt(object, settings);
@@ -83,7 +91,7 @@ function podOf(object: KubernetesObject): KubernetesObject & PodTemplate {
   return { apiVersion: 'v1', kind: 'Pod', metadata: { ...metadata, name: RUNNER }, spec };
 }
 
-function resize(objects: readonly KubernetesObject[], { manifest, size, operations, pauses }: RunSettings): void {
+function resize(objects: readonly KubernetesObject[], { manifest, size, operations, pauses }: Sizing): void {
   for (const [name, replicas] of setSizes(manifest, size)) {
     const [set, service] = ['StatefulSet', 'Service'].map((kind) => find(objects, kind, name));
     if (set === undefined || service === undefined)

@@ -2,7 +2,7 @@
 
 import { randomBytes } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { messageOf } from '../../../basics/message_of.ts';
 import { knownSecrets, mask } from '../../../basics/secrets/mask.ts';
 import { withTimeLimit } from '../../../basics/time_limit.ts';
@@ -163,9 +163,10 @@ class KubernetesRun {
     const { root, loaded, remoteWrite, signal, emit } = options;
     const kubectl = this.#kubectl;
     const { record } = journal;
-    const { files, links, variables } = new RunnerInputs(root, loaded, record.manifestFile);
-    const names = Object.keys(variables).join(', ');
-    if (names !== '') emit(progress(`the runner gets the variables ${names}`));
+    const { files, quoted, links, variables } = new RunnerInputs(root, loaded, record.manifestFile);
+    const sent = { variables: Object.keys(variables), files: [...quoted].map((path) => relative(loaded.home, path)) };
+    for (const [what, names] of Object.entries(sent))
+      if (names.length > 0) emit(progress(`the runner gets the ${what} ${names.join(', ')}`));
     const secrets = { secret: this.#secret, faultToken: this.#faultToken, remoteWrite };
     const order = { record, root, links, variables, mark: this.#mark, mayEndEarly: options.cutShort !== undefined };
     await sendOrder(kubectl, [...files], { ...order, ...secrets }, signal);

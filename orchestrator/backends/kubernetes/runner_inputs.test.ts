@@ -42,6 +42,7 @@ test('the runner gets the files, packages and variables that the manifest and th
     const environment = { DB_USER: 'u', API_KEY: 'k', PATH: '/bin', CLOUD_TOKEN: 't' };
     const inputs = new RunnerInputs(top, loaded as unknown as LoadedScenario, join(home, 'system.ts'), environment);
     expect([...inputs.files].map((file) => relative(top, file)).sort()).toEqual(Object.keys(SENT).sort());
+    expect([...inputs.quoted]).toEqual([join(top, 'k6/users.csv')]);
     expect(inputs.links).toEqual({ [link]: real });
     expect(inputs.variables).toEqual({ DB_USER: 'u', API_KEY: 'k' });
   } finally {

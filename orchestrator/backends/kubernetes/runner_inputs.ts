@@ -30,6 +30,8 @@ export class RunnerInputs {
   readonly files = new Set<string>();
   /** The real folder of each package that is installed as a link, as by pnpm or in a workspace. */
   readonly links: Record<string, string> = {};
+  /** The files that are sent only because code has their names in quotes. One of them may be a key. */
+  readonly quoted = new Set<string>();
   readonly variables: Record<string, string> = {};
   readonly #home: string;
   readonly #environment: NodeJS.ProcessEnv;
@@ -63,9 +65,10 @@ export class RunnerInputs {
     const folder = dirname(file);
     const code = readFileSync(file, 'utf8').replace(WITHOUT_EFFECT, '');
     const names = [...code.matchAll(FILE_NAME)].map(([, name]) => name!).filter((name) => !NOT_SENT.test(name));
-    const named = names.flatMap((name) => [resolve(folder, name), resolve(this.#home, name)]);
+    const named = names.flatMap((name) => [resolve(folder, name), resolve(this.#home, name)]).filter(isFile);
+    for (const path of named) if (!this.files.has(path) && !/\.[cm]?[jt]s$/.test(path)) this.quoted.add(path);
     // The nearest package.json says which kind of module the file is.
-    for (const path of [file, nearest(folder, 'package.json') ?? file, ...named].filter(isFile)) this.files.add(path);
+    for (const path of [file, nearest(folder, 'package.json') ?? file, ...named]) this.files.add(path);
     for (const [, name = ''] of code.matchAll(IMPORT)) {
       const spellings = [...ENDINGS.map((ending) => name + ending), name.replace(/js$/, 'ts')];
       if (name.startsWith('.')) this.#followModule(spellings.map((each) => resolve(folder, each)).find(isFile));
