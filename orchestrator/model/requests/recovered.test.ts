@@ -11,8 +11,8 @@ import { RequestTally } from './tally.ts';
 const FAULT = { name: 'dies', kind: 'kill', target: 'db', injectedAt: 5000, healedAt: 8000, recoveredAt: 8500 };
 
 /** Ten requests in each of 20 seconds. `failed` says how many fail in a second, and undefined that none ends. */
-function load(failed: (second: number) => number | undefined, name = 'GET /items', rate = 10): Tally[] {
-  return Array.from({ length: 20 }, (_, place) => place + 1).flatMap((second) => {
+function load(failed: (second: number) => number | undefined, name = 'GET /items', rate = 10, length = 20): Tally[] {
+  return Array.from({ length }, (_, place) => place + 1).flatMap((second) => {
     const count = failed(second);
     return count === undefined ? [] : [{ name, at: second * 1000, good: rate - count, bad: count }];
   });
@@ -113,6 +113,18 @@ test('a later fault that cures the service does not hide a missed objective', ()
     recovered(load(failing(15, 5)), { faults, recovery }).map(({ notBack }) => notBack?.result);
   expect(results(5)).toEqual(['fail', undefined]);
   expect(results(7)).toEqual([undefined, undefined]);
+});
+
+test.each([
+  [12, undefined],
+  [14, 'inconclusive'],
+  [38, 'fail'],
+])('without the objective, failures that a fault cures at %d s give: %s', (second, result) => {
+  const at = 1000 * second;
+  const faults = [FAULT, { ...FAULT, name: 'later', injectedAt: at, healedAt: at + 1000, recoveredAt: at + 1500 }];
+  const requests = load(failing(second + 1, 5), 'GET /', 10, 50);
+  const found = recovered(requests, { faults, scenario: { load: { durationMs: 50_000 } } });
+  expect(found.map(({ notBack }) => notBack?.result)).toEqual([result, undefined]);
 });
 
 test('a fault after a permanent one is compared with the time between them', () => {

@@ -12,6 +12,7 @@ import { type FaultRecord, loadedMs, type RunRecord } from '../record.ts';
 import { durationLiteral } from '../units.ts';
 import type { Span } from '../verdict.ts';
 import type { Batch } from './batch.ts';
+import { RELAPSE_MS } from './blame.ts';
 import { experienceOf } from './experience.ts';
 import { type Tallies, type Tally, USUAL_MS } from './tallies.ts';
 import { hasSeenEnough, type Times, type Wrong, wayBack } from './way_back.ts';
@@ -34,10 +35,7 @@ export function isRecoveryDecided(batches: readonly Batch[], record: RunRecord, 
   return now > times.healedAt + objectiveMs(record)! + CALM_MS;
 }
 
-/**
- * Returns the record of each healed fault with what the clients saw. Of the faults that follow each other, the last one answers for
- * what is still wrong, and an earlier one only for the objective. One that ends while another is in force is left out.
- */
+/** Returns the record of each healed fault with what the clients saw. One that ends while another is in force is left out. */
 export function withRecoveries(record: RunRecord, tallies: Tallies, loadEnd: number, unready: Unready): FaultRecord[] {
   const injected = record.faults.filter((fault) => fault.injectedAt !== undefined && !isHarmless(fault));
   const healed = injected.filter(isHealed);
@@ -65,10 +63,10 @@ export function withRecoveries(record: RunRecord, tallies: Tallies, loadEnd: num
       const served = { clientsServedAt: back, nodesReadyAt: recoveredAt, notBack: notReady };
       return [{ ...fault, ...served, recoveredAt: recoveredAt && Math.max(recoveredAt, back) }];
     }
-    if (!isLast && objectiveMs(record) === undefined) return [fault];
     // A member that has crashed keeps the recovery from ending, and gives the others no more time.
     const readyAt = recoveredAt ?? (unready.members.length > 0 ? Number.POSITIVE_INFINITY : healedAt);
     const notServed = usual === undefined ? incomparable(back) : unserved(back, record, times, readyAt);
+    if (!isLast && objectiveMs(record) === undefined) return [{ ...fault, notBack: overtaken(notServed, times) }];
     const counts = notServed.result === 'fail' || (isLast && needsProof(fault, record, until, back));
     return [{ ...fault, notBack: notReady ?? (counts ? notServed : undefined) }];
   });
@@ -148,6 +146,13 @@ function unserved({ text, isLasting, isSlow }: Wrong, record: RunRecord, times: 
     return { result: 'fail', text: `${formatDuration(allowedMs ?? waitedMs)} later, ${text}`, isSlow };
   const seen = `the load ended ${formatDuration(waitedMs)} after the heal, and ${text}`;
   return { result: 'inconclusive', text: `${seen}; make the load after the heal longer` };
+}
+
+/** The next fault may have cured a service that would never have come back, or have struck one that is only slow. */
+function overtaken({ result, text }: NotBack, { healedAt, until }: Times): NotBack | undefined {
+  if (result !== 'fail') return undefined;
+  if (until - healedAt >= RELAPSE_MS) return { result, text };
+  return { result: 'inconclusive', text: `${text}, and the next fault struck; leave more time between them` };
 }
 
 function incomparable({ text }: Wrong): NotBack {
