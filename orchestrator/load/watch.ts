@@ -7,8 +7,9 @@ import type { ClusterNode } from '../members/types.ts';
 import { CALM_MS, type Unready } from '../model/clients.ts';
 import { remainingNodes } from '../model/permanent_faults.ts';
 import { type FaultRecord, loadedMs } from '../model/record.ts';
-import { type Batch, COUNTED, countedAs } from '../model/requests/batch.ts';
+import { type Batch, countedAs } from '../model/requests/batch.ts';
 import { isRecoveryDecided } from '../model/requests/recovered.ts';
+import { Totals } from '../model/requests/totals.ts';
 import { type ImpactListener, Impacts } from './impacts.ts';
 import { Recorder } from './recorder.ts';
 import { readRecoveries } from './recoveries.ts';
@@ -40,7 +41,7 @@ export class LoadWatch {
   /** When such a load had shown enough. */
   #decidedAt: number | undefined;
   #isComplete = true;
-  readonly #totals = COUNTED.map((counted) => ({ counted, operations: 0, failed: 0 }));
+  readonly #totals = new Totals();
   /** The batches that give the present rate. */
   #recent: Batch[] = [];
   #shownSecond = 0;
@@ -120,10 +121,7 @@ export class LoadWatch {
     return this.#recorder.record((batch) => {
       this.#impacts.add(batch);
       if (keeps) this.#kept.push(batch);
-      const total = this.#totals.find(({ counted }) => counted === countedAs(batch));
-      if (total === undefined) return;
-      total.operations += batch.tally.count;
-      total.failed += batch.tally.failed;
+      this.#totals.add(batch);
       this.#recent.push(batch);
     });
   }
@@ -134,19 +132,15 @@ export class LoadWatch {
     this.#recent = this.#recent.filter(({ to }) => to > now - RATE_MS);
     if (Math.floor(now / 1000) === this.#shownSecond || options.cutShort?.aborted) return;
     this.#shownSecond = Math.floor(now / 1000);
-    const total = this.#totals.find(({ operations }) => operations > 0) ?? this.#totals.at(-1)!;
-    const some = this.#recent.filter((batch) => countedAs(batch) === total.counted);
+    const { counted } = this.#totals;
+    const some = this.#recent.filter((batch) => countedAs(batch) === counted);
     const spanMs =
       some.reduce((last, { to }) => Math.max(last, to), 0) -
       some.reduce((first, { from }) => Math.min(first, from), now);
     const ratePerSecond = (1000 * some.reduce((sum, { tally }) => sum + tally.count, 0)) / Math.max(1000, spanMs);
-    options.emit({
-      type: 'load',
-      elapsedMs,
-      totalMs: journal.record.scenario.load.durationMs,
-      ...total,
-      ratePerSecond,
-    });
+    const { count: operations, failed } = this.#totals[counted];
+    const totalMs = journal.record.scenario.load.durationMs;
+    options.emit({ type: 'load', elapsedMs, totalMs, counted, operations, failed, ratePerSecond });
   }
 }
 

@@ -3,7 +3,10 @@ import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from '@jest/globals';
 import { folderForEachTest } from '../../basics/testing/folders.ts';
 import { timedLine } from '../inputs/history/timings.ts';
+import { RequestWriter } from '../inputs/requests/file.ts';
 import type { RunRecord } from '../model/record.ts';
+import type { Kind } from '../model/requests/batch.ts';
+import { RequestTally } from '../model/requests/tally.ts';
 import { readFigures } from './figures.ts';
 import { withFigures } from './page/tiles.ts';
 import type { Panels } from './panels.ts';
@@ -133,6 +136,33 @@ describe('a script without the library', () => {
   test('claims no availability where k6 counts no failures', async () => {
     writeSummary({ iterations: { count: 60 }, iteration_duration: trend });
     expect(await readFigures(record, directory)).toMatchObject({ counted: 'iterations', availability: null });
+  });
+});
+
+describe('the record of the load', () => {
+  function writeRecord(...rows: [Kind, count: number, failed: number, tags?: Record<string, string>][]): void {
+    const writer = new RequestWriter(directory);
+    for (const [kind, count, failed, tags = {}] of rows) {
+      const tally = new RequestTally(count, failed).addDuration(1, count);
+      writer.add({ kind, tags, startedAt: begin, from: begin, to: begin + 1000, tally });
+    }
+    writer.flush({});
+  }
+
+  test.each([
+    ['leaves out setup()', 1000, { total: 100, availability: 0.5, latency: { max: 1 } }],
+    ['has the figures of a k6 that was killed', 0, { total: 100, availability: 0.5 }],
+    ['gives way to the summary if pushes were lost', 1200, { total: 1200, latency: { max: 5 } }],
+  ])('%s', async (_, count, figures) => {
+    writeRecord(['http', 900, 0, { group: '::setup' }], ['http', 100, 50]);
+    if (count > 0) writeSummary({ http_reqs: { count }, http_req_failed: { passes: 50 }, http_req_duration: trend });
+    expect(await readFigures(record, directory)).toMatchObject(figures);
+  });
+
+  test('counts gRPC calls, as the progress line does', async () => {
+    writeRecord(['iteration', 10, 0], ['grpc', 20, 5]);
+    writeSummary({ iterations: { count: 10 } });
+    expect(await readFigures(record, directory)).toMatchObject({ counted: 'requests', total: 20, availability: 0.75 });
   });
 });
 

@@ -1,12 +1,15 @@
-/** A run's throughput, latency and availability: from its history, or else from k6's summary. */
+/** A run's throughput, latency and availability: from its history, or else from the record of its load. */
 import { type Coverage, type FailedAttempt, readTimings, type Timing } from '../inputs/history/timings.ts';
+import { type RequestSource, readRequests } from '../inputs/requests/file.ts';
 import { loadedMs, type RunRecord } from '../model/record.ts';
+import type { RequestTally } from '../model/requests/tally.ts';
+import { Totals } from '../model/requests/totals.ts';
 import { type LoadSummary, operationsOf, readLoadSummary, totalOf, usesLibrary } from '../programs/k6/summary.ts';
 import { Latencies, type Latency } from './latencies.ts';
 import { loadEnd } from './periods.ts';
 
 export interface Figures {
-  /** A script without Gameday's library has no operations: k6 counts its HTTP requests, or only its iterations. */
+  /** A script without Gameday's library has no operations: k6 counts its requests, or only its iterations. */
   readonly counted: 'operations' | 'requests' | 'iterations';
   readonly total: number;
   /** The number of failures. Like `availability`, it is null if k6 cannot tell them, as for iterations. */
@@ -22,10 +25,7 @@ export interface Figures {
   readonly source: string;
 }
 
-/**
- * Reads the figures of a run, and never rejects. Returns null if it had no load, or the load left neither a history nor
- * a summary.
- */
+/** Reads the figures of a run, and never rejects. Returns null if it had no load, or nothing of it was counted. */
 export async function readFigures(record: RunRecord, runDirectory: string): Promise<Figures | null> {
   // After an interruption, do not make the user wait for a long history to be read.
   const signal = record.interrupted && record.verdict === undefined ? AbortSignal.abort() : undefined;
@@ -65,11 +65,13 @@ export async function measureLoad(
   // An older history has only the answered operations. If none failed, it is complete.
   if (coverage === 'answered' && figures?.failed === 0)
     return { figures: { ...figures, ...tally.latencies(), source: SOURCES.answered }, coverage };
-  return { figures, coverage };
+  const recorded = await figuresFromRecord({ record, runDirectory, signal }, figures).catch(() => null);
+  return { figures: recorded ?? figures, coverage };
 }
 
 const SOURCES = {
   all: 'From the history of all operations.',
+  record: 'From the record of the load, without setup() and teardown(); percentiles may be 9 % off.',
   answered: "Counts are from k6's summary, latencies from the history, in whole milliseconds.",
   operations: "From k6's summary of the operations",
   requests: "From k6's summary of the script's HTTP requests, those of setup() included",
@@ -125,6 +127,37 @@ function shares(total: number, failed: number | null, seconds: number, servedInP
     servedPerSecond: (served - servedInPauses) / seconds,
     availability: failed === null ? null : served / total,
   };
+}
+
+/** Returns null where k6's summary is better: if the record has lost some of it, or both count the same, since its percentiles are exact. */
+async function figuresFromRecord(source: RequestSource, ofSummary: Figures | null): Promise<Figures | null> {
+  const { record } = source;
+  const totals = new Totals();
+  const kind = ofSummary && { operations: 'operation', requests: 'http', iterations: 'iteration' }[ofSummary.counted];
+  let lost = ofSummary?.total ?? 0;
+  let lastEnd = 0;
+  await readRequests(source, (batch) => {
+    totals.add(batch);
+    lastEnd = Math.max(lastEnd, batch.to);
+    if (batch.kind === kind) lost -= batch.tally.count;
+  });
+  const { counted } = totals;
+  const { count, failed } = totals[counted];
+  const isSame = counted === ofSummary?.counted && count === ofSummary.total && !record.load!.earlierSummaryPaths;
+  if (count === 0 || lost > 0 || isSame) return null;
+  return {
+    counted,
+    ...shares(count, counted === 'iterations' ? null : failed, loadSeconds(record, loadEnd(record) ?? lastEnd)),
+    latency: latencyOf(totals[counted]),
+    writeLatency: latencyOf(totals.writes),
+    readLatency: latencyOf(totals.reads),
+    source: SOURCES.record,
+  };
+}
+
+export function latencyOf(tally: RequestTally): Latency | null {
+  const at = (quantile: number) => tally.quantile(quantile)!;
+  return tally.timed === 0 ? null : { p50: at(0.5), p95: at(0.95), p99: at(0.99), max: at(1) };
 }
 
 function figuresFromSummary(record: RunRecord, summary: LoadSummary): Figures | null {

@@ -9,7 +9,7 @@ import { type Batch, countedAs } from '../model/requests/batch.ts';
 import { RequestTally } from '../model/requests/tally.ts';
 import type { Span } from '../model/verdict.ts';
 import { AttemptTally, type FailedAttempts } from './attempts.ts';
-import { type Figures, measureLoad } from './figures.ts';
+import { type Figures, latencyOf, measureLoad } from './figures.ts';
 import { Latencies } from './latencies.ts';
 import { byNode, type RangeQueries } from './panels.ts';
 import { isRising, loadSpan, type NamedSpan, offeredIn, splitIntoPeriods } from './periods.ts';
@@ -165,13 +165,8 @@ class PeriodTally {
     const { count, failed } = this.#ended;
     const lengthMs = this.span.to - this.span.from;
     if (count === 0 || lengthMs < PERIOD_MS_MIN.series) return undefined;
-    const at = (quantile: number) => this.#ended.quantile(quantile) ?? Number.NaN;
-    const latency = { p50: at(0.5), p95: at(0.95), p99: at(0.99), max: at(1) };
-    return toService(
-      (1000 * (count - failed)) / lengthMs,
-      figures.failed === null ? null : Math.round(failed),
-      latency,
-    );
+    const served = (1000 * (count - failed)) / lengthMs;
+    return toService(served, figures.failed === null ? null : Math.round(failed), latencyOf(this.#ended));
   }
 
   /** @param estimated has the counts where the history does not tell the operations of the load from other requests */
