@@ -5,8 +5,9 @@ import { KNOWN_UNITS } from '../model/format.ts';
 import type { Grid } from '../model/verdict.ts';
 import type { MatrixSeries } from '../programs/prometheus/api.ts';
 import { loadDashboards, parseDashboard } from './dashboards.ts';
-import { checkPanels, collectFiring, collectPanels, windowOf } from './panels.ts';
+import { collectFiring, collectPanels, windowOf } from './panels.ts';
 import { START, SyntheticQueries } from './testdata/synthetic.ts';
+import { checkPanels } from './testing/panel_problems.ts';
 
 const FILES = ['overview', 'kv', 'faults'].map((name) =>
   fileURLToPath(new URL(`../../grafana/dashboards/${name}.json`, import.meta.url)),

@@ -11,7 +11,8 @@ import { parseExpression, selectorsOf } from '../../orchestrator/inputs/rules/ex
 import { store } from '../../orchestrator/programs/prometheus/write_series.ts';
 import { loadDashboards } from '../../orchestrator/report/dashboards.ts';
 import { tileValue } from '../../orchestrator/report/page/tiles.ts';
-import { checkPanels, collectFiring, collectPanels, windowOf } from '../../orchestrator/report/panels.ts';
+import { collectFiring, collectPanels, windowOf } from '../../orchestrator/report/panels.ts';
+import { checkPanels } from '../../orchestrator/report/testing/panel_problems.ts';
 import type { Line, Page, View } from './testing/grafana.ts';
 import { GAUGE, RATE } from './testing/nodes.ts';
 import { FAILED, foreignSeries, KILLED, LAST_SECOND, LOAD, PASSED, type Run, runSeries } from './testing/runs.ts';

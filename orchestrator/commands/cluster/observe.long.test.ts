@@ -8,7 +8,8 @@ import { expect, test } from '@jest/globals';
 import { until } from '../../../basics/until.ts';
 import { PromApi } from '../../programs/prometheus/api.ts';
 import { loadDashboards } from '../../report/dashboards.ts';
-import { checkPanels, windowOf } from '../../report/panels.ts';
+import { windowOf } from '../../report/panels.ts';
+import { checkPanels } from '../../report/testing/panel_problems.ts';
 import { Playground, portForUp, root } from '../../testing/cli.ts';
 
 const text = async (url: string) => (await fetch(url)).text();

@@ -4,7 +4,8 @@ import type { PromApi } from '../../../orchestrator/programs/prometheus/api.ts';
 import { withStoredSeries } from '../../../orchestrator/programs/prometheus/stored.ts';
 import { loadDashboards } from '../../../orchestrator/report/dashboards.ts';
 import { reportWindow } from '../../../orchestrator/report/input.ts';
-import { checkPanels, windowOf } from '../../../orchestrator/report/panels.ts';
+import { windowOf } from '../../../orchestrator/report/panels.ts';
+import { checkPanels } from '../../../orchestrator/report/testing/panel_problems.ts';
 import { type Playground, root } from '../../../orchestrator/testing/cli.ts';
 import { obtain } from '../../../tools/obtain.ts';
 
