@@ -45,3 +45,10 @@ test('there are no groups without a leader, or if two words mean one node', asyn
     [0, 2],
   ]);
 });
+
+test('`rest` has the containers that are in no group of the manifest, and other shapes may leave them out', async () => {
+  const [first, second, third] = cluster(3, 0);
+  const members = [first!, second!, { ...third!, service: 'db', isAuxiliary: true }];
+  expect(await resolve('leader | rest', members)).toEqual([[0], [1, 2]]);
+  expect(await resolve('leader | follower', members)).toEqual([[0], [1]]);
+});

@@ -17,6 +17,14 @@ export type TargetNode = Pick<ClusterNode, 'index' | 'state' | 'hasRole'> &
     readonly place?: Pick<ClusterNode['place'], 'group'>;
   };
 
+interface Choice<N> {
+  readonly random: Prng;
+  readonly lost: ReadonlySet<number>;
+  isFit(node: N): boolean;
+}
+
+const takesLoad = ({ service }: TargetNode) => service === undefined;
+
 /**
  * Resolves a target: `leader` (or another role of the manifest), `follower`, `followers`, `any`, `all`,
  * `node:N`, `30%`, or a group, such as `broker`, `broker:N` or `broker:leader`. The result is empty if no
@@ -32,44 +40,33 @@ export async function chooseTargets<N extends TargetNode>(
   lost: ReadonlySet<number> = new Set(),
   isFit: (node: N) => boolean = isRunning,
 ): Promise<readonly N[]> {
+  const choice = { random, lost, isFit };
   const { group, pick: which = 'all' } = parseGroupTarget(target);
   // A container is named through `FaultPlan.containers`, so that a service called `all` does not change what `all` means.
   const named = members.filter((member) => (member.service ?? member.place?.group) === group && !member.isAuxiliary);
-  if (named.length === 0 || group === NODE_GROUP)
-    return chooseAmong(
-      members.filter(({ service }) => service === undefined),
-      target,
-      random,
-      lost,
-      isFit,
-    );
-  return pickWithin(named, which, random, lost, isFit);
+  if (named.length > 0 && group !== NODE_GROUP) return pickWithin(named, which, choice);
+  return chooseAmong(members.filter(takesLoad), target, choice);
 }
 
 /** Resolves what follows the name of a group, a service or a sidecar. */
 async function pickWithin<N extends TargetNode>(
   named: readonly N[],
   which: string,
-  random: Prng,
-  lost: ReadonlySet<number>,
-  isFit: (node: N) => boolean,
+  choice: Choice<N>,
 ): Promise<readonly N[]> {
-  if (/^\d+$/.test(which)) return allFit(remainingNodes(named.slice(Number(which), Number(which) + 1)), lost, isFit);
+  if (/^\d+$/.test(which)) return allFit(remainingNodes(named.slice(Number(which), Number(which) + 1)), choice);
   const quorum = quorumOf({ target: which });
-  return quorum === undefined
-    ? chooseAmong(named, which, random, lost, isFit)
-    : drawQuorum(named, quorum, random, lost, isFit);
+  return quorum === undefined ? chooseAmong(named, which, choice) : drawQuorum(named, quorum, choice);
 }
 
 async function chooseAmong<N extends TargetNode>(
   places: readonly N[],
   target: string,
-  random: Prng,
-  lost: ReadonlySet<number>,
-  isFit: (node: N) => boolean,
+  choice: Choice<N>,
 ): Promise<readonly N[]> {
   const nodes = remainingNodes(places);
-  const whole = (wanted: readonly N[]) => allFit(wanted, lost, isFit);
+  const { random, lost } = choice;
+  const whole = (wanted: readonly N[]) => allFit(wanted, choice);
   const share = processesIn(target, nodes.length)?.map((index) => nodes[index]!);
   if (share !== undefined) return whole(share);
   const numbered = /^node:(\d+)$/.exec(target);
@@ -97,16 +94,14 @@ export async function targetsOf<N extends TargetNode>(
   lost: ReadonlySet<number> = new Set(),
   isFit: (node: N) => boolean = isRunning,
 ): Promise<readonly N[]> {
+  const choice = { random, lost, isFit };
   const named = members.filter(({ index }) => (fault.containers ?? fault.candidates)?.includes(index));
-  if (fault.containers !== undefined) return allFit(named, lost, isFit);
-  if (fault.candidates !== undefined)
-    return pickWithin(named, parseServiceTarget(fault.target).pick ?? 'all', random, lost, isFit);
-  if (fault.target === 'all' && FAULTS[fault.kind].allIncludesServers)
-    return allFit(remainingNodes(members), lost, isFit);
+  if (fault.containers !== undefined) return allFit(named, choice);
+  if (fault.candidates !== undefined) return pickWithin(named, parseServiceTarget(fault.target).pick ?? 'all', choice);
+  if (fault.target === 'all' && FAULTS[fault.kind].allIncludesServers) return allFit(remainingNodes(members), choice);
   const quorum = quorumOf(fault);
   if (quorum === undefined) return chooseTargets(fault.target, members, random, lost, isFit);
-  const nodes = members.filter(({ service }) => service === undefined);
-  return drawQuorum(nodes, quorum, random, lost, isFit);
+  return drawQuorum(members.filter(takesLoad), quorum, choice);
 }
 
 /** Resolves `other`: a running member of the subjects' kind that is none of them. */
@@ -133,7 +128,7 @@ export async function groupsAt<N extends TargetNode>(
   random: Prng,
   lost: ReadonlySet<number>,
 ): Promise<number[][] | undefined> {
-  const nodes = members.filter(({ service }) => service === undefined);
+  const nodes = members.filter(takesLoad);
   const picks = picksOf(groups);
   if (picks.length === 0) return divide(groups, nodes.length, random);
   const positions = (some: readonly N[]) => some.map(({ index }) => index);
@@ -147,23 +142,17 @@ export async function groupsAt<N extends TargetNode>(
     .sort((one, other) => one.rank - other.rank)
     .map(({ node }) => node.index);
   const all = positions(members.filter(({ isAuxiliary }) => !isAuxiliary));
-  const filled = fillGroups(groups, named, drawn, all);
+  const filled = fillGroups(groups, named, drawn, positions(members));
   const isSound = filled?.[0]?.length && separatesAny(filled) && all.every((each) => filled.flat().includes(each));
   return isSound ? filled.filter((group) => group.length > 0) : undefined;
 }
 
-function drawQuorum<N extends TargetNode>(
-  places: readonly N[],
-  quorum: QuorumTarget,
-  random: Prng,
-  lost: ReadonlySet<number>,
-  isFit: (node: N) => boolean,
-): N[] {
+function drawQuorum<N extends TargetNode>(places: readonly N[], quorum: QuorumTarget, choice: Choice<N>): N[] {
   const nodes = remainingNodes(places);
-  const remaining = nodes.filter(({ index }) => !lost.has(index));
+  const remaining = nodes.filter(({ index }) => !choice.lost.has(index));
   // The lost nodes count towards a minority, so that a majority is left.
   const size = quorumSize(quorum, nodes.length) - (quorum === 'minority' ? nodes.length - remaining.length : 0);
-  return draw(allFit(remaining, lost, isFit), size, random);
+  return draw(allFit(remaining, choice), size, choice.random);
 }
 
 /**
@@ -196,11 +185,7 @@ export function isRunning({ state }: TargetNode): boolean {
 }
 
 /** Returns the nodes that are fit. It returns none if a node is neither fit nor lost. */
-function allFit<N extends TargetNode>(
-  wanted: readonly N[],
-  lost: ReadonlySet<number>,
-  isFit: (node: N) => boolean,
-): N[] {
+function allFit<N extends TargetNode>(wanted: readonly N[], { lost, isFit }: Choice<N>): N[] {
   return wanted.every((node) => isFit(node) || lost.has(node.index)) ? wanted.filter(isFit) : [];
 }
 

@@ -27,7 +27,7 @@ export function isRolePick(word: string): boolean {
  * Returns the positions in each group, or undefined if there are too few nodes.
  * @param named the positions that `same` and the roles stand for
  * @param drawn the positions of the nodes, in the order in which `any:N` takes them
- * @param members the positions of all nodes and servers
+ * @param members the positions of all members
  */
 export function fillGroups(
   groups: readonly FaultGroup[],
