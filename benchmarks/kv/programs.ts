@@ -3,10 +3,10 @@
 import { addAbortListener } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { exitText } from '../../orchestrator/members/readiness.ts';
 import type { BenchContext } from '../../orchestrator/model/benchmark.ts';
 import { runK6 } from '../../orchestrator/programs/k6/run.ts';
 import { Child, type ChildOptions } from '../../orchestrator/programs/process/child.ts';
+import { exitText } from '../../orchestrator/programs/process/exit_status.ts';
 import type { ProcessRegistry } from '../../orchestrator/programs/process/registry.ts';
 
 const STOP_MS = 1000;

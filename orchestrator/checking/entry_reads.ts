@@ -72,7 +72,9 @@ function selector({ ranBefore, workload, runDirectory, history }: FinalReaderInp
   if (!ranBefore && workload === undefined) return (entries) => entries;
   const earlier = earlierKeys(runDirectory);
   if (earlier === undefined) return (entries) => entriesOfLoad(entries, history);
-  return (entries) => new Map([...entries].filter(([key]) => !earlier.has(key)));
+  // A script may overwrite an earlier entry.
+  const used = new Set(workload === undefined ? history.keyNames : []);
+  return (entries) => new Map([...entries].filter(([key]) => used.has(key) || !earlier.has(key)));
 }
 
 /**

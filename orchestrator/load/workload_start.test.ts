@@ -32,7 +32,7 @@ const folder = temporaryFolder();
 
 test.each([
   ['processes', {}, new Set(['seed'])],
-  ['containers', { elsewhere: {}, containers: {} }, new Set(['seed'])],
+  ['containers', { containers: { nodes: 1 } }, new Set(['seed'])],
   ['running nodes', { elsewhere: {} }, undefined],
 ])('the keys from before the load are noted unless others may write too: %s', async (place, manifest, keys) => {
   using bridge = await fakeBridge([{ role: 'leader', entries: { seed: '1' } }]);
@@ -41,4 +41,12 @@ test.each([
   const options = { loaded, signal: new AbortController().signal };
   await noteEarlierEntries({ options, journal: { directory: { path } }, targets: bridge.urls } as never);
   expect(earlierKeys(path)).toEqual(keys);
+});
+
+test("with a script, the manifest's own `readAll` gives the keys that containers start with", async () => {
+  const path = `${folder}/script`;
+  const manifest = { containers: { nodes: 1 }, checkers: { readAll: (url: string) => [{ key: `seed of ${url}` }] } };
+  const options = { loaded: { manifest, scenario: { load: { history: true } } }, signal: new AbortController().signal };
+  await noteEarlierEntries({ options, journal: { directory: { path }, record: { nodes: [{ url: 'a' }] } } } as never);
+  expect(earlierKeys(path)).toEqual(new Set(['seed of a']));
 });

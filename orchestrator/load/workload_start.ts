@@ -4,10 +4,10 @@ import { kindNamed, readerRate, workloadNamed } from '../../loadtests/workloads/
 import { noteEarlierKeys } from '../checking/earlier_keys.ts';
 import { rolesAtBridge } from '../checking/leader_reads.ts';
 import { LEADER } from '../model/bridge.ts';
-import type { WithContainers } from '../model/containers.ts';
+import { givenNodes } from '../model/containers.ts';
 import { GamedayError } from '../model/error.ts';
 import type { LoadPlan } from '../model/scenario.ts';
-import { askBridge, methodsAtBridge } from '../programs/bridge_api.ts';
+import { askBridge, entriesAtBridge, methodsAtBridge } from '../programs/bridge_api.ts';
 import type { LoadContext } from './context.ts';
 
 /**
@@ -80,14 +80,16 @@ async function hasLeader(url: string, withinMs: number, signal: AbortSignal): Pr
 }
 
 /**
- * Records the entries that newly started nodes hold before the workload, so that the checker does not take them for phantom
+ * Records the entries that newly started nodes hold before the load, so that the checker does not take them for phantom
  * writes. Nodes that Gameday did not start may have other writers.
  */
 export async function noteEarlierEntries({ options, journal, targets }: LoadContext): Promise<void> {
   const { workload, history } = options.loaded.scenario.load;
-  const { elsewhere, containers }: WithContainers = options.loaded.manifest;
-  if (workload === undefined || !history || (elsewhere !== undefined && containers === undefined)) return;
-  const problem = await noteEarlierKeys(journal.directory.path, targets, options.signal);
+  const { manifest } = options.loaded;
+  const readAll = workload === undefined ? givenNodes(manifest) && manifest.checkers?.readAll : entriesAtBridge;
+  if (!readAll || !history || manifest.elsewhere !== undefined) return;
+  const urls = readAll === entriesAtBridge ? targets : journal.record.nodes.map(({ url }) => url);
+  const problem = await noteEarlierKeys(journal.directory.path, urls, options.signal, readAll);
   if (problem === undefined) return;
   const message = `\`readAll()\` failed before the load (${problem}), so entries that nobody wrote will not be noticed`;
   journal.update({ limits: [...(journal.record.limits ?? []), message] });

@@ -108,7 +108,9 @@ function listEnded(given: Findable, expected: readonly Examined[]): Ended[] {
     const isDown = expected.includes(member) && hasEnded(member);
     if (exit === undefined && !isDown) return [];
     const isRestarted = isDown && !member.isSupervised;
-    const first = isRestarted || exit === undefined ? endingOfNode(member) : endingOfExit(exit);
+    // An exit status does not show a lack of memory.
+    const isInRecord = exit !== undefined && (!isRestarted || /out of memory and exited/.test(exit.how));
+    const first = isInRecord ? endingOfExit(exit) : endingOfNode(member);
     const isAllowed = mayExit(member);
     return [{ name, member, position: member.index, at: exit?.at, first, isAllowed, isRestarted, starts: 0 }];
   });

@@ -2,22 +2,20 @@
 import { isSerious } from '../inputs/logs/patterns.ts';
 import { readableLine } from '../inputs/logs/readable.ts';
 import { waitsForCall } from '../model/crash_points.ts';
-import type { ExitRecord } from '../model/exits.ts';
+import { AFTER_HEAL_MS, type ExitRecord } from '../model/exits.ts';
 import { FAULTS } from '../model/fault_kinds.ts';
 import { changesMembers, unfinishedChanges } from '../model/membership.ts';
 import { stopsNodes } from '../model/permanent_faults.ts';
 import { type FaultRecord, struckMembers } from '../model/record.ts';
 import { hasFailedToHeal } from '../model/safety.ts';
 import { causeOfEnd, crashLineIn } from '../programs/process/crash_line.ts';
-import { exitText } from './readiness.ts';
+import { exitText } from '../programs/process/exit_status.ts';
 import type { ClusterNode } from './types.ts';
 
 /** A sound node may answer these by ending, or by serving nobody until it is started again. */
 const REFUSING: readonly string[] = ['disk_full', 'disk_stall', 'io_error'];
 /** The heal of these only starts the node. If it fails, nothing else is left in force. */
 const HEALED_BY_START: readonly string[] = ['kill', 'restart', 'power_failure', 'upgrade', 'torn_write', 'io_error'];
-/** A node may take this long to end because of a fault that is over. */
-const AFTER_HEAL_MS = 10_000;
 const CAUSE_LENGTH_MAX = 300;
 
 const OF_MACHINE =
@@ -33,10 +31,10 @@ const WARNING = /\bwarn(?:ing)?\b/i;
 const OF_MEMBERSHIP = /\b(?:has been|was) (?:permanently )?removed|cluster ID mismatch|already been bootstrapped/i;
 /** No program ends so on purpose. */
 const RUNTIME_ERROR =
-  /runtime error|^fatal error: |segmentation fault|\bSIG(?:SEGV|BUS|ILL|FPE)\b|exited with code 13[2569]$/i;
+  /runtime error|^fatal error: |segmentation fault|\bSIG(?:SEGV|BUS|ILL|FPE)\b|exited with code 13[2569]\b/i;
 /** Signals that only another program sends, such as the kernel's killer when memory is short. Docker adds 128 to them. */
-const FROM_OUTSIDE = /^(?:was ended by SIG(?:KILL|TERM|INT|HUP)|exited with code (?:137|143))$/;
-const FATAL_SIGNAL = /^was ended by SIG|^exited with code 13[2-69]$|out of memory/;
+const FROM_OUTSIDE = /^(?:was ended by SIG(?:KILL|TERM|INT|HUP)|exited with code (?:137|143))\b/;
+const FATAL_SIGNAL = /^was ended by SIG|^exited with code 13[2-69]\b|out of memory/;
 
 export interface Ending {
   /** Words that follow the name, such as `exited with code 2`. */

@@ -6,9 +6,8 @@ import { type Exiting, type ExitRecord, exitTargets, mayExit } from '../model/ex
 import type { FaultKind } from '../model/fault_kinds.ts';
 import { processesOf } from '../model/hosting.ts';
 import { type FaultRecord, injectionName, struckMembers } from '../model/record.ts';
-import type { ExitStatus } from '../programs/process/exit_status.ts';
+import { type ExitStatus, exitText } from '../programs/process/exit_status.ts';
 import { endingOfExit, isAnswerToStall } from './endings.ts';
-import { exitText } from './readiness.ts';
 import type { ExitDetails } from './types.ts';
 
 /** A sound program may answer these faults of its data by stopping. */

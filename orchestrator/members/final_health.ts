@@ -10,8 +10,9 @@ import { LEADER } from '../model/bridge.ts';
 import { remainingNodes } from '../model/permanent_faults.ts';
 import { type FaultRecord, injectionName } from '../model/record.ts';
 import { hasFailedToHeal } from '../model/safety.ts';
+import { exitText } from '../programs/process/exit_status.ts';
 import { causeIn } from '../programs/process/log_cause.ts';
-import { exitText, LOG_LINES } from './readiness.ts';
+import { LOG_LINES } from './readiness.ts';
 import { isAnyServing } from './serving.ts';
 import type { ClusterNode } from './types.ts';
 

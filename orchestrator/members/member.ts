@@ -104,10 +104,12 @@ export interface LocalProcesses {
   ids(table?: ProcessTable): number[];
 }
 
-/** What has started the member, and decides whether it runs again after an end of its own, as Docker's restart policy does. */
+/** What has started the member, such as Docker. */
 export interface Supervisor {
   /** What it calls a member, such as `container`. */
   readonly noun: string;
+  /** Whether it starts the member again after an end of its own. */
+  readonly restarts: boolean;
   /** The time of the first start, in epoch milliseconds. */
   readonly startedAt?: number;
   /** Its time from SIGTERM to SIGKILL, and where the user sets that. */

@@ -4,9 +4,10 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { messageOf } from '../../basics/message_of.ts';
 import { MEMBERS_FRESH_MS } from '../../loadtests/profiles.ts';
 import { GamedayError, hasCode } from '../model/error.ts';
+import { exitText } from '../programs/process/exit_status.ts';
 import { endingOfNode, givesUpJoining } from './endings.ts';
 import type { MembershipStep, NodeMembership } from './membership_hooks.ts';
-import { areReadyWithin, exitText, waitUntilReady } from './readiness.ts';
+import { areReadyWithin, waitUntilReady } from './readiness.ts';
 import type { ClusterNode } from './types.ts';
 
 const POLL_MS = 100;

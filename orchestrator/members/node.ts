@@ -5,7 +5,7 @@ import type { NodeFaultSet, NodePlace, SystemManifest } from '../../api/system.t
 import { groupsOf, manifestOfGroup } from '../model/groups.ts';
 import { remainingNodes } from '../model/permanent_faults.ts';
 import { causeOfEnd } from '../programs/process/crash_line.ts';
-import type { ExitStatus } from '../programs/process/exit_status.ts';
+import { type ExitStatus, exitText } from '../programs/process/exit_status.ts';
 import type { ProcessTable } from '../programs/process/process_table.ts';
 import type { Ending } from '../programs/process/process_tree.ts';
 import type { Bridge } from './bridge/bridge.ts';
@@ -15,7 +15,6 @@ import { NodeCalls } from './node_calls.ts';
 import { NodeClient } from './node_client.ts';
 import type { ClusterOptions } from './options.ts';
 import { untilOutOfService } from './out_of_service.ts';
-import { exitText } from './readiness.ts';
 import { releaseOf } from './releases.ts';
 
 /** What the members of one cluster share. */
@@ -78,7 +77,7 @@ export class ClusterNode<M extends Member = Member> {
     this.group = member.group;
     this.service = group?.takesLoad ? undefined : member.group;
     this.isAuxiliary = group === undefined;
-    this.isSupervised = member.supervisor !== undefined;
+    this.isSupervised = member.supervisor?.restarts === true;
     this.url = address?.url ?? '';
     this.bridgeUrl = group?.connect && around.bridge?.urlOf(index);
     this.place = address?.place ?? { index: 0, host: member.group, ports: {}, dataDirectory: '' };

@@ -4,7 +4,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { SystemManifest } from '../../api/system.ts';
 import { explainStartFailure } from '../../tools/start_failure.mjs';
 import { GamedayError } from '../model/error.ts';
-import type { ExitStatus } from '../programs/process/exit_status.ts';
+import { type ExitStatus, exitText } from '../programs/process/exit_status.ts';
 import { causeIn } from '../programs/process/log_cause.ts';
 import type { Member } from './member.ts';
 import type { ReadyOptions } from './options.ts';
@@ -121,12 +121,6 @@ export async function staysInForeground(nodes: readonly Starting[]): Promise<voi
   if (nodes.some((node) => node.processIds().some((pid) => pid !== node.pid))) await delay(LAUNCHER_EXIT_MS);
   assertInForeground(nodes);
   assertSidecarsRun(nodes);
-}
-
-/** Says how a process ended, in words that follow its name. The status is undefined if the process was not a child of this one. */
-export function exitText(status: ExitStatus | undefined): string {
-  if (status?.signal) return `was ended by ${status.signal}`;
-  return typeof status?.code === 'number' ? `exited with code ${status.code}` : 'ended';
 }
 
 /** Returns the error for a node or a sidecar that ended during the start. */

@@ -45,8 +45,8 @@ export interface BridgeOrder {
   readonly addressFile: string;
   /** The most connections of the load to each node. */
   readonly connections: number;
-  /** Whether the driver may dial only the addresses of the plan. */
-  readonly isConfined: boolean;
+  /** What the driver may dial. Containers, and nodes that run elsewhere, may announce addresses that the plan lacks. */
+  readonly reach: 'cluster' | 'other hosts' | 'anywhere';
 }
 
 /** The answer to `GET /state`. */

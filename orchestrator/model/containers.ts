@@ -14,6 +14,8 @@ export interface ContainerName {
 export interface Containers {
   /** All containers of the run, by their position in the cluster. */
   readonly members: readonly ContainerName[];
+  /** How many of the first are nodes. */
+  readonly nodes: number;
   /** Why no fault can strike a service, by its name. Each reason completes "a fault cannot strike NAME, since". */
   readonly refusals: ReadonlyMap<string, string>;
   /** The networks of each service that the run starts. One with a `network_mode` has none. */
@@ -22,6 +24,11 @@ export interface Containers {
 
 /** A manifest as the backend `compose` completes it. A user cannot write `containers`. */
 export type WithContainers = SystemManifest & { readonly containers?: Containers };
+
+/** The number of nodes, if they are not Gameday's own: it can then neither choose how many there are, nor knows that they start empty. */
+export function givenNodes({ elsewhere, containers }: WithContainers): number | undefined {
+  return containers?.nodes ?? elsewhere?.targets.length;
+}
 
 /** With this prefix a target names a service, even if the name has another meaning, as `all` has. */
 export const SERVICE_PREFIX = 'service:';

@@ -6,6 +6,9 @@ import { fixedPositions, readNamedTarget } from './named_targets.ts';
 import type { Scenario } from './scenario.ts';
 import type { EpochMs } from './verdict.ts';
 
+/** A member may take this long to end because of a fault that is over. */
+export const AFTER_HEAL_MS = 10_000;
+
 /** The first such end of a node, a sidecar, a backing server or another container. */
 export interface ExitRecord {
   /** Such as `worker`, `node 0` or `exporter of node 1`. */

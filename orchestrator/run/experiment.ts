@@ -31,6 +31,7 @@ import { assertWatched } from '../members/node_calls.ts';
 import { nodeRecords } from '../members/node_records.ts';
 import { assertInForeground, readyTimeoutMs } from '../members/readiness.ts';
 import type { Cluster, ClusterNode, ClusterOptions } from '../members/types.ts';
+import { givenNodes } from '../model/containers.ts';
 import { wasLoadStopped, wasStoppedUnrecovered } from '../model/early_end.ts';
 import { sizeOfScenario } from '../model/groups.ts';
 import { changesMembers, unfinishedChanges } from '../model/membership.ts';
@@ -217,7 +218,7 @@ export class Experiment {
       step: journal.record.capacity && CAPACITY_FILES,
       isClosed,
       workload: loaded.scenario.load.workload,
-      ranBefore: loaded.manifest.elsewhere !== undefined,
+      ranBefore: givenNodes(loaded.manifest) !== undefined,
       onProgress: (what) => emit({ type: 'checking', what }),
     });
     journal.update({ checkers });

@@ -2,6 +2,7 @@
 
 import { docker } from '../../programs/docker.ts';
 import { CRASH_LINES, causeOfEnd } from '../../programs/process/crash_line.ts';
+import { exitText } from '../../programs/process/exit_status.ts';
 import type { ContainerEvent } from './container_events.ts';
 import type { ContainerNode } from './container_node.ts';
 import { logTail } from './running_copy.ts';
@@ -26,14 +27,13 @@ export class ContainerExits {
     if (!node.hear(event)) return;
     const isOutOfMemory = this.#forgetOutOfMemory(node);
     if (node.hasDoneItsJob) return;
-    const { exitCode, dockerTime } = event;
+    const status = { code: event.exitCode, signal: null };
     const at = Date.now();
     this.#enqueue(async () => {
-      const [cause, state] = await Promise.all([causeOf(node, dockerTime), stateOf(node)]);
-      const how = `${isOutOfMemory || state.OOMKilled ? 'ran out of memory and ' : ''}exited with code ${exitCode}`;
+      const [cause, state] = await Promise.all([causeOf(node, event.dockerTime), stateOf(node)]);
+      const how = `${isOutOfMemory || state.OOMKilled ? 'ran out of memory and ' : ''}${exitText(status)}`;
       const wasRestarted = state.Status === 'running' || state.Status === 'restarting';
-      for (const listener of node.listeners)
-        listener({ code: exitCode, signal: null }, { at, how, cause, wasRestarted });
+      for (const listener of node.listeners) listener(status, { at, how, cause, wasRestarted });
     });
   }
 

@@ -64,6 +64,7 @@ export class ContainerNode implements Member {
   #isEndOrdered = false;
   /** The exit code, while the container is down by itself. */
   #exitCode: number | undefined;
+  #ends = 0;
   #hasDoneItsJob = false;
   /** Whether its health check has passed since it was last started, resumed or found unhealthy. */
   #isHealthy = true;
@@ -81,7 +82,8 @@ export class ContainerNode implements Member {
     this.container = options.container;
     this.upgrades = options.upgrades;
     const hasFinished = () => this.#exitCode !== undefined && (this.#hasDoneItsJob || mayStayDown);
-    this.supervisor = { noun: 'container', startedAt: inspected().startedAt, stopTimeout, hasFinished };
+    const { startedAt, hasRestartPolicy } = inspected();
+    this.supervisor = { noun: 'container', restarts: hasRestartPolicy, startedAt, stopTimeout, hasFinished };
   }
 
   get id(): string {
@@ -110,6 +112,7 @@ export class ContainerNode implements Member {
     const isNew = !this.#isEndOrdered && this.#exitCode === undefined;
     this.#isEndOrdered = false;
     if (!isNew) return false;
+    this.#ends += 1;
     this.#exitCode = exitCode;
     this.#hasDoneItsJob = exitCode === 0 && this.#options.isJobNow();
     this.#isHealthy = false;
@@ -152,7 +155,10 @@ export class ContainerNode implements Member {
 
   async start(): Promise<void> {
     this.log?.noteStart();
+    const ends = this.#ends;
     await this.admit(() => this.#restore('start'));
+    // Docker's event may come later.
+    if (ends === this.#ends) this.#exitCode = undefined;
     await this.#options.runHooks('post_start');
   }
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
 import type { SystemManifest } from '../../../api/system.ts';
-import { readLabelledLayout } from '../../inputs/compose/labels.ts';
+import { labelledTargets, readLabelledLayout } from '../../inputs/compose/labels.ts';
 import { dockerError } from '../../programs/docker.ts';
 import { ContainerNode, type ContainerOptions } from './container_node.ts';
 import { OwnMounts } from './mounts/own_mounts.ts';
@@ -62,8 +62,8 @@ test('the labels give the nodes and then the backing servers, by their numbers',
     'kv-a': labelled('node', '0', '8080'),
   });
   const { start, elsewhere, containers } = await withContainers(manifest, directory);
-  expect(start).toBeUndefined();
-  expect(elsewhere).toMatchObject({
+  expect([start, elsewhere, containers!.nodes]).toEqual([undefined, undefined, 2]);
+  expect(labelledTargets(await readLabelledLayout(manifest, directory))).toEqual({
     targets: ['http://127.0.0.1:8080', 'http://127.0.0.1:8081'],
     backing: ['http://127.0.0.1:8222'],
   });

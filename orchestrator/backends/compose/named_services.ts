@@ -1,13 +1,13 @@
 /** Nodes that are the services which the manifest's `compose` names, or which labels mark. They run in the run's own copy of the project. */
 
 import { dirname, resolve } from 'node:path';
-import type { Elsewhere, SystemManifest } from '../../../api/system.ts';
+import type { SystemManifest } from '../../../api/system.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { within } from '../../../basics/within.ts';
 import type { RunContext } from '../../context/run_context.ts';
 import { dependenciesOf } from '../../inputs/compose/dependencies.ts';
 import { isSameReplica, type ReplicaPort } from '../../inputs/compose/hosts.ts';
-import { LABELLED_FILE, labelledTargets, readLabelledLayout } from '../../inputs/compose/labels.ts';
+import { LABELLED_FILE, readLabelledLayout } from '../../inputs/compose/labels.ts';
 import { groupOfService, type Layout, readLayout, replicaPorts } from '../../inputs/compose/layout.ts';
 import { containersOf } from '../../inputs/compose/members.ts';
 import { healthRequest } from '../../inputs/compose/services.ts';
@@ -46,24 +46,15 @@ const READY_SECONDS = 120;
 const LOGS_MS = { normal: 60_000, interrupted: 1000 };
 const EVENTS_LOST = '`docker events` ended during the run, so a container may have ended unnoticed: run again';
 
-/**
- * The manifest against which scenarios are checked. Its `elsewhere` says how many nodes there are;
- * addresses and containers exist only in a run.
- * @throws USAGE
- */
+/** Returns the manifest against which scenarios are checked. Throws USAGE. */
 export async function withContainers(
   manifest: SystemManifest,
   home: string,
 ): Promise<WithContainers & WithDependencies> {
   const layout = await layoutFor(manifest, home);
-  const elsewhere: Elsewhere = {
-    targets: layout.nodes.map((node) => `http://${serviceOfReplica(node)}:${node.port}`),
-    ...(layout.labelled && labelledTargets(layout)),
-  };
-  const { start: _, ...rest } = manifest;
+  const { start: _, elsewhere: __, ...rest } = manifest;
   return {
     ...rest,
-    elsewhere,
     ...(manifest.groups && !layout.labelled && { groups: withReplicas(manifest.groups, layout) }),
     containers: containersOf(layout),
     dependencies:

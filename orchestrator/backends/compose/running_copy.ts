@@ -34,6 +34,7 @@ export interface ContainerState {
   readonly startedAt: number;
   /** The time from its stop signal to SIGKILL. */
   readonly stopGraceMs: number;
+  readonly hasRestartPolicy: boolean;
   /** `starting`, `healthy` or `unhealthy`; absent without a health check. */
   readonly health: string | undefined;
   /** The health check, from the Compose file or from the image. */
@@ -50,6 +51,7 @@ interface Inspected {
     readonly StopTimeout?: number;
     readonly Shell?: readonly string[];
   };
+  readonly HostConfig: { readonly RestartPolicy: { readonly Name: string } };
   readonly State: {
     readonly Status: string;
     readonly ExitCode: number;
@@ -116,13 +118,14 @@ export class RunningCopy {
   async states(): Promise<readonly ContainerState[]> {
     const ids = (await docker(['ps', '--all', '--quiet', ...ofCopy(this.#copy.name)])).split('\n').filter(Boolean);
     const inspected = ids.length === 0 ? [] : (JSON.parse(await docker(['inspect', ...ids])) as Inspected[]);
-    this.#containers = inspected.map(({ Id, Config, State }) => ({
+    this.#containers = inspected.map(({ Id, Config, HostConfig, State }) => ({
       service: Config.Labels['com.docker.compose.service']!,
       id: Id,
       status: State.Status,
       exitCode: State.ExitCode,
       startedAt: Date.parse(State.StartedAt),
       stopGraceMs: (Config.StopTimeout ?? STOP_SECONDS) * 1000,
+      hasRestartPolicy: (HostConfig.RestartPolicy.Name || 'no') !== 'no',
       health: State.Health?.Status,
       healthCheck: healthCheckOf(Config),
     }));

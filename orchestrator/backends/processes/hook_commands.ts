@@ -3,13 +3,13 @@
 import { appendFileSync, mkdirSync, rmSync } from 'node:fs';
 import type { ClusterPlan, NodeCommand } from '../../../api/system.ts';
 import type { ShellOrder } from '../../members/member.ts';
-import { exitText, LOG_LINES } from '../../members/readiness.ts';
+import { LOG_LINES } from '../../members/readiness.ts';
 import type { ClusterNode, ClusterOptions } from '../../members/types.ts';
 import type { GamedayError } from '../../model/error.ts';
 import { shellWord } from '../../model/shell_word.ts';
 import { REMAINS_GRACE_MS } from '../../model/stop_timeout.ts';
 import type { Child } from '../../programs/process/child.ts';
-import type { ExitStatus } from '../../programs/process/exit_status.ts';
+import { type ExitStatus, exitText } from '../../programs/process/exit_status.ts';
 import { Incarnation } from '../../programs/process/incarnation.ts';
 import { causeIn } from '../../programs/process/log_cause.ts';
 import type { ProcessRegistry } from '../../programs/process/registry.ts';

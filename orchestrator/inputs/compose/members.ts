@@ -28,7 +28,8 @@ export function containersOf(layout: Layout): Containers {
     if (!started.includes(name)) refusals.set(name, `a run does not start it: ${whyLeftOut(name, service) ?? profile}`);
     else if (isJob(name, layout)) refusals.set(name, `it is a job that ends by itself: ${whyJob(name, layout)}`);
   }
-  return { members, refusals, networks: new Map(started.map((name) => [name, networksOf(project.services[name]!)])) };
+  const networks = new Map(started.map((name) => [name, networksOf(project.services[name]!)]));
+  return { members, nodes: layout.nodes.length, refusals, networks };
 }
 
 function networksOf({ network_mode: mode, networks }: Service): string[] {

@@ -7,6 +7,7 @@ import { messageOf } from '../../../basics/message_of.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
 import { PROFILES, plannedOperations } from '../../../loadtests/profiles.ts';
 import { CALM_MS } from '../../model/clients.ts';
+import { givenNodes } from '../../model/containers.ts';
 import { parseDuration } from '../../model/duration.ts';
 import { FAULTS } from '../../model/fault_kinds.ts';
 import { groupCounts, groupNames, groupsOf, sizeOfScenario } from '../../model/groups.ts';
@@ -55,19 +56,20 @@ export function checkScenario(input: CheckInput): Problem[] {
   return checks.flatMap((check) => [...check(input)]);
 }
 
-/** Checks that a system on remote nodes has exactly one address for each process. */
+/** Checks that there is exactly one address or container for each process. */
 function* addresses({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
-  const count = manifest.elsewhere?.targets.length;
+  const count = givenNodes(manifest);
   if (count === undefined || processesOf(scenario) === count) return;
+  const what = manifest.elsewhere ? 'addresses' : 'containers';
   yield at.problem(
     scenario.overlay === 'ci' ? ['ci', 'nodes'] : ['nodes'],
-    `the scenario has ${describeNodes(scenario)}, but ${manifest.name} has ${count} addresses: leave \`nodes\` out, or give as many addresses`,
+    `the scenario has ${describeNodes(scenario)}, but ${manifest.name} has ${count} ${what}: leave \`nodes\` out, or give as many ${what}`,
   );
 }
 
 function* nodeCount({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
   // The simulator has limits of its own.
-  if (manifest.elsewhere !== undefined || scenario.simulator !== undefined || manifest.groups !== undefined) return;
+  if ((givenNodes(manifest) ?? scenario.simulator ?? manifest.groups) !== undefined) return;
   const { min, max } = manifest.nodes;
   if (scenario.nodes < min || scenario.nodes > max) {
     const path = scenario.overlay === 'ci' ? ['ci', 'nodes'] : ['nodes'];

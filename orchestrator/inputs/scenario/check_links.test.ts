@@ -8,6 +8,7 @@ const shop: WithContainers = {
   ...unstarted,
   elsewhere: { targets: ['http://api:1', 'http://api:2'], disconnect: hook, connect: hook },
   containers: {
+    nodes: 2,
     members: [
       { service: 'api', replica: 0 },
       { service: 'api', replica: 1 },

@@ -44,7 +44,7 @@ describe('what a manifest leaves out', () => {
   });
 
   test('is nothing if a Compose file with labels starts the nodes', () => {
-    const containers = { members: [], refusals: new Map(), networks: new Map() };
+    const containers = { members: [], nodes: 0, refusals: new Map(), networks: new Map() };
     expect(limitsOf({ ...without('start', 'roles'), containers }, RULES)).toEqual([]);
   });
 

@@ -5,6 +5,7 @@ import type { SystemManifest } from '../../../api/system.ts';
 import { PROJECT_ROOT } from '../../../basics/installation.ts';
 import { nearest, suggestion } from '../../../basics/suggestion.ts';
 import { ANYWHERE } from '../../model/capabilities.ts';
+import { givenNodes } from '../../model/containers.ts';
 import { hasCode, problemsError } from '../../model/error.ts';
 import { defaultNodes, membersOf } from '../../model/groups.ts';
 import { readNamedTarget } from '../../model/named_targets.ts';
@@ -114,7 +115,7 @@ export class ScenarioLoader {
     const manifest = withWorkloadCheckers(workload === undefined ? written : forWorkloads(written), workload);
     const alerts = new Map((await this.#surroundings.alerts(written)).map((alert) => [alert.name, alert]));
     const hostNodes = manifest.hosting?.default;
-    const addresses = manifest.elsewhere?.targets.length;
+    const addresses = givenNodes(manifest);
     const resolved = resolveScenario(source, options, {
       nodes: addresses === undefined ? defaultNodes(manifest, source.groups) : addresses * (hostNodes ?? 1),
       hostNodes,

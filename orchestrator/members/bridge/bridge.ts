@@ -17,14 +17,14 @@ import {
   CONNECTIONS_VARIABLE,
   type Strain,
 } from '../../model/bridge.ts';
+import { givenNodes } from '../../model/containers.ts';
 import { GamedayError } from '../../model/error.ts';
 import { askBridge } from '../../programs/bridge_api.ts';
 import { AdoptedProcess, type NodeProcess } from '../../programs/process/adopted.ts';
 import { Child } from '../../programs/process/child.ts';
-import type { ExitStatus } from '../../programs/process/exit_status.ts';
+import { type ExitStatus, exitText } from '../../programs/process/exit_status.ts';
 import { causeIn } from '../../programs/process/log_cause.ts';
 import type { ClusterOptions } from '../options.ts';
-import { exitText } from '../readiness.ts';
 
 const ADDRESS_FILE = 'bridge-url';
 const CONNECTIONS = 64;
@@ -75,13 +75,11 @@ export class Bridge {
     const manifestFile = fileOfConnect(manifest);
     if (manifestFile === undefined) return undefined;
     const addressFile = join(dataDirectory, ADDRESS_FILE);
-    // Nodes that run elsewhere may send the driver to addresses that Gameday does not know.
-    const isConfined = manifest.elsewhere === undefined;
     const order: BridgeOrder = {
       manifestFile,
       plan,
       addressFile,
-      isConfined,
+      reach: manifest.elsewhere ? 'anywhere' : givenNodes(manifest) ? 'other hosts' : 'cluster',
       connections: readConnectionLimit(process.env),
     };
     for (const folder of [dataDirectory, logDirectory]) mkdirSync(folder, { recursive: true });

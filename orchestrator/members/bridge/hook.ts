@@ -9,11 +9,12 @@ import { programCommand } from '../../../basics/program_command.ts';
 import { fileOfHooks } from '../../inputs/manifest/hooks.ts';
 import type { HookAnswer, HookOrder } from '../../model/hook.ts';
 import { Child } from '../../programs/process/child.ts';
+import { exitText } from '../../programs/process/exit_status.ts';
 import { Incarnation } from '../../programs/process/incarnation.ts';
 import { causeIn } from '../../programs/process/log_cause.ts';
 import { newMark } from '../../programs/process/mark.ts';
 import type { ProcessRegistry } from '../../programs/process/registry.ts';
-import { exitText, LOG_LINES } from '../readiness.ts';
+import { LOG_LINES } from '../readiness.ts';
 
 const POLL_MS = 20;
 

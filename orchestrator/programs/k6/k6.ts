@@ -21,7 +21,7 @@ import {
 } from '../../../tools/k6/interface.ts';
 import { GamedayError, hasCode } from '../../model/error.ts';
 import { Child, type ChildOptions } from '../process/child.ts';
-import type { ExitStatus } from '../process/exit_status.ts';
+import { type ExitStatus, exitText } from '../process/exit_status.ts';
 import { tailOf } from '../process/log_cause.ts';
 import { freePort } from '../process/ports.ts';
 import type { ProcessRegistry } from '../process/registry.ts';
@@ -109,8 +109,7 @@ export function interpretExit(status: ExitStatus, logTail: string): TestFailure 
   if (status.code === 0) return undefined;
   if (status.code === FAILED_TEST.threshold) return 'threshold';
   if (status.code === FAILED_TEST.marked) return 'marked';
-  const how = status.signal ? `was ended by ${status.signal}` : `exited with code ${status.code}`;
-  throw new GamedayError('LOAD_FAILED', `k6 ${how}; the end of its log:\n${logTail}`);
+  throw new GamedayError('LOAD_FAILED', `k6 ${exitText(status)}; the end of its log:\n${logTail}`);
 }
 
 type K6Process = Pick<Child, 'status' | 'exited' | 'signal' | 'stop'>;

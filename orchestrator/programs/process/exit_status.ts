@@ -3,3 +3,12 @@ export interface ExitStatus {
   readonly code: number | null;
   readonly signal: NodeJS.Signals | null;
 }
+
+/** Shells, Docker and Kubernetes report a signal as 128 plus its number. */
+const SIGNALS: Readonly<Record<number, string>> = { 132: 'ILL', 134: 'ABRT', 136: 'FPE', 137: 'KILL', 139: 'SEGV' };
+
+export function exitText(status: ExitStatus | undefined): string {
+  if (status?.signal) return `was ended by ${status.signal}`;
+  if (typeof status?.code !== 'number') return 'ended';
+  return `exited with code ${status.code}${status.code in SIGNALS ? ` (SIG${SIGNALS[status.code]})` : ''}`;
+}

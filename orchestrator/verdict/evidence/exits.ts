@@ -1,7 +1,7 @@
 /** The findings about members that ended although no fault had ended them, or that did not come back. */
 
 import { rivalsText } from '../../model/bridge.ts';
-import type { ExitRecord } from '../../model/exits.ts';
+import { AFTER_HEAL_MS, type ExitRecord } from '../../model/exits.ts';
 import { recoveryStart } from '../../model/permanent_faults.ts';
 import { injectionName, loadedMs, type RunRecord } from '../../model/record.ts';
 import { durationLiteral } from '../../model/units.ts';
@@ -40,7 +40,8 @@ function whenText({ at }: ExitRecord, record: RunRecord): string {
   if (record.load === null || at < record.load.from) return 'before the load';
   const time = `${durationLiteral(Math.round(loadedMs(record, at) / 1000) * 1000)} after the load began`;
   const fault = record.faults.findLast(
-    ({ injectedAt, recoveredAt = at }) => injectedAt !== undefined && injectedAt <= at && at <= recoveredAt,
+    ({ injectedAt, healedAt = 0, recoveredAt = at }) =>
+      injectedAt !== undefined && injectedAt <= at && at <= Math.max(recoveredAt, healedAt + AFTER_HEAL_MS),
   );
   if (fault === undefined) return `${time}, without a fault`;
   const relation = at <= (fault.healedAt ?? at) ? 'during' : 'after';

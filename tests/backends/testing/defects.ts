@@ -56,12 +56,12 @@ export const DEFECTS: readonly Defect[] = [
   },
   {
     name: 'crash',
-    title: 'a node crashes soon after a pause',
+    title: 'a node crashes soon after a pause, and at every later start',
     nodes: 1,
     seconds: 22,
     faults: [fault({ pause: 'node:0', heal_after: '3s' })],
     reason: ALL_FAIL,
-    exit: /^node 0 .*exited with code 7 .* without a fault/,
+    exit: /^node 0 .*exited with code 7 .* after the fault "fault"/,
   },
   {
     name: 'dead-worker',

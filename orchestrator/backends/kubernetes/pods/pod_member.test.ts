@@ -43,12 +43,22 @@ async function watched(first = pod()) {
 const LOST = expect.stringContaining('lost its pod');
 
 test.each([
-  ['a crash is one exit', [pod({ state: ended(2) }), pod({ lastState: ended(2) })], { code: 2, at }, 'running'],
-  ['also before the restart', [pod({ state: { waiting: {} }, lastState: ended(2) })], { code: 2, at }, 'stopped'],
+  [
+    'a crash is one exit',
+    [pod({ state: ended(2) }), pod({ lastState: ended(2) })],
+    { code: 2, at, wasRestarted: true },
+    'running',
+  ],
+  [
+    'also before the restart',
+    [pod({ state: { waiting: {} }, lastState: ended(2) })],
+    { code: 2, at, wasRestarted: true },
+    'stopped',
+  ],
   [
     'another container is a sidecar',
     [pod({}, {}, { state: ended(1) })],
-    { code: 1, at, name: 'exporter of node 0', cause: 'Error: bad log' },
+    { code: 1, at, wasRestarted: true, name: 'exporter of node 0', cause: 'Error: bad log' },
     'running',
   ],
   [
@@ -87,7 +97,7 @@ test.each([
   expect(await stopping).toBe(ending);
   await member.see(pod({ state: ended(3) }, { uid: 'second' }));
   await member.start();
-  expect(reports).toEqual([{ code: 3, at }]);
+  expect(reports).toEqual([{ code: 3, at, wasRestarted: true }]);
 });
 
 test('a log that is read again has each line once', async () => {

@@ -8,7 +8,7 @@ import type { NodeCommand } from '../../../../api/system.ts';
 import { mask } from '../../../../basics/secrets/mask.ts';
 import { withTimeLimit } from '../../../../basics/time_limit.ts';
 import { until } from '../../../../basics/until.ts';
-import type { Address, EndListener, Ends, Member, NodeState, Shell } from '../../../members/member.ts';
+import type { Address, EndListener, Ends, Member, NodeState, Shell, Supervisor } from '../../../members/member.ts';
 import { shellWord } from '../../../model/shell_word.ts';
 import type { ExitStatus } from '../../../programs/process/exit_status.ts';
 import { causeIn } from '../../../programs/process/log_cause.ts';
@@ -51,7 +51,7 @@ export class PodMember implements Member {
   readonly address: Address;
   readonly pod: string;
   readonly log: PodLog;
-  readonly supervisor: { readonly noun: string; startedAt?: number } = { noun: 'pod' };
+  readonly supervisor: Supervisor & { startedAt?: number } = { noun: 'pod', restarts: true };
   readonly ends: Ends = { status: () => this.#exit, listen: (listener) => void this.#listeners.push(listener) };
   readonly #options: PodMemberOptions;
   readonly #kubectl: Kubectl;
@@ -175,6 +175,7 @@ export class PodMember implements Member {
     }
     const details = {
       at: Date.parse(finishedAt),
+      wasRestarted: true,
       ...(reason === 'OOMKilled' && { how: endingText(ending) }),
       ...(!isMain && { name: `${name} of ${this.name}`, cause: causeIn(message) }),
     };

@@ -8,6 +8,7 @@ import { type DialledLink, dialledLinks } from '../../../model/links.ts';
 import { systemProgram } from '../../../programs/namespaces/system_programs.ts';
 import { dropAtRandom, loadTables, loopbackLossAvailable } from '../../../programs/nftables.ts';
 import { Child } from '../../../programs/process/child.ts';
+import { exitText } from '../../../programs/process/exit_status.ts';
 import { startToxiproxy, type Toxiproxy } from '../../../programs/toxiproxy.ts';
 import type { ClusterDriver } from '../../../run/index.ts';
 import { ProxyNetwork } from './proxies.ts';
@@ -61,9 +62,8 @@ export function loopbackNetwork(
     assertWorking() {
       const status = toxiproxy?.child.status;
       if (status === undefined) return;
-      const how = status.signal ? `was ended by ${status.signal}` : `exited with code ${status.code}`;
       const result = 'which cut all connections between the nodes: see logs/toxiproxy.log';
-      throw new GamedayError('TOXIPROXY', `toxiproxy ${how} during the run, ${result}`);
+      throw new GamedayError('TOXIPROXY', `toxiproxy ${exitText(status)} during the run, ${result}`);
     },
   };
 }

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { strayDial } from './confinement.ts';
+import { isInReach, strayDial } from './confinement.ts';
 import { addressIn } from './sockets.ts';
 
 const place = (host: string, port: number) => ({ index: 0, host, ports: { client: port }, dataDirectory: '' });
@@ -25,4 +25,15 @@ test.each<[unknown[], boolean]>([
   [[{ path: '/tmp/.s.PGSQL.20004' }], false],
 ])('connect(%j) reaches the cluster: %s', (words, isAllowed) => {
   expect(strayDial(addressIn(words), plan) === undefined).toBe(isAllowed);
+});
+
+test.each<[unknown[], boolean]>([
+  [[6379], false],
+  [[6379, '127.0.1.1'], false],
+  [[6379, '0.0.0.0'], false],
+  [['/var/run/postgresql/.s.PGSQL.5432'], false],
+  [[6379, '172.18.0.3'], true],
+])('connect(%j) is another host, which a container may announce: %s', (words, isOther) => {
+  const reaches = ['cluster', 'other hosts', 'anywhere'] as const;
+  expect(reaches.map((reach) => isInReach(addressIn(words), reach))).toEqual([false, isOther, true]);
 });

@@ -4,10 +4,12 @@
  */
 import { resolve, sep } from 'node:path';
 import type { ClusterPlan, NodePlace } from '../../../../api/system.ts';
+import type { BridgeOrder } from '../../../model/bridge.ts';
 import { Mistake } from './mistakes.ts';
 import type { Address } from './sockets.ts';
 
 const LOOPBACK = /^(localhost|127\.0\.0\.1|::1)$/;
+const THIS_MACHINE = /^((.+\.)?localhost|(::ffff:)?127\.[\d.]+|0\.0\.0\.0|::1?)$/i;
 
 /** Returns the error for dialling this address, or undefined if it belongs to a member of the cluster. */
 export function strayDial(address: Address, plan: ClusterPlan, field = 'connect'): Mistake | undefined {
@@ -16,6 +18,11 @@ export function strayDial(address: Address, plan: ClusterPlan, field = 'connect'
   return new Mistake(
     `\`${field}\` dials ${shown}, which is not a node of this cluster, and Gameday has stopped it: give the driver \`node.host\` and a port of \`node.ports\``,
   );
+}
+
+/** Whether the address may be dialled, even if it is not that of a member. */
+export function isInReach(address: Address, reach: BridgeOrder['reach']): boolean {
+  return reach === 'anywhere' || (reach === 'other hosts' && 'host' in address && !THIS_MACHINE.test(address.host));
 }
 
 /** Whether the address is that of a member other than this one. */

@@ -10,7 +10,7 @@ import { mask } from '../../../../basics/secrets/mask.ts';
 import { connectTo, userPlan } from '../../../inputs/manifest/functions.ts';
 import { importUserModule } from '../../../inputs/manifest/user_module.ts';
 import type { BridgeOrder } from '../../../model/bridge.ts';
-import { isOfOther, strayDial } from './confinement.ts';
+import { isInReach, isOfOther, strayDial } from './confinement.ts';
 import { DrivenNode } from './driven_node.ts';
 import { ErrorLog } from './error_log.ts';
 import { checkedRoleConnection, reasonOf } from './mistakes.ts';
@@ -26,14 +26,14 @@ import { OpeningTurns } from './turns.ts';
 /** The backlog must hold the connections of all of k6's clients at once. */
 const BACKLOG = 4096;
 
-const { manifestFile, plan, addressFile, connections, isConfined } = (await json(process.stdin)) as BridgeOrder;
+const { manifestFile, plan, addressFile, connections, reach } = (await json(process.stdin)) as BridgeOrder;
 const manifest = (await importUserModule(manifestFile)).default as System;
 
 const log = new ErrorLog(console.error);
 
 let mistake: string | undefined;
 const watch = watchSockets((address) => {
-  const stray = isConfined ? strayDial(address, plan) : undefined;
+  const stray = isInReach(address, reach) ? undefined : strayDial(address, plan);
   if (stray === undefined) return;
   // The driver may catch the error and try again.
   mistake ??= stray.message;
