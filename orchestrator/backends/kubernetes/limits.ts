@@ -22,7 +22,8 @@ export async function overlayMistake(loaded: LoadedScenario, word: string | unde
     const folder = chooseOverlay(loaded, word, host.workingDirectory);
     const { tool } = await locate('kubectl', thisMachine());
     if (tool === undefined) return undefined;
-    const objects = await buildOverlay(new Kubectl(tool.path, undefined, ''), host.root, folder, host.signal);
+    // Without a context, the kubectl of Google's SDK would ask the current one's cluster for its version.
+    const objects = await buildOverlay(new Kubectl(tool.path, 'no context', ''), host.root, folder, host.signal);
     return void fittedObjects(objects, { manifest: loaded.manifest, size: sizeOf(loaded.scenario), operations: 0 });
   } catch (error) {
     host.signal.throwIfAborted();
