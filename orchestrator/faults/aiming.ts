@@ -87,7 +87,7 @@ export function targetFields({ nodes, groups, silenced }: Aim): Partial<FaultRec
     service === undefined || isAuxiliary ? [] : [{ position: index, name }],
   );
   const ofServers = servers.length === 0 ? {} : { servers };
-  if (groups !== undefined) return { groups, ...ofServers };
+  if (groups !== undefined) return { groups: ofManifest(groups, nodes), ...ofServers };
   const indices = nodes.filter(({ service }) => service === undefined).map(({ index }) => index);
   if (indices.length === 0) return ofServers;
   return { ...(indices.length === 1 ? { node: indices[0] } : { nodes: indices }), ...ofServers };
@@ -96,11 +96,12 @@ export function targetFields({ nodes, groups, silenced }: Aim): Partial<FaultRec
 export function lossFields({ kind, peers }: FaultPlan, { nodes, groups }: Aim): Pick<FaultRecord, 'lost'> {
   // Both services of a pair keep their other links, so both are still judged.
   if (peers !== undefined) return { lost: [] };
-  return {
-    lost: lostBy(
-      kind,
-      nodes.map(({ index }) => index),
-      groups,
-    ),
-  };
+  const targets = nodes.map(({ index }) => index);
+  return { lost: lostBy(kind, targets, groups && ofManifest(groups, nodes)) };
+}
+
+/** Leaves out the auxiliary members, which make no side a majority, unless a side has only those. */
+function ofManifest(groups: NonNullable<Aim['groups']>, members: Aim['nodes']): typeof groups {
+  const sides = groups.map((group) => group.filter((position) => !members[position]?.isAuxiliary));
+  return sides.every(({ length }) => length > 0) ? sides : groups;
 }

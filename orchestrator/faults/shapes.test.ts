@@ -2,6 +2,7 @@
 import { expect, test } from '@jest/globals';
 import { Prng } from '../../basics/prng.ts';
 import type { FaultParameters } from '../model/scenario.ts';
+import { lossFields, targetFields } from './aiming.ts';
 import { linksOf } from './network/links.ts';
 import { groupsAt, type TargetNode } from './target.ts';
 import type { Strike } from './types.ts';
@@ -51,4 +52,12 @@ test('`rest` has the containers that are in no group of the manifest, and other 
   const members = [first!, second!, { ...third!, service: 'db', isAuxiliary: true }];
   expect(await resolve('leader | rest', members)).toEqual([[0], [1, 2]]);
   expect(await resolve('leader | follower', members)).toEqual([[0], [1]]);
+});
+
+test('such containers make no side the majority', async () => {
+  const nodes = cluster(5, 0).map((node) => (node.index < 3 ? node : { ...node, service: 'job', isAuxiliary: true }));
+  const aim = { nodes, groups: await resolve('leader any:0 | rest', nodes) } as never;
+  const [, minority] = targetFields(aim).groups!;
+  expect(minority).toHaveLength(1);
+  expect(lossFields({ kind: 'partition' } as never, aim).lost).toEqual(minority);
 });

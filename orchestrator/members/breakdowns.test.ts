@@ -297,6 +297,18 @@ describe('a container', () => {
   });
 
   test.each([
+    [4, 5, ['no start']],
+    [1, 2, []],
+    [5, 5, []],
+  ])('that may exit, with %i ends before the heals and %i in all: %j', async (before, count, expected) => {
+    let ends = before;
+    const exits = () => [{ ...exit, count: ends }];
+    const found = kinds([container], [CUT], { exits, mayExit: () => true });
+    ends = count;
+    expect(await found).toEqual(expected);
+  });
+
+  test.each([
     [1, 'excused'],
     [132, 'crash'],
     [133, 'crash'],

@@ -108,9 +108,7 @@ function listEnded(given: Findable, expected: readonly Examined[]): Ended[] {
     const isDown = expected.includes(member) && hasEnded(member);
     if (exit === undefined && !isDown) return [];
     const isRestarted = isDown && !member.isSupervised;
-    // An exit status does not show a lack of memory.
-    const isInRecord = exit !== undefined && (!isRestarted || /out of memory and exited/.test(exit.how));
-    const first = isInRecord ? endingOfExit(exit) : endingOfNode(member);
+    const first = isRestarted || exit === undefined ? endingOfNode(member) : endingOfExit(exit);
     const isAllowed = mayExit(member);
     return [{ name, member, position: member.index, at: exit?.at, first, isAllowed, isRestarted, starts: 0 }];
   });
@@ -147,6 +145,13 @@ async function supervise(
   const began = performance.now();
   const mayStart = ({ member, isRestarted, starts, obstacle }: Ended) =>
     isRestarted && hasEnded(member!) && starts < STARTS_MAX && obstacle === undefined;
+  // A supervisor's starts show as further ends. One of them has to come after the heals, and its pauses grow.
+  const earlier = given.exits();
+  const endsOf = ({ name, member }: Ended, exits = given.exits()) =>
+    exits.find((exit) => exit.name === (member?.label ?? name))?.count ?? 0;
+  const isLooping = (each: Ended) => endsOf(each) > Math.max(STARTS_MAX, endsOf(each, earlier));
+  const isDown = ({ member }: Ended) => expected.includes(member!) && hasEnded(member!) && !member!.hasFinished;
+  const awaitsStart = (each: Ended) => isDown(each) && each.member!.isSupervised && !isLooping(each);
   for (;;) {
     const isNew = ({ name, member, at }: Ended) =>
       at !== undefined && !ended.some((each) => (member ? each.member === member : each.name === name));
@@ -161,7 +166,7 @@ async function supervise(
       return answer === true ? [] : [[member, answer] as const];
     });
     for (const each of ended)
-      each.last = each.starts > 0 && hasEnded(each.member!) ? endingOfNode(each.member!) : undefined;
+      each.last = isDown(each) && (each.starts > 0 || isLooping(each)) ? endingOfNode(each.member!) : undefined;
     const limitMs = isCertain() || mayStayUnready || running.length < expected.length ? graceMs : patienceMs;
     // Whatever excuses an unready member, one that was started again may still be on its way to the next end.
     const isStarting = ({ member, startedMs }: Ended) =>
@@ -170,7 +175,8 @@ async function supervise(
       unready.some(([each]) => each === member);
     const isLate = performance.now() - began >= limitMs && (isCertain() || !ended.some(isStarting));
     const isOver = unready.length === 0 || isLate;
-    if (isOver && !ended.some(mayStart)) return new Map(unready);
+    const isWaiting = ended.some(awaitsStart) && performance.now() - began < patienceMs;
+    if (isOver && !isWaiting && !ended.some(mayStart)) return new Map(unready);
     await delay(POLL_MS, undefined, { signal });
   }
 }

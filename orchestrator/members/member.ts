@@ -108,8 +108,8 @@ export interface LocalProcesses {
 export interface Supervisor {
   /** What it calls a member, such as `container`. */
   readonly noun: string;
-  /** Whether it starts the member again after an end of its own. */
-  readonly restarts: boolean;
+  /** Whether it starts the member again after its last end, if that was its own. */
+  restarts(): boolean;
   /** The time of the first start, in epoch milliseconds. */
   readonly startedAt?: number;
   /** Its time from SIGTERM to SIGKILL, and where the user sets that. */

@@ -42,8 +42,6 @@ export class ClusterNode<M extends Member = Member> {
   readonly service: string | undefined;
   /** Whether the manifest has no group for it, so that it has no address. */
   readonly isAuxiliary: boolean;
-  /** Whether it is not for Gameday to start it again after an end of its own. */
-  readonly isSupervised: boolean;
   readonly url: string;
   /** Base URL at which the bridge serves it, if the manifest has `connect`. The load goes there. */
   readonly bridgeUrl: string | undefined;
@@ -77,7 +75,6 @@ export class ClusterNode<M extends Member = Member> {
     this.group = member.group;
     this.service = group?.takesLoad ? undefined : member.group;
     this.isAuxiliary = group === undefined;
-    this.isSupervised = member.supervisor?.restarts === true;
     this.url = address?.url ?? '';
     this.bridgeUrl = group?.connect && around.bridge?.urlOf(index);
     this.place = address?.place ?? { index: 0, host: member.group, ports: {}, dataDirectory: '' };
@@ -115,6 +112,11 @@ export class ClusterNode<M extends Member = Member> {
   /** Whether it is no member of the cluster: it is not added yet, was removed, or is being replaced. */
   get isOutside(): boolean {
     return this.#around.changes?.roster.isOutside(this.index) ?? false;
+  }
+
+  /** Whether it is not for Gameday to start it again after an end of its own. */
+  get isSupervised(): boolean {
+    return this.member.supervisor?.restarts() ?? false;
   }
 
   /** Whether it has ended and may do so, as a migration does. */

@@ -150,7 +150,7 @@ describe('the record of the load', () => {
   }
 
   test.each([
-    ['leaves out setup()', 1000, { total: 100, availability: 0.5, latency: { max: 1 } }],
+    ['leaves out setup()', 1001, { total: 100, availability: 0.5, latency: { max: 1 } }],
     ['has the figures of a k6 that was killed', 0, { total: 100, availability: 0.5 }],
     ['gives way to the summary if pushes were lost', 1200, { total: 1200, latency: { max: 5 } }],
   ])('%s', async (_, count, figures) => {

@@ -129,22 +129,22 @@ function shares(total: number, failed: number | null, seconds: number, servedInP
   };
 }
 
-/** Returns null where k6's summary is better: if the record has lost some of it, or both count the same, since its percentiles are exact. */
+/** Returns null where k6's summary is better: if the record lacks over 1 % of it, or both count the same, since its percentiles are exact. */
 async function figuresFromRecord(source: RequestSource, ofSummary: Figures | null): Promise<Figures | null> {
   const { record } = source;
   const totals = new Totals();
   const kind = ofSummary && { operations: 'operation', requests: 'http', iterations: 'iteration' }[ofSummary.counted];
-  let lost = ofSummary?.total ?? 0;
+  let ofKind = 0;
   let lastEnd = 0;
   await readRequests(source, (batch) => {
     totals.add(batch);
     lastEnd = Math.max(lastEnd, batch.to);
-    if (batch.kind === kind) lost -= batch.tally.count;
+    if (batch.kind === kind) ofKind += batch.tally.count;
   });
   const { counted } = totals;
   const { count, failed } = totals[counted];
-  const isSame = counted === ofSummary?.counted && count === ofSummary.total && !record.load!.earlierSummaryPaths;
-  if (count === 0 || lost > 0 || isSame) return null;
+  const isSame = counted === ofSummary?.counted && count === ofKind && !record.load!.earlierSummaryPaths;
+  if (count === 0 || ofKind < 0.99 * (ofSummary?.total ?? 0) || isSame) return null;
   return {
     counted,
     ...shares(count, counted === 'iterations' ? null : failed, loadSeconds(record, loadEnd(record) ?? lastEnd)),

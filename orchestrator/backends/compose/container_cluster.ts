@@ -62,7 +62,8 @@ export async function containerCluster(ready: ReadyCopy, options: ClusterOptions
 
 async function containersAsMembers(ready: ReadyCopy, options: ClusterOptions, run: RunContext) {
   const { manifest, signal } = options;
-  const { layout, copy, targets, needed } = ready;
+  const { layout, copy, needed } = ready;
+  const { scenario } = run.options.loaded;
   const identities = identitiesOf(manifest, ready);
   const states = await copy.states();
   const { members } = containersOf(layout);
@@ -91,7 +92,8 @@ async function containersAsMembers(ready: ReadyCopy, options: ClusterOptions, ru
       needsHealth: initial.health === 'healthy' && initial.healthCheck !== undefined && !hasOwnTest,
       // A service that shows nothing of its purpose is taken for a job if it ends before the load, and else for a worker.
       isJobNow: () => isJob(service, layout) || (!isMeantToLast(service, layout) && run.journal.record.load === null),
-      mayStayDown: index >= targets.length && mayExit({ index, name }, run.options.loaded.scenario, manifest),
+      mayStayDown: (code) =>
+        !address && (code === 0 || !scenario.examinesMembers) && mayExit({ index, name }, scenario, manifest),
       signal,
     });
   });

@@ -25,15 +25,15 @@ export class ContainerExits {
   hear(node: ContainerNode, event: ContainerEvent): void {
     if (event.action === 'oom') this.#noteOutOfMemory(node, event.dockerTime);
     if (!node.hear(event)) return;
-    const isOutOfMemory = this.#forgetOutOfMemory(node);
+    const status = node.exit!;
+    status.isOutOfMemory = this.#forgetOutOfMemory(node);
     if (node.hasDoneItsJob) return;
-    const status = { code: event.exitCode, signal: null };
     const at = Date.now();
     this.#enqueue(async () => {
       const [cause, state] = await Promise.all([causeOf(node, event.dockerTime), stateOf(node)]);
-      const how = `${isOutOfMemory || state.OOMKilled ? 'ran out of memory and ' : ''}${exitText(status)}`;
+      status.isOutOfMemory ||= state.OOMKilled;
       const wasRestarted = state.Status === 'running' || state.Status === 'restarting';
-      for (const listener of node.listeners) listener(status, { at, how, cause, wasRestarted });
+      for (const listener of node.listeners) listener(status, { at, how: exitText(status), cause, wasRestarted });
     });
   }
 

@@ -35,7 +35,7 @@ export interface ContainerOptions extends Pick<Member, 'name' | 'label' | 'group
   /** Whether an end with code 0 at this moment is that of a job. */
   readonly isJobNow: () => boolean;
   /** Whether nobody waits for it after an end of its own. */
-  readonly mayStayDown: boolean;
+  mayStayDown(code: number): boolean;
   readonly signal: AbortSignal;
 }
 
@@ -51,10 +51,9 @@ export class ContainerNode implements Member {
   /** Runs each start. The network replaces it, to keep a partition in force. */
   admit = (start: () => Promise<unknown>) => start();
   readonly listeners: EndListener[] = [];
-  readonly ends: Ends = {
-    status: () => (this.#exitCode === undefined ? undefined : { code: this.#exitCode, signal: null }),
-    listen: (listener) => this.listeners.push(listener),
-  };
+  /** Set while the container is down by itself. */
+  exit: { code: number; signal: null; isOutOfMemory?: boolean } | undefined;
+  readonly ends: Ends = { status: () => this.exit, listen: (listener) => this.listeners.push(listener) };
   /** The service and the replica in the user's project. */
   readonly container: ContainerName;
   readonly #options: ContainerOptions;
@@ -62,9 +61,6 @@ export class ContainerNode implements Member {
   #held: 'stopped' | 'paused' | undefined;
   /** Whether the next end that Docker reports is the work of a fault. */
   #isEndOrdered = false;
-  /** The exit code, while the container is down by itself. */
-  #exitCode: number | undefined;
-  #ends = 0;
   #hasDoneItsJob = false;
   /** Whether its health check has passed since it was last started, resumed or found unhealthy. */
   #isHealthy = true;
@@ -81,9 +77,10 @@ export class ContainerNode implements Member {
     this.serves = options.serves;
     this.container = options.container;
     this.upgrades = options.upgrades;
-    const hasFinished = () => this.#exitCode !== undefined && (this.#hasDoneItsJob || mayStayDown);
-    const { startedAt, hasRestartPolicy } = inspected();
-    this.supervisor = { noun: 'container', restarts: hasRestartPolicy, startedAt, stopTimeout, hasFinished };
+    const hasFinished = () => this.exit !== undefined && (this.#hasDoneItsJob || mayStayDown(this.exit.code));
+    const { startedAt, restartPolicy } = inspected();
+    const restarts = () => (restartPolicy === 'on-failure' ? this.exit?.code !== 0 : restartPolicy !== 'no');
+    this.supervisor = { noun: 'container', restarts, startedAt, stopTimeout, hasFinished };
   }
 
   get id(): string {
@@ -91,7 +88,7 @@ export class ContainerNode implements Member {
   }
 
   get state(): NodeState {
-    return this.#held ?? (this.#exitCode === undefined ? 'running' : 'stopped');
+    return this.#held ?? (this.exit === undefined ? 'running' : 'stopped');
   }
 
   /** Whether it has ended as a job does. */
@@ -104,16 +101,15 @@ export class ContainerNode implements Member {
     if (action.startsWith('health_status')) this.#isHealthy = action.endsWith(' healthy');
     if (action === 'start') {
       this.log?.resume();
-      this.#exitCode = undefined;
+      this.exit = undefined;
       // A container that was killed between two starts by Docker has no further end to report.
       if (this.#held !== 'stopped') this.#isEndOrdered = false;
     }
     if (action !== 'die') return false;
-    const isNew = !this.#isEndOrdered && this.#exitCode === undefined;
+    const isNew = !this.#isEndOrdered && this.exit === undefined;
     this.#isEndOrdered = false;
     if (!isNew) return false;
-    this.#ends += 1;
-    this.#exitCode = exitCode;
+    this.exit = { code: exitCode, signal: null };
     this.#hasDoneItsJob = exitCode === 0 && this.#options.isJobNow();
     this.#isHealthy = false;
     return true;
@@ -155,10 +151,10 @@ export class ContainerNode implements Member {
 
   async start(): Promise<void> {
     this.log?.noteStart();
-    const ends = this.#ends;
+    const { exit } = this;
     await this.admit(() => this.#restore('start'));
     // Docker's event may come later.
-    if (ends === this.#ends) this.#exitCode = undefined;
+    if (this.exit === exit) this.exit = undefined;
     await this.#options.runHooks('post_start');
   }
 

@@ -34,7 +34,7 @@ export interface ContainerState {
   readonly startedAt: number;
   /** The time from its stop signal to SIGKILL. */
   readonly stopGraceMs: number;
-  readonly hasRestartPolicy: boolean;
+  readonly restartPolicy: string;
   /** `starting`, `healthy` or `unhealthy`; absent without a health check. */
   readonly health: string | undefined;
   /** The health check, from the Compose file or from the image. */
@@ -125,7 +125,7 @@ export class RunningCopy {
       exitCode: State.ExitCode,
       startedAt: Date.parse(State.StartedAt),
       stopGraceMs: (Config.StopTimeout ?? STOP_SECONDS) * 1000,
-      hasRestartPolicy: (HostConfig.RestartPolicy.Name || 'no') !== 'no',
+      restartPolicy: HostConfig.RestartPolicy.Name || 'no',
       health: State.Health?.Status,
       healthCheck: healthCheckOf(Config),
     }));

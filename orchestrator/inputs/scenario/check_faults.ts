@@ -3,6 +3,7 @@
 import { OBSERVERS, type SystemManifest } from '../../../api/system.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
+import type { WithContainers } from '../../model/containers.ts';
 import { waitsForCall } from '../../model/crash_points.ts';
 import { FAULTS, familyOf, PARAMETER_NAMES, type ParameterName } from '../../model/fault_kinds.ts';
 import { fillGroups, isDrawnPick, isRolePick, picksOf, REST, separatesAny } from '../../model/group_picks.ts';
@@ -169,7 +170,7 @@ function* groups({ scenario, source, manifest, at }: CheckInput): Iterable<Probl
     if (parts === undefined) continue;
     const words = [source.faults![index]![kind]!].flat().filter(Array.isArray).flat();
     const unknown = words.map((word) => unknownMember(word, members, scenario, manifest)).find(Boolean);
-    const message = unknown ?? impossibleGroups(parts, members);
+    const message = unknown ?? impossibleGroups(parts, members, manifest);
     if (message !== undefined) yield at.problem(['faults', index, kind], message);
   }
 }
@@ -188,7 +189,7 @@ function unknownMember(word: string, members: readonly Member[], scenario: Scena
     : undefined;
 }
 
-function impossibleGroups(parts: readonly FaultGroup[], members: readonly Member[]): string | undefined {
+function impossibleGroups(parts: readonly FaultGroup[], members: readonly Member[], { containers }: WithContainers) {
   const nodes = members.length;
   const server = members.find(({ group }) => !group.takesLoad)?.group.name;
   const word = (position: number) => members[position]?.name.replace(' ', ':') ?? 'a container';
@@ -208,7 +209,7 @@ function impossibleGroups(parts: readonly FaultGroup[], members: readonly Member
   }
   const twice = lists.flatMap((list) => list.filter((node, place) => list.indexOf(node) !== place))[0];
   if (twice !== undefined) return `${word(twice)} is twice in one group`;
-  const filled = exampleOf(parts, members);
+  const filled = exampleOf(parts, members, [...(containers?.members ?? members).keys()]);
   if (filled === undefined) return 'the groups name more nodes than the cluster has';
   const missing = Array.from({ length: nodes }, (_, node) => node).filter((node) => !filled.flat().includes(node));
   if (missing.length > 0 && picksOf(parts).length > 0)
@@ -218,13 +219,13 @@ function impossibleGroups(parts: readonly FaultGroup[], members: readonly Member
 }
 
 /** Returns the groups as they are if each role, and `same`, is a node of its own. Undefined if there are too few. */
-function exampleOf(parts: readonly FaultGroup[], members: readonly Member[]): number[][] | undefined {
+function exampleOf(parts: readonly FaultGroup[], members: readonly Member[], all: number[]): number[][] | undefined {
   const listed = parts.flatMap((part) => ('nodes' in part ? part.nodes : []));
   const positions = (some: readonly Member[]) => some.map(({ position }) => position);
   const free = positions(members.filter(({ group, position }) => group.takesLoad && !listed.includes(position)));
   const words = picksOf(parts).filter((word) => word === SAME || isRolePick(word));
   if (words.length > free.length) return undefined;
-  return fillGroups(parts, new Map(words.map((word, place) => [word, [free[place]!]])), free, positions(members));
+  return fillGroups(parts, new Map(words.map((word, place) => [word, [free[place]!]])), free, all);
 }
 
 function* parameters({ scenario, source, manifest, at }: CheckInput): Iterable<Problem> {

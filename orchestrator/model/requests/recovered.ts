@@ -149,10 +149,10 @@ function unserved({ text, isLasting, isSlow }: Wrong, record: RunRecord, times: 
 }
 
 /** The next fault may have cured a service that would never have come back, or have struck one that is only slow. */
-function overtaken({ result, text }: NotBack, { healedAt, until }: Times): NotBack | undefined {
-  if (result !== 'fail') return undefined;
-  if (until - healedAt >= RELAPSE_MS) return { result, text };
-  return { result: 'inconclusive', text: `${text}, and the next fault struck; leave more time between them` };
+function overtaken(seen: NotBack, { healedAt, until }: Times): NotBack | undefined {
+  if (seen.result !== 'fail') return undefined;
+  if (until - healedAt >= RELAPSE_MS) return seen;
+  return { result: 'inconclusive', text: `${seen.text}, and the next fault struck; leave more time between them` };
 }
 
 function incomparable({ text }: Wrong): NotBack {

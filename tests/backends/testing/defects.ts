@@ -13,10 +13,14 @@ export interface Defect {
   readonly isWorkload?: true;
   readonly seconds: number;
   readonly faults: readonly object[];
+  /** Fields of the scenario that replace its criteria. */
+  readonly terms?: object;
   /** The one reason why the run fails, with its figures. */
   readonly reason: RegExp;
   /** A further reason, where Gameday can see that a member has ended. */
   readonly exit?: RegExp;
+  /** The reason where it cannot, if that is another. */
+  readonly unseenExit?: RegExp;
   /** What `check` says on the backends that cannot run the scenario. */
   readonly refusals?: Partial<Record<BackendName, RegExp>>;
 }
@@ -62,6 +66,17 @@ export const DEFECTS: readonly Defect[] = [
     faults: [fault({ pause: 'node:0', heal_after: '3s' })],
     reason: ALL_FAIL,
     exit: /^node 0 .*exited with code 7 .* after the fault "fault"/,
+  },
+  {
+    name: 'no-start',
+    title: 'a killed node, which may exit, never starts again',
+    nodes: 1,
+    isWorkload: true,
+    seconds: 12,
+    faults: [KILL],
+    terms: { judge: 'safety', may_exit: ['node'] },
+    reason: /^node 0 .*stopped by itself \(it exited with code 7\) and does not start again/,
+    unseenExit: /^node 0 was not ready again/,
   },
   {
     name: 'dead-worker',

@@ -46,6 +46,7 @@ export default {
   ${await place.prepare(store)}
 };
 `;
+  const criteria = ['ClusterNodeDown', 'TargetMissing'].map((alert) => ({ alert, not_judged: 'faults stop nodes' }));
   const scenario = {
     version: 2,
     id: defect.name,
@@ -54,7 +55,7 @@ export default {
     load: defect.isWorkload ? { workload: 'set', rate: '10/s', duration } : { script: 'load.js' },
     settle: '2s',
     faults: defect.faults,
-    criteria: ['ClusterNodeDown', 'TargetMissing'].map((alert) => ({ alert, not_judged: 'the faults stop nodes' })),
+    ...(defect.terms ?? { criteria }),
   };
   writeFileSync(join(home, 'system.ts'), manifest);
   writeFileSync(join(home, 'scenario.yaml'), stringify(scenario));

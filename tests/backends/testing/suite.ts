@@ -36,8 +36,9 @@ function expectedOf({ place, defect, isPlanted }: Trial): object {
   const refusal = defect.refusals?.[place.backend];
   if (refusal) return { code: 2, output: expect.stringMatching(refusal) };
   if (!isPlanted) return { code: 0, reasons: [], processes: [] };
-  const exit = defect.exit && place.backend !== 'elsewhere' ? [defect.exit] : [];
-  return { code: 1, reasons: [...exit, defect.reason].map((reason) => expect.stringMatching(reason)), processes: [] };
+  const { exit = [], reason, unseenExit = reason } = defect;
+  const reasons = place.backend === 'elsewhere' ? [unseenExit] : [exit, reason].flat();
+  return { code: 1, reasons: reasons.map((each) => expect.stringMatching(each)), processes: [] };
 }
 
 async function resultOf({ place, defect, isPlanted }: Trial): Promise<object> {

@@ -51,7 +51,7 @@ export class PodMember implements Member {
   readonly address: Address;
   readonly pod: string;
   readonly log: PodLog;
-  readonly supervisor: Supervisor & { startedAt?: number } = { noun: 'pod', restarts: true };
+  readonly supervisor: Supervisor & { startedAt?: number } = { noun: 'pod', restarts: () => true };
   readonly ends: Ends = { status: () => this.#exit, listen: (listener) => void this.#listeners.push(listener) };
   readonly #options: PodMemberOptions;
   readonly #kubectl: Kubectl;
@@ -167,7 +167,7 @@ export class PodMember implements Member {
     if (ending === undefined || !this.#isFirstEnd(ending.containerID) || !this.#options.isServing()) return;
     const { exitCode: code, reason = '', message = '', finishedAt } = ending;
     if (!OWN_ENDS.includes(reason) || !finishedAt) return this.#options.onLost(`unexpectedly ${endingText(ending)}`);
-    const status = { code, signal: null };
+    const status = { code, signal: null, isOutOfMemory: reason === 'OOMKilled' };
     if (isMain) {
       if (!state.running) this.#exit = status;
       await this.log.save(['--previous']);
@@ -176,7 +176,6 @@ export class PodMember implements Member {
     const details = {
       at: Date.parse(finishedAt),
       wasRestarted: true,
-      ...(reason === 'OOMKilled' && { how: endingText(ending) }),
       ...(!isMain && { name: `${name} of ${this.name}`, cause: causeIn(message) }),
     };
     for (const listener of this.#listeners) listener(status, details);

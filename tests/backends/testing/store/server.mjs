@@ -17,7 +17,7 @@ const has = (name) => existsSync(`${DATA}/${name}`);
 const append = (name, text = '', flush = true) => appendFileSync(`${DATA}/${name}`, text, { flush });
 mkdirSync(DATA, { recursive: true });
 const wasKilled = has('lock');
-if (DEFECT === 'crash' && wasKilled) process.exit(7);
+if (['crash', 'no-start'].includes(DEFECT) && wasKilled) process.exit(7);
 const wasStopped = has('entries') && !wasKilled;
 append('lock');
 append('entries');
