@@ -35,10 +35,10 @@ export class Breakdown {
   }
 
   /** Returns a row for each name and group: those with the most failures first, then the slowest. */
-  rows(nodeHosts: ReadonlySet<string>): RouteRow[] {
+  rows(isNode: (host: string) => boolean): RouteRow[] {
     const entries = [...this.#routes.values()];
     const routes = entries.map(({ route }) => route);
-    const names = routeNames(routes, nodeHosts);
+    const names = routeNames(routes, isNode);
     const named = entries.map((entry, place) => ({ ...entry, name: names[place]!, group: entry.route.group }));
     const rows = [...groupBy(named, ({ name, group }) => `${name}\n${group}`).values()].map((some) => {
       const { name, group, route } = some[0]!;

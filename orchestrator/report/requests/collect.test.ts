@@ -112,3 +112,10 @@ test('finds when requests failed and when they were slow', async () => {
     { from: START + 1000, to: START + 10_000 },
   ]);
 });
+
+test('the replicas of a service share a row, as the nodes of any backend do', async () => {
+  const all = ['api:80', '*:25315'].map((address, node) => ({ address, service: 'api', node }));
+  const series = ['api', 'api:25315'].map((host) => pushed({ method: 'GET', name: `http://${host}/items` }, 0, 10));
+  const { tables } = (await collect(series, {}, { ...recordOf(10), routes: { all, tested: ['api'] } }))!;
+  expect(tables[0]!.rows.map((row) => row.slice(0, 2))).toEqual([['GET /items', '200']]);
+});

@@ -3,6 +3,7 @@
 import { messageOf } from '../../../basics/message_of.ts';
 import { type RequestSource, readRequests } from '../../inputs/requests/file.ts';
 import { isOutsideLoad, isRequest, type Protocol } from '../../model/requests/batch.ts';
+import { routeOf } from '../../model/routes.ts';
 import { type LoadSummary, usesLibrary } from '../../programs/k6/summary.ts';
 import { loadDashboards } from '../dashboards.ts';
 import { type ReportInput, runEnd } from '../input.ts';
@@ -67,13 +68,14 @@ export async function collectRequests(sources: RequestSources): Promise<Requests
   // A k6 that was killed leaves no summary.
   if (summary === null && hasOperations) return undefined;
   const hosts = new Set(record.nodes.flatMap(({ url }) => URL.parse(url)?.host ?? []));
-  const rows = parts.all.rows(hosts);
+  const isNode = (host: string) => hosts.has(host) || routeOf(record.routes, `http://${host}`)?.node !== undefined;
+  const rows = parts.all.rows(isNode);
   const all = [routesTable(rows, summary), errorsTable(rows, load.from), checksTable(summary)];
   const tables = all.filter((table) => table.rows.length > 0);
   if (tables.length === 0) return undefined;
   const [dashboard] = await loadDashboards([sources.dashboard]);
-  const failing = onFailures ? parts.failing.rows(hosts) : rows;
-  const slow = onLatency && { limit: onLatency, rows: parts.slow.rows(hosts) };
+  const failing = onFailures ? parts.failing.rows(isNode) : rows;
+  const slow = onLatency && { limit: onLatency, rows: parts.slow.rows(isNode) };
   return {
     worst: worstOf({ rows, failing, slow, summary, hasFailed: record.verdict?.result === 'fail' }),
     charts: rows.length === 0 ? [] : requestCharts(dashboard!, { steps, limits, isMixed: protocols.size > 1 }),

@@ -4,7 +4,7 @@ import { routeNames, routeOf } from './names.ts';
 
 function namesOf(...urls: string[]): string[] {
   const routes = urls.map((name) => routeOf('http', { method: 'GET', name }));
-  return [...new Set(routeNames(routes, new Set(['node:1', 'node:2'])))];
+  return [...new Set(routeNames(routes, (host) => host.startsWith('node:')))];
 }
 
 test.each([

@@ -54,8 +54,8 @@ export function routeOf(protocol: Protocol, tags: Tags): Route {
  * Returns the name of each route, such as `GET /items/#`. Routes that differ only by an id get the same name. A name has the
  * host only if the script calls several; all nodes count as one.
  */
-export function routeNames(routes: readonly Route[], nodeHosts: ReadonlySet<string>): string[] {
-  const hostOf = ({ host }: Route) => (nodeHosts.has(host) ? '' : host);
+export function routeNames(routes: readonly Route[], isNode: (host: string) => boolean): string[] {
+  const hostOf = ({ host }: Route) => (isNode(host) ? '' : host);
   const hasSeveralHosts = new Set(routes.filter(({ host }) => host !== '').map(hostOf)).size > 1;
   const paths = routes.map(({ path }) => path.split('/'));
   foldIds(paths.filter((_, place) => routes[place]!.protocol !== 'grpc'));
