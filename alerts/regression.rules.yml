@@ -10,7 +10,7 @@ groups:
         labels: { severity: warning, route: ci }
         annotations:
           summary: A change made {{ $labels.system }} slower.
-          description: The gate measured {{ $labels.figure }} as {{ $value | humanizePercentage }} worse, and a repeat confirmed it.
+          description: The gate measured {{ or $labels.name $labels.figure }} as {{ $value | humanizePercentage }} worse, and a repeat confirmed it.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/RegressionOver10Percent.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-regression"
           drill: orchestrator/commands/gate/verdicts.long.test.ts

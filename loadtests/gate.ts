@@ -27,8 +27,10 @@ export interface Order {
   readonly isSampled: boolean;
   /** The result of setup() in an earlier load on this cluster. If present, setup() is not called again. */
   readonly prepared?: { readonly data?: unknown };
-  /** Only the last load of a cluster calls teardown(). */
-  readonly isLast: boolean;
+  /** Whether this load does nothing but call teardown(). */
+  readonly isTeardown: boolean;
+  /** Whether the gate sets k6's option `hosts`, and so knows itself where each address leads. */
+  readonly setsHosts: boolean;
 }
 
 type Step = (data?: unknown) => unknown;
@@ -37,7 +39,7 @@ type Script = { readonly options?: Options } & Readonly<Record<string, Step | un
 /** The share of a turn in which operations start. The rest lets the last operations finish. */
 const STARTING_SHARE = 0.85;
 /** The gate reads these tags of samples. */
-const TAGS_NEEDED = ['url', 'status', 'check'];
+const TAGS_NEEDED = ['url', 'name', 'method', 'group', 'status', 'check'];
 
 const begun = new Counter('gate_begun');
 const skipped = new Counter('gate_skipped');
@@ -49,7 +51,7 @@ export function inTurns(script: Script, order: Order) {
   const { turns, isSampled } = order;
   const scenarios = scenariosOf(script.options);
   const isAlone = Object.keys(scenarios).length === 1;
-  const requests = isSampled ? watchRequests(script.options?.hosts) : undefined;
+  const requests = isSampled ? watchRequests(order.setsHosts ? {} : script.options?.hosts) : undefined;
   let calls = 0;
   let k6: typeof exec.instance | undefined;
   return {
@@ -57,11 +59,12 @@ export function inTurns(script: Script, order: Order) {
     async setup(): Promise<unknown> {
       if (order.prepared !== undefined) return order.prepared.data;
       const data = await script.setup?.();
-      console.log(`gate_setup ${JSON.stringify({ data })}`);
+      console.log(`gate_setup ${JSON.stringify({ data, hasTeardown: script.teardown !== undefined })}`);
       return data;
     },
-    teardown: (data: unknown) => (order.isLast ? script.teardown?.(data) : undefined),
+    teardown: (data: unknown) => (order.isTeardown ? script.teardown?.(data) : undefined),
     async iteration(data: unknown): Promise<void> {
+      if (order.isTeardown) return;
       const waitMs = turns === undefined ? 0 : untilTurnMs(turns);
       if (waitMs > 0 && order.executor.executor !== 'shared-iterations') {
         skipped.add(1);

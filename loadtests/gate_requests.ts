@@ -41,14 +41,10 @@ function noteAddresses(name: string, urlsOf: (values: unknown[]) => unknown[]): 
   const calls = http as unknown as Calls;
   const original = calls[name]!;
   calls[name] = (...values) => {
-    if (metadata !== undefined) metadata.gate_addresses = [...new Set(urlsOf(values).map(addressOf))].join(' ');
+    if (metadata !== undefined)
+      metadata.gate_addresses = [...new Set(urlsOf(values).map((url) => originOf(url, hosts)))].join(' ');
     return original(...values);
   };
-}
-
-/** `127.0.0.1:8080` */
-function addressOf(url: unknown): string {
-  return originOf(url, hosts).replace(/^\w+:\/\//, '');
 }
 
 function noteDeafness(): void {

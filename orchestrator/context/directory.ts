@@ -234,7 +234,7 @@ export function writeRecord(path: string, record: RunRecord): void {
 }
 
 /** Runs `write`, and turns a full disk into an error that names the path, which the system's error may not. */
-function withDiskFullError<T>(path: string, write: () => T): T {
+export function withDiskFullError<T>(path: string, write: () => T): T {
   try {
     return write();
   } catch (error) {

@@ -1,38 +1,48 @@
 /** Compares two versions of one system. */
 
+import { join, relative } from 'node:path';
+import type { ParameterValues } from '../../api/system.ts';
 import { counted } from '../../basics/counted.ts';
 import { writeHomeLibrary } from '../files/home_library.ts';
 import { tidyAway } from '../files/housekeeping.ts';
 import type { Systems } from '../inputs/manifest/systems.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
 import { traceShare } from '../load/trace_share.ts';
-import { GamedayError, hasCode, interruptedBy } from '../model/error.ts';
+import { whyNot } from '../model/capabilities.ts';
+import { errorRecord, errorText, GamedayError, hasCode, interruptedBy } from '../model/error.ts';
 import { describeNodes } from '../model/hosting.ts';
 import type { RunRecord } from '../model/record.ts';
-import { conduct } from '../run/index.ts';
+import { conduct, type PlannedRun } from '../run/index.ts';
 import type { GateContext } from './context.ts';
+import { MoreErrors } from './measure/answers.ts';
 import { isComparable } from './measure/calibration.ts';
+import { onlyPauses } from './measure/figures.ts';
 import { controlFigures } from './measure/machine.ts';
+import { fixed } from './measure/shapes.ts';
 import { TrialRunner } from './measure/trial_runner.ts';
-import type { SystemResult, Trial, Trials } from './record.ts';
+import type { Side, SystemResult, Trial, Trials } from './record.ts';
 import { decideOutcome, withDoubts } from './regression/outcome.ts';
-import { firingFigures } from './regression/rule.ts';
+import { judgeRoutes } from './regression/routes.ts';
+import { firingMeasures } from './regression/rule.ts';
 import { measureRounds, type SequenceOptions } from './regression/sequence.ts';
 import { compareFigures, mergeRounds } from './regression/statistics.ts';
-import { pairText } from './report.ts';
+import { pairText, withCause } from './report/sentences.ts';
+import { droppedFaults, scenarioOfSide } from './scenarios.ts';
 import { readTrial, type StoredSystem } from './stored.ts';
-import type { Checkouts } from './versions/difference.ts';
+import { type Checkouts, contains } from './versions/difference.ts';
 
 export interface Comparison {
   readonly loaded: LoadedScenario;
   readonly built: { readonly head: Systems; readonly base?: Systems };
-  readonly checkouts: Checkouts;
+  /** The sides differ in one of these two. */
+  readonly checkouts?: Checkouts;
+  readonly values?: Readonly<Record<Side, ParameterValues>>;
   readonly stored?: StoredSystem;
 }
 
 export function describeWorkload({ scenario }: Pick<LoadedScenario, 'scenario'>): string {
-  const { script, readShare } = scenario.load;
-  return `${script}${readShare === undefined ? '' : ` with ${Math.round(100 * readShare)}% reads`} on ${describeNodes(scenario)}`;
+  const { script, workload, readShare } = scenario.load;
+  return `${workload === undefined ? script : `the workload ${workload}`}${readShare === undefined ? '' : ` with ${Math.round(100 * readShare)}% reads`} on ${describeNodes(scenario)}`;
 }
 
 export function unmeasured(system: string, result: 'skipped' | 'error', reason: string): SystemResult {
@@ -43,8 +53,7 @@ export function unmeasured(system: string, result: 'skipped' | 'error', reason: 
 export function interrupted(system: string, signal: AbortSignal, rounds: readonly Trials[] = []): SystemResult {
   const count = rounds.flatMap(({ head }) => head).length;
   const reason = `interrupted by ${interruptedBy(signal)} after ${counted(count, rounds[0]?.isPaired === false ? 'trial' : 'pair')}`;
-  // Bounds need two trials.
-  const figures = count < 2 ? [] : compareFigures(mergeRounds(rounds));
+  const figures = compareFigures(mergeRounds(rounds));
   return { system, result: 'inconclusive', reason, doubts: [reason], rounds, figures };
 }
 
@@ -59,31 +68,80 @@ export async function compare(comparison: Comparison, context: GateContext): Pro
     soFar[Number(isRepeat)] = trials;
     context.say(system, `${isRepeat ? 'repeat, ' : ''}${pairText(trials)}`);
   };
+  let runner: TrialRunner | undefined;
+  const withFindings = (result: SystemResult): SystemResult => {
+    const { notes = [], ...findings } = runner?.findings ?? {};
+    return { ...result, ...findings, notes: [...droppedFaults(loaded), ...notes, ...(result.notes ?? [])] };
+  };
   try {
-    const { measure, doubts, ...about } = await chooseMethod(comparison, context);
+    runner = new TrialRunner(loaded, await planSides(comparison, context), context);
+    const { measure, ...about } = await chooseMethod(runner, comparison, context);
     const rounds = await measureRounds({ measure, stored: stored?.trials, pairs, onPair });
-    const outcome = decideOutcome(rounds, await firingFigures({ system, rounds }, context));
-    return { system, ...withDoubts(outcome, doubts()), ...about, rounds };
+    runner.finish();
+    const outcome = decideOutcome(rounds, await firingMeasures({ system, rounds }, context), runner.answers.routes);
+    return withDoubts(withCause(withFindings({ system, ...outcome, ...about, rounds })), runner.doubts);
   } catch (error) {
     if (context.signal.aborted) return interrupted(system, context.signal, soFar);
+    if (error instanceof MoreErrors) {
+      const routes = judgeRoutes(mergeRounds([]), [], runner!.answers.routes);
+      return withFindings({
+        system,
+        result: 'fail',
+        reason: error.message,
+        answersWrongly: true,
+        rounds: [],
+        figures: [],
+        routes,
+      });
+    }
     if (hasCode(error, 'USAGE', 'GATE_FAILED')) return unmeasured(system, 'error', error.message);
     throw error;
+  } finally {
+    await runner?.close();
   }
 }
 
-interface Method extends Pick<SystemResult, 'load' | 'workload'>, Pick<SequenceOptions, 'measure'> {
-  /** Lists the evidence that the measurements so far have not given. */
-  readonly doubts: () => readonly string[];
+async function planSides(
+  { loaded, built, checkouts, values }: Comparison,
+  context: GateContext,
+): Promise<Map<Side, PlannedRun>> {
+  const plans = new Map<Side, PlannedRun>();
+  const shellFolder = process.env.PWD ?? context.workingDirectory;
+  for (const side of ['base', 'head'] as const) {
+    const systems = built[side];
+    if (systems === undefined) continue;
+    try {
+      // A Compose file may name its sources by `${PWD}`.
+      if (checkouts !== undefined && contains(checkouts.worktree, context.workingDirectory))
+        process.env.PWD = join(checkouts.trees[side], relative(checkouts.worktree, context.workingDirectory));
+      const own = await scenarioOfSide(loaded, context.onBackend(systems), {
+        ...context.options.set,
+        ...values?.[side],
+      });
+      await context.obtainPrograms(own.manifest, own.scenario.parameters);
+      const plan = await context.plan(own);
+      const lack = whyNot(plan.backend, 'gate');
+      if (lack !== undefined) throw new Error(lack);
+      plans.set(side, plan);
+    } catch (error) {
+      throw new GamedayError('GATE_FAILED', `the ${side} cannot be started: ${errorText(errorRecord(error))}`);
+    } finally {
+      process.env.PWD = shellFolder;
+    }
+  }
+  return plans;
 }
 
-async function chooseMethod(comparison: Comparison, context: GateContext): Promise<Method> {
-  const { loaded, built, checkouts, stored } = comparison;
-  const runner = new TrialRunner(loaded, built, checkouts, context);
+type Method = Pick<SystemResult, 'load' | 'workload'> & Pick<SequenceOptions, 'measure'>;
+
+async function chooseMethod(runner: TrialRunner, comparison: Comparison, context: GateContext): Promise<Method> {
+  const { loaded, checkouts, stored } = comparison;
   if (stored?.run !== undefined) {
     // The repeated runs start their own nodes, which the gate cannot inspect. So the head is started once before them.
-    await runner.inspect('head');
+    await runner.start(checkouts);
+    await runner.stop();
     const measure = async () => [await repeatRun(stored.run, comparison, context)];
-    return { workload: describeWorkload(stored.run), measure, doubts: () => runner.doubts() };
+    return { workload: describeWorkload(stored.run), measure };
   }
   const workload = describeWorkload(loaded);
   if (stored !== undefined && stored.workload !== workload)
@@ -91,18 +149,21 @@ async function chooseMethod(comparison: Comparison, context: GateContext): Promi
       'GATE_FAILED',
       `the base ran ${stored.workload}, and this would be ${workload}: give the same --scenario`,
     );
-  const fitting = await runner.calibrate(stored === undefined ? 'base' : 'head');
+  await runner.start(checkouts);
+  const fitting = await runner.calibrate();
   const load = stored?.load ?? fitting;
   if (!isComparable(load, fitting))
     throw new GamedayError(
       'GATE_FAILED',
       'the stored gate did not time the same scenarios of the script, or it timed their think time: give a commit as --base',
     );
+  const atFullSpeed = onlyPauses(load) ? '' : `${load.operations} operations at full speed, then `;
+  const seconds = fixed(load).size.durationMs / 1000;
   context.say(
     loaded.scenario.system,
-    `each trial: a warm-up, ${load.operations} operations at full speed, then ${load.ratePerSecond} a second`,
+    `each trial: ${atFullSpeed}${load.ratePerSecond} operations a second for ${seconds} s, in turns`,
   );
-  return { workload, load, measure: (sides) => runner.measure(sides, load), doubts: () => runner.doubts() };
+  return { workload, load, measure: (sides, hasTwin) => runner.measure(sides, hasTwin, load) };
 }
 
 /** Measures the head by repeating a stored run. Prometheus and the history cost time in a run, so only another run is comparable. */

@@ -3,34 +3,37 @@
 import { randomBytes } from 'node:crypto';
 import { mkdtempSync, realpathSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { basename, join, resolve } from 'node:path';
+import { join, relative, resolve } from 'node:path';
 import { messageOf } from '../../basics/message_of.ts';
 import { mask } from '../../basics/secrets/mask.ts';
 import { obtain } from '../../tools/obtain.ts';
-import { type RunDirectory, runId } from '../context/directory.ts';
+import { type RunDirectory, runId, withDiskFullError } from '../context/directory.ts';
 import { makeFolder } from '../files/data_directory.ts';
 import { tidy, tidyAway } from '../files/housekeeping.ts';
 import { keepSecretDigests } from '../files/secret_digests.ts';
 import { systemTools } from '../inputs/manifest/systems.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
+import { scriptFile } from '../inputs/scenario/script_file.ts';
 import { hasCode } from '../model/error.ts';
 import { RUN_FILES } from '../model/record.ts';
+import { filesOf } from '../programs/k6/imports.ts';
 import { sendSeries } from '../programs/prometheus/send.ts';
 import { inTurn, learnProjectFiles, runRegistry } from '../run/index.ts';
-import { compare, interrupted, unmeasured } from './compare.ts';
+import { type Comparison, compare, interrupted, unmeasured } from './compare.ts';
 import type { GateContext, GateHost } from './context.ts';
 import { machineText } from './measure/machine.ts';
 import type { GateOptions } from './options.ts';
-import { announcePlan, type GatePlan, planGate } from './plan.ts';
-import { GATE_FILE, type GateRecord, type SystemResult } from './record.ts';
+import { announcePlan, type GatePlan, type PlanOfVersions, planValues, planVersions } from './plan.ts';
+import { GATE_FILE, type GateRecord, isExpected, type Side, type SystemResult } from './record.ts';
 import { addToHistory, type HistoryEntry, readHistory } from './regression/history.ts';
 import { isUndisturbed } from './regression/outcome.ts';
 import { toSeries } from './regression/series.ts';
-import { renderMarkdown } from './report.ts';
+import { renderMarkdown } from './report/markdown.ts';
 import { findScenarios, loadScenario } from './scenarios.ts';
 import { GATES } from './stored.ts';
-import { build } from './versions/build.ts';
-import type { Version } from './versions/repository.ts';
+import { build, treeOf } from './versions/build.ts';
+import { contains } from './versions/difference.ts';
+import { describingFiles } from './versions/loans.ts';
 
 export interface GateResult {
   readonly record: GateRecord;
@@ -41,7 +44,7 @@ export interface GateResult {
 /** Throws USAGE if the gate cannot be planned. A version that cannot be built or measured gives the result `error`. */
 export async function runGate(options: GateOptions, host: GateHost): Promise<GateResult> {
   const files = await findScenarios(options, host);
-  const plan = await planGate([...files.keys()], options, host);
+  const plan = (await planValues(files, options, host)) ?? (await planVersions([...files.keys()], options, host));
   const scenarios = await Promise.all(plan.reached.map((name) => loadScenario(files.get(name)!, host)));
   announcePlan(plan, scenarios, options, host);
 
@@ -63,7 +66,7 @@ export async function runGate(options: GateOptions, host: GateHost): Promise<Gat
     startedAt: startedAt.getTime(),
     machine: machineText(),
     expected,
-    sides: { base: 'tree' in base ? withoutSubmodules(base) : { name: base.name }, head: withoutSubmodules(head) },
+    sides: { base: recorded(base), head: recorded(head) },
     systems: mask([...skipped, ...measured]),
   };
   await store({ record, directory }, plan, options, host);
@@ -88,33 +91,50 @@ async function openContext(
   return { ...host, options, directory, tools, scratch, checkouts, registry: runRegistry(directory) };
 }
 
+async function buildBoth(
+  plan: PlanOfVersions,
+  { manifest, scenario, home }: LoadedScenario,
+  context: GateContext,
+): Promise<Pick<Comparison, 'built' | 'checkouts'>> {
+  const { repository, base, head, changed } = plan;
+  const { systems } = context;
+  const from = Date.now();
+  const baseBuild = 'tree' in base ? await build('base', base, plan, context) : undefined;
+  const headBuild = await build('head', head, plan, context);
+  const inRepository = (path: string) => join(repository.prefix, relative(home, path));
+  const own = [...describingFiles(systems, manifest), ...filesOf(scriptFile(home, scenario.load))].map(inRepository);
+  return {
+    built: { base: baseBuild?.systems, head: headBuild.systems },
+    checkouts: {
+      worktree: realpathSync(repository.root),
+      folder: context.checkouts,
+      trees: { base: treeOf('base', repository, context), head: treeOf('head', repository, context) },
+      changed,
+      ofGate: changed?.filter((file) => own.some((path) => contains(path, file))),
+      manifest: systems.manifestFile && inRepository(systems.manifestFile),
+      borrowed: baseBuild?.borrowed ?? [],
+      building: { from, to: Date.now() },
+    },
+  };
+}
+
 async function measure(
   plan: GatePlan,
   scenarios: readonly LoadedScenario[],
   context: GateContext,
 ): Promise<SystemResult[]> {
-  const { repository, base, head, changed } = plan;
-  const { manifestFile } = context.systems;
+  const { signal, options, systems } = context;
   try {
-    const from = Date.now();
-    const baseBuild = 'tree' in base ? await build('base', base, plan, context) : undefined;
-    const headBuild = await build('head', head, plan, context);
-    const built = { base: baseBuild?.systems, head: headBuild.systems };
-    const checkouts = {
-      worktree: realpathSync(repository.root),
-      folder: context.checkouts,
-      changed,
-      manifest: manifestFile && join(repository.prefix, basename(manifestFile)),
-      borrowed: baseBuild?.borrowed ?? [],
-      building: { from, to: Date.now() },
-    };
-    const { signal, options } = context;
+    const sides =
+      plan.repository === undefined
+        ? { built: { base: systems, head: systems }, values: { base: plan.base.values, head: plan.head.values } }
+        : await buildBoth(plan, scenarios[0]!, context);
     const compareOne = (loaded: LoadedScenario) => {
-      const stored = 'tree' in base ? undefined : base.systems.get(loaded.scenario.system);
-      return compare({ loaded, built, checkouts, stored }, context);
+      const stored = 'systems' in plan.base ? plan.base.systems.get(loaded.scenario.system) : undefined;
+      return compare({ loaded, ...sides, stored }, context);
     };
-    const isLast = ({ result }: SystemResult) =>
-      options.failFast && (result === 'error' || (result === 'fail' && plan.expected === undefined));
+    const isLast = (each: SystemResult) =>
+      options.failFast && (each.result === 'error' || (each.result === 'fail' && !isExpected(each, plan)));
     const results = await inTurn(scenarios, signal, compareOne, isLast);
     const leftOut = (system: string) =>
       signal.aborted
@@ -134,14 +154,16 @@ async function store(
   options: GateOptions,
   { workingDirectory, directories, say, signal }: GateHost,
 ): Promise<void> {
-  keepSecretDigests(directory.path);
-  writeFileSync(join(directory.path, GATE_FILE), `${JSON.stringify(record, null, 2)}\n`);
+  withDiskFullError(directory.path, () => {
+    keepSecretDigests(directory.path);
+    writeFileSync(join(directory.path, GATE_FILE), `${JSON.stringify(record, null, 2)}\n`);
+  });
   const historyFile = resolve(workingDirectory, options.history ?? join(directories.data.own, GATES, 'history.ndjson'));
-  const isMain = !signal.aborted && (await repository.isMain(head));
+  const isMain = !signal.aborted && repository !== undefined && (await repository.isMain(head));
   const warn = (what: string) => (error: unknown) => say('warning', `${what}: ${messageOf(error)}`);
   // A commit that git does not know counts as part of the base: it was rewritten, or is beyond a shallow clone.
   const isInBase = async (commit: string) =>
-    ((await repository.commonCommit(commit, record.sides.base.commit)) ?? commit) === commit;
+    ((await repository!.commonCommit(commit, record.sides.base.commit)) ?? commit) === commit;
   if (isMain) await addToHistory(historyFile, record, isInBase).catch(warn('the history was not written'));
   let history: HistoryEntry[] = [];
   tidy(`read ${historyFile}`, () => {
@@ -153,6 +175,8 @@ async function store(
   await sendSeries(options.remoteWrite, series).catch(warn('the results were not sent'));
 }
 
-function withoutSubmodules({ submodules: _, ...version }: Version): Version {
+function recorded(side: GatePlan['base']): GateRecord['sides'][Side] {
+  if (!('tree' in side)) return { name: mask(side.name) };
+  const { submodules: _, ...version } = side;
   return version;
 }

@@ -8,8 +8,11 @@ export type {
   Trial,
   Trials,
 } from './record.ts';
+export { isExpected } from './record.ts';
+export { type Measure, measuresOf } from './regression/measures.ts';
 // The benchmarks apply the gate's statistics to measurements of their own.
-export { decideOutcome, judgedFigures } from './regression/outcome.ts';
+export { decideOutcome } from './regression/outcome.ts';
 export { measureRounds, suspects } from './regression/sequence.ts';
 export { estimateFromLogRatios } from './regression/statistics.ts';
-export { resultTable, verdictText } from './report.ts';
+export { remarks, verdictText } from './report/sentences.ts';
+export { resultTables } from './report/tables.ts';

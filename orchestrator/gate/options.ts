@@ -1,11 +1,14 @@
+import type { ParameterValues } from '../../api/system.ts';
 import type { Endpoint } from '../programs/prometheus/endpoint.ts';
 
 /** What the user asks of a gate. Each field is a flag of `commands/gate/flags.ts`, and every step reads it as `context.options`. */
 export interface GateOptions {
-  /** A commit, or the id or folder of a stored gate or run. */
+  /** A commit, the id or folder of a stored gate or run, or `NAME=VALUE` of a parameter. */
   readonly base: string;
-  /** A commit, or `worktree`. */
+  /** A commit, `worktree`, or `NAME=VALUE`. */
   readonly head: string;
+  /** Parameters for both sides. */
+  readonly set?: ParameterValues;
   /** The one system to measure, where there are several. */
   readonly system?: string;
   /** Whether to measure also the systems that no changed file affects. */

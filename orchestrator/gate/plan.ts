@@ -1,27 +1,42 @@
 /** Plans a gate: finds the two versions, and the systems that their difference can affect. */
 
+import type { ParameterValues } from '../../api/system.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
 import { GamedayError } from '../model/error.ts';
+import { describeValues, unknownParameter } from '../model/parameters.ts';
 import { expectedRunMs } from '../model/scenario.ts';
 import { describeWorkload, unmeasured } from './compare.ts';
 import type { GateHost } from './context.ts';
 import type { GateOptions } from './options.ts';
-import type { SystemResult } from './record.ts';
+import type { Side, SystemResult } from './record.ts';
 import { affectsBundledSystem } from './regression/reach.ts';
 import { PAIRS_MAX, PAIRS_MIN } from './regression/sequence.ts';
+import { droppedFaults, loadScenario } from './scenarios.ts';
 import { findStored, type Stored } from './stored.ts';
-import { Repository, type Version } from './versions/repository.ts';
+import { Repository, tryGit, type Version } from './versions/repository.ts';
 import { EXPECTED, findWaiver } from './versions/waiver.ts';
 
 /** The estimated time for one pair, including the start of the clusters and of k6. */
 const PAIR_MS = 25_000;
 
-export interface GatePlan {
+export type GatePlan = PlanOfVersions | PlanOfValues;
+
+export interface PlanOfVersions extends Choice {
   readonly repository: Repository;
   readonly base: Version | Stored;
   readonly head: Version;
+}
+
+/** Both sides run the files as they are, so this needs neither git nor a build. */
+interface PlanOfValues
+  extends Choice,
+    Readonly<Record<Side, { readonly name: string; readonly values: ParameterValues }>> {
+  readonly repository?: undefined;
+}
+
+interface Choice {
   /** Whether the worktree has uncommitted changes that the head lacks. */
-  readonly leavesOutChanges: boolean;
+  readonly leavesOutChanges?: boolean;
   readonly expected?: string;
   /** Why a commit that seems to announce a regression does not count. */
   readonly waiverWarning?: string;
@@ -33,7 +48,54 @@ export interface GatePlan {
   readonly skipped: readonly SystemResult[];
 }
 
-export async function planGate(
+/** Reads `NAME=VALUE`. */
+function assignmentIn(word: string): ParameterValues | undefined {
+  const [, name, value] = /^([\w.-]+)=(\P{Cc}*)$/u.exec(word) ?? [];
+  return name === undefined ? undefined : { [name]: value! };
+}
+
+/** Returns undefined unless the command line compares values of a parameter. A branch may have `=` in its name. */
+export async function planValues(
+  files: ReadonlyMap<string, string>,
+  options: GateOptions,
+  host: GateHost,
+): Promise<GatePlan | undefined> {
+  const read = async (word: string) => {
+    const values = assignmentIn(word);
+    return values &&
+      (await tryGit(host.systems.home, ['rev-parse', '--verify', '--end-of-options', word])) === undefined
+      ? values
+      : undefined;
+  };
+  const [base, head] = [await read(options.base), await read(options.head)];
+  if (base === undefined && head === undefined) return undefined;
+  const usage = (message: string) => new GamedayError('USAGE', message);
+  if (base === undefined || (head === undefined && options.head !== 'worktree'))
+    throw usage(
+      'compare two commits or two values, as in --base version=16 --head version=17; --set gives two commits the same value',
+    );
+  if (options.build !== undefined)
+    throw usage('two values run your files as they are: build them first, and leave --build out');
+  const [system, file] = [...files][0]!;
+  const { manifest, scenario } = await loadScenario(file, host);
+  const names = Object.keys({ ...base, ...head });
+  const mistake = names.map((name) => unknownParameter(name, manifest)).find(Boolean);
+  if (mistake !== undefined) throw usage(mistake);
+  const sideOf = (given: ParameterValues = {}) => {
+    const values = Object.fromEntries(names.map((name) => [name, given[name] ?? scenario.parameters![name]!]));
+    return { name: describeValues(values), values };
+  };
+  const sides = { base: sideOf(base), head: sideOf(head) };
+  if (sides.base.name === sides.head.name) throw usage(`both sides have ${sides.base.name}: give --head another value`);
+  return {
+    ...sides,
+    reached: [system],
+    skipped: [],
+    expected: options.perfRegressionExpected ? `--${EXPECTED}` : undefined,
+  };
+}
+
+export async function planVersions(
   names: readonly string[],
   options: GateOptions,
   { systems, directories, workingDirectory }: GateHost,
@@ -86,7 +148,7 @@ export function announcePlan(
   { say }: GateHost,
 ): void {
   const { base, head, leavesOutChanges, expected, waiverWarning, branchPoint } = plan;
-  say('base', 'tree' in base ? base.name : `${base.name}; without pairs the bounds are wider`);
+  say('base', 'systems' in base ? `${base.name}; without pairs the bounds are wider` : base.name);
   say('head', `${head.name}${leavesOutChanges ? '; uncommitted changes are not measured' : ''}`);
   if (expected !== undefined) say('expected', `a regression was announced by ${expected}`);
   if (waiverWarning !== undefined) say('warning', waiverWarning);
@@ -95,13 +157,14 @@ export function announcePlan(
   const counts = pairs === undefined ? [PAIRS_MIN, PAIRS_MAX] : [pairs];
   for (const loaded of scenarios) {
     const { system } = loaded.scenario;
-    const run = 'tree' in base ? undefined : base.systems.get(system)!.run;
+    const run = 'systems' in base ? base.systems.get(system)!.run : undefined;
     const [unit, eachMs] =
-      'tree' in base ? ['pairs', PAIR_MS] : ['trials', run ? expectedRunMs(run.scenario) : PAIR_MS];
+      'systems' in base ? ['trials', run ? expectedRunMs(run.scenario) : PAIR_MS] : ['pairs', PAIR_MS];
     const minutes = counts.map((count) => Math.ceil((count * eachMs) / 60_000)).join(' to ');
     say(
       'plan',
       `${system}: ${counts.join(' to ')} ${unit} of ${describeWorkload(run ?? loaded)}, about ${minutes} min; again if it looks worse`,
     );
+    for (const text of droppedFaults(loaded)) say('warning', text);
   }
 }

@@ -5,7 +5,7 @@ import { scenarioOfSide } from './scenarios.ts';
 
 function sideOf(manifest: object): Promise<LoadedScenario> {
   const systems = { manifest: async () => manifest } as unknown as Systems;
-  return scenarioOfSide({ manifest, scenario: {} } as LoadedScenario, systems);
+  return scenarioOfSide({ manifest, scenario: { load: {} } } as LoadedScenario, systems);
 }
 
 test('nodes that expect a network of their own do not start on that of the machine', async () => {

@@ -1,10 +1,14 @@
 /** Chooses the scenario from which the gate takes a system's load script and nodes. */
 
+import type { ParameterValues } from '../../api/system.ts';
 import { IS_CLONE } from '../../basics/installation.ts';
+import { listText } from '../../basics/list_text.ts';
+import { forWorkloads } from '../inputs/manifest/connected.ts';
 import type { Systems } from '../inputs/manifest/systems.ts';
 import { scenarioLoader } from '../inputs/project.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
 import { whyNot } from '../model/capabilities.ts';
+import { givenNodes } from '../model/containers.ts';
 import { GamedayError } from '../model/error.ts';
 import { assertFitsLoopback } from '../model/isolation.ts';
 import { changedParameters, parameterValues } from '../model/parameters.ts';
@@ -42,31 +46,50 @@ export async function findScenarios(
 /** Throws USAGE for a scenario that the gate cannot measure. */
 export async function loadScenario(
   file: string,
-  { root, systems, scenarioOptions }: GateHost,
+  { root, systems, scenarioOptions, onBackend }: GateHost,
 ): Promise<LoadedScenario> {
-  const loaded = await scenarioLoader(root, systems).load(file, { ci: true, timeScale: 1 });
+  // The faults are left out, so it does not matter whether the backend could inject them.
+  const loaded = await scenarioLoader(root, onBackend(systems)).load(file, {
+    ...scenarioOptions,
+    ci: true,
+    placeOf: undefined,
+  });
   if (loaded.scenario.simulator !== undefined)
     throw new GamedayError('USAGE', `${loaded.scenario.id} runs in the simulator, and the gate measures real nodes`);
-  if (loaded.manifest.connect !== undefined)
-    throw new GamedayError(
-      'USAGE',
-      `${loaded.manifest.name} has \`connect\`: the gate would measure the bridge, not the nodes`,
-    );
   const lack = whyNot(scenarioOptions.placeOf!(loaded), 'gate');
   if (lack === undefined) return loaded;
-  throw new GamedayError(
-    'USAGE',
-    `the gate starts both versions itself, so the manifest of ${loaded.manifest.name} needs \`start\``,
-    { hint: `without it, ${lack}` },
-  );
+  throw new GamedayError('USAGE', `the gate has to start both versions of ${loaded.manifest.name}, but ${lack}`);
 }
 
-/** Returns the scenario as one version runs it: with its own manifest, on loopback, and without faults. */
-export async function scenarioOfSide(loaded: LoadedScenario, systems: Systems): Promise<LoadedScenario> {
-  const manifest = await systems.manifest(loaded.scenario.system);
+/** Says which faults of the scenario the gate leaves out. */
+export function droppedFaults({ scenario: { id, faults } }: LoadedScenario): string[] {
+  const names = listText([...new Set(faults.map(({ name }) => name))]);
+  return faults.length === 0
+    ? []
+    : [`the gate injects no faults, so it leaves out those of ${id} (${names}): \`gameday run\` judges them`];
+}
+
+/**
+ * Returns the scenario as one version runs it: with its own manifest, on loopback, and without faults.
+ * @param values the parameters in which this side differs from the other
+ */
+export async function scenarioOfSide(
+  loaded: LoadedScenario,
+  systems: Systems,
+  values: ParameterValues = {},
+): Promise<LoadedScenario> {
+  const written = await systems.manifest(loaded.scenario.system);
+  const manifest = loaded.scenario.load.workload === undefined ? written : forWorkloads(written);
   assertFitsLoopback(manifest);
   // Each side keeps its own defaults, since a changed default may be what is compared.
-  const parameters = parameterValues(manifest, {}, changedParameters(loaded.manifest, loaded.scenario.parameters));
-  const scenario = { ...loaded.scenario, parameters, faults: [], startFrom: undefined };
+  const parameters = parameterValues(
+    manifest,
+    {},
+    { ...changedParameters(loaded.manifest, loaded.scenario.parameters), ...values },
+  );
+  // The Compose file of each version says how many replicas it has.
+  const nodes = givenNodes(manifest) ?? loaded.scenario.nodes;
+  const load = { ...loaded.scenario.load, history: false };
+  const scenario = { ...loaded.scenario, nodes, load, parameters, faults: [], startFrom: undefined };
   return { ...loaded, scenario, manifest: { ...manifest, network: undefined }, home: systems.home };
 }

@@ -6,9 +6,10 @@ import { jsonOrUndefined } from '../../basics/or_undefined.ts';
 import { type RunDirectories, type RunDirectory, readRecord } from '../context/directory.ts';
 import { GamedayError } from '../model/error.ts';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
+import { onlyPauses } from './measure/figures.ts';
 import { machineText } from './measure/machine.ts';
 import { Summary } from './measure/summary.ts';
-import { GATE_FILE, type GateLoad, type GateRecord, type Trial } from './record.ts';
+import { GATE_FILE, type GateLoad, type GateRecord, type Trial, type Trials } from './record.ts';
 
 export const GATES = 'gates';
 
@@ -50,10 +51,18 @@ function readStoredGate(file: string): Stored {
   requireSameMachine(record.id, record.machine);
   const measured = (record as GateRecord).systems.flatMap(({ system, load, workload, rounds, result, doubts }) =>
     load && workload && result !== 'inconclusive' && doubts === undefined
-      ? [[system, { load, workload, trials: rounds.flatMap(({ head }) => head) }] as const]
+      ? [[system, { load, workload, trials: comparableTrials(rounds, load) }] as const]
       : [],
   );
   return { name: `the head of ${record.id}`, systems: new Map(measured) };
+}
+
+/** Before 0.6, the CPU time of a script with think time came from another load than it does now. */
+function comparableTrials(rounds: readonly Trials[], load: GateLoad): Trial[] {
+  const trials = rounds.flatMap(({ head }) => head);
+  return load.routeSeconds === undefined && onlyPauses(load)
+    ? trials.map((trial) => ({ ...trial, cpu: undefined }))
+    : trials;
 }
 
 function readStoredRun(directory: RunDirectory, directories: RunDirectories): Stored {

@@ -18,11 +18,13 @@ const ELECTION_MS = 3000;
 const POLL_MS = 100;
 const OPEN_MS = 30_000;
 
+type Addressed = Pick<LoadContext, 'options' | 'journal' | 'targets'>;
+
 /**
  * Records to which nodes the clients of a workload send, and which further ways of its mix read.
  * @throws LOAD_FAILED
  */
-export async function routeWorkload({ options, journal, targets }: LoadContext): Promise<void> {
+export async function routeWorkload({ options, journal, targets }: Addressed): Promise<void> {
   const { scenario } = journal.record;
   if (scenario.load.workload === undefined) return;
   // Where the driver routes, it finds the leader itself.
@@ -41,7 +43,7 @@ export async function routeWorkload({ options, journal, targets }: LoadContext):
  * Lets the bridge open its first connections before the load, and so before any fault. A node that takes none is left to
  * the load, and to the evidence of what it was asked.
  */
-export async function openConnections({ options, journal, targets }: LoadContext): Promise<void> {
+export async function openConnections({ options, journal, targets }: Addressed): Promise<void> {
   const { scenario } = journal.record;
   const workload = workloadNamed(scenario.load.workload);
   if (options.loaded.manifest.connect === undefined) return;

@@ -8,6 +8,7 @@ import type { Disk } from '../programs/disk/disk.ts';
 import type { ExitStatus } from '../programs/process/exit_status.ts';
 import type { ProcessTable } from '../programs/process/process_table.ts';
 import type { Ending } from '../programs/process/process_tree.ts';
+import type { ProcessUsage } from '../programs/process/usage.ts';
 import type { NodeClient } from './node_client.ts';
 import type { NodeUpgrades } from './running_version.ts';
 
@@ -59,8 +60,15 @@ interface Capabilities {
   readonly calls?: CallWatcher | undefined;
   readonly upgrades?: NodeUpgrades;
   readonly data?: MemberData;
+  /** Resolves with undefined if it cannot be read. */
+  readonly usage?: (() => Promise<Usage | undefined>) | undefined;
   /** Prepares `directory` for the `files` of a hook's commands, which then run with the member's view of the network. */
   openShell?(commands: readonly NodeCommand[], directory: string, plan: ClusterPlan): Shell;
+}
+
+/** The CPU time and the traffic of a member since its start, and its memory now. */
+export interface Usage extends ProcessUsage {
+  readonly receivedBytes?: number | undefined;
 }
 
 export interface Address {

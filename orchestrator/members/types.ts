@@ -12,6 +12,19 @@ import type { ClusterWatch } from './watch/cluster_watch.ts';
 export type { ClusterOptions, ReadyOptions } from './options.ts';
 export type { ClusterNode, ExitDetails, NodeState };
 
+/** What a service is made of. All paths are of this machine. */
+export interface Ingredients {
+  readonly service: string;
+  /** The name of its image, unless the run has built that. */
+  readonly image: string | undefined;
+  /** This is equal for images with the same files and settings. */
+  readonly imageContent: string;
+  readonly builtFrom: readonly string[];
+  readonly mounted: readonly string[];
+  /** They may hold secrets. */
+  readonly settings: Readonly<Record<string, unknown>>;
+}
+
 export interface Cluster {
   readonly nodes: readonly ClusterNode[];
   /** The nodes followed by the servers and the auxiliary members, indexed by position. */
@@ -29,6 +42,8 @@ export interface Cluster {
   readonly scrapeTargets?: readonly TargetGroup[];
   /** Present if Prometheus scrapes as a team's `prometheus.yml` says. It takes the place of `scrapeTargets`. */
   readonly scrapedContainers?: ScrapedContainers;
+  /** Present if the members run images. */
+  ingredients?(): Promise<Ingredients[]>;
   /** Stops everything that was started for this cluster. */
   stop(graceMs: number): Promise<void>;
   /** A quicker `stop`, for nodes whose data nobody needs. */

@@ -109,6 +109,8 @@ export interface Strain {
   readonly busy: readonly StrainSpan[];
   /** The times at which calls waited for a free connection, although the node kept answering. */
   readonly crowded: readonly Span[];
+  /** For how long in all the event loop was not idle. */
+  readonly activeMs?: number;
   /** The limit of connections to each node. */
   readonly connections: number;
 }

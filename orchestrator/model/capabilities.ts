@@ -26,7 +26,7 @@ export const ABILITIES = [
   'parameters',
   /** A member can start again on its data in another version. */
   'versions',
-  /** Members can start from another checkout of the source. */
+  /** Members can start from the checkout of an earlier release. */
   'checkouts',
   /** Members can be taken over from an orchestrator that was killed. */
   'adoption',
@@ -93,7 +93,7 @@ export const FEATURES = {
   crashPoints: ['Crash points', 'calls'],
   logLines: ['Faults on log lines', 'logs'],
   search: ['`gameday search`', 'realTime', 'freshClusters', 'local'],
-  gate: ['`gameday gate`', 'checkouts'],
+  gate: ['`gameday gate`', 'realTime', 'freshClusters', 'local'],
   dependencies: ['`--dependencies`', 'realTime', 'freshClusters', 'delay'],
   resume: ['`gameday resume`', 'adoption'],
   earlyVerdict: ['A verdict at Ctrl-C', 'realTime'],

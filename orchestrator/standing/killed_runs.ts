@@ -1,6 +1,7 @@
 /** For `down --all`: lets each backend remove what its killed runs have left, such as containers and pods. */
 
 import { join } from 'node:path';
+import { globSync } from 'tinyglobby';
 import { orUndefined } from '../../basics/or_undefined.ts';
 import { backendOfRun } from '../backends/index.ts';
 import { isLocked, readRecord, runsIn } from '../context/directory.ts';
@@ -30,7 +31,11 @@ export async function thawKilledRuns(bases: readonly string[], note: (text: stri
 export async function cleanUpKilledRuns(bases: readonly string[], host: Host): Promise<CleanUp> {
   const done: string[] = [];
   const failed: string[] = [];
-  for (const directory of bases.flatMap(runsIn)) {
+  // Each cluster of a gate is a run in the gate's folder.
+  const gates = bases.flatMap((cwd) =>
+    globSync('gates/*', { cwd, absolute: true, onlyDirectories: true, expandDirectories: false }),
+  );
+  for (const directory of [...bases, ...gates].flatMap(runsIn)) {
     const record = isLocked(directory.path) ? undefined : orUndefined(() => readRecord(directory));
     if (record === undefined) continue;
     try {

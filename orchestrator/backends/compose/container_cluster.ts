@@ -17,6 +17,7 @@ import { ImageUpgrades } from './images.ts';
 import { serviceOfReplica } from './own_copy.ts';
 import { expectationsOf, mustRun, type Needed, servesAt, untilContainersReady } from './readiness.ts';
 import type { ContainerState, RunningCopy } from './running_copy.ts';
+import { usageReader } from './stats.ts';
 
 export interface ReadyCopy {
   readonly layout: Layout;
@@ -67,6 +68,7 @@ async function containersAsMembers(ready: ReadyCopy, options: ClusterOptions, ru
   const identities = identitiesOf(manifest, ready);
   const states = await copy.states();
   const { members } = containersOf(layout);
+  const readUsage = usageReader();
   return members.map((container, index) => {
     const { service } = container;
     const initial = states.find((state) => state.service === serviceOfReplica(container))!;
@@ -84,6 +86,7 @@ async function containersAsMembers(ready: ReadyCopy, options: ClusterOptions, ru
       container,
       log: copy.logOf(initial.service),
       inspected: () => copy.containerOf(initial.service),
+      usage: () => readUsage(copy.containerOf(initial.service).id),
       upgrades: new ImageUpgrades(copy, container, options),
       runHooks: (kind) => copy.runHooks(initial.service, kind),
       stopTimeout: stopTimeoutOf(initial, manifest),

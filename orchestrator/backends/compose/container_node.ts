@@ -21,7 +21,8 @@ const COMMAND_INTERRUPTED_MS = 1500;
 const HEALTH_PAUSE_MS = 300;
 const DOCKER_STATUS = { stopped: ['exited', 'created'], paused: ['paused'] };
 
-export interface ContainerOptions extends Pick<Member, 'name' | 'label' | 'group' | 'address' | 'upgrades' | 'serves'> {
+export interface ContainerOptions
+  extends Pick<Member, 'name' | 'label' | 'group' | 'address' | 'upgrades' | 'serves' | 'usage'> {
   readonly container: ContainerName;
   readonly log?: ContainerLog;
   /** Returns the container as Docker has last described it. An upgrade replaces it. */
@@ -47,6 +48,7 @@ export class ContainerNode implements Member {
   readonly log: ContainerLog | undefined;
   readonly upgrades: Member['upgrades'];
   readonly serves: Member['serves'];
+  readonly usage: Member['usage'];
   readonly supervisor: Supervisor;
   /** Runs each start. The network replaces it, to keep a partition in force. */
   admit = (start: () => Promise<unknown>) => start();
@@ -75,6 +77,7 @@ export class ContainerNode implements Member {
     this.address = options.address;
     this.log = options.log;
     this.serves = options.serves;
+    this.usage = options.usage;
     this.container = options.container;
     this.upgrades = options.upgrades;
     const hasFinished = () => this.exit !== undefined && (this.#hasDoneItsJob || mayStayDown(this.exit.code));

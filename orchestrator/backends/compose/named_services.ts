@@ -27,6 +27,7 @@ import { type CopyPlace, claimCopy, placeInCache } from './copy_place.ts';
 import { assertLocalDocker } from './engine.ts';
 import { callsOf, openFront, readScript } from './front.ts';
 import { obtainImages, useFirstImages } from './images.ts';
+import { ingredientsOf } from './ingredients.ts';
 import { copySources } from './mounts/host_copies.ts';
 import { isMounted, OwnMounts } from './mounts/own_mounts.ts';
 import { ownCopy, serviceOfReplica } from './own_copy.ts';
@@ -148,7 +149,8 @@ async function startCopy(
       ? await labelledCluster(layout, copy, options, run)
       : await readyCluster(layout, copy, new Addresses(layout, publications), options, run);
     const scraped = await withScrapedContainers(cluster, layout, publications, place.folder);
-    return { ...scraped, front, stop: (graceMs) => cluster.stop(graceMs).finally(remove) };
+    const ingredients = () => ingredientsOf(layout, copy!);
+    return { ...scraped, front, ingredients, stop: (graceMs) => cluster.stop(graceMs).finally(remove) };
   } catch (error) {
     await reservation.release();
     await remove();

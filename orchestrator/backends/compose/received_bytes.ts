@@ -1,7 +1,4 @@
-/**
- * Follows the bytes that containers receive, through Docker's API. `docker stats` rounds them to three digits, and the
- * containers' own files are out of reach with Docker Desktop.
- */
+/** Follows the bytes that containers receive. */
 
 import { get, type RequestOptions } from 'node:http';
 import { createInterface } from 'node:readline';
@@ -9,16 +6,10 @@ import { orUndefined } from '../../../basics/or_undefined.ts';
 import type { Layout } from '../../inputs/compose/layout.ts';
 import { replicasOf } from '../../inputs/compose/services.ts';
 import type { Reception, Step } from '../../members/front.ts';
-import { docker } from '../../programs/docker.ts';
 import { networkOwner, serviceOfReplica } from './own_copy.ts';
+import { engineAddress, receivedBytes, type Stats } from './stats.ts';
 
 const REPLACED_SECONDS_MAX = 30;
-
-/** The fields that are read from `GET /containers/{id}/stats`. A stopped container has no `networks`. */
-interface Stats {
-  readonly read: string;
-  readonly networks?: Readonly<Record<string, { readonly rx_bytes: number }>>;
-}
 
 /**
  * Starts to follow the tested services, and the others that the script calls. Docker ends the streams when it removes the containers.
@@ -45,14 +36,6 @@ export async function followReception(
   return { before: before.flatMap(follow), tested: new Map(apart.map((service) => [service, follow(service)])) };
 }
 
-async function engineAddress(): Promise<RequestOptions> {
-  const named = await docker(['context', 'inspect', '--format', '{{.Endpoints.docker.Host}}']).catch(() => '');
-  const endpoint = named.trim() || process.env.DOCKER_HOST || 'unix:///var/run/docker.sock';
-  if (endpoint.startsWith('unix://')) return { socketPath: endpoint.slice('unix://'.length) };
-  const { hostname, port } = new URL(endpoint);
-  return { hostname: hostname.replace(/^\[|\]$/g, ''), port };
-}
-
 /** Returns a list that grows by a step each second. It stays empty if Docker does not answer, and the verdict then says so. */
 function followContainer(engine: RequestOptions, currentId: () => string, steps: Step[] = []): Step[] {
   const id = currentId();
@@ -64,7 +47,7 @@ function followContainer(engine: RequestOptions, currentId: () => string, steps:
   let last: { readonly at: number; readonly readAt: number; readonly bytes: number } | undefined;
   const note = (line: string) => {
     const { read = '', networks = {} } = orUndefined(() => JSON.parse(line) as Stats) ?? {};
-    const bytes = Object.values(networks).reduce((total, network) => total + network.rx_bytes, 0);
+    const bytes = receivedBytes(networks);
     // Docker's clock may be that of a virtual machine, so it gives only the length of a step.
     const now = { at: Date.now(), readAt: Date.parse(read), bytes };
     if (last !== undefined && now.bytes >= last.bytes && now.readAt > last.readAt)

@@ -19,6 +19,7 @@ import { AdoptedProcess, type NodeProcess } from '../../programs/process/adopted
 import { Incarnation } from '../../programs/process/incarnation.ts';
 import type { ProcessTable } from '../../programs/process/process_table.ts';
 import { type Ending, isRunning } from '../../programs/process/process_tree.ts';
+import { type ProcessUsage, usageOfProcesses } from '../../programs/process/usage.ts';
 import { prepareCommands, runSetUp } from './hook_commands.ts';
 import { holdsSecret, type Launch, launcher } from './launcher.ts';
 import { listeningPorts } from './listening.ts';
@@ -134,6 +135,10 @@ export class ProcessMember implements Member, LocalProcesses, MemberData {
 
   ids(table?: ProcessTable): number[] {
     return this.#all.flatMap((command) => command.ids(table));
+  }
+
+  async usage(): Promise<ProcessUsage> {
+    return usageOfProcesses(this.ids());
   }
 
   get needsSetUp(): boolean {

@@ -1,9 +1,10 @@
 /** What a command with a `user` needs to reach, even where it lies below a folder that is closed to that account. */
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
-import { basename, delimiter, dirname, isAbsolute, join, resolve } from 'node:path';
+import { delimiter, dirname, isAbsolute, join, resolve } from 'node:path';
 import type { ClusterPlan } from '../../../api/system.ts';
 import { GamedayError } from '../../model/error.ts';
 import { shellWord } from '../../model/shell_word.ts';
+import { installationOf } from '../../programs/process/installation.ts';
 import type { Account } from './account.ts';
 import { type Cover, coversFor, foldersAbove, isClosed, mayCover, statsOf } from './covers.ts';
 
@@ -61,11 +62,4 @@ function projectOf(home: string, account: Account): string[] {
 
 function modulesAbove(folder: string): string[] {
   return [...foldersAbove(folder), folder].map((each) => join(each, 'node_modules'));
-}
-
-/** A program in `bin` has its libraries beside that folder. Of a prefix such as `~/.local`, only `lib` is included. */
-export function installationOf(folder: string): string[] {
-  if (!['bin', 'sbin'].includes(basename(folder))) return [folder];
-  const prefix = dirname(folder);
-  return [folder, basename(prefix).startsWith('.') ? join(prefix, 'lib') : prefix];
 }

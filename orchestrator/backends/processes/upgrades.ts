@@ -11,9 +11,9 @@ import type { NodeUpgrades, RunningVersion } from '../../members/running_version
 import { describeValues } from '../../model/parameters.ts';
 import { hasSecret } from '../../model/secret.ts';
 import { hasValues, type NodeVersion } from '../../model/upgrades.ts';
+import { installationOf } from '../../programs/process/installation.ts';
 import { findProgram } from '../../programs/process/mark.ts';
 import type { NodeData } from './node_data.ts';
-import { installationOf } from './reach.ts';
 
 /** The part of the cluster's plan that differs between nodes during an upgrade. */
 export type OwnValues = Pick<ClusterPlan, 'parameters' | 'programFolders'>;

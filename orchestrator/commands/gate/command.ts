@@ -2,7 +2,15 @@
 
 import { join } from 'node:path';
 import { BackendChoice } from '../../backends/index.ts';
-import { type GateOptions, type GateRecord, resultTable, runGate, verdictText } from '../../gate/index.ts';
+import {
+  type GateOptions,
+  type GateRecord,
+  isExpected,
+  remarks,
+  resultTables,
+  runGate,
+  verdictText,
+} from '../../gate/index.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { hostOf } from '../cli/backend_choice.ts';
@@ -26,7 +34,7 @@ export async function gateCommand(command: Context, flags: GateFlags): Promise<E
   const context = await contextOf(command, flags);
   const { signal } = context.signals;
   const { record, directory } = await runGate(options, {
-    ...createEngine(context, new BackendChoice({}, hostOf(context)), {}),
+    ...createEngine(context, new BackendChoice({}, hostOf(context)), { set: flags.set }),
     signal,
     say: (topic, text) => note(context, `${context.terminal.errColors.dim(topic.padEnd(10))} ${text}`),
   });
@@ -42,17 +50,20 @@ function exitCodes(record: GateRecord, flags: GateFlags): ExitCode[] {
     pass: EXIT.pass,
     skipped: EXIT.pass,
     error: EXIT.couldNotRun,
-    fail: record.expected === undefined ? EXIT.fail : EXIT.pass,
+    fail: EXIT.fail,
     inconclusive: flags.inconclusive === 'warn' ? EXIT.pass : EXIT.inconclusive,
   };
-  return record.systems.map(({ result }) => codes[result]);
+  return record.systems.map((each) => (isExpected(each, record) ? EXIT.pass : codes[each.result]));
 }
 
 function printResult(context: Context, record: GateRecord, path: string): void {
   const { outColors } = context.terminal;
   const paints = { ...resultPaints(outColors), skipped: outColors.dim, error: outColors.red };
-  for (const rows of record.systems.map(resultTable))
-    if (rows.length > 0) print(context, `\n${headedColumns(rows, outColors)}`);
+  for (const result of record.systems) {
+    for (const rows of resultTables(result)) print(context, `\n${headedColumns(rows, outColors)}`);
+    const lines = remarks(result).map(([label, text]) => `${outColors.dim(label.padEnd(8))} ${text}`);
+    if (lines.length > 0) print(context, `\n${lines.join('\n')}`);
+  }
   print(context, `\n${record.systems.map((each) => paints[each.result](verdictText(each, record))).join('\n')}`);
   print(context, `\nreport  ${pathWord(context, join(path, RUN_FILES.reportMarkdown))}\nid      ${record.id}`);
 }

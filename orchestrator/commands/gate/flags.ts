@@ -1,7 +1,7 @@
 /** The command `gate`, its flags and its help. */
 import type { Command } from 'commander';
 import { integerFrom } from '../../model/flag_values.ts';
-import { type Cli, inconclusiveOption, lazyAction, withSystem } from '../cli/flags.ts';
+import { type Cli, inconclusiveOption, lazyAction, setOption, withSystem } from '../cli/flags.ts';
 import { examples, section } from '../cli/help.ts';
 
 export function declareGate(command: Command, cli: Cli): void {
@@ -29,5 +29,5 @@ export function declareGate(command: Command, cli: Cli): void {
       `${results}\n${examples('gameday gate --base main', 'gameday gate --base v1.2.0 --head HEAD --build make')}`,
     )
     .action(lazyAction(cli, async () => (await import('./command.ts')).gateCommand));
-  withSystem(gate).addOption(inconclusiveOption());
+  withSystem(gate).addOption(setOption()).addOption(inconclusiveOption());
 }

@@ -20,7 +20,7 @@ export const SECONDS = 2;
  */
 export const TURN = { msMin: 230, msMax: 1900, operations: 6 };
 /**
- * The fixed rate is a share of the base's capacity. It has an upper limit, because k6 allocates a client for each operation of two
+ * The fixed rate is a share of the capacity. It has an upper limit, because k6 allocates a client for each operation of two
  * seconds.
  */
 const FIXED = { share: 0.25, perSecondMax: 150, pausingPerSecondMin: 5, pausingClientsMax: 200 };
@@ -30,6 +30,9 @@ const IDLE = { share: 0.1, ms: 5 };
 const IDLE_OF_LIBRARY = { share: 0.5, ms: 50 };
 /** In iterations of at least this length, think time is real and not an effect of a slow machine. */
 const SURELY_PAUSING_SECONDS = 0.1;
+
+/** Above this share of a side's capacity, latency measures only the time in a queue. */
+const SATURATED_SHARE = 0.8;
 
 /** Nothing is known of a script before its first load, which therefore has one operation for each client. */
 export const FIRST_LOAD: GateLoad = { operations: CLIENTS, ratePerSecond: 0, turnMs: TURN.msMin };
@@ -61,6 +64,19 @@ export function fittingLoad(result: LoadResult): GateLoad {
     ratePerSecond: all.reduce((sum, { ratePerSecond }) => sum + ratePerSecond, 0),
     scenarios: needsSamples ? scenarios : undefined,
   };
+}
+
+/** Whether the fixed rate would saturate a side, judging by its result in the closed load. */
+export function wouldSaturate(load: GateLoad, result: LoadResult): boolean {
+  return [...scenarioThroughputs(result, load.turnMs)].some(([name, throughput]) => {
+    const { ratePerSecond } = load.scenarios?.[name] ?? load;
+    return !pauses(load, name) && ratePerSecond > SATURATED_SHARE * throughput;
+  });
+}
+
+/** Fits the load to the slower side. If one route saturated that side, all its routes would look slow. */
+export function commonLoad(results: readonly LoadResult[]): GateLoad {
+  return results.map(fittingLoad).sort((a, b) => a.ratePerSecond - b.ratePerSecond || a.operations - b.operations)[0]!;
 }
 
 /** Whether a stored load timed the same scenarios as the present script, and left out the same think time. */

@@ -1,6 +1,6 @@
 /** Checks that the whole script ran against the nodes, and that it found their answers right. */
 import type { Side } from '../record.ts';
-import { percent } from '../regression/outcome.ts';
+import { percent } from '../regression/measures.ts';
 import type { LoadResult } from './figures.ts';
 import type { ScenarioSamples, Tally } from './samples.ts';
 
@@ -15,7 +15,7 @@ export function whyUnusable({ summary, samples }: LoadResult): string | undefine
   if (summary.iterations === 0) return 'no operation was answered';
   if (samples === undefined) return undefined;
   const [failed] = samples.failedOutside;
-  if (failed !== undefined) return `the check "${failed}" of setup() or teardown() failed`;
+  if (failed !== undefined) return `the check "${failed}" of setup() failed`;
   const scenarios = [...samples.scenarios.values()];
   if (scenarios.some(({ requests }) => requests.all > 0)) return undefined;
   if (scenarios.some(({ others }) => others.all > 0))
@@ -28,8 +28,8 @@ export function whyUnusable({ summary, samples }: LoadResult): string | undefine
 export function wrongAnswers(result: LoadResult): string | undefined {
   const [share, detail] = failures(result).find(([each]) => each > FAILED_SHARE_MAX) ?? [];
   if (share !== undefined) return `${percent(share)} of the operations failed${detail ? ` (${detail})` : ''}`;
-  const crossed = result.summary.thresholds.find(({ kind, isCrossed }) => kind === 'answers' && isCrossed);
-  return crossed && `the script's threshold "${crossed.text}" was crossed`;
+  const [crossed] = result.summary.crossed('answers');
+  return crossed && `the script's threshold "${crossed}" was crossed`;
 }
 
 /**
@@ -97,6 +97,11 @@ export class Evidence {
     this.#warn = warn;
   }
 
+  /** The warnings that are no doubts. */
+  get notes(): string[] {
+    return [...this.#warnings].filter((text) => !this.#doubts.has(text));
+  }
+
   get doubts(): string[] {
     const never = [...this.#amounts].filter(([, count]) => count === 0);
     const texts = never.map(([text]) => `the head never counted towards the threshold "${text}": check its answers`);
@@ -105,20 +110,17 @@ export class Evidence {
 
   doubt(text: string): void {
     this.#doubts.add(text);
-    this.#warnOnce(text);
+    this.note(text);
   }
 
-  add(side: Side, load: 'warm-up' | 'closed' | 'fixed', { summary, samples }: LoadResult): void {
+  add(side: Side, isWarmUp: boolean, { summary, samples }: LoadResult): void {
     if (side !== 'head') return;
-    for (const { kind, text, isCrossed, count } of summary.thresholds) {
+    for (const { kind, text, count } of summary.thresholds) {
       if (kind === 'amount') this.#amounts.set(text, count + (this.#amounts.get(text) ?? 0));
-      if (kind === 'amount')
-        this.#warnOnce(`the threshold "${text}" depends on the load, so its count is only compared`);
-      if (kind === 'size') this.#warnOnce(`the threshold "${text}" is left out: the gate sets the load`);
-      if (kind === 'times' && isCrossed && load === 'fixed')
-        this.doubt(`the head crossed the script's threshold "${text}" at the fixed rate: meet it, or change it`);
+      if (kind === 'amount') this.note(`the threshold "${text}" depends on the load, so its count is only compared`);
+      if (kind === 'size') this.note(`the threshold "${text}" is left out: the gate sets the load`);
     }
-    if (samples === undefined || load !== 'closed') return;
+    if (samples === undefined || isWarmUp) return;
     for (const [name, scenario] of samples.scenarios)
       this.#addScenario(samples.scenarios.size === 1 ? 'the script' : `the scenario ${name}`, scenario);
   }
@@ -130,7 +132,7 @@ export class Evidence {
       this.doubt(
         `${subject} mostly sends ${elsewhere}, not to the nodes: take the addresses from \`targets\` in GAMEDAY_LOAD`,
       );
-    else if (others.all > 0) this.#warnOnce(`${subject} also sends ${elsewhere}, which are not timed`);
+    else if (others.all > 0) this.note(`${subject} also sends ${elsewhere}, which are not timed`);
     else if (!isTimed(scenario))
       this.doubt(`${subject} sends the nodes nothing that the gate can time: ${TIMING_ADVICE}`);
     if (iterations.filter(({ isUnclear }) => isUnclear).length > UNCLEAR_SHARE_MAX * iterations.length)
@@ -141,7 +143,7 @@ export class Evidence {
       this.doubt(`${subject} got no good answer by gRPC or WebSocket: check what it asks for`);
   }
 
-  #warnOnce(text: string): void {
+  note(text: string): void {
     if (!this.#warnings.has(text)) this.#warn(text);
     this.#warnings.add(text);
   }

@@ -19,6 +19,8 @@ export interface LoadResult {
   readonly errors: readonly { readonly scenario: string; readonly message: string }[];
   /** Whether some iterations were cut off, or never began. */
   readonly isCutShort: boolean;
+  /** The CPU time that k6 used before its first iteration. */
+  readonly startCpuSeconds?: number;
 }
 
 /**
@@ -45,7 +47,7 @@ export function overallThroughput(result: LoadResult, load: GateLoad): number | 
 }
 
 export function latencyFigures({ summary, samples }: LoadResult, load: GateLoad): Pick<Trial, 'p50' | 'p95' | 'mean'> {
-  if (samples === undefined) {
+  if (samples === undefined || load.scenarios === undefined) {
     const times = summary.times('operation_duration') ?? summary.times('gate_duration');
     return { p50: times?.p50, p95: times?.p95 };
   }
@@ -63,6 +65,11 @@ export function pauses({ scenarios }: GateLoad, name: string): boolean {
   return scenarios?.[name]?.pausingSeconds !== undefined;
 }
 
+/** Whether no scenario can reach the system's capacity. A closed load then measures nothing. */
+export function onlyPauses(load: GateLoad): boolean {
+  return Object.keys(load.scenarios ?? { default: {} }).every((name) => pauses(load, name));
+}
+
 /** Returns the sorted latencies, in seconds, of the iterations that sent requests to the nodes. */
 export function sortedLatencies({ iterations }: ScenarioSamples): number[] {
   return iterations
@@ -76,7 +83,7 @@ function geometricMean(values: readonly number[]): number {
   return Math.exp(mean(values.map(Math.log)));
 }
 
-function quantile(sorted: readonly number[], share: number): number {
+export function quantile(sorted: readonly number[], share: number): number {
   const position = share * (sorted.length - 1);
   const below = sorted[Math.floor(position)]!;
   return below + (sorted[Math.ceil(position)]! - below) * (position % 1);

@@ -62,7 +62,7 @@ function requestTimes({ sent, received }: Session): number[] {
  * Pairs requests with answers from the end, since a greeting may come before the answers and a stream's last message
  * completes its answer.
  */
-function pairMessages(session: Session): Span[] {
+export function pairMessages(session: Session): Span[] {
   const questions = requestTimes(session);
   const count = Math.min(questions.length, session.received.length);
   const answers = session.received.slice(session.received.length - count);

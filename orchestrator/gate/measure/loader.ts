@@ -7,32 +7,29 @@ import { importSpecifier } from '../../../tools/k6/interface.ts';
 import { toolPaths } from '../../inputs/manifest/systems.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { scriptFile } from '../../inputs/scenario/script_file.ts';
-import { addressing } from '../../load/addressing.ts';
-import type { Cluster } from '../../members/types.ts';
+import { type Addressing, addressing } from '../../load/addressing.ts';
 import { RUN_FILES } from '../../model/record.ts';
+import { hostPortOf, routeOf } from '../../model/routes.ts';
+import { addressImports, addressOptions, type ScriptChanges } from '../../programs/k6/entry.ts';
 import { type LoadInput, loadInput } from '../../programs/k6/environment.ts';
 import { readJsonLog } from '../../programs/k6/log.ts';
-import { blockingOptions } from '../../programs/k6/named_hosts.ts';
-import { type K6Result, runK6 } from '../../programs/k6/run.ts';
+import { runK6 } from '../../programs/k6/run.ts';
+import { usageOfProcesses } from '../../programs/process/usage.ts';
 import type { GateContext } from '../context.ts';
-import type { Side } from '../record.ts';
+import type { Running } from './contender.ts';
 import type { LoadResult } from './figures.ts';
-import { Samples } from './samples.ts';
+import { Samples, type ServiceFinder } from './samples.ts';
 import { type Shape, toExecutor } from './shapes.ts';
 import { Summary } from './summary.ts';
 
 /** `loadtests/gate.ts` writes this to the console, followed by what setup() returned. */
 const SETUP = 'gate_setup ';
 
+/** `Order` in `loadtests/gate.ts` explains these. */
 export interface LoadRequest {
-  readonly side: Side;
-  readonly cluster: Cluster;
-  /** The number of this load on its cluster, from 0. */
-  readonly segment: number;
-  /** `Order` in `loadtests/gate.ts` explains these three. */
-  readonly turns?: { readonly lengthMs: number; readonly place: number };
+  readonly turns?: { readonly lengthMs: number; readonly place: number } | undefined;
   readonly isSampled: boolean;
-  readonly isLast: boolean;
+  readonly isTeardown?: boolean;
 }
 
 type Files = Readonly<Record<'summary' | 'samples' | 'console' | 'log', string>>;
@@ -42,7 +39,7 @@ export class Loader {
   readonly #context: GateContext;
   readonly #prepared = new Map<string, Readonly<Record<string, string>> | undefined>();
   /** The value that setup() returned, by cluster. It runs once for each cluster, as it would in a run. */
-  readonly #setups = new WeakMap<Cluster, unknown>();
+  readonly #setups = new WeakMap<Running, { readonly hasTeardown: boolean }>();
 
   constructor(loaded: LoadedScenario, context: GateContext) {
     this.#loaded = loaded;
@@ -56,7 +53,7 @@ export class Loader {
   async prepare(shape: Shape, segment: number): Promise<Readonly<Record<string, string>> | undefined> {
     const { manifest, scenario } = this.#loaded;
     const { scratch, tools, signal } = this.#context;
-    const operations = plannedOperations(this.#input(shape, segment, [])) + 1;
+    const operations = plannedOperations(this.#input(shape, segment)) + 1;
     const directory = join(scratch, 'load', `${manifest.name}-${segment}-${operations}`);
     if (!this.#prepared.has(directory)) {
       mkdirSync(directory, { recursive: true });
@@ -66,22 +63,30 @@ export class Loader {
     return this.#prepared.get(directory);
   }
 
-  async run(shape: Shape, request: LoadRequest): Promise<LoadResult> {
-    const { cluster, isSampled } = request;
-    const files = this.#outputFiles(request.side);
+  hasTeardown(running: Running): boolean {
+    return this.#setups.get(running)?.hasTeardown === true;
+  }
+
+  /** Lists the addresses of the script or the shell that the load will not use. */
+  warnings(running: Running): readonly string[] {
+    return this.#addressing(running).warnings;
+  }
+
+  async run(running: Running, shape: Shape, request: LoadRequest): Promise<LoadResult> {
+    const files = this.#outputFiles(running);
     for (const file of Object.values(files)) rmSync(file, { force: true });
-    const outcome = await this.#runK6(shape, request, files);
+    const outcome = await this.#runK6(running, shape, request, files);
     if (outcome.failure === 'marked') throw new Error('the load script marked the test as failed');
-    if (!this.#setups.has(cluster)) {
+    if (!this.#setups.has(running)) {
       const setup = readJsonLog(files.console).find(({ msg }) => msg.startsWith(SETUP));
-      if (setup !== undefined) this.#setups.set(cluster, JSON.parse(setup.msg.slice(SETUP.length)));
+      if (setup !== undefined) this.#setups.set(running, JSON.parse(setup.msg.slice(SETUP.length)));
     }
     const summary = new Summary(outcome.summary);
-    const ports = cluster.all.flatMap((node) => Object.values(node.place.ports));
     const isClosed = shape.size.closed !== undefined;
     return {
       summary,
-      samples: isSampled ? await Samples.read(files.samples, ports) : undefined,
+      samples: request.isSampled ? await Samples.read(files.samples, serviceFinder(running)) : undefined,
+      startCpuSeconds: outcome.startCpuSeconds,
       errors: readJsonLog(files.log).flatMap(({ level, scenario, msg }) =>
         level === 'error' && scenario !== undefined ? [{ scenario, message: msg.split('\n')[0]! }] : [],
       ),
@@ -89,51 +94,61 @@ export class Loader {
     };
   }
 
-  async #runK6(shape: Shape, request: LoadRequest, files: Files): Promise<K6Result> {
-    const { cluster, segment, isSampled } = request;
+  #addressing({ cluster, targets, run }: Running): Addressing {
+    const { manifest, scenario } = run.options.loaded;
+    return addressing(this.#script, manifest, scenario.load, { targets: targets.slice(0, 1), front: cluster.front });
+  }
+
+  async #runK6(running: Running, shape: Shape, request: LoadRequest, files: Files) {
     const { registry, tools, signal } = this.#context;
-    const targets = cluster.nodes.map(({ url }) => url);
-    const { manifest, scenario } = this.#loaded;
-    const addressed = addressing(this.#script, manifest, scenario.load, { targets: targets.slice(0, 1) });
+    const segment = running.loads++;
+    const addressed = this.#addressing(running);
     const environment = {
+      ...this.#loaded.manifest.environment,
       ...addressed.environment,
-      ...manifest.environment,
       ...(await this.prepare(shape, segment)),
-      GAMEDAY_LOAD: JSON.stringify(this.#input(shape, segment, targets)),
+      GAMEDAY_LOAD: JSON.stringify(this.#input(shape, segment, running)),
     };
-    return runK6({
+    const name = `k6 of the ${running.side}`;
+    let startCpuSeconds = 0;
+    const outcome = await runK6({
+      name,
+      onRunning: () => {
+        const own = registry.processes.filter((each) => each.name === name);
+        startCpuSeconds = usageOfProcesses(own.map(({ pid }) => pid)).cpuSeconds;
+      },
       binary: tools.get('k6')!.path,
       script: this.#script,
-      entry: this.#wrapper(shape, request, addressed.changes.blocked),
+      entry: this.#wrapper(running, shape, request, addressed.changes),
       workingDirectory: this.#loaded.home,
       environment,
       summaryFile: files.summary,
       logFile: files.log,
       historyFile: files.console,
-      samplesFile: isSampled ? files.samples : undefined,
+      samplesFile: request.isSampled ? files.samples : undefined,
       logFormat: 'json',
       registry,
       signal,
       durationMsMax: 1000 * shape.secondsMax,
     });
+    return { ...outcome, startCpuSeconds };
   }
 
   get #script(): string {
     return scriptFile(this.#loaded.home, this.#loaded.scenario.load);
   }
 
-  #outputFiles(side: Side): Files {
-    const { scratch, directory } = this.#context;
+  #outputFiles({ scratch, logs }: Running): Files {
     return {
-      summary: join(scratch, side, RUN_FILES.k6Summary),
-      samples: join(scratch, side, 'samples.ndjson'),
-      console: join(scratch, side, 'console.log'),
-      log: join(directory.path, RUN_FILES.logs, `${this.#loaded.scenario.system}-${side}`, 'k6.log'),
+      summary: join(scratch, RUN_FILES.k6Summary),
+      samples: join(scratch, 'samples.ndjson'),
+      console: join(scratch, 'console.log'),
+      log: join(logs, 'k6.log'),
     };
   }
 
   /** Returns the source of the module that k6 runs in place of the script. */
-  #wrapper(shape: Shape, { cluster, turns, isSampled, isLast }: LoadRequest, blocked?: readonly string[]): string {
+  #wrapper(running: Running, shape: Shape, request: LoadRequest, changes: ScriptChanges): string {
     const deadlineSeconds = this.#loaded.scenario.load.deadlineMs / 1000;
     const executors = Object.entries(shape.sizes).map(([name, size]) => [
       name,
@@ -142,36 +157,53 @@ export class Loader {
     const order = {
       executor: toExecutor(shape.size, shape, deadlineSeconds),
       executors: Object.fromEntries(executors),
-      turns,
-      isSampled,
-      prepared: this.#setups.get(cluster),
-      isLast,
+      ...request,
+      prepared: this.#setups.get(running),
+      setsHosts: changes.hosts !== undefined,
     };
     return [
+      addressImports(changes, this.#context.root),
       `import { inTurns } from ${importSpecifier(join(this.#context.root, 'loadtests/gate.ts'))};`,
       `import * as script from ${importSpecifier(this.#script)};`,
       `const load = inTurns(script, ${JSON.stringify(order)});`,
-      `export const options = { ${['...load.options', ...blockingOptions(blocked)].join(', ')} };`,
+      `export const options = { ${['...load.options', ...addressOptions(changes)].join(', ')} };`,
       'export const setup = load.setup, teardown = load.teardown;',
       'export default load.iteration;',
     ].join('\n');
   }
 
-  #input({ size }: Shape, segment: number, targets: readonly string[]): LoadInput {
-    const { scenario: given } = this.#loaded;
+  #input({ size }: Shape, segment: number, running?: Running): LoadInput {
+    const { scenario: given } = running?.run.journal.record ?? this.#loaded;
     const scenario = {
       ...given,
       objectives: {},
       faults: [],
-      load: { ...given.load, closed: undefined, ...size, history: false },
+      load: { ...given.load, closed: undefined, clients: undefined, idle: undefined, ...size, history: false },
     };
     return loadInput({
       runId: this.#context.directory.id,
       segment,
       seed: segment,
-      targets,
+      targets: running?.targets ?? [],
       scenario,
       prometheusUrl: '',
     });
   }
+}
+
+/** Without a front, the ports tell. They are reserved for each cluster, so no other address uses them. */
+function serviceFinder({ cluster, run }: Running): ServiceFinder {
+  const groups = new Map(
+    cluster.all.flatMap(({ place, group }) => Object.values(place.ports).map((port) => [port, group])),
+  );
+  if (cluster.bridge !== undefined) groups.set(hostPortOf(cluster.bridge.url)!.port, '');
+  const known = new Map<string, string | undefined>();
+  return (origin) => {
+    if (!known.has(origin))
+      known.set(
+        origin,
+        routeOf(run.journal.record.routes, origin)?.service ?? groups.get(hostPortOf(origin)?.port ?? 0),
+      );
+    return known.get(origin);
+  };
 }

@@ -1,16 +1,20 @@
 /** Reads the samples that k6 wrote with `--out json`: where the requests went, which failed, and how long each iteration waited for the nodes. */
 import { createReadStream } from 'node:fs';
 import { createInterface } from 'node:readline';
-import { type Iteration, type IterationTime, type Session, timeIteration } from './iteration.ts';
+import type { Protocol } from '../../model/requests/batch.ts';
+import { type Route, routeOf } from '../../model/requests/names.ts';
+import { type Iteration, type IterationTime, pairMessages, type Session, timeIteration } from './iteration.ts';
 
 /** Matches the lines that are needed. Most lines are of other metrics, and need not be parsed. */
 const WANTED =
-  /"metric":"(?:gate_(?:begun|exceptions|deafness)|(?:iteration|operation|http_req|grpc_req)_duration|http_req_(?:failed|blocked)|checks|ws_(?:connecting|msgs_\w+)|grpc_streams\w*)"/;
+  /"metric":"(?:gate_(?:begun|exceptions|handler_blocked)|operations|(?:iteration|operation|http_req|grpc_req)_duration|http_req_(?:failed|blocked)|checks|ws_(?:connecting|msgs_\w+)|grpc_streams\w*)"/;
 /**
  * The gRPC statuses that no script expects: UNKNOWN, DEADLINE_EXCEEDED, PERMISSION_DENIED, RESOURCE_EXHAUSTED, UNIMPLEMENTED, INTERNAL,
  * UNAVAILABLE, DATA_LOSS and UNAUTHENTICATED. The others, such as NOT_FOUND, may be right answers.
  */
 const GRPC_FAILURES = ['2', '4', '7', '8', '12', '13', '14', '15', '16'];
+/** A ready-made workload names its requests with this, followed by the method. */
+const BRIDGE_CALL = '/calls/';
 
 export interface Sample {
   readonly metric: string;
@@ -26,6 +30,19 @@ export interface Tally {
   all: number;
   failed: number;
 }
+
+/** The requests with one name, or the operations of one kind. */
+export interface RouteSamples extends Tally {
+  readonly route: Route;
+  readonly isOperation: boolean;
+  /** The times of the good answers. */
+  readonly latenciesMs: number[];
+  /** The status of the last failed request. */
+  status?: string | undefined;
+}
+
+/** Returns the service to which an origin leads, or undefined if it is not in the cluster. */
+export type ServiceFinder = (origin: string) => string | undefined;
 
 /** The samples of one scenario of the script. */
 export interface ScenarioSamples {
@@ -44,6 +61,12 @@ interface Open extends Iteration {
   readonly scenario: ScenarioSamples;
   /** The latest session for each value of the tag `url`. */
   readonly lastSessions: Map<string, Session>;
+  readonly sessionRoutes: Map<Session, RouteSamples>;
+  /** k6 writes the time of a request before its outcome. */
+  lastMs?: number;
+  /** The method of `connect` that the operation in progress has called. */
+  method?: string | undefined;
+  hasOperationFailed?: boolean;
 }
 
 export class Samples {
@@ -52,17 +75,17 @@ export class Samples {
   readonly checks = new Map<string, Tally>();
   /** The names of the checks that failed in setup() or teardown(). */
   readonly failedOutside = new Set<string>();
-  readonly #ports: ReadonlySet<number>;
+  readonly routes = new Map<string, RouteSamples>();
+  readonly #serviceAt: ServiceFinder;
   /** The iteration in progress, by virtual user. */
   readonly #open = new Map<string, Open>();
 
-  /** @param ports the nodes' ports. They are reserved for each cluster, so no other address uses them. */
-  constructor(ports: readonly number[]) {
-    this.#ports = new Set(ports);
+  constructor(serviceAt: ServiceFinder) {
+    this.#serviceAt = serviceAt;
   }
 
-  static async read(file: string, ports: readonly number[]): Promise<Samples> {
-    const samples = new Samples(ports);
+  static async read(file: string, serviceAt: ServiceFinder): Promise<Samples> {
+    const samples = new Samples(serviceAt);
     for await (const line of createInterface({ input: createReadStream(file) }))
       if (WANTED.test(line) && line.includes('"type":"Point"')) samples.add(JSON.parse(line));
     return samples;
@@ -82,25 +105,55 @@ export class Samples {
     if (open === undefined) return;
     if (metric === 'iteration_duration') {
       open.scenario.iterations.push(timeIteration(open, atMs));
+      for (const [session, { latenciesMs }] of open.sessionRoutes)
+        latenciesMs.push(...pairMessages(session).map(({ from, to }) => to - from));
       this.#open.delete(user);
     } else if (metric === 'checks') this.#check(tags?.check ?? '', value === 0);
     else if (metric === 'gate_exceptions') open.scenario.exceptions += 1;
     else if (metric === 'gate_handler_blocked') open.handlerBlockedMs += value;
-    else if (metric === 'operation_duration') open.operations.push({ from: atMs - value, to: atMs });
+    else if (metric === 'operation_duration') this.#addOperation(open, data, atMs);
+    else if (metric === 'operations') open.hasOperationFailed ||= value > 0 && tags?.outcome === 'failed';
     else if (metric !== 'gate_begun') this.#addTraffic(open, { metric, data }, atMs);
+  }
+
+  #addOperation(open: Open, { value, tags }: Sample['data'], atMs: number): void {
+    open.operations.push({ from: atMs - value, to: atMs });
+    const kind = open.method ?? tags?.operation ?? tags?.name ?? 'operation';
+    const route = this.#route(routeOf('http', { name: kind, group: tags?.group ?? '' }), true);
+    add(route, open.hasOperationFailed === true);
+    if (!open.hasOperationFailed) route.latenciesMs.push(value);
+    open.hasOperationFailed = false;
+  }
+
+  #route(route: Route, isOperation = false): RouteSamples {
+    const key = JSON.stringify([route, isOperation]);
+    if (!this.routes.has(key)) this.routes.set(key, { route, isOperation, all: 0, failed: 0, latenciesMs: [] });
+    return this.routes.get(key)!;
   }
 
   #addTraffic(open: Open, { metric, data }: Sample, atMs: number): void {
     const { scenario, requests, lastSessions } = open;
-    const { url = '', status = '' } = data.tags ?? {};
-    const address = sampleAddress({ metric, data });
-    const isToNodes = address.split(' ').every((each) => this.#ports.has(Number(/:(\d+)$/.exec(each)?.[1])));
-    const count = (hasFailed: boolean) => {
-      add(isToNodes ? scenario.requests : scenario.others, hasFailed);
-      if (!isToNodes) scenario.otherAddresses.add(address);
+    const { url = '', status = '', name = '' } = data.tags ?? {};
+    const origins = sampleOrigins({ metric, data });
+    const services = origins.map(this.#serviceAt);
+    const isToNodes = !services.includes(undefined);
+    const ownRoute = () => {
+      const route = routeOf(metric.split('_')[0] as Protocol, data.tags ?? {});
+      return this.#route({ ...route, host: route.host && services[0]! });
     };
-    if (metric === 'http_req_failed') count(data.value === 1);
-    if (metric === 'grpc_req_duration') count(GRPC_FAILURES.includes(status));
+    const count = (hasFailed: boolean, latencyMs?: number) => {
+      add(isToNodes ? scenario.requests : scenario.others, hasFailed);
+      if (!isToNodes) return void scenario.otherAddresses.add(origins.join(' ').replaceAll(/\w+:\/+/g, ''));
+      const route = ownRoute();
+      add(route, hasFailed);
+      if (hasFailed) route.status = status;
+      else if (latencyMs !== undefined) route.latenciesMs.push(latencyMs);
+    };
+    if (metric === 'http_req_duration') open.lastMs = data.value;
+    if (name.startsWith(BRIDGE_CALL)) open.method = name.slice(BRIDGE_CALL.length);
+    if (metric === 'http_req_failed') count(data.value === 1, open.lastMs);
+    if (metric === 'grpc_req_duration')
+      count(GRPC_FAILURES.includes(status), lastSessions.has(url) ? undefined : data.value);
     if (metric === 'ws_connecting') count(status !== '101');
     if (!isToNodes) return;
 
@@ -118,6 +171,7 @@ export class Samples {
     if (metric === 'ws_connecting' || metric === 'grpc_streams') {
       const session = { isWebSocket: metric === 'ws_connecting', sent: [], received: [] };
       open.sessions.push(session);
+      open.sessionRoutes.set(session, ownRoute());
       lastSessions.set(url, session);
     }
     if (metric.endsWith('_sent')) lastSessions.get(url)?.sent.push(atMs);
@@ -143,6 +197,7 @@ export class Samples {
       operations: [],
       handlerBlockedMs: 0,
       lastSessions: new Map(),
+      sessionRoutes: new Map(),
     };
   }
 
@@ -158,14 +213,12 @@ function add(tally: Tally, hasFailed: boolean): void {
   if (hasFailed) tally.failed += 1;
 }
 
-/**
- * Returns the host and port of a sample, or several for a batch of named requests. If the tag `url` holds a name, it returns that
- * name.
- */
-function sampleAddress({ metric, data }: Sample): string {
-  const ofTag = /^(?:\w+:\/\/\/?)?(?:[^/?#]*@)?([^/?#]*)/.exec(data.tags?.url ?? '')![1]!;
-  const noted = metric.startsWith('http_') ? data.metadata?.gate_addresses : undefined;
-  return noted === undefined || noted.split(' ').includes(ofTag) ? ofTag : noted;
+/** Returns the origin of a sample, or several for a batch of named requests. If the tag `url` holds a name, it returns that name. */
+function sampleOrigins({ metric, data }: Sample): string[] {
+  const [, scheme = '', address] = /^(\w+:\/\/\/?)?(?:[^/?#]*@)?([^/?#]*)/.exec(data.tags?.url ?? '')!;
+  const ofTag = scheme + address;
+  const noted = metric.startsWith('http_') ? data.metadata?.gate_addresses?.split(' ') : undefined;
+  return noted === undefined || noted.includes(ofTag) ? [ofTag] : noted;
 }
 
 /** Parses a time, keeping the fractions of a millisecond that `Date` drops. */

@@ -9,8 +9,9 @@ import { CLIENTS, clientsPerScenario } from './figures.ts';
 const LOAD_SECONDS_MAX = 20;
 /** The limit for the first load of a script, whose think time is not known yet. */
 export const FIRST_LOAD_SECONDS_MAX = 120;
-/** A script with think time has a low fixed rate, so its load lasts until it has this many operations, or this long. */
-const PAUSING = { operations: 50, secondsMax: 10 };
+/** A script with think time has a low fixed rate, so its load lasts until it has this many operations. */
+const PAUSING_OPERATIONS = 50;
+export const FIXED_SECONDS_MAX = 10;
 
 type Size = Pick<LoadPlan, 'profile' | 'ratePerSecond' | 'durationMs' | 'closed'>;
 
@@ -36,10 +37,10 @@ export function closed(load: GateLoad, times = 1): Shape {
 }
 
 /** Returns a load at a fixed rate. Each side runs only the operations that fall into its turns, about half of them. */
-export function fixed(load: GateLoad): Shape {
+export function fixed(load: GateLoad, secondsMax = FIXED_SECONDS_MAX): Shape {
   const pausing = Object.values(load.scenarios ?? {}).filter(({ pausingSeconds }) => pausingSeconds !== undefined);
-  const wanted = pausing.map(({ ratePerSecond }) => (2 * PAUSING.operations) / ratePerSecond);
-  const durationMs = 1000 * Math.min(PAUSING.secondsMax, Math.ceil(Math.max(2 * SECONDS, ...wanted)));
+  const wanted = pausing.map(({ ratePerSecond }) => (2 * PAUSING_OPERATIONS) / ratePerSecond);
+  const durationMs = 1000 * Math.min(secondsMax, Math.ceil(Math.max(2 * SECONDS, load.routeSeconds ?? 0, ...wanted)));
   const sizeOf = ({ ratePerSecond }: ScenarioLoad) => ({ profile: 'steady', ratePerSecond, durationMs });
   return makeShape(load, sizeOf(load), sizeOf);
 }

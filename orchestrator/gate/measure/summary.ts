@@ -84,6 +84,11 @@ export class Summary {
     }));
   }
 
+  /** Returns the texts of the crossed thresholds of one kind. */
+  crossed(kind: Threshold['kind']): string[] {
+    return this.thresholds.filter((each) => each.kind === kind && each.isCrossed).map(({ text }) => text);
+  }
+
   #classify(metric: string, expression: string): Threshold['kind'] {
     if (SIZE_METRICS.test(metric)) return 'size';
     const type = this.#summary.metrics.find(({ name }) => name === metric)?.type;

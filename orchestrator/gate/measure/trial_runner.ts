@@ -1,236 +1,294 @@
-/** Measures both versions on new clusters: a warm-up that is dropped, a closed load for capacity, then a fixed rate for latency. */
+/** Measures both versions side by side: a warm-up that is dropped, a closed load for capacity, then a fixed rate for latency. */
 
-import { realpathSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
-import { deferred } from '../../../basics/deferred.ts';
-import { messageOf } from '../../../basics/message_of.ts';
-import { newRecord } from '../../context/journal.ts';
-import type { Systems } from '../../inputs/manifest/systems.ts';
+import { listText } from '../../../basics/list_text.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
-import type { Cluster } from '../../members/types.ts';
-import { whyNot } from '../../model/capabilities.ts';
-import { GamedayError } from '../../model/error.ts';
-import { RUN_FILES } from '../../model/record.ts';
-import { obtainRunTools, openRun, type Procedure, runExperiment } from '../../run/index.ts';
+import { scriptFile } from '../../inputs/scenario/script_file.ts';
+import { sourcesOf } from '../../programs/k6/imports.ts';
+import type { PlannedRun } from '../../run/index.ts';
 import type { GateContext } from '../context.ts';
-import type { GateLoad, Side, Trial } from '../record.ts';
-import { scenarioOfSide } from '../scenarios.ts';
-import { type Checkouts, whySameProgram } from '../versions/difference.ts';
-import { identifyProgram, type Program } from '../versions/program.ts';
-import { servingChain } from '../versions/serving.ts';
-import { FIRST_LOAD, fittingLoad, SECONDS, TURN } from './calibration.ts';
-import { Evidence, fewerAnswers, whyUnusable, wrongAnswers } from './evidence.ts';
-import { type LoadResult, latencyFigures, overallThroughput, pauses, scenarioThroughputs } from './figures.ts';
-import { Loader, type LoadRequest } from './loader.ts';
-import { controlFigures, cpuSeconds } from './machine.ts';
+import { type Bill, type Bills, compareCosts } from '../costs/changes.ts';
+import { watchCounters, watchUsage } from '../costs/meter.ts';
+import type { GateLoad, Side, SystemResult, Trial } from '../record.ts';
+import type { Checkouts } from '../versions/difference.ts';
+import { inspectSides } from '../versions/inspection.ts';
+import { Answers, MoreErrors } from './answers.ts';
+import { commonLoad, FIRST_LOAD, SECONDS, TURN, wouldSaturate } from './calibration.ts';
+import { Clusters } from './clusters.ts';
+import type { Running } from './contender.ts';
+import { Evidence, fewerAnswers, whyUnusable } from './evidence.ts';
+import { type LoadResult, latencyFigures, onlyPauses, overallThroughput } from './figures.ts';
+import { type Generator, watchGenerators } from './generator.ts';
+import { Loader } from './loader.ts';
+import { controlFigures } from './machine.ts';
+import { type NamedRoutes, RouteNames, routeFigures, secondsForRoutes } from './routes.ts';
 import { closed, FIRST_LOAD_SECONDS_MAX, fixed, type Shape } from './shapes.ts';
 
 /** CPU times below this are too coarse to compare, because the kernel counts in steps of 10 ms. */
 const CPU_SECONDS_MIN = 0.3;
-/** Above this share of a side's capacity, latency measures only the time in a queue. */
-const SATURATED_SHARE = 0.8;
 const DROPPED_SHARE_MAX = 0.05;
-const NEWER_SCRIPT =
-  "\nBoth sides get the worktree's load script. If the base cannot serve it, give another --scenario.";
+/** Clusters that take longer to start serve two pairs. */
+const SLOW_START_MS = 10_000;
+/** A request is many times larger, so a service that receives less for each gets hardly any. */
+const BYTES_PER_REQUEST_MIN = 10;
 
-type Built = Readonly<Partial<Record<Side, Systems>>>;
-type Step = Pick<LoadRequest, 'segment' | 'isSampled'> & { readonly turnMs?: number; readonly isLast?: boolean };
-
-/** One version while its cluster runs. */
-interface Running {
-  readonly side: Side;
-  /** This is 0 for the side that takes the even turns, and 1 for the other. */
-  readonly turn: number;
-  cluster?: Cluster;
-  crash?: string;
+interface Step {
+  readonly isSampled: boolean;
+  /** The side that comes first in `order` takes the even turns. */
+  readonly turns?: { readonly lengthMs: number; readonly order: readonly Side[] };
+  /** Whether each side has the machine to itself. */
+  readonly isOneByOne?: boolean;
 }
 
+interface Measured extends Pick<Bill, 'usage'> {
+  readonly result: LoadResult;
+  readonly routes: NamedRoutes;
+  /** That of the services that all sides have; NaN if it is unknown. */
+  readonly cpuSeconds: number;
+}
+
+/** Call `start` first, and `close` in any case. The methods throw GATE_FAILED and `MoreErrors`. */
 export class TrialRunner {
-  readonly #loaded: LoadedScenario;
-  readonly #built: Built;
-  readonly #checkouts: Checkouts;
+  readonly answers = new Answers();
   readonly #context: GateContext;
+  readonly #clusters: Clusters;
   readonly #loader: Loader;
   readonly #evidence: Evidence;
-  readonly #programs: Partial<Record<Side, Program>> = {};
+  readonly #names: RouteNames;
+  readonly #hasBridge: boolean;
+  readonly #bills: Bills[] = [];
+  readonly #limits: (Generator | undefined)[] = [];
+  #differences: readonly string[] | undefined;
+  #control: Trial = {};
+  #startsSlowly = false;
 
-  constructor(loaded: LoadedScenario, built: Built, checkouts: Checkouts, context: GateContext) {
-    this.#loaded = loaded;
-    this.#built = built;
-    this.#checkouts = checkouts;
+  constructor(loaded: LoadedScenario, plans: ReadonlyMap<Side, PlannedRun>, context: GateContext) {
     this.#context = context;
     this.#loader = new Loader(loaded, context);
     this.#evidence = new Evidence((text) => context.say('warning', text));
+    this.#clusters = new Clusters(plans, context, (text) => this.#evidence.note(text));
+    this.#names = new RouteNames(sourcesOf(scriptFile(loaded.home, loaded.scenario.load)).join('\n'));
+    this.#hasBridge = loaded.manifest.connect !== undefined;
   }
 
   /** Lists the evidence that is missing so far. */
-  doubts(): string[] {
-    return this.#evidence.doubts;
+  get doubts(): string[] {
+    return [...this.#evidence.doubts, ...this.answers.doubts];
   }
 
-  /** Starts a side only to check which program it runs. */
-  inspect(side: Side): Promise<void> {
-    return this.#onClusters([side], async () => {});
+  get findings(): Pick<SystemResult, 'notes' | 'differences' | 'costs'> {
+    return { notes: this.#evidence.notes, differences: this.#differences, costs: compareCosts(this.#bills) };
   }
 
-  /** Finds a load that fits the side on this machine. */
-  calibrate(side: Side): Promise<GateLoad> {
-    return this.#onClusters([side], async (all) => {
-      const refit = async (shape: Shape, step: Step) => {
-        const [result] = await this.#each(all, (one) => this.#load(one, shape, step));
-        return fittingLoad(result!);
+  /**
+   * Starts the sides, and checks that each runs its own version.
+   * @param checkouts absent if the sides differ in their parameters
+   */
+  async start(checkouts: Checkouts | undefined): Promise<void> {
+    this.#control = await controlFigures();
+    const begunMs = performance.now();
+    await this.#clusters.startFirst(checkouts === undefined);
+    const { running } = this.#clusters;
+    this.#startsSlowly = running.length > 1 && performance.now() - begunMs > SLOW_START_MS;
+    const { differences, doubt, note } = await inspectSides(running, checkouts, this.#context);
+    this.#differences = differences;
+    if (doubt !== undefined) this.#evidence.doubt(doubt);
+    for (const text of [note ?? [], this.#loader.warnings(running.at(-1)!)].flat()) this.#evidence.note(text);
+  }
+
+  /** Finds a load that fits the sides on this machine. That also warms them up for the first pair. */
+  async calibrate(): Promise<GateLoad> {
+    const sampled: Measured[] = [];
+    const refit = async (shape: Shape, step: Step): Promise<GateLoad> => {
+      const all = await this.#load(shape, step);
+      if (step.isSampled) sampled.push(all[0]!);
+      return commonLoad(all.map(({ result }) => result));
+    };
+    let load = await refit({ ...closed(FIRST_LOAD), secondsMax: FIRST_LOAD_SECONDS_MAX }, { isSampled: true });
+    const atFullSpeed = () => refit(closed(load), { isSampled: isSampled(load), isOneByOne: !onlyPauses(load) });
+    load = await atFullSpeed();
+    // The clients of a closed load begin at once and queue up, so those with think time would get too low a rate.
+    const turns = { lengthMs: TURN.msMin, order: ['base', 'head'] as const };
+    load = await (onlyPauses(load) ? refit(fixed(load, 2 * SECONDS), { isSampled: true, turns }) : atFullSpeed());
+    const { routes, result } = sampled.at(-1)!;
+    return { ...load, routeSeconds: secondsForRoutes(routes, result.summary.iterations, load.ratePerSecond) };
+  }
+
+  /**
+   * Measures one trial for each side, and returns them in their order.
+   * @param hasTwin whether a pair in the opposite order follows
+   */
+  async measure(order: readonly Side[], hasTwin: boolean, load: GateLoad): Promise<Trial[]> {
+    if (this.#clusters.running.length === 0) {
+      this.#control = await controlFigures();
+      await this.#clusters.start();
+      await this.#load(closed(load, 2), { isSampled: isSampled(load) });
+    }
+    const sides = this.#clusters.running.map(({ side }) => side);
+    const busy = onlyPauses(load) ? undefined : await this.#atFullSpeed(load, order);
+    const overloads = busy?.map(({ result }) => wouldSaturate(load, result));
+    const paced = await this.#atFixedRate(load, order);
+    const working = busy ?? paced;
+    const trials = paced.map(({ result, routes }, index): Trial => {
+      const { cpuSeconds, result: worked } = working[index]!;
+      const hasDropped = result.summary.droppedShare > DROPPED_SHARE_MAX;
+      const hasCpu = Math.max(...working.map((each) => each.cpuSeconds)) >= CPU_SECONDS_MIN;
+      const totals = {
+        throughput: overallThroughput(worked, load),
+        cpu: hasCpu ? Math.max(cpuSeconds, CPU_SECONDS_MIN) / worked.summary.iterations : undefined,
+        ...latencyFigures(result, load),
       };
-      const first = { ...closed(FIRST_LOAD), secondsMax: FIRST_LOAD_SECONDS_MAX };
-      let load = await refit(first, { segment: 0, isSampled: true });
-      const last = closed(load).pausingSeconds > SECONDS ? 1 : 2;
-      for (let segment = 1; segment <= last; segment++)
-        load = await refit(closed(load), { segment, isSampled: isSampled(load), isLast: segment === last });
-      return load;
+      return {
+        ...this.#control,
+        ...(this.answers.refusedByBase.length === 0 && totals),
+        isCutShort: worked.isCutShort || result.isCutShort || undefined,
+        isSaturated: overloads?.[index] || hasDropped || undefined,
+        routes: result.samples && routeFigures(routes),
+        crossed: result.summary.crossed('times'),
+      };
     });
+    if (!(hasTwin && this.#startsSlowly)) await this.stop();
+    return order.map((side) => trials[sides.indexOf(side)]!);
   }
 
-  /** Measures one trial for each side, and returns them in the order of `sides`. */
-  async measure(sides: readonly Side[], load: GateLoad): Promise<Trial[]> {
-    const warmUp = closed(load, 2);
-    const full = closed(load);
-    const paced = fixed(load);
-    for (const [segment, shape] of [warmUp, full, paced].entries()) await this.#loader.prepare(shape, segment);
-    const control = await controlFigures();
-    const step = (segment: number, turnMs?: number) => ({ segment, turnMs, isSampled: isSampled(load) });
-    return this.#onClusters(sides, async (all) => {
-      await this.#each(all, (one) => this.#load(one, warmUp, step(0)));
-      const cpuOf = ({ cluster }: Running) => cpuSeconds(cluster!.all.map(({ pid }) => pid!));
-      const before = all.map(cpuOf);
-      const busy = await this.#each(all, (one) => this.#load(one, full, step(1, load.turnMs)));
-      const used = all.map((one) => cpuOf(one) - before[one.turn]!);
-      return this.#each(all, async (one) => {
-        const result = busy[one.turn]!;
-        const seconds = used[one.turn]!;
-        const ofBase = busy[sides.indexOf('base')];
-        const lack = one.side === 'head' && ofBase !== undefined ? fewerAnswers(ofBase, result) : undefined;
-        if (lack !== undefined) throw new Error(lack);
-        const atFixedRate = wouldSaturate(load, result)
-          ? undefined
-          : await this.#load(one, paced, { ...step(2, TURN.msMin), isLast: true });
-        const cpu = Math.max(seconds, CPU_SECONDS_MIN) / result.summary.iterations;
-        const capacity = {
-          ...control,
-          throughput: overallThroughput(result, load),
-          cpu: Math.max(...used) < CPU_SECONDS_MIN ? undefined : cpu,
-          isCutShort: result.isCutShort || atFixedRate?.isCutShort || undefined,
-        };
-        if (atFixedRate === undefined || atFixedRate.summary.droppedShare > DROPPED_SHARE_MAX)
-          return { ...capacity, isSaturated: true };
-        return { ...capacity, ...latencyFigures(atFixedRate, load) };
-      });
+  /** Calls the script's teardown(), and removes the clusters. */
+  async stop(): Promise<void> {
+    await this.#clusters.each(async (one) => {
+      if (!this.#loader.hasTeardown(one)) return;
+      const { samples } = await this.#loader.run(one, closed(FIRST_LOAD), { isSampled: true, isTeardown: true });
+      const [failed] = samples!.failedOutside;
+      if (failed !== undefined) throw new Error(`the check "${failed}" of teardown() failed`);
     });
+    await this.#clusters.stop();
   }
 
-  async #load(one: Running, shape: Shape, { turnMs, isLast = false, ...step }: Step): Promise<LoadResult> {
-    const { side, turn, cluster } = one;
-    const turns = turnMs === undefined ? undefined : { lengthMs: turnMs, place: turn };
-    const result = await this.#loader.run(shape, { ...step, side, cluster: cluster!, turns, isLast });
-    if (one.crash !== undefined) throw new Error(one.crash);
-    const useless = whyUnusable(result);
-    if (useless !== undefined) throw new Error(useless);
+  /** Judges what only all loads together show. */
+  finish(): void {
+    this.#assertFit(true);
+    const refused = this.answers.refusedByBase;
+    if (refused.length > 0)
+      this.#evidence.note(
+        `the base does not serve ${listText(refused)}, so only the other routes are compared, and no totals`,
+      );
+    const limits = this.#limits.filter((limit) => limit !== undefined);
+    if (2 * limits.length <= this.#limits.length) return;
+    const text = `${limits.at(-1)} was the limit at full speed, so a loss of capacity may not show`;
+    // Without a bridge, the latencies at the fixed rate are the system's own.
+    if (this.#hasBridge) this.#evidence.doubt(`${text}: use more cores, a heavier workload, or a lighter driver`);
+    else this.#evidence.note(text);
+  }
+
+  close(): Promise<void> {
+    return this.#clusters.close();
+  }
+
+  async #atFullSpeed(load: GateLoad, order: readonly Side[]): Promise<Measured[]> {
+    await this.#prepare(closed(load));
+    const findLimit = await watchGenerators(this.#clusters.running);
+    const all = await this.#load(closed(load), { isSampled: isSampled(load), turns: { lengthMs: load.turnMs, order } });
+    this.#limits.push(
+      await findLimit(all.map((each) => ({ ...each, throughput: overallThroughput(each.result, load) }))),
+    );
+    return all;
+  }
+
+  async #atFixedRate(load: GateLoad, order: readonly Side[]): Promise<Measured[]> {
+    await this.#prepare(fixed(load));
+    const note = (text: string) => this.#evidence.note(text);
+    const readers = await this.#clusters.each(({ cluster, run }) =>
+      watchCounters(cluster, run.options.loaded.manifest, this.#context.signal, note),
+    );
+    // The load of a stored gate from before 0.6 stays as it was, since writing samples costs time.
+    const step = {
+      isSampled: isSampled(load) || load.routeSeconds !== undefined,
+      turns: { lengthMs: TURN.msMin, order },
+    };
+    const all = await this.#load(fixed(load), step);
+    const [base, head] = await this.#clusters.each(async (one, index) => {
+      const { usage, routes } = all[index]!;
+      const hasRequests = [...routes.values()].some(({ isOperation }) => !isOperation);
+      const counted = [...routes].filter(([, { isOperation }]) => isOperation !== hasRequests);
+      const bill = {
+        usage,
+        counters: await readers[index]!(),
+        requests: new Map(counted.map(([name, { all }]) => [name, all])),
+      };
+      this.#checkArrival(one, bill);
+      return bill;
+    });
+    if (head !== undefined) this.#bills.push({ base: base!, head });
+    if (process.env.GRAW)
+      (await import('node:fs')).appendFileSync(
+        process.env.GRAW,
+        `${JSON.stringify(all.map((e) => ({ r: [...e.routes], u: [...e.usage!], i: [...e.result.samples!.scenarios.values()][0]!.iterations.map((x) => x.latencyMs) })))}\n`,
+      );
+    return all;
+  }
+
+  /** A proxy or a cache may answer without the services under test. */
+  #checkArrival({ run, side }: Running, { usage, requests }: Bill): void {
+    const { tested = [] } = run.journal.record.routes ?? {};
+    const bytesMin = BYTES_PER_REQUEST_MIN * [...requests.values()].reduce((sum, count) => sum + count, 0);
+    const idle = tested.filter((service) => (usage?.get(service)?.receivedBytes ?? bytesMin) < bytesMin);
+    if (side === 'base' || idle.length === 0) return;
+    const text = `hardly any load reached ${listText(idle)}`;
+    if (idle.length < tested.length) this.#evidence.note(text);
+    else this.#evidence.doubt(`${text}: let the script ask for something that no proxy or cache can answer`);
+  }
+
+  #prepare(shape: Shape): Promise<unknown> {
+    return this.#loader.prepare(shape, this.#clusters.running[0]!.loads);
+  }
+
+  /** Gives all sides the same load, and checks their answers. */
+  async #load(shape: Shape, step: Step): Promise<Measured[]> {
+    const { running } = this.#clusters;
     // A cluster that has just started may give some errors.
-    const isWarmUp = step.segment === 0;
-    const wrong = isWarmUp ? undefined : wrongAnswers(result);
-    if (wrong !== undefined) throw new Error(`${wrong}${side === 'base' ? NEWER_SCRIPT : ''}`);
-    this.#evidence.add(side, isWarmUp ? 'warm-up' : shape.size.closed ? 'closed' : 'fixed', result);
+    const isWarmUp = running[0]!.loads === 0;
+    await this.#prepare(shape);
+    const meters = step.turns && (await this.#clusters.each(({ cluster }) => watchUsage(cluster)));
+    const results: LoadResult[] = [];
+    for (const some of step.isOneByOne ? running.map((one) => [one]) : [running])
+      results.push(...(await this.#clusters.each((one) => this.#loadOne(one, shape, step), some)));
+    const usages = await this.#clusters.each(async (_, index) => meters?.[index]?.());
+    if (meters && usages.includes(undefined))
+      this.#evidence.note('CPU time and memory could not be read in every pair');
+    const routes = this.#names.of(results);
+    for (const [index, { side }] of running.entries()) {
+      this.#evidence.add(side, isWarmUp, results[index]!);
+      if (!isWarmUp) this.answers.add(side, results[index]!, routes[index]!);
+    }
+    this.#assertFit(false);
+    const [base, head] = results;
+    const lack = head && !isWarmUp && shape.size.closed && fewerAnswers(base!, head);
+    if (lack) throw this.#clusters.failure('head', lack);
+    return results.map((result, index) => {
+      const usage = usages[index];
+      // A service that one side lacks may work without any request, and so is only shown.
+      const shared = usage && [...usage].filter(([service]) => usages.every((each) => each?.has(service)));
+      const cpuSeconds = shared?.reduce((sum, [, each]) => sum + each.cpuSeconds, 0) ?? Number.NaN;
+      return { result, routes: routes[index]!, usage, cpuSeconds };
+    });
+  }
+
+  async #loadOne(one: Running, shape: Shape, { isSampled, turns }: Step): Promise<LoadResult> {
+    const own = turns && { lengthMs: turns.lengthMs, place: turns.order.indexOf(one.side) };
+    const result = await this.#loader.run(one, shape, { isSampled, turns: own });
+    one.cluster.bridge?.assertWorking();
+    const useless = one.run.journal.record.inconclusive[0] ?? whyUnusable(result);
+    if (useless !== undefined) throw new Error(useless);
     return result;
   }
 
-  /** Runs `work` for all sides at once, and waits for all of them even if one fails. */
-  async #each<T>(all: readonly Running[], work: (one: Running) => Promise<T>): Promise<T[]> {
-    const results = await Promise.allSettled(all.map(work));
-    this.#context.signal.throwIfAborted();
-    return results.map((result, index) => {
-      if (result.status === 'fulfilled') return result.value;
-      const { side, cluster, crash = messageOf(result.reason) } = all[index]!;
-      const hint = cluster === undefined ? '\nFiles that git ignores are not there: make them with --build.' : '';
-      throw new GamedayError(
-        'GATE_FAILED',
-        `the ${side} could not be measured: ${crash}${hint}\nIts logs are in ${this.#logFolder(side)}`,
-      );
-    });
-  }
-
-  /** Runs an experiment for each side at once. They end together, when `work` has ended or one of them has not started. */
-  async #onClusters<T>(sides: readonly Side[], work: (all: readonly Running[]) => Promise<T>): Promise<T> {
-    const all = sides.map((side, turn): Running => ({ side, turn }));
-    const over = deferred<void>();
-    const ends: Promise<void>[] = [];
-    const start = (one: Running) =>
-      new Promise<void>((ready, fail) => {
-        const end = this.#experiment(one, ({ cluster }) => {
-          one.cluster = cluster;
-          ends.push(end);
-          ready();
-          return over.promise;
-        });
-        end.catch(fail);
-      });
-    try {
-      await this.#each(all, start);
-      if (this.#programs.head === undefined) await this.#comparePrograms(all);
-      return await work(all);
-    } finally {
-      over.resolve();
-      await Promise.all(ends);
-      for (const side of sides) rmSync(join(this.#context.scratch, side), { recursive: true, force: true });
+  #assertFit(isOver: boolean): void {
+    const { failure } = this.answers;
+    if (failure !== undefined) throw new MoreErrors(failure);
+    for (const side of ['base', 'head'] as const) {
+      const why = this.answers.whyUnfit(side, isOver);
+      if (why !== undefined) throw this.#clusters.failure(side, why);
     }
-  }
-
-  async #experiment(one: Running, steps: Procedure<void>['steps']): Promise<void> {
-    const { root, directories, scratch, registry, signal } = this.#context;
-    const loaded = await scenarioOfSide(this.#loaded, this.#built[one.side]!);
-    await this.#context.obtainPrograms(loaded.manifest, loaded.scenario.parameters);
-    const plan = await this.#context.plan(loaded);
-    const lack = whyNot(plan.backend, 'gate');
-    if (lack !== undefined) throw new Error(lack);
-    const options = { ...plan, root, directories, signal, seed: 0, emit: () => {} };
-    const directory = { id: this.#context.directory.id, path: join(scratch, one.side) };
-    using run = openRun(options, directory, newRecord(directory, options));
-    await runExperiment({ ...run, registry, tools: await obtainRunTools(run, plan) }, plan.source.driver!, {
-      steps,
-      discards: true,
-      clusterOptions: {
-        logDirectory: this.#logFolder(one.side),
-        onUnexpectedExit: (node, { code, signal: by }) => {
-          one.crash ??= `${node.name} crashed with ${by ?? `exit code ${code}`}`;
-        },
-      },
-    });
-  }
-
-  async #comparePrograms(all: readonly Running[]): Promise<void> {
-    for (const { side, cluster } of all) {
-      const { nodes } = cluster!;
-      const plan = cluster!.plan!;
-      const systems = this.#built[side]!;
-      const manifest = await systems.manifest(this.#loaded.scenario.system);
-      const chain = servingChain(Number(new URL(nodes[0]!.url).port), nodes[0]!.pid!);
-      const start = manifest.start!(plan.nodes[0]!, plan);
-      this.#programs[side] = identifyProgram(start, chain, systems.home, realpathSync(this.#context.scratch));
-    }
-    const doubt = whySameProgram(this.#checkouts, this.#programs);
-    if (doubt !== undefined) this.#evidence.doubt(doubt);
-  }
-
-  #logFolder(side: Side): string {
-    return join(this.#context.directory.path, RUN_FILES.logs, `${this.#loaded.scenario.system}-${side}`);
   }
 }
 
 function isSampled({ scenarios }: GateLoad): boolean {
   return scenarios !== undefined;
-}
-
-/** Whether the fixed rate would saturate a side, judging by its result in the closed load. */
-function wouldSaturate(load: GateLoad, result: LoadResult): boolean {
-  return [...scenarioThroughputs(result, load.turnMs)].some(([name, throughput]) => {
-    const { ratePerSecond } = load.scenarios?.[name] ?? load;
-    return !pauses(load, name) && ratePerSecond > SATURATED_SHARE * throughput;
-  });
 }

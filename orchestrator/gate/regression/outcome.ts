@@ -1,13 +1,26 @@
 /** Turns the rule's result into pass, fail or inconclusive. A silent rule is a pass only when the data could have shown a regression. */
 
+import { counted } from '../../../basics/counted.ts';
 import { mean } from '../../model/statistics.ts';
-import type { Estimate, Figure, SystemResult, Trials } from '../record.ts';
+import type { RouteResult, SystemResult, Trials } from '../record.ts';
+import {
+  crossedByHead,
+  crossings,
+  isCleared,
+  isOpen,
+  type Measure,
+  measuresOf,
+  percent,
+  sizeText,
+} from './measures.ts';
 import { observation } from './observation.ts';
-import { commonFigures, compareFigures, estimate, mergeRounds } from './statistics.ts';
+import { type Answered, judgeRoutes } from './routes.ts';
+import { compareCost, compareFigures, mergeRounds } from './statistics.ts';
 
 export const RULE = 'RegressionOver10Percent';
 
-const UPPER_MAX = 0.15;
+/** A threshold may be crossed by chance in this share of the trials. */
+const CROSSED_SHARE_MAX = 0.25;
 /** The largest mean share of all processors that other programs may use. */
 const OTHERS_MAX = 0.2;
 /** The largest change of the control figure between the base and the head. */
@@ -18,22 +31,13 @@ const CONTROL_CHANGE_MAX = 0.1;
  */
 const CONTROL_FACTOR_MAX = 2.5;
 
-export const FIGURE_NAMES: Readonly<Record<Figure, string>> = {
-  throughput: 'throughput',
-  cpu: 'CPU time per operation',
-  p50: 'median latency',
-  p95: 'p95 latency',
-  mean: 'mean latency',
-};
-
-export const percent = (ratio: number) => `${(100 * ratio).toFixed(1)}%`;
-export const isCleared = ({ upper }: Estimate) => upper < UPPER_MAX;
-/** The p95 of a few seconds is not judged: it varies too much for a limit of 10 %. */
-export const isJudged = (figure: Figure) => figure !== 'p95';
-export const judgedFigures = (trials: Trials) => commonFigures(trials).filter(isJudged);
-
-/** Returns why the machine, and not the code, may explain the figures, or undefined if it was quiet. */
+/** Returns why the machine, and not the code, may explain the figures. In pairs both sides meet the same machine. */
 export function disturbance(trials: Trials): string | undefined {
+  return trials.isPaired ? undefined : unrest(trials);
+}
+
+/** Says how the machine was busy or unsteady, or returns undefined if it was quiet. */
+function unrest(trials: Trials): string | undefined {
   const others = Math.max(...[trials.base, trials.head].map((side) => mean(side.map((trial) => trial.others ?? 0))));
   if (others > OTHERS_MAX) return `other programs used ${percent(others)} of the processors`;
   // Without control figures the results below are NaN.
@@ -42,57 +46,114 @@ export function disturbance(trials: Trials): string | undefined {
   const factor = Math.max(...halves) / Math.min(...halves);
   if (factor > CONTROL_FACTOR_MAX)
     return `the time for a fixed computation changed by ${percent(factor - 1)} during the gate`;
-  const { change, lower, upper } = estimate(trials, 'control');
+  const { change = 0, lower = 0, upper = 0 } = compareCost(trials, ({ control }) => control) ?? {};
   const hasMoved = Math.abs(change) > CONTROL_CHANGE_MAX && (lower > 0 || upper < 0);
   return hasMoved
     ? `a fixed computation took ${percent(Math.abs(change))} ${change > 0 ? 'more' : 'less'} time for the head`
     : undefined;
 }
 
-/** Whether a result belongs in the history. Results with wide bounds do: leaving them out would hide drift. */
-export function isUndisturbed({ result, rounds, doubts }: SystemResult): boolean {
-  if (doubts !== undefined) return false;
+/** Whether a result belongs in the history. Wide bounds on a quiet machine do: leaving them out would hide drift. */
+export function isUndisturbed({ result, rounds, doubts, answersWrongly }: SystemResult): boolean {
+  if (doubts !== undefined || answersWrongly) return false;
   if (result !== 'inconclusive') return result === 'pass' || result === 'fail';
-  return disturbance(mergeRounds(rounds)) === undefined;
+  return unrest(mergeRounds(rounds)) === undefined;
 }
 
-/** @param firing the figures for which the rule fires */
+/** @param firing the keys of the measures for which the rule fires */
 export function decideOutcome(
   rounds: readonly Trials[],
-  firing: readonly Figure[],
-): Pick<SystemResult, 'result' | 'reason' | 'figures'> {
+  firing: readonly string[],
+  answered: readonly Answered[] = [],
+): Pick<SystemResult, 'result' | 'reason' | 'figures' | 'routes' | 'notes'> {
   const all = mergeRounds(rounds);
-  const figures = compareFigures(all);
-  const judged = figures.filter(({ figure }) => isJudged(figure));
-  const named = judged.map((result) => ({ ...result, name: FIGURE_NAMES[result.figure] }));
-  const seen = observation(all, named);
-  const inconclusive = (cause: string) =>
-    ({ result: 'inconclusive', reason: seen === undefined ? cause : `${seen}; but ${cause}`, figures }) as const;
+  const judged = measuresOf(all).filter((each) => isCleared(each) || isOpen(each) || firing.includes(each.key));
+  const shared = crossedByHead(all, -1).filter((text) => !crossedByHead(all, CROSSED_SHARE_MAX).includes(text));
+  const found = {
+    figures: compareFigures(all),
+    routes: judgeRoutes(all, firing, answered),
+    notes: shared.map((text) => crossingText(all, text)),
+  };
   const disturbed = disturbance(all);
-  if (disturbed !== undefined) return inconclusive(`${disturbed}: repeat it on a quiet machine`);
-  const saturated = (['head', 'base'] as const).find((side) => all[side].some((trial) => trial.isSaturated));
-  const saturation = saturated && `the fixed rate saturated the ${saturated}, so latencies are not compared`;
-  const unfinished = (['head', 'base'] as const).find((side) => all[side].some((trial) => trial.isCutShort));
-  const [worst] = figures.filter(({ figure }) => firing.includes(figure)).sort((a, b) => b.change - a.change);
+  const failure = disturbed
+    ? undefined
+    : whyFailed(
+        rounds,
+        judged.filter(({ key }) => firing.includes(key)),
+      );
+  if (failure !== undefined) return { result: 'fail', reason: failure, ...found };
+  const cause = disturbed ? `${disturbed}: repeat it on a quiet machine` : whyOpen(all, judged);
+  if (cause === undefined) return { result: 'pass', reason: passText(judged, found.routes), ...found };
+  const seen = observation(all, judged);
+  return { result: 'inconclusive', reason: seen === undefined ? cause : `${seen}; but ${cause}`, ...found };
+}
+
+function whyFailed(rounds: readonly Trials[], firing: readonly Measure[]): string | undefined {
+  const all = mergeRounds(rounds);
+  const [first, repeat = []] = rounds.map((round) => crossedByHead(round));
+  const reasons = repeat.filter((text) => first!.includes(text)).map((text) => crossingText(all, text));
+  const routes = firing.filter(isRoute);
+  const [worst] = (routes.length > 0 ? routes : firing).toSorted((a, b) => b.change - a.change);
   if (worst !== undefined) {
-    const found = `${RULE}: ${FIGURE_NAMES[worst.figure]} is ${percent(worst.change)} worse (at least ${percent(worst.lower)}), confirmed by a repeat`;
-    return { result: 'fail', reason: saturation ? `${found}; ${saturation}` : found, figures };
+    const size = `${sizeText(worst.change)} ${isRoute(worst) ? 'slower' : 'worse'} (at least ${sizeText(worst.lower)})`;
+    const others = routes.length > 1 ? `, the worst of ${routes.length} slower routes` : '';
+    reasons.unshift(`${RULE}: ${worst.name} is ${size}${others}, confirmed by a repeat`);
   }
-  if (unfinished)
-    return inconclusive(`the ${unfinished} did not finish a load: it is very slow, or leaves requests unanswered`);
-  if (saturation) return inconclusive(`${saturation}: repeat it`);
-  const [widest] = judged.toSorted((a, b) => b.upper - a.upper);
-  if (widest === undefined) return inconclusive('the two sides have no figure in common');
-  if (isCleared(widest))
-    return {
-      result: 'pass',
-      reason: `no judged figure is more than ${percent(Math.max(0, widest.upper))} worse`,
-      figures,
-    };
+  return reasons.length === 0 ? undefined : reasons.concat(saturation(all) ?? []).join('; ');
+}
+
+/** Says what keeps the trials from a pass, with advice. */
+function whyOpen(all: Trials, judged: readonly Measure[]): string | undefined {
+  const unfinished = (['head', 'base'] as const).find((side) => all[side].some((trial) => trial.isCutShort));
+  if (unfinished) return `the ${unfinished} did not finish a load: it is very slow, or leaves requests unanswered`;
+  const saturated = saturation(all);
+  if (saturated) return `${saturated}: repeat it`;
+  if (judged.length === 0) return 'the two sides have no figure in common';
   const advice = all.isPaired ? 'measure longer with --pairs' : 'a commit as the base gives narrower bounds';
-  return inconclusive(
-    `${FIGURE_NAMES[widest.figure]} may be up to ${percent(widest.upper)} worse, and a pass needs less than 15%: ${advice}`,
-  );
+  const [crossed] = crossedByHead(all, CROSSED_SHARE_MAX);
+  if (crossed !== undefined) return `${crossingText(all, crossed)}: ${advice}`;
+  const [widest] = judged.filter((each) => isOpen(each)).sort((a, b) => b.upper - a.upper);
+  if (widest === undefined) return undefined;
+  const busy = unrest(all);
+  const bound = `${widest.name} may be up to ${sizeText(widest.upper)} worse, and a pass needs less than ${100 * widest.upperMax}%`;
+  return `${bound}${busy ? ` (${busy}, which widens the bounds)` : ''}: ${advice}`;
+}
+
+/** A busy neighbour may saturate a side now and then. The bounds then allow for that pair. */
+function saturation(all: Trials): string | undefined {
+  const isMostly = (trials: Trials['head']) =>
+    mean(trials.map(({ isSaturated }) => Number(isSaturated === true))) >= 0.5;
+  const side = (['head', 'base'] as const).find((each) => isMostly(all[each]));
+  return side && `the fixed rate saturated the ${side}`;
+}
+
+function crossingText({ base, head }: Trials, text: string): string {
+  const ofHead = `the head crossed the script's threshold "${text}" in ${crossings(head, text)} of ${head.length} trials`;
+  return `${ofHead}, and the base in ${crossings(base, text) || 'none'}`;
+}
+
+function passText(judged: readonly Measure[], routes: readonly RouteResult[]): string {
+  const most = (some: readonly Measure[], subject: string, word: string) =>
+    some.length === 0
+      ? []
+      : [`no ${subject} is more than ${percent(Math.max(0, ...some.map(({ upper }) => upper)))} ${word}`];
+  const bounds = [
+    ...most(
+      judged.filter((each) => !isRoute(each)),
+      'judged figure',
+      'worse',
+    ),
+    ...most(judged.filter(isRoute), 'judged route', 'slower'),
+  ];
+  const unjudged = Object.entries({ new: 'new', gone: 'gone', rare: 'too rare to judge' }).flatMap(([status, word]) => {
+    const { length } = routes.filter((route) => route.status === status);
+    return length === 0 ? [] : [`${counted(length, 'route')} ${length === 1 ? 'is' : 'are'} ${word}`];
+  });
+  return [bounds.join(', and '), ...unjudged].join('; ');
+}
+
+function isRoute({ answers }: Measure): boolean {
+  return answers !== undefined;
 }
 
 /** Missing evidence makes a pass inconclusive, and leaves a failure as it is. Each doubt is a message with advice. */

@@ -2,13 +2,15 @@
 
 import { firingRules } from '../../run/index.ts';
 import type { GateContext } from '../context.ts';
-import type { Figure, SystemResult } from '../record.ts';
+import type { SystemResult } from '../record.ts';
+import { routeKey } from './measures.ts';
 import { toSeries } from './series.ts';
 
-export async function firingFigures(
+/** Returns the keys of the measures for which it fires. */
+export async function firingMeasures(
   measured: Pick<SystemResult, 'system' | 'rounds'>,
   context: Pick<GateContext, 'root' | 'scratch' | 'registry' | 'tools' | 'signal'>,
-): Promise<Figure[]> {
+): Promise<string[]> {
   const firing = await firingRules('gate', (now) => toSeries(measured, now), context);
-  return firing.map(({ labels }) => labels.figure as Figure);
+  return firing.map(({ labels }) => (labels.name === undefined ? labels.figure! : routeKey(labels.name)));
 }

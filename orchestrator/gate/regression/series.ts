@@ -1,32 +1,33 @@
 /** Turns a gate's result into metrics, for its rule and its dashboard. */
 
 import type { WrittenSeries } from '../../programs/prometheus/remote_write.ts';
-import type { SystemResult } from '../record.ts';
+import type { Estimate, SystemResult } from '../record.ts';
 import { cumulativeDrift, type HistoryEntry } from './history.ts';
-import { isJudged } from './outcome.ts';
+import { measuresOf } from './measures.ts';
 import { compareFigures, mergeRounds } from './statistics.ts';
 
-/** The label `round` is `first`, `repeat` or `all`. */
+/** The label `round` is `first`, `repeat` or `all`. In the first two, a route has `figure="route"` and the label `name`. */
 export function toSeries(
   { system, rounds }: Pick<SystemResult, 'system' | 'rounds'>,
   timeMs: number,
   history: readonly HistoryEntry[] = [],
 ): WrittenSeries[] {
-  if (rounds.length === 0) return [];
-  const series: WrittenSeries[] = [];
-  for (const [round, trials] of Object.entries({ first: rounds[0], repeat: rounds[1], all: mergeRounds(rounds) }))
-    for (const { figure, change, lower, upper } of trials ? compareFigures(trials) : []) {
-      if (round !== 'all' && !isJudged(figure)) continue;
-      const gauge = (name: string, value: number) =>
-        series.push({
-          labels: { __name__: name, job: 'gameday', system, figure, round },
-          samples: [{ timeMs, value }],
-        });
-      gauge('gameday_regression_change_ratio', change);
-      gauge('gameday_regression_lower_ratio', lower);
-      gauge('gameday_regression_upper_ratio', upper);
-      const last = cumulativeDrift(history, system, figure).at(-1);
-      if (round === 'all' && last !== undefined) gauge('gameday_regression_drift_ratio', last.drift);
-    }
-  return series;
+  const gauge = (name: string, value: number, labels: Readonly<Record<string, string>>): WrittenSeries => ({
+    labels: { __name__: `gameday_regression_${name}_ratio`, job: 'gameday', system, ...labels },
+    samples: [{ timeMs, value }],
+  });
+  const bounds = (estimate: Estimate, labels: Readonly<Record<string, string>>) =>
+    (['change', 'lower', 'upper'] as const).map((name) => gauge(name, estimate[name], labels));
+  const ofRounds = rounds.flatMap((trials, index) => {
+    const round = index === 0 ? 'first' : 'repeat';
+    return measuresOf(trials).flatMap(({ key, name, answers, ...estimate }) =>
+      bounds(estimate, answers === undefined ? { figure: key, round } : { figure: 'route', name, round }),
+    );
+  });
+  const overall = compareFigures(mergeRounds(rounds)).flatMap(({ figure, ...estimate }) => {
+    const labels = { figure, round: 'all' };
+    const last = cumulativeDrift(history, system, figure).at(-1);
+    return [...bounds(estimate, labels), ...(last ? [gauge('drift', last.drift, labels)] : [])];
+  });
+  return [...ofRounds, ...overall];
 }

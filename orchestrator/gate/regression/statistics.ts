@@ -1,13 +1,18 @@
 /** Estimates the change from base to head as the mean log-ratio, with Student's confidence interval. */
 import { mean } from '../../model/statistics.ts';
-import { type Estimate, FIGURES, type Figure, type FigureResult, type Trial, type Trials } from '../record.ts';
+import {
+  type Estimate,
+  FIGURES,
+  type Figure,
+  type FigureResult,
+  type RouteAnswers,
+  type Side,
+  type Trial,
+  type Trials,
+} from '../record.ts';
 
-/** One-sided critical values of Student's t, by degrees of freedom from 1. The last value is used for any more. */
-const T = {
-  95: [6.314, 2.92, 2.353, 2.132, 2.015, 1.943, 1.895, 1.86, 1.833, 1.812, 1.796, 1.782, 1.771, 1.761, 1.753],
-  99: [31.821, 6.965, 4.541, 3.747, 3.365, 3.143, 2.998, 2.896, 2.821, 2.764, 2.7181, 2.681, 2.65, 2.624, 2.602],
-};
-export type Confidence = keyof typeof T;
+/** The chance that the truth lies beyond a bound. */
+export const RISK = 0.05;
 
 /**
  * The machine's variation from day to day, as a standard deviation. Paired trials cancel it; a comparison with a stored
@@ -15,42 +20,89 @@ export type Confidence = keyof typeof T;
  */
 const DRIFT = 0.05;
 
+/** An estimate with the geometric mean of each side, and the number of pairs that have the value. */
+export type Comparison = Estimate & Readonly<Record<Side | 'pairs', number>>;
+
+/** Returns the one-sided critical value of Student's t, by Newton's method on the series of Abramowitz and Stegun 26.7.3 and 26.7.4. */
+export function criticalValue(degrees: number, risk: number): number {
+  const isOdd = degrees % 2 === 1;
+  let angle = 0;
+  for (let step = 1; step > 1e-7; angle += step) {
+    const cosine = Math.cos(angle);
+    let term = isOdd ? cosine : 1;
+    let series = 0;
+    for (let power = Number(isOdd); power <= degrees - 2; power += 2) {
+      series += term;
+      term *= (cosine ** 2 * (power + 1)) / (power + 2);
+    }
+    const scale = isOdd ? 2 / Math.PI : 1;
+    const within = scale * ((isOdd ? angle : 0) + Math.sin(angle) * series);
+    step = (1 - 2 * risk - within) / ((scale * degrees * term) / cosine);
+  }
+  return Math.sqrt(degrees) * Math.tan(angle);
+}
+
 function variance(values: readonly number[]): number {
   const middle = mean(values);
   return values.reduce((sum, each) => sum + (each - middle) ** 2, 0) / (values.length - 1);
 }
 
-function interval(middle: number, squaredError: number, count: number, confidence: Confidence): Estimate {
-  const margin = (T[confidence][count - 2] ?? T[confidence].at(-1)!) * Math.sqrt(squaredError);
-  return { change: Math.expm1(middle), lower: Math.expm1(middle - margin), upper: Math.expm1(middle + margin) };
+function interval(middle: number, squaredError: number, count: number, risk = RISK, lowerRisk = risk): Estimate {
+  const margin = (chance: number) => criticalValue(count - 1, chance) * Math.sqrt(squaredError);
+  return {
+    change: Math.expm1(middle),
+    lower: Math.expm1(middle - margin(lowerRisk)),
+    upper: Math.expm1(middle + margin(risk)),
+  };
 }
 
 /** Estimates the change from at least two log-ratios. */
-export function estimateFromLogRatios(logs: readonly number[], confidence: Confidence = 95): Estimate {
-  return interval(mean(logs), variance(logs) / logs.length, logs.length, confidence);
+export function estimateFromLogRatios(logs: readonly number[], risk = RISK, lowerRisk = risk): Estimate {
+  return interval(mean(logs), variance(logs) / logs.length, logs.length, risk, lowerRisk);
 }
 
-export function estimate(trials: Trials, figure: Figure | 'control', confidence: Confidence = 95): Estimate {
-  const cost = (trial: Trial) => Math.log(trial[figure]!) * (figure === 'throughput' ? -1 : 1);
-  const base = trials.base.map(cost);
-  const head = trials.head.map(cost);
-  if (trials.isPaired)
-    return estimateFromLogRatios(
-      head.map((each, pair) => each - base[pair]!),
-      confidence,
-    );
+/** Compares a cost, which is worse if it is higher. Returns undefined unless two pairs have it. */
+export function compareCost(
+  trials: Trials,
+  costOf: (trial: Trial) => number | undefined,
+  risk = RISK,
+  lowerRisk = risk,
+): Comparison | undefined {
+  const has = (trial: Trial) => costOf(trial)! > 0;
+  const logs = (own: readonly Trial[], others: readonly Trial[]) =>
+    own
+      .filter((trial, pair) => has(trial) && (!trials.isPaired || has(others[pair]!)))
+      .map((trial) => Math.log(costOf(trial)!));
+  const base = logs(trials.base, trials.head);
+  const head = logs(trials.head, trials.base);
+  if (head.length < 2 || base.length === 0) return undefined;
+  const typical = { base: Math.exp(mean(base)), head: Math.exp(mean(head)), pairs: head.length };
+  if (trials.isPaired) {
+    const ratios = head.map((each, pair) => each - base[pair]!);
+    return { ...typical, ...estimateFromLogRatios(ratios, risk, lowerRisk) };
+  }
   // A single stored trial is assumed to have the variance of the new ones.
   const ofBase = variance(base.length > 1 ? base : head) / base.length;
-  return interval(mean(head) - mean(base), ofBase + variance(head) / head.length + DRIFT ** 2, head.length, confidence);
+  const squaredError = ofBase + variance(head) / head.length + DRIFT ** 2;
+  return { ...typical, ...interval(mean(head) - mean(base), squaredError, head.length, risk, lowerRisk) };
 }
 
-/** Returns the figures that every trial has. */
-export function commonFigures({ base, head }: Trials): Figure[] {
-  return FIGURES.filter((figure) => [...base, ...head].every((trial) => trial[figure]! > 0));
+export function costOfFigure(figure: Figure): (trial: Trial) => number | undefined {
+  return (trial) => (figure === 'throughput' ? 1 / trial.throughput! : trial[figure]);
+}
+
+/** Compares the figures that most pairs have. */
+export function compareFigures(trials: Trials, risk = RISK): FigureResult[] {
+  return FIGURES.flatMap((figure) => {
+    const found = compareCost(trials, costOfFigure(figure), risk);
+    if (found === undefined || 2 * found.pairs <= trials.head.length) return [];
+    const { pairs: _, base, head, ...estimate } = found;
+    return { figure, ...(figure === 'throughput' ? { base: 1 / base, head: 1 / head } : { base, head }), ...estimate };
+  });
 }
 
 export function mergeRounds(rounds: readonly Trials[]): Trials {
-  const [{ isPaired, base }] = rounds as [Trials];
+  const { isPaired = true, base = [] } = rounds[0] ?? {};
   return {
     isPaired,
     base: isPaired ? rounds.flatMap((round) => round.base) : base,
@@ -58,9 +110,18 @@ export function mergeRounds(rounds: readonly Trials[]): Trials {
   };
 }
 
-export function compareFigures(trials: Trials): FigureResult[] {
-  return commonFigures(trials).map((figure) => {
-    const typical = (side: readonly Trial[]) => Math.exp(mean(side.map((trial) => Math.log(trial[figure]!))));
-    return { figure, base: typical(trials.base), head: typical(trials.head), ...estimate(trials, figure) };
-  });
+/** Returns the chance that the head gets at least this many of all errors if the sides are equal: Fisher's exact test. */
+export function chanceOfMoreErrors(base: RouteAnswers, head: RouteAnswers): number {
+  const logFactorials = [0];
+  for (let count = 1; count <= base.all + head.all; count++)
+    logFactorials.push(logFactorials[count - 1]! + Math.log(count));
+  const logChoices = (all: number, some: number) =>
+    logFactorials[all]! - logFactorials[some]! - logFactorials[all - some]!;
+  const errors = base.failed + head.failed;
+  let chance = 0;
+  for (let own = head.failed; own <= Math.min(errors, head.all); own++)
+    chance += Math.exp(
+      logChoices(head.all, own) + logChoices(base.all, errors - own) - logChoices(base.all + head.all, errors),
+    );
+  return chance;
 }

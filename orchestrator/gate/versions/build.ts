@@ -1,17 +1,24 @@
 /** Checks a version out into a folder of its own, builds it there, and loads its manifest, which says how to start its nodes. */
 
 import { addAbortListener } from 'node:events';
-import { cpSync, existsSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
-import { basename, join, relative } from 'node:path';
+import { existsSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { basename, dirname, join, relative, sep } from 'node:path';
+import type { SystemManifest } from '../../../api/system.ts';
 import { loadSystemsIn } from '../../../basics/bundle.ts';
+import { listText } from '../../../basics/list_text.ts';
 import { messageOf } from '../../../basics/message_of.ts';
+import { textOrEmpty } from '../../../basics/or_undefined.ts';
 import { Systems } from '../../inputs/manifest/systems.ts';
-import { GamedayError } from '../../model/error.ts';
 import { RUN_FILES } from '../../model/record.ts';
+import { shellWord } from '../../model/shell_word.ts';
 import { Child } from '../../programs/process/child.ts';
 import type { GateContext } from '../context.ts';
 import type { Side } from '../record.ts';
 import { checkOut, type MissingSubmodule } from './checkout.ts';
+import { contains, linkTargets } from './difference.ts';
+import { failureOfBuild } from './failure.ts';
+import { composeFiles, filesOfHome, ignoredSettings, lend } from './loans.ts';
 import { type Repository, type Version, WITHOUT_HOOK_VARIABLES } from './repository.ts';
 
 const LOCK = 'package-lock.json';
@@ -29,19 +36,28 @@ export interface Build {
   readonly borrowed: readonly string[];
 }
 
+/** A checkout has the name of the user's folder, from which Compose takes the names of the project and its containers. */
+export function treeOf(side: Side, { root }: Repository, { checkouts }: GateContext): string {
+  return join(checkouts, side, basename(root));
+}
+
 export async function build(
   side: Side,
   version: Version,
-  { repository, changed }: Difference,
+  difference: Difference,
   context: GateContext,
 ): Promise<Build> {
+  const { repository, changed } = difference;
   const { systems, options } = context;
-  const tree = join(context.checkouts, side);
+  const tree = treeOf(side, repository, context);
   const home = join(tree, repository.prefix);
+  const manifest = await systems.manifest(systems.names()[0]!);
   try {
     const missing = await checkOut(repository.root, version, tree, context.signal);
-    const command = options.build ?? installCommand(tree, repository, systems);
-    context.say('build', `${side}: ${command ?? 'nothing to build'}`);
+    const settings = lend(await ignoredSettings(repository, manifest), repository.root, tree);
+    if (settings.length > 0) context.say('build', `${side}: it gets your ${listText(settings)}, which git ignores`);
+    const command = options.build ?? installCommand(tree, repository, systems, manifest);
+    context.say('build', `${side}: ${command ?? 'checked out'}`);
     if (command !== undefined) await run(command, tree, side, context);
     for (const submodule of missing) {
       const warning = missingText(submodule, tree, changed);
@@ -50,22 +66,33 @@ export async function build(
     if (systems.manifestFile === undefined) {
       return { systems: new Systems(await loadSystemsIn(home), home), borrowed: [] };
     }
-    const borrowed: string[] = [];
     const file = basename(systems.manifestFile);
-    if (!existsSync(join(home, file))) {
-      context.say('build', `${side}: it has no ${file}, so it gets the missing files of the home from the worktree`);
-      for (const path of await repository.homeFiles()) {
-        if (!existsSync(join(systems.home, path))) continue;
-        if (!existsSync(join(home, path))) borrowed.push(join(home, path));
-        cpSync(join(systems.home, path), join(home, path), { recursive: true, force: false });
-      }
-    }
+    const lacking = existsSync(join(home, file)) ? [] : await filesOfHome(repository, systems, manifest);
+    if (lacking.length > 0)
+      context.say('build', `${side}: it has no ${file}, so it gets that of the worktree, with the files that it needs`);
+    const borrowed = lend(lacking, repository.root, tree).map((path) => join(tree, path));
+    const absent = lacking.length > 0 && composeFiles(manifest, home).find((path) => !existsSync(path));
+    if (absent) throw new Error(`it has no ${relative(tree, absent)}`);
+    if (manifest.connect !== undefined) lendDrivers(tree, difference);
     return { systems: await Systems.file(file, home), borrowed };
   } catch (error) {
     context.signal.throwIfAborted();
-    const advice = side === 'base' ? '\nGive another --build command, or a stored run as --base.' : '';
-    throw new GamedayError('GATE_FAILED', `the ${side}, ${version.name}, does not build: ${messageOf(error)}${advice}`);
+    throw failureOfBuild(side, messageOf(error).replaceAll(tree + sep, ''), version.name);
   }
+}
+
+/**
+ * Lets a manifest find its driver among the user's packages if the checkout has none. They are not lent if the versions may
+ * differ in them, or if one is a link into the worktree.
+ */
+function lendDrivers(tree: string, { repository, changed = [] }: Difference): void {
+  const { root, prefix } = repository;
+  const packages = createRequire(join(root, prefix, 'system.ts'))
+    .resolve.paths('driver')
+    ?.find(existsSync);
+  if (packages === undefined || changed.some((path) => basename(path) === 'package.json')) return;
+  const isOwnCode = (path: string) => contains(root, path) && !path.includes('node_modules');
+  if (!linkTargets(packages, true).some(isOwnCode)) symlinkSync(packages, join(dirname(tree), 'node_modules'), 'dir');
 }
 
 /** Returns the warning about a missing submodule, unless the build fetched it. Throws if the versions may differ in that submodule. */
@@ -82,10 +109,23 @@ function missingText(
 }
 
 /** Returns the command that installs the checkout's packages, if one is needed. It may link the worktree's `node_modules` instead. */
-function installCommand(tree: string, repository: Repository, systems: Systems): string | undefined {
+function installCommand(
+  tree: string,
+  repository: Repository,
+  systems: Systems,
+  manifest: SystemManifest,
+): string | undefined {
+  // A user's node_modules may link to the worktree, so each side gets its own.
+  if (systems.manifestFile !== undefined) {
+    const buildsImages = composeFiles(manifest, systems.home).some((file) => /\bbuild"?:/.test(textOrEmpty(file)));
+    if (buildsImages && manifest.connect === undefined) return undefined;
+    const locked = [...new Set(['', repository.prefix])].filter((folder) => existsSync(join(tree, folder, LOCK)));
+    return (
+      locked.map((folder) => (folder === '' ? 'npm ci' : `cd ${shellWord(`./${folder}`)} && npm ci`)).join(' && ') ||
+      undefined
+    );
+  }
   if (!existsSync(join(tree, LOCK))) return undefined;
-  // A user's node_modules may link to the worktree, so it is never shared.
-  if (systems.manifestFile !== undefined) return 'npm ci';
   if (!readFileSync(join(tree, LOCK)).equals(readFileSync(join(repository.root, LOCK))))
     return 'npm ci --omit=dev --ignore-scripts';
   symlinkSync(join(repository.root, 'node_modules'), join(tree, 'node_modules'), 'dir');

@@ -12,8 +12,12 @@ const SYSTEM_PATHS = /^\/(?:dev|proc|sys|run|var\/log)(?:\/|$)|^(?:\/private)?(?
 export interface Checkouts {
   /** The root of the user's repository. */
   readonly worktree: string;
-  /** Holds a folder for each side. */
+  /** Holds the checkouts. */
   readonly folder: string;
+  /** The root of each side's checkout. */
+  readonly trees: Readonly<Record<Side, string>>;
+  /** Those of the changed files that describe the system or its load to Gameday. */
+  readonly ofGate?: readonly string[];
   /** The changed files, relative to the repository's root; absent with a stored base. */
   readonly changed?: readonly string[];
   /** The manifest's path from the root. */
@@ -27,13 +31,20 @@ export interface Checkouts {
 /**
  * Returns why both sides may have run the same code, with advice, or undefined if each ran its own.
  * @param programs the program of the first node of each side that was started
+ * @param installed the folders of the head's `programs`, whose versions its manifest chooses
  */
-export function whySameProgram(checkouts: Checkouts, programs: Partial<Record<Side, Program>>): string | undefined {
+export function whySameProgram(
+  checkouts: Checkouts,
+  programs: Partial<Record<Side, Program>>,
+  installed: readonly string[] = [],
+): string | undefined {
   const { base, head } = programs;
   if (head === undefined) return undefined;
-  const tree = join(checkouts.folder, 'head');
+  const tree = checkouts.trees.head;
   // `go run` and Bazel build outside the checkout, but into a place of its own for each side.
-  const isShared = !contains(tree, head.path) && (base === undefined || base.path === head.path);
+  const isShared =
+    ![tree, ...installed].some((folder) => contains(folder, head.path)) &&
+    (base === undefined || base.path === head.path);
   const reached = [head.path, ...head.named, ...linkTargets(tree)].filter((path) => !contains(checkouts.folder, path));
   const stray = reached.find((path) => holdsChange(checkouts, path));
   if (isShared && (stray !== undefined || !differsInSettings(checkouts, head)))
@@ -43,29 +54,29 @@ export function whySameProgram(checkouts: Checkouts, programs: Partial<Record<Si
   if (holdsChange(checkouts, base.path)) return `the base ran ${base.path} of your worktree: give a newer --base`;
   if (checkouts.borrowed.includes(base.path))
     return `the base has no ${basename(base.path)}, so it ran that of your worktree: give a newer --base`;
-  const ofBase = new Set([base.path, ...base.named, ...linkTargets(join(checkouts.folder, 'base'))]);
+  const ofBase = new Set([base.path, ...base.named, ...linkTargets(checkouts.trees.base)]);
   const output = reached.find((path) => ofBase.has(path) && wasBuilt(checkouts, path));
   return output && `both sides use ${output}, which their builds wrote outside the checkouts: ${ADVICE}`;
 }
 
-function contains(folder: string, path: string): boolean {
+export function contains(folder: string, path: string): boolean {
   return path === folder || path.startsWith(folder + sep);
 }
 
 /** Whether the path is a changed file of the worktree, is in a changed submodule, or is a folder that contains either. */
-function holdsChange({ worktree, changed = [] }: Checkouts, path: string): boolean {
+export function holdsChange({ worktree, changed = [] }: Checkouts, path: string): boolean {
   if (!contains(worktree, path)) return false;
   return changed.some((each) => contains(path, join(worktree, each)) || contains(join(worktree, each), path));
 }
 
 /** Whether nothing changed but the manifest, files that `start` names, and Markdown. Both sides may then share an installed server. */
-function differsInSettings({ folder, changed = [], manifest }: Checkouts, { named }: Program): boolean {
-  const given = new Set([manifest, ...named.map((path) => relative(join(folder, 'head'), path))]);
+function differsInSettings({ trees, changed = [], manifest }: Checkouts, { named }: Program): boolean {
+  const given = new Set([manifest, ...named.map((path) => relative(trees.head, path))]);
   return changed.some((path) => given.has(path)) && changed.every((path) => given.has(path) || path.endsWith('.md'));
 }
 
 /** Returns the targets of a checkout's symbolic links. The search does not descend into the packages of `node_modules`. */
-function linkTargets(folder: string, isAmongPackages = false): string[] {
+export function linkTargets(folder: string, isAmongPackages = false): string[] {
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
     const path = join(folder, entry.name);
     if (entry.isSymbolicLink()) return existsSync(path) ? [realpathSync(path)] : [];

@@ -47,11 +47,9 @@ export function entryFor(
   if (script.startsWith(own + sep)) return undefined;
   const isChanged = Object.values(changes).some(Boolean);
   if (!isChanged && !sourcesOf(script).some((source) => HIDES_ADDRESSES.test(source))) return undefined;
-  const spreader = changes.isSpread ? `import ${importSpecifier(join(own, 'spread.ts'))};\n` : '';
-  const merger = changes.hosts ? `import { mergeHosts } from ${importSpecifier(join(own, 'hosts.ts'))};\n` : '';
   const tagger = importSpecifier(join(own, 'addresses.ts'));
   const itself = importSpecifier(script);
-  return `${spreader}${merger}import { keepOutcomeTags, tagAsWritten } from ${tagger};
+  return `${addressImports(changes, root)}import { keepOutcomeTags, tagAsWritten } from ${tagger};
 import * as script from ${itself};
 
 keepOutcomeTags(script.options);
@@ -79,12 +77,24 @@ ${DEFAULT_EXPORT}
 `;
 }
 
-function changedOptions({ hosts, blocked, scenarios, segment }: ScriptChanges): string {
+/** Returns the imports with which a wrapper leads the module `script` to the cluster. They must come before the script's. */
+export function addressImports({ isSpread, hosts }: ScriptChanges, root: string): string {
+  const module = (name: string) => importSpecifier(join(root, 'loadtests', name));
+  const spreader = isSpread ? `import ${module('spread.ts')};\n` : '';
+  return spreader + (hosts ? `import { mergeHosts } from ${module('hosts.ts')};\n` : '');
+}
+
+/** Returns the source of the options that go with `addressImports`. */
+export function addressOptions({ hosts, blocked }: ScriptChanges): string[] {
+  const merged =
+    hosts && `hosts: mergeHosts(script.options?.hosts, ${JSON.stringify(hosts)}, ${JSON.stringify(machineIps())})`;
+  return [...blockingOptions(blocked), ...(merged ? [merged] : [])];
+}
+
+function changedOptions(changes: ScriptChanges): string {
+  const { scenarios, segment } = changes;
   const fields = [
-    ...blockingOptions(blocked),
-    ...(hosts
-      ? [`hosts: mergeHosts(script.options?.hosts, ${JSON.stringify(hosts)}, ${JSON.stringify(machineIps())})`]
-      : []),
+    ...addressOptions(changes),
     ...(segment ? [`tags: { ...script.options?.tags, segment: '${segment}' }`] : []),
     // k6 refuses `scenarios` beside their short forms.
     ...(scenarios

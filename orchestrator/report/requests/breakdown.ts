@@ -1,10 +1,10 @@
 /** Adds up a script's requests by route and by error. */
 import { groupBy } from '../../../basics/group_by.ts';
 import type { Batch, Protocol } from '../../model/requests/batch.ts';
+import { type Route, routeNames, routeOf } from '../../model/requests/names.ts';
 import { RequestTally } from '../../model/requests/tally.ts';
 import type { Span } from '../../model/verdict.ts';
 import { errorName } from './errors.ts';
-import { type Route, routeNames, routeOf } from './names.ts';
 
 /** The requests of one route that failed with one error, from the first to the last. */
 export interface Failures extends Span {

@@ -1,8 +1,8 @@
 /** Says in words why a request failed. https://grafana.com/docs/k6/latest/javascript-api/error-codes/ */
 import { STATUS_CODES } from 'node:http';
 import type { Protocol } from '../../model/requests/batch.ts';
+import { shown } from '../../model/requests/names.ts';
 import type { Tags } from '../../model/traffic.ts';
-import { shown } from './names.ts';
 
 const K6_ERRORS: Readonly<Record<number, string>> = {
   1020: 'invalid URL',

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
+import { routeNames, routeOf } from '../../model/requests/names.ts';
 import { errorName } from './errors.ts';
-import { routeNames, routeOf } from './names.ts';
 
 function namesOf(...urls: string[]): string[] {
   const routes = urls.map((name) => routeOf('http', { method: 'GET', name }));

@@ -3,10 +3,10 @@
 import { counted, grouped } from '../../../basics/counted.ts';
 import { groupBy } from '../../../basics/group_by.ts';
 import { formatValue } from '../../model/format.ts';
+import { groupName, shown } from '../../model/requests/names.ts';
 import { type LoadCheck, type LoadSummary, totalOf } from '../../programs/k6/summary.ts';
 import { spanText } from '../input.ts';
 import { type RouteRow, sumOf } from './breakdown.ts';
-import { groupName, shown } from './names.ts';
 import type { RequestTable } from './types.ts';
 
 const ROWS_MAX = 30;

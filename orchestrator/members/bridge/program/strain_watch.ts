@@ -82,7 +82,8 @@ export class StrainWatch {
   }
 
   get strain(): Strain {
-    return { stalls: this.#stalls, busy: this.#busy, crowded: this.#crowded, connections: this.#connections };
+    const activeMs = performance.eventLoopUtilization().active;
+    return { activeMs, stalls: this.#stalls, busy: this.#busy, crowded: this.#crowded, connections: this.#connections };
   }
 
   /** Returns a function that says what has happened since it was called last. */

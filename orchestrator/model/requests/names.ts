@@ -3,10 +3,10 @@
 import { groupBy } from '../../../basics/group_by.ts';
 import { printableLine } from '../../../basics/printable.ts';
 import { mask } from '../../../basics/secrets/mask.ts';
-import { withBareUrls } from '../../model/k6_thresholds.ts';
-import { isOutsideLoad, type Protocol } from '../../model/requests/batch.ts';
-import { IS_ID } from '../../model/requests/tags.ts';
-import { PATH_TAG, type Tags } from '../../model/traffic.ts';
+import { withBareUrls } from '../k6_thresholds.ts';
+import { PATH_TAG, type Tags } from '../traffic.ts';
+import { isOutsideLoad, type Protocol } from './batch.ts';
+import { IS_ID } from './tags.ts';
 
 export interface Route {
   readonly protocol: Protocol;
@@ -53,12 +53,20 @@ export function routeOf(protocol: Protocol, tags: Tags): Route {
 /**
  * Returns the name of each route, such as `GET /items/#`. Routes that differ only by an id get the same name. A name has the
  * host only if the script calls several; all nodes count as one.
+ * @param isFixed whether a word of a path is known to be no id
  */
-export function routeNames(routes: readonly Route[], isNode: (host: string) => boolean): string[] {
+export function routeNames(
+  routes: readonly Route[],
+  isNode: (host: string) => boolean,
+  isFixed: (word: string) => boolean = () => false,
+): string[] {
   const hostOf = ({ host }: Route) => (isNode(host) ? '' : host);
   const hasSeveralHosts = new Set(routes.filter(({ host }) => host !== '').map(hostOf)).size > 1;
   const paths = routes.map(({ path }) => path.split('/'));
-  foldIds(paths.filter((_, place) => routes[place]!.protocol !== 'grpc'));
+  foldIds(
+    paths.filter((_, place) => routes[place]!.protocol !== 'grpc'),
+    isFixed,
+  );
   return routes.map((route, place) => {
     const name = `${hasSeveralHosts ? hostOf(route) : ''}${paths[place]!.join('/')}` || '(no name)';
     return shown(name.startsWith(`${route.method} `) ? name : `${route.method} ${name}`.trim());
@@ -66,9 +74,9 @@ export function routeNames(routes: readonly Route[], isNode: (host: string) => b
 }
 
 /** Replaces words in place where too many different ones follow the same beginning. */
-function foldIds(paths: readonly string[][]): void {
+function foldIds(paths: readonly string[][], isFixed: (word: string) => boolean): void {
   for (let depth = 1; depth <= DEPTH_MAX; depth += 1) {
-    const deep = paths.filter((words) => words.length > depth);
+    const deep = paths.filter((words) => words.length > depth && !isFixed(words[depth]!));
     for (const [beginning, siblings] of groupBy(deep, (words) => words.slice(0, depth).join('/'))) {
       const most = API_ROOT.test(beginning) ? RESOURCES_MAX : WORDS_MAX;
       if (new Set(siblings.map((words) => words[depth])).size <= most) continue;

@@ -1,0 +1,36 @@
+/** Says what each service of a running copy is made of, so that two copies can be compared. */
+
+import { resolve } from 'node:path';
+import type { Layout } from '../../inputs/compose/layout.ts';
+import type { Ingredients } from '../../members/types.ts';
+import { docker } from '../../programs/docker.ts';
+import { hostPathOf } from './mounts/binds.ts';
+import type { RunningCopy } from './running_copy.ts';
+
+/** An image's id will not do: Compose writes the name of the project into each image that it builds. */
+const IMAGE_SETTINGS = ['Env', 'Cmd', 'Entrypoint', 'User', 'WorkingDir', 'Healthcheck'];
+
+export async function ingredientsOf({ project, started }: Layout, copy: RunningCopy): Promise<Ingredients[]> {
+  const describe = async (name: string): Promise<Ingredients> => {
+    const { image: _, build, ...settings } = project.services[name]!;
+    const { image = '' } = copy.project.services[name]!;
+    const id = await docker(['inspect', '--format', '{{.Image}}', copy.containerOf(name).id]);
+    const [{ RootFS, Config }] = JSON.parse(await docker(['image', 'inspect', id.trim()]));
+    const given = (['configs', 'secrets'] as const).flatMap((kind) =>
+      (settings[kind] ?? []).flatMap(({ source }) => project[kind]?.[source] ?? []),
+    );
+    const context = build?.context ?? '.';
+    return {
+      service: name,
+      image: image.startsWith(`${copy.project.name}-`) ? undefined : image,
+      imageContent: JSON.stringify([RootFS.Layers, IMAGE_SETTINGS.map((key) => Config?.[key])]),
+      builtFrom: build === undefined ? [] : [context, resolve(context, build.dockerfile ?? 'Dockerfile')],
+      mounted: [
+        ...(settings.volumes ?? []).flatMap((mount) => hostPathOf(project, mount) ?? []),
+        ...given.flatMap(({ file }) => file ?? []),
+      ],
+      settings: { ...settings, configs: [settings.configs, given.flatMap(({ content }) => content ?? [])] },
+    };
+  };
+  return Promise.all(started.map(describe));
+}

@@ -1,0 +1,107 @@
+/** Compares what a request costs on the two sides: CPU time, memory, and the services' own counters. */
+
+import { groupBy } from '../../../basics/group_by.ts';
+import type { Usage } from '../../members/member.ts';
+import { shown } from '../../model/requests/names.ts';
+import { mean } from '../../model/statistics.ts';
+import type { Cost, Side } from '../record.ts';
+import type { ByService } from './meter.ts';
+
+const CHANGED_FACTOR = 1.2;
+/** Over all pairs, a smaller difference may be the kernel's rounding or a timer's tick. */
+const NOTABLE = { cpu: 0.1, memory: 2 ** 24, counter: 20 };
+const COUNTERS_MAX = 8;
+
+/** What one side used in one load. */
+export interface Bill {
+  readonly usage: ByService<Usage> | undefined;
+  readonly counters: ByService<ReadonlyMap<string, number>>;
+  /** The number of requests by route. */
+  readonly requests: ReadonlyMap<string, number>;
+}
+
+export type Bills = Readonly<Record<Side, Bill>>;
+
+type Subject = Pick<Cost, 'service' | 'kind' | 'series' | 'route'>;
+
+export function compareCosts(pairs: readonly Bills[]): Cost[] {
+  const metered = pairs.filter(({ base, head }) => base.usage && head.usage);
+  const ofUsage = keysOf(metered, ({ usage }) => usage!).flatMap((service) => [
+    costOf(metered, { service, kind: 'cpu' }, ({ usage }) => usage!.get(service)?.cpuSeconds),
+    costOf(metered, { service, kind: 'memory' }, ({ usage }) => usage!.get(service)?.memoryBytes),
+  ]);
+  const ofCounters = keysOf(pairs, ({ counters }) => counters).flatMap((service) =>
+    changedCounters(
+      pairs.filter(({ base, head }) => base.counters.has(service) && head.counters.has(service)),
+      service,
+    ),
+  );
+  // A counter that rises from nearly nothing says less than one that adds much to each request.
+  const growth = ({ base = 0, head = 0 }: Cost) => (head + 1) / (base + 1);
+  return [...ofCounters.sort((a, b) => growth(b) - growth(a)).slice(0, COUNTERS_MAX), ...ofUsage];
+}
+
+/** Shows each metric in the most telling way that has changed: by route, as a whole, or by series. */
+function changedCounters(pairs: readonly Bills[], service: string): Cost[] {
+  const routes = keysOf(pairs, ({ requests }) => requests);
+  const all = keysOf(pairs, ({ counters }) => counters.get(service)!);
+  return [...groupBy(all, (series) => series.split('{')[0]!)].flatMap(([name, family]) => {
+    const sumOf = (some: readonly string[], series: string, route?: string) =>
+      costOf(pairs, { service, kind: 'counter', series, route }, ({ counters }) =>
+        sum(some.map((each) => counters.get(service)!.get(each) ?? 0)),
+      );
+    // A metric that only one version exports says nothing about the work.
+    const exports = (side: Side) =>
+      pairs.some((pair) => family.some((each) => pair[side].counters.get(service)!.has(each)));
+    if (!exports('base') || !exports('head')) return [];
+    const byRoute = groupBy(family, (series) => routeIn(series, routes));
+    const ways = [
+      [...byRoute].flatMap(([route, some]) => (route === undefined ? [] : [sumOf(some, name, route)])),
+      [sumOf(family, name)],
+      (byRoute.get(undefined) ?? []).map((series) => sumOf([series], series)),
+    ];
+    const changed =
+      ways.map((costs) => costs.filter(({ hasChanged }) => hasChanged)).find(({ length }) => length > 0) ?? [];
+    return changed.map((cost) => ({ ...cost, series: shown(cost.series!) }));
+  });
+}
+
+/** Returns the one route that a label names, as `/orders/:id` and `orders/<int:id>/` name `GET /orders/#`. */
+function routeIn(series: string, routes: readonly string[]): string | undefined {
+  const bare = (path: string) => path.replaceAll(/<[^>]*>|\{[^}]*\}|:\w+/g, '#').replace(/^\^?\/?|\/?\$?$/g, '') || '/';
+  const words = [...series.matchAll(/="((?:\\.|[^"\\])*)"/g)]
+    .flatMap(([, value]) => value!.match(/\S+/g) ?? [])
+    .map(bare);
+  const method = words.find((word) => /^(GET|HEAD|POST|PUT|PATCH|DELETE)$/i.test(word))?.toUpperCase() ?? '';
+  const named = routes.filter((route) => route.includes(method) && words.includes(bare(route.split(' ').at(-1)!)));
+  return named.length === 1 ? named[0] : undefined;
+}
+
+function costOf(pairs: readonly Bills[], subject: Subject, amountOf: (bill: Bill) => number | undefined): Cost {
+  const { kind, route } = subject;
+  const unitsOf = ({ requests }: Bill) => {
+    if (kind === 'memory') return 1;
+    return route === undefined ? sum([...requests.values()]) : (requests.get(route) ?? 0);
+  };
+  const perUnit = (bills: readonly Bill[]) => {
+    const value = mean(bills.flatMap((bill) => amountOf(bill) ?? [])) / mean(bills.map(unitsOf));
+    return Number.isFinite(value) ? value : undefined;
+  };
+  const base = perUnit(pairs.map((pair) => pair.base));
+  const head = perUnit(pairs.map((pair) => pair.head));
+  if (base === undefined || head === undefined) return { ...subject, base, head, hasChanged: false };
+  const asked = pairs.filter((pair) => unitsOf(pair.base) > 0 && unitsOf(pair.head) > 0);
+  const hasChanged =
+    Math.max(base, head) >= CHANGED_FACTOR * Math.min(base, head) &&
+    Math.abs(head - base) * sum(asked.map((pair) => unitsOf(pair.head))) >= NOTABLE[kind] &&
+    asked.every((pair) => (perUnit([pair.head])! - perUnit([pair.base])!) * (head - base) > 0);
+  return { ...subject, base, head, hasChanged };
+}
+
+function keysOf(pairs: readonly Bills[], mapOf: (bill: Bill) => ReadonlyMap<string, unknown>): string[] {
+  return [...new Set(pairs.flatMap(({ base, head }) => [...mapOf(base).keys(), ...mapOf(head).keys()]))];
+}
+
+function sum(values: readonly number[]): number {
+  return values.reduce((total, each) => total + each, 0);
+}

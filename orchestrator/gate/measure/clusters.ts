@@ -1,0 +1,82 @@
+/** The clusters of all sides, which start and stop together. Any error of a side becomes GATE_FAILED with that side's name. */
+
+import { messageOf } from '../../../basics/message_of.ts';
+import { GamedayError } from '../../model/error.ts';
+import type { PlannedRun } from '../../run/index.ts';
+import type { GateContext } from '../context.ts';
+import type { Side } from '../record.ts';
+import { failureOfStart } from '../versions/failure.ts';
+import { Contender, type Running } from './contender.ts';
+
+export class Clusters {
+  /** Empty between `stop` and `start`. The base comes first. */
+  running: readonly Running[] = [];
+  readonly #plans: ReadonlyMap<Side, PlannedRun>;
+  readonly #contenders: readonly Contender[];
+  readonly #context: GateContext;
+
+  constructor(plans: ReadonlyMap<Side, PlannedRun>, context: GateContext, warn: (text: string) => void) {
+    this.#plans = plans;
+    this.#context = context;
+    this.#contenders = [...plans].map(([side, plan]) => new Contender(side, plan, context, warn));
+  }
+
+  /** The first start builds images. The sides take turns, so that the head finds all that has not changed in the cache. */
+  async startFirst(comparesValues: boolean): Promise<void> {
+    for (const contender of this.#contenders) {
+      const rival = comparesValues && contender.side === 'head' ? this.#plans.get('base') : undefined;
+      this.running = [...this.running, await this.#start(contender, rival)];
+    }
+  }
+
+  async start(): Promise<void> {
+    this.running = await this.#all(this.#contenders.map((contender) => this.#start(contender)));
+  }
+
+  /** Runs `work` for the clusters at once, and waits for all of them even if one fails. */
+  each<T>(work: (one: Running, index: number) => Promise<T>, clusters = this.running): Promise<T[]> {
+    const attempt = async (one: Running, index: number) => {
+      const [outcome] = await Promise.allSettled([work(one, index)]);
+      const { crash } = this.#contender(one.side);
+      if (crash !== undefined) throw this.failure(one.side, crash);
+      if (outcome.status === 'rejected') throw this.failure(one.side, messageOf(outcome.reason));
+      return outcome.value;
+    };
+    return this.#all(clusters.map(attempt));
+  }
+
+  failure(side: Side, why: string): GamedayError {
+    return new GamedayError(
+      'GATE_FAILED',
+      `the ${side} could not be measured: ${why}\nIts logs are in ${this.#contender(side).logs}`,
+    );
+  }
+
+  async stop(): Promise<void> {
+    this.running = [];
+    await this.#all(this.#contenders.map((contender) => contender.stop()));
+  }
+
+  /** Removes the clusters and what was built for them. A failure is only a warning. */
+  async close(): Promise<void> {
+    const warn = (error: unknown) =>
+      this.#context.say('warning', `${messageOf(error)}; \`gameday down --all\` removes what is left`);
+    await Promise.all(this.#contenders.map((contender) => contender.close().catch(warn)));
+  }
+
+  #start(contender: Contender, rival?: PlannedRun): Promise<Running> {
+    return contender.start(rival?.loaded.scenario.parameters).catch((error: unknown) => {
+      throw failureOfStart(contender.side, error, contender.logs);
+    });
+  }
+
+  #contender(side: Side): Contender {
+    return this.#contenders.find((each) => each.side === side)!;
+  }
+
+  async #all<T>(promises: readonly Promise<T>[]): Promise<T[]> {
+    await Promise.allSettled(promises);
+    this.#context.signal.throwIfAborted();
+    return Promise.all(promises);
+  }
+}

@@ -1,0 +1,131 @@
+/** One side of a gate, which starts a cluster of its version whenever it is asked. Each cluster is an experiment of `run/`. */
+
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import type { ParameterValues } from '../../../api/system.ts';
+import { deferred } from '../../../basics/deferred.ts';
+import { runId } from '../../context/directory.ts';
+import type { RunEvent } from '../../context/events.ts';
+import { newRecord } from '../../context/journal.ts';
+import type { SharedBuilds } from '../../context/options.ts';
+import type { RunContext } from '../../context/run_context.ts';
+import { tidyAway } from '../../files/housekeeping.ts';
+import { openConnections, routeWorkload } from '../../load/workload_start.ts';
+import { assertMethods } from '../../members/bridge/in_run.ts';
+import type { Cluster, ClusterOptions } from '../../members/types.ts';
+import { mayExit } from '../../model/exits.ts';
+import { RUN_FILES } from '../../model/record.ts';
+import { obtainRunTools, openRun, type PlannedRun, runExperiment } from '../../run/index.ts';
+import type { GateContext } from '../context.ts';
+import type { Side } from '../record.ts';
+
+export interface Running {
+  readonly side: Side;
+  readonly cluster: Cluster;
+  readonly run: RunContext;
+  /** Where the load goes. */
+  readonly targets: readonly string[];
+  /** A folder that is removed with the cluster. */
+  readonly scratch: string;
+  readonly logs: string;
+  /** The number of loads that the cluster has had. */
+  loads: number;
+}
+
+export class Contender {
+  readonly side: Side;
+  readonly logs: string;
+  /** Says which member has ended by itself. */
+  crash: string | undefined;
+  readonly #plan: PlannedRun;
+  readonly #context: GateContext;
+  readonly #warn: (text: string) => void;
+  readonly #builds: SharedBuilds = {};
+  /** The folders by which `down --all` finds what a killed gate has left. */
+  readonly #folders: string[] = [];
+  #stop: (() => Promise<void>) | undefined;
+
+  constructor(side: Side, plan: PlannedRun, context: GateContext, warn: (text: string) => void) {
+    this.side = side;
+    this.logs = join(context.directory.path, RUN_FILES.logs, `${plan.loaded.scenario.system}-${side}`);
+    this.#plan = plan;
+    this.#context = context;
+    this.#warn = warn;
+  }
+
+  /** @param rival the parameters of the other side, so that the members can tell whether those would affect them */
+  start(rival: ParameterValues | undefined): Promise<Running> {
+    const over = deferred<void>();
+    return new Promise((ready, fail) => {
+      const ended = this.#experiment(rival, fail, (running) => {
+        ready(running);
+        return over.promise;
+      });
+      ended.catch(fail);
+      this.#stop = () => {
+        over.resolve();
+        return ended;
+      };
+    });
+  }
+
+  async stop(): Promise<void> {
+    await this.#stop?.();
+  }
+
+  /** Also removes what was built. */
+  async close(): Promise<void> {
+    await this.stop().finally(() => this.#builds.kept?.remove());
+    tidyAway(...this.#folders);
+  }
+
+  async #experiment(
+    rival: ParameterValues | undefined,
+    failed: (error: unknown) => void,
+    use: (running: Running) => Promise<void>,
+  ): Promise<void> {
+    const { root, directories, registry, signal, directory: gate } = this.#context;
+    const { side, logs } = this;
+    const { loaded, source } = this.#plan;
+    const id = runId(`${loaded.scenario.system}-${side}`, new Date(), String(this.#folders.length));
+    const directory = { id: gate.id, path: join(gate.path, 'runs', id) };
+    this.#folders.push(directory.path);
+    const scratch = join(this.#context.scratch, side);
+    for (const folder of [scratch, logs]) mkdirSync(folder, { recursive: true });
+    const emit = (event: RunEvent) => this.#show(event);
+    const options = { ...this.#plan, root, directories, signal, seed: 0, builds: this.#builds, emit };
+    using opened = openRun(options, directory, newRecord(directory, options));
+    const run = { ...opened, registry, tools: await obtainRunTools(opened, this.#plan) };
+    const { programs = [] } = run.journal.record;
+    await runExperiment(run, source.driver!, {
+      async steps({ cluster }) {
+        const targets = cluster.nodes.map(({ bridgeUrl, url }) => bridgeUrl ?? url);
+        await assertMethods(cluster, loaded);
+        await routeWorkload({ ...run, targets });
+        await openConnections({ ...run, targets });
+        await use({ side, cluster, run, targets, scratch, logs, loads: 0 });
+      },
+      failed,
+      discards: true,
+      cleanUp: () => ({ afterStop: [() => tidyAway(scratch)] }),
+      clusterOptions: {
+        dataDirectory: join(scratch, RUN_FILES.nodes),
+        logDirectory: logs,
+        versions: rival && [loaded.scenario.parameters!, rival].map((parameters) => ({ parameters, programs })),
+        onUnexpectedExit: this.#noteExit,
+      },
+    });
+  }
+
+  readonly #noteExit: ClusterOptions['onUnexpectedExit'] = (member, { code, signal }, details) => {
+    const { scenario, manifest } = this.#plan.loaded;
+    if (mayExit(member, scenario, manifest)) return;
+    this.crash ??= `${details?.name ?? member.name} crashed with ${signal ?? `exit code ${code}`}`;
+  };
+
+  #show(event: RunEvent): void {
+    if (event.type === 'warning') this.#warn(event.message);
+    if (event.type === 'backend' && this.#folders.length === 1)
+      this.#context.say(event.label, `${this.side}: ${event.text}`);
+  }
+}

@@ -1,0 +1,78 @@
+/** The tables of a result, for the terminal and for `report.md`. */
+
+import { formatValue } from '../../model/format.ts';
+import type { Cost, Estimate, Figure, RouteAnswers, RouteResult, SystemResult } from '../record.ts';
+import { FIGURE_NAMES, isJudged, percent } from '../regression/measures.ts';
+
+/** The first row is the header. */
+export type Table = readonly (readonly string[])[];
+
+export const ROUTES_SHOWN = 40;
+/** A larger upper bound only says that there were too few pairs. */
+const BOUND_MAX = 1000;
+
+const STATUS: Readonly<Record<RouteResult['status'], string>> = {
+  slower: '✘ slower',
+  errors: '✘ errors',
+  unclear: '? unclear',
+  gone: 'gone',
+  new: 'new',
+  rare: 'too rare to judge',
+  ok: '✔',
+};
+
+const signed = (ratio: number) => (ratio > BOUND_MAX ? '∞' : `${ratio >= 0 ? '+' : ''}${percent(ratio)}`);
+const estimateCells = ({ change, lower, upper }: Estimate) => [signed(change), `${signed(lower)} to ${signed(upper)}`];
+
+export function figureText(figure: Figure, value: number): string {
+  return figure === 'throughput' ? `${Math.round(value)}/s` : formatValue(value, 's');
+}
+
+export function costText({ kind }: Pick<Cost, 'kind'>, value: number | undefined): string {
+  if (kind === 'counter' && value !== undefined) return Number(value.toPrecision(3)).toLocaleString('en-US');
+  return formatValue(value, kind === 'cpu' ? 's' : 'bytes');
+}
+
+/** Leaves out the tables that have no rows. */
+export function resultTables({ system, figures, routes = [], costs = [] }: SystemResult): Table[] {
+  const ofFigures = figures.map(({ figure, base, head, ...estimate }) => [
+    `${FIGURE_NAMES[figure]}${isJudged(figure) ? '' : ' (not judged)'}`,
+    figureText(figure, base),
+    figureText(figure, head),
+    ...estimateCells(estimate),
+  ]);
+  const tables = [
+    [[system, 'base', 'head', 'worse by', '95% bounds'], ...ofFigures],
+    routeTable(routes),
+    ...costTables(costs),
+  ];
+  return tables.filter(({ length }) => length > 1);
+}
+
+function routeTable(routes: readonly RouteResult[]): Table {
+  const errors = (side: RouteAnswers | undefined) =>
+    side?.failed ? `${side.failed} of ${side.all}` : side ? '0' : '–';
+  const rows = routes
+    .slice(0, ROUTES_SHOWN)
+    .map(({ name, status, latency, answers }) => [
+      name,
+      formatValue(latency?.base, 's'),
+      formatValue(latency?.head, 's'),
+      ...(latency ? estimateCells(latency) : ['–', '–']),
+      `${errors(answers.base)} → ${errors(answers.head)}`,
+      STATUS[status],
+    ]);
+  return [['median by route', 'base', 'head', 'worse by', 'bounds', 'errors', ''], ...rows];
+}
+
+function costTables(costs: readonly Cost[]): Table[] {
+  const cell = (cost: Cost) => `${costText(cost, cost.base)} → ${costText(cost, cost.head)}`;
+  const ofKind = (wanted: Cost['kind']) => costs.filter(({ kind }) => kind === wanted);
+  const memoryOf = ({ service }: Cost) => ofKind('memory').find((each) => each.service === service)!;
+  const services = ofKind('cpu').map((cost) => [cost.service, cell(cost), cell(memoryOf(cost))]);
+  const counters = ofKind('counter').map((cost) => [cost.series!, cost.service, cell(cost), cost.route ?? 'request']);
+  return [
+    [['service', 'CPU time per request', 'memory'], ...services],
+    [['counter that changed', 'service', 'count', 'for each'], ...counters],
+  ];
+}

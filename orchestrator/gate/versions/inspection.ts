@@ -1,0 +1,73 @@
+/** Looks at the running sides: how do they differ, and does each run its own version? */
+
+import { realpathSync } from 'node:fs';
+import { listText } from '../../../basics/list_text.ts';
+import { groupsOf } from '../../model/groups.ts';
+import { changedParameters } from '../../model/parameters.ts';
+import { sourcesOf } from '../../programs/k6/imports.ts';
+import { installationOf } from '../../programs/process/installation.ts';
+import type { GateContext } from '../context.ts';
+import type { Running } from '../measure/contender.ts';
+import { type Checkouts, whySameProgram } from './difference.ts';
+import { identifyProgram, type Program } from './program.ts';
+import { compareServices, type Inspection } from './services.ts';
+import { servingChain } from './serving.ts';
+
+/** @param checkouts absent if the sides differ in their parameters */
+export async function inspectSides(
+  all: readonly Running[],
+  checkouts: Checkouts | undefined,
+  context: GateContext,
+): Promise<Inspection> {
+  const [base, head] = [all.at(-2), all.at(-1)!];
+  const services = { base: await base?.cluster.ingredients?.(), head: await head.cluster.ingredients?.() };
+  const { routes, programs = [] } = head.run.journal.record;
+  const found = services.head && compareServices(services.base, services.head, routes?.tested ?? [], checkouts);
+  const differences = [...(found?.differences ?? []), ...(base ? changedPrograms(base, head) : [])];
+  if (checkouts === undefined) return differences.length > 0 ? { differences } : compareValues(base!, head, context);
+  if (found !== undefined) return found;
+  const installed = programs.filter(({ source }) => source !== 'path').flatMap(({ folder }) => installationOf(folder));
+  const sides = { base: base && programOf(base), head: programOf(head) };
+  return {
+    differences,
+    doubt: whySameProgram(
+      checkouts,
+      sides,
+      installed.map((folder) => realpathSync(folder)),
+    ),
+  };
+}
+
+function programOf({ cluster: { nodes, plan }, run, scratch }: Running): Program | undefined {
+  if (plan === undefined) return undefined;
+  const { manifest, home } = run.options.loaded;
+  const { url, pid, group } = nodes[0]!;
+  const start = groupsOf(manifest).find(({ name }) => name === group)!.start!(plan.nodes[0]!, plan);
+  return identifyProgram(start, servingChain(Number(new URL(url).port), pid!), home, realpathSync(scratch));
+}
+
+function changedPrograms(base: Running, head: Running): string[] {
+  const [before = [], after = []] = [base, head].map(({ run }) => run.journal.record.programs);
+  const only = (some: typeof before, others: typeof before) =>
+    some.filter(({ folder }) => !others.some((other) => other.folder === folder)).map(({ name }) => name);
+  const [dropped, added] = [only(before, after), only(after, before)];
+  return added.length === 0 ? [] : [`programs: ${dropped.join(', ') || 'none'} → ${added.join(', ')}`];
+}
+
+function compareValues(base: Running, head: Running, { systems }: GateContext): Inspection {
+  const { manifest, scenario } = head.run.options.loaded;
+  const { parameters = {} } = base.run.options.loaded.scenario;
+  const affected = head.cluster.all.filter(({ upgrades }) => upgrades?.isAffectedBy(parameters));
+  if (head.cluster.plan !== undefined && affected.length > 0)
+    return { differences: [`${listText(affected.map(({ label }) => label))}: another command or other files`] };
+  const names = Object.keys(changedParameters({ name: manifest.name, parameters }, scenario.parameters));
+  const text = `both values of ${listText(names)} start the same programs in the same way`;
+  // What a driver or a set-up does with a value cannot be seen. The manifest must at least name it again after its default.
+  const words = sourcesOf(systems.manifestFile ?? '')
+    .join('\n')
+    .split(/[^\w-]+/);
+  const isRead = names.some((name) => words.indexOf(name) < words.lastIndexOf(name));
+  if (isRead && (manifest.connect ?? manifest.setUp) !== undefined)
+    return { note: `${text}, so only the driver or the set-up can differ` };
+  return { doubt: `${text}: use it in \`start\`, \`programs\` or \`compose.images\`` };
+}

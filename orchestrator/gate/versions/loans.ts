@@ -1,0 +1,79 @@
+/** The files that a checkout gets from the worktree, because git does not have them in that version. */
+
+import { cpSync, existsSync, statSync } from 'node:fs';
+import { dirname, join, relative, resolve } from 'node:path';
+import { globSync } from 'tinyglobby';
+import type { SystemManifest } from '../../../api/system.ts';
+import { orUndefined, textOrEmpty } from '../../../basics/or_undefined.ts';
+import type { Systems } from '../../inputs/manifest/systems.ts';
+import { filesOf } from '../../programs/k6/imports.ts';
+import { contains } from './difference.ts';
+import { type Repository, tryGit } from './repository.ts';
+
+/** Matches settings and secrets. Any other file that git ignores may have been built from the worktree. */
+const SETTINGS = /\/\.env[^/]*$|\/\.?(secrets|envs)\/|\.(env|pem|crt|key|txt|ya?ml|json|toml|conf|ini|properties)$/;
+
+/** Returns the Compose files of a manifest whose nodes are containers. */
+export function composeFiles({ compose, start }: SystemManifest, home: string): string[] {
+  return start === undefined ? [compose?.file ?? []].flat().map((file) => resolve(home, file)) : [];
+}
+
+/** Returns the files and folders that describe a system to Gameday. */
+export function describingFiles(
+  { manifestFile, home, scenarioFolder }: Systems,
+  { files, compose }: SystemManifest,
+): string[] {
+  const named = [scenarioFolder, compose?.prometheus, ...Object.values(files)]
+    .flat()
+    .filter((path) => typeof path === 'string');
+  return [
+    ...(manifestFile ? filesOf(manifestFile) : []),
+    ...named.map((path) => resolve(home, path)).filter((path) => path !== home),
+  ];
+}
+
+/**
+ * Lists the files for a version that has no manifest, from the repository's root. The home of a Compose project is the whole
+ * project, and the base must not get its new migrations.
+ */
+export async function filesOfHome(
+  repository: Repository,
+  systems: Systems,
+  manifest: SystemManifest,
+): Promise<string[]> {
+  const isCompose = composeFiles(manifest, systems.home).length > 0;
+  const wanted = isCompose ? describingFiles(systems, manifest) : [systems.home];
+  const files = (await repository.homeFiles()).filter((file) =>
+    wanted.some((path) => contains(path, join(systems.home, file))),
+  );
+  return files.map((file) => join(repository.prefix, file));
+}
+
+/** Lists the settings that Compose reads or names and git ignores, such as `.env`, from the repository's root. */
+export async function ignoredSettings({ root, prefix }: Repository, manifest: SystemManifest): Promise<string[]> {
+  const home = join(root, prefix);
+  const files = composeFiles(manifest, home);
+  if (files.length === 0) return [];
+  const folder = dirname(files[0]!);
+  const read = [...files, ...globSync('*compose.override.y{,a}ml', { cwd: folder, absolute: true })];
+  const words = read.flatMap((file) => textOrEmpty(file).match(/[\w./@+-]+/g) ?? []);
+  const paths = new Set([...read, join(home, '.env'), ...['.env', ...words].map((word) => resolve(folder, word))]);
+  const found = [...paths]
+    .filter((path) => contains(root, path))
+    .flatMap((path) => {
+      const entry = orUndefined(() => statSync(path));
+      if (entry?.isDirectory()) return globSync(['*.{pem,crt,key}', '.env'], { cwd: path, absolute: true });
+      return entry?.isFile() && SETTINGS.test(path) ? [path] : [];
+    });
+  const ignored: string[] = [];
+  for (const path of new Set(found))
+    if ((await tryGit(root, ['check-ignore', '--', path])) !== undefined) ignored.push(relative(root, path));
+  return ignored;
+}
+
+/** Copies those of the files that the checkout lacks, and returns them. */
+export function lend(files: readonly string[], root: string, tree: string): string[] {
+  const missing = files.filter((file) => existsSync(join(root, file)) && !existsSync(join(tree, file)));
+  for (const file of missing) cpSync(join(root, file), join(tree, file), { recursive: true, dereference: true });
+  return missing;
+}
