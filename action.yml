@@ -7,11 +7,14 @@ inputs:
     description: Path of the manifest, which names the rules.
     default: system.ts
   scenario:
-    description: Names of scenarios, separated by spaces. Without `scenario` and `base`, the manifest's default scenario runs.
+    description: Names of scenarios, separated by spaces. Without `scenario`, `dependencies` and `base`, the manifest's default scenario runs.
+  dependencies:
+    description: With "true", each service that the system depends on is paused, killed and slowed under the default scenario's load.
+    default: "false"
   base:
     description: Runs the regression gate against this commit, which has to be fetched.
   build:
-    description: Command that builds each version for the gate.
+    description: Command that builds each version for the gate. Compose builds its images without it.
   inconclusive:
     description: With "warn", an inconclusive result does not fail the job.
     default: fail
@@ -27,6 +30,9 @@ outputs:
   artifact:
     description: The name that the artifact got.
     value: ${{ steps.artifact.outputs.name }}
+  comment:
+    description: Path of a Markdown file with the results, short enough for a comment on the pull request.
+    value: ${{ steps.artifact.outputs.folder }}/comment.md
 
 runs:
   using: composite
@@ -52,6 +58,7 @@ runs:
         GAMEDAY_REPORTS: ${{ steps.artifact.outputs.folder }}
         INPUT_SYSTEM: ${{ inputs.system }}
         INPUT_SCENARIO: ${{ inputs.scenario }}
+        INPUT_DEPENDENCIES: ${{ inputs.dependencies }}
         INPUT_BASE: ${{ inputs.base }}
         INPUT_BUILD: ${{ inputs.build }}
         INPUT_INCONCLUSIVE: ${{ inputs.inconclusive }}
@@ -63,9 +70,22 @@ runs:
           'true '* | 'false '*) as_root= ;;
           *) echo '::error::the input `root` must be true or false'; exit 2 ;;
         esac
-        gameday() { sh "$GITHUB_ACTION_PATH/ci/gameday.sh" $as_root "$@" --system "$INPUT_SYSTEM" --inconclusive "$INPUT_INCONCLUSIVE"; }
-        if [ -n "$INPUT_SCENARIO" ] || [ -z "$INPUT_BASE" ]; then gameday run $INPUT_SCENARIO --ci; fi
+        case "$INPUT_DEPENDENCIES" in
+          true | false) ;;
+          *) echo '::error::the input `dependencies` must be true or false'; exit 2 ;;
+        esac
+        # Each command runs even if an earlier one has failed, so that the summary has all results. A signal ends the job.
+        status=0
+        gameday() {
+          sh "$GITHUB_ACTION_PATH/ci/gameday.sh" $as_root "$@" --system "$INPUT_SYSTEM" --inconclusive "$INPUT_INCONCLUSIVE" && return
+          code=$?
+          if [ "$code" -gt 128 ]; then exit "$code"; fi
+          if [ "$status" = 0 ]; then status=$code; fi
+        }
+        if [ -n "$INPUT_SCENARIO" ] || { [ -z "$INPUT_BASE" ] && [ "$INPUT_DEPENDENCIES" = false ]; }; then gameday run $INPUT_SCENARIO --ci; fi
+        if [ "$INPUT_DEPENDENCIES" = true ]; then gameday run --dependencies --ci; fi
         if [ -n "$INPUT_BASE" ]; then gameday gate --base "$INPUT_BASE" ${INPUT_BUILD:+--build "$INPUT_BUILD"}; fi
+        exit "$status"
     - id: upload
       if: ${{ !cancelled() && steps.artifact.outputs.name }}
       uses: actions/upload-artifact@v6

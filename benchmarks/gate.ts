@@ -4,7 +4,7 @@ import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { type GateRecord, judgedFigures, type Trials } from '../orchestrator/gate/index.ts';
+import { type GateRecord, measuresOf, type Trials } from '../orchestrator/gate/index.ts';
 import type { Bench, BenchContext } from '../orchestrator/model/benchmark.ts';
 import { alone } from './bench.ts';
 import { resample } from './gate/resample.ts';
@@ -41,8 +41,8 @@ export const gate: Bench = {
     for (const slowdown of SLOWDOWNS) {
       context.signal.throwIfAborted();
       const rates = new Map<string, number>();
-      for (const figure of judgedFigures(recorded))
-        rates.set(figure, (await resample(recorded, seeds, { figure, factor: 1 + slowdown / 100 })).fail);
+      for (const measure of measuresOf(recorded))
+        rates.set(measure.key, (await resample(recorded, seeds, { measure, factor: 1 + slowdown / 100 })).fail);
       metrics.push(alone(`detection_rate_${slowdown}`, Math.min(...rates.values()), 'share'));
       notes.push(`${slowdown} % found: ${[...rates].map((rate) => rate.join(' ')).join(', ')}`);
     }

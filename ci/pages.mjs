@@ -1,4 +1,4 @@
-// The two pages that list the results of a CI job: index.html for the artifact, summary.md for the job and the pull request.
+// The pages that list the results of a CI job: index.html for the artifact, summary.md for the job, comment.md for the pull request.
 
 /**
  * @typedef {object} Result
@@ -11,6 +11,7 @@
  * @property {string} [title]
  * @property {number} [seconds]
  * @property {string} [repeat] the command that repeats the run
+ * @property {string} [overview] with the first run of `--dependencies`: the table of all rows, in Markdown
  * @property {boolean} [hasData] whether the folder has the stored series
  */
 
@@ -18,6 +19,9 @@ const SYMBOLS = { fail: '✘', error: '✘', inconclusive: '?', expected: '!', p
 const EMOJI = { fail: '❌', error: '❌', inconclusive: '⚠️', expected: '⚠️', pass: '✅', skipped: '⏭️' };
 /** GitHub drops the summary of a step that is larger than 1 MiB, and a step may call gameday.sh twice. */
 const SUMMARY_BYTES_MAX = 450_000;
+/** A comment has at most 65,536 characters. */
+const COMMENT_BYTES_MAX = 60_000;
+const PASSED_RUNS = '<!-- gameday: passed runs -->';
 
 const isFine = ({ result }) => result === 'pass' || result === 'skipped';
 
@@ -100,14 +104,16 @@ function asCode(text) {
  * @param {Result[]} results in the order in which they are shown
  * @param {(result: Result) => string | undefined} reportOf the text of a result's report.md
  */
-export function summaryPage(results, reportOf) {
+export function summaryPage(results, reportOf, bytesMax = SUMMARY_BYTES_MAX) {
   const list = results.map(({ name, result, reason }) => {
     return `- ${EMOJI[result]} ${result} ${asCode(name)}${reason ? `: ${asCode(reason)}` : ''}`;
   });
   // The report of a drill is about its scenario, not about its alert. A gate has one report for all systems.
   const reported = results.filter(({ kind }) => kind !== 'drill');
   const isShown = (entry) => entry.kind === 'gate' || !isFine(entry);
-  const shown = [...new Set(reported.filter(isShown).map(reportOf))].filter(Boolean);
+  // A comment is cut at its end, so the short tables go before the reports of runs.
+  const tables = results.map((entry) => (entry.kind === 'gate' ? reportOf(entry) : entry.overview));
+  const shown = [...new Set([...tables, ...reported.filter(isShown).map(reportOf)])].filter(Boolean);
   const folded = reported
     .filter((entry) => !isShown(entry) && reportOf(entry) !== undefined)
     .map(
@@ -118,14 +124,19 @@ export function summaryPage(results, reportOf) {
     // A single report begins with all that the list would say.
     ...(results.length === 1 && shown.length === 1 ? [] : [`**${countsText(results)}**\n\n${list.join('\n')}`]),
     ...shown,
-    '<!-- gameday: passed runs -->',
+    PASSED_RUNS,
     ...folded,
   ];
   let bytes = 0;
   const fitting = parts.filter((part) => {
     bytes += Buffer.byteLength(part);
-    return bytes <= SUMMARY_BYTES_MAX;
+    return bytes <= bytesMax;
   });
   const rest = fitting.length < parts.length ? ['The other reports are in the artifact.'] : [];
   return `${[...fitting, ...rest].join('\n\n')}\n\n`;
+}
+
+/** The summary without the reports of runs that passed. */
+export function commentPage(results, reportOf) {
+  return summaryPage(results, reportOf, COMMENT_BYTES_MAX).split(PASSED_RUNS)[0];
 }

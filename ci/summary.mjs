@@ -4,7 +4,7 @@ import { basename, join, relative, resolve } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { pathToFileURL } from 'node:url';
 import { isCompiled, isCurrent, root, runUnderCurrentNode } from '../bin/handover.mjs';
-import { indexPage, summaryPage } from './pages.mjs';
+import { commentPage, indexPage, summaryPage } from './pages.mjs';
 
 /** The order of the results: what needs attention comes first. */
 const ORDER = ['fail', 'error', 'inconclusive', 'expected', 'pass', 'skipped'];
@@ -14,16 +14,16 @@ if (!isCurrent(process.version)) {
   await runUnderCurrentNode('ci/summary.mjs');
   await new Promise(() => {});
 }
-const { copyRun } = await import(
-  pathToFileURL(join(root, `orchestrator/bundle/artifact.${isCompiled ? 'js' : 'ts'}`)).href
-);
+const load = (module) => import(pathToFileURL(join(root, `orchestrator/${module}.${isCompiled ? 'js' : 'ts'}`)).href);
+const { copyRun } = await load('bundle/artifact');
 
 const reports = process.argv[2];
 const printed = await json(process.stdin).catch(() => ({
   exitCode: 4,
   error: { message: 'it ended without a result' },
 }));
-const { exitCode, error, runs = [], drills = [], record: gate } = printed;
+const { exitCode, error, runs = [], drills = [], dependencies: rows, record: gate } = printed;
+const overview = rows && (await load('commands/run/dependencies/table')).dependencyMarkdown(rows);
 
 mkdirSync(reports, { recursive: true });
 const directories = printed.directories ?? (gate ? [printed] : runs).map((each) => each.directory);
@@ -31,12 +31,23 @@ const copies = new Map();
 for (const path of directories.filter(existsSync)) copies.set(basename(path), await copyRun(path, reports));
 
 const results = sorted([
-  ...runs.map(({ directory, record: { scenario, verdict, error } }) =>
-    resultOf('run', scenario.id, verdict?.result ?? 'error', error?.message ?? verdict?.reasons[0], directory),
-  ),
+  ...runs.map(({ directory, record: { id, scenario, verdict, error } }, index) => {
+    const findings = rows?.find(({ run }) => run === id)?.findings.join('; ');
+    const reason = error?.message ?? (findings || verdict?.reasons[0]);
+    return {
+      ...resultOf('run', scenario.id, verdict?.result ?? 'error', reason, directory),
+      ...(index === 0 && { overview }),
+    };
+  }),
   ...drills.map(({ alert, result, reason, runId }) => resultOf('drill', alert, result, reason, runId)),
-  ...(gate?.systems ?? []).map(({ system, result, reason }) =>
-    resultOf('gate', system, result === 'fail' && gate.expected ? 'expected' : result, reason, printed.directory),
+  ...(gate?.systems ?? []).map(({ system, result, reason, answersWrongly }) =>
+    resultOf(
+      'gate',
+      system,
+      result === 'fail' && gate.expected && !answersWrongly ? 'expected' : result,
+      reason,
+      printed.directory,
+    ),
   ),
   ...(error ? [resultOf('command', 'gameday', 'error', error.message)] : []),
 ]);
@@ -47,6 +58,7 @@ const all = sorted([...earlierResults(), ...results]);
 writeFileSync(resultsFile, `${JSON.stringify({ version: 1, results: all }, null, 2)}\n`);
 writeFileSync(join(reports, 'index.html'), indexPage(all));
 writeFileSync(join(reports, 'summary.md'), summaryPage(all, reportOf));
+writeFileSync(join(reports, 'comment.md'), commentPage(all, reportOf));
 if (process.env.GITHUB_STEP_SUMMARY) appendFileSync(process.env.GITHUB_STEP_SUMMARY, summaryPage(results, reportOf));
 
 // A log is read from its end.

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { judgedFigures } from '../../orchestrator/gate/index.ts';
+import { measuresOf } from '../../orchestrator/gate/index.ts';
 import { recordedPairs } from '../gate.ts';
 import { resample } from './resample.ts';
 
@@ -10,6 +10,6 @@ test('the gate hardly ever fails an unchanged version', async () => {
   expect((await resample(recorded, 500)).fail).toBeLessThanOrEqual(0.01);
 });
 
-test.each(judgedFigures(recorded))('it finds a fifth more time in %s', async (figure) => {
-  expect((await resample(recorded, 300, { figure, factor: 1.2 })).fail).toBeGreaterThanOrEqual(0.95);
+test.each(measuresOf(recorded))('it finds a fifth more time in $name', async (measure) => {
+  expect((await resample(recorded, 300, { measure, factor: 1.2 })).fail).toBeGreaterThanOrEqual(0.95);
 });

@@ -4,7 +4,7 @@ import { setImmediate as turn } from 'node:timers/promises';
 import { Prng } from '../../basics/prng.ts';
 import {
   decideOutcome,
-  type Figure,
+  type Measure,
   measureRounds,
   type Side,
   suspects,
@@ -13,7 +13,7 @@ import {
 } from '../../orchestrator/gate/index.ts';
 
 export interface Slowdown {
-  readonly figure: Figure;
+  readonly measure: Measure;
   /** The factor by which the same work takes longer. */
   readonly factor: number;
 }
@@ -41,7 +41,7 @@ export async function resample(
   };
   for (let gate = 0; gate < count; gate++) {
     const rounds = await measureRounds({ measure });
-    const [first, repeat = []] = rounds.map(suspects);
+    const [first, repeat = []] = rounds.map((round) => suspects(round));
     const { result } = decideOutcome(
       rounds,
       first!.filter((figure) => repeat.includes(figure)),
@@ -54,6 +54,9 @@ export async function resample(
   return { fail: fail / count, inconclusive: inconclusive / count, pairs: calls / count };
 }
 
-function slowed(trial: Trial, { figure, factor }: Slowdown): Trial {
-  return { ...trial, [figure]: trial[figure]! * (figure === 'throughput' ? 1 / factor : factor) };
+function slowed(trial: Trial, { measure: { key, name, costOf }, factor }: Slowdown): Trial {
+  const cost = factor * costOf(trial)!;
+  const route = trial.routes?.[name];
+  if (route !== undefined) return { ...trial, routes: { ...trial.routes, [name]: { ...route, seconds: cost } } };
+  return { ...trial, [key]: key === 'throughput' ? 1 / cost : cost };
 }

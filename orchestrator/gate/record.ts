@@ -18,8 +18,8 @@ export type Side = 'base' | 'head';
 export interface RouteTrial {
   /** The number of good answers. */
   readonly count: number;
-  /** Their median latency, in seconds. */
-  readonly p50: number;
+  /** The geometric mean of their latencies. It scatters less than the median, and moves if only some answers become slow. */
+  readonly seconds: number;
 }
 
 /** One measurement of one version. A figure that could not be measured is absent. */
@@ -64,7 +64,7 @@ export interface RouteResult {
   /** Only the head serves a route that is `new`, and only the base one that is `gone`. `rare` is too rare to judge. */
   readonly status: 'slower' | 'errors' | 'unclear' | 'gone' | 'new' | 'rare' | 'ok';
   readonly answers: Readonly<Partial<Record<Side, RouteAnswers>>>;
-  /** The median latency in seconds; absent unless two pairs have it. The lower bound allows for the number of routes. */
+  /** In seconds; absent unless two pairs have it. The lower bound allows for the number of routes. */
   readonly latency?: Estimate & Readonly<Record<Side, number>>;
 }
 

@@ -25,7 +25,7 @@ test('a base that does not build is named with the output of its build, and a di
     '--base',
     'main',
     '--build',
-    'git rev-parse --absolute-git-dir | grep -q base/.git && cat new.c',
+    'git rev-parse --absolute-git-dir | grep -q base/repository/.git && cat new.c',
   ).ended;
   expect(code).toBe(4);
   expect(stderr + stdout).toMatch(

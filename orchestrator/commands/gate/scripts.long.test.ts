@@ -1,5 +1,6 @@
 // @needs time
 
+import { readFileSync } from 'node:fs';
 /** Ordinary k6 scripts under the gate. The node waits instead of working, so the figures hold on a busy machine. */
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
@@ -21,12 +22,16 @@ beforeEach(() => {
 });
 afterEach(() => project.remove());
 
-async function gate(script: string, head: Record<string, string>): Promise<SystemResult & { exitCode: number }> {
+async function gate(
+  script: string,
+  head: Record<string, string>,
+  ...words: string[]
+): Promise<SystemResult & { exitCode: number }> {
   project.write({ 'my home/loadtests/get.js': `${IMPORTS}\n${script}` });
   project.commit('Load');
   project.write(head);
   const { exitCode, record } = JSON.parse(
-    (await project.gate('--base', 'main', '--pairs', '2', '--json').ended).stdout,
+    (await project.gate('--base', 'main', '--pairs', '2', '--json', ...words).ended).stdout,
   );
   return { exitCode, ...record.systems[0] };
 }
@@ -72,19 +77,71 @@ test.each([
     `const wrong = new Rate('wrong');
     export const options = { thresholds: { 'wrong{page:a}': ['rate<0.1'] } };
     export default () => wrong.add(http.get(node).body !== 'ok', { page: 'a' });`,
-    'threshold "wrong{page:a}: rate<0.1" was crossed',
+    /^the head crosses the script's threshold "wrong{page:a}: rate<0.1", and the base does not/,
+    1,
   ],
   [
     'an exception in a callback',
     `export default () => { const { body } = http.get(node); setTimeout(() => body === 'ok' || fail('no page'), 1); };`,
-    'no page',
+    /^the head could not be measured.*no page/,
+    4,
   ],
-])('quick wrong answers do not pass a script that finds them by %s', async (_, script, text) => {
+])('quick wrong answers do not pass a script that finds them by %s', async (_, script, text, code) => {
   project.write(answering("'ok'", '100'));
   const { exitCode, reason } = await gate(script, answering("'error'", '20'));
-  expect(reason).toMatch(/^the head could not be measured/);
-  expect(reason).toContain(text);
-  expect(exitCode).toBe(4);
+  expect(reason).toMatch(text);
+  expect(exitCode).toBe(code);
+});
+
+const TWO_ROUTES = `export default () => {
+  for (const path of ['/items/' + __VU, '/pay']) check(http.get(node + path), { [path.slice(0, 4)]: ({ status }) => status === 200 });
+};`;
+const paying = (status: string) =>
+  nodeThat(`if (request.url === '/pay') response.statusCode = ${status}; return setTimeout(() => response.end(), 100)`);
+
+test('errors on one route fail with its name, and no announcement excuses them', async () => {
+  project.write(paying('200'));
+  expect(await gate(TWO_ROUTES, paying('Math.random() < 0.2 ? 500 : 200'), '--perf-regression-expected')).toMatchObject(
+    {
+      exitCode: 1,
+      reason: expect.stringMatching(/^GET \/pay failed \d+ of \d+ times with the head \(status 500\), and 0 of/),
+    },
+  );
+});
+
+test('a route that the base lacks is new, the others are judged, and faults are said to be left out', async () => {
+  const scenario = 'my home/scenarios/smoke.yaml';
+  const faults = 'faults: [{ name: nap, at: 1s, pause: node:0, heal_after: 1s }]';
+  project.write({
+    ...paying('404'),
+    [scenario]: readFileSync(join(project.repository, scenario), 'utf8').replace('6s', '60s') + faults,
+  });
+  expect(await gate(TWO_ROUTES, paying('200'))).toMatchObject({
+    exitCode: 0,
+    routes: [
+      { name: 'GET /pay', status: 'new' },
+      { name: 'GET /items/#', status: 'ok' },
+    ],
+    notes: [expect.stringContaining('leaves out those of smoke (nap)'), expect.stringContaining('no totals')],
+  });
+});
+
+test('a threshold on times that only the head crosses fails, however small the change', async () => {
+  project.write(answering("'ok'", '930'));
+  const script = `export const options = { thresholds: { http_req_duration: ['med<990'] } };
+    export default () => { http.get(node); sleep(0.3); };`;
+  expect(await gate(script, answering("'ok'", '1000'))).toMatchObject({
+    exitCode: 1,
+    reason: expect.stringContaining('"http_req_duration: med<990" in 4 of 4 trials, and the base in none'),
+  });
+});
+
+test('teardown() runs with the data of setup(), and its checks count', async () => {
+  project.write(answering("'ok'", '100'));
+  const script = `export const setup = () => 7;
+    export default () => http.get(node);
+    export const teardown = (data) => check(data, { 'is not seven': (value) => value !== 7 });`;
+  expect((await gate(script, { 'README.md': '' })).reason).toContain('the check "is not seven" of teardown() failed');
 });
 
 test('a script whose named requests go to another address is refused', async () => {

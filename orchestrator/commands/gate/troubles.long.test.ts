@@ -52,13 +52,13 @@ test('a base from before the manifest is measured, and Ctrl-C ends nodes and loa
   expect((await gate.ended).code).toBe(130);
 });
 
-test('a machine under foreign load is inconclusive', async () => {
+test('on a machine under foreign load, narrow bounds pass', async () => {
   const loops = Array.from({ length: availableParallelism() }, () =>
     spawn('nice', ['-n', '19', process.execPath, '-e', 'while (process.uptime() < 200);']),
   );
-  const { code, stdout } = await project.gate('--base', 'main', '--all', '--pairs', '2').ended;
+  const { code, stdout } = await project.gate('--base', 'main', '--all', '--json').ended;
   for (const loop of loops) loop.kill();
-  expect(stdout).toMatch(/other programs used .* of the processors: repeat it on a quiet machine/);
-  expect(stdout).toMatch(/ 2 pairs[:,] .* worse.*; but other programs/);
-  expect(code).toBe(3);
+  const [{ rounds, reason }] = JSON.parse(stdout).record.systems;
+  expect(rounds[0].head[0].others).toBeGreaterThan(0.5);
+  expect({ code, reason }).toMatchObject({ code: 0 });
 });

@@ -39,11 +39,11 @@ test(
 );
 
 test(
-  'a head that the fixed rate saturates fails by its capacity',
+  'four times the work fails, with the route and its CPU time',
   async () => {
     expect(await gate(20, '--base', 'main', '--pairs', '2')).toMatchObject({
       exitCode: 1,
-      reason: expect.stringContaining('saturated the head'),
+      reason: expect.stringMatching(/GET \/ is .* times slower.*the CPU time of node went from/),
     });
   },
   TEN_MINUTES_MS,

@@ -4,6 +4,7 @@ import { parseLoadSummary } from '../../programs/k6/summary.ts';
 import { fittingLoad, isComparable } from './calibration.ts';
 import { Evidence, fewerAnswers, whyUnusable, wrongAnswers } from './evidence.ts';
 import { type LoadResult, latencyFigures, overallThroughput } from './figures.ts';
+import { RouteNames } from './routes.ts';
 import { Samples } from './samples.ts';
 import { Summary } from './summary.ts';
 
@@ -30,7 +31,7 @@ interface Part {
 }
 
 function loadOf(parts: Record<string, Part>, metrics: object = {}): LoadResult {
-  const samples = new Samples([4000]);
+  const samples = new Samples((origin) => (origin.endsWith(':4000') ? 'node' : undefined));
   for (const [part, { events, wallMs = 20, count = 100 }] of Object.entries(parts)) {
     const all: Event[] = [[0, 'gate_begun', 1, { part }], ...events, [wallMs, 'iteration_duration', wallMs]];
     for (let index = 0; index < count; index++)
@@ -49,9 +50,9 @@ const figuresOf = (result: LoadResult) => ({
   ...latencyFigures(result, fittingLoad(result)),
 });
 
-function doubtsOf(result: LoadResult, load: 'closed' | 'fixed' = 'closed'): string {
+function doubtsOf(result: LoadResult): string {
   const evidence = new Evidence(() => {});
-  evidence.add('head', load, result);
+  evidence.add('head', false, result);
   return evidence.doubts.join();
 }
 
@@ -110,7 +111,7 @@ test('each kind of threshold is judged where the load of the gate lets it hold',
 
   const slow = crossing('http_req_duration', { med: 5 }, 'med<2');
   expect([wrongAnswers(slow), doubtsOf(slow)]).toEqual([undefined, '']);
-  expect(doubtsOf(slow, 'fixed')).toMatch('med<2');
+  expect(slow.summary.crossed('times')).toEqual(['http_req_duration: med<2']);
 
   const small = crossing('http_reqs', { count: 100 }, 'count>1000');
   expect([wrongAnswers(small), doubtsOf(small)]).toEqual([undefined, '']);
@@ -141,4 +142,26 @@ test('a stored load that timed think time, or other scenarios, cannot be compare
   expect(isComparable(stored, fittingLoad(loadOf({ a: { events: get(20, 20) }, b: { events: get(20, 20) } })))).toBe(
     false,
   );
+});
+
+test('ids make no routes, while the names and groups of the script do', () => {
+  const words = Array.from({ length: 25 }, (_, index) => `w${String.fromCharCode(97 + index)}`);
+  const ask = (path: string, group = '') =>
+    get(5, 5).map(
+      ([at, metric, value]): Event => [at, metric, value, { url: `http://${NODE}${path}`, method: 'GET', group }],
+    );
+  const events = [
+    ...words.flatMap((word, id) => [`/items/${id}?a=b`, `/tags/${word}x`, `/rpc/${word}`].flatMap((path) => ask(path))),
+    ...ask('/items/1', '::cart'),
+  ];
+  const [routes] = new RouteNames(words.map((word) => `'/rpc/${word}'`).join()).of([
+    loadOf({ default: { events, count: 1 } }),
+  ]);
+  expect([...routes!.keys()]).toEqual([
+    'GET /items/#',
+    'GET /tags/#',
+    ...words.map((word) => `GET /rpc/${word}`),
+    'cart › GET /items/#',
+  ]);
+  expect(routes!.get('GET /items/#')!.latenciesMs).toHaveLength(25);
 });

@@ -79,7 +79,7 @@ export function sortedLatencies({ iterations }: ScenarioSamples): number[] {
 }
 
 /** The geometric mean gives each scenario the same weight, however slow or frequent it is. It is NaN for no values. */
-function geometricMean(values: readonly number[]): number {
+export function geometricMean(values: readonly number[]): number {
   return Math.exp(mean(values.map(Math.log)));
 }
 

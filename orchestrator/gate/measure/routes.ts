@@ -3,7 +3,7 @@
 import { groupBy } from '../../../basics/group_by.ts';
 import { type Route, routeNames } from '../../model/requests/names.ts';
 import type { RouteTrial } from '../record.ts';
-import { type LoadResult, quantile } from './figures.ts';
+import { geometricMean, type LoadResult, quantile } from './figures.ts';
 import type { RouteSamples } from './samples.ts';
 import { FIXED_SECONDS_MAX } from './shapes.ts';
 
@@ -11,6 +11,8 @@ import { FIXED_SECONDS_MAX } from './shapes.ts';
 const NAMES_MAX = 100;
 /** The answers that a trial should have of a typical route. */
 const ANSWERS_WANTED = 200;
+/** A script that times its operations in whole milliseconds gives zeros, which have no logarithm. */
+const LATENCY_MS_MIN = 0.05;
 
 export type NamedRoutes = ReadonlyMap<string, Omit<RouteSamples, 'route'>>;
 
@@ -60,7 +62,7 @@ function merged(some: readonly RouteSamples[]): Omit<RouteSamples, 'route'> {
     all: some.reduce((sum, { all }) => sum + all, 0),
     failed: some.reduce((sum, { failed }) => sum + failed, 0),
     status: some.findLast(({ status }) => status !== undefined)?.status,
-    latenciesMs: some.flatMap(({ latenciesMs }) => latenciesMs).sort((a, b) => a - b),
+    latenciesMs: some.flatMap(({ latenciesMs }) => latenciesMs).map((ms) => Math.max(ms, LATENCY_MS_MIN)),
   };
 }
 
@@ -69,7 +71,7 @@ export function routeFigures(routes: NamedRoutes): Record<string, RouteTrial> {
   return Object.fromEntries(
     answered.map(([name, { latenciesMs }]) => [
       name,
-      { count: latenciesMs.length, p50: quantile(latenciesMs, 0.5) / 1000 },
+      { count: latenciesMs.length, seconds: geometricMean(latenciesMs) / 1000 },
     ]),
   );
 }

@@ -216,11 +216,6 @@ export class TrialRunner {
       return bill;
     });
     if (head !== undefined) this.#bills.push({ base: base!, head });
-    if (process.env.GRAW)
-      (await import('node:fs')).appendFileSync(
-        process.env.GRAW,
-        `${JSON.stringify(all.map((e) => ({ r: [...e.routes], u: [...e.usage!], i: [...e.result.samples!.scenarios.values()][0]!.iterations.map((x) => x.latencyMs) })))}\n`,
-      );
     return all;
   }
 
@@ -247,8 +242,12 @@ export class TrialRunner {
     await this.#prepare(shape);
     const meters = step.turns && (await this.#clusters.each(({ cluster }) => watchUsage(cluster)));
     const results: LoadResult[] = [];
-    for (const some of step.isOneByOne ? running.map((one) => [one]) : [running])
-      results.push(...(await this.#clusters.each((one) => this.#loadOne(one, shape, step), some)));
+    const loadOne = async (one: Running) => {
+      results[running.indexOf(one)] = await this.#loadOne(one, shape, step);
+    };
+    const inOrder = step.turns?.order[0] === 'head' ? running.toReversed() : running;
+    for (const some of step.isOneByOne ? inOrder.map((one) => [one]) : [inOrder])
+      await this.#clusters.each(loadOne, some);
     const usages = await this.#clusters.each(async (_, index) => meters?.[index]?.());
     if (meters && usages.includes(undefined))
       this.#evidence.note('CPU time and memory could not be read in every pair');

@@ -58,7 +58,7 @@ export function measuresOf(trials: Trials, risk = RISK): Measure[] {
   // A false alarm has to happen in both rounds. With this risk in each, all routes together raise one as seldom as one route would.
   const lowerRisk = risk / Math.sqrt(names.length);
   const routes = names.flatMap((name) => {
-    const costOf = (trial: Trial) => trial.routes?.[name]?.p50;
+    const costOf = (trial: Trial) => trial.routes?.[name]?.seconds;
     const found = compareCost(trials, costOf, risk, lowerRisk);
     const answers = Math.min(answersOf(trials.base, name), answersOf(trials.head, name));
     return found ? { ...found, key: routeKey(name), name, upperMax: UPPER_MAX.route, answers, costOf } : [];

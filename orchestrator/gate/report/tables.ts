@@ -62,7 +62,7 @@ function routeTable(routes: readonly RouteResult[]): Table {
       `${errors(answers.base)} → ${errors(answers.head)}`,
       STATUS[status],
     ]);
-  return [['median by route', 'base', 'head', 'worse by', 'bounds', 'errors', ''], ...rows];
+  return [['latency by route', 'base', 'head', 'worse by', 'bounds', 'errors', ''], ...rows];
 }
 
 function costTables(costs: readonly Cost[]): Table[] {

@@ -31,9 +31,9 @@ export class Project extends Playground {
   readonly repository = join(this.directory, 'repository');
   readonly manifest = join(this.repository, 'my home/system.ts');
 
-  constructor() {
+  constructor(files: Record<string, string> = FILES) {
     super();
-    this.write(FILES);
+    this.write(files);
     this.git('init', '--initial-branch=main');
     this.commit('Begin');
   }

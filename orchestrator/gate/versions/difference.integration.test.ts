@@ -31,7 +31,8 @@ function doubtOf(line: string, changed = ['server.cjs'], more: Partial<Checkouts
   const [command, ...words] = line.replaceAll('@', root).split(' ');
   const start = { command: command!, arguments: words, environment: {} };
   const [base, head] = SIDES.map((side) => identifyProgram(start, [], join(root, side), join(root, 'data')));
-  const checkouts = { worktree: join(root, 'worktree'), folder: join(root, 'checkouts'), changed };
+  const trees = { base: join(root, SIDES[0]!), head: join(root, SIDES[1]!) };
+  const checkouts = { trees, worktree: join(root, 'worktree'), folder: join(root, 'checkouts'), changed };
   return whySameProgram({ ...checkouts, borrowed: [], building: { from: 0, to: 0 }, ...more }, { base, head });
 }
 

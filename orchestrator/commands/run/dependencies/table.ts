@@ -1,8 +1,10 @@
 /** Formats the rows of `run --dependencies`: a table, the findings, and the result. */
 
+import picocolors from 'picocolors';
 import { counted } from '../../../../basics/counted.ts';
 import { groupBy } from '../../../../basics/group_by.ts';
 import { listText } from '../../../../basics/list_text.ts';
+import { asWritten } from '../../../../basics/markdown_text.ts';
 import type { DependencyRow } from '../../../dependencies/index.ts';
 import { shareText } from '../../../model/clients.ts';
 import { formatDuration } from '../../../model/duration.ts';
@@ -16,12 +18,29 @@ const NOTE = '!';
 const GRAVEST_FIRST: readonly Outcome[] = ['fail', 'inconclusive', 'none', 'pass'];
 
 export function dependencyTable(rows: readonly DependencyRow[], { width, colors }: Page): string {
-  const paints = { ...resultPaints(colors), none: colors.red };
+  const paints = paintsOf(colors);
   const table = headedColumns([HEAD, ...rows.map(cells)], colors, (cell, column, line) => {
     if (column > 0) return cell;
     return cell === NOTE ? colors.yellow(cell) : paints[rows[line - 1]!.result](cell);
   });
   const findings = sentences(rows).map((sentence) => indented(sentence, width));
+  return [table, '', resultLine(rows, colors), ...findings].join('\n');
+}
+
+/** The same for the summary of a CI job. */
+export function dependencyMarkdown(rows: readonly DependencyRow[]): string {
+  const lines = [HEAD, ...rows.map(cells)].map((row) => `| ${row.map(asWritten).join(' | ')} |`);
+  const table = lines.toSpliced(1, 0, `|${'---|'.repeat(HEAD.length)}`).join('\n');
+  const findings = sentences(rows).map((sentence) => `- ${asWritten(sentence)}`);
+  const result = asWritten(resultLine(rows, picocolors.createColors(false)));
+  return ['### When a dependency breaks', result, table, findings.join('\n')].join('\n\n').trimEnd();
+}
+
+function paintsOf(colors: Page['colors']) {
+  return { ...resultPaints(colors), none: colors.red };
+}
+
+function resultLine(rows: readonly DependencyRow[], colors: Page['colors']): string {
   const count = (outcome: Outcome) => rows.filter(({ result }) => result === outcome).length;
   const worst = GRAVEST_FIRST.find((outcome) => count(outcome) > 0)!;
   const lacking = rows.filter(({ lacksAlert }) => lacksAlert).length;
@@ -29,9 +48,8 @@ export function dependencyTable(rows: readonly DependencyRow[], { width, colors 
     .filter((outcome) => count(outcome) > 0)
     .map((outcome) => `${count(outcome)} ${outcome === 'none' ? 'without a verdict' : outcome}`);
   const unalerted = lacking === 0 ? '' : colors.yellow(`; ${lacking} would raise no alert`);
-  const word = paints[worst](colors.bold(`${OUTCOMES[worst].symbol} ${OUTCOMES[worst].word}`));
-  const result = `${word}  ${counted(rows.length, 'fault')}: ${counts.join(', ')}${unalerted}`;
-  return [table, '', result, ...findings].join('\n');
+  const word = paintsOf(colors)[worst](colors.bold(`${OUTCOMES[worst].symbol} ${OUTCOMES[worst].word}`));
+  return `${word}  ${counted(rows.length, 'fault')}: ${counts.join(', ')}${unalerted}`;
 }
 
 /** Returns the findings, the gravest first. A reason that several rows give is said once. */
