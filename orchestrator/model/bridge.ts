@@ -109,7 +109,7 @@ export interface Strain {
   readonly busy: readonly StrainSpan[];
   /** The times at which calls waited for a free connection, although the node kept answering. */
   readonly crowded: readonly Span[];
-  /** For how long in all the event loop was not idle. */
+  /** For how long in all the event loop has worked or was blocked. Waits for a processor do not count. */
   readonly activeMs?: number;
   /** The limit of connections to each node. */
   readonly connections: number;

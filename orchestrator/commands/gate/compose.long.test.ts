@@ -89,7 +89,7 @@ describeWith('docker', succeeds('docker compose version && docker ps'))('a Compo
       changes: [],
     }),
   );
-  afterAll(() => docker('rmi', IMAGE));
+  afterAll(() => void docker('rmi', IMAGE));
 
   beforeEach(async () => {
     project = new Project(FILES);

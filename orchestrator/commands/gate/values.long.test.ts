@@ -17,13 +17,14 @@ const project = new Project({
     version: 1, name: 'mine', nodes: { default: 1, min: 1, max: 1 }, ports: ['http'],
     parameters: { write_ms: '80', driver_ms: '0', unused: 'a' },
     start: ({ ports }, { parameters }) => ({ command: [process.execPath, import.meta.dirname + '/node.cjs', ports.http, parameters.write_ms] }),
+    sidecars: { idler: () => ({ command: ['sleep', '600'] }) },
     connect({ host, ports }, { parameters }) {
       const ask = async (...words) => {
         Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, Number(parameters.driver_ms));
         const response = await fetch('http://' + host + ':' + ports.http + '/' + words.map(encodeURIComponent).join('/'));
         return decodeURIComponent(await response.text()) || null;
       };
-      return { write: (key, value) => ask(key, value), read: (key) => ask(key) };
+      return { write: (key, value) => ask(key, value), read: (key) => ask(key), readAll: async () => ({}) };
     },
   };`,
   'my home/scenarios/smoke.yaml':

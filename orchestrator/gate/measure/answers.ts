@@ -19,7 +19,7 @@ const NAMED_MAX = 3;
 const NEWER_SCRIPT =
   "\nBoth sides get the worktree's load script. If the base cannot serve it, give another --scenario.";
 
-type Counts = Pick<RouteSamples, 'all' | 'failed' | 'status'>;
+type Counts = Pick<RouteSamples, 'all' | 'failed' | 'status'> & { readonly loadsWithErrors: number };
 
 /** Ends a gate whose head clearly gives more errors than its base. */
 export class MoreErrors extends Error {}
@@ -34,8 +34,13 @@ export class Answers {
   add(side: Side, result: LoadResult, routes: NamedRoutes): void {
     for (const [name, { all, failed, status }] of routes) {
       const sides = this.#routes.get(name) ?? {};
-      const before = sides[side] ?? { all: 0, failed: 0 };
-      sides[side] = { all: before.all + all, failed: before.failed + failed, status: status ?? before.status };
+      const before = sides[side] ?? { all: 0, failed: 0, loadsWithErrors: 0 };
+      sides[side] = {
+        all: before.all + all,
+        failed: before.failed + failed,
+        status: status ?? before.status,
+        loadsWithErrors: before.loadsWithErrors + Math.min(1, failed),
+      };
       this.#routes.set(name, sides);
     }
     const wrong = wrongAnswers(result);
@@ -52,11 +57,13 @@ export class Answers {
   /** Says how the head's answers are worse than those of the base, once that is certain. */
   get failure(): string | undefined {
     const { base, head } = this.#crossed;
-    const repeated = head.filter((text, index) => head.indexOf(text) < index && !base.includes(text));
+    const repeated = head.filter(
+      (text) => head.filter((each) => each === text).length >= WRONG_LOADS_MAX && !base.includes(text),
+    );
+    // One stall fails the requests of all clients at once, so a second load has to agree.
+    const worse = this.#worse(CHANCE.failure).filter((name) => this.#routes.get(name)!.head!.loadsWithErrors > 1);
     const all = [
-      ...this.#worse(CHANCE.failure)
-        .slice(0, NAMED_MAX)
-        .map((name) => this.#errorText(name)),
+      ...worse.slice(0, NAMED_MAX).map((name) => this.#errorText(name)),
       ...[...new Set(repeated)].map(
         (text) => `the head crosses the script's threshold "${text}", and the base does not`,
       ),
@@ -64,21 +71,25 @@ export class Answers {
     return all.join('; ') || undefined;
   }
 
-  /** Says why a side's answers rule a comparison out. Before the last load it waits for more of them. */
-  whyUnfit(side: Side, isOver: boolean): string | undefined {
+  /** Says why a side's answers rule a comparison out. */
+  whyUnfit(side: Side, loadsMin = WRONG_LOADS_MAX): string | undefined {
     const wrong = this.#wrong[side];
-    if (wrong.length < (isOver ? 1 : WRONG_LOADS_MAX)) return undefined;
+    if (wrong.length < loadsMin) return undefined;
     // An exception keeps the base from the requests that follow the new one.
     if (side === 'base' && this.refusedByBase.length > 0 && !this.#hasBaseThrown) return undefined;
     const failing = [...this.#routes].filter(([, sides]) => sides[side]?.failed).map(([name]) => name);
     const where = failing.length === 0 ? '' : `, with errors on ${listText(failing.slice(0, NAMED_MAX))}`;
-    return `${wrong[0]}${where}${side === 'base' ? NEWER_SCRIPT : ''}`;
+    return `${wrong[0]}${where}${side === 'base' && loadsMin > 1 ? NEWER_SCRIPT : ''}`;
   }
 
   get doubts(): string[] {
     const unserved = [...this.#routes].filter(([, { head }]) => refuses(head)).map(([name]) => name);
     const names = [...new Set([...this.#worse(CHANCE.doubt), ...unserved])].slice(0, NAMED_MAX);
-    return names.map((name) => `${this.#errorText(name)}: look at the logs`);
+    const sporadic = (['base', 'head'] as const).flatMap((side) => {
+      const why = this.whyUnfit(side, 1);
+      return why === undefined ? [] : [`in a load of the ${side}, ${why}`];
+    });
+    return [...names.map((name) => this.#errorText(name)), ...sporadic].map((text) => `${text}: look at the logs`);
   }
 
   /** Lists all routes, each with a status if its answers decide that. */

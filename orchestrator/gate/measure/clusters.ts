@@ -66,7 +66,8 @@ export class Clusters {
 
   #start(contender: Contender, rival?: PlannedRun): Promise<Running> {
     return contender.start(rival?.loaded.scenario.parameters).catch((error: unknown) => {
-      throw failureOfStart(contender.side, error, contender.logs);
+      const hasCheckout = this.#plans.get(contender.side)!.loaded.home !== this.#context.systems.home;
+      throw failureOfStart(contender.side, error, contender.logs, hasCheckout);
     });
   }
 

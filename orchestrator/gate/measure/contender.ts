@@ -15,6 +15,7 @@ import { assertMethods } from '../../members/bridge/in_run.ts';
 import type { Cluster, ClusterOptions } from '../../members/types.ts';
 import { mayExit } from '../../model/exits.ts';
 import { RUN_FILES } from '../../model/record.ts';
+import { ProcessRegistry } from '../../programs/process/registry.ts';
 import { obtainRunTools, openRun, type PlannedRun, runExperiment } from '../../run/index.ts';
 import type { GateContext } from '../context.ts';
 import type { Side } from '../record.ts';
@@ -84,7 +85,7 @@ export class Contender {
     failed: (error: unknown) => void,
     use: (running: Running) => Promise<void>,
   ): Promise<void> {
-    const { root, directories, registry, signal, directory: gate } = this.#context;
+    const { root, directories, registry: parent, signal, directory: gate } = this.#context;
     const { side, logs } = this;
     const { loaded, source } = this.#plan;
     const id = runId(`${loaded.scenario.system}-${side}`, new Date(), String(this.#folders.length));
@@ -95,6 +96,8 @@ export class Contender {
     const emit = (event: RunEvent) => this.#show(event);
     const options = { ...this.#plan, root, directories, signal, seed: 0, builds: this.#builds, emit };
     using opened = openRun(options, directory, newRecord(directory, options));
+    const file = join(scratch, RUN_FILES.processes);
+    const registry = new ProcessRegistry({ file, runId: gate.id, runDirectory: gate.path, parent });
     const run = { ...opened, registry, tools: await obtainRunTools(opened, this.#plan) };
     const { programs = [] } = run.journal.record;
     await runExperiment(run, source.driver!, {

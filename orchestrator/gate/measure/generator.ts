@@ -7,9 +7,9 @@ import type { Running } from './contender.ts';
 import type { LoadResult } from './figures.ts';
 
 /** The bridge has one thread, which is the limit if it works for this share of its side's turns. */
-const BRIDGE_BUSY = 0.85;
-/** k6 is the limit if the machine is this busy, and k6 uses this many cores and this multiple of the members' time. */
-const K6 = { machineBusy: 0.7, cores: 0.5, ofMembers: 3 };
+const BRIDGE_BUSY = 0.7;
+/** k6 and the bridge are the limit if the machine is this busy, and they use this many cores and this multiple of the members' time. */
+const CROWDING = { machineBusy: 0.7, cores: 0.5, ofMembers: 3 };
 
 export type Generator = 'the bridge' | 'k6';
 
@@ -42,7 +42,12 @@ export async function watchGenerators(all: readonly Running[]) {
         machineBusy(),
       );
     if (outcomes.every((each, index) => bridges[index]! >= BRIDGE_BUSY * turnSeconds(each))) return 'the bridge';
-    const needed = Math.max(K6.cores * total(turnSeconds), K6.ofMembers * total(({ cpuSeconds }) => cpuSeconds));
-    return machineBusy() >= K6.machineBusy && k6Seconds >= needed ? 'k6' : undefined;
+    const needed = Math.max(
+      CROWDING.cores * total(turnSeconds),
+      CROWDING.ofMembers * total(({ cpuSeconds }) => cpuSeconds),
+    );
+    const bridgeSeconds = bridges.reduce((sum, seconds) => sum + seconds, 0);
+    if (machineBusy() < CROWDING.machineBusy || k6Seconds + bridgeSeconds < needed) return undefined;
+    return bridgeSeconds > k6Seconds ? 'the bridge' : 'k6';
   };
 }

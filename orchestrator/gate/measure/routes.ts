@@ -41,9 +41,11 @@ export class RouteNames {
 
   #names(): Map<string, string> {
     const routes = [...this.#seen.values()];
+    // The routes of the first service keep their names if the script calls another one later.
+    const first = routes.find(({ host }) => host !== '')?.host;
     const plain = routeNames(
       routes,
-      () => false,
+      (host) => host === first,
       (word) => this.#written.has(word),
     );
     const names = routes.map(({ group }, index) => (group === '' ? plain[index]! : `${group} › ${plain[index]}`));
@@ -74,6 +76,12 @@ export function routeFigures(routes: NamedRoutes): Record<string, RouteTrial> {
       { count: latenciesMs.length, seconds: geometricMean(latenciesMs) / 1000 },
     ]),
   );
+}
+
+export function slowdownOfShared(base: NamedRoutes, head: NamedRoutes): number {
+  const before = routeFigures(base);
+  const shared = Object.entries(routeFigures(head)).filter(([name]) => name in before);
+  return geometricMean(shared.map(([name, { seconds }]) => seconds / before[name]!.seconds));
 }
 
 /** Returns for how long the fixed rate should last, judging by the routes of a load with that many iterations. */

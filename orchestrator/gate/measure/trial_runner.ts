@@ -4,6 +4,7 @@ import { listText } from '../../../basics/list_text.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { scriptFile } from '../../inputs/scenario/script_file.ts';
 import { sourcesOf } from '../../programs/k6/imports.ts';
+import { TICKS_PER_SECOND } from '../../programs/process/usage.ts';
 import type { PlannedRun } from '../../run/index.ts';
 import type { GateContext } from '../context.ts';
 import { type Bill, type Bills, compareCosts } from '../costs/changes.ts';
@@ -16,11 +17,11 @@ import { commonLoad, FIRST_LOAD, SECONDS, TURN, wouldSaturate } from './calibrat
 import { Clusters } from './clusters.ts';
 import type { Running } from './contender.ts';
 import { Evidence, fewerAnswers, whyUnusable } from './evidence.ts';
-import { type LoadResult, latencyFigures, onlyPauses, overallThroughput } from './figures.ts';
+import { geometricMean, type LoadResult, latencyFigures, onlyPauses, overallThroughput } from './figures.ts';
 import { type Generator, watchGenerators } from './generator.ts';
 import { Loader } from './loader.ts';
 import { controlFigures } from './machine.ts';
-import { type NamedRoutes, RouteNames, routeFigures, secondsForRoutes } from './routes.ts';
+import { type NamedRoutes, RouteNames, routeFigures, secondsForRoutes, slowdownOfShared } from './routes.ts';
 import { closed, FIRST_LOAD_SECONDS_MAX, fixed, type Shape } from './shapes.ts';
 
 /** CPU times below this are too coarse to compare, because the kernel counts in steps of 10 ms. */
@@ -30,6 +31,8 @@ const DROPPED_SHARE_MAX = 0.05;
 const SLOW_START_MS = 10_000;
 /** A request is many times larger, so a service that receives less for each gets hardly any. */
 const BYTES_PER_REQUEST_MIN = 10;
+/** At full speed, the work for a new route delays the others. A larger factor may be a loss of capacity. */
+const SLOWDOWN_BESIDE_NEW_MAX = 1.5;
 
 interface Step {
   readonly isSampled: boolean;
@@ -57,6 +60,8 @@ export class TrialRunner {
   readonly #hasBridge: boolean;
   readonly #bills: Bills[] = [];
   readonly #limits: (Generator | undefined)[] = [];
+  /** For each closed load, how many times longer the head took for the routes that both sides serve. */
+  readonly #slowdowns: number[] = [];
   #differences: readonly string[] | undefined;
   #control: Trial = {};
   #startsSlowly = false;
@@ -134,7 +139,7 @@ export class TrialRunner {
       const hasCpu = Math.max(...working.map((each) => each.cpuSeconds)) >= CPU_SECONDS_MIN;
       const totals = {
         throughput: overallThroughput(worked, load),
-        cpu: hasCpu ? Math.max(cpuSeconds, CPU_SECONDS_MIN) / worked.summary.iterations : undefined,
+        cpu: hasCpu ? Math.max(cpuSeconds, 1 / TICKS_PER_SECOND) / worked.summary.iterations : undefined,
         ...latencyFigures(result, load),
       };
       return {
@@ -163,11 +168,15 @@ export class TrialRunner {
 
   /** Judges what only all loads together show. */
   finish(): void {
-    this.#assertFit(true);
     const refused = this.answers.refusedByBase;
     if (refused.length > 0)
       this.#evidence.note(
         `the base does not serve ${listText(refused)}, so only the other routes are compared, and no totals`,
+      );
+    const slowdown = geometricMean(this.#slowdowns);
+    if (refused.length > 0 && slowdown > SLOWDOWN_BESIDE_NEW_MAX)
+      this.#evidence.doubt(
+        `at full speed the other routes took ${slowdown.toFixed(1)} times as long: to see whether the new route is the cause, give a --scenario without it`,
       );
     const limits = this.#limits.filter((limit) => limit !== undefined);
     if (2 * limits.length <= this.#limits.length) return;
@@ -185,6 +194,7 @@ export class TrialRunner {
     await this.#prepare(closed(load));
     const findLimit = await watchGenerators(this.#clusters.running);
     const all = await this.#load(closed(load), { isSampled: isSampled(load), turns: { lengthMs: load.turnMs, order } });
+    this.#slowdowns.push(slowdownOfShared(all[0]!.routes, all.at(-1)!.routes));
     this.#limits.push(
       await findLimit(all.map((each) => ({ ...each, throughput: overallThroughput(each.result, load) }))),
     );
@@ -256,7 +266,7 @@ export class TrialRunner {
       this.#evidence.add(side, isWarmUp, results[index]!);
       if (!isWarmUp) this.answers.add(side, results[index]!, routes[index]!);
     }
-    this.#assertFit(false);
+    this.#assertFit();
     const [base, head] = results;
     const lack = head && !isWarmUp && shape.size.closed && fewerAnswers(base!, head);
     if (lack) throw this.#clusters.failure('head', lack);
@@ -278,11 +288,11 @@ export class TrialRunner {
     return result;
   }
 
-  #assertFit(isOver: boolean): void {
+  #assertFit(): void {
     const { failure } = this.answers;
     if (failure !== undefined) throw new MoreErrors(failure);
     for (const side of ['base', 'head'] as const) {
-      const why = this.answers.whyUnfit(side, isOver);
+      const why = this.answers.whyUnfit(side);
       if (why !== undefined) throw this.#clusters.failure(side, why);
     }
   }

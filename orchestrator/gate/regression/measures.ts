@@ -8,8 +8,10 @@ import { compareCost, compareFigures, costOfFigure, RISK } from './statistics.ts
 export const CHANGE_MIN = 0.1;
 /** A pass needs upper bounds below these. A route has only a part of the requests, so its bounds are wider. */
 const UPPER_MAX = { figure: 0.15, route: 0.25 };
-/** With fewer answers in a trial, wide bounds do not keep a route from a pass. */
+/** With fewer answers in a trial, wide bounds do not keep a route from a pass, unless it looks worse or twice as slow. */
 const RARE_ANSWERS = 20;
+/** A threshold may be crossed by chance in this share of the trials. */
+export const CROSSED_SHARE_MAX = 0.25;
 
 export const FIGURE_NAMES: Readonly<Record<Figure, string>> = {
   throughput: 'throughput',
@@ -41,7 +43,8 @@ export const looksWorse = ({ change, lower }: Estimate) => change >= CHANGE_MIN 
 
 /** Whether the measure stands in the way of a pass. */
 export function isOpen(measure: Measure, rareAnswers = RARE_ANSWERS): boolean {
-  return !isCleared(measure) && ((measure.answers ?? rareAnswers) >= rareAnswers || looksWorse(measure));
+  const { answers = rareAnswers, change } = measure;
+  return !isCleared(measure) && (answers >= rareAnswers || looksWorse(measure) || change >= 1);
 }
 
 export function measuresOf(trials: Trials, risk = RISK): Measure[] {

@@ -11,7 +11,7 @@ export function observation(trials: Trials, measures: readonly Measure[]): strin
     .sort((a, b) => b.change - a.change)
     .map((measure) => ({ ...measure, ratios: costRatios(trials, measure) }));
   const shown = worse.find(({ ratios }) => ratios.every((ratio) => ratio > 1)) ?? worse[0];
-  const all = `${trials.head.length} ${trials.isPaired ? 'pairs' : 'trials'}`;
+  const all = `${shown?.ratios.length ?? trials.head.length} ${trials.isPaired ? 'pairs' : 'trials'}`;
   if (shown === undefined) return `averaged over ${all}, no judged figure was ${100 * CHANGE_MIN}% worse`;
 
   const { name, change, ratios } = shown;
@@ -24,5 +24,5 @@ export function observation(trials: Trials, measures: readonly Measure[]): strin
 /** Returns how many times more each trial of the head cost than its partner, or than the stored base. */
 function costRatios({ isPaired, base, head }: Trials, { key, costOf, base: typical }: Measure): number[] {
   const stored = key === 'throughput' ? 1 / typical : typical;
-  return head.map((trial, pair) => costOf(trial)! / (isPaired ? costOf(base[pair]!)! : stored));
+  return head.map((trial, pair) => costOf(trial)! / (isPaired ? costOf(base[pair]!)! : stored)).filter(Number.isFinite);
 }

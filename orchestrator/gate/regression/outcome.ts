@@ -4,6 +4,7 @@ import { counted } from '../../../basics/counted.ts';
 import { mean } from '../../model/statistics.ts';
 import type { RouteResult, SystemResult, Trials } from '../record.ts';
 import {
+  CROSSED_SHARE_MAX,
   crossedByHead,
   crossings,
   isCleared,
@@ -19,8 +20,6 @@ import { compareCost, compareFigures, mergeRounds } from './statistics.ts';
 
 export const RULE = 'RegressionOver10Percent';
 
-/** A threshold may be crossed by chance in this share of the trials. */
-const CROSSED_SHARE_MAX = 0.25;
 /** The largest mean share of all processors that other programs may use. */
 const OTHERS_MAX = 0.2;
 /** The largest change of the control figure between the base and the head. */
@@ -82,7 +81,9 @@ export function decideOutcome(
         judged.filter(({ key }) => firing.includes(key)),
       );
   if (failure !== undefined) return { result: 'fail', reason: failure, ...found };
-  const cause = disturbed ? `${disturbed}: repeat it on a quiet machine` : whyOpen(all, judged);
+  const cause = disturbed
+    ? `${disturbed}: repeat it on a quiet machine`
+    : (whyOpen(all, judged) ?? whyVanished(found.routes));
   if (cause === undefined) return { result: 'pass', reason: passText(judged, found.routes), ...found };
   const seen = observation(all, judged);
   return { result: 'inconclusive', reason: seen === undefined ? cause : `${seen}; but ${cause}`, ...found };
@@ -117,6 +118,14 @@ function whyOpen(all: Trials, judged: readonly Measure[]): string | undefined {
   const busy = unrest(all);
   const bound = `${widest.name} may be up to ${sizeText(widest.upper)} worse, and a pass needs less than ${100 * widest.upperMax}%`;
   return `${bound}${busy ? ` (${busy}, which widens the bounds)` : ''}: ${advice}`;
+}
+
+/** Both sides get the same script, so it stops asking for a route only because of an answer, such as an empty list. */
+function whyVanished(routes: readonly RouteResult[]): string | undefined {
+  const gone = routes.find(({ status, answers }) => status === 'gone' && answers.head === undefined);
+  const hasSuccessor = routes.some(({ status, answers }) => status === 'new' && answers.base === undefined);
+  if (gone === undefined || hasSuccessor) return undefined;
+  return `${gone.name} is gone, and no route takes its place: check the head's answers that should lead there`;
 }
 
 /** A busy neighbour may saturate a side now and then. The bounds then allow for that pair. */

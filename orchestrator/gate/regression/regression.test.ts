@@ -144,6 +144,14 @@ describe('routes and thresholds', () => {
     });
   });
 
+  test('a route that vanishes does not pass, nor does a rare one that is often many times slower', async () => {
+    expect((await decide((isHead) => ({ routes: { a: route(1), ...(!isHead && { b: route(1) }) } }))).reason).toContain(
+      'but b is gone',
+    );
+    const uneven = await decide((isHead, pair) => ({ routes: { a: route(isHead && pair % 2 === 1 ? 9 : 1, 4) } }), 4);
+    expect(uneven.result).toBe('inconclusive');
+  });
+
   test('thirty routes raise a false alarm as seldom as one', async () => {
     const random = new Prng(1);
     const noise = () => route(Math.exp(random.float() + random.float()));

@@ -4,7 +4,7 @@
  * `gameday bench gate` counts the errors.
  */
 import type { Side, Trial, Trials } from '../record.ts';
-import { crossedByHead, isOpen, looksWorse, measuresOf } from './measures.ts';
+import { CROSSED_SHARE_MAX, crossedByHead, isOpen, looksWorse, measuresOf } from './measures.ts';
 import { disturbance } from './outcome.ts';
 import { mergeRounds } from './statistics.ts';
 
@@ -60,5 +60,6 @@ function isClear(trials: Trials, first: Trials | undefined): boolean {
   const suspected = first && suspects(first);
   if (suspects(trials, EARLY_RISK).some((key) => suspected?.includes(key) ?? true)) return true;
   const all = first ? mergeRounds([first, trials]) : trials;
+  if (crossedByHead(all, CROSSED_SHARE_MAX).length > 0) return false;
   return !measuresOf(all, EARLY_RISK).some((measure) => isOpen(measure, HOPELESS_ANSWERS));
 }

@@ -44,7 +44,8 @@ export function withCause(found: SystemResult): SystemResult {
   const growth = ({ base = 0, head = 0 }: Cost) => head - base;
   const grown = (kind: Cost['kind']) =>
     costs.filter((cost) => cost.kind === kind && cost.hasChanged && growth(cost) > 0);
-  const [cost] = [...grown('counter'), ...grown('cpu').sort((a, b) => growth(b) - growth(a))];
+  const isOfWorst = ({ route }: Cost) => route === undefined || route === routes[0]?.name;
+  const [cost] = [...grown('counter').filter(isOfWorst), ...grown('cpu').sort((a, b) => growth(b) - growth(a))];
   if (result !== 'fail' || cost === undefined) return found;
   const subject = cost.series ?? `the CPU time of ${cost.service}`;
   const unit = cost.route === undefined ? 'a request' : `for each ${cost.route}`;

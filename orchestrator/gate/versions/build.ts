@@ -22,6 +22,7 @@ import { composeFiles, filesOfHome, ignoredSettings, lend } from './loans.ts';
 import { type Repository, type Version, WITHOUT_HOOK_VARIABLES } from './repository.ts';
 
 const LOCK = 'package-lock.json';
+const PACKAGE_FILE = /^(package(-lock)?\.json|pnpm-lock\.yaml|yarn\.lock|bun\.lockb?)$/;
 
 interface Difference {
   readonly repository: Repository;
@@ -73,7 +74,7 @@ export async function build(
     const borrowed = lend(lacking, repository.root, tree).map((path) => join(tree, path));
     const absent = lacking.length > 0 && composeFiles(manifest, home).find((path) => !existsSync(path));
     if (absent) throw new Error(`it has no ${relative(tree, absent)}`);
-    if (manifest.connect !== undefined) lendDrivers(tree, difference);
+    if (manifest.connect !== undefined || manifest.start === undefined) lendDrivers(tree, difference);
     return { systems: await Systems.file(file, home), borrowed };
   } catch (error) {
     context.signal.throwIfAborted();
@@ -90,7 +91,7 @@ function lendDrivers(tree: string, { repository, changed = [] }: Difference): vo
   const packages = createRequire(join(root, prefix, 'system.ts'))
     .resolve.paths('driver')
     ?.find(existsSync);
-  if (packages === undefined || changed.some((path) => basename(path) === 'package.json')) return;
+  if (packages === undefined || changed.some((path) => PACKAGE_FILE.test(basename(path)))) return;
   const isOwnCode = (path: string) => contains(root, path) && !path.includes('node_modules');
   if (!linkTargets(packages, true).some(isOwnCode)) symlinkSync(packages, join(dirname(tree), 'node_modules'), 'dir');
 }

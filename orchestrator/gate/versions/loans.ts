@@ -1,7 +1,7 @@
 /** The files that a checkout gets from the worktree, because git does not have them in that version. */
 
 import { cpSync, existsSync, statSync } from 'node:fs';
-import { dirname, join, relative, resolve } from 'node:path';
+import { basename, dirname, join, relative, resolve } from 'node:path';
 import { globSync } from 'tinyglobby';
 import type { SystemManifest } from '../../../api/system.ts';
 import { orUndefined, textOrEmpty } from '../../../basics/or_undefined.ts';
@@ -10,8 +10,11 @@ import { filesOf } from '../../programs/k6/imports.ts';
 import { contains } from './difference.ts';
 import { type Repository, tryGit } from './repository.ts';
 
-/** Matches settings and secrets. Any other file that git ignores may have been built from the worktree. */
-const SETTINGS = /\/\.env[^/]*$|\/\.?(secrets|envs)\/|\.(env|pem|crt|key|txt|ya?ml|json|toml|conf|ini|properties)$/;
+/** Matches settings, secrets and seed data. Any other file that git ignores may have been built from the worktree. */
+const SETTINGS =
+  /(^|\/)(\.env[^/]*$|\.?(secrets|envs)\/)|(password|secret|token|key)$|\.(env|pem|crt|txt|ya?ml|json|toml|conf|ini|properties|sql|sql\.gz|csv|dump)$/;
+/** The same within a folder that is named, which may hold the output of a build or a database's files. */
+const IN_FOLDER = ['*.{pem,crt,key,sql,sql.gz,csv,dump}', '.env*'];
 
 /** Returns the Compose files of a manifest whose nodes are containers. */
 export function composeFiles({ compose, start }: SystemManifest, home: string): string[] {
@@ -57,13 +60,23 @@ export async function ignoredSettings({ root, prefix }: Repository, manifest: Sy
   const folder = dirname(files[0]!);
   const read = [...files, ...globSync('*compose.override.y{,a}ml', { cwd: folder, absolute: true })];
   const words = read.flatMap((file) => textOrEmpty(file).match(/[\w./@+-]+/g) ?? []);
-  const paths = new Set([...read, join(home, '.env'), ...['.env', ...words].map((word) => resolve(folder, word))]);
+  const variables = globSync('{,*/}.env*', { cwd: folder, expandDirectories: false });
+  const paths = new Set([
+    ...read,
+    join(home, '.env'),
+    ...[...variables, ...words].map((word) => resolve(folder, word)),
+  ]);
   const found = [...paths]
     .filter((path) => contains(root, path))
     .flatMap((path) => {
       const entry = orUndefined(() => statSync(path));
-      if (entry?.isDirectory()) return globSync(['*.{pem,crt,key}', '.env'], { cwd: path, absolute: true });
-      return entry?.isFile() && SETTINGS.test(path) ? [path] : [];
+      if (entry?.isDirectory())
+        return globSync(basename(path) === 'secrets' ? '*' : IN_FOLDER, {
+          expandDirectories: false,
+          cwd: path,
+          absolute: true,
+        });
+      return entry?.isFile() && SETTINGS.test(relative(root, path)) ? [path] : [];
     });
   const ignored: string[] = [];
   for (const path of new Set(found))

@@ -8,9 +8,10 @@ import type { Ingredients } from '../../members/types.ts';
 import { type Checkouts, contains, holdsChange } from './difference.ts';
 
 /** Matches the files of a mount that are settings or data, so that the service's program must be in its image. */
-const NO_PROGRAM = /^\.|\.(?:json|ya?ml|toml|conf|cfg|ini|env|properties|xml|txt|md|pem|crt|key|sql|csv|template|log)$/;
+const NO_PROGRAM =
+  /^\.|\.(?:json|ya?ml|toml|conf|cfg|ini|env|properties|xml|txt|md|pem|crt|key|sh|html|sql|csv|template|log)$/;
 /** Matches the files from which no image is made. */
-const INERT = /\.md$|^docs?\/|(^|\/)\.[^/]|(^|\/)(docker-)?compose[^/]*\.ya?ml$/;
+const INERT = /\.md$|^(docs?|tests?|spec|e2e)\/|(^|\/)\.[^/]|(^|\/)(docker-)?compose[^/]*\.ya?ml$/;
 const NAMED_MAX = 3;
 
 export interface Inspection {
@@ -49,7 +50,8 @@ export function compareServices(
   const shared = head.find(
     (each) =>
       tested.includes(each.service) &&
-      !runsCheckout(each, checkouts) &&
+      each.image !== undefined &&
+      (differences.length === 0 || !mountsProgram(each, checkouts)) &&
       each.imageContent === named(base, each.service)?.imageContent,
   );
   if (shared !== undefined && unused.length > 0) {
@@ -90,12 +92,12 @@ function changedIn(paths: readonly string[], checkouts: Checkouts | undefined): 
   return (checkouts?.changed ?? []).filter((file) => trees.some((tree) => overlaps(join(tree, file))));
 }
 
-/** Whether the service is built, or mounts something of its checkout that may be a program. */
-function runsCheckout({ image, mounted }: Ingredients, { trees }: Checkouts): boolean {
+/** Whether the service mounts something of its checkout that may be a program. */
+function mountsProgram({ mounted }: Ingredients, { trees }: Checkouts): boolean {
   const names = mounted
     .filter((path) => contains(trees.head, path))
     .flatMap((path) => orUndefined(() => readdirSync(path)) ?? [path]);
-  return image === undefined || names.some((name) => !NO_PROGRAM.test(name));
+  return names.some((name) => !NO_PROGRAM.test(name));
 }
 
 function some(paths: readonly string[]): string {

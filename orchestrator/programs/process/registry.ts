@@ -32,6 +32,7 @@ export class ProcessRegistry {
   readonly commands = new StartedCommands();
   readonly #file: string;
   readonly #isShared: boolean;
+  readonly #parent: ProcessRegistry | undefined;
   #content: RegistryContent;
 
   constructor(options: {
@@ -45,7 +46,10 @@ export class ProcessRegistry {
     readonly detached?: boolean;
     /** Processes of an earlier registry in the same file that are still running. */
     readonly inherited?: readonly RegisteredProcess[];
+    /** A registry that lists these processes too, beside those of other clusters with the same names. */
+    readonly parent?: ProcessRegistry;
   }) {
+    this.#parent = options.parent;
     this.#file = options.file;
     this.runId = options.runId;
     this.runDirectory = options.runDirectory;
@@ -77,6 +81,7 @@ export class ProcessRegistry {
   }
 
   add(name: string, pid: number, mark?: string): void {
+    this.#parent?.add(name, pid, mark);
     const started = identify(pid)?.started ?? ENDED_AT_ONCE;
     if (started === ENDED_AT_ONCE && mark === undefined) return;
     this.#content = { ...this.#content, processes: [...this.#latest(), { name, pid, started, mark }] };
@@ -88,6 +93,7 @@ export class ProcessRegistry {
    * gone.
    */
   remove(pid: number, mark?: string): void {
+    this.#parent?.remove(pid, mark);
     // A node's entry may outlast its command, and another entry may then have the same pid.
     const others = this.#latest().filter((entry) => entry.pid !== pid || entry.mark !== mark);
     this.#content = { ...this.#content, processes: others };

@@ -82,7 +82,7 @@ export class StrainWatch {
   }
 
   get strain(): Strain {
-    const activeMs = performance.eventLoopUtilization().active;
+    const activeMs = performance.eventLoopUtilization().active - (this.#readTimes().starvedMs ?? 0);
     return { activeMs, stalls: this.#stalls, busy: this.#busy, crowded: this.#crowded, connections: this.#connections };
   }
 
