@@ -109,8 +109,8 @@ export interface Strain {
   readonly busy: readonly StrainSpan[];
   /** The times at which calls waited for a free connection, although the node kept answering. */
   readonly crowded: readonly Span[];
-  /** For how long in all the event loop has worked or was blocked. Waits for a processor do not count. */
-  readonly activeMs?: number;
+  /** Since the start: the event loop's CPU time, and the time in which it was neither idle nor waiting for a processor. */
+  readonly work?: { readonly runningMs: number; readonly heldMs: number };
   /** The limit of connections to each node. */
   readonly connections: number;
 }

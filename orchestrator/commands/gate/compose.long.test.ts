@@ -80,7 +80,7 @@ describeWith('docker', succeeds('docker compose version && docker ps'))('a Compo
   }
 
   const containers = () =>
-    docker('ps', '--all', '--filter', `ancestor=${IMAGE}`, '--format', '{{.Names}} {{.Command}}');
+    [`ancestor=${IMAGE}`, `label=test=${IMAGE}`].map((filter) => docker('ps', '-aq', '--filter', filter)).join('');
 
   beforeAll(() =>
     importStandIn(IMAGE, {

@@ -30,9 +30,10 @@ async function gate(
   project.write({ 'my home/loadtests/get.js': `${IMPORTS}\n${script}` });
   project.commit('Load');
   project.write(head);
-  const { exitCode, record } = JSON.parse(
+  const { exitCode, record, error } = JSON.parse(
     (await project.gate('--base', 'main', '--pairs', '2', '--json', ...words).ended).stdout,
   );
+  expect(error).toBeUndefined();
   return { exitCode, ...record.systems[0] };
 }
 
@@ -111,7 +112,7 @@ test('errors on one route fail with its name, and no announcement excuses them',
 
 test('a route that the base lacks is new, the others are judged, and faults are said to be left out', async () => {
   const scenario = 'my home/scenarios/smoke.yaml';
-  const faults = 'faults: [{ name: nap, at: 1s, pause: node:0, heal_after: 1s }]';
+  const faults = 'faults: [{ name: nap, at: 20s, pause: all, heal_after: 5s }]';
   project.write({
     ...paying('404'),
     [scenario]: readFileSync(join(project.repository, scenario), 'utf8').replace('6s', '60s') + faults,

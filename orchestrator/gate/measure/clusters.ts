@@ -1,6 +1,7 @@
 /** The clusters of all sides, which start and stop together. Any error of a side becomes GATE_FAILED with that side's name. */
 
 import { messageOf } from '../../../basics/message_of.ts';
+import { givenNodes } from '../../model/containers.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { PlannedRun } from '../../run/index.ts';
 import type { GateContext } from '../context.ts';
@@ -21,12 +22,16 @@ export class Clusters {
     this.#contenders = [...plans].map(([side, plan]) => new Contender(side, plan, context, warn));
   }
 
-  /** The first start builds images. The sides take turns, so that the head finds all that has not changed in the cache. */
   async startFirst(comparesValues: boolean): Promise<void> {
+    const starts: Promise<Running>[] = [];
     for (const contender of this.#contenders) {
-      const rival = comparesValues && contender.side === 'head' ? this.#plans.get('base') : undefined;
-      this.running = [...this.running, await this.#start(contender, rival)];
+      // Images are built one side after the other, so that the head finds all that has not changed in the cache.
+      if (givenNodes(this.#plans.get(contender.side)!.loaded.manifest) !== undefined) await Promise.all(starts);
+      starts.push(
+        this.#start(contender, comparesValues && contender.side === 'head' ? this.#plans.get('base') : undefined),
+      );
     }
+    this.running = await this.#all(starts);
   }
 
   async start(): Promise<void> {

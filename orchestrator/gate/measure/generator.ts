@@ -22,25 +22,21 @@ interface Outcome {
 
 /** Call it before the load. The returned function takes the outcome of each side. */
 export async function watchGenerators(all: readonly Running[]) {
-  const activeMs = () => Promise.all(all.map(async ({ cluster }) => (await cluster.bridge?.strain())?.activeMs ?? 0));
+  const readWork = () =>
+    Promise.all(all.map(async ({ cluster }) => (await cluster.bridge?.strain())?.work ?? { runningMs: 0, heldMs: 0 }));
   // The only children of this process that end during a load are those of k6. Only Linux tells their time.
   const childSeconds = () => (processStat(process.pid)?.childTicks ?? 0) / TICKS_PER_SECOND;
-  const before = { activeMs: await activeMs(), childSeconds: childSeconds() };
+  const before = { work: await readWork(), childSeconds: childSeconds() };
   const machineBusy = watchBusyShare();
   return async (outcomes: readonly Outcome[]): Promise<Generator | undefined> => {
     const turnSeconds = ({ result, throughput = 0 }: Outcome) => result.summary.iterations / throughput;
     const total = (of: (outcome: Outcome) => number) => outcomes.reduce((sum, each) => sum + of(each), 0);
-    const bridges = (await activeMs()).map((ms, index) => (ms - before.activeMs[index]!) / 1000);
+    // A driver may compute, or block.
+    const bridges = (await readWork()).map(({ runningMs, heldMs }, index) => {
+      const earlier = before.work[index]!;
+      return Math.max(runningMs - earlier.runningMs, heldMs - earlier.heldMs) / 1000;
+    });
     const k6Seconds = childSeconds() - before.childSeconds - total(({ result }) => result.startCpuSeconds ?? 0);
-    if (process.env.GDBG)
-      console.error(
-        'DBG',
-        bridges,
-        outcomes.map(turnSeconds),
-        k6Seconds,
-        total((e) => e.cpuSeconds),
-        machineBusy(),
-      );
     if (outcomes.every((each, index) => bridges[index]! >= BRIDGE_BUSY * turnSeconds(each))) return 'the bridge';
     const needed = Math.max(
       CROWDING.cores * total(turnSeconds),

@@ -5,7 +5,8 @@ import { messageOf } from '../../../basics/message_of.ts';
 import { errorRecord, GamedayError } from '../../model/error.ts';
 import type { Side } from '../record.ts';
 
-const DISK_FULL = /ENOSPC|no space left|quota exceeded/i;
+/** Git gives no reason when it cannot write a file that it has created. */
+const DISK_FULL = /ENOSPC|no space left|quota exceeded|error: unable to write file/i;
 const NO_IMAGE = /pull access denied|no such image|manifest unknown|manifest for .* not found|\/v2\/.*(dial|lookup)/i;
 const NO_PACKAGE = /needs a package that is not installed/;
 const SAME_ADDRESSES = /pool overlaps|needs the same addresses|port is already allocated/i;

@@ -82,8 +82,9 @@ export class StrainWatch {
   }
 
   get strain(): Strain {
-    const activeMs = performance.eventLoopUtilization().active - (this.#readTimes().starvedMs ?? 0);
-    return { activeMs, stalls: this.#stalls, busy: this.#busy, crowded: this.#crowded, connections: this.#connections };
+    const { runningMs, starvedMs = 0 } = this.#readTimes();
+    const work = { runningMs, heldMs: performance.eventLoopUtilization().active - starvedMs };
+    return { work, stalls: this.#stalls, busy: this.#busy, crowded: this.#crowded, connections: this.#connections };
   }
 
   /** Returns a function that says what has happened since it was called last. */
