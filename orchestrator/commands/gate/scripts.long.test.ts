@@ -116,6 +116,7 @@ test('a route that the base lacks is new, the others are judged, and faults are 
   project.write({
     ...paying('404'),
     [scenario]: readFileSync(join(project.repository, scenario), 'utf8').replace('6s', '60s') + faults,
+    'my home/system.ts': readFileSync(project.manifest, 'utf8').replace('title:', "faults: ['pause'], title:"),
   });
   expect(await gate(TWO_ROUTES, paying('200'))).toMatchObject({
     exitCode: 0,

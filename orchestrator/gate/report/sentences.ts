@@ -1,7 +1,8 @@
 /** Puts a gate's progress and result into words. */
 
 import { type Cost, FIGURES, type GateRecord, isExpected, type SystemResult, type Trials } from '../record.ts';
-import { isJudged } from '../regression/measures.ts';
+import { answersOf, isJudged } from '../regression/measures.ts';
+import { mergeRounds } from '../regression/statistics.ts';
 import { costText, figureText, ROUTES_SHOWN } from './tables.ts';
 
 const WORDS = {
@@ -49,7 +50,17 @@ export function withCause(found: SystemResult): SystemResult {
   if (result !== 'fail' || cost === undefined) return found;
   const subject = cost.series ?? `the CPU time of ${cost.service}`;
   const unit = cost.route === undefined ? 'a request' : `for each ${cost.route}`;
-  const over = cost.route === undefined && routes.length > 1 ? ', over all routes' : '';
+  const over = cost.route === undefined && routes.length > 1 ? ` over all routes${shareOfSlower(found, cost)}` : '';
   const values = `from ${costText(cost, cost.base)} to ${costText(cost, cost.head)}`;
   return { ...found, reason: `${reason}; ${subject} went ${values} ${unit}${over}` };
+}
+
+/** If one route is slower, this says what the growth would be if that route caused all of it. */
+function shareOfSlower({ routes = [], rounds }: SystemResult, cost: Cost): string {
+  const [slower, ...more] = routes.filter(({ status }) => status === 'slower');
+  if (slower === undefined || more.length > 0) return '';
+  const { head } = mergeRounds(rounds);
+  const all = routes.reduce((sum, { name }) => sum + answersOf(head, name), 0);
+  const growth = ((cost.head! - cost.base!) * all) / answersOf(head, slower.name);
+  return `, or ${costText(cost, growth)} more for each ${slower.name}`;
 }
