@@ -80,6 +80,11 @@ test('a gate with nothing to measure passes', () => {
   expect(upload.name).toBe('gameday-test');
 });
 
+test('the gate runs although --dependencies has failed the job', () => {
+  const { status, stdout } = act({ dependencies: 'true', base: 'main' });
+  expect({ status, stdout }).toEqual({ status: 2, stdout: expect.stringMatching(/depends on.*\nSKIPPED mine/) });
+});
+
 test('a wrong name fails the job', () => {
   expect(act({ scenario: 'smoek' })).toMatchObject({ status: 2, stdout: expect.stringMatching(/^::error::.*smoek/) });
 });

@@ -167,3 +167,16 @@ test('one comment has every leg, the failed ones first, however long their repor
   expect(comment).not.toMatch(/@everyone|The report of calm/);
   expect(comment.length).toBeLessThan(65_536);
 });
+
+test('the table of --dependencies and its findings reach the summary and the comment, also if every row passes', () => {
+  const { directory, record } = run('redis-kill', 'pass');
+  const clients = { isNoticed: true, before: { p95Ms: 30 }, during: { requests: 3, failed: 2, p95Ms: 10 } };
+  const row = { service: 'redis', fault: 'kill', result: 'pass', run: 'a', clients, backAfterMs: 0, lacksAlert: true };
+  const dependencies = [
+    { ...row, alerts: [{ outcome: 'silent' }], findings: ['redis was down, and no alert would fire'] },
+  ];
+  const { stdout } = gather({ exitCode: 0, runs: [{ directory, record: { ...record, id: 'a' } }], dependencies });
+  expect(stdout).toContain('no alert would fire');
+  for (const file of ['summary.md', 'comment.md'])
+    expect(read(`reports/${file}`)).toMatch(/\| redis \| kill \| 67 % .*\n\n- redis was down, and no alert would fire/);
+});

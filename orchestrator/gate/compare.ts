@@ -1,11 +1,9 @@
 /** Compares two versions of one system. */
 
 import { join, relative } from 'node:path';
-import type { ParameterValues } from '../../api/system.ts';
 import { counted } from '../../basics/counted.ts';
 import { writeHomeLibrary } from '../files/home_library.ts';
 import { tidyAway } from '../files/housekeeping.ts';
-import type { Systems } from '../inputs/manifest/systems.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
 import { traceShare } from '../load/trace_share.ts';
 import { whyNot } from '../model/capabilities.ts';
@@ -13,7 +11,8 @@ import { errorRecord, errorText, GamedayError, hasCode, interruptedBy } from '..
 import { describeNodes } from '../model/hosting.ts';
 import type { RunRecord } from '../model/record.ts';
 import { conduct, type PlannedRun } from '../run/index.ts';
-import type { GateContext } from './context.ts';
+import type { Comparison, GateContext } from './context.ts';
+import { inOwnNetwork } from './handover.ts';
 import { MoreErrors } from './measure/answers.ts';
 import { isComparable } from './measure/calibration.ts';
 import { onlyPauses } from './measure/figures.ts';
@@ -28,17 +27,8 @@ import { measureRounds, type SequenceOptions } from './regression/sequence.ts';
 import { compareFigures, mergeRounds } from './regression/statistics.ts';
 import { pairText, withCause } from './report/sentences.ts';
 import { droppedFaults, scenarioOfSide } from './scenarios.ts';
-import { readTrial, type StoredSystem } from './stored.ts';
-import { type Checkouts, contains } from './versions/difference.ts';
-
-export interface Comparison {
-  readonly loaded: LoadedScenario;
-  readonly built: { readonly head: Systems; readonly base?: Systems };
-  /** The sides differ in one of these two. */
-  readonly checkouts?: Checkouts;
-  readonly values?: Readonly<Record<Side, ParameterValues>>;
-  readonly stored?: StoredSystem;
-}
+import { readTrial } from './stored.ts';
+import { contains } from './versions/difference.ts';
 
 export function describeWorkload({ scenario }: Pick<LoadedScenario, 'scenario'>): string {
   const { script, workload, readShare } = scenario.load;
@@ -58,46 +48,58 @@ export function interrupted(system: string, signal: AbortSignal, rounds: readonl
 }
 
 export async function compare(comparison: Comparison, context: GateContext): Promise<SystemResult> {
-  const { loaded, built, stored } = comparison;
-  const { pairs } = context.options;
+  const { loaded, built } = comparison;
   const { system } = loaded.scenario;
   if (!built.head.names().includes(system)) return unmeasured(system, 'error', 'the head does not have it');
   if (built.base?.names().includes(system) === false) return unmeasured(system, 'skipped', 'the base does not have it');
+  const plans = await planSides(comparison, context).catch((error: unknown) =>
+    resultOfError(system, error, context.signal),
+  );
+  if (!(plans instanceof Map)) return plans;
+  return inOwnNetwork([...plans.values()], comparison, context, () => measureSides(plans, comparison, context));
+}
+
+function resultOfError(system: string, error: unknown, signal: AbortSignal, soFar?: readonly Trials[]): SystemResult {
+  if (signal.aborted) return interrupted(system, signal, soFar);
+  if (hasCode(error, 'USAGE', 'GATE_FAILED')) return unmeasured(system, 'error', error.message);
+  throw error;
+}
+
+async function measureSides(
+  plans: ReadonlyMap<Side, PlannedRun>,
+  comparison: Comparison,
+  context: GateContext,
+): Promise<SystemResult> {
+  const { loaded, stored } = comparison;
+  const { pairs } = context.options;
+  const { system } = loaded.scenario;
   const soFar: Trials[] = [];
   const onPair = (trials: Trials, isRepeat: boolean) => {
     soFar[Number(isRepeat)] = trials;
     context.say(system, `${isRepeat ? 'repeat, ' : ''}${pairText(trials)}`);
   };
-  let runner: TrialRunner | undefined;
+  const runner = new TrialRunner(loaded, plans, context);
   const withFindings = (result: SystemResult): SystemResult => {
-    const { notes = [], ...findings } = runner?.findings ?? {};
+    const { notes = [], ...findings } = runner.findings;
     return { ...result, ...findings, notes: [...droppedFaults(loaded), ...notes, ...(result.notes ?? [])] };
   };
   try {
-    runner = new TrialRunner(loaded, await planSides(comparison, context), context);
     const { measure, ...about } = await chooseMethod(runner, comparison, context);
     const rounds = await measureRounds({ measure, stored: stored?.trials, pairs, onPair });
     runner.finish();
     const outcome = decideOutcome(rounds, await firingMeasures({ system, rounds }, context), runner.answers.routes);
     return withDoubts(withCause(withFindings({ system, ...outcome, ...about, rounds })), runner.doubts);
   } catch (error) {
-    if (context.signal.aborted) return interrupted(system, context.signal, soFar);
-    if (error instanceof MoreErrors) {
-      const routes = judgeRoutes(mergeRounds([]), [], runner!.answers.routes);
-      return withFindings({
-        system,
-        result: 'fail',
-        reason: error.message,
-        answersWrongly: true,
-        rounds: [],
-        figures: [],
-        routes,
-      });
-    }
-    if (hasCode(error, 'USAGE', 'GATE_FAILED')) return unmeasured(system, 'error', error.message);
-    throw error;
+    if (!(error instanceof MoreErrors)) return resultOfError(system, error, context.signal, soFar);
+    const routes = judgeRoutes(mergeRounds([]), [], runner.answers.routes);
+    return withFindings({
+      ...unmeasured(system, 'error', error.message),
+      result: 'fail',
+      answersWrongly: true,
+      routes,
+    });
   } finally {
-    await runner?.close();
+    await runner.close();
   }
 }
 

@@ -14,13 +14,14 @@ import { keepSecretDigests } from '../files/secret_digests.ts';
 import { systemTools } from '../inputs/manifest/systems.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
 import { scriptFile } from '../inputs/scenario/script_file.ts';
-import { hasCode } from '../model/error.ts';
+import { GamedayError, hasCode } from '../model/error.ts';
 import { RUN_FILES } from '../model/record.ts';
 import { filesOf } from '../programs/k6/imports.ts';
 import { sendSeries } from '../programs/prometheus/send.ts';
 import { inTurn, learnProjectFiles, runRegistry } from '../run/index.ts';
-import { type Comparison, compare, interrupted, unmeasured } from './compare.ts';
-import type { GateContext, GateHost } from './context.ts';
+import { compare, interrupted, unmeasured } from './compare.ts';
+import type { Comparison, GateContext, GateHost } from './context.ts';
+import { takeOver } from './handover.ts';
 import { machineText } from './measure/machine.ts';
 import type { GateOptions } from './options.ts';
 import { announcePlan, type GatePlan, type PlanOfVersions, planValues, planVersions } from './plan.ts';
@@ -43,6 +44,12 @@ export interface GateResult {
 
 /** Throws USAGE if the gate cannot be planned. A version that cannot be built or measured gives the result `error`. */
 export async function runGate(options: GateOptions, host: GateHost): Promise<GateResult> {
+  const handedOver = await takeOver(options, host);
+  // A child in namespaces sends its result to its parent, and ends within this call.
+  if (handedOver !== undefined) {
+    const { reason } = await compare(...handedOver);
+    throw new GamedayError('GATE_FAILED', reason);
+  }
   const files = await findScenarios(options, host);
   const plan = (await planValues(files, options, host)) ?? (await planVersions([...files.keys()], options, host));
   const scenarios = await Promise.all(plan.reached.map((name) => loadScenario(files.get(name)!, host)));

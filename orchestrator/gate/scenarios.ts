@@ -10,7 +10,7 @@ import type { LoadedScenario } from '../inputs/scenario/load.ts';
 import { whyNot } from '../model/capabilities.ts';
 import { givenNodes } from '../model/containers.ts';
 import { GamedayError } from '../model/error.ts';
-import { assertFitsLoopback } from '../model/isolation.ts';
+import { isAlwaysIsolated } from '../model/isolation.ts';
 import { changedParameters, parameterValues } from '../model/parameters.ts';
 import type { GateHost } from './context.ts';
 import type { GateOptions } from './options.ts';
@@ -70,7 +70,7 @@ export function droppedFaults({ scenario: { id, faults } }: LoadedScenario): str
 }
 
 /**
- * Returns the scenario as one version runs it: with its own manifest, on loopback, and without faults.
+ * Returns the scenario as one version runs it: with its own manifest, on loopback if it can, and without faults.
  * @param values the parameters in which this side differs from the other
  */
 export async function scenarioOfSide(
@@ -80,7 +80,7 @@ export async function scenarioOfSide(
 ): Promise<LoadedScenario> {
   const written = await systems.manifest(loaded.scenario.system);
   const manifest = loaded.scenario.load.workload === undefined ? written : forWorkloads(written);
-  assertFitsLoopback(manifest);
+  const network = isAlwaysIsolated(manifest) ? manifest.network : undefined;
   // Each side keeps its own defaults, since a changed default may be what is compared.
   const parameters = parameterValues(
     manifest,
@@ -91,5 +91,5 @@ export async function scenarioOfSide(
   const nodes = givenNodes(manifest) ?? loaded.scenario.nodes;
   const load = { ...loaded.scenario.load, history: false };
   const scenario = { ...loaded.scenario, nodes, load, parameters, faults: [], startFrom: undefined };
-  return { ...loaded, scenario, manifest: { ...manifest, network: undefined }, home: systems.home };
+  return { ...loaded, scenario, manifest: { ...manifest, network }, home: systems.home };
 }

@@ -44,6 +44,8 @@ export interface ClusterOptions
   readonly tools?: ClusterPlan['tools'];
   /** See `ClusterPlan.hostNodes`. */
   readonly hostNodes?: number;
+  /** Whether this process runs another cluster beside it, which has the usual addresses. */
+  readonly isSecond?: boolean;
   /** Without it, all nodes are on loopback. */
   readonly network?: NodeNetwork;
   /** Called when a node or a sidecar exits on its own after all nodes were ready. A sidecar has its own name and its node's index. */

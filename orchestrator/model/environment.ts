@@ -289,6 +289,11 @@ export const VARIABLES: readonly Variable[] = [
     meaning: "The hosts besides the nodes for which k6 must not use the shell's proxy.",
   },
   {
+    names: ['GAMEDAY_GATE_HANDOVER'],
+    group: 'internal',
+    meaning: 'The file that names the builds of a gate, for its process in a network namespace.',
+  },
+  {
     names: ['GAMEDAY_LEFT_NAMESPACES'],
     group: 'internal',
     meaning: "The machine's namespaces, in a command that has started itself again in others.",

@@ -32,7 +32,7 @@ export function assertFitsLoopback(manifest: SystemManifest): void {
   if (!isAlwaysIsolated(manifest)) return;
   throw new GamedayError(
     'USAGE',
-    `${manifest.name} has \`network: 'isolated'\`, and only \`run\`, \`start\`, \`drill\` and \`search\` make network namespaces`,
+    `${manifest.name} has \`network: 'isolated'\`, and only \`run\`, \`start\`, \`drill\`, \`gate\` and \`search\` make network namespaces`,
     { hint: 'without that field its nodes start on loopback, and scenarios that cut the network still get namespaces' },
   );
 }

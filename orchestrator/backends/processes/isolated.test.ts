@@ -78,6 +78,8 @@ test('only `stall` needs proxies', () => {
 });
 
 test('nodes that expect a network of their own are not started on loopback', () => {
-  expect(() => assertFitsLoopback(MANIFESTS.isolated)).toThrow('only `run`, `start`, `drill` and `search` make');
+  expect(() => assertFitsLoopback(MANIFESTS.isolated)).toThrow(
+    'only `run`, `start`, `drill`, `gate` and `search` make',
+  );
   expect(() => assertFitsLoopback(MANIFESTS.both)).not.toThrow();
 });

@@ -47,11 +47,11 @@ export function inNamespaces(driver: ClusterDriver): ClusterDriver {
     if (!isInOwn('network'))
       throw new GamedayError(
         'USAGE',
-        'its nodes need network namespaces, which only `run`, `start`, `drill` and `search` make',
+        'its nodes need network namespaces, which only `run`, `start`, `drill`, `gate` and `search` make',
       );
     const warn = (message: string) => run.options.emit({ type: 'warning', message });
     const members = withPorts(options);
-    network = await NodeNetwork.create(members.length);
+    network = await NodeNetwork.create(members.length, options.isSecond);
     const filter = await obtainFilter(run.options.loaded, { signal: options.signal });
     links = new NamespaceNetwork(network);
     if (filter !== undefined) await links.startFilters(filter);

@@ -6,17 +6,21 @@ import { examples, section } from '../cli/help.ts';
 
 export function declareGate(command: Command, cli: Cli): void {
   const results = section('Exit codes', [
-    ['0', 'Less than 15% worse with 95% confidence, or nothing to measure'],
-    ['1', 'At least 10% worse, confirmed by a repeat'],
+    ['0', 'Totals under 15% worse, routes under 25%; or nothing to measure'],
+    ['1', 'Measured twice as 10% worse; more errors; or a crossed threshold'],
     ['2', 'Wrong usage'],
-    ['3', 'Inconclusive: a busy machine, or missing evidence'],
-    ['4', 'A version did not build, crashed, or gave wrong answers'],
+    ['3', 'Inconclusive: wide bounds, or missing evidence'],
+    ['4', "A version did not build, crashed, or failed the script's checks"],
   ]);
+  const limit = 'A change of exactly 10% fails only now and then, and one of 25% nearly always.';
   const gate = command
-    .requiredOption('--base <ref or run>', 'Commit to compare with, or the id or folder of an earlier gate or run')
-    .option('--head <ref>', 'Commit to judge, or the files as they are', 'worktree')
+    .requiredOption(
+      '--base <ref or run>',
+      'Commit to compare with, an earlier gate or run, or NAME=VALUE of a parameter',
+    )
+    .option('--head <ref>', 'Commit or NAME=VALUE to judge, or the files as they are', 'worktree')
     .option('--all', 'Also measure systems that no changed file reaches', false)
-    .option('--scenario <name>', 'Take the load script and the nodes from it (default: gate, or else smoke)')
+    .option('--scenario <name>', 'Take its load and nodes, and no faults (default: gate, smoke, or the default one)')
     .option('--build <command>', 'Run this in the root of each version first')
     .option('--pairs <count>', 'Measure exactly this many pairs (default: 4 to 10)', integerFrom(2))
     .option('--fail-fast', 'Measure no further system after one has failed')
@@ -26,7 +30,7 @@ export function declareGate(command: Command, cli: Cli): void {
     .option('--json', 'Print one JSON document on stdout, and progress on stderr', false)
     .addHelpText(
       'after',
-      `${results}\n${examples('gameday gate --base main', 'gameday gate --base v1.2.0 --head HEAD --build make')}`,
+      `${results}\n\n${limit}\n${examples('gameday gate --base main', 'gameday gate --base v1.2.0 --head HEAD --build make', 'gameday gate --base version=17 --head version=18')}`,
     )
     .action(lazyAction(cli, async () => (await import('./command.ts')).gateCommand));
   withSystem(gate).addOption(setOption()).addOption(inconclusiveOption());

@@ -1,9 +1,11 @@
 // @needs time
 
 import { spawn } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { nodeThat, Project } from '../../gate/testing/project.ts';
+import { describeWithNamespaces } from '../../testing/namespaces.ts';
 
 let project: Project;
 beforeEach(() => {
@@ -61,4 +63,23 @@ test('on a machine under foreign load, narrow bounds pass', async () => {
   const [{ rounds, reason }] = JSON.parse(stdout).record.systems;
   expect(rounds[0].head[0].others).toBeGreaterThan(0.5);
   expect({ code, reason }).toMatchObject({ code: 0 });
+});
+
+describeWithNamespaces('nodes with a network of their own', () => {
+  const answering = (ms: number) => ({
+    'node.cjs': `const serve = (port) => require('node:http').createServer((_, response) => setTimeout(() => response.end('ok'), ${ms})).listen(port);
+      serve(process.argv[2]);
+      serve(7000);`,
+  });
+
+  test('are compared, though both versions take the same port', async () => {
+    const manifest = readFileSync(project.manifest, 'utf8').replace('title:', "network: 'isolated', title:");
+    project.write({ ...answering(100), 'my home/system.ts': manifest });
+    project.commit('Isolate');
+    project.write(answering(200));
+    expect(await project.gate('--base', 'main', '--pairs', '2').ended).toMatchObject({
+      code: 1,
+      stdout: expect.stringContaining('GET / is'),
+    });
+  });
 });

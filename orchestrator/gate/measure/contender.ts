@@ -114,6 +114,7 @@ export class Contender {
       clusterOptions: {
         dataDirectory: join(scratch, RUN_FILES.nodes),
         logDirectory: logs,
+        isSecond: side === 'head',
         versions: rival && [loaded.scenario.parameters!, rival].map((parameters) => ({ parameters, programs })),
         onUnexpectedExit: this.#noteExit,
       },

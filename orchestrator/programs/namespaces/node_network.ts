@@ -9,26 +9,40 @@ import { isIPv4 } from 'node:net';
 import { isInOwn } from './own.ts';
 import { runProgram, startProgram, systemProgram, type WaitingProgram } from './system_programs.ts';
 
-const BRIDGE = 'gameday';
 /** The address at which members reach this process. */
 export const GATEWAY = '10.77.0.1';
-const PREFIX_LENGTH = 16;
-/** Member 0 has the address 10.77.0.10. */
-const FIRST_MEMBER = 10;
-/** All devices are in this group, and are deleted at once: one by one each takes 20 ms. */
-const GROUP = 77;
+/**
+ * Member 0 has the address 10.77.0.10. A second cluster beside the first gets the upper half of its addresses, and has neither
+ * faults nor spans. All devices of a cluster are in one group, and are deleted at once: one by one each takes 20 ms.
+ */
+const SUBNETS = {
+  first: { bridge: 'gameday', gateway: GATEWAY, prefixLength: 16, firstMember: 10, group: 77, port: 'member' },
+  second: {
+    bridge: 'gameday2',
+    gateway: '10.77.128.1',
+    prefixLength: 17,
+    firstMember: 128 * 256 + 10,
+    group: 78,
+    port: 'second',
+  },
+};
+type Subnet = typeof SUBNETS.first;
 const RESOLVER_FILE = '/etc/resolv.conf';
 
 export class NodeNetwork {
   /** The descriptor of each member's namespace, by position. */
   readonly #descriptors: number[] = [];
+  readonly #subnet: Subnet;
 
-  private constructor() {}
+  private constructor(subnet: Subnet) {
+    this.#subnet = subnet;
+  }
 
   /** Creates the namespaces. If it rejects, none is left. */
-  static async create(count: number): Promise<NodeNetwork> {
-    assertOwnNetwork();
-    const network = new NodeNetwork();
+  static async create(count: number, isSecond = false): Promise<NodeNetwork> {
+    const subnet = isSecond ? SUBNETS.second : SUBNETS.first;
+    assertOwnNetwork(isSecond ? SUBNETS.first : SUBNETS.second);
+    const network = new NodeNetwork(subnet);
     const holders: WaitingProgram[] = [];
     const ip = systemProgram('ip');
     const holder = [systemProgram('unshare'), '--net', '--', '/bin/sh', '-c', 'echo && exec "$0" -batch -', ip];
@@ -36,9 +50,15 @@ export class NodeNetwork {
       for (let position = 0; position < count; position += 1) holders.push(await startProgram(holder));
       await Promise.all(holders.map(({ hasSpoken }) => hasSpoken));
       for (const { pid } of holders) network.#descriptors.push(openSync(`/proc/${pid}/ns/net`, 'r'));
-      await runProgram([ip, '-batch', '-'], bridgeCommands(holders.map(({ pid }) => pid)));
-      await runProgram([systemProgram('bridge'), '-batch', '-'], forwardingCommands(count));
-      await Promise.all(holders.map((each, position) => each.finish(memberCommands(position, count))));
+      await runProgram(
+        [ip, '-batch', '-'],
+        bridgeCommands(
+          subnet,
+          holders.map(({ pid }) => pid),
+        ),
+      );
+      await runProgram([systemProgram('bridge'), '-batch', '-'], forwardingCommands(subnet, count));
+      await Promise.all(holders.map((each, position) => each.finish(memberCommands(subnet, position, count))));
     } catch (error) {
       await Promise.allSettled([...holders.map((each) => each.finish('')), network.close()]);
       throw error;
@@ -52,12 +72,12 @@ export class NodeNetwork {
   }
 
   host(position: number): string {
-    return memberAddress(position);
+    return memberAddress(this.#subnet, position);
   }
 
   /** Returns the source address of the member's Ethernet frames. */
   hardwareAddress(position: number): string {
-    return toHardwareAddress(memberAddress(position));
+    return toHardwareAddress(this.host(position));
   }
 
   /** Returns the file that stands for the member's namespace. */
@@ -73,17 +93,20 @@ export class NodeNetwork {
   /** Removes the bridge device, so that this process can make another. The members' addresses then have no route. */
   async close(): Promise<void> {
     try {
-      await runProgram([systemProgram('ip'), 'link', 'delete', 'group', String(GROUP)]);
+      await runProgram([systemProgram('ip'), 'link', 'delete', 'group', String(this.#subnet.group)]);
     } finally {
       for (const descriptor of this.#descriptors.splice(0)) closeSync(descriptor);
     }
   }
 }
 
-/** Throws unless this process has a network of its own, from which no route leads anywhere. */
-function assertOwnNetwork(): void {
+/** Throws unless this process has a network of its own, from which no route leads anywhere but to the other cluster. */
+function assertOwnNetwork(other: Subnet): void {
   if (!isInOwn('network')) throw new Error("the machine's own network is never changed: this process has no other");
-  const [, route] = readFileSync('/proc/self/net/route', 'utf8').trim().split('\n');
+  const [, route] = readFileSync('/proc/self/net/route', 'utf8')
+    .trim()
+    .split('\n')
+    .filter((line) => !line.startsWith(`${other.bridge}\t`));
   if (route !== undefined) throw new Error(`the network of this process is in use: it has the route ${route.trim()}`);
 }
 
@@ -96,13 +119,13 @@ function refuseOtherAddresses(): void {
   }
 }
 
-function memberAddress(position: number): string {
-  const number = FIRST_MEMBER + position;
+function memberAddress(subnet: Subnet, position: number): string {
+  const number = subnet.firstMember + position;
   return `10.77.${number >> 8}.${number & 255}`;
 }
 
-function bridgePortName(position: number): string {
-  return `member${position}`;
+function bridgePortName(subnet: Subnet, position: number): string {
+  return `${subnet.port}${position}`;
 }
 
 function toHardwareAddress(address: string): string {
@@ -125,19 +148,19 @@ function neighbours(device: string, addresses: readonly string[]): string[] {
 }
 
 /** @param pids a process in each member's namespace */
-function bridgeCommands(pids: readonly number[]): string {
+function bridgeCommands(subnet: Subnet, pids: readonly number[]): string {
   // Without `gso_max_segs`, TCP hands over 64 KB at once, and a rule would drop them as one packet.
   const member = (pid: number, position: number) => [
-    `link add ${bridgePortName(position)} group ${GROUP} master ${BRIDGE} type veth` +
-      ` peer name eth0 address ${toHardwareAddress(memberAddress(position))} gso_max_segs 1 netns ${pid}`,
-    ...up(bridgePortName(position)),
+    `link add ${bridgePortName(subnet, position)} group ${subnet.group} master ${subnet.bridge} type veth` +
+      ` peer name eth0 address ${toHardwareAddress(memberAddress(subnet, position))} gso_max_segs 1 netns ${pid}`,
+    ...up(bridgePortName(subnet, position)),
   ];
   return lines([
-    `link add ${BRIDGE} group ${GROUP} address ${toHardwareAddress(GATEWAY)} type bridge mcast_snooping 0`,
-    `address add ${GATEWAY}/${PREFIX_LENGTH} broadcast + dev ${BRIDGE}`,
-    ...up(BRIDGE),
+    `link add ${subnet.bridge} group ${subnet.group} address ${toHardwareAddress(subnet.gateway)} type bridge mcast_snooping 0`,
+    `address add ${subnet.gateway}/${subnet.prefixLength} broadcast + dev ${subnet.bridge}`,
+    ...up(subnet.bridge),
     ...pids.flatMap(member),
-    ...neighbours(BRIDGE, addresses(pids.length)),
+    ...neighbours(subnet.bridge, addresses(subnet, pids.length)),
   ]);
 }
 
@@ -145,25 +168,25 @@ function bridgeCommands(pids: readonly number[]): string {
  * Returns commands for static forwarding entries. Without one, the bridge device floods a member's packets to all members, whose
  * rules would count them.
  */
-function forwardingCommands(count: number): string {
+function forwardingCommands(subnet: Subnet, count: number): string {
   return lines(
-    addresses(count).map(
-      (each, position) => `fdb add ${toHardwareAddress(each)} dev ${bridgePortName(position)} master static`,
+    addresses(subnet, count).map(
+      (each, position) => `fdb add ${toHardwareAddress(each)} dev ${bridgePortName(subnet, position)} master static`,
     ),
   );
 }
 
-function memberCommands(position: number, count: number): string {
-  const own = memberAddress(position);
+function memberCommands(subnet: Subnet, position: number, count: number): string {
+  const own = memberAddress(subnet, position);
   return lines([
     'link set lo up',
-    `address add ${own}/${PREFIX_LENGTH} broadcast + dev eth0`,
+    `address add ${own}/${subnet.prefixLength} broadcast + dev eth0`,
     ...up('eth0'),
     // Many programs learn their own address from the default route.
-    `route add default via ${GATEWAY}`,
+    `route add default via ${subnet.gateway}`,
     // The gateway would drop a query without an answer, and a look-up would block for 10 s. The member's own loopback refuses it at once.
     ...nameServers().map((server) => `route replace local ${server} dev lo src ${own}`),
-    ...neighbours('eth0', [GATEWAY, ...addresses(count).filter((other) => other !== own)]),
+    ...neighbours('eth0', [subnet.gateway, ...addresses(subnet, count).filter((other) => other !== own)]),
   ]);
 }
 
@@ -174,8 +197,8 @@ function nameServers(): string[] {
   return servers.filter((server) => isIPv4(server) && !/^(0|127|10\.77)\./.test(server));
 }
 
-function addresses(count: number): string[] {
-  return Array.from({ length: count }, (_, position) => memberAddress(position));
+function addresses(subnet: Subnet, count: number): string[] {
+  return Array.from({ length: count }, (_, position) => memberAddress(subnet, position));
 }
 
 function lines(commands: readonly string[]): string {
