@@ -163,7 +163,7 @@ export function announcePlan(
     const minutes = counts.map((count) => Math.ceil((count * eachMs) / 60_000)).join(' to ');
     say(
       'plan',
-      `${system}: ${counts.join(' to ')} ${unit} of ${describeWorkload(run ?? loaded)}, about ${minutes} min; again if it looks worse`,
+      `${system}: ${counts.join(' to ')} ${unit} of ${describeWorkload(run ?? loaded)}, about ${minutes} min; again if it looks worse${pairs === undefined ? ' or is unclear' : ''}`,
     );
     for (const text of droppedFaults(loaded)) say('warning', text);
   }

@@ -22,7 +22,7 @@ export function declareGate(command: Command, cli: Cli): void {
     .option('--all', 'Also measure systems that no changed file reaches', false)
     .option('--scenario <name>', 'Take its load and nodes, and no faults (default: gate, smoke, or the default one)')
     .option('--build <command>', 'Run this in the root of each version first')
-    .option('--pairs <count>', 'Measure exactly this many pairs (default: 4 to 10)', integerFrom(2))
+    .option('--pairs <count>', 'Measure exactly this many pairs (default: 4 to 20)', integerFrom(2))
     .option('--fail-fast', 'Measure no further system after one has failed')
     .option('--perf-regression-expected', 'Record a regression, but exit with 0', false)
     .option('--history <file>', 'Where results of the main branch are kept (default: .gameday/gates/history.ndjson)')

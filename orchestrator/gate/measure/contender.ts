@@ -1,5 +1,6 @@
 /** One side of a gate, which starts a cluster of its version whenever it is asked. Each cluster is an experiment of `run/`. */
 
+import { addAbortListener } from 'node:events';
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ParameterValues } from '../../../api/system.ts';
@@ -44,6 +45,7 @@ export class Contender {
   readonly #builds: SharedBuilds = {};
   /** The folders by which `down --all` finds what a killed gate has left. */
   readonly #folders: string[] = [];
+  #removal: Promise<void> | undefined;
   #stop: (() => Promise<void>) | undefined;
 
   constructor(side: Side, plan: PlannedRun, context: GateContext, warn: (text: string) => void) {
@@ -76,8 +78,13 @@ export class Contender {
 
   /** Also removes what was built. */
   async close(): Promise<void> {
-    await this.stop().finally(() => this.#builds.kept?.remove());
+    await this.stop().finally(() => this.#removeBuilds());
     tidyAway(...this.#folders);
+  }
+
+  #removeBuilds(): Promise<void> | undefined {
+    this.#removal ??= this.#builds.kept?.remove();
+    return this.#removal;
   }
 
   async #experiment(
@@ -91,6 +98,8 @@ export class Contender {
     const id = runId(`${loaded.scenario.system}-${side}`, new Date(), String(this.#folders.length));
     const directory = { id: gate.id, path: join(gate.path, 'runs', id) };
     this.#folders.push(directory.path);
+    // An interrupted command has only seconds, so this overlaps the end of the cluster. The first one removes its own builds.
+    using _ = this.#builds.kept && addAbortListener(signal, () => this.#removeBuilds()?.catch(() => undefined));
     const scratch = join(this.#context.scratch, side);
     for (const folder of [scratch, logs]) mkdirSync(folder, { recursive: true });
     const emit = (event: RunEvent) => this.#show(event);

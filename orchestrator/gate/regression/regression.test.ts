@@ -63,7 +63,7 @@ describe('the sequence', () => {
   });
 
   test('does not pass noise', async () => {
-    expect(await gate(noisy)).toMatchObject({ pairs: [10], result: 'inconclusive' });
+    expect(await gate(noisy)).toMatchObject({ pairs: [20], result: 'inconclusive' });
   });
 
   test('without pairs, does not trust a machine that has become slower', async () => {
@@ -74,7 +74,7 @@ describe('the sequence', () => {
 
   test('ends in time with a slow system', async () => {
     let nowMs = 0;
-    expect((await gate(noisy, { now: () => nowMs, onPair: () => (nowMs += 40_000) })).pairs).toEqual([6]);
+    expect((await gate(noisy, { now: () => nowMs, onPair: () => (nowMs += 40_000) })).pairs).toEqual([14]);
   });
 
   test('has wider bounds against a stored run', async () => {

@@ -49,11 +49,16 @@ async function measureRound(options: SequenceOptions, first?: Trials): Promise<T
     const measured = await measure(order, count % 2 === 1 && count !== pairs);
     for (const [place, trial] of measured.entries()) trials[order[place]!].push(trial);
     onPair?.(trials, first !== undefined);
-    if (count === (pairs ?? PAIRS_MAX)) return trials;
+    if (count === pairs) return trials;
     if (pairs !== undefined || count < PAIRS_MIN || count % 2 === 1) continue;
-    const isLate = ((now() - begunMs) * (count + 2)) / count > ROUND_MS_MAX;
-    if (isLate || isClear(trials, first)) return trials;
+    const usedUp = Math.max((count + 2) / PAIRS_MAX, ((now() - begunMs) * (count + 2)) / count / ROUND_MS_MAX);
+    // A round that nothing else would decide may take the time of the repeat, too.
+    if (isClear(trials, first) || usedUp > (first === undefined && needsMore(trials) ? 2 : 1)) return trials;
   }
+}
+
+function needsMore(trials: Trials): boolean {
+  return trials.isPaired && suspects(trials).length === 0 && measuresOf(trials).some((measure) => isOpen(measure));
 }
 
 function isClear(trials: Trials, first: Trials | undefined): boolean {

@@ -49,7 +49,9 @@ function programOf({ cluster: { nodes, plan }, run, scratch }: Running): Program
 function changedPrograms(base: Running, head: Running): string[] {
   const [before = [], after = []] = [base, head].map(({ run }) => run.journal.record.programs);
   const only = (some: typeof before, others: typeof before) =>
-    some.filter(({ folder }) => !others.some((other) => other.folder === folder)).map(({ name }) => name);
+    some
+      .filter(({ folder }) => !others.some((other) => other.folder === folder))
+      .map(({ name, version }) => [name, version ?? []].flat().join(' '));
   const [dropped, added] = [only(before, after), only(after, before)];
   return added.length === 0 ? [] : [`programs: ${dropped.join(', ') || 'none'} → ${added.join(', ')}`];
 }
