@@ -70,7 +70,7 @@ runs:
           'true '* | 'false '*) as_root= ;;
           *) echo '::error::the input `root` must be true or false'; exit 2 ;;
         esac
-        case "$INPUT_DEPENDENCIES" in
+        case "${INPUT_DEPENDENCIES:=false}" in
           true | false) ;;
           *) echo '::error::the input `dependencies` must be true or false'; exit 2 ;;
         esac

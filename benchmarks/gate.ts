@@ -11,9 +11,18 @@ import { resample } from './gate/resample.ts';
 import { type Target, verdictsOf } from './targets.ts';
 
 const SLOWDOWNS = [5, 10, 15, 20];
+/** The pairs of `examples/shop` in `gate/shop_*.json`, and the slowdowns of one of its routes. */
+const SHOP = { machines: ['quiet', 'busy'], slowdowns: [10, 25] };
+const SHOP_METRICS = [
+  'false_fail_rate',
+  'inconclusive_rate',
+  ...SHOP.slowdowns.map((each) => `route_detection_rate_${each}`),
+];
 const TARGETS: readonly Target[] = [
   { metric: 'false_fail_rate', of: 'value', is: 'below', bound: 0.01 },
   { metric: 'detection_rate_20', of: 'value', is: 'at least', bound: 0.95 },
+  { metric: 'shop_busy_false_fail_rate', of: 'value', is: 'below', bound: 0.01 },
+  { metric: 'shop_busy_route_detection_rate_25', of: 'value', is: 'at least', bound: 0.9 },
 ];
 
 export const gate: Bench = {
@@ -24,6 +33,7 @@ export const gate: Bench = {
     'inconclusive_rate',
     'pairs_mean',
     ...SLOWDOWNS.map((each) => `detection_rate_${each}`),
+    ...SHOP.machines.flatMap((machine) => SHOP_METRICS.map((name) => `shop_${machine}_${name}`)),
   ],
   async run(context) {
     const { pairs, seeds = 10_000, only } = context.settings;
@@ -46,6 +56,10 @@ export const gate: Bench = {
       metrics.push(alone(`detection_rate_${slowdown}`, Math.min(...rates.values()), 'share'));
       notes.push(`${slowdown} % found: ${[...rates].map((rate) => rate.join(' ')).join(', ')}`);
     }
+    for (const machine of SHOP.machines) {
+      const rates = await routeRates(recordedPairs(`shop_${machine}`), seeds, context.signal);
+      metrics.push(...SHOP_METRICS.map((name, index) => alone(`shop_${machine}_${name}`, rates[index]!, 'share')));
+    }
     return {
       bench: 'gate',
       metrics: metrics.filter(({ name }) => only?.includes(name) ?? true),
@@ -54,9 +68,24 @@ export const gate: Bench = {
   },
 };
 
-/** The first round in the `gate.json` of the command that `record` runs. */
-export function recordedPairs(): Trials {
-  return JSON.parse(readFileSync(join(import.meta.dirname, 'gate/pairs.json'), 'utf8')) as Trials;
+/** Returns the values of `SHOP_METRICS`. Each slowdown is in the route in which it is hardest to find. */
+async function routeRates(recorded: Trials, seeds: number, signal: AbortSignal): Promise<number[]> {
+  const { fail, inconclusive } = await resample(recorded, seeds);
+  const rates = [fail, inconclusive];
+  for (const slowdown of SHOP.slowdowns) {
+    let lowest = 1;
+    for (const measure of measuresOf(recorded).filter(({ answers }) => answers !== undefined)) {
+      signal.throwIfAborted();
+      lowest = Math.min(lowest, (await resample(recorded, seeds, { measure, factor: 1 + slowdown / 100 })).fail);
+    }
+    rates.push(lowest);
+  }
+  return rates;
+}
+
+/** The first rounds in the `gate.json` of commands like the one that `record` runs. */
+export function recordedPairs(name = 'pairs'): Trials {
+  return JSON.parse(readFileSync(join(import.meta.dirname, `gate/${name}.json`), 'utf8')) as Trials;
 }
 
 async function record({ root, signal, onProgress }: BenchContext, pairs: number): Promise<Trials> {

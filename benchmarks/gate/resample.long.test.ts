@@ -13,3 +13,13 @@ test('the gate hardly ever fails an unchanged version', async () => {
 test.each(measuresOf(recorded))('it finds a fifth more time in $name', async (measure) => {
   expect((await resample(recorded, 300, { measure, factor: 1.2 })).fail).toBeGreaterThanOrEqual(0.95);
 });
+
+test('beside a neighbour it decides on the shop, and finds a route that is a quarter slower', async () => {
+  const shop = recordedPairs('shop_busy');
+  const same = await resample(shop, 300);
+  expect(same.fail).toBeLessThanOrEqual(0.01);
+  expect(same.inconclusive).toBeLessThanOrEqual(0.1);
+  expect((await resample(shop, 300, { measure: measuresOf(shop).at(-1)!, factor: 1.25 })).fail).toBeGreaterThanOrEqual(
+    0.9,
+  );
+});

@@ -140,6 +140,7 @@ export const PROMISES: readonly ReadmePromise[] = [
   { quotes: ['gameday rules export'], guards: long('orchestrator/commands/rules/export') },
   { quotes: ['gameday dashboards'], guards: [{ path: 'orchestrator/commands/dashboards/command.test.ts' }] },
   { quotes: ['gameday gate --base main'], guards: long('orchestrator/commands/gate/scripts', 'each scenario runs') },
+  { quotes: ['as processes or with Compose'], guards: long('tests/runs/compose_gate', 'a new migration') },
   { quotes: ['gameday doctor'], guards: long('orchestrator/commands/doctor') },
   { quotes: ['A pass needs evidence'], guards: long('tests/runs/sabotage', 'checks.js') },
   {

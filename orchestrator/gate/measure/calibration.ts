@@ -37,7 +37,8 @@ const SATURATED_SHARE = 0.8;
 /** Nothing is known of a script before its first load, which therefore has one operation for each client. */
 export const FIRST_LOAD: GateLoad = { operations: CLIENTS, ratePerSecond: 0, turnMs: TURN.msMin };
 
-export function fittingLoad(result: LoadResult): GateLoad {
+/** @param known a load that says which scenarios have think time */
+export function fittingLoad(result: LoadResult, known?: GateLoad): GateLoad {
   const { summary, samples } = result;
   const throughputs = scenarioThroughputs(result);
   const clients = clientsPerScenario(throughputs.size);
@@ -45,7 +46,9 @@ export function fittingLoad(result: LoadResult): GateLoad {
   let slowestMs = 0;
   for (const [name, throughput] of throughputs) {
     const own = samples?.scenarios.get(name);
-    const isPausing = own !== undefined && hasThinkTime(own, summary.usesLibrary ? IDLE_OF_LIBRARY : IDLE);
+    const isPausing =
+      own !== undefined &&
+      (known ? pauses(known, name) : hasThinkTime(own, summary.usesLibrary ? IDLE_OF_LIBRARY : IDLE));
     const pausingSeconds = isPausing ? longestSeconds(own) : undefined;
     const rate = isPausing ? pausingRate(own, throughput, throughputs.size) : FIXED.share * throughput;
     scenarios[name] = {
@@ -75,8 +78,10 @@ export function wouldSaturate(load: GateLoad, result: LoadResult): boolean {
 }
 
 /** Fits the load to the slower side. If one route saturated that side, all its routes would look slow. */
-export function commonLoad(results: readonly LoadResult[]): GateLoad {
-  return results.map(fittingLoad).sort((a, b) => a.ratePerSecond - b.ratePerSecond || a.operations - b.operations)[0]!;
+export function commonLoad(results: readonly LoadResult[], known?: GateLoad): GateLoad {
+  return results
+    .map((result) => fittingLoad(result, known))
+    .sort((a, b) => a.ratePerSecond - b.ratePerSecond || a.operations - b.operations)[0]!;
 }
 
 /** Whether a stored load timed the same scenarios as the present script, and left out the same think time. */

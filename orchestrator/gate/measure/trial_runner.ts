@@ -103,17 +103,25 @@ export class TrialRunner {
   /** Finds a load that fits the sides on this machine. That also warms them up for the first pair. */
   async calibrate(): Promise<GateLoad> {
     const sampled: Measured[] = [];
-    const refit = async (shape: Shape, step: Step): Promise<GateLoad> => {
+    const refit = async (shape: Shape, step: Step, known?: GateLoad): Promise<GateLoad> => {
       const all = await this.#load(shape, step);
       if (step.isSampled) sampled.push(all[0]!);
-      return commonLoad(all.map(({ result }) => result));
+      return commonLoad(
+        all.map(({ result }) => result),
+        known,
+      );
     };
     let load = await refit({ ...closed(FIRST_LOAD), secondsMax: FIRST_LOAD_SECONDS_MAX }, { isSampled: true });
-    const atFullSpeed = () => refit(closed(load), { isSampled: isSampled(load), isOneByOne: !onlyPauses(load) });
+    const atFullSpeed = (known?: GateLoad) =>
+      refit(closed(load), { isSampled: isSampled(load), isOneByOne: !onlyPauses(known ?? load) }, known);
     load = await atFullSpeed();
-    // The clients of a closed load begin at once and queue up, so those with think time would get too low a rate.
-    const turns = { lengthMs: TURN.msMin, order: ['base', 'head'] as const };
-    load = await (onlyPauses(load) ? refit(fixed(load, 2 * SECONDS), { isSampled: true, turns }) : atFullSpeed());
+    if (!onlyPauses(load)) load = await atFullSpeed();
+    if (onlyPauses(load)) {
+      // The clients of a closed load queue up, which would give too low a rate. Their wait for a processor may also look like think time.
+      const turns = { lengthMs: TURN.msMin, order: ['base', 'head'] as const };
+      const calm = await refit(fixed(load, 2 * SECONDS), { isSampled: true, turns });
+      load = onlyPauses(calm) ? calm : await atFullSpeed(calm);
+    }
     const { routes, result } = sampled.at(-1)!;
     return { ...load, routeSeconds: secondsForRoutes(routes, result.summary.iterations, load.ratePerSecond) };
   }

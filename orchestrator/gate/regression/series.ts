@@ -13,11 +13,14 @@ export function toSeries(
   history: readonly HistoryEntry[] = [],
 ): WrittenSeries[] {
   const gauge = (name: string, value: number, labels: Readonly<Record<string, string>>): WrittenSeries => ({
-    labels: { __name__: `gameday_regression_${name}_ratio`, job: 'gameday', system, ...labels },
+    labels: { __name__: name, job: 'gameday', system, ...labels },
     samples: [{ timeMs, value }],
   });
-  const bounds = (estimate: Estimate, labels: Readonly<Record<string, string>>) =>
-    (['change', 'lower', 'upper'] as const).map((name) => gauge(name, estimate[name], labels));
+  const bounds = (estimate: Estimate, labels: Readonly<Record<string, string>>) => [
+    gauge('gameday_regression_change_ratio', estimate.change, labels),
+    gauge('gameday_regression_lower_ratio', estimate.lower, labels),
+    gauge('gameday_regression_upper_ratio', estimate.upper, labels),
+  ];
   const ofRounds = rounds.flatMap((trials, index) => {
     const round = index === 0 ? 'first' : 'repeat';
     return measuresOf(trials).flatMap(({ key, name, answers, ...estimate }) =>
@@ -27,7 +30,10 @@ export function toSeries(
   const overall = compareFigures(mergeRounds(rounds)).flatMap(({ figure, ...estimate }) => {
     const labels = { figure, round: 'all' };
     const last = cumulativeDrift(history, system, figure).at(-1);
-    return [...bounds(estimate, labels), ...(last ? [gauge('drift', last.drift, labels)] : [])];
+    return [
+      ...bounds(estimate, labels),
+      ...(last ? [gauge('gameday_regression_drift_ratio', last.drift, labels)] : []),
+    ];
   });
   return [...ofRounds, ...overall];
 }

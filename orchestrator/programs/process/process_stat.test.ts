@@ -11,5 +11,5 @@ test.each(['node', 'stress_node --no', 'a) R 7 (b'])('CPU time of a process call
   const fields = `4711 (${command}) S 1 4711 4711 0 -1 4194304 99 98 97 96 150 25 1000 234 20 0 11 0 5000 1 2 3`;
   mkdirSync(join(proc, '4711'), { recursive: true });
   writeFileSync(join(proc, '4711/stat'), fields);
-  expect(processStat(4711, proc)).toEqual({ group: 4711, ticks: 175, childTicks: 1234 });
+  expect(processStat(4711, proc)).toEqual({ ticks: 175, childTicks: 1234 });
 });

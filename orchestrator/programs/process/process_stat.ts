@@ -1,8 +1,7 @@
 import { readFileSync } from 'node:fs';
 
-/** The process group and CPU time from `/proc/<pid>/stat`. Times are in ticks of 10 ms. */
+/** The CPU time from `/proc/<pid>/stat`. Times are in ticks of 10 ms. */
 export interface ProcessStat {
-  readonly group: number;
   readonly ticks: number;
   /** The CPU time of its children that have ended. */
   readonly childTicks: number;
@@ -17,7 +16,7 @@ export function processStat(pid: number, proc = '/proc'): ProcessStat | undefine
       .slice(stat.lastIndexOf(')') + 2)
       .split(' ')
       .map(Number);
-    return { group: fields[2]!, ticks: fields[11]! + fields[12]!, childTicks: fields[13]! + fields[14]! };
+    return { ticks: fields[11]! + fields[12]!, childTicks: fields[13]! + fields[14]! };
   } catch {
     return undefined;
   }

@@ -1,6 +1,5 @@
 /** Formats the rows of `run --dependencies`: a table, the findings, and the result. */
 
-import picocolors from 'picocolors';
 import { counted } from '../../../../basics/counted.ts';
 import { groupBy } from '../../../../basics/group_by.ts';
 import { listText } from '../../../../basics/list_text.ts';
@@ -32,7 +31,7 @@ export function dependencyMarkdown(rows: readonly DependencyRow[]): string {
   const lines = [HEAD, ...rows.map(cells)].map((row) => `| ${row.map(asWritten).join(' | ')} |`);
   const table = lines.toSpliced(1, 0, `|${'---|'.repeat(HEAD.length)}`).join('\n');
   const findings = sentences(rows).map((sentence) => `- ${asWritten(sentence)}`);
-  const result = asWritten(resultLine(rows, picocolors.createColors(false)));
+  const result = asWritten(resultLine(rows));
   return ['### When a dependency breaks', result, table, findings.join('\n')].join('\n\n').trimEnd();
 }
 
@@ -40,16 +39,18 @@ function paintsOf(colors: Page['colors']) {
   return { ...resultPaints(colors), none: colors.red };
 }
 
-function resultLine(rows: readonly DependencyRow[], colors: Page['colors']): string {
+function resultLine(rows: readonly DependencyRow[], colors?: Page['colors']): string {
   const count = (outcome: Outcome) => rows.filter(({ result }) => result === outcome).length;
   const worst = GRAVEST_FIRST.find((outcome) => count(outcome) > 0)!;
   const lacking = rows.filter(({ lacksAlert }) => lacksAlert).length;
   const counts = (['pass', 'fail', 'inconclusive', 'none'] as const)
     .filter((outcome) => count(outcome) > 0)
     .map((outcome) => `${count(outcome)} ${outcome === 'none' ? 'without a verdict' : outcome}`);
-  const unalerted = lacking === 0 ? '' : colors.yellow(`; ${lacking} would raise no alert`);
-  const word = paintsOf(colors)[worst](colors.bold(`${OUTCOMES[worst].symbol} ${OUTCOMES[worst].word}`));
-  return `${word}  ${counted(rows.length, 'fault')}: ${counts.join(', ')}${unalerted}`;
+  const unalerted = lacking === 0 ? '' : `; ${lacking} would raise no alert`;
+  const word = `${OUTCOMES[worst].symbol} ${OUTCOMES[worst].word}`;
+  const sum = `  ${counted(rows.length, 'fault')}: ${counts.join(', ')}`;
+  if (colors === undefined) return word + sum + unalerted;
+  return paintsOf(colors)[worst](colors.bold(word)) + sum + (unalerted && colors.yellow(unalerted));
 }
 
 /** Returns the findings, the gravest first. A reason that several rows give is said once. */

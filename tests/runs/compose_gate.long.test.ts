@@ -6,9 +6,9 @@ import { mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from '@jest/globals';
-import { describeWith, testWith } from '../../../basics/testing/needs.ts';
-import { importStandIn } from '../../../tests/examples/testing/stand_in_images.ts';
-import { Project } from '../../gate/testing/project.ts';
+import { describeWith, testWith } from '../../basics/testing/needs.ts';
+import { Project } from '../../orchestrator/gate/testing/project.ts';
+import { importStandIn } from '../examples/testing/stand_in_images.ts';
 
 const IMAGE = `gate-test-${process.pid}`;
 const GATE_MS = 600_000;
