@@ -85,11 +85,22 @@ export class Answers {
   get doubts(): string[] {
     const unserved = [...this.#routes].filter(([, { head }]) => refuses(head)).map(([name]) => name);
     const names = [...new Set([...this.#worse(CHANCE.doubt), ...unserved])].slice(0, NAMED_MAX);
-    const sporadic = (['base', 'head'] as const).flatMap((side) => {
-      const why = this.whyUnfit(side, 1);
-      return why === undefined ? [] : [`in a load of the ${side}, ${why}`];
-    });
+    const sporadic = this.#isHeadWrongMoreOften ? this.#sporadic('head') : [];
     return [...names.map((name) => this.#errorText(name)), ...sporadic].map((text) => `${text}: look at the logs`);
+  }
+
+  /** A stall of the machine gives errors on either side. They speak against the head only if it has them more often. */
+  get notes(): string[] {
+    return [...this.#sporadic('base'), ...(this.#isHeadWrongMoreOften ? [] : this.#sporadic('head'))];
+  }
+
+  get #isHeadWrongMoreOften(): boolean {
+    return this.#wrong.head.length > (this.refusedByBase.length > 0 ? 0 : this.#wrong.base.length);
+  }
+
+  #sporadic(side: Side): string[] {
+    const why = this.whyUnfit(side, 1);
+    return why === undefined ? [] : [`in a load of the ${side}, ${why}`];
   }
 
   /** Lists all routes, each with a status if its answers decide that. */

@@ -1,6 +1,7 @@
 /** From k6's samples and summary to figures and evidence. `scripts.long.test.ts` does it with k6 itself. */
 import { expect, test } from '@jest/globals';
 import { parseLoadSummary } from '../../programs/k6/summary.ts';
+import { Answers } from './answers.ts';
 import { fittingLoad, isComparable } from './calibration.ts';
 import { Evidence, fewerAnswers, whyUnusable, wrongAnswers } from './evidence.ts';
 import { type LoadResult, latencyFigures, overallThroughput } from './figures.ts';
@@ -164,4 +165,21 @@ test('ids make no routes, while the names and groups of the script do', () => {
     'cart › GET /items/#',
   ]);
   expect(routes!.get('GET /items/#')!.latenciesMs).toHaveLength(25);
+});
+
+test('errors count against the head only if the base lacks them, and fail it only if they come again', () => {
+  const after = (...loads: [base: number, head: number][]) => {
+    const answers = new Answers();
+    for (const failed of loads)
+      for (const [index, side] of (['base', 'head'] as const).entries()) {
+        const result = loadOf({
+          good: { events: get(5, 5), count: 20 },
+          bad: { events: get(5, 5, NODE, 1), count: failed[index] },
+        });
+        answers.add(side, result, new RouteNames('').of([result])[0]!);
+      }
+    return answers.failure ? 'fail' : answers.whyUnfit('base') ? 'unfit' : answers.doubts.length > 0 ? 'doubt' : 'fine';
+  };
+  expect([after([5, 0]), after([5, 5]), after([0, 1]), after([0, 20])]).toEqual(['fine', 'fine', 'doubt', 'doubt']);
+  expect([after([0, 20], [0, 20]), after([5, 5], [5, 5], [5, 5])]).toEqual(['fail', 'unfit']);
 });

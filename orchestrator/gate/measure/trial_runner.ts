@@ -176,6 +176,7 @@ export class TrialRunner {
 
   /** Judges what only all loads together show. */
   finish(): void {
+    for (const text of this.answers.notes) this.#evidence.note(text);
     const refused = this.answers.refusedByBase;
     if (refused.length > 0)
       this.#evidence.note(
