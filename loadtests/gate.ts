@@ -52,6 +52,8 @@ export function inTurns(script: Script, order: Order) {
   const scenarios = scenariosOf(script.options);
   const isAlone = Object.keys(scenarios).length === 1;
   const requests = isSampled ? watchRequests(order.setsHosts ? {} : script.options?.hosts) : undefined;
+  // The default export of a CommonJS module is the object with all its exports.
+  const functions = typeof script.default === 'object' ? (script.default as Script) : script;
   let calls = 0;
   let k6: typeof exec.instance | undefined;
   return {
@@ -79,7 +81,7 @@ export function inTurns(script: Script, order: Order) {
       k6 ??= exec.instance;
       const begunMs = k6.currentTestRunDuration;
       try {
-        await script[scenarios[name]!.exec ?? 'default']!(data);
+        await functions[scenarios[name]!.exec ?? 'default']!(data);
       } catch (error) {
         thrown.add(1);
         throw error;

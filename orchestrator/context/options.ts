@@ -44,6 +44,8 @@ export interface RunOptions {
   readonly traceShare?: number;
   /** If set, only the first run builds the system. */
   readonly builds?: SharedBuilds;
+  /** The user's own home, if the run's is a checkout. Their stack may be running from there. */
+  readonly originalHome?: string;
   /** Starts the nodes under the call watcher even if no fault needs it. */
   readonly recordsCalls?: boolean | undefined;
   /** If set, this run is continued, and no new one is started. */

@@ -61,7 +61,8 @@ export async function compare(comparison: Comparison, context: GateContext): Pro
 
 function resultOfError(system: string, error: unknown, signal: AbortSignal, soFar?: readonly Trials[]): SystemResult {
   if (signal.aborted) return interrupted(system, signal, soFar);
-  if (hasCode(error, 'USAGE', 'GATE_FAILED')) return unmeasured(system, 'error', error.message);
+  if (hasCode(error, 'USAGE', 'GATE_FAILED', 'COMPOSE', 'BRIDGE_FAILED'))
+    return unmeasured(system, 'error', error.message);
   throw error;
 }
 

@@ -1,15 +1,15 @@
 /** The steps of a gate: plan it, build both versions, compare each system, and store the result. */
 
 import { randomBytes } from 'node:crypto';
-import { mkdtempSync, realpathSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { realpathSync, writeFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { messageOf } from '../../basics/message_of.ts';
 import { mask } from '../../basics/secrets/mask.ts';
 import { obtain } from '../../tools/obtain.ts';
-import { type RunDirectory, runId, withDiskFullError } from '../context/directory.ts';
+import { lockDirectory, type RunDirectory, runId, withDiskFullError } from '../context/directory.ts';
+import { makeGateFolders } from '../context/gate_folders.ts';
 import { makeFolder } from '../files/data_directory.ts';
-import { tidy, tidyAway } from '../files/housekeeping.ts';
+import { tidy } from '../files/housekeeping.ts';
 import { keepSecretDigests } from '../files/secret_digests.ts';
 import { systemTools } from '../inputs/manifest/systems.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
@@ -89,13 +89,11 @@ async function openContext(
 ): Promise<GateContext> {
   const ofSystems = new Set(scenarios.flatMap(({ manifest }) => systemTools(manifest)));
   const tools = await host.withProgress((obtaining) => obtain(['k6', 'prometheus', ...ofSystems], obtaining));
-  const scratch = join(directory.path, 'scratch');
-  const checkouts = realpathSync(mkdtempSync(join(tmpdir(), 'gameday-gate-')));
   host.signals.watch(directory.path);
-  makeFolder(scratch);
-  // An exit handler removes the folders, because it runs even after a second Ctrl-C.
-  process.once('exit', () => tidyAway(scratch, checkouts));
-  return { ...host, options, directory, tools, scratch, checkouts, registry: runRegistry(directory) };
+  return withDiskFullError(directory.path, () => {
+    process.once('exit', lockDirectory(directory.path));
+    return { ...host, ...makeGateFolders(directory.path), options, directory, tools, registry: runRegistry(directory) };
+  });
 }
 
 async function buildBoth(
@@ -176,7 +174,8 @@ async function store(
   tidy(`read ${historyFile}`, () => {
     history = readHistory(historyFile);
   });
-  writeFileSync(join(directory.path, RUN_FILES.reportMarkdown), renderMarkdown(record, history));
+  const report = renderMarkdown(record, history);
+  withDiskFullError(directory.path, () => writeFileSync(join(directory.path, RUN_FILES.reportMarkdown), report));
   if (!isMain || options.remoteWrite === undefined) return;
   const series = record.systems.filter(isUndisturbed).flatMap((each) => toSeries(each, Date.now(), history));
   await sendSeries(options.remoteWrite, series).catch(warn('the results were not sent'));

@@ -1,5 +1,6 @@
 /** Chooses the scenario from which the gate takes a system's load script and nodes. */
 
+import { relative } from 'node:path';
 import type { ParameterValues } from '../../api/system.ts';
 import { IS_CLONE } from '../../basics/installation.ts';
 import { listText } from '../../basics/list_text.ts';
@@ -7,6 +8,7 @@ import { forWorkloads } from '../inputs/manifest/connected.ts';
 import type { Systems } from '../inputs/manifest/systems.ts';
 import { scenarioLoader } from '../inputs/project.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
+import { scriptFile } from '../inputs/scenario/script_file.ts';
 import { whyNot } from '../model/capabilities.ts';
 import { givenNodes } from '../model/containers.ts';
 import { GamedayError } from '../model/error.ts';
@@ -90,6 +92,9 @@ export async function scenarioOfSide(
   // The Compose file of each version says how many replicas it has.
   const nodes = givenNodes(manifest) ?? loaded.scenario.nodes;
   const load = { ...loaded.scenario.load, history: false };
+  // The backend reads the addresses in the script, and both sides get that of the worktree.
+  if (givenNodes(manifest) !== undefined && load.workload === undefined)
+    load.scriptPath = relative(systems.home, scriptFile(loaded.home, load));
   const scenario = { ...loaded.scenario, nodes, load, parameters, faults: [], startFrom: undefined };
   return { ...loaded, scenario, manifest: { ...manifest, network }, home: systems.home };
 }

@@ -5,6 +5,7 @@ import { globSync } from 'tinyglobby';
 import { orUndefined } from '../../basics/or_undefined.ts';
 import { backendOfRun } from '../backends/index.ts';
 import { isLocked, readRecord, runsIn } from '../context/directory.ts';
+import { removeGateFolders } from '../context/gate_folders.ts';
 import { errorRecord, errorText } from '../model/error.ts';
 import { RUN_FILES } from '../model/record.ts';
 import { thawLeftDisks } from '../programs/disk/node_disks.ts';
@@ -32,9 +33,9 @@ export async function cleanUpKilledRuns(bases: readonly string[], host: Host): P
   const done: string[] = [];
   const failed: string[] = [];
   // Each cluster of a gate is a run in the gate's folder.
-  const gates = bases.flatMap((cwd) =>
-    globSync('gates/*', { cwd, absolute: true, onlyDirectories: true, expandDirectories: false }),
-  );
+  const gates = bases
+    .flatMap((cwd) => globSync('gates/*', { cwd, absolute: true, onlyDirectories: true, expandDirectories: false }))
+    .filter((gate) => !isLocked(gate));
   for (const directory of [...bases, ...gates].flatMap(runsIn)) {
     const record = isLocked(directory.path) ? undefined : orUndefined(() => readRecord(directory));
     if (record === undefined) continue;
@@ -47,5 +48,6 @@ export async function cleanUpKilledRuns(bases: readonly string[], host: Host): P
       failed.push(`if nothing of it is left, delete ${directory.path}`);
     }
   }
+  for (const gate of gates) removeGateFolders(gate);
   return { done, failed };
 }

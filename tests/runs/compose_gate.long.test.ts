@@ -2,7 +2,7 @@
 
 /** The gate on a Compose project, as `init` leaves it. The API waits instead of working, so the figures hold on a busy machine. */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdirSync, readdirSync, rmSync } from 'node:fs';
+import { mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from '@jest/globals';
@@ -32,7 +32,7 @@ function compose(api: object = {}, others: object = {}) {
   const usual = {
     build: 'api',
     command: ['node', '/server.cjs'],
-    env_file: '.env',
+    env_file: ['.env', '../shared.env'],
     ports: ['127.0.0.1:8080:3000'],
     volumes: ['./migrations:/migrations:ro'],
   };
@@ -44,6 +44,7 @@ const FILES = {
   ...dockerfile(),
   '.gitignore': '.env',
   '.env': 'PORT=3000',
+  '../shared.env': 'TEAM=shop',
   'api/server.cjs': SERVER,
   'migrations/1.sql': '',
   'prometheus.yml': "scrape_configs: [{ job_name: api, static_configs: [{ targets: ['api:3000'] }] }]",
@@ -135,6 +136,33 @@ describeWith('docker', succeeds('docker compose version && docker ps'))('a Compo
     GATE_MS,
   );
 
+  test(
+    'a running stack gets no request from a new script, under any name and on any port',
+    async () => {
+      commit(compose({ build: undefined, image: IMAGE, ports: ['127.0.0.1::3000'] }));
+      const mine = (...words: string[]) =>
+        docker('compose', '--project-directory', project.repository, '--project-name', IMAGE, ...words);
+      mine('up', '--detach');
+      try {
+        const url = `http://${mine('port', 'api', '3000')}`;
+        project.write({
+          'load.js': `const http = require('k6/http');
+          module.exports.options = { vus: 2, duration: '20s' };
+          module.exports.default = () => { http.get(__ENV.API_URL + '/'); http.get('${url}/orders/1'); };`,
+        });
+        const gate = start();
+        await gate.says('pair 1', GATE_MS);
+        gate.signal('SIGKILL');
+        await gate.ended;
+        await project.run('down', '--all');
+        expect(await (await fetch(`${url}/metrics`)).text()).toMatch(/} 0\n/);
+      } finally {
+        mine('down', '--timeout', '0');
+      }
+    },
+    GATE_MS,
+  );
+
   test('an image that does not exist is named', async () => {
     project.write(compose({}, { cache: { image: `${IMAGE}-missing`, pull_policy: 'never' } }));
     await expectError(/the head does not start.*-missing.*give its service `build`/s);
@@ -188,7 +216,6 @@ describeWith('docker', succeeds('docker compose version && docker ps'))('a Compo
       await gate.ended;
       expect(containers()).not.toBe('');
       expect((await project.run('down', '--all')).code).toBe(0);
-      for (const name of readdirSync(temporary)) rmSync(join(temporary, name), { recursive: true });
     },
     GATE_MS,
   );

@@ -1,6 +1,6 @@
 /** Nodes that are the services which the manifest's `compose` names, or which labels mark. They run in the run's own copy of the project. */
 
-import { dirname, resolve } from 'node:path';
+import { dirname, relative, resolve } from 'node:path';
 import type { SystemManifest } from '../../../api/system.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { within } from '../../../basics/within.ts';
@@ -101,7 +101,8 @@ async function startCopy(
 ): Promise<Cluster> {
   const say = (text: string) => run.options.emit({ type: 'backend', label: 'compose', text });
   const { signal } = options;
-  const running = await runningContainers(layout, projectDirectory);
+  const { originalHome = options.home } = run.options;
+  const running = await runningContainers(layout, resolve(originalHome, relative(options.home, projectDirectory)));
   const exposed = withRunningPorts(layout, running);
   // A project with labels keeps its published ports, and its load goes to those of the nodes.
   const script = layout.labelled ? undefined : await readScript(exposed, run);

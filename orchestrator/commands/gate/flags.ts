@@ -7,7 +7,7 @@ import { examples, section } from '../cli/help.ts';
 export function declareGate(command: Command, cli: Cli): void {
   const results = section('Exit codes', [
     ['0', 'Totals under 15% worse, routes under 25%; or nothing to measure'],
-    ['1', 'Measured twice as 10% worse; more errors; or a crossed threshold'],
+    ['1', 'Twice measured 10% worse, more errors, or a newly crossed threshold'],
     ['2', 'Wrong usage'],
     ['3', 'Inconclusive: wide bounds, or missing evidence'],
     ['4', "A version did not build, crashed, or failed the script's checks"],

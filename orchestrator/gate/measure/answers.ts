@@ -17,7 +17,7 @@ const WRONG_LOADS_MAX = 3;
 const UNSERVED_MIN = 3;
 const NAMED_MAX = 3;
 const NEWER_SCRIPT =
-  "\nBoth sides get the worktree's load script. If the base cannot serve it, give another --scenario.";
+  "\nBoth sides get the worktree's load script, several times on the same data. If the base cannot serve it, give another --scenario.";
 
 type Counts = Pick<RouteSamples, 'all' | 'failed' | 'status'> & { readonly loadsWithErrors: number };
 

@@ -1,7 +1,7 @@
 /** One side of a gate, which starts a cluster of its version whenever it is asked. Each cluster is an experiment of `run/`. */
 
 import { addAbortListener } from 'node:events';
-import { mkdirSync } from 'node:fs';
+import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ParameterValues } from '../../../api/system.ts';
 import { deferred } from '../../../basics/deferred.ts';
@@ -79,7 +79,7 @@ export class Contender {
   /** Also removes what was built. */
   async close(): Promise<void> {
     await this.stop().finally(() => this.#removeBuilds());
-    tidyAway(...this.#folders);
+    tidyAway(...this.#folders.filter((folder) => !existsSync(join(folder, RUN_FILES.compose))));
   }
 
   #removeBuilds(): Promise<void> | undefined {
@@ -103,7 +103,16 @@ export class Contender {
     const scratch = join(this.#context.scratch, side);
     for (const folder of [scratch, logs]) mkdirSync(folder, { recursive: true });
     const emit = (event: RunEvent) => this.#show(event);
-    const options = { ...this.#plan, root, directories, signal, seed: 0, builds: this.#builds, emit };
+    const options = {
+      ...this.#plan,
+      root,
+      directories,
+      signal,
+      seed: 0,
+      builds: this.#builds,
+      originalHome: this.#context.systems.home,
+      emit,
+    };
     using opened = openRun(options, directory, newRecord(directory, options));
     const file = join(scratch, RUN_FILES.processes);
     const registry = new ProcessRegistry({ file, runId: gate.id, runDirectory: gate.path, parent });

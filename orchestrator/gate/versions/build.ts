@@ -18,7 +18,7 @@ import type { Side } from '../record.ts';
 import { checkOut, type MissingSubmodule } from './checkout.ts';
 import { contains, linkTargets } from './difference.ts';
 import { failureOfBuild } from './failure.ts';
-import { composeFiles, filesOfHome, ignoredSettings, lend } from './loans.ts';
+import { composeFiles, filesOfHome, ignoredSettings, lend, linkSiblings } from './loans.ts';
 import { type Repository, type Version, WITHOUT_HOOK_VARIABLES } from './repository.ts';
 
 const LOCK = 'package-lock.json';
@@ -55,6 +55,7 @@ export async function build(
   const manifest = await systems.manifest(systems.names()[0]!);
   try {
     const missing = await checkOut(repository.root, version, tree, context.signal);
+    linkSiblings(repository, manifest, tree);
     const settings = lend(await ignoredSettings(repository, manifest), repository.root, tree);
     if (settings.length > 0) context.say('build', `${side}: it gets your ${listText(settings)}, which git ignores`);
     const command = options.build ?? installCommand(tree, repository, systems, manifest);
@@ -93,7 +94,8 @@ function lendDrivers(tree: string, { repository, changed = [] }: Difference): vo
     ?.find(existsSync);
   if (packages === undefined || changed.some((path) => PACKAGE_FILE.test(basename(path)))) return;
   const isOwnCode = (path: string) => contains(root, path) && !path.includes('node_modules');
-  if (!linkTargets(packages, true).some(isOwnCode)) symlinkSync(packages, join(dirname(tree), 'node_modules'), 'dir');
+  const link = join(dirname(tree), 'node_modules');
+  if (!existsSync(link) && !linkTargets(packages, true).some(isOwnCode)) symlinkSync(packages, link, 'dir');
 }
 
 /** Returns the warning about a missing submodule, unless the build fetched it. Throws if the versions may differ in that submodule. */

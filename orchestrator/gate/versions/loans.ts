@@ -1,7 +1,7 @@
 /** The files that a checkout gets from the worktree, because git does not have them in that version. */
 
-import { cpSync, existsSync, statSync } from 'node:fs';
-import { basename, dirname, join, relative, resolve } from 'node:path';
+import { cpSync, existsSync, statSync, symlinkSync } from 'node:fs';
+import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { globSync } from 'tinyglobby';
 import type { SystemManifest } from '../../../api/system.ts';
 import { orUndefined, textOrEmpty } from '../../../basics/or_undefined.ts';
@@ -12,7 +12,7 @@ import { type Repository, tryGit } from './repository.ts';
 
 /** Matches settings, secrets and seed data. Any other file that git ignores may have been built from the worktree. */
 const SETTINGS =
-  /(^|\/)(\.env[^/]*$|\.?(secrets|envs)\/)|(password|secret|token|key)$|\.(env|pem|crt|txt|ya?ml|json|toml|conf|ini|properties|sql|sql\.gz|csv|dump)$/;
+  /(^|\/)(\.env[^/]*$|\.?(secrets|envs)\/)|(password|passwd|secret|token|key|\.npmrc)$|\.(env|pem|crt|p12|jks|cnf|txt|ya?ml|json|toml|conf|ini|properties|sql|sql\.gz|csv|dump)$/;
 /** The same within a folder that is named, which may hold the output of a build or a database's files. */
 const IN_FOLDER = ['*.{pem,crt,key,sql,sql.gz,csv,dump}', '.env*'];
 
@@ -52,6 +52,31 @@ export async function filesOfHome(
   return files.map((file) => join(repository.prefix, file));
 }
 
+/** Returns each word of these files, and of the YAML files that they name, as a path. */
+function namedPaths(files: readonly string[]): string[] {
+  const pathsIn = (file: string) => {
+    const words =
+      textOrEmpty(file)
+        .replaceAll(/\$\{?PWD\}?/g, '.')
+        .match(/[\w./@+-]+/g) ?? [];
+    return words.map((word) => resolve(dirname(file), word));
+  };
+  const named = files.flatMap(pathsIn);
+  return [...named, ...named.filter((path) => /\.ya?ml$/.test(path)).flatMap(pathsIn)];
+}
+
+/** Lets a path such as `../auth` lead from a checkout to what lies beside the user's repository. */
+export function linkSiblings({ root, prefix }: Repository, manifest: SystemManifest, tree: string): void {
+  const parent = dirname(root);
+  const beside = namedPaths(composeFiles(manifest, join(root, prefix))).filter(
+    (path) => contains(parent, path) && existsSync(path),
+  );
+  for (const path of beside) {
+    const name = relative(parent, path).split(sep)[0]!;
+    if (!existsSync(join(dirname(tree), name))) symlinkSync(join(parent, name), join(dirname(tree), name));
+  }
+}
+
 /** Lists the settings that Compose reads or names and git ignores, such as `.env`, from the repository's root. */
 export async function ignoredSettings({ root, prefix }: Repository, manifest: SystemManifest): Promise<string[]> {
   const home = join(root, prefix);
@@ -59,12 +84,12 @@ export async function ignoredSettings({ root, prefix }: Repository, manifest: Sy
   if (files.length === 0) return [];
   const folder = dirname(files[0]!);
   const read = [...files, ...globSync('*compose.override.y{,a}ml', { cwd: folder, absolute: true })];
-  const words = read.flatMap((file) => textOrEmpty(file).match(/[\w./@+-]+/g) ?? []);
   const variables = globSync('{,*/}.env*', { cwd: folder, expandDirectories: false });
   const paths = new Set([
     ...read,
     join(home, '.env'),
-    ...[...variables, ...words].map((word) => resolve(folder, word)),
+    ...variables.map((name) => join(folder, name)),
+    ...namedPaths(read),
   ]);
   const found = [...paths]
     .filter((path) => contains(root, path))

@@ -45,8 +45,13 @@ export function compareServices(
       differences,
       doubt: `both sides use ${stray} of your worktree, in place of their own: name it by a relative path`,
     };
-  const used = new Set([...changedIn(sources, checkouts), ...(checkouts.ofGate ?? [])]);
-  const unused = (checkouts.changed ?? []).filter((path) => !used.has(path) && !INERT.test(path));
+  const outside = (paths: readonly string[]) => {
+    const used = new Set([...changedIn(paths, checkouts), ...(checkouts.ofGate ?? [])]);
+    return (checkouts.changed ?? []).filter((path) => !used.has(path) && !INERT.test(path));
+  };
+  const unused = outside(sources);
+  // Another service that takes the whole repository, such as a migration, does not show that the code ran.
+  const unproven = outside(sources.filter((path) => !Object.values(checkouts.trees).includes(path)));
   const shared = head.find(
     (each) =>
       tested.includes(each.service) &&
@@ -54,11 +59,11 @@ export function compareServices(
       (differences.length === 0 || !mountsProgram(each, checkouts)) &&
       each.imageContent === named(base, each.service)?.imageContent,
   );
-  if (shared !== undefined && unused.length > 0) {
+  if (shared !== undefined && unproven.length > 0) {
     const same = `both sides ran the image ${shared.image}, which neither builds`;
     return {
       differences,
-      doubt: `${same}, so the change of ${some(unused)} was not measured: give ${shared.service} a \`build\``,
+      doubt: `${same}, so the change of ${some(unproven)} was not measured: give ${shared.service} a \`build\``,
     };
   }
   if (unused.length > 0) return { differences, note: `no container is built from ${some(unused)}, or mounts that` };
