@@ -90,21 +90,28 @@ export class RemoteCopy {
 
   /**
    * Waits until all samples stored so far are sent, and returns the counts.
+   *
+   * A page of metrics is not a snapshot: it may show a batch as no longer pending, but not yet as failed. So the
+   * counters come from successive pages, in the order in which Prometheus updates them.
    * @param url the URL of the run's Prometheus
    * @param late ends the wait before the timeout
    */
   async drain(url: string, timeoutMs: number, late?: AbortSignal): Promise<RemoteWriteRecord> {
     const deadline = performance.now() + timeoutMs;
-    const { stored } = await readQueue(url);
+    let queue = await readQueue(url);
+    const { stored } = queue;
     for (;;) {
-      const queue = await readQueue(url);
-      const done = queue.attempted - queue.inFlight + queue.dropped >= stored;
+      const { attempts } = queue;
+      queue = await readQueue(url);
+      const finished = attempts - queue.retries - queue.inFlight;
+      const done = finished + queue.dropped >= stored;
       if (!done && performance.now() < deadline && !late?.aborted) {
         await delay(POLL_MS);
         continue;
       }
-      const sent = Math.max(0, queue.attempted - queue.failed - queue.inFlight);
-      const missing = done ? queue.failed + queue.dropped : Math.max(0, stored - sent);
+      const { failed } = await readQueue(url);
+      const sent = Math.max(0, finished - failed);
+      const missing = done ? failed + queue.dropped : Math.max(0, stored - sent);
       this.#isEmpty = sent === 0;
       return {
         url: this.#endpoint.shown,
@@ -179,8 +186,9 @@ export function missingSamples({ url, sent, missing, reason }: RemoteWriteRecord
 /** The counters of the remote-write queue, in samples, native histograms included. */
 interface Queue {
   readonly stored: number;
-  /** Samples that were sent or given up on. Retries are not counted. */
-  readonly attempted: number;
+  /** Samples that were put into a request. Each retry counts again. */
+  readonly attempts: number;
+  readonly retries: number;
   readonly failed: number;
   readonly dropped: number;
   /** An upper bound on the attempted samples that have no response yet. */
@@ -194,7 +202,8 @@ async function readQueue(url: string): Promise<Queue> {
   const shards = metric('shards') || 1;
   return {
     stored: sum('in_total'),
-    attempted: sum('total') - sum('retried_total'),
+    attempts: sum('total'),
+    retries: sum('retried_total'),
     failed: sum('failed_total'),
     dropped: sum('dropped_total'),
     inFlight: Math.min(sum('pending'), SAMPLES_PER_SEND * shards),
