@@ -1,12 +1,7 @@
 /** Reads the resource usage of processes from Linux's `/proc`. On other systems these figures are left out. */
 import { readFileSync } from 'node:fs';
 import { processStat } from '../../orchestrator/programs/process/process_stat.ts';
-
-/**
- * The unit of `/proc/PID/stat`, in ticks per second: `sysconf(_SC_CLK_TCK)`. It is the same on every Linux that Node
- * runs on, regardless of the kernel's own tick rate.
- */
-const TICKS_PER_SECOND = 100;
+import { TICKS_PER_SECOND } from '../../orchestrator/programs/process/usage.ts';
 
 export const usageIsKnown = process.platform === 'linux';
 

@@ -9,6 +9,7 @@ import type { Endpoint } from '../programs/prometheus/endpoint.ts';
 import type { RunDirectories, RunDirectory } from './directory.ts';
 import type { RunEvent } from './events.ts';
 import type { KilledRun } from './resume_state.ts';
+import type { SharedBuilds } from './shared_builds.ts';
 
 export type Tools = ReadonlyMap<ToolName, ObtainedTool>;
 
@@ -23,11 +24,6 @@ export interface StageInput {
   readonly onProgress: (what: string) => void;
   /** The name by which the user calls Gameday: `gameday`, or `npx gameday`. */
   readonly program?: string;
-}
-
-/** What a backend has built for the first of several runs of one system. That run sets `kept`, and their planner removes it. */
-export interface SharedBuilds {
-  kept?: { readonly name: string; remove(): Promise<void> };
 }
 
 export interface RunOptions {

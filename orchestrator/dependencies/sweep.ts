@@ -1,11 +1,10 @@
 /** Pauses, kills and slows each service that the tested one depends on, each time in a run of its own. */
 
-import { addAbortListener } from 'node:events';
 import { join, resolve } from 'node:path';
 import { listText } from '../../basics/list_text.ts';
 import { messageOf } from '../../basics/message_of.ts';
 import { suggestion } from '../../basics/suggestion.ts';
-import type { SharedBuilds } from '../context/options.ts';
+import { SharedBuilds } from '../context/shared_builds.ts';
 import { makeFolder } from '../files/data_directory.ts';
 import { replaceFile } from '../files/replace_file.ts';
 import { rulesOf } from '../inputs/project.ts';
@@ -55,7 +54,7 @@ export async function sweepDependencies(engine: Engine, options: SweepOptions): 
   const found = findDependencies(base.manifest);
   const services = chosenServices(found, only);
   const subject = { tested: found.tested, alerts: await ownAlerts(engine, base) };
-  const sweep = { ...options, ...engine, found, subject, builds: {} };
+  const sweep = { ...options, ...engine, found, subject, builds: new SharedBuilds() };
   // A process in namespaces makes the run of one row, and ends there.
   const ownRow = scenarioOfChild();
   if (ownRow !== undefined) await conduct(sweep, await planRow(sweep, resolve(base.home, ownRow)));
@@ -97,14 +96,10 @@ async function ownAlerts({ root }: Engine, base: LoadedScenario): Promise<string
 
 async function runRows(sweep: Sweep, attempts: readonly Attempt[]): Promise<RowResult[]> {
   const { signal } = sweep.signals;
-  let removal: Promise<void> | undefined;
-  const removeBuilds = () => {
-    removal ??= sweep.builds.kept?.remove().catch((error: unknown) => sweep.note(`warning: ${messageOf(error)}`));
-    return removal;
-  };
+  const removeBuilds = () =>
+    sweep.builds.remove().catch((error: unknown) => sweep.note(`warning: ${messageOf(error)}`));
   const perform = async (attempt: Attempt, earlier: readonly RowResult[]) => {
-    // An interrupted command has only seconds, so this overlaps the end of the row. The first row removes its own builds.
-    using _ = earlier.length > 0 ? addAbortListener(signal, removeBuilds) : undefined;
+    using _ = sweep.builds.removeOnAbort(signal);
     sweep.note(`\n${earlier.length + 1} of ${attempts.length}`);
     return await runRow(sweep, attempt, earlier);
   };

@@ -1,7 +1,7 @@
 /** Renders `report.md`, the verdict for a comment on a pull request. */
 
 import { counted, grouped } from '../../basics/counted.ts';
-import { asCode, asCodeBlock, asWritten } from '../../basics/markdown_text.ts';
+import { asCode, asCodeBlock, asTable, asWritten } from '../../basics/markdown_text.ts';
 import { EVIDENCE_TITLES } from '../model/evidence.ts';
 import { existingText } from '../model/existing_text.ts';
 import { formatInstant, formatOffset, formatSeconds } from '../model/format.ts';
@@ -40,9 +40,7 @@ import { describeSlowTraces } from './waterfall.ts';
 
 /** Returns the lines of a table, with an empty one before it. There are none for a table without rows. */
 function table(columns: readonly string[], rows: readonly (readonly string[])[]): string[] {
-  const line = (cells: readonly string[]) => `| ${cells.join(' | ')} |`;
-  const body = rows.map((cells) => line(cells.map(asWritten)));
-  return rows.length === 0 ? [] : ['', line(columns), `|${'---|'.repeat(columns.length)}`, ...body];
+  return rows.length === 0 ? [] : ['', ...asTable([columns, ...rows])];
 }
 
 function criteriaTable(criteria: readonly CriterionResult[]): string[] {

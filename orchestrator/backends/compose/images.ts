@@ -1,7 +1,7 @@
 /** The images of a run: those that `compose.images` names, upgrades between them, and those that several runs share. */
 
 import type { ParameterValues, SystemManifest } from '../../../api/system.ts';
-import type { SharedBuilds } from '../../context/options.ts';
+import type { SharedBuilds } from '../../context/shared_builds.ts';
 import type { Layout } from '../../inputs/compose/layout.ts';
 import { containersOf } from '../../inputs/compose/members.ts';
 import type { NodeUpgrades, RunningVersion } from '../../members/running_version.ts';

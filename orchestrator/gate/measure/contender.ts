@@ -1,6 +1,5 @@
 /** One side of a gate, which starts a cluster of its version whenever it is asked. Each cluster is an experiment of `run/`. */
 
-import { addAbortListener } from 'node:events';
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ParameterValues } from '../../../api/system.ts';
@@ -8,8 +7,8 @@ import { deferred } from '../../../basics/deferred.ts';
 import { runId } from '../../context/directory.ts';
 import type { RunEvent } from '../../context/events.ts';
 import { newRecord } from '../../context/journal.ts';
-import type { SharedBuilds } from '../../context/options.ts';
 import type { RunContext } from '../../context/run_context.ts';
+import { SharedBuilds } from '../../context/shared_builds.ts';
 import { tidyAway } from '../../files/housekeeping.ts';
 import { openConnections, routeWorkload } from '../../load/workload_start.ts';
 import { assertMethods } from '../../members/bridge/in_run.ts';
@@ -42,10 +41,9 @@ export class Contender {
   readonly #plan: PlannedRun;
   readonly #context: GateContext;
   readonly #warn: (text: string) => void;
-  readonly #builds: SharedBuilds = {};
+  readonly #builds = new SharedBuilds();
   /** The folders by which `down --all` finds what a killed gate has left. */
   readonly #folders: string[] = [];
-  #removal: Promise<void> | undefined;
   #stop: (() => Promise<void>) | undefined;
 
   constructor(side: Side, plan: PlannedRun, context: GateContext, warn: (text: string) => void) {
@@ -78,13 +76,8 @@ export class Contender {
 
   /** Also removes what was built. */
   async close(): Promise<void> {
-    await this.stop().finally(() => this.#removeBuilds());
+    await this.stop().finally(() => this.#builds.remove());
     tidyAway(...this.#folders.filter((folder) => !existsSync(join(folder, RUN_FILES.compose))));
-  }
-
-  #removeBuilds(): Promise<void> | undefined {
-    this.#removal ??= this.#builds.kept?.remove();
-    return this.#removal;
   }
 
   async #experiment(
@@ -98,8 +91,7 @@ export class Contender {
     const id = runId(`${loaded.scenario.system}-${side}`, new Date(), String(this.#folders.length));
     const directory = { id: gate.id, path: join(gate.path, 'runs', id) };
     this.#folders.push(directory.path);
-    // An interrupted command has only seconds, so this overlaps the end of the cluster. The first one removes its own builds.
-    using _ = this.#builds.kept && addAbortListener(signal, () => this.#removeBuilds()?.catch(() => undefined));
+    using _ = this.#builds.removeOnAbort(signal);
     const scratch = join(this.#context.scratch, side);
     for (const folder of [scratch, logs]) mkdirSync(folder, { recursive: true });
     const emit = (event: RunEvent) => this.#show(event);

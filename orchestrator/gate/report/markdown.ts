@@ -1,25 +1,20 @@
 /** Writes `report.md`, which is also the summary of a CI job and the comment on a pull request. */
 
-import { asWritten } from '../../../basics/markdown_text.ts';
+import { asTable, asWritten } from '../../../basics/markdown_text.ts';
 import type { GateRecord } from '../record.ts';
 import { cumulativeDrift, type HistoryEntry } from '../regression/history.ts';
 import { remarks, verdictText } from './sentences.ts';
-import { resultTables, type Table } from './tables.ts';
+import { resultTables } from './tables.ts';
 
 /** The chart of `report.md` shows at most this many points. */
 const CHART_POINTS_MAX = 60;
-
-function tableText(rows: Table): string {
-  const lines = rows.map((cells) => `| ${cells.map(asWritten).join(' | ')} |`);
-  return lines.toSpliced(1, 0, `|---|${'--:|'.repeat(rows[0]!.length - 1)}`).join('\n');
-}
 
 export function renderMarkdown(record: GateRecord, history: readonly HistoryEntry[]): string {
   const parts = record.systems.flatMap((result) => {
     const list = remarks(result).map(([label, text]) => `- ${label}: ${asWritten(text)}`);
     return [
       asWritten(verdictText(result, record)),
-      ...resultTables(result).map(tableText),
+      ...resultTables(result).map((rows) => asTable(rows, 'right').join('\n')),
       ...(list.length === 0 ? [] : [list.join('\n')]),
       ...(result.figures.length === 0 ? [] : driftChart(result.system, history)),
     ];

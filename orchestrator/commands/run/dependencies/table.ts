@@ -3,7 +3,7 @@
 import { counted } from '../../../../basics/counted.ts';
 import { groupBy } from '../../../../basics/group_by.ts';
 import { listText } from '../../../../basics/list_text.ts';
-import { asWritten } from '../../../../basics/markdown_text.ts';
+import { asTable, asWritten } from '../../../../basics/markdown_text.ts';
 import type { DependencyRow } from '../../../dependencies/index.ts';
 import { shareText } from '../../../model/clients.ts';
 import { formatDuration } from '../../../model/duration.ts';
@@ -28,8 +28,7 @@ export function dependencyTable(rows: readonly DependencyRow[], { width, colors 
 
 /** The same for the summary of a CI job. */
 export function dependencyMarkdown(rows: readonly DependencyRow[]): string {
-  const lines = [HEAD, ...rows.map(cells)].map((row) => `| ${row.map(asWritten).join(' | ')} |`);
-  const table = lines.toSpliced(1, 0, `|${'---|'.repeat(HEAD.length)}`).join('\n');
+  const table = asTable([HEAD, ...rows.map(cells)]).join('\n');
   const findings = sentences(rows).map((sentence) => `- ${asWritten(sentence)}`);
   const result = asWritten(resultLine(rows));
   return ['### When a dependency breaks', result, table, findings.join('\n')].join('\n\n').trimEnd();
