@@ -137,6 +137,20 @@ describeWith('docker', succeeds('docker compose version && docker ps'))('a Compo
   );
 
   test(
+    'a proxy that answers by itself is no comparison',
+    async () => {
+      const { services } = JSON.parse(compose()['compose.yaml']);
+      const proxy = { ...services.api, depends_on: ['api'] };
+      commit(compose({ ports: [], expose: ['3000'] }, { proxy }));
+      project.write({ 'api/server.cjs': `${SERVER}\n` });
+      const { exitCode, record } = JSON.parse((await start('--json').ended).stdout);
+      expect(record.systems[0].doubts).toEqual([expect.stringMatching(/^hardly any load reached api/)]);
+      expect(exitCode).toBe(3);
+    },
+    GATE_MS,
+  );
+
+  test(
     'a running stack gets no request from a new script, under any name and on any port',
     async () => {
       commit(compose({ build: undefined, image: IMAGE, ports: ['127.0.0.1::3000'] }));

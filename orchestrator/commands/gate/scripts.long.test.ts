@@ -1,11 +1,12 @@
 // @needs time
 
-import { readFileSync } from 'node:fs';
 /** Ordinary k6 scripts under the gate. The node waits instead of working, so the figures hold on a busy machine. */
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import type { SystemResult } from '../../gate/record.ts';
 import { nodeThat, Project } from '../../gate/testing/project.ts';
+import { root } from '../../testing/cli.ts';
 
 const IMPORTS = `import { check, fail, sleep } from 'k6';
   import exec from 'k6/execution';
@@ -126,6 +127,30 @@ test('a route that the base lacks is new, the others are judged, and faults are 
     ],
     notes: [expect.stringContaining('leaves out those of smoke (nap)'), expect.stringContaining('no totals')],
   });
+});
+
+const WITH_LIBRARY = `import { LoadMetrics } from ${JSON.stringify(join(root, 'loadtests/lib/metrics.ts'))};
+  const metrics = new LoadMetrics(0);
+  export default () => metrics.iteration(() => {
+    for (const [kind, path] of [['read', '/items'], ['write', '/pay']]) {
+      const { status, timings } = http.get(node + path);
+      metrics.operation(kind, status === 200, timings.duration / 1000);
+    }
+  });`;
+/** Answers in 100 ms, like `paying`, but only six requests at a time. */
+const WITH_SMALL_POOL = nodeThat(`const pool = (globalThis.pool ??= Array(6).fill(0)).sort((a, b) => a - b);
+  pool[0] = Math.max(pool[0], Date.now()) + 100;
+  return setTimeout(() => response.end(), pool[0] - Date.now())`);
+
+test.each([
+  ['a plain script', TWO_ROUTES, 'GET /pay'],
+  ['a script with the library', WITH_LIBRARY, 'write'],
+])('a loss of capacity does not pass beside a new route of %s', async (_, script, name) => {
+  project.write(paying('404'));
+  const { exitCode, routes, doubts } = await gate(script, WITH_SMALL_POOL);
+  expect(routes).toContainEqual(expect.objectContaining({ name, status: 'new' }));
+  expect(doubts).toEqual([expect.stringMatching(/^at full speed the other routes took \d\.\d times as long/)]);
+  expect(exitCode).not.toBe(0);
 });
 
 test('a threshold on times that only the head crosses fails, however small the change', async () => {

@@ -30,6 +30,7 @@ export class Answers {
   /** A threshold's text for each load that has crossed it. */
   readonly #crossed: Record<Side, string[]> = { base: [], head: [] };
   #hasBaseThrown = false;
+  #wasBaseLastWrong = false;
 
   add(side: Side, result: LoadResult, routes: NamedRoutes): void {
     for (const [name, { all, failed, status }] of routes) {
@@ -45,6 +46,7 @@ export class Answers {
     }
     const wrong = wrongAnswers(result);
     if (wrong !== undefined) this.#wrong[side].push(wrong);
+    if (side === 'base') this.#wasBaseLastWrong = wrong !== undefined;
     this.#crossed[side].push(...result.summary.crossed('answers'));
     this.#hasBaseThrown ||= side === 'base' && result.errors.length > 0;
   }
@@ -52,6 +54,11 @@ export class Answers {
   /** The routes that the head serves and the base refuses. */
   get refusedByBase(): string[] {
     return [...this.#routes].filter(([, { base, head }]) => refuses(base) && serves(head)).map(([name]) => name);
+  }
+
+  /** Whether the next load has to be told apart by route, since the base's errors may come from a new one. */
+  get needsRoutes(): boolean {
+    return this.#wasBaseLastWrong || this.refusedByBase.length > 0;
   }
 
   /** Says how the head's answers are worse than those of the base, once that is certain. */

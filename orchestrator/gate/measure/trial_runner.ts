@@ -60,7 +60,7 @@ export class TrialRunner {
   readonly #hasBridge: boolean;
   readonly #bills: Bills[] = [];
   readonly #limits: (Generator | undefined)[] = [];
-  /** For each closed load, how many times longer the head took for the routes that both sides serve. */
+  /** For each closed load, how many times longer the head took for the routes that both sides serve; NaN without samples. */
   readonly #slowdowns: number[] = [];
   #differences: readonly string[] | undefined;
   #control: Trial = {};
@@ -182,7 +182,7 @@ export class TrialRunner {
       this.#evidence.note(
         `the base does not serve ${listText(refused)}, so only the other routes are compared, and no totals`,
       );
-    const slowdown = geometricMean(this.#slowdowns);
+    const slowdown = geometricMean(this.#slowdowns.filter(Number.isFinite));
     if (refused.length > 0 && slowdown > SLOWDOWN_BESIDE_NEW_MAX)
       this.#evidence.doubt(
         `at full speed the other routes took ${slowdown.toFixed(1)} times as long: to see whether the new route is the cause, give a --scenario without it`,
@@ -261,8 +261,9 @@ export class TrialRunner {
     await this.#prepare(shape);
     const meters = step.turns && (await this.#clusters.each(({ cluster }) => watchUsage(cluster)));
     const results: LoadResult[] = [];
+    const sampling = { ...step, isSampled: step.isSampled || this.answers.needsRoutes };
     const loadOne = async (one: Running) => {
-      results[running.indexOf(one)] = await this.#loadOne(one, shape, step);
+      results[running.indexOf(one)] = await this.#loadOne(one, shape, sampling);
     };
     const inOrder = step.turns?.order[0] === 'head' ? running.toReversed() : running;
     for (const some of step.isOneByOne ? inOrder.map((one) => [one]) : [inOrder])
