@@ -103,3 +103,11 @@ test('a template is filled with what fired, and names what it does not have', ()
   expect(expandTemplate(says, at(3, { job: 'kv', node: '1' }))).toBe('kv node 1 of ‹peer›: 3');
   expect(expandTemplate(says, at(null, { job: 'gameday', peer: '2' }))).toBe('gameday of 2: ‹value›');
 });
+
+test.each([
+  [{ name: 'GET /', figure: 'route' }, 'GET /'],
+  [{ figure: 'route' }, 'route'],
+  [{}, '‹name›'],
+])('`or` in a template takes the first label that is set in %j', (labels, text) => {
+  expect(expandTemplate('{{ or $labels.name .Labels.figure }}', at(1, labels))).toBe(text);
+});

@@ -16,6 +16,8 @@ type Texts = Readonly<Record<string, string>>;
 const FORMAT = String.raw`humanize\w*|printf "%\.?\d*[dfgv]"`;
 /** Matches `{{ $value }}`, `{{ $value | FORMAT }}` and `{{ FORMAT $value }}`. One of the two groups has the format. */
 const VALUE = new RegExp(String.raw`\{\{\s*(?:(${FORMAT})\s+)?(?:\$value|\.Value)(?:\s*\|\s*(${FORMAT}))?\s*\}\}`, 'g');
+/** Matches `{{ $labels.a }}`, and `{{ or $labels.a $labels.b }}`, which gives the first label that is set. */
+const LABELS = /\{\{\s*(?:or\s+(?:(?:\$labels|\.Labels)\.\w+\s+)+)?(?:\$labels|\.Labels)\.\w+\s*\}\}/g;
 
 /** The formats that say what unit the value has. */
 const UNITS_OF_FORMATS: Readonly<Record<string, Unit>> = { humanizeDuration: 'seconds', humanizePercentage: 'ratio' };
@@ -128,7 +130,10 @@ export function expandTemplate(template: string, interval: Pick<Interval, 'label
       const value = labels[name];
       return value === undefined ? '' : inner.replace(/\{\{\s*\.\s*\}\}/g, () => value);
     })
-    .replace(/\{\{\s*(?:\$labels|\.Labels)\.(\w+)\s*\}\}/g, (_, name: string) => labels[name] ?? `‹${name}›`)
+    .replace(LABELS, (action) => {
+      const names = action.match(/(?<=\w\.)\w+/g)!;
+      return names.map((name) => labels[name]).find((value) => value !== undefined) ?? `‹${names[0]}›`;
+    })
     .replace(VALUE, (all, before?: string, after?: string) =>
       peak === null ? '‹value›' : (formatted(peak, before ?? after ?? '') ?? all),
     );
