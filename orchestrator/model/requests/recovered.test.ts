@@ -58,6 +58,19 @@ test.each<[string, Tally[], number]>([
   expect(fault!.notBack).toBeUndefined();
 });
 
+/** k6 pushes failed and served requests as two series, whose last requests end at different times. */
+const pushed = (tallies: Tally[], offsetMs: number) =>
+  tallies.map((tally) => ({ ...tally, since: tally.at + offsetMs - 1000, at: tally.at + offsetMs }));
+
+test.each([-60, 60])('the share of failures is right wherever the pushes of k6 end, %d ms apart', (apartMs) => {
+  const failed = load(failing(20, 5), 'GET /', 5).map((tally) => ({ ...tally, good: 0 }));
+  const served = load(() => 0, 'GET /', 5);
+  for (let offsetMs = 100; offsetMs < 900; offsetMs += 20) {
+    const [fault] = recovered([...pushed(failed, offsetMs), ...pushed(served, offsetMs + apartMs)]);
+    expect(fault!.notBack!.text).toContain('50 % of the requests failed');
+  }
+});
+
 test.each<[string, Tally[], More?]>([
   ['100 % of the requests failed', load(failing(20, 10))],
   [

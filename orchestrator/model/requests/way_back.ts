@@ -94,14 +94,12 @@ function badStretch(tallies: readonly Tally[], from: number, times: Times, least
     if (after[place + 1]?.at !== at && piled > most.excess) most = { excess: piled, to: at };
   }
   const { excess, to } = most;
-  // Of a tally that began before the last failure, only the later part shows a calm.
-  const calmPart = ({ at, since = at, good }: Tally) => (since < to ? (good * (at - to)) / (at - since) : good);
-  const good = between(after, to, until).reduce((count, tally) => count + calmPart(tally), 0);
+  const good = sum(partsAfter(after, to), 'good');
   const late = between(after, (from + to) / 2, to);
   const avoided = good * badShare(late);
   // How long a start takes depends on the backend, so the share is that of the later half of the time after it.
   const halfway = (Math.max(from, recoveredAt) + until) / 2;
-  const shown = to > halfway ? between(after, halfway, until) : after;
+  const shown = to > halfway ? partsAfter(after, halfway) : after;
   return {
     excess,
     to,
@@ -177,6 +175,15 @@ function isUnhurt(requests: readonly Tally[], { usual, injectedAt, until }: Time
 /** Returns the tallies of a span in the order of time. */
 function between(tallies: readonly Tally[], from: number, to: number): Tally[] {
   return tallies.filter(({ at }) => from < at && at <= to).sort((one, other) => one.at - other.at);
+}
+
+/** Returns what happened after a time. A tally that began before it counts in proportion. */
+function partsAfter(tallies: readonly Tally[], time: number): Tally[] {
+  return between(tallies, time, Number.POSITIVE_INFINITY).map((tally) => {
+    const { at, since = at, good, bad } = tally;
+    const part = since < time ? (at - time) / (at - since) : 1;
+    return { ...tally, good: part * good, bad: part * bad };
+  });
 }
 
 function sum(tallies: readonly Tally[], field: 'good' | 'bad'): number {
