@@ -2,7 +2,7 @@
 
 /** The gate on a Compose project, as `init` leaves it. The API waits instead of working, so the figures hold on a busy machine. */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdirSync, readdirSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from '@jest/globals';
@@ -121,6 +121,35 @@ describeWith('docker', succeeds('docker compose version && docker ps'))('a Compo
         ),
         differences: ['api: mounts migrations/2.sql and migrations/3.sql', 'spare: only the head has it'],
       });
+    },
+    GATE_MS,
+  );
+
+  test(
+    'two values of a parameter compare two images',
+    async () => {
+      const slow = `${IMAGE}-slow`;
+      await importStandIn(slow, {
+        programs: { [process.execPath]: '/usr/bin/node' },
+        files: { '/server.cjs': SERVER.replace('40 * each', '120 * each') },
+        changes: [],
+      });
+      try {
+        const manifest = readFileSync(join(project.repository, 'system.ts'), 'utf8').replace(
+          'compose: {',
+          `parameters: { image: '${IMAGE}' }, compose: { images: ({ image }) => ({ api: image }),`,
+        );
+        project.write({ 'system.ts': manifest });
+        const { stdout } = await start('--json', '--base', `image=${IMAGE}`, '--head', `image=${slow}`).ended;
+        const { exitCode, record } = JSON.parse(stdout);
+        expect({ exitCode, ...record.systems[0] }).toMatchObject({
+          exitCode: 1,
+          reason: expect.stringMatching(/GET \/orders\/# is \S+ times slower/),
+          differences: [expect.stringMatching(new RegExp(`^api: .*${slow}`))],
+        });
+      } finally {
+        docker('rmi', slow);
+      }
     },
     GATE_MS,
   );
