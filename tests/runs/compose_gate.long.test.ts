@@ -76,6 +76,11 @@ describeWith('docker', succeeds('docker compose version && docker ps'))('a Compo
     project.commit('Change');
   }
 
+  function withImageParameter() {
+    const fields = `parameters: { image: '${IMAGE}' }, compose: { images: ({ image }) => ({ api: image }),`;
+    return { 'system.ts': readFileSync(join(project.repository, 'system.ts'), 'utf8').replace('compose: {', fields) };
+  }
+
   async function expectError(pattern: RegExp): Promise<void> {
     expect(await start().ended).toMatchObject({ code: 4, stdout: expect.stringMatching(pattern) });
   }
@@ -129,17 +134,13 @@ describeWith('docker', succeeds('docker compose version && docker ps'))('a Compo
     'two values of a parameter compare two images',
     async () => {
       const slow = `${IMAGE}-slow`;
-      await importStandIn(slow, {
+      importStandIn(slow, {
         programs: { [process.execPath]: '/usr/bin/node' },
         files: { '/server.cjs': SERVER.replace('40 * each', '120 * each') },
         changes: [],
       });
       try {
-        const manifest = readFileSync(join(project.repository, 'system.ts'), 'utf8').replace(
-          'compose: {',
-          `parameters: { image: '${IMAGE}' }, compose: { images: ({ image }) => ({ api: image }),`,
-        );
-        project.write({ 'system.ts': manifest });
+        project.write(withImageParameter());
         const { stdout } = await start('--json', '--base', `image=${IMAGE}`, '--head', `image=${slow}`).ended;
         const { exitCode, record } = JSON.parse(stdout);
         expect({ exitCode, ...record.systems[0] }).toMatchObject({
@@ -154,10 +155,13 @@ describeWith('docker', succeeds('docker compose version && docker ps'))('a Compo
     GATE_MS,
   );
 
-  test(
-    'an image that neither side builds is no comparison',
-    async () => {
-      commit(compose({ build: undefined, image: IMAGE }));
+  test.each([
+    ['the Compose file', () => compose({ build: undefined, image: IMAGE })],
+    ['the manifest', () => withImageParameter()],
+  ])(
+    'an image that neither side builds is no comparison, if %s names it',
+    async (_, files) => {
+      commit(files());
       project.write({ 'api/server.cjs': `${SERVER}\n` });
       const text = `both sides ran the image ${IMAGE}, which neither builds, so the change of api/server.cjs was not measured`;
       expect(await start().ended).toMatchObject({ code: 3, stdout: expect.stringContaining(text) });

@@ -2,6 +2,7 @@
 
 import { resolve } from 'node:path';
 import type { Layout } from '../../inputs/compose/layout.ts';
+import { isJob } from '../../inputs/compose/members.ts';
 import type { Ingredients } from '../../members/types.ts';
 import { docker } from '../../programs/docker.ts';
 import { hostPathOf } from './mounts/binds.ts';
@@ -10,7 +11,8 @@ import type { RunningCopy } from './running_copy.ts';
 /** An image's id will not do: Compose writes the name of the project into each image that it builds. */
 const IMAGE_SETTINGS = ['Env', 'Cmd', 'Entrypoint', 'User', 'WorkingDir', 'Healthcheck'];
 
-export async function ingredientsOf({ project, started }: Layout, copy: RunningCopy): Promise<Ingredients[]> {
+export async function ingredientsOf(layout: Layout, copy: RunningCopy): Promise<Ingredients[]> {
+  const { project, started } = layout;
   const describe = async (name: string): Promise<Ingredients> => {
     const { image: _, build, ...settings } = project.services[name]!;
     const { image = '' } = copy.project.services[name]!;
@@ -19,12 +21,15 @@ export async function ingredientsOf({ project, started }: Layout, copy: RunningC
     const given = (['configs', 'secrets'] as const).flatMap((kind) =>
       (settings[kind] ?? []).flatMap(({ source }) => project[kind]?.[source] ?? []),
     );
+    // `compose.images` may give a service with `build` a ready image.
+    const isBuilt = image.startsWith(`${copy.project.name}-`);
     const context = build?.context ?? '.';
     return {
       service: name,
-      image: image.startsWith(`${copy.project.name}-`) ? undefined : image,
+      image: isBuilt ? undefined : image,
       imageContent: JSON.stringify([RootFS.Layers, IMAGE_SETTINGS.map((key) => Config?.[key])]),
-      builtFrom: build === undefined ? [] : [context, resolve(context, build.dockerfile ?? 'Dockerfile')],
+      isJob: isJob(name, layout),
+      builtFrom: build && isBuilt ? [context, resolve(context, build.dockerfile ?? 'Dockerfile')] : [],
       mounted: [
         ...(settings.volumes ?? []).flatMap((mount) => hostPathOf(project, mount) ?? []),
         ...given.flatMap(({ file }) => file ?? []),

@@ -1,15 +1,40 @@
-import { expect, test } from '@jest/globals';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { afterAll, expect, test } from '@jest/globals';
 import type { Ingredients } from '../../members/types.ts';
 import { compareServices } from './services.ts';
 
-const TREES = { base: '/checkouts/base', head: '/checkouts/head' };
-const API = { service: 'api', image: 'shop:1', imageContent: 'same', builtFrom: [], mounted: [], settings: {} };
+const folder = mkdtempSync(join(tmpdir(), 'checkouts-'));
+afterAll(() => rmSync(folder, { recursive: true }));
 
-function inspect(changed: string[], own: (tree: string) => Partial<Ingredients>) {
-  const [base, head] = Object.values(TREES).map((tree) => [{ ...API, ...own(tree) }]);
+const TREES = { base: join(folder, 'base'), head: join(folder, 'head') };
+const API = {
+  service: 'api',
+  isJob: false,
+  image: 'shop:1',
+  imageContent: 'same',
+  builtFrom: [],
+  mounted: [],
+  settings: {},
+};
+
+type Own = (tree: string) => Partial<Ingredients>;
+
+function write(path: string, text: string, mode = 0o644): void {
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(path, text, { mode });
+}
+
+/** Compares a tested service `api`, and perhaps another one. */
+function inspect(changed: string[], own: Own, other?: Own) {
+  const [base, head] = Object.values(TREES).map((tree) => [
+    { ...API, ...own(tree) },
+    ...(other ? [{ ...API, service: 'other', ...other(tree) }] : []),
+  ]);
   const checkouts = {
     worktree: '/mine',
-    folder: '/checkouts',
+    folder,
     trees: TREES,
     changed,
     borrowed: [],
@@ -41,3 +66,42 @@ test('sources that both sides take from the worktree are no comparison', () => {
     '/mine/api of your worktree',
   );
 });
+
+test('uploads are no program, so a changed migration does not hide that changed code never ran', () => {
+  for (const tree of Object.values(TREES)) write(`${tree}/uploads/2027/logo.png`, '');
+  const { doubt } = inspect(
+    ['src/orders.js', 'db/2.sql'],
+    (tree) => ({ mounted: [`${tree}/uploads`] }),
+    (tree) => ({ mounted: [`${tree}/db`] }),
+  );
+  expect(doubt).toContain('the change of src/orders.js was not measured');
+});
+
+test('changed code that only another service is built from has not run in the tested one', () => {
+  const builtFromApi = (isJob: boolean) => (tree: string) => ({
+    isJob,
+    image: undefined,
+    imageContent: tree,
+    builtFrom: [`${tree}/api`],
+  });
+  const beside = (file: string, isJob: boolean) => inspect([file], () => ({}), builtFromApi(isJob));
+  expect(beside('api/orders.js', true).doubt).toContain('the change of api/orders.js was not measured');
+  expect(beside('api/2.sql', true)).toEqual({ differences: ['other: another image, after the change of api/2.sql'] });
+  expect(beside('api/orders.js', false).note).toContain('api did not run the changed code');
+});
+
+test.each([
+  ['dist', 'dist/lib/orders.js', 0o644],
+  ['app.jar', 'app.jar', 0o644],
+  ['bin', 'bin/server', 0o755],
+])(
+  'a ready image that mounts %s from the build runs the change, unless that came out the same',
+  (mount, file, mode) => {
+    const own = (tree: string) => ({ mounted: [join(tree, mount)] });
+    for (const tree of Object.values(TREES)) write(join(tree, file), 'old', mode);
+    expect(inspect(['src/orders.ts'], own).doubt).toContain('was not measured');
+    write(join(TREES.head, file), 'new');
+    const { differences, doubt } = inspect(['src/orders.ts'], own);
+    expect([differences, doubt]).toEqual([[`api: mounts ${file}`], undefined]);
+  },
+);

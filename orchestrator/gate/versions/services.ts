@@ -1,15 +1,11 @@
 /** Compares the images, files and settings of two versions of a project, and finds changes that reach neither. */
 
-import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { listText } from '../../../basics/list_text.ts';
-import { orUndefined } from '../../../basics/or_undefined.ts';
 import type { Ingredients } from '../../members/types.ts';
 import { type Checkouts, contains, holdsChange } from './difference.ts';
+import { isCode, mountedCode, rebuiltCode } from './mounted_code.ts';
 
-/** Matches the files of a mount that are settings or data, so that the service's program must be in its image. */
-const NO_PROGRAM =
-  /^\.|\.(?:json|ya?ml|toml|conf|cfg|ini|env|properties|xml|txt|md|pem|crt|key|sh|html|sql|csv|template|log)$/;
 /** Matches the files from which no image is made. */
 const INERT = /\.md$|^(docs?|tests?|spec|e2e)\/|(^|\/)\.[^/]|(^|\/)(docker-)?compose[^/]*\.ya?ml$/;
 const NAMED_MAX = 3;
@@ -38,39 +34,59 @@ export function compareServices(
   });
   if (checkouts === undefined) return { differences };
 
-  const sources = [...(base ?? []), ...head].flatMap(({ builtFrom, mounted }) => [...builtFrom, ...mounted]);
-  const stray = sources.find((path) => holdsChange(checkouts, path));
+  const all = [...(base ?? []), ...head];
+  const stray = sourcesOf(all).find((path) => holdsChange(checkouts, path));
   if (stray !== undefined)
     return {
       differences,
       doubt: `both sides use ${stray} of your worktree, in place of their own: name it by a relative path`,
     };
-  const outside = (paths: readonly string[]) => {
-    const used = new Set([...changedIn(paths, checkouts), ...(checkouts.ofGate ?? [])]);
-    return (checkouts.changed ?? []).filter((path) => !used.has(path) && !INERT.test(path));
-  };
-  const unused = outside(sources);
-  // Another service that takes the whole repository, such as a migration, does not show that the code ran.
-  const unproven = outside(sources.filter((path) => !Object.values(checkouts.trees).includes(path)));
   const shared = head.find(
     (each) =>
       tested.includes(each.service) &&
       each.image !== undefined &&
-      (differences.length === 0 || !mountsProgram(each, checkouts)) &&
-      each.imageContent === named(base, each.service)?.imageContent,
+      each.imageContent === named(base, each.service)?.imageContent &&
+      (differences.length === 0 || mountedCode(each, checkouts.trees.head).length === 0),
   );
-  if (shared !== undefined && unproven.length > 0) {
-    const same = `both sides ran the image ${shared.image}, which neither builds`;
+  const same = `both sides ran the image ${shared?.image}, which neither builds`;
+  const unproven = unprovenChanges(all, checkouts);
+  if (shared !== undefined && unproven.length > 0)
     return {
       differences,
       doubt: `${same}, so the change of ${some(unproven)} was not measured: give ${shared.service} a \`build\``,
     };
-  }
+  const unused = changesOutside(sourcesOf(all), checkouts);
   if (unused.length > 0) return { differences, note: `no container is built from ${some(unused)}, or mounts that` };
+  if (shared !== undefined && changedIn(sourcesOf(all), checkouts).some(isCode))
+    return { differences, note: `${same}, so ${shared.service} did not run the changed code` };
   return {
     differences,
     note: base && differences.length === 0 ? 'both sides ran the same images, files and settings' : undefined,
   };
+}
+
+function sourcesOf(services: readonly Ingredients[]): string[] {
+  return services.flatMap(({ builtFrom, mounted }) => [...builtFrom, ...mounted]);
+}
+
+/** Returns the changed files that may belong to a program, and lie outside these paths. */
+function changesOutside(paths: readonly string[], checkouts: Checkouts): string[] {
+  const used = new Set([...changedIn(paths, checkouts), ...(checkouts.ofGate ?? [])]);
+  return (checkouts.changed ?? []).filter((path) => !used.has(path) && !INERT.test(path));
+}
+
+/**
+ * Returns the changes that may not have run. A service that takes the whole repository is no evidence for any file, and a job's
+ * image is none for code, since a migration is often built from the application's folder.
+ */
+function unprovenChanges(services: readonly Ingredients[], checkouts: Checkouts): string[] {
+  const outside = (paths: readonly string[]) =>
+    changesOutside(
+      paths.filter((path) => !Object.values(checkouts.trees).includes(path)),
+      checkouts,
+    );
+  const withoutJobImages = services.map((each) => (each.isJob ? { ...each, builtFrom: [] } : each));
+  return [...new Set([...outside(sourcesOf(services)), ...outside(sourcesOf(withoutJobImages)).filter(isCode)])];
 }
 
 function changesOf(base: Ingredients, head: Ingredients, checkouts: Checkouts | undefined): string[] {
@@ -81,6 +97,7 @@ function changesOf(base: Ingredients, head: Ingredients, checkouts: Checkouts | 
     else changes.push(`another image${sources.length === 0 ? '' : `, after the change of ${some(sources)}`}`);
   } else if (base.image !== head.image) changes.push('the same image under another name');
   const files = changedIn([...base.mounted, ...head.mounted], checkouts);
+  if (checkouts !== undefined) files.push(...rebuiltCode(head, checkouts));
   if (files.length > 0) changes.push(`mounts ${some(files)}`);
   const { base: from = '', head: to = '' } = checkouts?.trees ?? {};
   const differs = (key: string) =>
@@ -95,14 +112,6 @@ function changedIn(paths: readonly string[], checkouts: Checkouts | undefined): 
   const own = paths.filter((path) => trees.some((tree) => contains(tree, path)));
   const overlaps = (file: string) => own.some((path) => contains(path, file) || contains(file, path));
   return (checkouts?.changed ?? []).filter((file) => trees.some((tree) => overlaps(join(tree, file))));
-}
-
-/** Whether the service mounts something of its checkout that may be a program. */
-function mountsProgram({ mounted }: Ingredients, { trees }: Checkouts): boolean {
-  const names = mounted
-    .filter((path) => contains(trees.head, path))
-    .flatMap((path) => orUndefined(() => readdirSync(path)) ?? [path]);
-  return names.some((name) => !NO_PROGRAM.test(name));
 }
 
 function some(paths: readonly string[]): string {
