@@ -87,6 +87,19 @@ test('forwarders that are connected and pass nothing on are gone around', async 
   expect(way().forwarder).toBeUndefined();
 });
 
+test('no tunnel opens through forwarders that hear the receiver and cannot reach it', async () => {
+  const ports = await freePorts(5);
+  const withWrongLast = [...ports.slice(0, 3), ports[4]!];
+  for (const forwarder of [1, 2]) await start(forwarder, withWrongLast);
+  const last = await start(3, ports.slice(0, 4));
+  await until(() => last.peers().every(({ process, connected }) => connected || process === 0));
+  const first = await start(0, ports.slice(0, 4));
+  await until(() => first.peers().every(({ connected }) => connected));
+  expect(first.peers()[2]!.forwarder).toBeUndefined();
+  first.send(3, Buffer.from('only once'));
+  await until(() => last.frames.length === 1);
+});
+
 test('a process that starts again gets a new tunnel', async () => {
   const { first, last, way, ports } = await square();
   await until(() => way().forwarder !== undefined);
