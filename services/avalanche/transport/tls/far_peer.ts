@@ -25,6 +25,8 @@ export class FarPeer {
   #agreed: Pick<PeerLink, 'group' | 'protocol'> = { group: null, protocol: null };
   /** Tunnels in a row that have failed. */
   #failures = 0;
+  /** The forwarder of the last tunnel that failed. */
+  #failedForwarder: number | null = null;
   /** Since the last tunnel was made or given up. */
   #checks = 0;
 
@@ -113,20 +115,21 @@ export class FarPeer {
   #chooseWay(): void {
     const { first, most } = DIRECT_CHECKS;
     const directChecks = this.#failures < 2 ? 0 : Math.min(most, first * 2 ** (this.#failures - 2));
-    const open = this.#parts.forwarders.filter(({ isOpen }) => isOpen);
+    const open = this.#parts.forwarders.filter(({ isOpen }) => isOpen).map(({ place }) => place.process);
     if (this.#checks < directChecks || open.length === 0) {
       this.#become(true, null);
       return;
     }
     // Frames in the tunnel must not overtake those on the connection, so none are sent until the receiver has the key.
     this.#become(false, 'its frames are to go through a forwarder');
-    this.#tunnel = new TunnelEntry(open[this.#failures % open.length]!.place.process);
+    this.#tunnel = new TunnelEntry(open.find((process) => process !== this.#failedForwarder) ?? open[0]!);
     this.#checks = 0;
     this.#link!.send(this.#tunnel.key, headOf(KIND.key, this.#tunnel.forwarder));
   }
 
   #giveUp({ forwarder }: TunnelEntry): void {
     this.#failures = this.#checks > DIRECT_CHECKS.most ? 1 : this.#failures + 1;
+    this.#failedForwarder = forwarder;
     this.#checks = 0;
     this.#tunnel = null;
     this.#become(false, `process ${forwarder} does not pass frames on in time`);

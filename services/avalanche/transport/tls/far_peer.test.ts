@@ -1,0 +1,34 @@
+import { expect, test } from '@jest/globals';
+import { FarPeer } from './far_peer.ts';
+import type { PeerLink, PeerLinkOptions } from './peer_link.ts';
+import { headOf, KIND } from './protocol.ts';
+
+/** A connected far peer with the forwarders 1 and 2. `heads` has the head of each key that it has sent. */
+function connected(openAtFirst: readonly number[]) {
+  const forwarders = [1, 2].map((process) => ({ place: { process }, isOpen: openAtFirst.includes(process) }));
+  const heads: Uint8Array[] = [];
+  let report: PeerLinkOptions['onState'];
+  const peer = new FarPeer({
+    process: 3,
+    forwarders: forwarders as unknown as PeerLink[],
+    dial(onState) {
+      report = onState;
+      return { send: (_key: Uint8Array, head: Uint8Array) => heads.push(head) } as unknown as PeerLink;
+    },
+    onState() {},
+  });
+  peer.dial();
+  report!(true, null);
+  for (const forwarder of forwarders) forwarder.isOpen = true;
+  return { peer, heads };
+}
+
+test.each([
+  { openAtFirst: [1, 2], used: 1, other: 2 },
+  { openAtFirst: [1], used: 1, other: 2 },
+  { openAtFirst: [2], used: 2, other: 1 },
+])('the other forwarder replaces one that is given up, if $openAtFirst were open at first', (example) => {
+  const { peer, heads } = connected(example.openAtFirst);
+  peer.avoid(example.used);
+  expect(heads).toEqual([headOf(KIND.key, example.used), headOf(KIND.key, example.other)]);
+});
