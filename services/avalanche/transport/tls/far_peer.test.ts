@@ -19,8 +19,7 @@ function connected(openAtFirst: readonly number[]) {
   });
   peer.dial();
   report!(true, null);
-  for (const forwarder of forwarders) forwarder.isOpen = true;
-  return { peer, heads };
+  return { peer, heads, forwarders };
 }
 
 test.each([
@@ -28,7 +27,15 @@ test.each([
   { openAtFirst: [1], used: 1, other: 2 },
   { openAtFirst: [2], used: 2, other: 1 },
 ])('the other forwarder replaces one that is given up, if $openAtFirst were open at first', (example) => {
-  const { peer, heads } = connected(example.openAtFirst);
+  const { peer, heads, forwarders } = connected(example.openAtFirst);
+  for (const forwarder of forwarders) forwarder.isOpen = true;
   peer.avoid(example.used);
   expect(heads).toEqual([headOf(KIND.key, example.used), headOf(KIND.key, example.other)]);
+});
+
+test('the only forwarder gets a second try, and then the connection is used', () => {
+  const { peer, heads } = connected([1]);
+  for (let count = 0; count < 2; count++) peer.avoid(1);
+  expect(heads).toEqual([headOf(KIND.key, 1), headOf(KIND.key, 1)]);
+  expect([peer.isOpen, peer.forwarder]).toEqual([true, undefined]);
 });

@@ -3,7 +3,7 @@ import { deferred } from '../../../../basics/deferred.ts';
 import { temporaryFolder } from '../../../../basics/testing/folders.ts';
 import { freePorts } from '../../../../basics/testing/ports.ts';
 import { until } from '../../../../basics/until.ts';
-import { FRAME_BYTES_MAX, type Transport, type TransportOptions } from '../transport.ts';
+import { CHECK_MS, FRAME_BYTES_MAX, type Transport, type TransportOptions } from '../transport.ts';
 import { openTlsTransport } from './tls_transport.ts';
 
 const base = temporaryFolder();
@@ -33,10 +33,12 @@ async function start(process: number, ports: readonly number[], changes: Partial
   return Object.assign(seen, transport);
 }
 
-async function square(ofForwarders: Partial<TransportOptions> = {}) {
+async function square(ofForwarders: Partial<TransportOptions> = {}, ofEnds: Partial<TransportOptions> = {}) {
   const ports = await freePorts(4);
+  const last = await start(3, ports, ofEnds);
   const [one, two] = [await start(1, ports, ofForwarders), await start(2, ports, ofForwarders)];
-  const [first, last] = [await start(0, ports), await start(3, ports)];
+  await until(() => [one, two].every((forwarder) => forwarder.peers()[2]!.connected));
+  const first = await start(0, ports, ofEnds);
   const way = () => first.peers()[2]!;
   const arrives = (text: string) =>
     until(
@@ -50,7 +52,8 @@ async function square(ofForwarders: Partial<TransportOptions> = {}) {
 }
 
 test('frames reach a process that is no neighbour through a forwarder, which gets none of them', async () => {
-  const { first, one, two, last, way } = await square();
+  // On a busy machine the longest frame would make a receipt late if the checks were shorter than in production.
+  const { first, one, two, last, way } = await square({ checkMs: CHECK_MS }, { checkMs: CHECK_MS });
   await until(() => way().forwarder !== undefined, { what: 'a tunnel' });
   expect(way()).toMatchObject({ connected: true, group: 'X25519MLKEM768' });
   const frames = [1, FRAME_BYTES_MAX, 70_000].map((length) => Buffer.alloc(length, length));
@@ -85,19 +88,6 @@ test('forwarders that are connected and pass nothing on are gone around', async 
   const { way, arrives } = await square({ gridOf: undefined });
   await arrives('directly');
   expect(way().forwarder).toBeUndefined();
-});
-
-test('no tunnel opens through forwarders that hear the receiver and cannot reach it', async () => {
-  const ports = await freePorts(5);
-  const withWrongLast = [...ports.slice(0, 3), ports[4]!];
-  for (const forwarder of [1, 2]) await start(forwarder, withWrongLast);
-  const last = await start(3, ports.slice(0, 4));
-  await until(() => last.peers().every(({ process, connected }) => connected || process === 0));
-  const first = await start(0, ports.slice(0, 4));
-  await until(() => first.peers().every(({ connected }) => connected));
-  expect(first.peers()[2]!.forwarder).toBeUndefined();
-  first.send(3, Buffer.from('only once'));
-  await until(() => last.frames.length === 1);
 });
 
 test('a process that starts again gets a new tunnel', async () => {

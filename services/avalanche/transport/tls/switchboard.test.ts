@@ -3,13 +3,13 @@ import { Grid } from './grid.ts';
 import type { PeerLink } from './peer_link.ts';
 import { headOf, KIND } from './protocol.ts';
 import { Switchboard } from './switchboard.ts';
-import { TunnelEntry } from './tunnel.ts';
+import { TunnelEntry, TunnelExit } from './tunnel.ts';
 
-/** Process 0 of nine in three rows, which never gets through with a frame. */
+/** Process 0 of nine in three rows, which never gets through with a frame, and cannot reach process 2. */
 function busySwitchboard(grid: Grid | null = new Grid(9)) {
   const seen = { taken: 0, sentTo: [] as number[] };
   const linkTo = (process: number) =>
-    ({ waitingBytes: 0, send: () => seen.sentTo.push(process) }) as unknown as PeerLink;
+    ({ isOpen: process !== 2, waitingBytes: 0, send: () => seen.sentTo.push(process) }) as unknown as PeerLink;
   const switchboard = new Switchboard({
     process: 0,
     grid,
@@ -46,5 +46,13 @@ test('a tunnel needs a grid, and a common neighbour as its forwarder', () => {
 test('packets are passed on only between a row and a column', () => {
   const { seen, take } = busySwitchboard();
   for (const from of [1, 4, 6]) take(from, KIND.forward, 3, Buffer.from('packet'));
+  expect(seen.sentTo).toEqual([3]);
+});
+
+test('a receipt is passed on only from a receiver that the forwarder can reach', () => {
+  const { seen, take } = busySwitchboard();
+  const receipt = new TunnelExit(0, new TunnelEntry(0).key).receipt();
+  take(1, KIND.forward, 3, receipt);
+  take(2, KIND.forward, 6, receipt);
   expect(seen.sentTo).toEqual([3]);
 });

@@ -70,7 +70,7 @@ export class Switchboard {
     const { process, grid, neighbours } = this.#parts;
     const link = neighbours.get(to);
     if (link === undefined || grid?.forwarders(from, to).includes(process) !== true) return;
-    // A receipt opens a tunnel whose frames go the opposite way, and that connection may not be there yet.
+    // A receipt opens the tunnel, so it is passed on only if this process can reach the tunnel's receiver.
     if (isReceipt(packet) && neighbours.get(from)?.isOpen !== true) return;
     if (link.waitingBytes + packet.length <= FORWARDED_BYTES_MAX) link.send(packet, headOf(KIND.forwarded, from));
   }
