@@ -10,6 +10,7 @@ import { renderDashboards, renderData } from './page/charts.ts';
 import { renderCheckers } from './page/checkers.ts';
 import { renderClues } from './page/clues.ts';
 import { renderCriteria } from './page/criteria.ts';
+import { renderDifferences } from './page/differences.ts';
 import { renderEnvironment } from './page/environment.ts';
 import { renderEvidence } from './page/evidence.ts';
 import { type PageAssets, renderFrame, renderNavigation } from './page/frame.ts';
@@ -58,7 +59,7 @@ export function renderHtml(whole: PageInput, assets: PageAssets): string {
   return renderFrame(
     `${symbol} ${word} · ${record.scenario.id} · ${formatInstant(record.startedAt)}`,
     html`<a class="skip" href="#criteria">Skip to the criteria</a>
-${renderHeader(input)}${renderRequestCharts(input)}${renderClues(input)}
+${renderHeader(input)}${renderDifferences(input)}${renderRequestCharts(input)}${renderClues(input)}
 ${renderTimeline(input)}
 ${renderVerdictTiles(tiles, record)}
 ${navigation(input)}

@@ -3,6 +3,7 @@ export { describeExample } from './anomaly.ts';
 export { withShortValues } from './checkers.ts';
 export type { ComparedFigure, Comparison } from './comparison.ts';
 export { expectationText } from './criteria_table.ts';
+export { DIFFERENCES_TITLE, unsaidDifferences } from './differences.ts';
 export { type Figures, readFigures } from './figures.ts';
 export {
   explainOutcome,

@@ -6,6 +6,7 @@ import { EVIDENCE_TITLES } from '../model/evidence.ts';
 import { existingText } from '../model/existing_text.ts';
 import { formatInstant, formatOffset, formatSeconds } from '../model/format.ts';
 import { describeNodes } from '../model/hosting.ts';
+import { sentenceOf } from '../model/reasons.ts';
 import { describeFaultRecord } from '../model/record.ts';
 import { recoveryText } from '../model/recovery.ts';
 import { repeatCommand } from '../model/repetition.ts';
@@ -15,6 +16,7 @@ import { errorsText, nodesText } from './attempts.ts';
 import { baselineCells, compareWithPublished } from './baseline.ts';
 import { checkerExamples, checkerRows, lateWritesNote } from './checkers.ts';
 import { CRITERIA_COLUMNS } from './criteria_table.ts';
+import { DIFFERENCES_TITLE, foldedDifferences, unsaidDifferences } from './differences.ts';
 import {
   alertHeadline,
   explainOutcome,
@@ -43,6 +45,24 @@ function table(columns: readonly string[], rows: readonly (readonly string[])[])
   return rows.length === 0 ? [] : ['', ...asTable([columns, ...rows])];
 }
 
+/** Returns the lines of a list, with an empty one before it. There are none for an empty list. */
+function bullets(texts: readonly string[]): string[] {
+  return texts.length === 0 ? [] : ['', ...texts.map((text) => `- ${asWritten(text)}`)];
+}
+
+function folded(title: string, lines: readonly string[]): string[] {
+  return lines.length === 0 ? [] : ['', `<details><summary>${title}</summary>`, ...lines, '', '</details>'];
+}
+
+function differences({ record }: ReportInput): string[] {
+  const telling = bullets(unsaidDifferences(record));
+  const lesser = foldedDifferences(record).map(({ text }) => text);
+  return [
+    ...(telling.length === 0 ? [] : ['', `**${DIFFERENCES_TITLE}**`, ...telling]),
+    ...folded(counted(lesser.length, 'lesser change'), bullets(lesser)),
+  ];
+}
+
 function criteriaTable(criteria: readonly CriterionResult[]): string[] {
   const titles = CRITERIA_COLUMNS.map(({ title }) => title);
   const rows = criteria.map((criterion) => CRITERIA_COLUMNS.map(({ text }) => text(criterion)));
@@ -65,13 +85,10 @@ function notMet({ record }: ReportInput): string[] {
 /** Lists the criteria that were met or not judged, folded away so that failures stand out. */
 function others({ record }: ReportInput): string[] {
   const criteria = sortedCriteria(record).filter(({ result }) => result === 'pass');
-  const folded = (title: string, lines: readonly string[]) =>
-    lines.length === 0 ? [] : ['', `<details><summary>${title}</summary>`, ...lines, '', '</details>'];
   const { title, alerts } = blindSpots(record);
-  const unjudged = alerts.map(({ alert, reason }) => `- ${asWritten(alert)}: ${asWritten(reason)}`);
   return [
     ...folded(`${counted(criteria.length, 'criterion', 'criteria')} met`, criteriaTable(criteria)),
-    ...folded(title, unjudged.length === 0 ? [] : ['', ...unjudged]),
+    ...folded(title, bullets(alerts.map(sentenceOf))),
   ];
 }
 
@@ -181,13 +198,14 @@ export function renderMarkdown(input: ReportInput): string {
     '',
     ...(headline === null ? [] : [`**${asWritten(headline)}**`]),
     asWritten(explainOutcome(record)),
-    ...(further.length === 0 ? [] : ['', ...further.map(({ text }) => `- ${asWritten(text)}`)]),
+    ...bullets(further.map(({ text }) => text)),
     ...(record.observed
       ? ['', ...existingText(record.observed, reportWindow(record)).map((text) => `- ${asWritten(text)}`)]
       : []),
     ...(record.simulated ? ['', asWritten(record.simulated)] : []),
     ...(record.pauses ? ['', pausesText(record)!] : []),
     ...(input.requests?.worst ?? []).flatMap(([label, text]) => ['', `**${label}:** ${asWritten(text)}.`]),
+    ...differences(input),
     ...logClues(input),
     ...numbers(input),
     ...repetition(input),

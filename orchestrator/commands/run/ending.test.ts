@@ -3,6 +3,7 @@ import { createColors } from '../../../basics/text_stream.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { Result } from '../../model/verdict.ts';
 import type { Figures } from '../../report/figures.ts';
+import { syntheticDifference, withDifferences } from '../../report/testdata/differences.ts';
 import { interruptedRecord, syntheticRecord } from '../../report/testdata/synthetic.ts';
 import { type EndedRun, figureRows, nextSteps, resultText, suiteTable } from './ending.ts';
 
@@ -77,6 +78,26 @@ test.each([80, Infinity])('with many reasons the gravest stays on the last scree
   for (const text of ['throughput', '✘ FAIL', 'Alert0:', 'and 26 further reasons, above', 'repeat'])
     expect(screen).toContain(text);
   expect(lines.filter((line) => line.startsWith('  Alert'))).toHaveLength(30);
+});
+
+test('five differences are shown, without details and without what a reason says, and the verdict stays on the screen', () => {
+  const texts = Array.from({ length: 7 }, (_, place) => `api-${place}: ${'memory grows '.repeat(12).trim()}`);
+  const run = ended('fail', [`not recovered: ${texts[1]}`]);
+  const differences = [
+    syntheticDifference({ text: 'db: a detail', isDetail: true }),
+    ...texts.map((text) => syntheticDifference({ text })),
+  ];
+  const lines = linesOf({ ...run, record: withDifferences(run.record, differences) }, 80);
+  const block = lines.slice(lines.indexOf('what changed'));
+  const subjects = block.flatMap((line) => /^ {2}([\w-]+): /.exec(line)?.[1] ?? []);
+  expect(subjects).toEqual(['api-0', 'api-2', 'api-3', 'api-4']);
+  expect(lines.slice(-23).join('\n')).toContain('✘ FAIL');
+});
+
+test('a run with details alone has no block of differences', () => {
+  const run = ended('pass', []);
+  const record = withDifferences(run.record, [syntheticDifference({ isDetail: true })]);
+  expect(linesOf({ ...run, record }, 80)).toEqual(linesOf(run, 80));
 });
 
 test('a downloaded folder is opened by its path', () => {

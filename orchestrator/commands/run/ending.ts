@@ -1,6 +1,6 @@
 /**
- * The end of a run in the terminal. Details come first. The last screen has the figures, the verdict with its gravest
- * reasons, and what to do next.
+ * The end of a run in the terminal. Details come first. The last screen has the figures, what changed, the verdict with
+ * its gravest reasons, and what to do next.
  */
 
 import { join } from 'node:path';
@@ -26,6 +26,7 @@ import {
   blindSpots,
   CLUES_TITLE,
   clueLines,
+  DIFFERENCES_TITLE,
   explainOutcome,
   type Figures,
   loadStart,
@@ -36,6 +37,7 @@ import {
   readFigures,
   readWorst,
   spanText,
+  unsaidDifferences,
 } from '../../report/index.ts';
 import type { StoredRun } from '../../run/index.ts';
 import { type Place, programName, withProgramNames } from '../cli/context.ts';
@@ -90,6 +92,7 @@ export function resultText(
       LABEL_WIDTH,
       page,
     ),
+    differenceBlock(record, page),
     [
       ...(record.verdict ? [headline(record, page), ...gravest, ...above] : []),
       ...(pauses === undefined ? [] : [indented(pauses, page.width)]),
@@ -131,6 +134,12 @@ function unjudgedLines(place: Place, record: RunRecord, { colors }: Page): strin
     colors.red(`  forbidden alerts that fired: ${printableLine(forbiddenAlerts.join(', '))}`),
     `  to judge what was stored: ${programName(place)} recheck ${shellWord(id)}`,
   ];
+}
+
+/** The differences stand above the verdict, so that long sentences cannot push it off the screen. */
+function differenceBlock(record: RunRecord, { width, colors }: Page): string[] {
+  const lines = unsaidDifferences(record).map((text) => indented(text, width));
+  return lines.length === 0 ? [] : [colors.dim(DIFFERENCES_TITLE.toLowerCase()), ...lines];
 }
 
 /** Each clue takes one line, and the report has the rest of it. */

@@ -64,6 +64,7 @@ export async function loadAssets(script = 'page.js'): Promise<PageAssets> {
     fileURLToPath(new URL('./style.css', import.meta.url)),
     fileURLToPath(new URL('./timeline.css', import.meta.url)),
     fileURLToPath(new URL('./requests.css', import.meta.url)),
+    fileURLToPath(new URL('./differences.css', import.meta.url)),
   ];
   const [library = '', libraryStyle = '', shared = '', page = '', ...styles] = await Promise.all(
     files.map((file) => readFile(file, 'utf8')),

@@ -7,6 +7,7 @@ import { type ReportInput, reportWindow } from '../input.ts';
 import { parseLoadSummary } from '../../programs/k6/summary.ts';
 import { loadAssets } from '../page/frame.ts';
 import { collectPanels, windowOf } from '../panels.ts';
+import { syntheticDifference, withDifferences } from './differences.ts';
 import { interruptedRecord, K6_SUMMARY, RUNBOOKS, SyntheticQueries, syntheticRecord } from './synthetic.ts';
 
 const directory = process.argv[2] ?? '.';
@@ -15,7 +16,8 @@ const dashboards = await loadDashboards(
   ['overview', 'kv', 'faults'].map((name) => fileURLToPath(new URL(`../../../grafana/dashboards/${name}.json`, import.meta.url))),
 );
 const assets = await loadAssets();
-const records = { pass: syntheticRecord('pass'), fail: syntheticRecord('fail'), inconclusive: syntheticRecord('inconclusive'), partial: interruptedRecord() };
+const changed = withDifferences(syntheticRecord('pass'), [syntheticDifference(), syntheticDifference({ isDetail: true })]);
+const records = { pass: syntheticRecord('pass'), changed, fail: syntheticRecord('fail'), inconclusive: syntheticRecord('inconclusive'), partial: interruptedRecord() };
 for (const [name, record] of Object.entries(records)) {
   const window = reportWindow(record);
   const panels = name === 'partial' ? null : await collectPanels(dashboards, new SyntheticQueries(), windowOf(window.from, window.to));
