@@ -1,11 +1,14 @@
 /** All that a backend writes: one member of a cluster. `ClusterNode` builds everything else on it. */
 
 import type { ClusterPlan, NodeCommand, NodePlace } from '../../api/system.ts';
+import type { ContainerName } from '../model/containers.ts';
 import type { GamedayError } from '../model/error.ts';
 import type { ExitRecord } from '../model/exits.ts';
 import type { CallWatcher } from '../programs/call_watcher/watcher.ts';
 import type { Disk } from '../programs/disk/disk.ts';
+import type { DiskUse } from '../programs/disk/disk_use.ts';
 import type { ExitStatus } from '../programs/process/exit_status.ts';
+import type { ConnectionTables, Holdings } from '../programs/process/holdings.ts';
 import type { ProcessTable } from '../programs/process/process_table.ts';
 import type { Ending } from '../programs/process/process_tree.ts';
 import type { ProcessUsage } from '../programs/process/usage.ts';
@@ -22,6 +25,8 @@ export interface Member extends Capabilities {
   readonly label?: string;
   /** Its group in the manifest, or else the name of its service or sidecar. */
   readonly group: string;
+  /** Its service and replica in the user's project, if it is a container of Compose. */
+  readonly container?: ContainerName;
   /** Absent if the manifest has no group for it. */
   readonly address?: Address | undefined;
   readonly state: NodeState;
@@ -60,8 +65,8 @@ interface Capabilities {
   readonly calls?: CallWatcher | undefined;
   readonly upgrades?: NodeUpgrades;
   readonly data?: MemberData;
-  /** Resolves with undefined if it cannot be read. */
-  readonly usage?: (() => Promise<Usage | undefined>) | undefined;
+  /** Resolves with undefined if it cannot be read. A caller that knows the ids of its processes saves the search for them. */
+  readonly usage?: ((pids?: readonly number[]) => Promise<Usage | undefined>) | undefined;
   /** Prepares `directory` for the `files` of a hook's commands, which then run with the member's view of the network. */
   openShell?(commands: readonly NodeCommand[], directory: string, plan: ClusterPlan): Shell;
 }
@@ -69,6 +74,21 @@ interface Capabilities {
 /** The CPU time and the traffic of a member since its start, and its memory now. */
 export interface Usage extends ProcessUsage {
   readonly receivedBytes?: number | undefined;
+  readonly sentBytes?: number | undefined;
+  readonly probes?: Probes;
+}
+
+/** What else can be read of a running member. Nothing is read before it is asked for, and an unknown figure is left out. */
+export interface Probes {
+  /** Tells this start of the member from the next. */
+  readonly life: string;
+  /** About how much processor time `usage` and `holdings` take together. */
+  readonly costMs: number;
+  holdings(): Promise<Holdings>;
+  /** Counts the open TCP connections. This can take long. */
+  connections(tables: ConnectionTables): Promise<number | undefined>;
+  /** This can take long. */
+  disk(signal: AbortSignal): Promise<DiskUse>;
 }
 
 export interface Address {

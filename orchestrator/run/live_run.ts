@@ -41,6 +41,7 @@ import type { Experiment } from './experiment.ts';
 import { measureHealthy } from './healthy_values.ts';
 import { type Procedure, runExperiment } from './lifecycle.ts';
 import { MachineWatch } from './machine/machine_watch.ts';
+import { MemberSampler } from './members/sampler.ts';
 import { createRunMetrics, type RunMetrics } from './metrics.ts';
 import { MetricsServer } from './metrics_server.ts';
 import { findChanges, readOwnRules } from './prometheus/changes.ts';
@@ -81,6 +82,7 @@ class LiveRun {
   readonly #registry: ProcessRegistry;
   readonly #machine: MachineWatch;
   readonly #logClock: LogClock;
+  #sampler: MemberSampler | undefined;
   #members: Cluster['watch'] | undefined;
   /** Set with `--remote-write`. */
   readonly #copy: RemoteCopy | undefined;
@@ -149,6 +151,8 @@ class LiveRun {
       beforeStart: () => this.#startWatching(),
       steps: async (experiment) => {
         this.experiment = experiment;
+        this.#sampler = new MemberSampler(experiment.cluster, this.#metrics.metrics);
+        await this.#sampler.start();
         if (hidesNodes) await this.#serveStatuses();
         await watchBridge(experiment.cluster, this.#metrics.metrics, this.#journal);
         await (killedRun === undefined ? this.#startMonitoring() : this.#resumeMonitoring());
@@ -388,6 +392,7 @@ class LiveRun {
     return {
       beforeHeal: [() => this.#logClock.stop(), () => this.#members?.show(undefined)],
       afterHeal: [
+        () => this.#sampler?.stop(),
         () => this.#measuringHealthy,
         () => drainCopy(this.#copy, this.#prometheus, this.#journal, this.#options),
         () => this.#noteChanges(),

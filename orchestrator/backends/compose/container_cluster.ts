@@ -17,7 +17,7 @@ import { ImageUpgrades } from './images.ts';
 import { serviceOfReplica } from './own_copy.ts';
 import { expectationsOf, mustRun, type Needed, servesAt, untilContainersReady } from './readiness.ts';
 import type { ContainerState, RunningCopy } from './running_copy.ts';
-import { usageReader } from './stats.ts';
+import { usageReader } from './usage.ts';
 
 export interface ReadyCopy {
   readonly layout: Layout;

@@ -4,9 +4,9 @@
  */
 
 import { once } from 'node:events';
-import { get, type RequestOptions } from 'node:http';
+import { Agent, get, type RequestOptions } from 'node:http';
 import { json } from 'node:stream/consumers';
-import type { Usage } from '../../members/member.ts';
+import { withTimeLimit } from '../../../basics/time_limit.ts';
 import { docker } from '../../programs/docker.ts';
 
 const ANSWER_MS = 10_000;
@@ -14,11 +14,17 @@ const ANSWER_MS = 10_000;
 /** The fields that are read from `GET /containers/{id}/stats`. A stopped container has no `networks`. */
 export interface Stats {
   readonly read: string;
-  readonly networks?: Readonly<Record<string, { readonly rx_bytes: number }>>;
+  readonly networks?: Readonly<Record<string, { readonly rx_bytes: number; readonly tx_bytes?: number }>>;
   /** In nanoseconds. */
   readonly cpu_stats?: { readonly cpu_usage?: { readonly total_usage: number } };
   /** The memory without cached files is `anon` with cgroup v2, and `total_rss` with v1. */
-  readonly memory_stats?: { readonly stats?: { readonly anon?: number; readonly total_rss?: number } };
+  readonly memory_stats?: {
+    readonly stats?: { readonly anon?: number; readonly total_rss?: number };
+    /** That of the container, or else the memory of Docker's machine. */
+    readonly limit?: number;
+  };
+  /** These count threads. Without a limit, that is absent, 0 or the largest number. */
+  readonly pids_stats?: { readonly current?: number; readonly limit?: number };
 }
 
 export async function engineAddress(): Promise<RequestOptions> {
@@ -33,22 +39,21 @@ export function receivedBytes(networks: Stats['networks'] = {}): number {
   return Object.values(networks).reduce((total, network) => total + network.rx_bytes, 0);
 }
 
-/** Returns a function that reads a container's usage. That resolves with undefined if Docker does not know it. */
-export function usageReader(): (id: string) => Promise<Usage | undefined> {
+/** Resolves with the answer to a GET request, or with undefined if there is none or it is an error. */
+export type AskEngine = <Answer>(path: string, signal?: AbortSignal) => Promise<Answer | undefined>;
+
+export function engineAsker(): AskEngine {
   let engine: Promise<RequestOptions> | undefined;
-  const read = async (id: string) => {
+  // An open connection makes a request cheaper, and does not keep this process alive.
+  const agent = new Agent({ keepAlive: true });
+  const ask = async (path: string, stop?: AbortSignal) => {
     engine ??= engineAddress();
-    const path = `/containers/${id}/stats?stream=false&one-shot=true`;
-    const request = get({ ...(await engine), path, agent: false, signal: AbortSignal.timeout(ANSWER_MS) });
+    const signal = stop ? withTimeLimit(stop, ANSWER_MS) : AbortSignal.timeout(ANSWER_MS);
+    const request = get({ ...(await engine), path, agent, signal });
     const [response] = await once(request, 'response');
     request.on('error', () => undefined);
-    const { cpu_stats: cpu, memory_stats: memory, networks } = (await json(response)) as Stats;
-    if (!cpu?.cpu_usage?.total_usage) return undefined;
-    return {
-      cpuSeconds: cpu.cpu_usage.total_usage / 1e9,
-      memoryBytes: memory?.stats?.anon ?? memory?.stats?.total_rss ?? 0,
-      receivedBytes: networks && receivedBytes(networks),
-    };
+    const answer = await json(response);
+    return response.statusCode === 200 ? answer : undefined;
   };
-  return (id) => read(id).catch(() => undefined);
+  return (path, signal) => ask(path, signal).catch(() => undefined) as never;
 }

@@ -4,7 +4,17 @@ import { join } from 'node:path';
 import type { ClusterPlan, NodeCommand, NodePlace } from '../../../api/system.ts';
 import { portOwner } from '../../../basics/port_owner.ts';
 import { setUpOrder } from '../../members/cluster_set_up.ts';
-import type { Address, Ends, LocalProcesses, Log, Member, MemberData, NodeState, Shell } from '../../members/member.ts';
+import type {
+  Address,
+  Ends,
+  LocalProcesses,
+  Log,
+  Member,
+  MemberData,
+  NodeState,
+  Shell,
+  Usage,
+} from '../../members/member.ts';
 import type { NodeClient } from '../../members/node_client.ts';
 import { moveDataAside, type Roster } from '../../members/roster.ts';
 import type { ClusterNode, ClusterOptions } from '../../members/types.ts';
@@ -19,7 +29,6 @@ import { AdoptedProcess, type NodeProcess } from '../../programs/process/adopted
 import { Incarnation } from '../../programs/process/incarnation.ts';
 import type { ProcessTable } from '../../programs/process/process_table.ts';
 import { type Ending, isRunning } from '../../programs/process/process_tree.ts';
-import { type ProcessUsage, usageOfProcesses } from '../../programs/process/usage.ts';
 import { prepareCommands, runSetUp } from './hook_commands.ts';
 import { holdsSecret, type Launch, launcher } from './launcher.ts';
 import { listeningPorts } from './listening.ts';
@@ -29,6 +38,7 @@ import { PortSearch, whyPortIsNotHeld } from './own_port.ts';
 import { untilPidFilesAreStale } from './pid_files.ts';
 import { RunningCommand } from './running_command.ts';
 import { ProcessUpgrades } from './upgrades.ts';
+import { usageOfMember } from './usage.ts';
 
 export type ProcessNode = ClusterNode<ProcessMember>;
 
@@ -137,8 +147,8 @@ export class ProcessMember implements Member, LocalProcesses, MemberData {
     return this.#all.flatMap((command) => command.ids(table));
   }
 
-  async usage(): Promise<ProcessUsage> {
-    return usageOfProcesses(this.ids());
+  usage(pids: readonly number[] = this.ids()): Promise<Usage | undefined> {
+    return usageOfMember(pids, String(this.pid), this.disk, this.address.place.dataDirectory);
   }
 
   get needsSetUp(): boolean {

@@ -1,5 +1,5 @@
 /** Reads the CPU time and the memory of processes: from `/proc` on Linux, from `ps` elsewhere. */
-import { spawnSync } from 'node:child_process';
+import { execFile, spawnSync } from 'node:child_process';
 import { textOrEmpty } from '../../../basics/or_undefined.ts';
 import { processStat } from './process_stat.ts';
 
@@ -13,18 +13,37 @@ export interface ProcessUsage {
 }
 
 export function usageOfProcesses(pids: readonly number[]): ProcessUsage {
-  const words = ['-o', 'rss=', '-o', 'time=', '-p', pids.join()];
-  const all = process.platform === 'linux' ? pids.map(fromProc) : fromPs(String(spawnSync('ps', words).stdout));
+  if (process.platform === 'linux') return total(pids.flatMap(fromProc));
+  return total(fromPs(String(spawnSync('ps', psWords(pids)).stdout)));
+}
+
+/** Does not block while `ps` runs. Resolves with undefined if none of the processes is alive. */
+export async function usageOfLiving(pids: readonly number[]): Promise<ProcessUsage | undefined> {
+  const all = process.platform === 'linux' ? pids.flatMap(fromProc) : fromPs(await askPs(pids));
+  return all.length === 0 ? undefined : total(all);
+}
+
+function total(all: readonly ProcessUsage[]): ProcessUsage {
   return {
     cpuSeconds: all.reduce((sum, each) => sum + each.cpuSeconds, 0),
     memoryBytes: all.reduce((sum, each) => sum + each.memoryBytes, 0),
   };
 }
 
-function fromProc(pid: number): ProcessUsage {
-  const { ticks = 0, childTicks = 0 } = processStat(pid) ?? {};
-  const kibibytes = /^RssAnon:\s*(\d+)/m.exec(textOrEmpty(`/proc/${pid}/status`))?.[1] ?? 0;
-  return { cpuSeconds: (ticks + childTicks) / TICKS_PER_SECOND, memoryBytes: 1024 * Number(kibibytes) };
+function fromProc(pid: number): ProcessUsage[] {
+  const stat = processStat(pid);
+  const kibibytes = /^RssAnon:\s*(\d+)/m.exec(textOrEmpty(`/proc/${pid}/status`))?.[1];
+  if (stat === undefined || kibibytes === undefined) return [];
+  return [{ cpuSeconds: (stat.ticks + stat.childTicks) / TICKS_PER_SECOND, memoryBytes: 1024 * Number(kibibytes) }];
+}
+
+/** `ps` may fail if one of the processes has ended, and still lists the others. */
+function askPs(pids: readonly number[]): Promise<string> {
+  return new Promise((resolve) => execFile('ps', psWords(pids), (_, stdout) => resolve(stdout)));
+}
+
+function psWords(pids: readonly number[]): string[] {
+  return ['-o', 'rss=', '-o', 'time=', '-p', pids.join()];
 }
 
 /** Parses the output of `ps`, which on macOS has lines such as `412 1:02.35`. */

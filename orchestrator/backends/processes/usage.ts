@@ -1,0 +1,51 @@
+/** What the processes of a member use. Without `/proc`, only the processor time, the memory and the disk are known. */
+
+import { freemem } from 'node:os';
+import { memoryLimitBytes } from '../../../basics/memory_limit.ts';
+import type { Usage } from '../../members/member.ts';
+import type { Disk } from '../../programs/disk/disk.ts';
+import { bytesIn, type DiskUse, fileSystemUse } from '../../programs/disk/disk_use.ts';
+import { descriptorsOf, type Holdings, softLimit, threadsOf } from '../../programs/process/holdings.ts';
+import { usageOfLiving } from '../../programs/process/usage.ts';
+
+/** The processor time for reading one process from `/proc`, and for one run of `ps`. */
+const COST_MS = { proc: 0.3, ps: 3 };
+
+export async function usageOfMember(
+  pids: readonly number[],
+  life: string,
+  disk: Disk | undefined,
+  dataDirectory: string,
+): Promise<Usage | undefined> {
+  const usage = await usageOfLiving(pids);
+  if (usage === undefined) return undefined;
+  const hasProc = process.platform === 'linux';
+  return {
+    ...usage,
+    probes: {
+      life,
+      costMs: hasProc ? COST_MS.proc * pids.length : COST_MS.ps,
+      holdings: async () => (hasProc ? holdingsOf(pids, usage.memoryBytes) : {}),
+      connections: async (tables) => (hasProc ? tables.countHeld(pids) : undefined),
+      disk: (signal) => diskUse(disk, dataDirectory, signal),
+    },
+  };
+}
+
+async function holdingsOf(pids: readonly number[], memoryBytes: number): Promise<Holdings> {
+  return {
+    ...(await descriptorsOf(pids)),
+    threads: threadsOf(pids),
+    maxThreads: softLimit(pids[0]!, 'processes'),
+    // The members are in the control group of this process.
+    memoryLimitBytes: Math.min(memoryLimitBytes(), memoryBytes + freemem()),
+  };
+}
+
+/** A disk of the member's own is not walked, since that would keep a fault from unmounting it. */
+async function diskUse(disk: Disk | undefined, folder: string, signal: AbortSignal): Promise<DiskUse> {
+  if (disk?.fault !== undefined) return {};
+  const whole = await fileSystemUse(folder);
+  if (disk !== undefined || whole.diskBytes === undefined) return whole;
+  return { ...whole, diskBytes: await bytesIn([folder], signal) };
+}

@@ -1,0 +1,139 @@
+/**
+ * Exports what each member uses, as Gameday sees it from outside, so that a member that exports nothing is measured, too.
+ * A scrape gets the last samples and waits for nothing. The pauses between samples grow with their cost.
+ */
+
+import { setTimeout as delay, setImmediate as nextTurn } from 'node:timers/promises';
+import type { Metrics } from '../../../basics/metrics.ts';
+import type { Probes, Usage } from '../../members/member.ts';
+import type { Cluster, ClusterNode } from '../../members/types.ts';
+import { ConnectionTables } from '../../programs/process/holdings.ts';
+import { type ProcessTable, readProcessTable } from '../../programs/process/process_table.ts';
+import { type Figures, MemberSeries } from './series.ts';
+
+/** The least time from one sample to the next, and the pause after it as a multiple of its cost. */
+const PACES = {
+  usage: { everyMs: 1000, factor: 50 },
+  processes: { everyMs: 3000, factor: 300 },
+  connections: { everyMs: 1000, factor: 200 },
+  disk: { everyMs: 5000, factor: 100 },
+};
+/** A pass that a busy machine has held up does not stop the sampling for longer. */
+const PAUSE_MS_MAX = 120_000;
+/** The run waits this long for the first sample. */
+const FIRST_SAMPLE_MS = 300;
+
+type Pace = (typeof PACES)['usage'];
+
+interface Sampled {
+  readonly node: ClusterNode;
+  readonly series: MemberSeries;
+  /** Its processes at the last search, and the id of its command at that time. */
+  found?: { readonly pids: readonly number[]; readonly command: number | undefined };
+  /** Absent while it is down. */
+  probes?: Probes | undefined;
+}
+
+export class MemberSampler {
+  readonly #members: readonly Sampled[];
+  readonly #stopper = new AbortController();
+  #nextSearchAt = 0;
+
+  constructor({ all }: Pick<Cluster, 'all'>, metrics: Metrics) {
+    const nodes = all.filter(({ member }) => member.usage !== undefined);
+    const series = MemberSeries.create(nodes, metrics);
+    this.#members = nodes.map((node, index) => ({ node, series: series[index]! }));
+  }
+
+  /** Resolves with the first sample, or without it if that is slow. */
+  async start(): Promise<void> {
+    if (this.#members.length === 0) return;
+    const first = new Promise<void>((resolve) => this.#repeat(PACES.usage, () => this.sampleUsage().finally(resolve)));
+    void first.then(() => {
+      void this.#repeat(PACES.connections, () => this.sampleConnections());
+      void this.#repeat(PACES.disk, () => this.sampleDisks());
+    });
+    await Promise.race([first, delay(FIRST_SAMPLE_MS, undefined, { ref: false })]);
+  }
+
+  stop(): void {
+    this.#stopper.abort();
+  }
+
+  /** Each of the three passes resolves with its cost in milliseconds. */
+  async sampleUsage(): Promise<number> {
+    this.#findProcesses();
+    const samples: Promise<number>[] = [];
+    for (const member of this.#members) {
+      samples.push(this.#sample(member));
+      await nextTurn();
+    }
+    return (await Promise.all(samples)).reduce((sum, costMs) => sum + costMs, 0);
+  }
+
+  async sampleConnections(): Promise<number> {
+    const tables = new ConnectionTables();
+    const before = process.cpuUsage();
+    await this.#probeEach(async (probes) => ({ connections: await probes.connections(tables) }));
+    const { user, system } = process.cpuUsage(before);
+    return (user + system) / 1000;
+  }
+
+  /** Other programs do this work, so its cost is taken to be the time that has passed. */
+  async sampleDisks(): Promise<number> {
+    const begunAt = performance.now();
+    const unknown = { diskBytes: undefined, diskFreeBytes: undefined };
+    await this.#probeEach(async (probes) => ({ ...unknown, ...(await probes.disk(this.#stopper.signal)) }));
+    return performance.now() - begunAt;
+  }
+
+  async #repeat({ everyMs, factor }: Pace, pass: () => Promise<number>): Promise<void> {
+    const { signal } = this.#stopper;
+    for (let lastCostMs = 0; !signal.aborted; ) {
+      const begunAt = performance.now();
+      const costMs = await pass().catch(() => 0);
+      // One slow pass may be chance.
+      const dueAt = begunAt + Math.max(everyMs, Math.min(PAUSE_MS_MAX, Math.min(costMs, lastCostMs) * factor));
+      lastCostMs = costMs;
+      await delay(Math.max(1, dueAt - performance.now()), undefined, { signal, ref: false }).catch(() => undefined);
+    }
+  }
+
+  /** The table of all processes costs much more than a sample, so it is read rarely, and when a member has started. */
+  #findProcesses(): void {
+    const begunAt = performance.now();
+    const isDue = begunAt >= this.#nextSearchAt;
+    let table: ProcessTable | undefined;
+    for (const member of this.#members) {
+      const { node, found } = member;
+      if (node.member.processes === undefined || node.state === 'stopped') continue;
+      if (!isDue && found?.command === node.pid) continue;
+      table ??= readProcessTable();
+      member.found = { pids: node.processIds(table), command: node.pid };
+    }
+    const { everyMs, factor } = PACES.processes;
+    const pauseMs = Math.min(PAUSE_MS_MAX, (performance.now() - begunAt) * factor);
+    if (isDue) this.#nextSearchAt = begunAt + Math.max(everyMs, pauseMs);
+  }
+
+  async #sample(member: Sampled): Promise<number> {
+    const { node, series, found } = member;
+    let usage: Usage | undefined;
+    // A member that has started since the search is sampled in the next pass.
+    if (node.state !== 'stopped' && found?.command === node.pid)
+      usage = await node.member.usage!(found?.pids).catch(() => undefined);
+    const holdings = await usage?.probes?.holdings().catch(() => undefined);
+    member.probes = usage?.probes;
+    series.noteUsage(usage, holdings);
+    return usage?.probes?.costMs ?? 0;
+  }
+
+  async #probeEach(read: (probes: Probes) => Promise<Figures>): Promise<void> {
+    for (const member of this.#members) {
+      const { node, probes, series } = member;
+      if (probes === undefined || node.state !== 'running' || this.#stopper.signal.aborted) continue;
+      const figures = await read(probes).catch(() => ({}));
+      if (member.probes?.life === probes.life) series.note(figures);
+    }
+  }
+}

@@ -1,0 +1,103 @@
+/** The series `gameday_member_*`. A counter goes on over restarts, and a gauge is absent while it is unknown or its member is down. */
+
+import type { Counter, Metrics } from '../../../basics/metrics.ts';
+import type { Usage } from '../../members/member.ts';
+import type { ClusterNode } from '../../members/types.ts';
+import type { Holdings } from '../../programs/process/holdings.ts';
+
+const GAUGES = {
+  memoryBytes: ['memory_bytes', 'Memory of the member, without cached files.'],
+  memoryLimitBytes: ['memory_limit_bytes', "Its limit, or else what it has plus the machine's available memory."],
+  openFds: ['open_fds', 'Open file descriptors of its processes.'],
+  maxFds: ['max_fds', 'Its open descriptors, plus those that the process closest to its limit can still open.'],
+  threads: ['threads', 'Threads of its processes.'],
+  maxThreads: ['max_threads', 'The most threads that it may have.'],
+  connections: ['connections', 'Its open TCP connections, also those that only the peer has closed.'],
+  diskBytes: ['disk_bytes', "Size of its data directory, or of its container's volumes and writable layer."],
+  diskFreeBytes: ['disk_free_bytes', 'Free space of the file system that holds its data.'],
+} as const;
+
+const COUNTERS = {
+  cpu: ['cpu_seconds_total', 'Processor time of the member, over all its starts.'],
+  network: ['network_bytes_total', 'Bytes that it has received and sent, over all its starts.'],
+} as const;
+
+const LABELS = ['member', 'group'] as const;
+
+export type Figures = { readonly [Name in keyof typeof GAUGES]?: number | undefined };
+type Counters = Record<keyof typeof COUNTERS, Counter<(typeof LABELS)[number]>>;
+type Named = Pick<ClusterNode, 'label' | 'group' | 'state' | 'member'>;
+
+export function labelsOf({ label, group, member }: Named): Record<(typeof LABELS)[number], string> {
+  return { member: label, group: member.container?.service ?? group };
+}
+
+export class MemberSeries {
+  readonly #node: Named;
+  readonly #counters: Counters;
+  #life: string | undefined;
+  /** The last readings in this life. */
+  #readings: Partial<Record<keyof Counters, number>> = {};
+  #figures: Figures = {};
+
+  /** Returns the series of each member. */
+  static create(nodes: readonly Named[], metrics: Metrics): MemberSeries[] {
+    if (nodes.length === 0) return [];
+    const describe = ([name, help]: readonly [string, string]) => ({
+      name: `gameday_member_${name}`,
+      help,
+      labels: LABELS,
+    });
+    const counters = {
+      cpu: metrics.counter(describe(COUNTERS.cpu)),
+      network: metrics.counter(describe(COUNTERS.network)),
+    };
+    const all = nodes.map((node) => new MemberSeries(node, counters));
+    for (const figure of Object.keys(GAUGES) as (keyof Figures)[])
+      metrics.gauge({
+        ...describe(GAUGES[figure]),
+        collect: (gauge) => {
+          gauge.reset();
+          for (const series of all) {
+            const value = series.#figures[figure];
+            if (value !== undefined && series.#node.state !== 'stopped') gauge.set(labelsOf(series.#node), value);
+          }
+        },
+      });
+    return all;
+  }
+
+  private constructor(node: Named, counters: Counters) {
+    this.#node = node;
+    this.#counters = counters;
+  }
+
+  /** @param usage undefined if the member is down or could not be read */
+  noteUsage(usage: Usage | undefined, holdings?: Holdings): void {
+    if (usage === undefined) {
+      this.#figures = {};
+      return;
+    }
+    const { cpuSeconds, memoryBytes, receivedBytes, sentBytes = 0, probes } = usage;
+    if (probes?.life !== this.#life) {
+      this.#life = probes?.life;
+      this.#readings = {};
+      this.#figures = {};
+    }
+    this.#count('cpu', cpuSeconds);
+    if (receivedBytes !== undefined) this.#count('network', receivedBytes + sentBytes);
+    const { connections, diskBytes, diskFreeBytes } = this.#figures;
+    // Docker says 0 if the kernel does not count a container's memory.
+    this.#figures = { connections, diskBytes, diskFreeBytes, ...holdings, memoryBytes: memoryBytes || undefined };
+  }
+
+  note(figures: Figures): void {
+    this.#figures = { ...this.#figures, ...figures };
+  }
+
+  /** A reading goes down without a restart if one of the member's processes ends, or it loses a network. */
+  #count(counter: keyof Counters, reading: number): void {
+    this.#counters[counter].inc(labelsOf(this.#node), Math.max(0, reading - (this.#readings[counter] ?? 0)));
+    this.#readings[counter] = reading;
+  }
+}
