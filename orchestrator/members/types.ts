@@ -27,6 +27,16 @@ export interface Ingredients {
   readonly settings: Readonly<Record<string, unknown>>;
 }
 
+/** Resolves with undefined if the member at that position has no network namespace of its own. */
+export type MeterPlaces = (position: number) => Promise<MeterPlace | undefined>;
+
+interface MeterPlace {
+  /** Tells one network namespace of the member from the next. */
+  readonly namespace: string;
+  /** The command line that starts a link meter there. */
+  readonly command: readonly string[];
+}
+
 export interface Cluster {
   readonly nodes: readonly ClusterNode[];
   /** The nodes followed by the servers and the auxiliary members, indexed by position. */
@@ -38,6 +48,8 @@ export interface Cluster {
   readonly bridge?: Bridge | undefined;
   /** Absent if nothing can disturb the links between the members. */
   readonly network?: Network;
+  /** Obtains the program that counts the traffic between the members. Absent, or undefined, where that cannot be had. */
+  openMeters?(): Promise<MeterPlaces | undefined>;
   /** Where a script's load goes, if not simply to the nodes. */
   readonly front?: Front;
   /** What Prometheus scrapes, if not each node as the manifest's `metrics` says. */

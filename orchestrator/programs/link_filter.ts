@@ -1,4 +1,4 @@
-/** Talks to a running link filter, which drops or delays what a network namespace sends. `tools/link_filter/main.go` is its source. */
+/** Talks to a running link filter, which drops, delays or counts what a network namespace sends. Its source is in `tools/link_filter/`. */
 
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
@@ -21,9 +21,18 @@ export interface FilterRule {
   readonly fromAllBut?: readonly string[];
 }
 
-export class LinkFilter {
-  /** The number of packets that each rule had met when the filter last answered. */
-  met: Readonly<Record<string, number>> = {};
+/** What a meter sees of its namespace. */
+export interface LinkReading {
+  /** Those of the namespace. */
+  readonly addresses: readonly string[];
+  /** The TCP payload since the last reading, by the address of the peer. */
+  readonly sent: Readonly<Record<string, number>>;
+  /** The established connections, by the address of the peer. */
+  readonly connections: Readonly<Record<string, number>>;
+}
+
+/** The program answers each line of JSON with another. */
+class LinkProgram {
   readonly #child: ChildProcessWithoutNullStreams;
   readonly #answers: AsyncIterator<string>;
   readonly #complaint: Promise<string>;
@@ -33,7 +42,7 @@ export class LinkFilter {
   constructor([command, ...words]: readonly string[]) {
     // The filter must not get the terminal's Ctrl-C.
     this.#child = spawn(command!, words, { env: process.env, detached: true });
-    // Both errors also end the output, which `apply` reports.
+    // Both errors also end the output, which `ask` reports.
     this.#child.on('error', () => undefined);
     this.#child.stdin.on('error', () => undefined);
     this.#answers = createInterface(this.#child.stdout)[Symbol.asyncIterator]();
@@ -41,17 +50,33 @@ export class LinkFilter {
     this.#closed = new Promise((resolve) => this.#child.on('close', resolve));
   }
 
-  /** Replaces the rules, and resolves when the kernel has taken their routes. Rejects if the filter has ended. */
-  async apply(rules: readonly FilterRule[]): Promise<void> {
-    this.#child.stdin.write(`${JSON.stringify(rules)}\n`);
+  /** Rejects if the program has ended. */
+  protected async ask<Answer>(request: unknown): Promise<Answer> {
+    this.#child.stdin.write(`${JSON.stringify(request)}\n`);
     const answer = await within(ANSWER_MS, 'the filter', () => this.#answers.next());
     if (answer.done) throw new Error((await this.#complaint).trim().split('\n')[0] || 'it has ended');
-    this.met = JSON.parse(answer.value) as LinkFilter['met'];
+    return JSON.parse(answer.value) as Answer;
   }
 
   /** Resolves when the filter has ended. */
   async end(): Promise<void> {
     this.#child.stdin.end();
     await this.#closed;
+  }
+}
+
+export class LinkFilter extends LinkProgram {
+  /** The number of packets that each rule had met when the filter last answered. */
+  met: Readonly<Record<string, number>> = {};
+
+  /** Replaces the rules, and resolves when the kernel has taken their routes. Rejects if the filter has ended. */
+  async apply(rules: readonly FilterRule[]): Promise<void> {
+    this.met = await this.ask(rules);
+  }
+}
+
+export class LinkMeter extends LinkProgram {
+  read(): Promise<LinkReading> {
+    return this.ask(null);
   }
 }

@@ -153,10 +153,13 @@ class LiveRun {
         this.experiment = experiment;
         this.#sampler = new MemberSampler(experiment.cluster, this.#metrics.metrics);
         await this.#sampler.start();
+        const metered = this.#startLinks(this.#sampler);
         if (hidesNodes) await this.#serveStatuses();
         await watchBridge(experiment.cluster, this.#metrics.metrics, this.#journal);
         await (killedRun === undefined ? this.#startMonitoring() : this.#resumeMonitoring());
         this.#journal.update({ prometheusUrl: prometheusUrl() });
+        await metered;
+        this.#options.signal.throwIfAborted();
         await experiment.load();
         await this.#settle();
       },
@@ -190,6 +193,16 @@ class LiveRun {
           prometheusUrl: prometheusUrl(),
         }),
     };
+  }
+
+  /** The links show what a fault has changed, so a run without faults saves the start of their meters. */
+  async #startLinks(sampler: MemberSampler): Promise<void> {
+    const { loaded, signal, emit } = this.#options;
+    if (loaded.scenario.faults.length === 0) return;
+    await sampler.startLinks(this.experiment.cluster, signal).catch((error: unknown) => {
+      const message = `the traffic between the members is not measured: ${messageOf(error)}`;
+      if (!signal.aborted) emit({ type: 'warning', message });
+    });
   }
 
   async #serveStatuses(): Promise<void> {

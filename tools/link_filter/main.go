@@ -4,6 +4,8 @@
 //
 // Each line on stdin is a JSON list of the rules that hold from now on. Once they hold, a line on stdout says how many packets
 // each rule has met so far. The filter ends with its stdin, and removes the device and its routes.
+//
+// With the argument `meter`, the program changes nothing and only counts: see meter.go.
 package main
 
 import (
@@ -55,6 +57,10 @@ type filter struct {
 }
 
 func main() {
+	if slices.Contains(os.Args, "meter") {
+		runMeter()
+		return
+	}
 	f := &filter{device: openDevice(), peers: map[netip.Addr]*peer{}, met: map[string]int{}}
 	// A filter that was killed has left its table. A kernel without nf_tables has none.
 	_, _ = dropIncoming(nil)

@@ -3,6 +3,8 @@
 import { messageOf } from '../../../basics/message_of.ts';
 import { within } from '../../../basics/within.ts';
 import { LINK_FILTER } from '../../../tools/programs/obtain.ts';
+import type { RunContext } from '../../context/run_context.ts';
+import type { Cluster } from '../../members/types.ts';
 import type { WithContainers } from '../../model/containers.ts';
 import { GamedayError } from '../../model/error.ts';
 import { NAMESPACE_FAULTS } from '../../model/isolation.ts';
@@ -13,6 +15,7 @@ import { FilterNetwork, type Place } from '../filter_network.ts';
 import { ContainerEvents } from './container_events.ts';
 import type { ContainerNode } from './container_node.ts';
 import { copyLeftBy, filterLabel, helperImage, ofCopy } from './copy_place.ts';
+import { meterPlaces } from './meters.ts';
 import { serviceOfReplica } from './own_copy.ts';
 import { importHelper, obtainHelper } from './program_image.ts';
 
@@ -34,7 +37,7 @@ interface Inspected {
 export function withNetwork(driver: ClusterDriver): ClusterDriver {
   const start: ClusterDriver['start'] = async (options, run) => {
     const plans = run.options.loaded.scenario.faults.filter(({ kind }) => NAMESPACE_FAULTS.includes(kind));
-    if (plans.length === 0) return driver.start(options, run);
+    if (plans.length === 0) return withMeters(await driver.start(options, run), run, options.signal);
     const program = await obtainHelper(LINK_FILTER, run, options.signal);
     const cluster = await driver.start(options, run);
     const copy = copyLeftBy(run.journal.directory.path)!.name;
@@ -49,7 +52,7 @@ export function withNetwork(driver: ClusterDriver): ClusterDriver {
       return cluster.stop(graceMs);
     };
     try {
-      await importHelper(copy, program, options.signal);
+      if (!(await hasImage(copy))) await importHelper(copy, program, options.signal);
       await within(START_MS, 'starting the filters', () => network.update(), options.signal);
     } catch (error) {
       await stop(0);
@@ -64,9 +67,23 @@ export function withNetwork(driver: ClusterDriver): ClusterDriver {
         if (action === 'start' || action === 'die') network.follow(member, action === 'start');
       });
     for (const { member } of cluster.all) (member as ContainerNode).admit = (start) => network.admit(start);
-    return { ...cluster, network, stop };
+    return { ...cluster, network, stop, openMeters: async () => meterPlaces(cluster, copy) };
   };
   return { ...driver, start };
+}
+
+function withMeters(cluster: Cluster, run: RunContext, signal: AbortSignal): Cluster {
+  const openMeters = async () => {
+    const copy = copyLeftBy(run.journal.directory.path)!.name;
+    if (!(await hasImage(copy))) await importHelper(copy, await obtainHelper(LINK_FILTER, run, signal), signal);
+    return meterPlaces(cluster, copy);
+  };
+  return { ...cluster, openMeters };
+}
+
+/** A second import would leave the first image behind, without a name. */
+async function hasImage(copy: string): Promise<boolean> {
+  return (await docker(['image', 'ls', '--quiet', helperImage(copy, LINK_FILTER.name)])).trim() !== '';
 }
 
 /** Returns the function that asks Docker for the places. It throws if traffic would go past the filters by IPv6. */

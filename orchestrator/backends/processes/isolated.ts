@@ -2,9 +2,9 @@
 
 import { join } from 'node:path';
 import type { ObtainOptions } from '../../../tools/obtain.ts';
-import { LINK_FILTER, obtainOwnProgram } from '../../../tools/programs/obtain.ts';
+import { isAtHand, LINK_FILTER, obtainOwnProgram } from '../../../tools/programs/obtain.ts';
 import type { RunContext } from '../../context/run_context.ts';
-import type { Cluster, ClusterOptions } from '../../members/types.ts';
+import type { Cluster, ClusterOptions, MeterPlaces } from '../../members/types.ts';
 import { GamedayError } from '../../model/error.ts';
 import { membersOf } from '../../model/groups.ts';
 import { isolationOf } from '../../model/isolation.ts';
@@ -69,7 +69,7 @@ export function inNamespaces(driver: ClusterDriver): ClusterDriver {
     const ports = members.map((member) => member.ports);
     const otlpEndpoint = spans && `http://${GATEWAY}:${spans.port}`;
     const cluster = await watch.during(driver.start({ ...options, network, ports, otlpEndpoint }, run));
-    return Object.assign(cluster, { network: links });
+    return Object.assign(cluster, { network: links, openMeters: () => openMeters(network!, options.signal) });
   };
   const close = async () => {
     spans?.close();
@@ -77,6 +77,13 @@ export function inNamespaces(driver: ClusterDriver): ClusterDriver {
     await network?.close();
   };
   return { ...driver, start, close, hidesNodes: true };
+}
+
+/** The counts of the links are not worth a download of Go. */
+async function openMeters(network: NodeNetwork, signal: AbortSignal): Promise<MeterPlaces | undefined> {
+  if (!(await isAtHand(LINK_FILTER, signal))) return undefined;
+  const program = join((await obtainOwnProgram(LINK_FILTER, undefined, { signal })).folder, LINK_FILTER.name);
+  return async (position) => ({ namespace: 'first', command: network.wrap(position, [program, 'meter']) });
 }
 
 /** Returns the name and ports of each member, by position. */

@@ -9,6 +9,7 @@ import type { Probes, Usage } from '../../members/member.ts';
 import type { Cluster, ClusterNode } from '../../members/types.ts';
 import { ConnectionTables } from '../../programs/process/holdings.ts';
 import { type ProcessTable, readProcessTable } from '../../programs/process/process_table.ts';
+import { LinkWatch } from './links.ts';
 import { type Figures, MemberSeries } from './series.ts';
 
 /** The least time from one sample to the next, and the pause after it as a multiple of its cost. */
@@ -16,12 +17,15 @@ const PACES = {
   usage: { everyMs: 1000, factor: 50 },
   processes: { everyMs: 3000, factor: 300 },
   connections: { everyMs: 1000, factor: 200 },
+  links: { everyMs: 1000, factor: 100 },
   disk: { everyMs: 5000, factor: 100 },
 };
 /** A pass that a busy machine has held up does not stop the sampling for longer. */
 const PAUSE_MS_MAX = 120_000;
-/** The run waits this long for the first sample. */
-const FIRST_SAMPLE_MS = 300;
+/** The longest waits of a run: for the first sample, and for the meters, whose start would disturb the load. */
+const WAIT_MS = { sample: 300, meters: 10_000 };
+/** Each meter is a process, so a larger cluster gets none. */
+const METERS_MAX = 32;
 
 type Pace = (typeof PACES)['usage'];
 
@@ -37,12 +41,16 @@ interface Sampled {
 export class MemberSampler {
   readonly #members: readonly Sampled[];
   readonly #stopper = new AbortController();
+  readonly #metrics: Metrics;
+  #links: LinkWatch | undefined;
+  #firstSample: Promise<void> | undefined;
   #nextSearchAt = 0;
 
   constructor({ all }: Pick<Cluster, 'all'>, metrics: Metrics) {
     const nodes = all.filter(({ member }) => member.usage !== undefined);
     const series = MemberSeries.create(nodes, metrics);
     this.#members = nodes.map((node, index) => ({ node, series: series[index]! }));
+    this.#metrics = metrics;
   }
 
   /** Resolves with the first sample, or without it if that is slow. */
@@ -53,11 +61,26 @@ export class MemberSampler {
       void this.#repeat(PACES.connections, () => this.sampleConnections());
       void this.#repeat(PACES.disk, () => this.sampleDisks());
     });
-    await Promise.race([first, delay(FIRST_SAMPLE_MS, undefined, { ref: false })]);
+    this.#firstSample = first;
+    await Promise.race([first, delay(WAIT_MS.sample, undefined, { ref: false })]);
+  }
+
+  /** Also samples the links. Resolves when each meter has answered or failed, or after a time limit. Rejects as `openMeters` does. */
+  async startLinks({ openMeters }: Pick<Cluster, 'openMeters'>, signal: AbortSignal): Promise<void> {
+    if (this.#members.length < 2 || this.#members.length > METERS_MAX) return;
+    const places = await openMeters?.();
+    if (places === undefined || this.#stopper.signal.aborted) return;
+    const links = new LinkWatch(places, this.#metrics);
+    this.#links = links;
+    void this.#repeat(PACES.links, async () => links.sample());
+    const followAll = () =>
+      Promise.all(this.#members.map(({ node, probes }) => probes && links.follow(node, probes.life)));
+    await Promise.race([this.#firstSample?.then(followAll), delay(WAIT_MS.meters, undefined, { signal, ref: false })]);
   }
 
   stop(): void {
     this.#stopper.abort();
+    this.#links?.stop();
   }
 
   /** Each of the three passes resolves with its cost in milliseconds. */
@@ -124,6 +147,7 @@ export class MemberSampler {
       usage = await node.member.usage!(found?.pids).catch(() => undefined);
     const holdings = await usage?.probes?.holdings().catch(() => undefined);
     member.probes = usage?.probes;
+    if (member.probes) void this.#links?.follow(node, member.probes.life);
     series.noteUsage(usage, holdings);
     return usage?.probes?.costMs ?? 0;
   }

@@ -26,7 +26,7 @@ const LABELS = ['member', 'group'] as const;
 
 export type Figures = { readonly [Name in keyof typeof GAUGES]?: number | undefined };
 type Counters = Record<keyof typeof COUNTERS, Counter<(typeof LABELS)[number]>>;
-type Named = Pick<ClusterNode, 'label' | 'group' | 'state' | 'member'>;
+export type Named = Pick<ClusterNode, 'label' | 'group' | 'state' | 'member'>;
 
 export function labelsOf({ label, group, member }: Named): Record<(typeof LABELS)[number], string> {
   return { member: label, group: member.container?.service ?? group };
