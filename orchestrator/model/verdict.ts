@@ -108,7 +108,7 @@ export interface CriterionResult {
    * times count from the beginning of the cause, and from the healing; the second is absent if the firing did not end.
    */
   readonly ifLasted?: { readonly firesAfterMs: number; readonly resolvedAfterMs?: number };
-  /** For a pass on lengthened data: growth that was taken for a warm-up, and would make the alert fire if it went on. */
+  /** For a pass on lengthened data: growth that may be a warm-up, and would make the alert fire within an hour if it went on. */
   readonly caveat?: string;
   /** Set if the scenario does not name the alert. */
   readonly byDefault?: true;

@@ -9,7 +9,7 @@ import { dependencies, type RecordingRule, type RuleSet } from '../inputs/rules/
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
 import type { CriterionResult } from '../model/verdict.ts';
 import { type MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
-import { keyOf, piecesOf } from '../programs/prometheus/pieces.ts';
+import { keyOf, labelsAgree, piecesOf } from '../programs/prometheus/pieces.ts';
 import { judgedExpression, materialise } from '../verdict/index.ts';
 import { reportWindow } from './input.ts';
 import type { QueryWindow } from './interpolate.ts';
@@ -126,7 +126,10 @@ class RuleQueries {
       .slice(0, LINES_MAX)
       .map(({ line }) => line);
     // If there are several limits, such as one for each node, keep only those of the drawn lines.
-    const fitting = limits.length <= 1 ? limits : limits.filter((limit) => worst.some((line) => agree(line, limit)));
+    const fitting =
+      limits.length <= 1
+        ? limits
+        : limits.filter((limit) => worst.some((line) => labelsAgree(line.labels, limit.labels)));
     const omitted = lines.length - worst.length;
     const values = worst.flatMap((line) => line.values.filter((each) => each !== null));
     const isLowBad =
@@ -182,11 +185,4 @@ function keepWorst(
     if (known === undefined || Number.isNaN(value)) continue;
     if (known === null || badness(value) > badness(known)) worst[step] = value;
   }
-}
-
-/** Whether two series have the same value for each label that both have. */
-function agree(one: LabelledSeries, other: LabelledSeries): boolean {
-  return Object.entries(one.labels).every(
-    ([name, value]) => name === '__name__' || (other.labels[name] ?? value) === value,
-  );
 }

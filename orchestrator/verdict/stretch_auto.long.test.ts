@@ -60,6 +60,24 @@ const failing = service(() => true);
 const inWords: System = { 'requests result ok': counter(() => 20) };
 const bursts = service((second) => second % 10 < 3 && second < 25);
 const outage = service(inFault);
+const leaking: System = { process_resident_memory_bytes: (now) => 1e8 + counter(() => 2e6)(now) };
+const descriptors: System = { open_files: counter(() => 10), files_max: () => 1e6 };
+const backlog: System = { queue: counter((second) => (inFault(second) ? 10 : 0)) };
+/** Each request takes a millisecond more than those of the second before. */
+const slowing: System = {
+  request_seconds_sum: counter((second) => 0.02 * second),
+  request_seconds_count: counter(() => 20),
+  ...Object.fromEntries(
+    ['0.005', '0.01', '0.025', '0.05', '5', '+Inf'].map((le) => [
+      `seconds_bucket le ${le}`,
+      counter((second) => (second / 1000 > Number(le) ? 0 : 20)),
+    ]),
+  ),
+};
+const decaying: System = {
+  'requests code 200': counter((second) => 100 - second),
+  'requests code 500': counter((second) => second),
+};
 const silentAfter = (last: number): System => ({ requests: counter((second) => (second <= last ? 20 : 0)) });
 
 /** `J` stands for the case's `job`. */
@@ -81,17 +99,60 @@ const RARELY = ' every 1m';
 const OUTSIDE = { outside: 'faults' };
 const FIRING = { expect: 'firing', during: FAULT.name } as const;
 
+const STAYS = /^pass if this lasted, it would stay silent/;
+const rises = (pace: string, limit: string, time: string) =>
+  new RegExp(`^pass its value rises by ${pace} a minute, and at that pace reaches the limit of ${limit} in ${time} `);
+
 const CASES: readonly [what: string, rule: string, System, outcome: RegExp, criterion?: Partial<Criterion>][] = [
+  ['a leak far from its limit', `${RESIDENT} > 2e12 for 5m`, leaking, rises('114.4 MiB', '1.819 TiB', '12 days')],
+  ['a ratio that rises', 'open_files{J} / files_max{J} > 0.8', descriptors, rises('0.0006', '0.8', '23 h')],
+  ['a limit that is a series', 'open_files{J} > files_max{J} / 2', descriptors, rises('600', '500000', '14 h')],
+  [
+    'a leak under a saw',
+    'memory{J} > 1e6',
+    { memory: (now) => 100 + 9 * now + 9 * (now % 5) },
+    /^pass its value rises/,
+  ],
+  ['a total far from its limit', 'served{J} > 1e6', { served: counter(() => 20) }, rises('1200', '1000000', '14 h')],
+  [
+    'space that shrinks',
+    'free{J} < 100 for 5m',
+    { free: (now) => 1e4 - now / 2 },
+    /^pass its value falls by 30 .* 5 h/,
+  ],
+  ['space that grows', 'free{J} < 100 for 5m', { free: counter(() => 200) }, STAYS],
+  ['a mean latency that rises', `${MEAN} > 2 for 5m`, slowing, rises('0.06', '2', '33 min')],
+  ['a quantile that rises', SLOW, slowing, /^pass its value rises .* the limit of 1 in \d+ min/],
+  ['a recorded ratio that rises', 'ratio5m{J} > 0.9 for 5m', decaying, /^pass its value rises/],
+  [
+    'a guard that comes to hold',
+    `${ratio('5m')} > 0.5 and on () served{J} > 1e6`,
+    { ...failing, served: counter(() => 20) },
+    STAYS,
+  ],
+  [
+    'a rise behind a guard',
+    `up{J} > 0 and ${RESIDENT} > 2e12`,
+    { ...leaking, up: () => 1 },
+    /^pass `process_.*` rises/,
+  ],
+  [
+    'a rise in a fault that must show',
+    'queue{J} > 1e6',
+    backlog,
+    /^fail .*did not: in the fault "outage" its value rises by 600/,
+    FIRING,
+  ],
   ['a healthy service', ERRORS, healthy, /^pass if this lasted, .*scraped every 15 s; no errors/],
   ['40 % errors', ERRORS, failing, /^fail .*highest value 0\.4/],
   ['errors in the second half', ERRORS, service(within(15, 30)), /^fail/],
-  ['errors in two seconds', ERRORS, service(within(9, 11)), /^pass/],
+  ['errors in two seconds', ERRORS, service(within(9, 11)), STAYS],
   ['errors in the last seconds', ERRORS, service(within(26, 30)), /^inconclusive .*a load of 90 s would show/],
   ['errors in a warm-up', ERRORS, service(within(0, 8)), /^inconclusive .*a load of 90 s would show/],
   ['errors in bursts', ERRORS, bursts, /^fail .*highest value 0\.1/],
   ['an error every 7 s', 'rate(events{J}[5m]) > 0.13 for 5m', events(6, 13, 20, 27), /^fail .*after 9 min/],
   ['the same below the limit', 'rate(events{J}[5m]) > 0.16 for 5m', events(1, 8, 15, 22, 29), /^pass/],
-  ['a ramping load', ERRORS, ramping(0.01), /^pass/],
+  ['a ramping load', ERRORS, ramping(0.01), STAYS],
   ['errors under a ramping load', ERRORS, ramping(0.1), /^fail/],
   ['a mean that scrapes dilute', `${MEAN} > 0.7 for 5m`, countingScrapes, /^fail .*highest value 1\.1/],
   ['the same mean below its limit', `${MEAN} > 1.2 for 5m`, countingScrapes, /^pass/],
@@ -109,18 +170,18 @@ const CASES: readonly [what: string, rule: string, System, outcome: RegExp, crit
     /^fail .*after 8 min/,
   ],
   ['a counter that is reset', 'resets(requests{J}[15m]) > 5', { requests: (now) => ((now + 20) % 10) * 7 }, /^fail/],
-  ['noisy memory', MEMORY, { memory: (now) => 100 + noise(now) }, /^pass/],
+  ['noisy memory', MEMORY, { memory: (now) => 100 + noise(now) }, STAYS],
   ['noise around the limit', MEMORY, { memory: (now) => 500 + noise(now) }, /^pass/],
-  ['memory that levels off', MEMORY, { memory: (now) => 100 - 40 * 0.85 ** now }, /^pass/],
+  ['memory that levels off', MEMORY, { memory: (now) => 100 - 40 * 0.85 ** now }, STAYS],
   ['a leak in two steps', FILES, { open_files: stairs(20, 5, 12, 27) }, /^inconclusive .*kept its trend/],
   ['a leak in uneven steps', FILES, { open_files: stairs(20, 5, 3, 5, 13, 26) }, /^inconclusive .*kept its trend/],
-  ['a pool that has filled', FILES, { open_files: stairs(20, 5, 2, 3, 6, 12) }, /^pass/],
-  ['a slowest request', 'seconds_max{J} > 2 for 5m', { seconds_max: stairs(0, 0.1, 3, 11, 28) }, /^pass/],
+  ['a pool that has filled', FILES, { open_files: stairs(20, 5, 2, 3, 6, 12) }, STAYS],
+  ['a slowest request', 'seconds_max{J} > 2 for 5m', { seconds_max: stairs(0, 0.1, 3, 11, 28) }, STAYS],
   [
     'a warm-up in jumps',
     `${RESIDENT} > 300 for 5m`,
     { process_resident_memory_bytes: stairs(60, 3, 3, 11, 28) },
-    /^pass/,
+    /^pass its value rises/,
   ],
   [
     'a leak in jumps',
@@ -138,7 +199,7 @@ const CASES: readonly [what: string, rule: string, System, outcome: RegExp, crit
     'a heap between two collections',
     'jvm_memory_used_bytes{J} > 400 for 2m',
     { 'jvm_memory_used_bytes id Eden': counter(() => 5) },
-    /^pass/,
+    STAYS,
   ],
   [
     'a queue that the load fills',
@@ -217,7 +278,7 @@ const CASES: readonly [what: string, rule: string, System, outcome: RegExp, crit
   ['one failed scrape', DOWN, { up: (second) => (second === 9 ? 0 : 1) }, /^pass/],
   ['a node down in a fault', DOWN, { up: (second) => (inFault(second) ? 0 : 1) }, /^pass .*would fire/, FIRING],
   ['a node down after the load', DOWN, { up: (second) => (second > 32 ? 0 : 1) }, /^inconclusive .*as the load ended/],
-  ['quick answers', SLOW, latency(0), /^pass/],
+  ['quick answers', SLOW, latency(0), STAYS],
   ['slow answers', SLOW, latency(0.1), /^fail/],
   ['a rate below its limit', 'sum(rate(requests{J}[5m])) > 21 for 10m', healthy, /^pass/],
   ['a rate above its limit', 'sum(rate(requests{J}[5m])) > 19 for 10m', healthy, /^fail .*highest value 20 /],
@@ -335,6 +396,11 @@ test('the evidence names growth that was taken for a warm-up', () => {
   expect(findings.filter(({ text }) => text.includes('warm-up'))).toMatchObject([
     { text: expect.stringMatching(`^${alertOf('a warm-up in jumps')}: .* at that pace it would fire after 1\\d min`) },
   ]);
+});
+
+test('the evidence names a rise that reaches its limit within an hour, and no slower one', () => {
+  expect(resultOf('a mean latency that rises').caveat).toMatch(/^its value rises .* in 33 min$/);
+  expect(resultOf('a leak far from its limit').caveat).toBeUndefined();
 });
 
 test('a firing in a fault has the times until it would begin and end', () => {

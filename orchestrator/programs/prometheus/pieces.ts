@@ -52,3 +52,8 @@ export function joined<Point, Histogram>(pieces: readonly Series<Point, Histogra
 export function keyOf(labels: Readonly<Record<string, string>>): string {
   return JSON.stringify(Object.entries(labels).sort());
 }
+
+/** Whether two series have the same value for each label that both have, apart from the metric's name. */
+export function labelsAgree(one: Readonly<Record<string, string>>, other: Readonly<Record<string, string>>): boolean {
+  return Object.entries(one).every(([name, value]) => name === '__name__' || (other[name] ?? value) === value);
+}

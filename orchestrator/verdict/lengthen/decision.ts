@@ -11,7 +11,9 @@ import { describeValue } from '../firing_text.ts';
 import type { RuleFacts, RunFacts } from '../inputs.ts';
 import { machineReason } from '../machine.ts';
 import { activeFaults, at, excusedBy } from '../sentence.ts';
+import { approachText } from './approach.ts';
 import type { Forecast } from './forecast.ts';
+import { GROWTH_MS } from './layout.ts';
 import type { Fires, Outlook } from './outlook.ts';
 
 /** What is known about one rule of an alert. */
@@ -76,10 +78,13 @@ function mustBeSilent(
   const late = answers.find((answer) => answer.late !== undefined);
   const needed = cases.filter(({ situation }) => situation.fault === during);
   const objection = doubt(cases) ?? (late && { rule: late.rule, result: 'inconclusive' as const, reason: late.late! });
-  const [last] = needed.slice(-1) as [Case];
-  const [caveat] = cases.flatMap(({ outlook }) => (outlook.kind === 'silent' && outlook.caveat) || []);
+  const nearing = approaching(cases);
+  const last = nearing?.found ?? needed.at(-1)!;
+  const [warmUp] = cases.flatMap(({ outlook }) => (outlook.kind === 'silent' && outlook.caveat) || []);
+  const caveat = warmUp ?? (nearing && nearing.afterMs <= GROWTH_MS ? nearing.text : undefined);
   const remarks = [basis(last, run), ...last.answer.remarks].join('; ');
-  const reason = `${supposing(last.situation)}, it would stay silent${blindness(needed)} (${remarks})`;
+  const silence = nearing?.text ?? `${supposing(last.situation)}, it would stay silent${blindness(needed)}`;
+  const reason = `${silence} (${remarks})`;
   return objection ?? inability(needed, run) ?? { rule: last.answer.rule, result: 'pass', reason, caveat };
 }
 
@@ -110,7 +115,11 @@ function mustFire(
   }
   const needed = unfired.filter(({ situation }) => situation.fault === during);
   const [{ answer, situation }] = needed as [Case];
-  const reason = `must fire${during === undefined ? '' : ` during the fault "${during}"`}, but would stay silent even ${supposing(situation)}${blindness(needed)} (${basis(needed[0]!, run)})`;
+  const nearing = approaching(needed);
+  const silence = nearing
+    ? `did not: ${nearing.text}`
+    : `would stay silent even ${supposing(situation)}${blindness(needed)}`;
+  const reason = `must fire${during === undefined ? '' : ` during the fault "${during}"`}, but ${silence} (${basis(needed[0]!, run)})`;
   return (
     certainly('pass', answers) ??
     doubt(unfired) ??
@@ -133,8 +142,21 @@ export function ifFaultLasted(
     return { outcome: 'fires', afterMs: fires.outlook.afterMs, reason: fired(fires, 'pass', run).reason };
   const [because] = cases.flatMap(({ outlook }) => ('because' in outlook ? [outlook.because] : []));
   if (because !== undefined) return { outcome: 'unknown', reason: because };
+  const nearing = fires === undefined ? approaching(cases) : undefined;
+  if (nearing !== undefined) return { outcome: 'silent', reason: nearing.text };
   const until = fires === undefined ? blindness(cases) : ' until the fault is over';
   return { outcome: 'silent', reason: `${supposing(situation)}, it would stay silent${until}` };
+}
+
+/** Returns the silent case whose value would reach its limit first, with a sentence about it. */
+function approaching(cases: readonly Case[]): { found: Case; afterMs: number; text: string } | undefined {
+  const all = cases.flatMap((found) => {
+    const { answer, situation, outlook } = found;
+    if (outlook.kind !== 'silent' || outlook.approach === undefined) return [];
+    const where = situation.fault === undefined ? '' : `in the fault "${situation.fault}" `;
+    return { found, afterMs: outlook.approach.afterMs, text: where + approachText(outlook.approach, answer.rule) };
+  });
+  return all.sort((a, b) => a.afterMs - b.afterMs)[0];
 }
 
 function blindness(cases: readonly Case[]): string {

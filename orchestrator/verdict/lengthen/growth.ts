@@ -1,7 +1,7 @@
 /** Finds the gauges that rise or fall in a window, and says how sure it is that they go on. Pure. */
 
-import { isDrifting, lateTrendSlope, stepSlope, trendSlope } from './shapes.ts';
-import type { Track, Window } from './tracks.ts';
+import { changesByThird, isDrifting, lateTrendSlope, stepSlope, trendSlope } from './shapes.ts';
+import { increments, type Track, type Window } from './tracks.ts';
 
 /** Each map has the change of a gauge in one tick. */
 export interface Growth {
@@ -28,12 +28,10 @@ const EXTREME = /_(max|peak)(_|$)/;
 export function growthIn(tracks: readonly Track[], window: Window, tickMs: number, keepsTrends: boolean): Growth {
   const [assumed, possible, warmingUp] = [new Map<Track, number>(), new Map<Track, number>(), new Map<Track, number>()];
   for (const track of tracks.filter(({ kind }) => kind === 'gauge')) {
-    const { __name__: name = '', id, pool, space, quantile } = track.labels;
+    const { __name__: name = '', quantile } = track.labels;
     const levels = [...track.values.subarray(window.from + 1, window.to + 1)];
-    const isMemory = MEMORY.test(name);
-    const mayWarmUp = isMemory && levels.length * tickMs < WARM_UP_MS;
-    const isGarbage = isMemory && GARBAGE.test(id ?? pool ?? space ?? '');
-    const lasting = (slope: number) => (isGarbage || hasFallenBack(track, slope, window) ? 0 : slope);
+    const mayWarmUp = MEMORY.test(name) && levels.length * tickMs < WARM_UP_MS;
+    const lasting = (slope: number) => (isGarbage(track) || hasFallenBack(track, slope, window) ? 0 : slope);
     const steady = lasting(trendSlope(levels));
     const smooth = steady || lasting(lateTrendSlope(levels));
     const stepwise = stepSlope(levels) || (keepsTrends ? driftSlope(levels) : 0);
@@ -45,6 +43,46 @@ export function growthIn(tracks: readonly Track[], window: Window, tickMs: numbe
     (mayWarmUp && smooth === 0 && isSlight ? warmingUp : possible).set(track, slope);
   }
   return { assumed, possible, warmingUp };
+}
+
+function isGarbage({ labels: { __name__: name = '', id, pool, space } }: Track): boolean {
+  return MEMORY.test(name) && GARBAGE.test(id ?? pool ?? space ?? '');
+}
+
+/** A gauge whose change falls to less than this share from one part of a window to the next is levelling off. */
+const CHANGE_KEPT_MIN = 0.5;
+
+/** Returns the slopes of the gauges that moved one way to the end, in too few or too uneven steps for a trend. */
+export function driftsIn(tracks: readonly Track[], window: Window): Map<Track, number> {
+  const drifts = tracks.filter(mayKeepMoving).flatMap((track) => {
+    const levels = [...track.values.subarray(window.from + 1, window.to + 1)];
+    const [first, middle, last] = [levels[0]!, levels[Math.floor(levels.length / 2)]!, levels.at(-1)!];
+    const slope = (last - first) / (levels.length - 1);
+    const goesOn = isDrifting(levels) && Math.abs(last - middle) >= CHANGE_KEPT_MIN * Math.abs(middle - first);
+    return goesOn && !hasFallenBack(track, slope, window) ? [[track, slope] as const] : [];
+  });
+  return new Map(drifts);
+}
+
+function mayKeepMoving(track: Track): boolean {
+  return track.kind === 'gauge' && !isGarbage(track) && !EXTREME.test(track.labels.__name__ ?? '');
+}
+
+/**
+ * Whether a gauge, or the pace of the counters, changes clearly from each third of the window to the next. A rising latency
+ * moves one bucket after the other, so the two changes may be those of different counters.
+ */
+export function keepsMoving(tracks: readonly Track[], { from, to }: Window): boolean {
+  const paces = tracks
+    .filter(({ kind }) => kind === 'counter')
+    .map((each) => changesByThird(increments(each, from, to)));
+  const levels = tracks
+    .filter(mayKeepMoving)
+    .map(({ values }) => changesByThird([...values.subarray(from + 1, to + 1)]));
+  return (
+    (paces.some(([early]) => early !== 0) && paces.some(([, late]) => late !== 0)) ||
+    levels.some(([early, late]) => early !== 0 && late / early >= CHANGE_KEPT_MIN)
+  );
 }
 
 /** A window may be too short to show steps. A gauge that moved one way, also in its later half, may still go on. */

@@ -5,7 +5,7 @@ import { type AlertingRule, dependencies, type RuleSet, recordingLag, ruleSpan }
 import type { Situation } from '../../inputs/rules/stretch/plan.ts';
 import type { Traits } from '../../inputs/rules/stretch/traits.ts';
 import type { Span } from '../../model/verdict.ts';
-import { type Look, listReadings, type Reading } from './readings.ts';
+import { hasTrends, type Look, listReadings, type Reading } from './readings.ts';
 import type { Segment, Timeline } from './timeline.ts';
 import type { Ticks, Track, Window } from './tracks.ts';
 
@@ -37,6 +37,8 @@ export interface Subject {
 export interface Layout extends Timeline {
   /** From the beginning of the situation to where it stops going on. */
   readonly lasting: Span;
+  /** The end of `lasting`, in which the rule's ranges hold nothing but the repeated window. */
+  readonly steady: Span;
   /** A firing that ends before this time may come from a range that is not full yet. */
   readonly countsFromMs: number;
   /** Whether the ranges are full when the situation begins, so that any firing that begins later counts. */
@@ -83,7 +85,7 @@ export function layOut(subject: Subject, situation: Situation, reading: Reading 
   const lengthTicks = reading === undefined ? 0 : reading.window.to - reading.window.from;
   const momentsMs =
     Math.min(MOMENTS_MS_MAX, lengthTicks * lookOf(subject).cycleTicks * tickMs) + 2 * lengthTicks * tickMs;
-  const hasTrend = [...(reading?.slopes.values() ?? [])].some((slope) => slope !== 0);
+  const hasTrend = hasTrends(reading);
   const growthMs = hasTrend || subject.readsTotals ? GROWTH_MS : 0;
   // A disk that is full within a minute has no trend any more when the range has filled.
   const fillingMs = hasTrend && traits.followsTrend ? memoryMs / 2 : memoryMs;
@@ -109,6 +111,7 @@ export function layOut(subject: Subject, situation: Situation, reading: Reading 
     clockAt: past.window.from,
     scrapedAtMs,
     lasting: { from, to: from + lengthMs(lasting) },
+    steady: { from: from + lengthMs(lasting) - momentsMs - growthMs, to: from + lengthMs(lasting) },
     countsFromMs: isFault || traits.isRising ? from : from + fillingMs,
     hasPast,
     endMs: startMs + lengthMs(segments),

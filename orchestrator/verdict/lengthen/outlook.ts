@@ -6,11 +6,12 @@ import { lengthOf } from '../../model/spans.ts';
 import type { Interval, Span } from '../../model/verdict.ts';
 import { judgeCriterion, type QueriedRule } from '../evaluate.ts';
 import { tolerated } from '../rule_reader.ts';
+import { type Approach, type Continuing, findApproach } from './approach.ts';
 import { WARM_UP_MS } from './growth.ts';
 import { type Layout, layOut, lookOf, type Subject, windowOf } from './layout.ts';
 import type { ErrorsAbsent } from './measured.ts';
 import type { WithoutOwnScrapes } from './own_scrapes.ts';
-import { listReadings, type Reading } from './readings.ts';
+import { hasTrends, listReadings, type Reading } from './readings.ts';
 import type { Trial } from './trial.ts';
 
 export interface Fires {
@@ -25,24 +26,31 @@ export interface Fires {
   readonly firing: readonly Interval[];
 }
 
+export interface Silent {
+  readonly kind: 'silent';
+  readonly lastedMs: number;
+  /** Set if the fault takes away the series that the rule reads. */
+  readonly isBlinded?: true;
+  /** Names growth that was not continued. */
+  readonly caveat?: string;
+  /** Set if the rule's value moves towards its limit, so that the silence may not last. */
+  readonly approach?: Approach;
+}
+
 export type Outlook =
   | Fires
-  /** With `isBlinded` the fault takes away the series that the rule reads. `caveat` names growth that was not continued. */
-  | { readonly kind: 'silent'; readonly lastedMs: number; readonly isBlinded?: true; readonly caveat?: string }
+  | Silent
   /** The rule may or may not fire. */
   | { readonly kind: 'unknown'; readonly because: string }
   /** The rule could not have fired. `missing` is a selector that matched nothing. */
   | { readonly kind: 'unable'; readonly because: string; readonly missing?: string };
 
-export interface Question {
-  readonly subject: Subject;
-  readonly situation: Situation;
+export interface Question extends Continuing {
   /** The subject's tracks without the run's own scrapes, if any of them counts those. */
   readonly corrected: WithoutOwnScrapes | null;
   readonly errors: readonly ErrorsAbsent[];
   /** Whether a firing with these labels counts. */
   readonly counts: (labels: Interval['labels']) => boolean;
-  readonly store: (subject: Subject, layout: Layout) => Promise<Trial>;
 }
 
 export async function findOutlook(question: Question): Promise<Outlook> {
@@ -60,8 +68,10 @@ async function compareReadings(question: Question): Promise<Outlook> {
   if ('because' in queried.data)
     return { kind: queried.data.mayHaveFired ? 'unknown' : 'unable', because: queried.data.because };
   let first = toFires(queried.data.life.firing, trial.layout, question);
+  const growing = subject.readsTotals || hasTrends(likeliest) ? [trial] : [];
   const tryOut = async (tried: Subject, reading: Reading | undefined) => {
     const other = await store(tried, layOut(tried, situation, reading));
+    if (reading?.kind === 'trend' || reading?.kind === 'warm-up') growing.push(other);
     return toFires(await other.firings(), other.layout, question);
   };
   let caveat: string | undefined;
@@ -83,7 +93,8 @@ async function compareReadings(question: Question): Promise<Outlook> {
   if (corrected?.isCertain === false && firesInTime(await tryOut(question.subject, likeliest)) !== firesInTime(first))
     return { kind: 'unknown', because: OWN_SCRAPES };
   const outlook = first ?? (await silence(trial, queried, question));
-  return outlook.kind === 'silent' ? { ...outlook, caveat } : outlook;
+  if (outlook.kind !== 'silent' || likeliest === undefined) return outlook;
+  return { ...outlook, caveat, approach: await findApproach({ ...question, subject }, likeliest, growing) };
 }
 
 const OWN_SCRAPES =

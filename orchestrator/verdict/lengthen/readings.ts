@@ -87,6 +87,11 @@ export function listReadings(tracks: readonly Track[], window: Window, look: Loo
   return [first!, ...distinct, ...growing('trend', possible), ...growing('warm-up', warmingUp)];
 }
 
+/** Whether a gauge goes on rising or falling in the reading. */
+export function hasTrends(reading: Reading | undefined): boolean {
+  return [...(reading?.slopes.values() ?? [])].some((slope) => slope !== 0);
+}
+
 /** Returns the signals that vary, the most uneven first. */
 function signalsIn(tracks: readonly Track[], { from, to }: Window, held: Reading['slopes']): Signal[] {
   const infinite = new Map(tracks.filter(({ labels }) => labels.le === '+Inf').map((all) => [familyOf(all), all]));

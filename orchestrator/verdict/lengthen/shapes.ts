@@ -135,6 +135,27 @@ export function trendSlope(numbers: readonly number[]): number {
   return isClear && !isJumpy && late >= TREND_KEPT_MIN * early ? slope : 0;
 }
 
+/** Returns three slices of one length that end with the whole. */
+export function thirdsOf({ from, to }: Slice): Slice[] {
+  const length = Math.floor((to - from) / 3);
+  return [3, 2, 1].map((left) => ({ from: to - left * length, to: to - (left - 1) * length }));
+}
+
+/** Fewer numbers in a third say nothing about its noise. */
+const THIRD_LENGTH_MIN = 4;
+
+/** The changes of the mean from the first third to the second, and on to the last. One that noise explains is 0. */
+export function changesByThird(numbers: readonly number[]): [early: number, late: number] {
+  const thirds = thirdsOf({ from: 0, to: numbers.length }).map(({ from, to }) => numbers.slice(from, to));
+  const { length } = thirds[0]!;
+  if (length < THIRD_LENGTH_MIN) return [0, 0];
+  // The steps between neighbours show the noise, and little of a trend.
+  const error = Math.sqrt(mean(numbers.slice(1).map((each, i) => (each - numbers[i]!) ** 2)) / length);
+  const [first, second, last] = thirds.map(mean) as [number, number, number];
+  const clear = (change: number) => (Math.abs(change) > TREND_ERRORS_MIN * error + 1e-9 * Math.abs(last) ? change : 0);
+  return [clear(second - first), clear(last - second)];
+}
+
 /** Like `trendSlope`, for numbers that were about level and then began to rise or fall. */
 export function lateTrendSlope(numbers: readonly number[]): number {
   const spread = (some: readonly number[]) =>

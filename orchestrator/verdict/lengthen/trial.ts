@@ -4,16 +4,19 @@
  */
 
 import { groupBy } from '../../../basics/group_by.ts';
+import type { Condition } from '../../inputs/rules/conditions.ts';
 import { calledFunction, type Expression, edited, readExpression } from '../../inputs/rules/expression.ts';
 import { type AlertingRule, dependencies, type Rule, type RuleSet } from '../../inputs/rules/rule_set.ts';
 import { partsIn } from '../../inputs/rules/stretch/parts.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { Interval } from '../../model/verdict.ts';
 import type { PromApi } from '../../programs/prometheus/api.ts';
+import { keyOf, labelsAgree } from '../../programs/prometheus/pieces.ts';
 import { store } from '../../programs/prometheus/write_series.ts';
 import { withSelectors } from '../error_series.ts';
 import type { QueriedRule } from '../evaluate.ts';
 import type { RunFacts } from '../inputs.ts';
+import { judgedExpression } from '../materialise.ts';
 import { RuleReader } from '../rule_reader.ts';
 import { type Layout, type Subject, thinned } from './layout.ts';
 import { continuedSeries } from './timeline.ts';
@@ -31,10 +34,23 @@ export interface TrialOptions {
   readonly scrapeMsOf: (track: Track) => number;
 }
 
+/** One series of a comparison, with its limit at each time. */
+export interface Compared {
+  /** The same for this series in every trial. */
+  readonly key: string;
+  readonly times: readonly number[];
+  readonly values: readonly number[];
+  readonly limits: readonly number[];
+}
+
+/** The number of times at which a comparison is evaluated. It is prime, so that they are in step with no period. */
+const COMPARED_TIMES = 61;
+
 export class Trial {
   readonly layout: Layout;
   readonly #subject: Subject;
   readonly #options: TrialOptions;
+  #asWritten: Promise<[RuleReader, AlertingRule]> | undefined;
 
   private constructor(subject: Subject, layout: Layout, options: TrialOptions) {
     this.layout = layout;
@@ -57,7 +73,7 @@ export class Trial {
 
   /** Evaluates the rule, and nothing else. */
   async firings(): Promise<readonly Interval[]> {
-    const [reader, rule] = await this.#prepared(new Map());
+    const [reader, rule] = await this.#prepared();
     return (await reader.life(rule)).firing;
   }
 
@@ -70,13 +86,42 @@ export class Trial {
     return reader.queried(rule);
   }
 
-  async #prepared(instead: ReadonlyMap<string, string>): Promise<[RuleReader, AlertingRule]> {
-    const { rule: written, rules: all, ticks } = this.#subject;
+  /** Evaluates both sides of a comparison of the rule in the steady part of the continuation. */
+  async compared({ value, comparison }: Condition): Promise<Compared[]> {
+    const [reader] = await this.#prepared();
+    const { from, to } = this.layout.steady;
+    const grid = { fromMs: from, toMs: to, stepMs: Math.ceil((to - from) / COMPARED_TIMES) };
+    const query = (text: string) =>
+      this.#options.api.queryRange(judgedExpression(this.#moved(readExpression(text)), reader.options.rules), grid);
+    const [lines, limits] = await Promise.all([query(value), query(comparison!.limit)]);
+    return lines.flatMap(({ labels: { __name__: _, ...labels }, points }) => {
+      const limit = limits.length === 1 ? limits[0] : limits.find((each) => labelsAgree(labels, each.labels));
+      const limitAt = new Map(limit?.points);
+      const known = points.filter(([time, each]) => Number.isFinite(each) && Number.isFinite(limitAt.get(time)));
+      const [times, values] = [known.map(([time]) => time), known.map(([, each]) => each)];
+      return known.length === 0
+        ? []
+        : { key: keyOf(labels), times, values, limits: times.map((time) => limitAt.get(time)!) };
+    });
+  }
+
+  #moved(expression: Expression): Expression {
+    return withClockAhead(expression, this.#subject.ticks.timeOf(this.layout.clockAt) - this.layout.startMs);
+  }
+
+  #prepared(instead: ReadonlyMap<string, string> = new Map()): Promise<[RuleReader, AlertingRule]> {
+    if (instead.size > 0) return this.#prepare(instead);
+    this.#asWritten ??= this.#prepare(instead);
+    return this.#asWritten;
+  }
+
+  async #prepare(instead: ReadonlyMap<string, string>): Promise<[RuleReader, AlertingRule]> {
+    const { rule: written, rules: all } = this.#subject;
     const { api, name, objectives } = this.#options;
-    const { startMs, endMs, clockAt, lasting, enoughMs, enoughForAlertMs } = this.layout;
+    const { startMs, endMs, lasting, enoughMs, enoughForAlertMs } = this.layout;
     const moved = <Kind extends Rule>(rule: Kind, enough: number): Kind => ({
       ...rule,
-      expression: withClockAhead(withSelectors(rule.expression, instead), ticks.timeOf(clockAt) - startMs),
+      expression: this.#moved(withSelectors(rule.expression, instead)),
       group: { ...rule.group, intervalMs: thinned(rule.group.intervalMs, enough) },
     });
     const recordings = dependencies(written, all).map((recording) => moved(recording, enoughMs));
