@@ -39,6 +39,7 @@ export type FaultKind =
   | ProcessFaultKind
   | LinkFaultKind
   | NetworkFaultKind
+  | 'failover'
   | NodeFaultKind
   | OperatorFaultKind
   | MembershipFaultKind

@@ -81,6 +81,7 @@ export function faultsPage(): string {
 }
 
 function manifestNeeds(kind: FaultKind): string {
+  if (kind === 'failover') return '`restart` in `faults`';
   return kind === 'stall' ? '`links`' : MANIFEST_NEEDS[FAULTS[kind].family];
 }
 

@@ -8,11 +8,16 @@ import { OTHERS } from '../model/other_alerts.ts';
 import { durationLiteral } from '../model/units.ts';
 
 /** `pause` comes first: no client that uses a service can miss it, so it shows whether the load does. */
-export const BREAKS = ['pause', 'kill', 'slow'] as const;
+export const BREAKS = ['pause', 'kill', 'slow', 'failover'] as const;
 export type Break = (typeof BREAKS)[number];
 
 /** What each fault makes of a service, for sentences. */
-export const STATES: Readonly<Record<Break, string>> = { pause: 'paused', kill: 'down', slow: 'slow' };
+export const STATES: Readonly<Record<Break, string>> = {
+  pause: 'paused',
+  kill: 'down',
+  slow: 'slow',
+  failover: 'moved',
+};
 
 export interface Attempt {
   readonly service: string;

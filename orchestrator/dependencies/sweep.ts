@@ -1,6 +1,7 @@
-/** Pauses, kills and slows each service that the tested one depends on, each time in a run of its own. */
+/** Pauses, kills, slows and moves each service that the tested one depends on, each time in a run of its own. */
 
 import { join, resolve } from 'node:path';
+import { groupBy } from '../../basics/group_by.ts';
 import { listText } from '../../basics/list_text.ts';
 import { messageOf } from '../../basics/message_of.ts';
 import { suggestion } from '../../basics/suggestion.ts';
@@ -9,8 +10,11 @@ import { makeFolder } from '../files/data_directory.ts';
 import { replaceFile } from '../files/replace_file.ts';
 import { rulesOf } from '../inputs/project.ts';
 import type { ScenarioSource } from '../inputs/scenario/document.ts';
+import { missingFor } from '../inputs/scenario/fault_support.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
 import { ALL_ALIASES, parseYamlText, readYamlText } from '../inputs/scenario/yaml_text.ts';
+import { whyNotInjected } from '../model/capabilities.ts';
+import type { WithContainers } from '../model/containers.ts';
 import { type Dependencies, findDependencies } from '../model/dependencies.ts';
 import { GamedayError, hasCode } from '../model/error.ts';
 import { isOwnRule } from '../model/other_alerts.ts';
@@ -58,10 +62,15 @@ export async function sweepDependencies(engine: Engine, options: SweepOptions): 
   // A process in namespaces makes the run of one row, and ends there.
   const ownRow = scenarioOfChild();
   if (ownRow !== undefined) await conduct(sweep, await planRow(sweep, resolve(base.home, ownRow)));
-  const attempts = services.flatMap((service) => BREAKS.map((fault) => ({ service, fault })));
+  const unmoved = await whyNoFailovers(sweep, services);
+  const attempts = services
+    .flatMap((service) => BREAKS.map((fault) => ({ service, fault })))
+    .filter(({ service, fault }) => fault !== 'failover' || !unmoved.has(service));
   const minutes = Math.ceil((attempts.length * ROW_MS) / 60_000);
-  engine.note(`pausing, killing and slowing ${listText(services)}: ${attempts.length} runs, about ${minutes} min`);
+  engine.note(`breaking ${listText(services)}: ${attempts.length} runs, about ${minutes} min`);
   for (const { name, reason } of only === undefined ? found.others : []) engine.note(`  not ${name}: ${reason}`);
+  for (const [reason, same] of groupBy(unmoved, ([, why]) => why))
+    engine.note(`  no failover of ${listText(same.map(([service]) => service))}: ${reason}`);
   const results = await runRows(sweep, attempts);
   return attempts.map((attempt, index) => results[index] ?? { row: unrunRow(attempt) });
 }
@@ -80,6 +89,20 @@ function chosenServices({ tested, names, others, targetOf }: Dependencies, only?
   if (services.length > 0) return services;
   const reasons = others.map(({ name, reason }) => `\n  not ${name}: ${reason}`).join('');
   throw usage(`${none}: name one with --only${reasons}`);
+}
+
+/** Returns the reason for each of the services that cannot fail over here. */
+async function whyNoFailovers({ base, plan }: Sweep, services: readonly string[]): Promise<Map<string, string>> {
+  const manifest: WithContainers = base.manifest;
+  const { backend } = await plan({ ...base, scenario: { ...base.scenario, faults: [] } });
+  const missing = missingFor('failover', manifest, backend);
+  const ofAll = whyNotInjected(backend, 'failover', manifest) ?? (missing && `the manifest has no ${missing}`);
+  return new Map(
+    services.flatMap((service) => {
+      const reason = ofAll ?? manifest.containers?.immovable?.get(service);
+      return reason === undefined ? [] : [[service, reason]];
+    }),
+  );
 }
 
 function usage(message: string): GamedayError {

@@ -10,6 +10,7 @@ import { atCrashPoints } from './calls/crash_point.ts';
 import { ioError } from './calls/io_error.ts';
 import { corruptFile } from './corrupt_file.ts';
 import { diskFaults } from './disk.ts';
+import { failover } from './failover.ts';
 import { type MembershipOptions, membershipFaults } from './membership.ts';
 import { type Silencers, silence } from './monitoring.ts';
 import { networkFaults } from './network/faults.ts';
@@ -19,7 +20,7 @@ import type { Fault, Faults } from './types.ts';
 
 export interface FaultsOptions {
   readonly manifest: SystemManifest;
-  readonly cluster?: Pick<Cluster, 'all' | 'network'>;
+  readonly cluster?: Pick<Cluster, 'all' | 'network' | 'moves'>;
   /** Undefined if the cluster is not part of a run. */
   readonly silencers?: Silencers;
   /** Whether the nodes were started with a token for their fault endpoints. */
@@ -70,6 +71,7 @@ export function createFaults({
   });
   return {
     ...ofProcesses,
+    failover: failover(cluster?.moves, nodeState),
     operate,
     ...membershipFaults(membership),
     silence: silence(silencers),

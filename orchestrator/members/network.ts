@@ -47,3 +47,19 @@ export interface Network {
   /** Throws if the network itself has broken, which must not count against the system. */
   assertWorking?(): void;
 }
+
+/** Gives members new addresses under their old names, for the fault `failover`. */
+export interface Moves {
+  /**
+   * Takes running members off their networks, so that no peer hears of it. Their addresses drop all packets until the run ends.
+   * If it rejects, the members are on their networks.
+   */
+  detach(members: readonly number[]): Promise<Move>;
+}
+
+export interface Move {
+  /** Puts the members back on their networks. Call it when they have stopped. */
+  attach(): Promise<void>;
+  /** Call it when they run again. Rejects unless all addresses are new. `packets` were dropped at the old ones. */
+  verify(): Promise<{ readonly from: readonly string[]; readonly to: readonly string[]; readonly packets: number }>;
+}

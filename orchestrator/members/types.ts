@@ -4,7 +4,7 @@ import type { ClusterPlan } from '../../api/system.ts';
 import type { Bridge } from './bridge/bridge.ts';
 import type { Front } from './front.ts';
 import type { ExitDetails, NodeState } from './member.ts';
-import type { Network } from './network.ts';
+import type { Moves, Network } from './network.ts';
 import type { ClusterNode } from './node.ts';
 import type { ScrapedContainers, TargetGroup } from './scraping.ts';
 import type { ClusterWatch } from './watch/cluster_watch.ts';
@@ -50,6 +50,8 @@ export interface Cluster {
   readonly network?: Network;
   /** Obtains the program that counts the traffic between the members. Absent, or undefined, where that cannot be had. */
   openMeters?(): Promise<MeterPlaces | undefined>;
+  /** Present if the scenario gives members new addresses. */
+  readonly moves?: Moves;
   /** Where a script's load goes, if not simply to the nodes. */
   readonly front?: Front;
   /** What Prometheus scrapes, if not each node as the manifest's `metrics` says. */

@@ -32,6 +32,8 @@ export const ABILITIES = [
   'adoption',
   /** Members can be added and removed. */
   'newMembers',
+  /** Members find each other by name, and one can come back under a new address. */
+  'newAddresses',
   /** Members start with the endpoints through which they inject faults themselves. */
   'faultEndpoints',
   /** A member that has ended stays down, and its files can be changed. */
@@ -120,6 +122,7 @@ const FAULT_NEEDS: Readonly<Record<FaultKind, readonly Ability[]>> = {
   pause: ['load'],
   restart: ['load'],
   upgrade: ['versions'],
+  failover: ['newAddresses'],
   partition: ['drop'],
   latency: ['delay'],
   bandwidth: ['rate'],

@@ -20,6 +20,8 @@ export interface Containers {
   readonly refusals: ReadonlyMap<string, string>;
   /** The networks of each service that the run starts. One with a `network_mode` has none. */
   readonly networks: ReadonlyMap<string, readonly string[]>;
+  /** Why a service cannot get a new address, by its name. Each reason completes "NAME cannot fail over, since". */
+  readonly immovable?: ReadonlyMap<string, string>;
 }
 
 /** A manifest as the backend `compose` completes it. A user cannot write `containers`. */

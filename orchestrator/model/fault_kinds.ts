@@ -144,6 +144,13 @@ const TABLE = {
     takesServers: true,
     restartsNode: true,
   },
+  failover: {
+    family: 'process',
+    description:
+      "The target's connections go silent for good, and it stops. Healing starts it on the same data, under its name and a new address.",
+    takesServers: true,
+    restartsNode: true,
+  },
   partition: {
     ...LINK_FAULT,
     description:
@@ -322,8 +329,13 @@ export type FaultKind = keyof typeof TABLE;
 export const FAULTS: Readonly<Record<FaultKind, FaultSpec>> = TABLE;
 export const FAULT_KINDS = Object.keys(TABLE) as readonly FaultKind[];
 
-/** The kinds of fault that a trial can inject. `silence` strikes the monitoring, which a trial lacks. */
-export const TRIAL_FAULTS: readonly FaultKind[] = FAULT_KINDS.filter((kind) => kind !== 'silence');
+/**
+ * The kinds of fault that a trial can inject. `silence` strikes the monitoring, which a trial lacks. `failover` tests the way
+ * back, which a trial does not judge.
+ */
+export const TRIAL_FAULTS: readonly FaultKind[] = FAULT_KINDS.filter(
+  (kind) => kind !== 'silence' && kind !== 'failover',
+);
 
 /** Whether any of the faults belongs to the family. */
 export function hasFamily(faults: readonly { readonly kind: FaultKind }[], family: FaultFamily): boolean {

@@ -15,6 +15,7 @@ export const compose: Backend = {
   abilities: {
     ...REAL_MEMBERS,
     ...each(['local', 'logs', 'freshClusters', 'parameters', 'versions', 'clients', 'drop', 'delay', 'loss'], true),
+    newAddresses: true,
     sidecars: 'a sidecar is a service of the Compose file: name that service',
     checkouts: 'containers run the images that the Compose file names: use the backend processes',
     adoption: 'a copy of the project belongs to one run: remove it with `gameday down --all`, and run again',

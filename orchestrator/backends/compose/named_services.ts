@@ -3,6 +3,7 @@
 import { dirname, relative, resolve } from 'node:path';
 import type { SystemManifest } from '../../../api/system.ts';
 import { listText } from '../../../basics/list_text.ts';
+import { orUndefined } from '../../../basics/or_undefined.ts';
 import { within } from '../../../basics/within.ts';
 import type { RunContext } from '../../context/run_context.ts';
 import { dependenciesOf } from '../../inputs/compose/dependencies.ts';
@@ -30,7 +31,9 @@ import { obtainImages, useFirstImages } from './images.ts';
 import { ingredientsOf } from './ingredients.ts';
 import { copySources } from './mounts/host_copies.ts';
 import { isMounted, OwnMounts } from './mounts/own_mounts.ts';
+import { withMoves } from './moves.ts';
 import { ownCopy, serviceOfReplica } from './own_copy.ts';
+import { OwnNetworks } from './own_networks.ts';
 import { assertBuildsStayApart, outsideReach } from './reach/outside.ts';
 import { PortRedirect } from './reach/redirect.ts';
 import { assertOffHostNetwork, runningContainers, withRunningPorts } from './reach/running_original.ts';
@@ -57,7 +60,7 @@ export async function withContainers(
   return {
     ...rest,
     ...(manifest.groups && !layout.labelled && { groups: withReplicas(manifest.groups, layout) }),
-    containers: containersOf(layout),
+    containers: { ...containersOf(layout), immovable: orUndefined(() => new OwnNetworks(layout).immovable()) },
     dependencies:
       manifest.compose &&
       ((completed) => ({
@@ -150,8 +153,9 @@ async function startCopy(
       ? await labelledCluster(layout, copy, options, run)
       : await readyCluster(layout, copy, new Addresses(layout, publications), options, run);
     const scraped = await withScrapedContainers(cluster, layout, publications, place.folder);
+    const movable = await withMoves(scraped, place.name, run, signal);
     const ingredients = () => ingredientsOf(layout, copy!);
-    return { ...scraped, front, ingredients, stop: (graceMs) => cluster.stop(graceMs).finally(remove) };
+    return { ...movable, front, ingredients, stop: (graceMs) => movable.stop(graceMs).finally(remove) };
   } catch (error) {
     await reservation.release();
     await remove();

@@ -36,6 +36,24 @@ export class OwnNetworks {
     };
   }
 
+  /** Says for each service that cannot get a new address why that is. */
+  immovable(): Map<string, string> {
+    const { started } = this.#layout;
+    const reasons = new Map<string, string>();
+    for (const name of started) {
+      const { network_mode: mode, networks = {} } = this.attach(name, 0, false);
+      const owner = /^service:(.+)/.exec(mode ?? '')?.[1];
+      if (mode !== undefined) reasons.set(name, `it has \`network_mode: ${mode}\`, and so no address of its own`);
+      if (owner !== undefined) reasons.set(owner, `${name} shares its network, and would be left behind`);
+      for (const [key, settings] of Object.entries(networks)) {
+        const address = settings?.ipv4_address ?? settings?.ipv6_address;
+        if (address) reasons.set(name, `it has the fixed address ${address}`);
+        if (this.definition(key).external) reasons.set(name, `it is on the external network ${key}`);
+      }
+    }
+    return reasons;
+  }
+
   /** Returns the keys that put a replica on its networks, under the names that it has in the original. */
   attach(name: string, replica: number, isPublished: boolean): Pick<Service, 'networks' | 'network_mode'> {
     const { project } = this.#layout;

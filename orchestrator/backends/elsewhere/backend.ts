@@ -30,7 +30,7 @@ export const elsewhere: Backend<ElsewhereFlags> = {
       'Gameday does not start these nodes: give the manifest `start` or `compose`',
     ),
     ...each(
-      ['checkouts', 'adoption', 'sidecars', 'newMembers', 'faultEndpoints', 'calls'],
+      ['checkouts', 'adoption', 'sidecars', 'newMembers', 'newAddresses', 'faultEndpoints', 'calls'],
       'Gameday does not start these nodes: use the backend processes',
     ),
     ...each(['files', 'disks'], "the nodes' disks are somebody else's: use `kill`, or the backend processes"),

@@ -21,6 +21,7 @@ export const kubernetes: Backend<KubernetesFlags> = {
     parameters: 'the overlay says how the pods start: set it there',
     ...each(['versions', 'checkouts'], 'all pods run one image: use the backend processes'),
     adoption: 'the runner pod finishes the run by itself: copy its results, and use `gameday recheck`',
+    newAddresses: 'Kubernetes decides which address a pod has: use `kill`, or the backend compose',
     newMembers: 'a StatefulSet decides which pods there are: use `kill`, or the backend processes',
     files:
       'Kubernetes owns the volumes, and starts a node that ends again at once: use `kill`, or the backend processes',

@@ -67,7 +67,7 @@ function withDependencyFlags(command: Command): Command {
     .addOption(
       new Option(
         '--dependencies',
-        'Pause, kill and slow each service that yours depends on; fail if yours does not come back',
+        'Pause, kill, slow and fail over each service that yours depends on; fail if yours does not come back',
       ).conflicts(['timeScale', 'observe', 'nodes', 'hostNodes', 'traces', 'duration', 'rate']),
     )
     .addOption(

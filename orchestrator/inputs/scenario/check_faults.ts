@@ -21,7 +21,14 @@ import { eventProblems } from './check_events.ts';
 import type { Check, CheckInput } from './check_input.ts';
 import { membershipProblems } from './check_membership.ts';
 import { SEQUENCE_CHECKS } from './check_sequence.ts';
-import { namedIn, namedTargetMistake, serviceLinks, serviceTargets, shadowedService } from './check_services.ts';
+import {
+  failovers,
+  namedIn,
+  namedTargetMistake,
+  serviceLinks,
+  serviceTargets,
+  shadowedService,
+} from './check_services.ts';
 import { UPGRADE_CHECKS } from './check_upgrades.ts';
 import { pointProblems } from './crash_points.ts';
 import type { FaultSource, Path, ScenarioSource } from './document.ts';
@@ -36,6 +43,7 @@ export const FAULT_CHECKS: readonly Check[] = [
   shares,
   groups,
   serviceLinks,
+  failovers,
   parameters,
   pointProblems,
   repetition,

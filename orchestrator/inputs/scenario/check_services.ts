@@ -99,6 +99,21 @@ export function* serviceLinks({ scenario, source, manifest, at }: CheckInput): I
   }
 }
 
+/** Checks that each container which a failover may strike can get a new address. */
+export function* failovers({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
+  const { members = [], nodes, immovable } = (manifest as WithContainers).containers ?? {};
+  for (const [index, { kind, target }] of scenario.faults.entries()) {
+    if (kind !== 'failover') continue;
+    const struck = namedIn(target, { scenario, manifest })?.positions.map((position) => members[position]);
+    const service = (struck ?? members.slice(0, nodes)).find((each) => each && immovable?.has(each.service))?.service;
+    if (service !== undefined)
+      yield at.problem(
+        ['faults', index, kind],
+        `${service} cannot fail over, since ${immovable!.get(service)}: use \`kill\``,
+      );
+  }
+}
+
 function pairMistake(pair: readonly string[], fault: FaultPlan, cluster: Pick<CheckInput, 'scenario' | 'manifest'>) {
   const names = [...new Set([...groupNames(cluster.manifest), ...serviceTargets(cluster.manifest)])];
   if (names.length === 0)

@@ -32,6 +32,7 @@ export function missingFor(kind: FaultKind, manifest: SystemManifest, place = AN
 
 function missingForFamily(kind: FaultKind, manifest: SystemManifest): string | false {
   const unlisted = (kinds: readonly string[] = [], name: string) => !kinds.includes(kind) && `"${kind}" in \`${name}\``;
+  if (kind === 'failover') return !manifest.faults?.includes('restart') && '"restart" in `faults`';
   // An upgrade is a restart with other values of the parameters.
   if (kind === 'upgrade' && manifest.faults?.includes('restart')) return false;
   if (kind === 'stall') return !hasLinks(manifest) && '`links`';

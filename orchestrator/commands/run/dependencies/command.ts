@@ -1,4 +1,4 @@
-/** `run --dependencies`: pauses, kills and slows each service that the tested one depends on, each time in a run of its own. */
+/** `run --dependencies`: breaks each service that the tested one depends on, each time in a run of its own. */
 
 import { type DependencyRow, sweepDependencies } from '../../../dependencies/index.ts';
 import { GamedayError } from '../../../model/error.ts';
