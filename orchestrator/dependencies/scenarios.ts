@@ -76,6 +76,7 @@ export function rowScenario(base: ScenarioSource, attempt: Attempt, options: Row
     settle,
     may_go_unnoticed: isUsed || undefined,
     may_exit: base.may_exit,
+    may_idle: base.may_idle,
     criteria: [...leftOut(base), { alert: OTHERS, expect: 'silent', outside: 'faults', stretch: 'auto' }],
   };
   const flow = (value: unknown) => stringify(value, { collectionStyle: 'flow', lineWidth: 0 }).trim();

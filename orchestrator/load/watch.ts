@@ -8,7 +8,7 @@ import { CALM_MS, type Unready } from '../model/clients.ts';
 import { remainingNodes } from '../model/permanent_faults.ts';
 import { type FaultRecord, loadedMs } from '../model/record.ts';
 import { type Batch, countedAs } from '../model/requests/batch.ts';
-import { isRecoveryDecided } from '../model/requests/recovered.ts';
+import { isRecoveryDecided, isRecoveryOverdue } from '../model/requests/recovered.ts';
 import { Totals } from '../model/requests/totals.ts';
 import { type ImpactListener, Impacts } from './impacts.ts';
 import { Recorder } from './recorder.ts';
@@ -26,6 +26,8 @@ interface Watched extends ImpactListener {
   /** The Prometheus to which k6 pushes, if there is one. */
   readonly api: PushQueries | undefined;
   readonly members: readonly ClusterNode[];
+  /** Whether the work of the members is as before the fault, or is no longer worth waiting for. */
+  hasWorkSettled?(batches: readonly Batch[], until: number): Promise<boolean>;
   endLoad(): void;
 }
 
@@ -112,8 +114,14 @@ export class LoadWatch {
     this.#impacts.update(false);
     const { record } = this.#context.journal;
     if (!record.scenario.load.endsAtRecovery) return;
-    if (this.#decidedAt === undefined && isRecoveryDecided(this.#kept, record, seenUntil)) this.#decidedAt = seenUntil;
+    if (this.#decidedAt === undefined && (await this.#isDecided(seenUntil))) this.#decidedAt = seenUntil;
     if (this.#decidedAt !== undefined) this.#watched.endLoad();
+  }
+
+  async #isDecided(until: number): Promise<boolean> {
+    const { record } = this.#context.journal;
+    if (!isRecoveryDecided(this.#kept, record, until)) return false;
+    return isRecoveryOverdue(record, until) || ((await this.#watched.hasWorkSettled?.(this.#kept, until)) ?? true);
   }
 
   #record(): Promise<void> {

@@ -49,6 +49,8 @@ export interface Scenario {
   readonly faults: readonly FaultPlan[];
   /** The services, nodes and sidecars that may end without a fault. */
   readonly mayExit?: readonly string[];
+  /** The members and groups whose work may stand still after a fault. */
+  readonly mayIdle?: readonly string[];
   /**
    * With `safety`, only the checkers decide: neither objectives, nor k6's thresholds, nor other alerts. With `recovery`,
    * k6's thresholds are off, the clients have to be served as before the fault, and the load ends when they are.

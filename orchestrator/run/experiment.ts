@@ -47,6 +47,7 @@ import { watchProcessors } from '../programs/process/processors.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
 import type { ClusterDriver } from './backend.ts';
 import { ClockWatch } from './machine/clock_watch.ts';
+import { workWatch } from './work_watch.ts';
 
 /** The hooks by which a live run monitors an experiment. A trial leaves most of them out. */
 export interface Watcher {
@@ -340,7 +341,8 @@ export class Experiment {
       ...sizeOfScenario(loaded.scenario),
       hostNodes: loaded.scenario.hostNodes,
       changesMembers: loaded.scenario.faults.some(changesMembers),
-      followsLogs: loaded.scenario.faults.some(({ when }) => when?.event.type === 'log'),
+      followsLogs:
+        loaded.scenario.load.endsAtRecovery || loaded.scenario.faults.some(({ when }) => when?.event.type === 'log'),
       added: loaded.scenario.faults.flatMap(({ added = [] }) => added),
       registry,
       dataDirectory: join(path, RUN_FILES.nodes),
@@ -363,9 +365,11 @@ export class Experiment {
 
   #watchLoad(chain: LoadChain): LoadWatch {
     const { options } = this.#context;
+    const api = this.#watcher.prometheusApi?.();
     return new LoadWatch(this.#context, {
-      api: this.#watcher.prometheusApi?.(),
+      api,
       members: this.cluster.all,
+      hasWorkSettled: api && workWatch(this.#context.journal, api),
       endLoad: () => void chain.k6?.end(),
       changed: (outcome) => this.#faultChanged(outcome),
       served: (outcome, at) =>

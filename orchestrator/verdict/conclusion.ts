@@ -6,6 +6,7 @@ import { isReason, reasonsOf } from '../model/reasons.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { CriterionResult, Verdict } from '../model/verdict.ts';
 import { withCheckerReasons } from './checker_reasons.ts';
+import { listedDifferences, workFindings } from './differences/findings.ts';
 import { alertFindings, alertsLeftOut, checkerFindings, findingOfCriterion } from './evidence/alerts.ts';
 import { changeFindings } from './evidence/changes.ts';
 import { damageFindings, exitFindings } from './evidence/exits.ts';
@@ -32,6 +33,7 @@ const PRODUCERS: readonly Producer[] = [
   ['load', loadFindings],
   ['exit', exitFindings],
   ['fault', faultFindings],
+  ['recovery', workFindings],
   ['breakdown', damageFindings],
   ['coverage', judgedFindings],
   ['change', changeFindings],
@@ -61,6 +63,7 @@ export function concludeRun(given: EvidenceInput): Verdict {
     criteria: found.flatMap(({ criterion }) => criterion ?? []),
     notJudged: alertsLeftOut(found),
     evidence: kinds.map((kind) => evidenceOf(kind, found)),
+    differences: listedDifferences(input.differences, resultOf(found)),
     judgedAt: Date.now(),
   };
 }

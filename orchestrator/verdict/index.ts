@@ -1,6 +1,9 @@
 /** Judges a stored run by its alert rules. */
 
 export { compareFindings, findingsSoFar, withFindings } from './conclusion.ts';
+export { lookAfterFault, readWatched } from './differences/find.ts';
+export { outlookOf } from './differences/growth.ts';
+export { Routes } from './differences/routes.ts';
 export { judgeFiring, reportsLastingDamage } from './expectation.ts';
 export { judgeRun } from './judge.ts';
 export { judgedExpression, materialise } from './materialise.ts';

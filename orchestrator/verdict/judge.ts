@@ -22,6 +22,8 @@ import type { PromApi } from '../programs/prometheus/api.ts';
 import { type SeriesAccess, withStoredSeries } from '../programs/prometheus/stored.ts';
 import { withCheckerReasons } from './checker_reasons.ts';
 import { concludeRun } from './conclusion.ts';
+import { findDifferences } from './differences/find.ts';
+import { Routes } from './differences/routes.ts';
 import { judgeAlert, judgeCriterion } from './evaluate.ts';
 import type { AlertFacts, EvidenceInput, Load } from './evidence/inputs.ts';
 import { idleServices } from './evidence/received.ts';
@@ -98,22 +100,24 @@ export async function judge(options: JudgeOptions): Promise<Verdict> {
   const context = { options, asked, configuration, rules, liveRules, teamRules, phases };
   return onStoredSeries(options, async (api) => {
     const judged = await judgeAll(api, context);
-    const load = await readLoad(api, options);
+    const routes = new Routes(record);
+    const load = await readLoad(api, options, routes);
+    const differences = await findDifferences({ api, record, runDirectory, routes });
     const idle = load === null ? [] : idleServices(record, load.traffic);
     const results = withSlowPages(record, withCheckerReasons(record, judged.criteria));
     const lacks = await findLacks(api, record, rules, results, idle);
     const timeouts = await findTimeouts(api, record);
     const facts = { alerts: await alertFacts(rules), machine: judged.machine, history: options.history };
-    const verdict = concludeRun({ record, results, load, lacks, timeouts, ...facts });
+    const verdict = concludeRun({ record, results, load, lacks, timeouts, differences, ...facts });
     return { ...verdict, ifFaultsLasted: forecasts(judged, timeouts) };
   });
 }
 
 /** Reads k6's results; null if k6 did not run to its end or left no summary. */
-async function readLoad(api: PromApi, { record, runDirectory }: JudgeOptions): Promise<Load | null> {
+async function readLoad(api: PromApi, { record, runDirectory }: JudgeOptions, routes: Routes): Promise<Load | null> {
   if (!hasLoaded(record) || (record.interrupted !== undefined && record.cutShort === undefined)) return null;
   const seen = await readK6Output(runDirectory);
-  return seen && { ...seen, traffic: await readTraffic({ record, runDirectory, api }, seen.summary) };
+  return seen && { ...seen, traffic: await readTraffic({ record, runDirectory, api }, seen.summary, routes.add) };
 }
 
 function alertFacts(rules: RuleSet): Promise<AlertFacts[]> {

@@ -6,7 +6,7 @@
 import { type RequestSource, readRequests } from '../inputs/requests/file.ts';
 import { objectiveSpans } from '../model/fault_objectives.ts';
 import type { RunRecord } from '../model/record.ts';
-import { type Batch, isOutsideLoad, isRequest } from '../model/requests/batch.ts';
+import { type Batch, isOutsideLoad, isRequest, type TakeBatch } from '../model/requests/batch.ts';
 import { isSelected } from '../model/requests/tags.ts';
 import { RequestTally } from '../model/requests/tally.ts';
 import { LATENCY_OBJECTIVE } from '../model/scenario.ts';
@@ -114,7 +114,8 @@ const PROTOCOLS = {
 
 const isIn = (at: number) => (span: Span) => span.from < at && at <= span.to;
 
-export async function readTraffic(source: RequestSource, summary: LoadSummary): Promise<Traffic> {
+/** @param also gets each batch, too, so that the record is read only once */
+export async function readTraffic(source: RequestSource, summary: LoadSummary, also?: TakeBatch): Promise<Traffic> {
   const { record } = source;
   const disturbed = disturbedTimes(record);
   const lateFrom = lastRecovery(record);
@@ -127,6 +128,7 @@ export async function readTraffic(source: RequestSource, summary: LoadSummary): 
   const iterations = { all: 0, calm: 0 };
   const attempts = new Map<string, number>();
   const take = (batch: Batch) => {
+    also?.(batch);
     const { kind, tags, tally, to } = batch;
     const isCalm = !disturbed.some(isIn(to));
     const row = isRequest(batch) ? rows.of(batch) : undefined;

@@ -2,8 +2,8 @@
 
 import { groupBy } from '../../../basics/group_by.ts';
 import type { Usage } from '../../members/member.ts';
+import { compare } from '../../model/comparison.ts';
 import { shown } from '../../model/requests/names.ts';
-import { mean } from '../../model/statistics.ts';
 import type { Cost, Side } from '../record.ts';
 import type { ByService } from './meter.ts';
 
@@ -83,19 +83,10 @@ function costOf(pairs: readonly Bills[], subject: Subject, amountOf: (bill: Bill
     if (kind === 'memory') return 1;
     return route === undefined ? sum([...requests.values()]) : (requests.get(route) ?? 0);
   };
-  const perUnit = (bills: readonly Bill[]) => {
-    const value = mean(bills.flatMap((bill) => amountOf(bill) ?? [])) / mean(bills.map(unitsOf));
-    return Number.isFinite(value) ? value : undefined;
-  };
-  const base = perUnit(pairs.map((pair) => pair.base));
-  const head = perUnit(pairs.map((pair) => pair.head));
-  if (base === undefined || head === undefined) return { ...subject, base, head, hasChanged: false };
-  const asked = pairs.filter((pair) => unitsOf(pair.base) > 0 && unitsOf(pair.head) > 0);
-  const hasChanged =
-    Math.max(base, head) >= CHANGED_FACTOR * Math.min(base, head) &&
-    Math.abs(head - base) * sum(asked.map((pair) => unitsOf(pair.head))) >= NOTABLE[kind] &&
-    asked.every((pair) => (perUnit([pair.head])! - perUnit([pair.base])!) * (head - base) > 0);
-  return { ...subject, base, head, hasChanged };
+  const measure = (bill: Bill) => ({ amount: amountOf(bill), units: unitsOf(bill) });
+  const measured = pairs.map(({ base, head }) => [measure(base), measure(head)] as const);
+  const { before, after, hasChanged } = compare(measured, { factor: CHANGED_FACTOR, least: NOTABLE[kind] });
+  return { ...subject, base: before, head: after, hasChanged };
 }
 
 function keysOf(pairs: readonly Bills[], mapOf: (bill: Bill) => ReadonlyMap<string, unknown>): string[] {

@@ -12,13 +12,12 @@ import { withTimeLimit } from '../../../basics/time_limit.ts';
 import { type Fields, isFields } from '../../inputs/compose/yaml_file.ts';
 import type { ScrapedContainers, TargetGroup } from '../../members/scraping.ts';
 import type { Cluster } from '../../members/types.ts';
+import { RUNTIME_METRIC } from '../../model/comparison.ts';
 import { memberTarget } from '../../run/index.ts';
 
 const ANSWER_MS = 5000;
 const SAMPLE = /^([a-zA-Z_:][\w:]*)[ \t]*(\{.*\})?[ \t]+(\S+)/gm;
 const TYPE = /^# TYPE (\S+) (\w+)/gm;
-/** Matches what client libraries say about the runtime. CPU time and memory stand for that. */
-const RUNTIME = /^(process|go|nodejs|python|jvm|dotnet|promhttp)_/;
 
 export interface Page {
   readonly service: string;
@@ -96,7 +95,7 @@ export function countersIn(page: string): Map<string, number> {
     types.get(name) === 'counter' || (types.get(name) !== 'gauge' && /_(total|count)$/.test(name));
   const counters = new Map<string, number>();
   for (const [, name = '', labels = '', value] of page.matchAll(SAMPLE))
-    if (counts(name) && !RUNTIME.test(name) && Number.isFinite(Number(value)))
+    if (counts(name) && !RUNTIME_METRIC.test(name) && Number.isFinite(Number(value)))
       counters.set(name + labels, Number(value));
   return counters;
 }

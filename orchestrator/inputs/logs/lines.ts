@@ -61,7 +61,8 @@ export async function* readLogLines(file: string, marks: readonly LogMark[]): As
   yield shown(batch);
 }
 
-function cleaned(raw: string): string {
+/** Removes colours and control characters. */
+export function cleaned(raw: string): string {
   const isPlain = !/[^\t -~]/.test(raw);
   return (isPlain ? raw : printable(withoutColors(raw).replaceAll('\r', ' '))).trimEnd();
 }

@@ -47,6 +47,7 @@ export interface ScenarioSource {
   readonly objectives?: Readonly<Record<string, string>>;
   readonly faults?: readonly FaultSource[];
   readonly may_exit?: readonly string[];
+  readonly may_idle?: readonly string[];
   readonly judge?: 'safety' | 'recovery';
   readonly may_go_unnoticed?: boolean;
   /** Absent only in version 2. */

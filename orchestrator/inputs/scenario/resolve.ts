@@ -133,6 +133,7 @@ export function resolveScenario(
     load: options.rate === undefined ? load : { ...load, ofPeakMax: undefined },
     objectives: objectives(source),
     faults: onLoadClock(fitted, load.durationMs),
+    ...(source.may_idle && { mayIdle: source.may_idle }),
     ...(source.may_exit && { mayExit: source.may_exit }),
     ...(source.judge && { judge: source.judge }),
     ...(source.judge === 'safety' ? forSafety(readCriteria(source)) : readCriteria(source)),

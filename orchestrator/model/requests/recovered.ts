@@ -22,7 +22,12 @@ const RECONNECT_MS = 5000;
 
 type Healed = FaultRecord & Required<Pick<FaultRecord, 'injectedAt' | 'healedAt'>>;
 
-/** Whether a load that waits for the recovery can end: `settle` after the clients are back, or when their time is over. */
+/** Whether a load that waits for the recovery has waited for all the time that it may take. */
+export function isRecoveryOverdue(record: RunRecord, now: number): boolean {
+  return now > record.faults[0]!.healedAt! + objectiveMs(record)! + CALM_MS;
+}
+
+/** Whether the clients let such a load end: `settle` after they are back, or when their time is over. */
 export function isRecoveryDecided(batches: readonly Batch[], record: RunRecord, now: number): boolean {
   const seen = experienceOf(batches, record, now);
   if (seen === undefined) return false;
@@ -32,7 +37,7 @@ export function isRecoveryDecided(batches: readonly Batch[], record: RunRecord, 
   const back = wayBack(tallies, times);
   if (typeof back === 'number' && recoveredAt !== undefined && hasSeenEnough(tallies, back, times))
     return now - Math.max(back, recoveredAt) >= record.scenario.settleMs;
-  return now > times.healedAt + objectiveMs(record)! + CALM_MS;
+  return isRecoveryOverdue(record, now);
 }
 
 /** Returns the record of each healed fault with what the clients saw. One that ends while another is in force is left out. */

@@ -5,7 +5,7 @@ import { formatDuration } from '../../model/duration.ts';
 import { type FaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
 import { type EvidenceInput, failed, missing, type RawFinding, shown } from './inputs.ts';
 
-export function clientFindings({ record }: EvidenceInput): RawFinding[] {
+export function clientFindings({ record, differences }: EvidenceInput): RawFinding[] {
   const { clients, faults, scenario } = record;
   if (clients === undefined) return [missing('the load ended before the fault was healed')];
   if (clients.noBaseline !== undefined) return [missing(clients.noBaseline)];
@@ -13,6 +13,7 @@ export function clientFindings({ record }: EvidenceInput): RawFinding[] {
   if ((clientsServedAt ?? notBack) === undefined) return [missing('the run ended before the recovery was judged')];
   if (clients.isNoticed) return [shown(`during the fault ${sawText(clients)}`)];
   if (scenario.mayGoUnnoticed) return [shown('the clients did not notice the fault')];
+  if (differences?.use) return [shown(`the clients did not notice the fault, although ${differences.use}`)];
   const doubt = `the clients did not notice the fault, so the load may not use ${target}`;
   return [missing(`${doubt}: if it does, write \`may_go_unnoticed: true\``)];
 }

@@ -6,6 +6,7 @@ import type { RunRecord } from '../../model/record.ts';
 import { objectiveMetricName } from '../../model/scenario.ts';
 import type { SpeedDependence } from '../../model/speed.ts';
 import type { CriterionResult, Span } from '../../model/verdict.ts';
+import type { Found } from '../differences/find.ts';
 import type { MachineSeries } from '../inputs.ts';
 import type { K6Output } from '../k6_output.ts';
 import type { Traffic } from '../traffic.ts';
@@ -36,6 +37,8 @@ export interface EvidenceInput {
   readonly lacks?: ReadonlyMap<CriterionResult, string>;
   /** The faults in which a target seemed down only because a scrape timed out, each with the reason. */
   readonly timeouts?: ReadonlyMap<string | undefined, string>;
+  /** What is different at the end of the load than at its beginning. */
+  readonly differences?: Found | undefined;
   /** Of `recheck`: where the stored history contradicts the recorded results of the checkers. */
   readonly history?: readonly RawFinding[];
 }

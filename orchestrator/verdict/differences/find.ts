@@ -1,0 +1,184 @@
+/** The step that says what changed in a run. The judge calls it on the stored series, and a run under way on its live ones. */
+
+import type { Difference } from '../../model/differences.ts';
+import { sendingEnd } from '../../model/early_end.ts';
+import type { RunRecord } from '../../model/record.ts';
+import { SCRAPE_MS } from '../../model/scrape_times.ts';
+import { type AfterFault, compareAfterFault, type Ranked } from './after_fault.ts';
+import { Groups, groupOf } from './groups.ts';
+import { findGrowth, growthDifferences, type Level, type Resource, type Watched } from './growth.ts';
+import { logSignals } from './logs.ts';
+import type { Routes } from './routes.ts';
+import {
+  exportedSignals,
+  isQueue,
+  measuredSignal,
+  type Queries,
+  type Sampled,
+  sample,
+  selector,
+  showsWork,
+  unitOf,
+} from './series.ts';
+import { Cells, meanIn, type Signal, summed } from './signal.ts';
+import { type Windows, windowsOf } from './windows.ts';
+
+export interface Sources {
+  readonly api: Queries;
+  readonly record: RunRecord;
+  readonly runDirectory: string;
+  readonly routes: Routes;
+}
+
+export interface Found extends Pick<AfterFault, 'use'> {
+  readonly afterFault: readonly Ranked[];
+  readonly growth: readonly Difference[];
+  /** The fault after which the work was compared. */
+  readonly fault?: Windows['fault'] | undefined;
+  /** The end of the load. */
+  readonly end: number;
+}
+
+const MEASURED = '{__name__=~"gameday_(member|link)_.+"}';
+/** Of the metrics that have changed, so many are looked at closely. */
+const METRICS_MAX = 40;
+const GROWTH_CELLS = 120;
+
+export async function findDifferences(sources: Sources): Promise<Found> {
+  const { record } = sources;
+  const loading = record.phases.find(({ name }) => name === 'loading')!;
+  const ends = [
+    loading.to,
+    record.load?.to,
+    record.recoveryWait?.loadedUntil,
+    record.load ? sendingEnd(record) : undefined,
+  ];
+  const end = Math.min(Date.now(), ...ends.filter((time) => time !== undefined));
+  const [after, watched] = await Promise.all([lookAfterFault(sources, end), readWatched(sources, loading.from, end)]);
+  const growth = growthDifferences(findGrowth(watched), watched);
+  return { afterFault: after?.differences ?? [], use: after?.use, fault: after?.fault, growth, end };
+}
+
+/** Compares the load up to `end` with the time before the faults. Undefined if there is nothing to compare. */
+export async function lookAfterFault({ api, record, runDirectory, routes }: Sources, end: number) {
+  const windows = windowsOf(record, end);
+  if (windows === undefined) return undefined;
+  const { cells, fault } = windows;
+  const groups = new Groups(record);
+  const [measured, exported, logged] = await Promise.all([
+    sample(api, MEASURED, cells),
+    changedMetrics(api, record, groups, windows),
+    logSignals(runDirectory, cells),
+  ]);
+  const signals = [...knownAtEnd(measured, windows), ...exported, ...logged];
+  return { ...compareAfterFault({ record, groups, windows, signals, routes: routes.signals(cells) }), fault };
+}
+
+/** A counter that is no longer measured looks like work that has stopped. */
+function knownAtEnd(measured: readonly Sampled[], { late }: Windows): Signal[] {
+  const isKnown = ({ labels, atEdges }: Sampled) =>
+    !labels.__name__!.endsWith('_total') || !Number.isNaN(atEdges[late.to]!);
+  return measured.filter(isKnown).flatMap(measuredSignal);
+}
+
+/** Looks at all exported series at four moments, and then reads those metrics closely that differ. */
+async function changedMetrics(api: Queries, record: RunRecord, groups: Groups, windows: Windows): Promise<Signal[]> {
+  const names = (await api.metricNames()).filter(showsWork);
+  if (names.length === 0) return [];
+  const { cells, before, late } = windows;
+  const coarse = new Cells(cells.edges[before.from]!);
+  const [early, , last] = [before.to, late.from, late.to].map((edge) => coarse.extend(cells.edges[edge]!, 1, 1));
+  const [all, targets] = await Promise.all([sample(api, selector(names), coarse), sample(api, 'up', cells)]);
+  // The counters of a target that does not answer stand still, whatever it does.
+  const unanswered = targets.filter(({ atEdges }) => atEdges.slice(late.from + 1).some((value) => value === 0));
+  const blind = new Set(unanswered.map(({ labels }) => groupOf(groups.memberOf(labels))));
+  const distanceOf = (signal: Signal) => {
+    const [one, other] = [early!, last!].map((range) => Math.abs(meanIn(signal, range, coarse)) || 0);
+    return Math.abs(one! - other!) / (one! + other!) || 0;
+  };
+  // Work that has stopped comes first, then queues and errors.
+  const interestOf = (signal: Signal) =>
+    distanceOf(signal) +
+    (signal.unit === 'count/s' && signal.values[0]! > 0 ? 2 : Number(isQueue(signal.family!) || signal.isError));
+  const changed = exportedSignals(all, groups, record)
+    .filter((signal) => !blind.has(signal.owner) && distanceOf(signal) >= 1 / 3)
+    .map((signal) => ({ name: signal.family!, interest: interestOf(signal) }))
+    .sort((a, b) => b.interest - a.interest);
+  const chosen = [...new Set(changed.map(({ name }) => name))].slice(0, METRICS_MAX);
+  if (chosen.length === 0) return [];
+  const signals = exportedSignals(await sample(api, selector(chosen), cells), groups, record);
+  return signals.filter(({ owner }) => !blind.has(owner));
+}
+
+/** The resource of each level, and the series of its limit. */
+const LIMITS: Readonly<Record<string, readonly [Resource, limit: string]>> = {
+  memory: ['memory', 'gameday_member_memory_limit_bytes'],
+  'open descriptors': ['descriptors', 'gameday_member_max_fds'],
+  threads: ['threads', 'gameday_member_max_threads'],
+  'disk use': ['disk', 'gameday_member_disk_free_bytes'],
+};
+
+/** The titles of exported levels. Those that Gameday measures itself stand in where it cannot. */
+const EXPORTED: Readonly<Record<string, string>> = {
+  process_resident_memory_bytes: 'memory',
+  process_open_fds: 'open descriptors',
+  scrape_samples_scraped: 'series',
+  go_goroutines: 'go_goroutines',
+  nodejs_active_resources_total: 'nodejs_active_resources_total',
+};
+
+/** Reads all that may grow. */
+export async function readWatched(
+  { api, record, routes }: Omit<Sources, 'runDirectory'>,
+  from: number,
+  to: number,
+): Promise<Watched> {
+  const cells = new Cells(Math.round(from));
+  cells.extend(to, Math.max(SCRAPE_MS, record.scrapeIntervalMs ?? 0), GROWTH_CELLS);
+  const groups = new Groups(record);
+  const names = [...Object.keys(EXPORTED), ...(await api.metricNames()).filter(isQueue)];
+  const [measured, exported, ofLoad] = await Promise.all([
+    sample(api, MEASURED, cells),
+    sample(api, `sum by (__name__, job, instance, node) (${selector(names).replace('}', ', job!="gameday"}')})`, cells),
+    sample(api, 'sum by (__name__) ({__name__=~"k6_vus_max|k6_data_sent_total"})', cells),
+  ]);
+  const signals = measured.flatMap(measuredSignal);
+  const usage = signals.filter(({ source, unit }) => source === 'usage' && (unit === 'bytes' || unit === 'count'));
+  const isMeasured = (title: string) => usage.some((each) => each.title === title);
+  const own = exported.flatMap(({ labels, atEdges }): Signal[] => {
+    const name = labels.__name__!;
+    const title = EXPORTED[name] ?? name;
+    if (isMeasured(title) || record.isCounter?.[name] || (isQueue(name) && name.endsWith('_count'))) return [];
+    // A scrape that has failed has no series.
+    const values = atEdges.slice(1).map((value) => (title === 'series' && value === 0 ? Number.NaN : value));
+    return [{ source: 'metric', owner: groups.memberOf(labels), title, unit: unitOf(name), values }];
+  });
+  const highest = (name: string) =>
+    Math.max(
+      0,
+      ...ofLoad.flatMap(({ labels, atEdges }) => (labels.__name__ === name ? atEdges.map((value) => value || 0) : [])),
+    );
+  return {
+    cells,
+    groups,
+    levels: [...usage, ...summed(own)].map((signal) => withLimit(signal, measured)),
+    links: signals.filter(({ source }) => source === 'link'),
+    routes: routes.signals(cells),
+    writtenPerSecond: routes.writes ? (1000 * highest('k6_data_sent_total')) / (to - from) : 0,
+    users: highest('k6_vus_max'),
+  };
+}
+
+function withLimit(signal: Signal, measured: readonly Sampled[]): Level {
+  const [resource, name] = LIMITS[signal.title] ?? [];
+  const lastOf = (values: readonly number[] = []) => values.findLast((value) => !Number.isNaN(value));
+  const limit = lastOf(
+    measured.find(({ labels }) => labels.__name__ === name && labels.member === signal.owner)?.atEdges,
+  );
+  // Of a disk, the free space is known.
+  return {
+    ...signal,
+    resource,
+    limit: resource === 'disk' && limit !== undefined ? limit + (lastOf(signal.values) ?? 0) : limit,
+  };
+}

@@ -1,0 +1,61 @@
+/** Says what the differences mean for the verdict: which fail the recovery, and which are shown. Pure. */
+
+import { CALM_MS } from '../../model/clients.ts';
+import type { Difference, DifferenceKind } from '../../model/differences.ts';
+import { formatDuration } from '../../model/duration.ts';
+import { injectionName } from '../../model/record.ts';
+import type { Result } from '../../model/verdict.ts';
+import type { EvidenceInput, RawFinding } from '../evidence/inputs.ts';
+import type { Found } from './find.ts';
+
+/** The time that work gets to resume, unless the scenario has the objective `recovery`. */
+const RESUME_MS = 15_000;
+const MOST_TELLING_FIRST: readonly DifferenceKind[] = [
+  'errors',
+  'stopped',
+  'backlog',
+  'growth',
+  'changed',
+  'stored',
+  'too short',
+];
+const KEPT_MAX = 15;
+
+export function workFindings({ record, differences }: EvidenceInput): RawFinding[] {
+  const { afterFault = [], fault, end = 0 } = differences ?? {};
+  if (fault === undefined) return [];
+  const { recovery } = record.scenario.objectives;
+  const hasObjective = recovery?.unit === 'seconds';
+  const dueAt = hasObjective
+    ? fault.healedAt + recovery.value * 1000
+    : (fault.recoveredAt ?? fault.healedAt) + RESUME_MS;
+  const when = `${formatDuration(end - fault.healedAt)} after the heal of "${injectionName(fault)}"`;
+  const failed = afterFault.filter(({ weight }) => weight === 'decides');
+  return failed.map(({ subject, text }): RawFinding => {
+    if (end < dueAt) {
+      const lacking = formatDuration(1000 * Math.ceil((dueAt - end + CALM_MS) / 1000));
+      return { result: 'inconclusive', subject, text: `${text}; the load ended ${when}: make it ${lacking} longer` };
+    }
+    const advice = `if that is expected, write \`may_idle: [${subject.replace(' ', ':')}]\` in the scenario`;
+    return { result: 'fail', subject, text: `${text} (${when}; ${advice})` };
+  });
+}
+
+/** Returns the differences as the verdict stores them. What only explains a result is left out of a run that passes. */
+export function listedDifferences(found: Found | undefined, result: Result): Difference[] | undefined {
+  const { afterFault = [], growth = [] } = found ?? {};
+  const kept = afterFault.filter(({ weight }) => weight !== 'explains' || result !== 'pass');
+  const ranked = [
+    ...kept.map(({ weight, ...difference }) => {
+      const isDetail = weight === 'explains' && (result !== 'fail' || difference.kind === 'changed');
+      return { isDeciding: weight === 'decides', difference: { ...difference, ...(isDetail && { isDetail }) } };
+    }),
+    ...growth.map((difference) => ({ isDeciding: false, difference })),
+  ];
+  const rankOf = ({ isDeciding, difference }: (typeof ranked)[number]) =>
+    isDeciding
+      ? -1
+      : MOST_TELLING_FIRST.indexOf(difference.kind) + (difference.isDetail ? MOST_TELLING_FIRST.length : 0);
+  const listed = ranked.sort((a, b) => rankOf(a) - rankOf(b)).map(({ difference }) => difference);
+  return listed.length === 0 ? undefined : listed.slice(0, KEPT_MAX);
+}

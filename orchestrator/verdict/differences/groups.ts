@@ -1,0 +1,78 @@
+/** Says which member a series or a log belongs to, and which members share their work. Pure. */
+
+import { groupBy } from '../../../basics/group_by.ts';
+import { type RunRecord, struckMembers } from '../../model/record.ts';
+
+/** The parts of a name that tell replicas apart: `db2`, `redis-replica`, `mongo_a`, `worker:1`. */
+const REPLICA_WORD = /^([a-z]?|primary|master|main|leader|replica|slave|secondary|standby|follower|backup|exporter)s?$/;
+
+/** Returns the name that replicas share, also if each is a service of its own. */
+export function groupOf(name: string): string {
+  const words = name.split(/[\s:_.\d-]+/).filter((word) => !REPLICA_WORD.test(word.toLowerCase()));
+  return words.join('-') || 'replicas';
+}
+
+export class Groups {
+  readonly #record: RunRecord;
+  /** The name of each member as its owners know it, by position. */
+  readonly labels: readonly string[];
+  readonly #members: ReadonlyMap<string, readonly string[]>;
+  readonly #byInstance: ReadonlyMap<string | undefined, number>;
+
+  constructor(record: RunRecord) {
+    const { members = [], nodes } = record;
+    this.#record = record;
+    this.labels = members.map(({ name, log = '' }) => /container-(.+)\.log$/.exec(log)?.[1] ?? name);
+    this.#members = groupBy(this.labels, groupOf);
+    this.#byInstance = new Map(nodes.flatMap(({ target, index }) => (target ? [[target.instance, index]] : [])));
+  }
+
+  /** Returns the member that a scraped series comes from, or else its job. */
+  memberOf({ job = '', instance = '', node }: Readonly<Record<string, string>>): string {
+    const position = this.#byInstance.get(instance) ?? Number(node);
+    if (Number.isInteger(position)) return this.labels[position] ?? `node ${position}`;
+    const candidates = [instance.replace(/:\d+$/, ''), job.replace(`${this.#record.system}-`, '')];
+    return candidates.find((name) => this.#members.has(groupOf(name))) ?? job;
+  }
+
+  /** Returns the name of the only member of a group, or else that of the group. */
+  nameOf(group: string): string {
+    const members = this.#members.get(group) ?? [];
+    return members.length === 1 ? members[0]! : group;
+  }
+
+  takesLoad(group: string): boolean {
+    return this.#record.nodes.some(({ index }) => groupOf(this.labels[index] ?? 'node') === group);
+  }
+
+  isStruck(group: string): boolean {
+    return this.#record.faults.some((fault) => {
+      const names = struckMembers(fault).map((position) => this.labels[position] ?? 'node');
+      return [...names, fault.target.replace(/^service:/, '')].some((name) => groupOf(name) === group);
+    });
+  }
+
+  /** Whether a member of the group has claimed a role, such as that of the leader. */
+  hasRoles(group: string): boolean {
+    return this.#statesOf(group).some((states) => states.some(({ role }) => role !== undefined));
+  }
+
+  /** Whether no member of the group ran in the end. Other findings are about that. */
+  hasEnded(group: string): boolean {
+    const all = this.#statesOf(group);
+    return all.length > 0 && all.every((states) => states.at(-1)?.state === 'stopped');
+  }
+
+  /** The times at which the member was seen stopped. */
+  stopsOf(member: string): number[] {
+    const { members = [], exits = [] } = this.#record;
+    const own = members.filter(({ name }, position) => [name, this.labels[position]].includes(member));
+    const seen = own.flatMap(({ states }) => states.filter(({ state }) => state === 'stopped'));
+    return [...seen, ...exits.filter(({ name }) => name === member)].map(({ at }) => at);
+  }
+
+  #statesOf(group: string) {
+    const { members = [] } = this.#record;
+    return members.filter((_, position) => groupOf(this.labels[position]!) === group).map(({ states }) => states);
+  }
+}

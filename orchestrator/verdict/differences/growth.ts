@@ -1,0 +1,195 @@
+/** Finds what grows under a steady load, says why where the data show it, and words it. Pure. */
+
+import { groupBy } from '../../../basics/group_by.ts';
+import type { Difference } from '../../model/differences.ts';
+import { formatDuration } from '../../model/duration.ts';
+import { type Groups, groupOf } from './groups.ts';
+import type { RouteSignals } from './routes.ts';
+import { type Cells, chartOf, halves, meanIn, type Range, type Signal, summed, valuesIn, valueText } from './signal.ts';
+import { trendOf } from './trend.ts';
+
+/** What can run out. These are the values of the label `resource`. */
+export type Resource = 'memory' | 'descriptors' | 'threads' | 'disk';
+
+/** A level of a member or a route that may grow. */
+export interface Level extends Signal {
+  readonly resource?: Resource | undefined;
+  /** Its limit at the end. */
+  readonly limit?: number | undefined;
+}
+
+export interface Watched {
+  readonly cells: Cells;
+  readonly groups: Groups;
+  readonly levels: readonly Level[];
+  readonly links: readonly Signal[];
+  readonly routes: readonly RouteSignals[];
+  /** The bytes that the load sends in a second; 0 if it only reads. */
+  readonly writtenPerSecond: number;
+  /** The number of k6's virtual users. Each may open a connection when it is first used. */
+  readonly users: number;
+}
+
+export interface Growth {
+  readonly level: Level;
+  readonly range: Range;
+  readonly perSecond: number;
+  readonly kind: 'growth' | 'stored' | 'too short';
+  /** Why the run cannot tell. */
+  readonly doubt?: string | undefined;
+  readonly secondsToLimit: number;
+}
+
+/** Memory needs longer than a count to show that it is not warming up. */
+const SECONDS_MIN = { bytes: 120, other: 30 };
+/** In a run below this length, a runtime may still be taking up the heap that it has reserved. */
+const YOUNG_HEAP = { seconds: 600, bytes: 96 * 2 ** 20 };
+/** The least rise over the later two thirds, and its least share of the level. */
+const RISE_MIN = { bytes: 16 * 2 ** 20, count: 15, seconds: 0.02 };
+const SHARE_MIN = { bytes: 0.05, count: 0.1, seconds: 0.5 };
+/** Stored data take up to this many times the bytes that brought them. */
+const STORED_FACTOR = 4;
+/** A load rises if its last third has this many times the requests of the one before. */
+const RISING_LOAD = 1.2;
+const OF_CONNECTIONS = ['connections', 'open descriptors', 'threads'];
+
+export function findGrowth(watched: Watched): Growth[] {
+  const all = [...watched.levels, ...watched.routes.map(({ latency }) => latency)];
+  const rising = all.flatMap((level) => risingOf(level, watched) ?? []);
+  return rising.map((each) => {
+    const doubt = doubtOf(each, watched);
+    if (isStored(each, rising, watched)) return { ...each, doubt, kind: 'stored' };
+    return { ...each, doubt, kind: doubt === undefined ? 'growth' : 'too short' };
+  });
+}
+
+/** Says for each resource of each member how fast it grows, and when it runs out. One that was seen too briefly is left out. */
+export function outlookOf(watched: Watched) {
+  const sure = findGrowth(watched).filter(({ doubt }) => doubt === undefined);
+  return watched.levels.flatMap((level) => {
+    const { owner: member, resource } = level;
+    const seconds = watched.cells.secondsOf(lifeOf(level, watched));
+    if (resource === undefined || seconds < secondsNeeded(level)) return [];
+    const { perSecond = 0, secondsToLimit = Number.POSITIVE_INFINITY } = sure.find((each) => each.level === level) ?? {};
+    return [{ member, resource, perSecond, secondsToLimit }];
+  });
+}
+
+type Rising = Omit<Growth, 'kind' | 'doubt'>;
+
+/** Returns the longest time in which the level's member did not start again. */
+function lifeOf({ owner }: Signal, { cells, groups }: Pick<Watched, 'cells' | 'groups'>): Range {
+  const stops = groups.stopsOf(owner).map((at) => cells.at(at));
+  const edges = [-1, ...stops.sort((a, b) => a - b), cells.count];
+  const lives = edges.slice(1).map((to, place) => ({ from: Math.min(to, edges[place]! + 1), to }));
+  return lives.reduce((longest, each) => (each.to - each.from >= longest.to - longest.from ? each : longest));
+}
+
+function risingOf(level: Level, watched: Watched): Rising | undefined {
+  const range = lifeOf(level, watched);
+  const values = valuesIn(level, range);
+  const trend = trendOf(values);
+  const unit = level.unit as keyof typeof RISE_MIN;
+  const now = values.at(-1)!;
+  if (trend === undefined || trend.slope <= 0 || trend.rise < Math.max(RISE_MIN[unit], SHARE_MIN[unit] * now))
+    return undefined;
+  const perSecond = (trend.slope * values.length) / watched.cells.secondsOf(range);
+  const secondsToLimit = Math.max(0, (level.limit ?? Number.POSITIVE_INFINITY) - now) / perSecond;
+  return { level, range, perSecond, secondsToLimit };
+}
+
+function secondsNeeded({ unit }: Signal): number {
+  return unit === 'count' ? SECONDS_MIN.other : SECONDS_MIN.bytes;
+}
+
+function doubtOf({ level, range, perSecond }: Rising, { cells, routes, users }: Watched): string | undefined {
+  const seconds = cells.secondsOf(range);
+  const [middle, last] = halves({ from: Math.floor((2 * range.from + range.to) / 3), to: range.to });
+  if (requestRate(routes, last, cells) > RISING_LOAD * requestRate(routes, middle, cells)) return 'the load rises, too';
+  const isYoungHeap =
+    level.resource === 'memory' && seconds < YOUNG_HEAP.seconds && perSecond * seconds < YOUNG_HEAP.bytes;
+  const mayBeUsers = OF_CONNECTIONS.includes(level.title) && perSecond * seconds <= 1.2 * users;
+  if (seconds < secondsNeeded(level) || isYoungHeap || mayBeUsers)
+    return `${formatDuration(1000 * Math.round(seconds))} are too short to tell that from a warm-up`;
+  return undefined;
+}
+
+function requestRate(routes: readonly RouteSignals[], range: Range, cells: Cells): number {
+  return routes.reduce(
+    (sum, { served, failed }) => sum + meanIn(served, range, cells) + meanIn(failed, range, cells),
+    0,
+  );
+}
+
+/** Whether the load writes, and a member keeps about as much as it is sent, or as its disk gains. */
+function isStored({ level, range, perSecond }: Rising, rising: readonly Rising[], watched: Watched): boolean {
+  const { cells, links, groups, writtenPerSecond } = watched;
+  if (writtenPerSecond === 0 || level.unit !== 'bytes') return false;
+  if (level.resource === 'disk') return true;
+  const disk = rising.find((other) => other.level.owner === level.owner && other.level.resource === 'disk');
+  const received = links.filter(({ unit, peer }) => unit === 'bytes/s' && peer === level.owner);
+  const fromPeers = received.reduce((sum, link) => sum + meanIn(link, range, cells), 0);
+  const brought = groups.takesLoad(groupOf(level.owner)) ? writtenPerSecond : Math.max(writtenPerSecond, fromPeers);
+  return perSecond <= STORED_FACTOR * Math.max(brought, disk?.perSecond ?? 0);
+}
+
+/** Returns a difference for each figure of each group, the nearest limit first. Figures that grow together are one. */
+export function growthDifferences(found: readonly Growth[], watched: Watched): Difference[] {
+  const told = found.filter((growth) => !found.some((other) => explains(other, growth)));
+  const ordered = told.toSorted((a, b) => a.secondsToLimit - b.secondsToLimit || b.perSecond - a.perSecond);
+  const keyOf = ({ level: { source, owner, title }, kind }: Growth) =>
+    `${source === 'route' ? '' : groupOf(owner)} ${title} ${kind}`;
+  return [...groupBy(ordered, keyOf).values()].map(([first, ...others]) => {
+    const { level, range, kind } = first!;
+    return {
+      kind,
+      subject: level.owner,
+      text: growthText(first!, others.length, found, watched),
+      span: watched.cells.spanOf(range),
+      ...(kind !== 'growth' && { isDetail: true as const }),
+      chart: chartOf(level, watched.cells),
+    };
+  });
+}
+
+/** Each connection is a descriptor. */
+function explains(cause: Growth, { level, perSecond, kind }: Growth): boolean {
+  const isPair = cause.level.title === 'connections' && level.title === 'open descriptors';
+  return isPair && cause.kind === kind && cause.level.owner === level.owner && cause.perSecond >= 0.75 * perSecond;
+}
+
+function growthText(growth: Growth, others: number, found: readonly Growth[], watched: Watched): string {
+  const { level, range, perSecond, kind, doubt } = growth;
+  const { cells, routes } = watched;
+  const [time, seconds] = cells.secondsOf(range) < 1800 ? ['a minute', 60] : ['an hour', 3600];
+  const verb = /^(open descriptors|threads|connections|series)$/.test(level.title) ? 'grow' : 'grows';
+  const rate = `${verb} by ${valueText(perSecond * seconds, level.unit)} ${time}`;
+  const start = `${level.owner}: ${level.title}${peerText(growth, watched)} ${rate}`;
+  const alike = others === 0 ? '' : ` (and in ${others} more)`;
+  if (kind === 'too short') return `${start}${alike}; ${doubt}`;
+  const perRequest = perSecond / requestRate(routes, range, cells);
+  const isTelling = Number.isFinite(perRequest) && perRequest >= (level.unit === 'bytes' ? 1 : 0.01);
+  const each = isTelling && level.unit !== 'seconds' ? `, ${valueText(perRequest, level.unit)} a request` : '';
+  const limited = found.find((other) => explains(growth, other)) ?? growth;
+  return `${start}${each}${alike}${kind === 'stored' ? ', which fits the data that the load stores' : ''}${limitText(limited, growth)}`;
+}
+
+/** Names the member to which most of the new connections lead. */
+function peerText({ level, range, perSecond }: Growth, { links, cells }: Watched): string {
+  if (level.title !== 'connections') return '';
+  const own = links.filter(({ unit, owner }) => unit === 'count' && owner === level.owner);
+  const link = summed(own).find((each) => {
+    const values = valuesIn(each, range);
+    return values.at(-1)! - values[0]! >= (perSecond * cells.secondsOf(range)) / 2;
+  });
+  return link === undefined ? '' : ` with ${link.peer}`;
+}
+
+function limitText({ level, secondsToLimit }: Growth, told: Growth): string {
+  if (!Number.isFinite(secondsToLimit)) return '';
+  const days = Math.round(secondsToLimit / 86_400);
+  const roundedMs = secondsToLimit < 120 ? 1000 * Math.ceil(secondsToLimit) : 60_000 * Math.round(secondsToLimit / 60);
+  const when = days > 2 ? `${days} days` : formatDuration(roundedMs);
+  const noun = level === told.level ? '' : ' descriptors';
+  return `; its limit of ${valueText(level.limit!, level.unit)}${noun} is reached in ${when}`;
+}

@@ -1,0 +1,44 @@
+/** Turns the logs of the members into signals: the number of lines of each pattern, for each group. */
+
+import { join } from 'node:path';
+import { mask } from '../../../basics/secrets/mask.ts';
+import { readExcerpts } from '../../inputs/logs/excerpts.ts';
+import { isAlarming, isMasked, LogPatterns, WORD } from '../../inputs/logs/patterns.ts';
+import { readableLine } from '../../inputs/logs/readable.ts';
+import { RUN_FILES } from '../../model/record.ts';
+import { shown } from '../../model/requests/names.ts';
+import { groupOf } from './groups.ts';
+import { type Cells, type Signal, summed } from './signal.ts';
+
+/** A line of a stack trace or of a printed object. The line before it says what happened. */
+const CONTINUATION = /^(\s|Traceback |[\])}]|\P{L}*$)/u;
+
+export async function logSignals(runDirectory: string, cells: Cells): Promise<Signal[]> {
+  const spans = cells.edges.slice(1).map((to, cell) => ({ from: cells.edges[cell]!, to }));
+  const patterns = new LogPatterns();
+  const found: { id: number; owner: string; line: string; values: number[]; isEstimate: boolean }[] = [];
+  for await (const { member, excerpts } of readExcerpts(join(runDirectory, RUN_FILES.logs), spans)) {
+    const isEstimate = excerpts.some(({ share }) => share < 1);
+    const own = new Map<number, (typeof found)[number]>();
+    for (const [cell, { lines, share }] of excerpts.entries())
+      for (const line of lines.map(readableLine).filter((each) => !CONTINUATION.test(each))) {
+        const id = patterns.add(line);
+        if (!own.has(id)) own.set(id, { id, owner: groupOf(member), line, values: spans.map(() => 0), isEstimate });
+        own.get(id)!.values[cell]! += 1 / share;
+        own.get(id)!.line = line;
+      }
+    found.push(...own.values());
+  }
+  const keys = new Map<Signal, string>();
+  for (const { id, line, ...counted } of found) {
+    const words = line.match(WORD)?.filter((word) => !isMasked(word)) ?? [];
+    // Lines that differ only in their last word may name the server that does the work.
+    const about = { title: line, family: words.slice(0, -1).join(' ') || line, isError: isAlarming(line) };
+    if (words.length > 0)
+      keys.set({ source: 'log', unit: 'count/s', ...about, ...counted }, `${counted.owner} ${patterns.resolve(id)}`);
+  }
+  return summed(keys.keys(), (signal) => keys.get(signal)!).map((signal) => ({
+    ...signal,
+    title: `lines "${shown(mask(signal.title, 'message'))}"`,
+  }));
+}

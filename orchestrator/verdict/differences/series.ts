@@ -1,0 +1,113 @@
+/** Reads signals from Prometheus: what Gameday has measured of the members, and what they export themselves. */
+
+import { RUNTIME_METRIC } from '../../model/comparison.ts';
+import type { RunRecord } from '../../model/record.ts';
+import { shown } from '../../model/requests/names.ts';
+import type { PromApi } from '../../programs/prometheus/api.ts';
+import { joined } from '../../programs/prometheus/pieces.ts';
+import { type Groups, groupOf } from './groups.ts';
+import { type Cells, type Signal, summed, type Unit } from './signal.ts';
+
+export type Queries = Pick<PromApi, 'queryRange' | 'metricNames'>;
+
+/** A series at the edges of the cells. It is NaN where it is absent. */
+export interface Sampled {
+  readonly labels: Readonly<Record<string, string>>;
+  readonly atEdges: readonly number[];
+}
+
+/** The series `gameday_member_…` that are compared, by the rest of their name. */
+export const USAGE = {
+  cpu_seconds_total: ['CPU time', 'cores'],
+  network_bytes_total: ['traffic', 'bytes/s'],
+  memory_bytes: ['memory', 'bytes'],
+  open_fds: ['open descriptors', 'count'],
+  threads: ['threads', 'count'],
+  connections: ['connections', 'count'],
+  disk_bytes: ['disk use', 'bytes'],
+} as const satisfies Record<string, readonly [title: string, unit: Unit]>;
+
+const wordsMatcher = (words: string) => new RegExp(`(^|_)(${words})(_|$)`);
+const QUEUE = wordsMatcher('queued?|queues|backlog|pending|lag|waiting|depth|unacked|outbox|messages_ready|in_?flight');
+/** The words for something other than the length of a queue, in a metric about one. */
+const NOT_LENGTH = wordsMatcher('max|peak|limit|capacity|timestamp|time|offset|id|index|total|sum|bucket|created');
+const FAILURE = /err|fail|time_?d?out|retr[iy]|reject|refus|drop|dead|exception|lost|abort|reconnect|="5(\d\d|xx)"/i;
+/** What says nothing about a member's work: Prometheus' and Gameday's own series, parts of histograms, clocks and recorded series. */
+const NO_WORK = /^(up$|scrape_|ALERTS|k6_|gameday_)|_(bucket|sum|created|info)$|time(stamp)?(_seconds)?$|uptime|:/;
+/** The labels of a target. Those whose values have digits, such as a peer's number, are left out, too. */
+const OF_TARGET = new Set(['__name__', 'job', 'instance', 'node', 'pod', 'hostname', 'host', 'quantile']);
+
+export async function sample(api: Queries, expression: string, cells: Cells): Promise<Sampled[]> {
+  const pieces = await Promise.all(cells.grids.map((grid) => api.queryRange(expression, grid)));
+  return joined(pieces).map(({ labels, points }) => {
+    const byTime = new Map(points);
+    return { labels, atEdges: cells.edges.map((edge) => byTime.get(edge) ?? Number.NaN) };
+  });
+}
+
+export function selector(names: readonly string[]): string {
+  return `{__name__=~${JSON.stringify(names.map((name) => name.replaceAll(/\W/g, '\\$&')).join('|'))}}`;
+}
+
+/** A counter that is absent counts nothing, and one that falls has started again. */
+export function increments([first, ...rest]: readonly number[]): number[] {
+  let last = first || 0;
+  return rest.map((value) => {
+    if (Number.isNaN(value)) return 0;
+    const added = value < last ? value : value - last;
+    last = value;
+    return added;
+  });
+}
+
+/** Returns the signal of a series `gameday_member_…` or `gameday_link_…`, or nothing for any other. */
+export function measuredSignal({ labels, atEdges }: Sampled): Signal[] {
+  const { __name__: name = '', member: owner = '', peer } = labels;
+  const values = name.endsWith('_total') ? increments(atEdges) : atEdges.slice(1);
+  if (name === 'gameday_link_bytes_total')
+    return [{ source: 'link', owner, peer, title: 'traffic', unit: 'bytes/s', values }];
+  if (name === 'gameday_link_connections')
+    return [{ source: 'link', owner, peer, title: 'connections', unit: 'count', values }];
+  const usage = USAGE[name.replace('gameday_member_', '') as keyof typeof USAGE] as [string, Unit] | undefined;
+  return usage === undefined ? [] : [{ source: 'usage', owner, title: usage[0], unit: usage[1], values }];
+}
+
+/** Whether the metric is one of the system's own, and may show its work. */
+export function showsWork(name: string): boolean {
+  return !NO_WORK.test(name) && !RUNTIME_METRIC.test(name);
+}
+
+export function isQueue(name: string): boolean {
+  return showsWork(name) && QUEUE.test(name) && !NOT_LENGTH.test(name);
+}
+
+/** Returns the signals of exported series, summed over each group, since roles and load move between its members. */
+export function exportedSignals(series: readonly Sampled[], groups: Groups, { isCounter }: RunRecord): Signal[] {
+  const signals = series.map(({ labels, atEdges }): Signal => {
+    const name = labels.__name__!;
+    const counts = isCounter?.[name] ?? /_(total|count)$/.test(name);
+    const title = name + labelsText(labels);
+    return {
+      source: 'metric',
+      owner: groupOf(groups.memberOf(labels)),
+      title,
+      unit: counts ? 'count/s' : unitOf(name),
+      family: name,
+      isError: FAILURE.test(title),
+      values: counts ? increments(atEdges) : atEdges.slice(1),
+    };
+  });
+  return summed(signals).map((signal) => ({ ...signal, title: shown(signal.title) }));
+}
+
+export function unitOf(name: string): Unit {
+  if (name.endsWith('_bytes')) return 'bytes';
+  return name.endsWith('_seconds') ? 'seconds' : 'count';
+}
+
+function labelsText(labels: Sampled['labels']): string {
+  const kept = Object.entries(labels).filter(
+    ([name, value]) => !OF_TARGET.has(name) && (/status|code/.test(name) || !/\d/.test(value.replace(/\bv\d\b/, ''))),
+  );
+  return kept.length === 0 ? '' : `{${kept.map(([name, value]) => `${name}="${value}"`).join(',')}}`;
+}

@@ -1,0 +1,54 @@
+/** Finds the signals that are far from what they were before a fault. They explain a result, and decide none. Pure. */
+
+import { compare, type Yardstick } from '../../model/comparison.ts';
+import { halves, isRate, meanIn, type Range, type Signal, sumIn, valuesIn } from './signal.ts';
+import type { Windows } from './windows.ts';
+
+export interface Shift {
+  readonly signal: Signal;
+  readonly before: number;
+  readonly after: number;
+  /** Whether it is worth a line also in a run that passes. */
+  readonly isGrave: boolean;
+}
+
+const OF_ERRORS: Yardstick = { factor: 5, least: 3 };
+const OF_COUNTS: Yardstick = { factor: 3, least: 20 };
+/** The least rise of what a member uses or a client waits, by the signal's title. A fall is no finding. */
+const OF_COSTS: Readonly<Record<string, Yardstick>> = {
+  'CPU time': { factor: 5, least: 0.4 },
+  memory: { factor: 3, least: 2 ** 28 },
+  'open descriptors': { factor: 3, least: 100 },
+  threads: { factor: 3, least: 100 },
+  connections: { factor: 3, least: 100 },
+  latency: { factor: 5, least: 0.2 },
+};
+
+export function shiftOf(signal: Signal, windows: Windows): Shift | undefined {
+  const { cells, before, late } = windows;
+  const cost = signal.source === 'usage' || signal.source === 'route' ? OF_COSTS[signal.title] : undefined;
+  const isCount = signal.unit === 'count/s';
+  const measure = (range: Range) =>
+    isCount
+      ? { amount: sumIn(signal, range), units: cells.secondsOf(range) }
+      : { amount: meanIn(signal, range, cells), units: 1 };
+  const [early, later] = [halves(before), halves(late)];
+  const pairs = [0, 1].map((half) => [measure(early[half]!), measure(later[half]!)] as const);
+  const yardstick = cost ? { ...cost, least: 2 * cost.least } : yardstickOf(signal, before);
+  const found = yardstick && compare(pairs, yardstick);
+  if (!found?.hasChanged) return undefined;
+  const hasRisen = found.after! > found.before!;
+  const isError = isCount && signal.isError === true;
+  if ((cost || isError) && !hasRisen) return undefined;
+  return { signal, before: found.before!, after: found.after!, isGrave: cost !== undefined || isError };
+}
+
+/** The scatter of a level before the fault is its yardstick. One that rose all the time, such as a size, has none. */
+function yardstickOf(signal: Signal, before: Range): Yardstick | undefined {
+  if (signal.unit === 'count/s') return signal.isError ? OF_ERRORS : OF_COUNTS;
+  if (signal.source !== 'metric' || isRate(signal)) return undefined;
+  const usual = valuesIn(signal, before);
+  const scatter = Math.max(...usual) - Math.min(...usual);
+  const hasRisen = usual.every((value, place) => place === 0 || value > usual[place - 1]!);
+  return hasRisen ? undefined : { factor: 3, least: 2 * Math.max(1, 3 * scatter) };
+}
