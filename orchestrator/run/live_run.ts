@@ -38,6 +38,7 @@ import { type Prometheus, startPrometheus } from '../programs/prometheus/server.
 import { trustForGo } from '../programs/trust.ts';
 import type { ClusterDriver, Source } from './backend.ts';
 import type { Experiment } from './experiment.ts';
+import { GrowthWatch } from './growth_watch.ts';
 import { measureHealthy } from './healthy_values.ts';
 import { type Procedure, runExperiment } from './lifecycle.ts';
 import { MachineWatch } from './machine/machine_watch.ts';
@@ -82,6 +83,7 @@ class LiveRun {
   readonly #registry: ProcessRegistry;
   readonly #machine: MachineWatch;
   readonly #logClock: LogClock;
+  readonly #growth: GrowthWatch;
   #sampler: MemberSampler | undefined;
   #members: Cluster['watch'] | undefined;
   /** Set with `--remote-write`. */
@@ -135,6 +137,7 @@ class LiveRun {
       peak: () => journal.record.peak,
       speed: (seconds) => this.experiment?.meter?.recent(seconds),
     });
+    this.#growth = new GrowthWatch(journal, this.#metrics.metrics);
     const cores = scenario.load.hasOwnCore ? splitCores()?.others : undefined;
     this.#machine = new MachineWatch({
       cores,
@@ -160,7 +163,7 @@ class LiveRun {
         this.#journal.update({ prometheusUrl: prometheusUrl() });
         await metered;
         this.#options.signal.throwIfAborted();
-        await experiment.load();
+        await experiment.load().finally(() => this.#growth.stop());
         await this.#settle();
       },
       cleanUp: (graceMs) => this.#cleanUp(graceMs),
@@ -169,6 +172,7 @@ class LiveRun {
         this.#metrics.phase(phase);
         if (phase === 'loading') {
           const { cluster } = this.experiment;
+          void this.#growth.follow(this.#prometheus!.api);
           this.#members = cluster.watch;
           cluster.watch.show(new Lanes(cluster, this.#options.loaded.manifest, this.#journal));
         }

@@ -2,7 +2,7 @@
 
 export { compareFindings, findingsSoFar, withFindings } from './conclusion.ts';
 export { lookAfterFault, readWatched } from './differences/find.ts';
-export { outlookOf } from './differences/growth.ts';
+export { outlookOf, SECONDS_TO_TELL } from './differences/growth.ts';
 export { Routes } from './differences/routes.ts';
 export { judgeFiring, reportsLastingDamage } from './expectation.ts';
 export { judgeRun } from './judge.ts';

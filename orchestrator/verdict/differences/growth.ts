@@ -41,7 +41,9 @@ export interface Growth {
 }
 
 /** Memory needs longer than a count to show that it is not warming up. */
-const SECONDS_MIN = { bytes: 120, other: 30 };
+const SECONDS_MIN = { count: 30, other: 120 };
+/** A shorter load tells nothing. */
+export const SECONDS_TO_TELL = SECONDS_MIN.count;
 /** In a run below this length, a runtime may still be taking up the heap that it has reserved. */
 const YOUNG_HEAP = { seconds: 600, bytes: 96 * 2 ** 20 };
 /** The least rise over the later two thirds, and its least share of the level. */
@@ -69,8 +71,9 @@ export function outlookOf(watched: Watched) {
   return watched.levels.flatMap((level) => {
     const { owner: member, resource } = level;
     const seconds = watched.cells.secondsOf(lifeOf(level, watched));
-    if (resource === undefined || seconds < secondsNeeded(level)) return [];
-    const { perSecond = 0, secondsToLimit = Number.POSITIVE_INFINITY } = sure.find((each) => each.level === level) ?? {};
+    if (resource === undefined || Math.round(seconds) < secondsNeeded(level)) return [];
+    const { perSecond = 0, secondsToLimit = Number.POSITIVE_INFINITY } =
+      sure.find((each) => each.level === level) ?? {};
     return [{ member, resource, perSecond, secondsToLimit }];
   });
 }
@@ -99,7 +102,7 @@ function risingOf(level: Level, watched: Watched): Rising | undefined {
 }
 
 function secondsNeeded({ unit }: Signal): number {
-  return unit === 'count' ? SECONDS_MIN.other : SECONDS_MIN.bytes;
+  return unit === 'count' ? SECONDS_MIN.count : SECONDS_MIN.other;
 }
 
 function doubtOf({ level, range, perSecond }: Rising, { cells, routes, users }: Watched): string | undefined {
@@ -109,7 +112,7 @@ function doubtOf({ level, range, perSecond }: Rising, { cells, routes, users }: 
   const isYoungHeap =
     level.resource === 'memory' && seconds < YOUNG_HEAP.seconds && perSecond * seconds < YOUNG_HEAP.bytes;
   const mayBeUsers = OF_CONNECTIONS.includes(level.title) && perSecond * seconds <= 1.2 * users;
-  if (seconds < secondsNeeded(level) || isYoungHeap || mayBeUsers)
+  if (Math.round(seconds) < secondsNeeded(level) || isYoungHeap || mayBeUsers)
     return `${formatDuration(1000 * Math.round(seconds))} are too short to tell that from a warm-up`;
   return undefined;
 }

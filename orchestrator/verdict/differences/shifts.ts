@@ -39,8 +39,14 @@ export function shiftOf(signal: Signal, windows: Windows): Shift | undefined {
   if (!found?.hasChanged) return undefined;
   const hasRisen = found.after! > found.before!;
   const isError = isCount && signal.isError === true;
-  if ((cost || isError) && !hasRisen) return undefined;
+  if (((cost || isError) && !hasRisen) || (isError && hasEnded(signal, found.after!, windows))) return undefined;
   return { signal, before: found.before!, after: found.after!, isGrave: cost !== undefined || isError };
+}
+
+/** Whether the last event is longer ago than the rate and the delay of a sample explain. */
+function hasEnded({ values }: Signal, perSecond: number, { cells, late }: Windows): boolean {
+  const quietSeconds = cells.secondsOf({ from: values.findLastIndex((value) => value > 0) + 1, to: late.to });
+  return quietSeconds > 2 + 3 / perSecond;
 }
 
 /** The scatter of a level before the fault is its yardstick. One that rose all the time, such as a size, has none. */

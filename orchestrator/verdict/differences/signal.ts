@@ -127,7 +127,7 @@ const FORMATS: Readonly<Record<Unit, string>> = {
   count: 'none',
   'count/s': 'ops',
   seconds: 's',
-  cores: 'cores',
+  cores: 'percentunit',
   ratio: 'percentunit',
 };
 

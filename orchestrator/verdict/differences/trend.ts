@@ -18,8 +18,8 @@ export interface Trend {
 
 /** Returns undefined unless the floor of the values rises through the later two thirds, and up to the end. */
 export function trendOf(values: readonly number[]): Trend | undefined {
-  if (values.length < VALUES_MIN) return undefined;
   const floor = floorOf(values);
+  if (floor.length < VALUES_MIN) return undefined;
   const third = Math.floor((floor.length - 1) / 3);
   const [first, second, last] = [3, 2, 1].map(
     (back) => floor.at(-1 - (back - 1) * third)! - floor.at(-1 - back * third)!,
@@ -31,15 +31,16 @@ export function trendOf(values: readonly number[]): Trend | undefined {
 }
 
 /**
- * Returns for each time the lowest value from then on. The last values have no later ones that could show them to be the tooth
- * of a saw, so those since the last deep fall are left out, as long as half of the time remains.
+ * Returns for each time the lowest value from then on. The values since the last deep fall may be one more tooth of a saw, so they
+ * are left out. They count only if they make up most of the time, and have risen above the tooth before.
  */
 function floorOf(values: readonly number[]): number[] {
   const floor = [...values];
   for (let place = floor.length - 2; place >= 0; place--) floor[place] = Math.min(floor[place]!, floor[place + 1]!);
   const tooth = Math.max(...values.map((value, place) => value - floor[place]!));
   const lastFall = values.findLastIndex((value, place) => tooth > 0 && values[place - 1]! - value > tooth / 2);
-  return lastFall > values.length / 2 ? floor.slice(0, lastFall + 1) : floor;
+  const isTooth = lastFall > values.length / 2 || values.at(-1)! <= values[lastFall - 1]!;
+  return isTooth ? floor.slice(0, lastFall + 1) : floor;
 }
 
 /** Whether the floor rises in several steps, and its last pause is not much longer than the others. */

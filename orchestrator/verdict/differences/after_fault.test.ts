@@ -1,0 +1,181 @@
+import { describe, expect, test } from '@jest/globals';
+import { tellingDifferences } from '../../model/differences.ts';
+import { resultOf } from '../../model/findings.ts';
+import { at, type InventedRun, inventedDifferences, withInventedRun } from '../testing/invented_run.ts';
+import { lookAfterFault } from './find.ts';
+import { listedDifferences, workFindings } from './findings.ts';
+
+const SHOP = { seconds: 50, members: ['api', 'store', 'worker'], fault: {} };
+/** The values without load, before the fault, during it, and after it. */
+const phases =
+  (before: number, after: number, during = 0, idle = 0) =>
+  (second: number) =>
+    second < 0 ? idle : second < 8 ? before : second < 16 ? during : after;
+const link = (member: string, peer: string) => `gameday_link_bytes_total{member="${member}",peer="${peer}"}`;
+const JOBS = 'jobs_total{job="worker",status="done"}';
+const QUEUE = 'queue_length{job="store"}';
+
+async function judged(run: Partial<InventedRun>) {
+  const { record, ...differences } = await inventedDifferences({ ...SHOP, ...run });
+  const findings = workFindings({ record, differences, results: [], alerts: [], load: null });
+  const result = resultOf(findings);
+  const lines = tellingDifferences(listedDifferences(differences, result)).map(({ text }) => text);
+  return { result, findings, lines, use: differences.use };
+}
+
+describe('work that stands still fails the recovery', () => {
+  test.each<[string, Partial<InventedRun>, string]>([
+    ['a log line', { logs: { 'worker: job # done': phases(5, 0) } }, 'lines "job 7 done" fell from 5/s to 0'],
+    ['a counter', { series: { [JOBS]: phases(5, 0) } }, 'jobs_total{status="done"} fell from 5/s to 0'],
+    ['one job in twenty', { series: { [JOBS]: phases(5, 0.25) } }, 'fell from 5/s to 0.2'],
+    ['a job every two seconds', { series: { [JOBS]: phases(0.5, 0) } }, 'jobs_total'],
+    ['a counter that a restart has removed', { series: { [JOBS]: phases(5, Number.NaN) } }, 'to 0'],
+    [
+      'jobs that fail now',
+      { series: { [JOBS]: phases(5, 0), [JOBS.replace('done', 'failed')]: phases(0, 5) } },
+      'done',
+    ],
+    ['traffic', { series: { [link('store', 'worker')]: phases(500, 0) } }, 'traffic with store fell from 500 B/s to 0'],
+    ['traffic above heartbeats', { series: { [link('store', 'worker')]: phases(400, 100, 0, 100) } }, 'to 100 B/s'],
+    [
+      'all traffic, without links',
+      { series: { 'gameday_member_network_bytes_total{member="worker"}': phases(900, 0) } },
+      'traffic',
+    ],
+  ])('%s', async (_, run, seen) => {
+    const { result, findings, lines } = await judged(run);
+    expect(result).toBe('fail');
+    expect(findings).toEqual([
+      expect.objectContaining({ subject: 'worker', text: expect.stringContaining(lines[0]!) }),
+    ]);
+    expect(lines[0]).toMatch(/^worker: work has stopped since \+0:0[78]: /);
+    expect(lines[0]).toContain(seen);
+  });
+
+  test('also after a few jobs', async () => {
+    const { result, lines } = await judged({ series: { [JOBS]: (second) => phases(5, second < 18 ? 5 : 0)(second) } });
+    expect([result, lines[0]]).toEqual(['fail', expect.stringContaining('since +0:18')]);
+  });
+
+  test('signals that stop together are one line, and errors that go on follow it', async () => {
+    const { lines } = await judged({
+      logs: { 'worker: job done': phases(5, 0), 'worker: ERROR the connection is closed': phases(0, 5, 5) },
+      series: {
+        [link('worker', 'store')]: phases(500, 0),
+        'gameday_link_connections{member="worker",peer="store"}': phases(1, 0),
+      },
+    });
+    expect(lines).toEqual([
+      'worker: work has stopped since +0:08: lines "job done" fell from 5/s to 0 and traffic with store fell from 500 B/s to 0; they are no longer connected',
+      'worker: errors go on after the heal: lines "ERROR the connection is closed" rose from 0 to 5/s',
+    ]);
+  });
+
+  test('a queue that keeps rising', async () => {
+    const { result, lines } = await judged({ series: { [QUEUE]: (second) => Math.max(1, 3 * (second - 8)) } });
+    expect([result, lines[0]]).toEqual([
+      'fail',
+      'store: work piles up: queue_length rose from 1 to 126, and keeps rising',
+    ]);
+  });
+
+  test('it is open while the work still has time', async () => {
+    const scenario = { objectives: { recovery: { value: 60, unit: 'seconds' } } };
+    const { findings } = await judged({ series: { [JOBS]: phases(5, 0) }, scenario });
+    expect(findings).toMatchObject([{ result: 'inconclusive', text: expect.stringContaining('make it 30 s longer') }]);
+  });
+});
+
+test.each<[string, Partial<InventedRun>]>([
+  ['work resumes', { series: { [JOBS]: phases(5, 5) }, logs: { 'worker: job done': phases(5, 5) } }],
+  ['work resumes late', { series: { [JOBS]: (second) => (second < 8 || second > 40 ? 5 : 0) } }],
+  [
+    'a cache fills',
+    { series: { [link('api', 'store')]: (second) => (second < 0 ? 0 : 9000 * Math.exp(-second / 7)) } },
+  ],
+  ['a start logs', { logs: { 'worker: loading class': (second) => (second < 4 ? 9 : 0) } }],
+  ['errors end', { logs: { 'worker: ERROR no connection': (second) => (second < 19 ? 5 : 0) } }],
+  [
+    'the load ends its writes',
+    { series: { [JOBS]: phases(5, 0) }, requests: { 'GET /a': () => 20, 'POST /a': phases(5, 0) } },
+  ],
+  ['the load ramps down', { series: { [JOBS]: phases(50, 5) }, requests: { 'POST /a': phases(50, 5) } }],
+  ['a label takes over', { series: { [JOBS]: phases(5, 0), [JOBS.replace('done', 'merged')]: phases(0, 5) } }],
+  ['another server is named', { logs: { 'api: read from blue': phases(5, 0), 'api: read from green': phases(0, 5) } }],
+  ['the target is not scraped', { series: { [JOBS]: phases(5, Number.NaN), 'up{job="worker"}': phases(1, 0) } }],
+  ['a link is no longer measured', { series: { [link('worker', 'store')]: phases(500, Number.NaN) } }],
+  ['the scenario allows it', { series: { [JOBS]: phases(5, 0) }, scenario: { mayIdle: ['worker'] } }],
+  ['the fault is never healed', { series: { [JOBS]: phases(5, 0) }, fault: { healedAt: undefined } }],
+  ['an upgrade renames a counter', { series: { [JOBS]: phases(5, 0) }, fault: { kind: 'upgrade' } }],
+  ['the struck member logs otherwise', { logs: { 'store: appending': phases(5, 0) } }],
+  [
+    'the replica takes over',
+    {
+      members: ['api', 'store-primary', 'store-replica'],
+      series: { [link('api', 'store-primary')]: phases(500, 0), [link('api', 'store-replica')]: phases(0, 500, 500) },
+    },
+  ],
+  [
+    'the leader is a follower now',
+    {
+      members: ['db1', 'db2'],
+      states: { db1: [{ second: 0, role: 'leader' }] },
+      series: { 'sent_total{job="db1",to="2"}': phases(50, 0), 'sent_total{job="db2",to="1"}': phases(0, 50) },
+      logs: { 'db2: forwarding to the leader': phases(5, 0) },
+    },
+  ],
+  ['a queue has always grown', { series: { [QUEUE]: (second) => 3 * Math.max(0, second) }, seconds: 28 }],
+  ['a backlog is worked off', { series: { [QUEUE]: (second) => (second < 8 ? 0 : 500 - 5 * second) } }],
+])('nothing is said if %s', async (_, run) => {
+  expect(await judged(run)).toMatchObject({ result: 'pass', lines: [] });
+});
+
+test.each<[string, Partial<InventedRun>, string]>([
+  [
+    'errors',
+    { logs: { 'api: event dropped': phases(0, 9, 9) } },
+    'api: errors go on after the heal: lines "event dropped" rose from 0 to 9/s',
+  ],
+  [
+    'a loop',
+    { series: { 'gameday_member_cpu_seconds_total{member="api"}': phases(0, 1) } },
+    'api: not as before after the heal: CPU time rose from 0 to 100 %',
+  ],
+  [
+    'a slow route',
+    { latency: phases(0.01, 0.9) },
+    'GET /items: not as before after the heal: latency rose from 10 ms to 900 ms',
+  ],
+])('a run passes, and shows %s', async (_, run, line) => {
+  expect(await judged(run)).toMatchObject({ result: 'pass', lines: [line] });
+});
+
+test('where the clients are not served again, stopped work explains that and is no second failure', async () => {
+  const fault = { notBack: { result: 'fail', text: 'all requests failed' } } as const;
+  const run = {
+    ...SHOP,
+    fault,
+    requests: { 'GET /a': phases(9, 0) },
+    series: { [link('api', 'store')]: phases(500, 0) },
+  };
+  const { afterFault } = await inventedDifferences(run);
+  expect(afterFault).toMatchObject([{ kind: 'stopped', subject: 'api', weight: 'explains' }]);
+});
+
+test('traffic shows that the load uses the struck member, unless it is there without the load, too', async () => {
+  const useWith = async (idle: number) =>
+    (await judged({ series: { [link('api', 'store')]: phases(500, 500, 0, idle) } })).use;
+  expect(await useWith(20)).toBe('the load raised the traffic between api and store to 500 B/s');
+  expect(await useWith(400)).toBeUndefined();
+});
+
+test.each<[string, InventedRun['series'], boolean]>([
+  ['work is as before', { [JOBS]: phases(5, 5) }, false],
+  ['rare work has not yet resumed', { [JOBS]: phases(0.5, 0) }, true],
+  ['work catches up', { [JOBS]: phases(5, 11) }, true],
+  ['work has caught up', { [JOBS]: phases(5, 30) }, false],
+  ['a backlog falls', { [QUEUE]: (second) => (second <= 8 ? 0 : 500 - 5 * second) }, true],
+])('five seconds after the heal, %s: a load waits: %s', async (_, series, waits) => {
+  const found = await withInventedRun({ ...SHOP, series }, (sources) => lookAfterFault(sources, at(21)));
+  expect(found!.isUnsettled).toBe(waits);
+});
