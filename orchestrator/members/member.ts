@@ -7,8 +7,9 @@ import type { ExitRecord } from '../model/exits.ts';
 import type { CallWatcher } from '../programs/call_watcher/watcher.ts';
 import type { Disk } from '../programs/disk/disk.ts';
 import type { DiskUse } from '../programs/disk/disk_use.ts';
+import type { Connections, ConnectionTables } from '../programs/process/connection_tables.ts';
 import type { ExitStatus } from '../programs/process/exit_status.ts';
-import type { ConnectionTables, Holdings } from '../programs/process/holdings.ts';
+import type { Holdings } from '../programs/process/holdings.ts';
 import type { ProcessTable } from '../programs/process/process_table.ts';
 import type { Ending } from '../programs/process/process_tree.ts';
 import type { ProcessUsage } from '../programs/process/usage.ts';
@@ -86,7 +87,7 @@ export interface Probes {
   readonly costMs: number;
   holdings(): Promise<Holdings>;
   /** Counts the open TCP connections. This can take long. */
-  connections(tables: ConnectionTables): Promise<number | undefined>;
+  connections(tables: ConnectionTables): Promise<Connections | undefined>;
   /** This can take long. */
   disk(signal: AbortSignal): Promise<DiskUse>;
 }

@@ -10,14 +10,17 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { until } from '../../../basics/until.ts';
+import { obtain } from '../../../tools/obtain.ts';
 import { writeRepository } from '../../init/testing/repository.ts';
 import type { RunRecord } from '../../model/record.ts';
+import { withStoredSeries } from '../../programs/prometheus/stored.ts';
 import { Playground } from '../../testing/cli.ts';
 import { describeWithDocker, docker, importEmptyImage, SYSTEM_MOUNTS } from './testing/docker.ts';
 
 const IMAGE = `links-${randomBytes(4).toString('hex')}`;
 const RUN_MS = 300_000;
 const DELAY_MS = 250;
+const SHORT_BYTES = 1000;
 
 /** Echoes on a port that the Compose file does not name, and logs its round trips to the hosts in its arguments. */
 const PROGRAM = `
@@ -53,6 +56,12 @@ async function measure(to, protocol) {
 async function keepMeasuring(to, protocol) {
   for (;;) await measure(to, protocol).catch(() => delay(200));
 }
+/** Sends each message on a new connection. */
+function sendShort(to) {
+  const socket = connect(7000, to).on('error', () => {}).end(Buffer.alloc(${SHORT_BYTES}));
+  socket.on('connect', () => console.log('short ' + Date.now())).resume();
+}
+if (process.env.SHORT_TO) setInterval(sendShort, 200, process.env.SHORT_TO);
 for (const to of process.argv.slice(2)) for (const protocol of ['tcp', 'udp']) keepMeasuring(to, protocol);
 `;
 
@@ -76,7 +85,7 @@ function composeFile(): string {
   const services = {
     api: { ...service(['front', 'back'], 'db', 'cache'), deploy: { replicas: 2 }, ports: ['8080:3000'] },
     db: service(['back', 'reports']),
-    cache: service(['front', 'reports']),
+    cache: { ...service(['front', 'reports']), environment: { SHORT_TO: 'db' }, mem_limit: '512m' },
     worker: service(['reports'], 'db'),
   };
   return JSON.stringify({ services, networks: { front: {}, back: { internal: true }, reports: {} } });
@@ -208,6 +217,34 @@ describeWithDocker('faults between services', () => {
   test('a node that is cut off reaches no other container', () => {
     expect(during('alone', [...trips('api', 'db'), ...trips('api', 'cache', 'udp')])).toEqual([]);
     expect(delays(during('alone', trips('api-replica-2', 'db')))).toBe(0);
+  });
+
+  test('the run has stored what each container uses and sends, also over restarts', async () => {
+    const binary = (await obtain(['prometheus'])).get('prometheus')!.path;
+    const { from, to = 0 } = record.load!;
+    await withStoredSeries({ binary, runDirectory: playground.runDirectory, name: 'test' }, async (api) => {
+      const value = async (query: string, at = to) => (await api.query(query, at))[0]?.value;
+      const link = (member: string, peer: string) => `gameday_link_bytes_total{member="${member}",peer="${peer}"}`;
+      const pairs = await api.query('count by (group, peer_group) (gameday_link_bytes_total)', to);
+      const talkers = ['api>cache', 'api>db', 'cache>api', 'cache>db', 'db>api', 'db>cache', 'db>worker', 'worker>db'];
+      expect(pairs.map(({ labels }) => `${labels.group}>${labels.peer_group}`).sort()).toEqual(talkers);
+
+      const log = readFileSync(join(logs, 'container-cache.log'), 'utf8');
+      const connectedAt = [...log.matchAll(/^short (\d+)/gm)].map(([, at]) => Number(at));
+      const messages = (await value(link('cache', 'db')))! / SHORT_BYTES;
+      expect(messages % 1).toBe(0);
+      expect(messages).toBeGreaterThanOrEqual(connectedAt.filter((at) => at > from && at < to - 20_000).length);
+      expect(messages).toBeLessThanOrEqual(connectedAt.length);
+
+      const sinceRestart = fault('mute').injectedAt!;
+      expect(await value(link('db', 'api:0'))).toBeGreaterThan((await value(link('db', 'api:0'), sinceRestart))!);
+      expect(await value('sum(resets(gameday_member_cpu_seconds_total[1h]))')).toBe(0);
+      expect(await value('sum(resets(gameday_link_bytes_total[1h]))')).toBe(0);
+      expect(await value('max_over_time(gameday_link_connections{member="api:0",peer="cache"}[1h])')).toBe(1);
+      expect(await value('gameday_member_memory_limit_bytes{member="cache"}')).toBe(512 * 2 ** 20);
+      for (const name of ['memory_bytes', 'open_fds', 'threads', 'connections', 'network_bytes_total'])
+        expect([name, await value(`count(max_over_time(gameday_member_${name}[20s]) > 0)`)]).toEqual([name, 5]);
+    });
   });
 
   test('a fault that no packet met makes the run inconclusive', () => {

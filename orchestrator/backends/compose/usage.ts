@@ -38,24 +38,23 @@ interface Mount {
 interface Life {
   readonly inspected: Inspected;
   readonly isLocal: boolean;
-  cpuSeconds: number;
 }
 
 /** Returns a function that reads a container's usage. That resolves with undefined if the container does not run. */
 export function usageReader(ask: AskEngine = engineAsker()): (id: string) => Promise<Usage | undefined> {
   const lives = new Map<string, Life>();
-  const lifeOf = async (id: string, cpuSeconds: number) => {
+  // Only `/proc` shows without a request that a container has not started again.
+  const lifeOf = async (id: string) => {
     const known = lives.get(id);
-    if (known && cpuSeconds >= known.cpuSeconds && (!known.isLocal || isLocal(known.inspected)))
-      return Object.assign(known, { cpuSeconds });
+    if (known?.isLocal && isLocal(known.inspected)) return known;
     const inspected = await ask<Inspected>(`/containers/${id}/json`);
     if (!inspected?.State.Pid) return undefined;
-    return lives.set(id, { inspected, isLocal: isLocal(inspected), cpuSeconds }).get(id);
+    return lives.set(id, { inspected, isLocal: isLocal(inspected) }).get(id);
   };
   return async (id) => {
     const stats = await ask<Stats>(`/containers/${id}/stats?stream=false&one-shot=true`);
     const cpuSeconds = (stats?.cpu_stats?.cpu_usage?.total_usage ?? 0) / 1e9;
-    const life = cpuSeconds > 0 && (await lifeOf(id, cpuSeconds));
+    const life = cpuSeconds > 0 && (await lifeOf(id));
     if (!stats || !life) return undefined;
     const { networks, memory_stats: memory } = stats;
     const memoryBytes = memory?.stats?.anon ?? memory?.stats?.total_rss ?? 0;
@@ -72,7 +71,7 @@ export function usageReader(ask: AskEngine = engineAsker()): (id: string) => Pro
         // A container without networks of its own is in the namespace of another, or of the machine.
         connections: async (tables) => {
           if (!life.isLocal) return undefined;
-          return networks ? tables.countAround(Pid) : tables.countHeld(processesOf(life.inspected));
+          return networks ? tables.around(Pid) : tables.heldBy(processesOf(life.inspected));
         },
         disk: (signal) => diskUse(life, ask, signal),
       },

@@ -148,7 +148,9 @@ export class ProcessMember implements Member, LocalProcesses, MemberData {
   }
 
   usage(pids: readonly number[] = this.ids()): Promise<Usage | undefined> {
-    return usageOfMember(pids, String(this.pid), this.disk, this.address.place.dataDirectory);
+    const { place, network } = this.#options;
+    const { pid, disk } = this;
+    return usageOfMember(pids, { pid, disk, dataDirectory: place.dataDirectory, hasOwnNetwork: network !== undefined });
   }
 
   get needsSetUp(): boolean {

@@ -11,22 +11,26 @@ import { usageOfLiving } from '../../programs/process/usage.ts';
 /** The processor time for reading one process from `/proc`, and for one run of `ps`. */
 const COST_MS = { proc: 0.3, ps: 3 };
 
-export async function usageOfMember(
-  pids: readonly number[],
-  life: string,
-  disk: Disk | undefined,
-  dataDirectory: string,
-): Promise<Usage | undefined> {
+interface Measured {
+  /** The id of its command's process. */
+  readonly pid: number;
+  readonly disk: Disk | undefined;
+  readonly dataDirectory: string;
+  readonly hasOwnNetwork: boolean;
+}
+
+export async function usageOfMember(pids: readonly number[], member: Measured): Promise<Usage | undefined> {
+  const { pid, disk, dataDirectory, hasOwnNetwork } = member;
   const usage = await usageOfLiving(pids);
   if (usage === undefined) return undefined;
   const hasProc = process.platform === 'linux';
   return {
     ...usage,
     probes: {
-      life,
+      life: String(pid),
       costMs: hasProc ? COST_MS.proc * pids.length : COST_MS.ps,
       holdings: async () => (hasProc ? holdingsOf(pids, usage.memoryBytes) : {}),
-      connections: async (tables) => (hasProc ? tables.countHeld(pids) : undefined),
+      connections: (tables) => (hasOwnNetwork ? tables.around(pids[0]!) : tables.heldBy(pids)),
       disk: (signal) => diskUse(disk, dataDirectory, signal),
     },
   };

@@ -32,8 +32,8 @@ function total(all: readonly ProcessUsage[]): ProcessUsage {
 
 function fromProc(pid: number): ProcessUsage[] {
   const stat = processStat(pid);
-  const kibibytes = /^RssAnon:\s*(\d+)/m.exec(textOrEmpty(`/proc/${pid}/status`))?.[1];
-  if (stat === undefined || kibibytes === undefined) return [];
+  if (stat === undefined) return [];
+  const kibibytes = /^RssAnon:\s*(\d+)/m.exec(textOrEmpty(`/proc/${pid}/status`))?.[1] ?? 0;
   return [{ cpuSeconds: (stat.ticks + stat.childTicks) / TICKS_PER_SECOND, memoryBytes: 1024 * Number(kibibytes) }];
 }
 

@@ -1,7 +1,9 @@
 /** Turns the readings of the meters, which know only addresses, into series for pairs of members. */
 
+import { groupBy } from '../../../basics/group_by.ts';
 import type { Metrics } from '../../../basics/metrics.ts';
 import type { LinkReading } from '../../programs/link_filter.ts';
+import type { ConnectionEnd } from '../../programs/process/connection_tables.ts';
 import { labelsOf, type Named } from './series.ts';
 
 const LABELS = ['member', 'group', 'peer', 'peer_group'] as const;
@@ -25,7 +27,8 @@ export class LinkSeries {
   readonly #owners = new Map<string, Named>();
   #pairs = 0;
 
-  constructor(metrics: Metrics) {
+  /** @param hasBytes false if the readings have only connections */
+  constructor(metrics: Metrics, hasBytes = true) {
     const sent = metrics.counter({
       name: 'gameday_link_bytes_total',
       help: 'TCP payload that the member has sent to the peer, over all their starts.',
@@ -44,7 +47,7 @@ export class LinkSeries {
         for (const [peer, total] of isMetered ? bytes : []) {
           const { member, group } = labelsOf(peer);
           const labels = { ...labelsOf(node), peer: member, peer_group: group };
-          sent.inc(labels, total);
+          if (hasBytes) sent.inc(labels, total);
           if (counts !== undefined) established.set(labels, counts.get(peer) ?? 0);
         }
       }
@@ -68,6 +71,20 @@ export class LinkSeries {
     const isNew = reading.addresses.some((address) => this.#owners.get(address) !== node);
     for (const address of reading.addresses) this.#owners.set(address, node);
     for (const each of isNew ? this.#senders.keys() : [node]) this.#place(each);
+  }
+
+  /**
+   * Members on loopback have the same address, so the two ends of each connection are matched.
+   * @param ends those of each member whose connections are known
+   */
+  noteEnds(ends: ReadonlyMap<Named, readonly ConnectionEnd[]>): void {
+    const holders = new Map<string, string>();
+    for (const [{ label }, held] of ends) for (const { own, peer } of held) holders.set(`${own} ${peer}`, label);
+    for (const [node, held] of ends) {
+      const peers = groupBy(held, ({ own, peer }) => holders.get(`${peer} ${own}`) ?? '');
+      const connections = Object.fromEntries([...peers].map(([label, { length }]) => [label, length]));
+      this.note(node, { addresses: [node.label], sent: {}, connections });
+    }
   }
 
   #place(node: Named): void {

@@ -14,7 +14,7 @@ const COST_MS = 1.5;
 interface Metered {
   /** The start of the member that was last followed. */
   life?: string;
-  following?: Promise<void>;
+  following: Promise<void>;
   namespace?: string | undefined;
   meter?: LinkMeter | undefined;
   /** Set while the meter owes an answer. */
@@ -33,17 +33,17 @@ export class LinkWatch {
   }
 
   /** Gives a member a new meter if it has started again in another namespace. Resolves with the first reading of that meter. */
-  follow(node: ClusterNode, life: string): Promise<void> | undefined {
-    const metered = this.#members.get(node) ?? {};
+  follow(node: ClusterNode, life: string): Promise<void> {
+    const metered = this.#members.get(node) ?? { following: Promise.resolve() };
     this.#members.set(node, metered);
-    if (metered.life !== life) metered.following = this.#replaceMeter(node, Object.assign(metered, { life }));
+    if (metered.life !== life) metered.following = metered.following.then(() => this.#replaceMeter(node, metered));
+    metered.life = life;
     return metered.following;
   }
 
   async #replaceMeter(node: ClusterNode, metered: Metered): Promise<void> {
-    const { life } = metered;
     const place = await this.#placeOf(node.index).catch(() => undefined);
-    if (this.#isStopped || metered.life !== life || (metered.meter && place?.namespace === metered.namespace)) return;
+    if (this.#isStopped || (metered.meter && place?.namespace === metered.namespace)) return;
     void metered.meter?.end();
     metered.namespace = place?.namespace;
     metered.meter = place && new LinkMeter(place.command);

@@ -7,8 +7,9 @@ import { setTimeout as delay, setImmediate as nextTurn } from 'node:timers/promi
 import type { Metrics } from '../../../basics/metrics.ts';
 import type { Probes, Usage } from '../../members/member.ts';
 import type { Cluster, ClusterNode } from '../../members/types.ts';
-import { ConnectionTables } from '../../programs/process/holdings.ts';
+import { type ConnectionEnd, ConnectionTables } from '../../programs/process/connection_tables.ts';
 import { type ProcessTable, readProcessTable } from '../../programs/process/process_table.ts';
+import { LinkSeries } from './link_series.ts';
 import { LinkWatch } from './links.ts';
 import { type Figures, MemberSeries } from './series.ts';
 
@@ -24,6 +25,10 @@ const PACES = {
 const PAUSE_MS_MAX = 120_000;
 /** The longest waits of a run: for the first sample, and for the meters, whose start would disturb the load. */
 const WAIT_MS = { sample: 300, meters: 10_000 };
+/** The gap between two members spreads the pass of a large cluster. */
+const DISK_GAP_MS = 200;
+/** Before Linux 6.2, descriptors are counted by listing them. */
+const DESCRIPTORS_PER_MS = 2000;
 /** Each meter is a process, so a larger cluster gets none. */
 const METERS_MAX = 32;
 
@@ -43,7 +48,8 @@ export class MemberSampler {
   readonly #stopper = new AbortController();
   readonly #metrics: Metrics;
   #links: LinkWatch | undefined;
-  #firstSample: Promise<void> | undefined;
+  /** Takes the place of the meters if the members share a network. */
+  #loopback: LinkSeries | undefined;
   #nextSearchAt = 0;
 
   constructor({ all }: Pick<Cluster, 'all'>, metrics: Metrics) {
@@ -61,21 +67,21 @@ export class MemberSampler {
       void this.#repeat(PACES.connections, () => this.sampleConnections());
       void this.#repeat(PACES.disk, () => this.sampleDisks());
     });
-    this.#firstSample = first;
     await Promise.race([first, delay(WAIT_MS.sample, undefined, { ref: false })]);
   }
 
   /** Also samples the links. Resolves when each meter has answered or failed, or after a time limit. Rejects as `openMeters` does. */
   async startLinks({ openMeters }: Pick<Cluster, 'openMeters'>, signal: AbortSignal): Promise<void> {
-    if (this.#members.length < 2 || this.#members.length > METERS_MAX) return;
+    if (this.#members.length < 2) return;
+    if (openMeters === undefined) this.#loopback = new LinkSeries(this.#metrics, false);
+    if (this.#members.length > METERS_MAX) return;
     const places = await openMeters?.();
     if (places === undefined || this.#stopper.signal.aborted) return;
     const links = new LinkWatch(places, this.#metrics);
     this.#links = links;
     void this.#repeat(PACES.links, async () => links.sample());
-    const followAll = () =>
-      Promise.all(this.#members.map(({ node, probes }) => probes && links.follow(node, probes.life)));
-    await Promise.race([this.#firstSample?.then(followAll), delay(WAIT_MS.meters, undefined, { signal, ref: false })]);
+    const started = Promise.all(this.#members.map(({ node, probes }) => links.follow(node, probes?.life ?? '')));
+    await Promise.race([started, delay(WAIT_MS.meters, undefined, { signal, ref: false })]);
   }
 
   stop(): void {
@@ -96,18 +102,35 @@ export class MemberSampler {
 
   async sampleConnections(): Promise<number> {
     const tables = new ConnectionTables();
+    const ends = new Map<ClusterNode, readonly ConnectionEnd[]>();
     const before = process.cpuUsage();
-    await this.#probeEach(async (probes) => ({ connections: await probes.connections(tables) }));
+    for (const member of this.#members)
+      await this.#probe(member, async (probes) => {
+        const found = await probes.connections(tables);
+        if (found?.ends !== undefined) ends.set(member.node, found.ends);
+        return { connections: found?.count };
+      });
+    this.#loopback?.noteEnds(ends);
     const { user, system } = process.cpuUsage(before);
     return (user + system) / 1000;
   }
 
   /** Other programs do this work, so its cost is taken to be the time that has passed. */
   async sampleDisks(): Promise<number> {
-    const begunAt = performance.now();
-    const unknown = { diskBytes: undefined, diskFreeBytes: undefined };
-    await this.#probeEach(async (probes) => ({ ...unknown, ...(await probes.disk(this.#stopper.signal)) }));
-    return performance.now() - begunAt;
+    const { signal } = this.#stopper;
+    let costMs = 0;
+    for (const member of this.#members) {
+      const begunAt = performance.now();
+      // Nothing can be run in a paused container, and its disk does not change.
+      if (member.node.state === 'paused') continue;
+      await this.#probe(member, async (probes) => {
+        const { diskBytes, diskFreeBytes } = await probes.disk(signal);
+        return { diskBytes, diskFreeBytes };
+      });
+      costMs += performance.now() - begunAt;
+      await delay(DISK_GAP_MS, undefined, { signal, ref: false });
+    }
+    return costMs;
   }
 
   async #repeat({ everyMs, factor }: Pace, pass: () => Promise<number>): Promise<void> {
@@ -149,15 +172,14 @@ export class MemberSampler {
     member.probes = usage?.probes;
     if (member.probes) void this.#links?.follow(node, member.probes.life);
     series.noteUsage(usage, holdings);
-    return usage?.probes?.costMs ?? 0;
+    return (usage?.probes?.costMs ?? 0) + (holdings?.openFds ?? 0) / DESCRIPTORS_PER_MS;
   }
 
-  async #probeEach(read: (probes: Probes) => Promise<Figures>): Promise<void> {
-    for (const member of this.#members) {
-      const { node, probes, series } = member;
-      if (probes === undefined || node.state !== 'running' || this.#stopper.signal.aborted) continue;
-      const figures = await read(probes).catch(() => ({}));
-      if (member.probes?.life === probes.life) series.note(figures);
-    }
+  /** The figures of a member that has started again meanwhile are dropped. */
+  async #probe(member: Sampled, read: (probes: Probes) => Promise<Figures>): Promise<void> {
+    const { node, probes, series } = member;
+    if (probes === undefined || node.state === 'stopped' || this.#stopper.signal.aborted) return;
+    const figures = await read(probes).catch(() => ({}));
+    if (member.probes?.life === probes.life) series.note(figures);
   }
 }
