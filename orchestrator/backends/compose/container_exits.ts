@@ -73,8 +73,11 @@ export class ContainerExits {
 async function causeOf({ id }: ContainerNode, dockerTime: string | undefined): Promise<string | undefined> {
   // Docker takes the last lines first and applies the time to them, so the lines of a new start must fit in as well.
   const until = dockerTime === undefined ? [] : ['--until', dockerTime];
-  const log = await logTail(id, CRASH_LINES, until).catch(() => '');
-  return causeOfEnd({ logTail: () => log });
+  const log = await logTail(id, CRASH_LINES, ['--timestamps', ...until]).catch(() => '');
+  // Docker returns stdout and stderr apart, and its times sort as texts.
+  const lines = log.split('\n').map((line) => /^(\d{4}-\S+ )?(.*)/s.exec(line)!);
+  lines.sort(([, one = ''], [, other = '']) => Number(one > other) - Number(one < other));
+  return causeOfEnd({ logTail: () => lines.map(([, , text]) => text).join('\n') });
 }
 
 function stateOf({ id }: ContainerNode): Promise<State> {

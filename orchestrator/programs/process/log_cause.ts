@@ -52,12 +52,23 @@ function parseRecord(line: string): LogRecord | undefined {
   return line.startsWith('{') ? orUndefined(() => JSON.parse(line) as LogRecord) : undefined;
 }
 
-function isError({ level }: LogRecord): boolean {
-  return typeof level === 'number' ? level >= ERROR_LEVEL : /error|fatal|panic|critical/i.test(String(level));
+/** Whether the line is a JSON record with which a program gives up. */
+export function isFatalRecord(line: string): boolean {
+  return levelOf(parseRecord(line) ?? {}) > ERROR_LEVEL;
 }
 
-/** Formats a JSON record of pino or zap as `msg: err.message`. */
-function formatRecord({ msg, message = msg, err, error = err }: LogRecord): string {
+function isError(record: LogRecord): boolean {
+  return levelOf(record) >= ERROR_LEVEL;
+}
+
+function levelOf({ severity, levelname = severity, level = levelname }: LogRecord): number {
+  if (typeof level === 'number') return level;
+  if (/fatal|panic|critical/i.test(String(level))) return ERROR_LEVEL + 10;
+  return /error/i.test(String(level)) ? ERROR_LEVEL : 0;
+}
+
+/** Formats a JSON record of pino, zap or structlog as `msg: err.message`. */
+function formatRecord({ event, msg = event, message = msg, err, error = err }: LogRecord): string {
   const because = typeof error === 'object' && error !== null ? (error as { message?: unknown }).message : error;
   const parts = [message, because].filter((part): part is string => typeof part === 'string' && part !== '');
   const [first = '', second = ''] = parts;
