@@ -43,6 +43,8 @@ export interface Finding {
   readonly excuse?: Excuse;
   /** Set if the finding is too plain for the terminal, such as that a dead node answered nothing. */
   readonly isDetail?: true;
+  /** Set if the finding passes and is still worth a look, such as a worker that was restarted. */
+  readonly isRemark?: true;
 }
 
 /** The result of some findings, and so of a run: it fails if one fails, and passes if none is inconclusive. */

@@ -32,7 +32,7 @@ const TOPICS: readonly Topic[] = [
   // Lost connections are the symptom of every fault.
   {
     words:
-      /connect(?:ion|ing)?\b.*\b(?:lost|closed|refused|reset)|(?:error|fail|could not|unable|lost).*\bconnect|ECONN|broken pipe|\bEOF\b/i,
+      /connect(?:ion|ing)?\b.*\b(?:lost|closed|refused|reset)|(?:error|fail|could not|unable|lost).*\bconnect|ECONN|EAI_AGAIN|ENOTFOUND|broken pipe|\bEOF\b/i,
     weight: 2,
   },
   {
@@ -58,11 +58,15 @@ const TOPICS: readonly Topic[] = [
 ];
 
 /** A line that continues another one, as those of a stack trace do. */
-const CONTINUATION = /^(?:\s(?!\s*\W?(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL))|Traceback |\P{L}*$)/u;
+const CONTINUATION =
+  /^(?:\s(?!\s*\W?(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL))|Traceback |Emitted 'error' event |Node\.js v\d|(?:node:|file:|\/)\S+:\d+$|\P{L}*$)/u;
 
 /** The factors by which a line's weight is multiplied. */
 const FACTORS = {
-  implicatedNode: 1.2,
+  implicated: 1.2,
+  named: 3,
+  /** The fault explains the lines that end with it, but not those that go on. */
+  goesOn: 4,
   /** What several processes log is an event of the cluster, not a detail of one. */
   severalLogs: 1.4,
   /** A client only sees symptoms. */
@@ -76,11 +80,8 @@ const FACTORS = {
 /** The distances at which a turn adds half of its weight, and at which a line outside the failure has half of its own. */
 const HALF_MS = { turn: 1000, outside: 3000 };
 
-/**
- * Returns the best clues first, one for each pattern.
- * @param implicated the names of the members that the failure points to
- */
-export function rankClues(lines: readonly NewLine[], times: FailureTimes, implicated: ReadonlySet<string>): Clue[] {
+/** Returns the best clues first, one for each pattern. */
+export function rankClues(lines: readonly NewLine[], times: FailureTimes): Clue[] {
   const turns = times.turns.map((at) => ({ from: at, to: at }));
   const away = ({ line }: NewLine) => distance(line.at, times.failing);
   const ordered = lines.toSorted((a, b) => away(a) - away(b) || a.line.at - b.line.at || a.line.number - b.line.number);
@@ -92,15 +93,17 @@ export function rankClues(lines: readonly NewLine[], times: FailureTimes, implic
       ({ source, line }) => source === found.source && line.at === found.line.at && line.number > found.line.number,
     );
   let candidates = [...groupBy(ordered, ({ pattern }) => pattern).values()].flatMap((alike) => {
-    const found = alike[0]!;
-    const { source, line, wasHarmless } = found;
+    const found = alike.find(({ suspicion }) => suspicion === 'named') ?? alike[0]!;
+    const { source, line, wasHarmless, wasAtStart, suspicion } = found;
     const text = readableLine(line.text);
     if (CONTINUATION.test(text) || isOwnNoise(source, text) || isWrapper(found)) return [];
     const topic = TOPICS.find(({ words }) => words.test(text.slice(0, TEXT_LENGTH_MAX)))!;
+    if (wasAtStart && topic.weight <= 1) return [];
     let score = topic.weight / (1 + away(found) / (topic.halfMs ?? HALF_MS.outside));
     score *= 1 + 0.5 / (1 + distance(line.at, turns) / HALF_MS.turn);
     if (source.member === undefined) score *= FACTORS.client;
-    else if (implicated.has(source.member)) score *= FACTORS.implicatedNode;
+    if (suspicion !== undefined) score *= FACTORS[suspicion];
+    if (found.goesOn && !REQUEST.test(text)) score *= FACTORS.goesOn;
     const logs = new Set(alike.map((each) => each.source.name)).size;
     if (logs > 1) score *= FACTORS.severalLogs;
     if (wasHarmless) score *= FACTORS.harmlessBefore;

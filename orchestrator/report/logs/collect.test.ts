@@ -214,3 +214,42 @@ test("an error that only Gameday's probe provoked is no clue", async () => {
   });
   expect(clues).toMatchObject([{ text: 'promoted' }]);
 });
+
+test('the replica that differs may warn in the words of its first start', async () => {
+  const warns: Logged[] = [
+    [-3, 'listening'],
+    [-3, 'WARN got 1, expected 0'],
+    [25, 'listening'],
+    [25, 'WARN got 58, expected 31'],
+  ];
+  const checkers = { convergence: { nodes: [0, 1, 2], odd: [2] } };
+  const { clues } = await collected({ ...losingWrites(20, 30), checkers } as unknown as RunRecord, {
+    'node_0.log': [[20, 'java.io.IOException: Channel is not open']],
+    'node_1.log': warns,
+    'node_2.log': warns,
+  });
+  expect(clues!.map(({ source, text }) => `${source}: ${text}`)).toEqual([
+    'node 2: WARN got 58, expected 31',
+    'node 0: java.io.IOException: Channel is not open',
+  ]);
+});
+
+test('what goes on after the heal ranks above what ended with the fault', async () => {
+  const record = { ...failingBy({}), faults: [fault('kill', 20)] };
+  const verdict = { ...record.verdict!, findings: [{ kind: 'recovery', result: 'fail', text: 'not back' } as const] };
+  const lines: Logged[] = [[20, 'ERROR no route'], ...eachSecond(() => 'ERROR no script').slice(30)];
+  expect(await clueTexts({ ...record, verdict }, lines)).toEqual(['ERROR no script', 'ERROR no route']);
+});
+
+test('a difference gives the clues its member and its time', async () => {
+  const record = { ...failingBy({}), faults: [fault('kill', 20)] };
+  const differences = [{ kind: 'stopped', subject: 'worker', span: { from: at(30), to: at(60) } }];
+  const { clues } = await collected(
+    { ...record, verdict: { ...record.verdict, differences } } as unknown as RunRecord,
+    {
+      'container-api.log': [[20, 'ERROR no route']],
+      'container-worker-2.log': [[21, 'WARN the consumer was cancelled']],
+    },
+  );
+  expect(clues!.map(({ source }) => source)).toEqual(['worker-2', 'api']);
+});

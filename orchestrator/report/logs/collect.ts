@@ -6,7 +6,7 @@ import { readLogMarks } from '../../files/log_marks.ts';
 import { type LogSource, listLogs, readLogLines } from '../../inputs/logs/lines.ts';
 import type { Clue } from '../../model/clues.ts';
 import { RUN_FILES, type RunRecord, struckMembers } from '../../model/record.ts';
-import type { CriterionResult, Span } from '../../model/verdict.ts';
+import type { Span } from '../../model/verdict.ts';
 import { loadStart, runEnd } from '../input.ts';
 import type { LogData, LogRow } from '../timeline/data.ts';
 import { memberNames } from '../timeline/member_lanes.ts';
@@ -15,6 +15,7 @@ import { rankClues } from './clues.ts';
 import type { FailureTimes } from './failure_times.ts';
 import { Novelty } from './novelty.ts';
 import { ProbeErrors } from './probe_errors.ts';
+import { suspicionOf } from './suspects.ts';
 
 /** The compressed logs that a page holds. That is about 150 MB of ordinary text. */
 const PACKED_BYTES_MAX = 20_000_000;
@@ -68,7 +69,8 @@ export async function collectLogs(
     }
     if (packs.length > 0 || problem !== undefined) logs.push({ source, packs, problem });
   }
-  const found = novelty?.finish();
+  const suspicions = new Map(logs.map(({ source }) => [source, suspicionOf(source, record)]));
+  const found = novelty?.finish((source) => suspicions.get(source));
   const sources = logs.map(({ source, packs, problem }) => ({
     name: source.name,
     file: `${RUN_FILES.logs}/${source.file}`,
@@ -79,7 +81,7 @@ export async function collectLogs(
   const ending =
     marks.size > 0 && stopsAt !== undefined ? 'Gameday stops the system' : 'The run has no times for the lines below';
   const news = found?.lines.filter(({ line }) => !probeErrors.explains(line.text));
-  const clues = news && rankClues(news, times!, implicatedMembers(record));
+  const clues = news && rankClues(news, times!);
   const isWhole = logs.length > 0 && logs.every(({ problem }) => problem === undefined);
   return {
     data: { sources, end: { at: endsAt - origin, text: ending } },
@@ -104,25 +106,4 @@ function orderedStops(record: RunRecord, { member }: LogSource): Span[] {
     const isStop = (kind === 'restart' || kind === 'upgrade') && struckMembers(fault).includes(position);
     return isStop && injectedAt !== undefined ? [{ from: injectedAt, to: healedAt }] : [];
   });
-}
-
-function implicatedMembers(record: RunRecord): Set<string> {
-  const names = memberNames(record);
-  const failed = record.verdict!.criteria.filter(({ result }) => result === 'fail');
-  const positions = failed.flatMap((criterion) => implicatedNodes(criterion, record));
-  return new Set([
-    ...positions.flatMap((position) => names[position] ?? []),
-    ...(record.exits ?? []).map(({ name }) => name),
-  ]);
-}
-
-/** The nodes that a criterion points to: by the operations that prove it, or by the labels of its alert. */
-function implicatedNodes({ provenBy, firing }: CriterionResult, { nodes }: RunRecord): readonly number[] {
-  if (provenBy !== undefined) return provenBy.nodes;
-  const named = new Set(firing.flatMap(({ labels }) => [labels.node ?? [], labels.instance ?? []].flat()));
-  return nodes
-    .filter(
-      ({ index, url, target }) => named.has(`${index}`) || named.has(target?.instance ?? url.replace(/^\w+:\/\//, '')),
-    )
-    .map(({ index }) => index);
 }

@@ -1,9 +1,12 @@
 /** Says when a run failed, and when all was well. The logs of these times are compared. */
 
+import type { ExitRecord } from '../../model/exits.ts';
+import { findingsOf, reasonsOf } from '../../model/reasons.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { intersect, subtract, union } from '../../model/spans.ts';
 import type { CriterionResult, EpochMs, Span } from '../../model/verdict.ts';
 import { reportWindow } from '../input.ts';
+import { differencesAfterFaults } from './suspects.ts';
 
 export interface FailureTimes {
   /** The start of the load. */
@@ -14,6 +17,8 @@ export interface FailureTimes {
   readonly well: readonly Span[];
   /** Whether the writes of `well` are lost, too. The cause may then have been there from the start. */
   readonly isWellInDoubt: boolean;
+  /** The last part of the load, if the system has not recovered by then from a fault that was healed. */
+  readonly unhealed: readonly Span[];
   /** The moments at which something turned: a failure began or ended, a fault struck or healed, a role changed. */
   readonly turns: readonly EpochMs[];
 }
@@ -36,9 +41,27 @@ export function findFailureTimes(record: RunRecord, failedRequests: readonly Spa
   const run = reportWindow(record);
   const faults = faultSpans(record, run.to);
   const failed = verdict.criteria.filter(({ result }) => result === 'fail');
+  const reasons = reasonsOf(verdict);
+  const isReason = ({ name }: ExitRecord) =>
+    !findingsOf(verdict).some(({ subject, isRemark }) => isRemark && subject === name);
+  const differences = differencesAfterFaults(record);
+  const last = record.faults.findLast(({ healedAt }) => healedAt !== undefined);
+  const loadEnd = record.load?.to ?? run.to;
+  const isUnhealed =
+    last !== undefined &&
+    last.healedAt! < loadEnd &&
+    (differences.length > 0 || reasons.some(({ kind, result }) => kind === 'recovery' && result === 'fail'));
   const dated = [
     ...failed.flatMap((criterion) => criterionSpans(criterion, run.from, faults)),
-    ...exits.filter(({ isAllowed }) => !isAllowed).map(({ at }) => ({ from: at - SLACK_MS, to: at })),
+    ...exits.filter((exit) => !exit.isAllowed && isReason(exit)).map(({ at }) => ({ from: at - SLACK_MS, to: at })),
+    // The cause of what stays different lies in the fault before it.
+    ...differences.map(({ span }) => ({
+      from: faults.findLast(({ from }) => from <= span.from)?.from ?? span.from,
+      to: span.to,
+    })),
+    ...record.faults.flatMap(({ notBack, injectedAt }) =>
+      notBack?.result === 'fail' ? { from: injectedAt!, to: loadEnd } : [],
+    ),
     ...failedRequests,
   ];
   if (dated.length === 0 && verdict.result !== 'fail') return null;
@@ -57,6 +80,7 @@ export function findFailureTimes(record: RunRecord, failedRequests: readonly Spa
     failing,
     well: subtract([{ from: run.from, to: failing[0]!.from }], faults),
     isWellInDoubt: failed.some((criterion) => isLostFromStart(criterion, run.from)),
+    unhealed: isUnhealed ? [{ from: (last.healedAt! + loadEnd) / 2, to: loadEnd }] : [],
     turns: turns.filter((at) => distance(at, failing) === 0),
   };
 }

@@ -7,6 +7,7 @@ import { readableLine } from '../../inputs/logs/readable.ts';
 import { totalMs } from '../../model/spans.ts';
 import type { Span } from '../../model/verdict.ts';
 import { distance, type FailureTimes, SLACK_MS } from './failure_times.ts';
+import type { Suspicion } from './suspects.ts';
 
 /** A new pattern in one log, with its first line of the failure, or else the nearest one. */
 export interface NewLine {
@@ -17,6 +18,11 @@ export interface NewLine {
   readonly count: number;
   /** Whether it also occurred in an earlier fault, which did no harm. */
   readonly wasHarmless: boolean;
+  /** Whether the same process also logged it when it first started. */
+  readonly wasAtStart: boolean;
+  /** Whether it goes on after a heal from which the system has not recovered. */
+  readonly goesOn: boolean;
+  readonly suspicion: Suspicion | undefined;
 }
 
 /** What one log has of one pattern. */
@@ -26,8 +32,12 @@ interface Sighting {
   /** The number of its lines in each period. */
   readonly periods: Partial<Record<Period, number>>;
   count: number;
+  /** The number of its lines in `FailureTimes.unhealed`. */
+  late: number;
   nearest?: { readonly line: LogLine; readonly distance: number; readonly isStopping: boolean };
 }
+
+type Suspect = (source: LogSource) => Suspicion | undefined;
 
 type Period = 'start-up' | 'well' | 'harmless fault' | 'failure' | 'later' | 'shutdown';
 
@@ -57,12 +67,13 @@ export class Novelty {
     if (!this.#sightings.has(source)) this.#sightings.set(source, new Map());
     const own = this.#sightings.get(source)!;
     const isFirst = !own.has(id);
-    if (isFirst) own.set(id, { id, source, periods: {}, count: 0 });
+    if (isFirst) own.set(id, { id, source, periods: {}, count: 0, late: 0 });
     const sighting = own.get(id)!;
     const period = this.#period(line.at, isFirst);
     sighting.periods[period] = (sighting.periods[period] ?? 0) + 1;
     if (period === 'start-up' || period === 'shutdown') return { id, isFirst };
     sighting.count += 1;
+    if (distance(line.at, this.#times.unhealed) === 0) sighting.late += 1;
     if (sighting.nearest?.distance === 0) return { id, isFirst };
     const away = distance(line.at, this.#times.failing);
     if (away < (sighting.nearest?.distance ?? Number.POSITIVE_INFINITY))
@@ -71,20 +82,20 @@ export class Novelty {
   }
 
   /** Returns the new lines, and for each log the ids of its new patterns. */
-  finish(): { readonly lines: NewLine[]; readonly ids: Map<LogSource, number[]> } {
+  finish(suspicionOf: Suspect): { readonly lines: NewLine[]; readonly ids: Map<LogSource, number[]> } {
     const all = [...this.#sightings.values()].flatMap((own) => [...own.values()]);
     const patterns = [...groupBy(all, ({ id }) => this.#patterns.resolve(id)).values()];
     let found = patterns
       .filter((each) => !occurs(each, 'well') || this.#surges(each, 'well'))
-      .flatMap((each) => this.#newLines(each));
+      .flatMap((each) => this.#newLines(each, suspicionOf));
     if (found.length === 0 && this.#times.isWellInDoubt)
-      found = patterns.flatMap((each) => this.#newLines(each)).filter(({ line }) => alarms(line));
+      found = patterns.flatMap((each) => this.#newLines(each, suspicionOf)).filter(({ line }) => alarms(line));
     const bySource = [...groupBy(found, ({ source }) => source)];
     return { lines: found, ids: new Map(bySource.map(([source, own]) => [source, own.map(({ id }) => id)])) };
   }
 
   /** @param sightings those of one pattern */
-  #newLines(sightings: readonly Sighting[]): (NewLine & { readonly id: number })[] {
+  #newLines(sightings: readonly Sighting[], suspicionOf: Suspect): (NewLine & { readonly id: number })[] {
     if (!occurs(sightings, 'failure') && !occurs(sightings, 'later')) return [];
     const count = sightings.reduce((sum, each) => sum + each.count, 0);
     const beginsWithLoad = ({ nearest }: Sighting) =>
@@ -97,12 +108,14 @@ export class Novelty {
         .map(({ source }) => source),
     );
     const wasHarmless = occurs(sightings, 'harmless fault');
-    return sightings.flatMap(({ id, source, nearest }) => {
-      if (nearest === undefined || started.has(source)) return [];
+    return sightings.flatMap(({ id, source, nearest, late }) => {
+      const about = { wasAtStart: started.has(source), goesOn: late > 1, suspicion: suspicionOf(source) };
+      // A member that comes back wrong may say so in the words of its first start.
+      if (nearest === undefined || (about.wasAtStart && about.suspicion !== 'named')) return [];
       const { line, isStopping } = nearest;
       // Of a shutdown that a fault has ordered, only an error that the last shutdown lacks is news.
       if (isStopping && (occurs(sightings, 'shutdown') || !alarms(line))) return [];
-      return [{ id, pattern: this.#patterns.resolve(id), source, line, count, wasHarmless }];
+      return [{ id, pattern: this.#patterns.resolve(id), source, line, count, wasHarmless, ...about }];
     });
   }
 
