@@ -33,6 +33,15 @@ test('later ends are kept if they are crashes', () => {
   expect(record.exits).toMatchObject([{ at: 0, count: 3, laterCrashes: [{ at: 2, cause: 'panic: bad wal' }] }]);
 });
 
+test('restarts are kept while each end may be on purpose, and not for a node', () => {
+  const { log, record } = setUp();
+  for (const member of [NODE, SERVER]) for (const at of [1, 2]) log.note(member, CRASH, { at, wasRestarted: true });
+  expect(record.exits!.map(({ restarts }) => restarts)).toEqual([undefined, [1, 2]]);
+  log.note(SERVER, CRASH, { at: 3 });
+  log.note(SERVER, CRASH, { at: 4, wasRestarted: true });
+  expect(record.exits![1]!.restarts).toBeUndefined();
+});
+
 test('an end fails the run with its time, code and cause, and counts once', () => {
   const { log, verdict } = setUp();
   expect(verdict().result).toBe('pass');

@@ -2,7 +2,7 @@
 
 import type { RunContext } from '../context/run_context.ts';
 import { waitsForCall } from '../model/crash_points.ts';
-import { type Exiting, type ExitRecord, exitTargets, mayExit } from '../model/exits.ts';
+import { type Exiting, type ExitRecord, exitTargets, mayBeOnPurpose, mayExit } from '../model/exits.ts';
 import type { FaultKind } from '../model/fault_kinds.ts';
 import { processesOf } from '../model/hosting.ts';
 import { type FaultRecord, injectionName, struckMembers } from '../model/record.ts';
@@ -22,6 +22,7 @@ const ENDING_FAULTS: readonly FaultKind[] = [
 
 const HEARING_MS = 1500;
 const LATER_CRASHES_MAX = 10;
+const RESTARTS_MAX = 100;
 
 export class ExitLog {
   readonly #context: Pick<RunContext, 'options' | 'journal'>;
@@ -73,17 +74,21 @@ export class ExitLog {
     const { exits = [] } = journal.record;
     if (at > this.#closedAt || options.signal.aborted) return;
     const earlier = exits.find((exit) => exit.name === name);
+    const targets = exitTargets(member, scenario, manifest);
+    const isRestart = wasRestarted && mayBeOnPurpose(details) && !targets.includes(`node:${member.index}`);
     if (earlier !== undefined) {
       const { count, laterCrashes = [] } = earlier;
       const isKept = endingOfExit({ how, cause }).isCrash && laterCrashes.length < LATER_CRASHES_MAX;
       const more = { count: count + 1, ...(isKept && { laterCrashes: [...laterCrashes, { at, how, cause }] }) };
-      journal.update({ exits: exits.map((exit) => (exit === earlier ? { ...exit, ...more } : exit)) });
+      const restarts = isRestart ? earlier.restarts?.concat(at).slice(-RESTARTS_MAX) : undefined;
+      journal.update({ exits: exits.map((exit) => (exit === earlier ? { ...exit, ...more, restarts } : exit)) });
       return;
     }
-    const target = exitTargets(member, scenario, manifest)[0]!;
+    const target = targets[0]!;
     const marks = {
       ...(member.name !== name && { member: member.name }),
       ...(wasRestarted && { wasRestarted }),
+      ...(isRestart && { restarts: [at] }),
       ...(mayExit(member, scenario, manifest) && { isAllowed: true as const }),
     };
     journal.update({ exits: [...exits, { name, target, at, how, cause, count: 1, ...marks }] });

@@ -26,6 +26,11 @@ export interface ExitRecord {
   readonly wasRestarted?: true;
   /** How often it ended in all. */
   readonly count: number;
+  /**
+   * The times of its last ends. Set only if it takes no load, each end may have been on purpose, and its supervisor started it
+   * again each time.
+   */
+  readonly restarts?: readonly EpochMs[];
   /** The first ten of its later ends that were a panic, a failed assertion or a fatal signal. */
   readonly laterCrashes?: readonly LaterCrash[];
   /** Set if the scenario's `may_exit` names it. */
@@ -36,6 +41,19 @@ interface LaterCrash {
   readonly at: EpochMs;
   readonly how: string;
   readonly cause?: string;
+}
+
+/** Matches the reports of a mistake in a program, and of a lack of memory. */
+const NOT_ON_PURPOSE =
+  /runtime error|^fatal error: |assert|\bpanicked at\b.*\b(?:bounds|overflow|None)\b|segmentation fault|out ?of ?memory|\b(?:Type|Reference|Range|Syntax|Attribute|Name|UnboundLocal|Key|Index|ZeroDivision|Recursion|Memory|StackOverflow|NoMethod)Error\b(?!: fetch failed)|\b(?:NullPointer|NullReference|ClassCast|\w*IndexOutOfBounds|ConcurrentModification)Exception\b/i;
+
+/**
+ * Whether a program may end so by design, to be started afresh. Many leave the error of a lost connection uncaught for that. Docker
+ * reports a signal as 128 plus its number.
+ */
+export function mayBeOnPurpose({ how, cause = '' }: Pick<ExitRecord, 'how' | 'cause'>): boolean {
+  const code = Number(/^exited with code (\d+)$/.exec(how)?.[1]);
+  return (code <= 128 || code > 192) && !NOT_ON_PURPOSE.test(cause);
 }
 
 /** A member of the cluster, or a sidecar with the position of its node. */

@@ -30,7 +30,7 @@ const ROLES = {
   cache: listen,
   job: () => {},
   broken: () => { throw new Error('QUEUE_URL is not set'); },
-  crashes: () => follow(() => { throw new Error('lost the cache'); }),
+  crashes: () => follow(() => { throw new TypeError('lost the cache'); }),
   quits: () => follow(() => process.exit(0)),
   swells: () => follow(() => { for (const kept = []; ; ) kept.push(Buffer.alloc(1e7, 1)); }),
   gossips() {

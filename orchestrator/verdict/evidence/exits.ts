@@ -1,11 +1,17 @@
 /** The findings about members that ended although no fault had ended them, or that did not come back. */
 
+import { isSerious } from '../../inputs/logs/patterns.ts';
 import { rivalsText } from '../../model/bridge.ts';
+import { CALM_MS } from '../../model/clients.ts';
 import { AFTER_HEAL_MS, type ExitRecord } from '../../model/exits.ts';
+import { FAULTS } from '../../model/fault_kinds.ts';
 import { recoveryStart } from '../../model/permanent_faults.ts';
-import { injectionName, loadedMs, type RunRecord } from '../../model/record.ts';
+import { type FaultRecord, injectionName, loadedMs, type RunRecord, struckMembers } from '../../model/record.ts';
 import { durationLiteral } from '../../model/units.ts';
 import { type EvidenceInput, missing, type RawFinding, shown } from './inputs.ts';
+
+/** A member that ends this often after a recovery is in a crash loop. */
+const LOOP_ENDS = 3;
 
 export function exitFindings({ record }: EvidenceInput): RawFinding[] {
   const { exits = [], scenario, casualties, breakdowns = [] } = record;
@@ -18,9 +24,50 @@ export function exitFindings({ record }: EvidenceInput): RawFinding[] {
     const what = `${who} ${exit.how} ${whenText(exit, record)}${sequelText(exit)}`;
     if (exit.isAllowed) return { ...shown(`${what}; \`may_exit\` allows that`), ...about };
     const cause = exit.cause === undefined ? 'its log gives no cause' : `its log says: ${exit.cause}`;
+    const sequel = sequelOfRestarts(exit, record);
+    if (sequel === 'runs')
+      return { ...shown(`${what}${isSerious(exit.cause ?? '') ? `; ${cause}` : ''}`), ...about, isRemark: true };
+    if (sequel === 'open')
+      return {
+        ...missing(`${what}; ${cause}; the run ended too soon to show that it stays up: make the load longer`),
+        ...about,
+      };
     const text = `${what}; ${cause} (if that is expected, write \`may_exit: [${exit.target}]\` in the scenario)`;
     return { result: scenario.examinesMembers ? 'inconclusive' : 'fail', text, ...about };
   });
+}
+
+/**
+ * Judges a member that exits when it loses a dependency, and leaves the rest to its supervisor. That is sound if it ends only around
+ * faults, and runs afterwards. Returns undefined if it is not.
+ */
+function sequelOfRestarts(exit: ExitRecord, record: RunRecord): 'runs' | 'open' | undefined {
+  const { restarts } = exit;
+  const { members = [], phases, scenario } = record;
+  if (restarts === undefined || scenario.examinesMembers) return undefined;
+  const position = members.findIndex(({ name }) => name === (exit.member ?? exit.name));
+  const faults = [exit.at, ...restarts].map((at) => faultAround(at, record));
+  // A member that a fault has started anew has lost no dependency.
+  const hasStarted = (fault: FaultRecord) =>
+    FAULTS[fault.kind].restartsNode && (fault.target === exit.target || struckMembers(fault).includes(position));
+  if (faults.some((fault) => fault === undefined || hasStarted(fault))) return undefined;
+  const { healedAt = 0, recoveredAt } = faults.at(-1)!;
+  if (restarts.filter((at) => at > (recoveredAt ?? Number.POSITIVE_INFINITY)).length >= LOOP_ENDS) return undefined;
+  // A run that is under way may still show that.
+  const end = phases.find(({ name }) => name === 'stopping')?.from;
+  if (end === undefined) return 'runs';
+  const last = members[position]?.states.findLast(({ at }) => at < end);
+  if (last?.state === 'running' && end - Math.max(last.at, restarts.at(-1)!) >= CALM_MS) return 'runs';
+  const allowedMs = scenario.objectives.recovery ? scenario.objectives.recovery.value * 1000 : AFTER_HEAL_MS;
+  return end < healedAt + allowedMs + CALM_MS ? 'open' : undefined;
+}
+
+/** Returns the fault that was in force at that time, or whose recovery was under way. */
+function faultAround(at: number, { faults }: RunRecord): FaultRecord | undefined {
+  return faults.findLast(
+    ({ injectedAt, healedAt = 0, recoveredAt = at }) =>
+      injectedAt !== undefined && injectedAt <= at && at <= Math.max(recoveredAt, healedAt + AFTER_HEAL_MS),
+  );
 }
 
 /** What had not come back when the members were examined, and is no breakdown. Such a run has hardly tested the system. */
@@ -39,10 +86,7 @@ export function damageFindings({ record }: EvidenceInput): RawFinding[] {
 function whenText({ at }: ExitRecord, record: RunRecord): string {
   if (record.load === null || at < record.load.from) return 'before the load';
   const time = `${durationLiteral(Math.round(loadedMs(record, at) / 1000) * 1000)} after the load began`;
-  const fault = record.faults.findLast(
-    ({ injectedAt, healedAt = 0, recoveredAt = at }) =>
-      injectedAt !== undefined && injectedAt <= at && at <= Math.max(recoveredAt, healedAt + AFTER_HEAL_MS),
-  );
+  const fault = faultAround(at, record);
   if (fault === undefined) return `${time}, without a fault`;
   const relation = at <= (fault.healedAt ?? at) ? 'during' : 'after';
   return `${time}, ${relation} the fault "${injectionName(fault)}" (${fault.kind} ${fault.target})`;
