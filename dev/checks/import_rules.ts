@@ -18,7 +18,7 @@ export const ROOMS: Readonly<Record<string, readonly string[]>> = {
   load: [...FOUNDATION, 'context', 'members', 'checking'],
   faults: [...FOUNDATION, 'context', 'members'],
   init: FOUNDATION,
-  verdict: ['model', 'programs', 'inputs'],
+  verdict: FOUNDATION,
   report: [...FOUNDATION, 'verdict'],
   bundle: [...FOUNDATION, 'verdict', 'report'],
   run: [...LOWER_ROOMS, 'verdict', 'report', 'bundle'],

@@ -120,7 +120,7 @@ describe('imports', () => {
     ['orchestrator/commands/main.ts', '../../services/index.ts', 'knows a system only by its manifest'],
     ['orchestrator/commands/main.ts', '../verdict/judge.ts', 'by its index.ts'],
     ['orchestrator/report/write.ts', '../../checkers/check.ts', 'by its index.ts'],
-    ['orchestrator/verdict/judge.ts', '../run/index.ts', 'imports only model, programs, inputs,'],
+    ['orchestrator/verdict/judge.ts', '../run/index.ts', 'imports only model, files, programs, inputs,'],
     ['orchestrator/gate/gate.ts', '../search/index.ts', 'faults, run, an upper'],
     ['orchestrator/run/conductor.ts', '../testing/cli.ts', 'run/ imports only'],
     ['tools/obtain.ts', '../services/kit/http.ts', 'tools import the basics only'],

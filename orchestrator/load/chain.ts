@@ -267,6 +267,7 @@ export class LoadChain {
     const durationMsMax = loadTimeMaxMs({ ...loaded.scenario.load, durationMs: segment.durationMs });
     this.#segments.noteEnd(segment, await k6.follow({ signal: this.#signal, durationMsMax, onPoll }));
     await k6.testFailure();
+    await this.#segments.keepThresholds(segment);
   }
 
   async #noteConnections(): Promise<void> {

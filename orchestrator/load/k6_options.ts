@@ -20,15 +20,16 @@ export function k6Options(
   const { home, manifest, scenario } = options.loaded;
   const script = scriptFile(home, scenario.load);
   const { environment, changes } = addressing(script, manifest, scenario.load, context);
-  // The fault is meant to cross thresholds, and `abortOnFail` would end the load.
-  const thresholds = scenario.load.endsAtRecovery && { K6_NO_THRESHOLDS: 'true' };
+  const { endsAtRecovery } = scenario.load;
+  // The verdict judges the thresholds by their samples. In k6, `abortOnFail` would end the load during the fault.
+  const thresholds = endsAtRecovery && { K6_NO_THRESHOLDS: 'true' };
   const isSampled = needsSamples(scenario.load, context.prometheusUrl !== undefined);
   return {
     binary: tools.get('k6')!.path,
     registry,
     hasOwnCore: scenario.load.hasOwnCore,
     script,
-    entry: entryFor(script, options.root, home, { ...changes, segment: segment?.toString() }),
+    entry: entryFor(script, options.root, home, { ...changes, segment: segment?.toString(), endsAtRecovery }),
     environment: { ...manifest.environment, ...environment, ...variables, ...thresholds },
     samplesFile: isSampled ? join(context.journal.directory.path, samplesFile(segment ?? 0)) : undefined,
     workingDirectory: home,

@@ -14,6 +14,8 @@ import type { ExitStatus } from '../programs/process/exit_status.ts';
 import type { LoadContext } from './context.ts';
 import { LoadFiles } from './files.ts';
 import { k6Options } from './k6_options.ts';
+import { samplesFile } from './recorder.ts';
+import { keepThresholdSamples } from './threshold_samples.ts';
 
 /** The delay before the next segment's files are prepared. Nodes need the CPU while their code warms up. */
 const PREPARE_DELAY_MS = 30_000;
@@ -125,6 +127,13 @@ export class Segments {
     const latest = number === length - 1 && { ...loadFiles(number), planned };
     journal.update({ load: { ...before, ...latest, to, segmentEnds, exitCode } });
     if (number !== this.last!.number) this.#open.delete(number);
+  }
+
+  /** Keeps what the verdict needs of the samples of a process that has ended, if k6 has not judged its thresholds. */
+  async keepThresholds({ number }: Segment): Promise<void> {
+    const { endsAtRecovery, own } = this.#context.options.loaded.scenario.load;
+    if (endsAtRecovery)
+      await keepThresholdSamples(this.#path(samplesFile(number)), this.#path(RUN_FILES.thresholds), own?.thresholds);
   }
 
   /** Removes a process whose turn never came. What its setup() wrote goes into the history before it, for the checkers. */

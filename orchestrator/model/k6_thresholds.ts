@@ -38,3 +38,30 @@ export function withBareUrls(text: string): string {
 export function selectionText({ tags }: ScriptThreshold): string {
   return tags.map(([name, value]) => `${name}:${withBareUrls(value)}`).join(', ');
 }
+
+/**
+ * A sample of setup() or teardown() has only its time and value. One of an iteration also says when that began, and how long its
+ * slowest request had taken by then: null if a request had failed.
+ */
+export type ThresholdSample = readonly [at: number, value: number, began?: number, slowestMs?: number | null];
+
+/** A threshold of a run with `judge: recovery`, which Gameday judges in place of k6. */
+export interface SampledThreshold {
+  /** The metric with its tags. */
+  readonly metric: string;
+  readonly expression: string;
+  /** k6's type of the metric, such as `counter`; absent if it had no sample. */
+  readonly type?: string;
+  readonly isTime?: boolean;
+  /** Empty for a threshold that `isOnService`. */
+  readonly samples: readonly ThresholdSample[];
+}
+
+/** Matches the metrics with which k6 and Gameday's library count and time the load. */
+const OF_SERVICE =
+  /^(http_req(s|_\w+)|grpc_(req_duration|streams\w*)|ws_(connecting|ping|sessions|session_duration|msgs_\w+)|browser_\w+|data_(sent|received)|vus(_max)?|(dropped_)?iterations|(iteration|group|operation)_duration|operations(_succeeded)?|attempts)(\{|$)/;
+
+/** Whether a threshold is surely on availability or latency. With tags, `http_req_failed` may select what teardown() asks for. */
+export function isOnService({ metric, isTime }: Pick<SampledThreshold, 'metric' | 'isTime'>): boolean {
+  return isTime === true || (OF_SERVICE.test(metric) && !metric.startsWith('http_req_failed{'));
+}

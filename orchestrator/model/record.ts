@@ -33,6 +33,8 @@ export const RUN_FILES = {
   history: 'history',
   /** The record of the load, from which its counts, outages and recoveries are computed. */
   requests: 'requests.ndjson',
+  /** With `judge: recovery`: the script's thresholds, with their samples. */
+  thresholds: 'thresholds.json',
   /** The operations behind the checkers' findings. */
   markedOperations: 'marked-operations.ndjson',
   /** The nodes' spans. k6's spans are in the history. */

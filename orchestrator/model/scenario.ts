@@ -53,7 +53,8 @@ export interface Scenario {
   readonly mayIdle?: readonly string[];
   /**
    * With `safety`, only the checkers decide: neither objectives, nor k6's thresholds, nor other alerts. With `recovery`,
-   * k6's thresholds are off, the clients have to be served as before the fault, and the load ends when they are.
+   * the clients have to be served as before the fault, the load ends when they are, and k6's thresholds on availability and
+   * latency are suspended.
    */
   readonly judge?: 'safety' | 'recovery';
   /** The kinds of findings that do not count. It follows from `judge`. */

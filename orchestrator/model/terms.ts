@@ -4,7 +4,7 @@ import type { Scenario } from './scenario.ts';
 /** It is idempotent, and also completes the scenarios of stored runs. */
 export function withTerms(scenario: Scenario): Scenario {
   const { judge, load, faults } = scenario;
-  if (judge === 'recovery') return { ...scenario, ignores: ['threshold'], load: { ...load, endsAtRecovery: true } };
+  if (judge === 'recovery') return { ...scenario, load: { ...load, endsAtRecovery: true } };
   if (judge !== 'safety') return scenario;
   return {
     ...scenario,

@@ -1,11 +1,18 @@
 /** Reads the summaries and logs of all k6 processes of a run. */
 
 import { createReadStream } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { parseJson, textOrEmpty } from '../../basics/or_undefined.ts';
+import { readLogMarks } from '../files/log_marks.ts';
+import { readLogLines } from '../inputs/logs/lines.ts';
+import type { SampledThreshold } from '../model/k6_thresholds.ts';
 import { RUN_FILES } from '../model/record.ts';
 import { type LoadSummary, matchingFiles, mergeSummaryTexts, readSummaryTexts } from '../programs/k6/summary.ts';
 import { type CrossedThreshold, crossedThresholds } from './thresholds.ts';
+
+const LOG = /^k6(-\d+)?\.log$/;
+const MARKED = /^test marked as failed(: )?/;
 
 export interface K6Output {
   readonly summary: LoadSummary;
@@ -16,6 +23,10 @@ export interface K6Output {
   readonly exception?: string;
   /** The number of requests that k6 gave up after too many redirects. It counts each redirect as a success. */
   readonly redirectLoops: number;
+  /** The thresholds of a run with `judge: recovery`, which k6 does not judge. Absent in the runs of older releases. */
+  readonly sampled?: readonly SampledThreshold[];
+  /** With `sampled`: the calls of `exec.test.fail()`. The exit code of a k6 that was asked to stop does not show them. */
+  readonly marks?: readonly { readonly at: number; readonly text: string }[];
 }
 
 /** Reads and merges k6's output; null if k6 left no summary. */
@@ -23,8 +34,19 @@ export async function readK6Output(runDirectory: string): Promise<K6Output | nul
   const texts = await readSummaryTexts(runDirectory);
   const summary = mergeSummaryTexts(texts);
   if (summary === null) return null;
-  const logged = await readLogs(await matchingFiles(join(runDirectory, RUN_FILES.logs), /^k6(-\d+)?\.log$/));
-  return { summary, crossed: texts.flatMap(crossedThresholds), ...logged };
+  const logged = await readLogs(await matchingFiles(join(runDirectory, RUN_FILES.logs), LOG));
+  return { summary, crossed: texts.flatMap(crossedThresholds), ...logged, ...(await readOwnChecks(runDirectory)) };
+}
+
+async function readOwnChecks(runDirectory: string): Promise<Pick<K6Output, 'sampled' | 'marks'>> {
+  const sampled = parseJson<SampledThreshold[]>(textOrEmpty(join(runDirectory, RUN_FILES.thresholds)));
+  if (!Array.isArray(sampled)) return {};
+  const directory = join(runDirectory, RUN_FILES.logs);
+  const marks = [];
+  for (const file of await matchingFiles(directory, LOG))
+    for await (const lines of readLogLines(file, readLogMarks(directory).get(basename(file)) ?? []))
+      for (const { at, text } of lines) if (MARKED.test(text)) marks.push({ at, text: text.replace(MARKED, '') });
+  return { sampled, marks };
 }
 
 /**

@@ -1,4 +1,4 @@
-// The shop's API. Products are in PostgreSQL, and carts are in Redis.
+// The shop's API. Products and orders are in PostgreSQL, and carts are in Redis.
 import { createServer } from 'node:http';
 import pg from 'pg';
 import { Counter, Histogram, register } from 'prom-client';
@@ -28,9 +28,9 @@ const redis = createClient({
 });
 redis.on('error', (error) => console.error(`redis: ${error.message}`));
 
-async function query(text) {
+async function query(text, values) {
   try {
-    return (await database.query(text)).rows;
+    return (await database.query(text, values)).rows;
   } catch (error) {
     databaseErrors.inc();
     throw error;
@@ -46,6 +46,8 @@ function inTime(command) {
 
 const routes = {
   'GET /products': () => query('SELECT id, name FROM products ORDER BY id'),
+  'GET /orders': (words) => query('SELECT id FROM orders WHERE id = $1', [words.get('id')]),
+  'POST /orders': (words) => query('INSERT INTO orders VALUES ($1)', [words.get('id')]),
   'GET /cart': (words) => inTime(redis.hGetAll(`cart:${words.get('user')}`)),
   'POST /cart': (words) => inTime(redis.hIncrBy(`cart:${words.get('user')}`, words.get('product'), 1)),
 };
@@ -67,9 +69,10 @@ async function answer(request, response) {
 }
 
 await redis.connect();
-// The lock keeps the replicas from creating the table at the same time.
+// The lock keeps the replicas from creating the tables at the same time.
 await database.query({
   text: `SELECT pg_advisory_xact_lock(1);
+    CREATE TABLE IF NOT EXISTS orders (id text);
     CREATE TABLE IF NOT EXISTS products (id int PRIMARY KEY, name text);
     INSERT INTO products VALUES (1, 'tea'), (2, 'kettle'), (3, 'cup') ON CONFLICT DO NOTHING`,
   query_timeout: 30_000,

@@ -27,6 +27,8 @@ export interface ScriptChanges {
   readonly blocked?: readonly string[];
   /** The value of the tag `segment`, which keeps apart the series of k6 processes that overlap. */
   readonly segment?: string | undefined;
+  /** Set if the run will end the load, and judge the script's thresholds and teardown() itself. */
+  readonly endsAtRecovery?: true | undefined;
   /** Executors that replace the script's own. */
   readonly scenarios?: Readonly<Record<string, object>> | undefined;
 }
@@ -51,7 +53,7 @@ export function entryFor(
   const itself = importSpecifier(script);
   return `${addressImports(changes, root)}import { keepOutcomeTags, tagAsWritten } from ${tagger};
 import * as script from ${itself};
-
+${changes.endsAtRecovery ? ownChecks(own) : ''}
 keepOutcomeTags(script.options);
 ${changes.hosts ? 'tagAsWritten();\n' : ''}${changedOptions(changes)}
 export * from ${itself};
@@ -63,6 +65,13 @@ export async function handleSummary(data) {
   const files = await script.handleSummary?.(data);
   return files && Object.fromEntries(Object.entries(files).map(([path, content]) => [placed(path), content]));
 }
+`;
+}
+
+function ownChecks(loadtests: string): string {
+  return `import { watchTeardown, withIterations } from ${importSpecifier(join(loadtests, 'own_checks.ts'))};
+
+export const teardown = (data) => watchTeardown(script.teardown, data);
 `;
 }
 
@@ -92,10 +101,11 @@ export function addressOptions({ hosts, blocked }: ScriptChanges): string[] {
 }
 
 function changedOptions(changes: ScriptChanges): string {
-  const { scenarios, segment } = changes;
+  const { scenarios, segment, endsAtRecovery } = changes;
   const fields = [
     ...addressOptions(changes),
     ...(segment ? [`tags: { ...script.options?.tags, segment: '${segment}' }`] : []),
+    ...(endsAtRecovery ? ['systemTags: withIterations(script.options)'] : []),
     // k6 refuses `scenarios` beside their short forms.
     ...(scenarios
       ? [`vus: null, duration: null, stages: null, iterations: null, scenarios: ${JSON.stringify(scenarios)}`]

@@ -2,8 +2,11 @@
 import { EXIT_CODE_CALLED_FAILED, EXIT_CODE_THRESHOLDS } from '../facts.ts';
 import { crossedFindings } from '../thresholds.ts';
 import { type EvidenceInput, failed, isLeftOpen, type RawFinding } from './inputs.ts';
+import { ownCheckFindings } from './own_checks.ts';
 
-export function thresholdFindings({ record, load, results }: EvidenceInput): RawFinding[] {
+export function thresholdFindings(input: EvidenceInput): RawFinding[] {
+  const { record, load, results } = input;
+  if (load?.sampled !== undefined) return ownCheckFindings(input);
   const { crossed = [] } = load ?? {};
   if (record.load?.exitCode === EXIT_CODE_THRESHOLDS && crossed.length === 0)
     return [failed(`k6 crossed a threshold that comes from the objectives: see ${record.load.logPath}`)];
@@ -11,7 +14,7 @@ export function thresholdFindings({ record, load, results }: EvidenceInput): Raw
   return crossedFindings(crossed, judged, record.scenario.notJudged);
 }
 
-export function scriptFindings({ record: { load } }: EvidenceInput): RawFinding[] {
-  if (load?.exitCode !== EXIT_CODE_CALLED_FAILED) return [];
+export function scriptFindings({ record: { load }, load: output }: EvidenceInput): RawFinding[] {
+  if (load?.exitCode !== EXIT_CODE_CALLED_FAILED || output?.sampled !== undefined) return [];
   return [failed(`the load script marked the test as failed (\`exec.test.fail()\`): see ${load.logPath}`)];
 }
