@@ -16,16 +16,18 @@ interface Changes {
   readonly fault?: object;
   readonly notJudged?: readonly object[];
   readonly result?: Result;
-  readonly hasCrashed?: true;
+  readonly findings?: readonly object[];
+  readonly differences?: readonly string[];
+  readonly clue?: string;
 }
 
 function row(outcomes: Record<string, AlertIfFaultLasted['outcome'] | undefined>, changes: Changes = {}) {
-  const { clients, fault, notJudged, result = 'pass', hasCrashed } = changes;
+  const { clients, fault, notJudged, result = 'pass', clue } = changes;
   const alerts = Object.entries(outcomes).flatMap(([alert, outcome]) =>
     outcome === undefined ? [] : { alert, outcome, reason: 'why', ...(outcome === 'fires' && { afterMs: 135_000 }) },
   );
-  const reasons = result === 'pass' ? [] : ['the reason', ...(hasCrashed ? ['api exited with code 1'] : [])];
-  const findings = reasons.map((text) => ({ kind: text.includes('exited') ? 'exit' : 'recovery', result, text }));
+  const { findings = result === 'pass' ? [] : [{ kind: 'recovery', result, text: 'the reason' }] } = changes;
+  const differences = changes.differences?.map((text) => ({ text }));
   const record = {
     id: 'run',
     scenario: { notJudged },
@@ -42,25 +44,29 @@ function row(outcomes: Record<string, AlertIfFaultLasted['outcome'] | undefined>
     ],
     clients: { ...CLIENTS, ...clients },
     inconclusive: [],
-    verdict: { result, criteria: [], findings, ifFaultsLasted: [{ fault: 'dies', alerts }] },
+    clues: clue && [{ source: 'api', text: clue, count: 1 }],
+    verdict: { result, criteria: [], findings, differences, ifFaultsLasted: [{ fault: 'dies', alerts }] },
   };
-  return readRow(attempt, record as unknown as RunRecord, { tested: ['api'], alerts: Object.keys(outcomes) });
+  return readRow(attempt, record as unknown as RunRecord, { alerts: Object.keys(outcomes) });
 }
 
 test('only a failure that rests on the first seconds after the heal asks for a longer run', () => {
-  const supposed = { result: 'fail', ifLasted: {} };
-  const isEarly = (criteria: object[], to = 19_000, evidence: object[] = []) =>
+  const criteria = [{ alert: 'A', reason: 'it would fire', ifLasted: {} }];
+  const supposed = { kind: 'alert', result: 'fail', text: 'A: it would fire' };
+  const open = { kind: 'threshold', result: 'inconclusive' };
+  const isEarly = (findings: { result: string; kind?: string }[], to = 19_000) =>
     hasFailedEarly({
       scenario: { objectives: { recovery: { value: 30 } } },
       faults: [{ healedAt: 13_000 }],
       load: { to },
-      verdict: { criteria, evidence },
+      verdict: { result: findings[0]?.result ?? 'pass', criteria, findings },
     } as unknown as RunRecord);
   expect(isEarly([supposed])).toBe(true);
+  expect(isEarly([open])).toBe(true);
   expect(isEarly([])).toBe(false);
   expect(isEarly([supposed], 47_000)).toBe(false);
-  expect(isEarly([supposed, { result: 'fail' }])).toBe(false);
-  expect(isEarly([supposed], 19_000, [{ result: 'fail' }])).toBe(false);
+  expect(isEarly([supposed, { ...open, result: 'fail' }])).toBe(false);
+  expect(isEarly([open, { ...open, kind: 'load' }])).toBe(false);
 });
 
 test('a missing alert is a finding', () => {
@@ -92,24 +98,41 @@ test('no alert is missed while requests only wait, since a timeout may raise one
   expect(findings).toEqual([expect.stringContaining('too short to reach their timeout')]);
 });
 
-test('the service is blamed only if all containers were ready again', () => {
-  const fault = {
-    clientsServedAt: undefined,
-    notBack: { result: 'fail', text: '30 s later, 61 % of the requests failed' },
-  };
-  expect(row({ Errors: 'fires' }, { fault, result: 'fail' }).findings).toEqual([
-    'api never reconnected after redis was down: 30 s later, 61 % of the requests failed',
+const failing = (kind: string, text: string, subject?: string) => ({ kind, result: 'fail', text, subject });
+
+test('a row says what was seen, and its best clue', () => {
+  const notBack = { result: 'fail', text: '30 s later, 61 % of the requests failed' };
+  const findings = [
+    failing('alert', 'Errors: it fired'),
+    failing('recovery', `not back after "dies": ${notBack.text}`),
+  ];
+  const changes = { fault: { notBack }, result: 'fail', findings, clue: 'ERROR NOSCRIPT in 12 ms' } as const;
+  expect(row({ Errors: 'fires' }, changes).findings).toEqual([
+    'redis kill: not back after the heal: 30 s later, 61 % of the requests failed',
+    'redis kill: api logs: ERROR NOSCRIPT in 12 ms',
   ]);
-  const { findings } = row({ Errors: 'fires' }, { result: 'fail', fault: { ...fault, recoveredAt: undefined } });
-  expect(findings[0]).toMatch(/^the system did not come back/);
+  const differences = ['api: logs "ERROR NOSCRIPT in 3 ms" 15 times a second'];
+  expect(row({ Errors: 'fires' }, { ...changes, differences }).findings.slice(1)).toEqual([
+    `redis kill: ${differences[0]}`,
+  ]);
 });
 
-test('a service that stays away is described by what the run saw', () => {
-  const findings = (notBack: object, changes: Changes = {}) =>
-    row({ Errors: 'fires' }, { fault: { notBack: { text: 'why', ...notBack } }, result: 'fail', ...changes }).findings;
-  expect(findings({ result: 'fail', isSlow: true })).toEqual([expect.stringMatching(/^api never recovered/)]);
-  expect(findings({ result: 'fail' }, { hasCrashed: true })[1]).toBe('redis kill: api exited with code 1');
-  expect(findings({ result: 'inconclusive' })).toEqual(['redis kill: the reason']);
+test('a row whose work stands still has not come back, and says so once', () => {
+  const differences = ['worker: its jobs stopped'];
+  const findings = [failing('recovery', `${differences[0]} after the fault`, 'worker')];
+  expect(row({ Errors: 'fires' }, { result: 'fail', findings, differences })).toMatchObject({
+    backAfterMs: undefined,
+    findings: ['redis kill: worker: its jobs stopped after the fault'],
+  });
+});
+
+test('the table has the remarks, and the thresholds that were suspended', () => {
+  const findings = [
+    { kind: 'exit', result: 'pass', text: 'worker exited', isRemark: true },
+    { kind: 'threshold', result: 'not judged', subject: 'checks' },
+  ];
+  const table = dependencyTable([row({ Errors: 'fires' }, { findings })], { width: 120, colors: createColors(false) });
+  expect(table).toMatch(/^! {2}redis .*suspended .* on checks$.*PASS.*redis kill: worker exited$/ms);
 });
 
 test('a row without an alert has no tick', () => {

@@ -3,10 +3,11 @@
 import { counted } from '../../basics/counted.ts';
 import { listText } from '../../basics/list_text.ts';
 import { type ClientsRecord, sawText } from '../model/clients.ts';
-import { reasonsOf } from '../model/reasons.ts';
+import { tellingDifferences } from '../model/differences.ts';
+import { findingsOf, type Reason, reasonsOf } from '../model/reasons.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { AlertIfFaultLasted } from '../model/verdict.ts';
-import { explainOutcome, type Outcome, outcomeOf } from '../report/index.ts';
+import { explainOutcome, type Outcome, outcomeOf, similarText } from '../report/index.ts';
 import { type Attempt, STATES } from './scenarios.ts';
 
 export interface DependencyRow extends Attempt {
@@ -18,7 +19,7 @@ export interface DependencyRow extends Attempt {
   readonly scenario?: string;
   /** Absent if the fault had no effect, or the system was unhealthy before it. */
   readonly clients?: ClientsRecord;
-  /** The time from the heal until the clients were served as before; absent if they never were. */
+  /** The time from the heal until the clients were served as before; absent if they never were, or if work stands still. */
   readonly backAfterMs?: number;
   /** What each of the system's own alerts would do if the fault lasted, the first to fire first. */
   readonly alerts: readonly AlertIfFaultLasted[];
@@ -26,16 +27,19 @@ export interface DependencyRow extends Attempt {
   readonly lacksAlert: boolean;
   /** A sentence for each thing that the row has found. */
   readonly findings: readonly string[];
+  /** The metrics whose thresholds in the script did not count during the fault; absent if there are none. */
+  readonly suspended?: readonly string[];
 }
 
 export interface Subject {
-  /** The services that answer the load. */
-  readonly tested: readonly string[];
   /** The system's own alerts, without those that always fire. */
   readonly alerts: readonly string[];
 }
 
 const NAMED_MAX = 3;
+const SHOWN_MAX = { reasons: 2, differences: 2, remarks: 2 };
+/** A sentence that quotes a log line has at least this many of its letters. */
+const QUOTED_LETTERS = 30;
 
 export function unrunRow(attempt: Attempt, findings: readonly string[] = []): DependencyRow {
   return { ...attempt, result: 'none', alerts: [], lacksAlert: false, findings };
@@ -52,41 +56,75 @@ export function readRow(attempt: Attempt, record: RunRecord, subject: Subject): 
   }
   const alerts = alertsIfLasting(record, subject);
   const isSilent = alerts.length > 0 && alerts.every(({ outcome }) => outcome === 'silent');
-  const stayedAway = awaySentence(attempt, record, subject);
-  // After a service has stayed away, alerts and checks fail for that same reason. Only a crash says more.
-  const reasons = reasonsOf(verdict);
-  const crash = reasons.find(({ kind }) => kind === 'exit');
-  const reason = crash ?? (stayedAway === undefined ? reasons[0] : undefined);
+  const found = findingsOf(verdict);
+  // Served clients are no recovery while work stands still.
+  const isBack = !found.some(
+    (each) => each.kind === 'recovery' && each.result === 'fail' && (each.subject ?? fault.name) !== fault.name,
+  );
+  const suspended = found.flatMap(({ kind, result, subject }) =>
+    kind === 'threshold' && result === 'not judged' ? (subject ?? []) : [],
+  );
   return {
     ...attempt,
     result,
     run: record.id,
     clients,
-    backAfterMs: fault.clientsServedAt && fault.clientsServedAt - fault.healedAt!,
+    backAfterMs: isBack ? fault.clientsServedAt && fault.clientsServedAt - fault.healedAt! : undefined,
     alerts,
     lacksAlert: clients.isNoticed && !clients.hasHung && isSilent,
     findings: [
-      stayedAway,
-      reason && `${named}: ${withSettleHint(reason.text)}`,
-      alertSentence(attempt, clients, alerts),
-    ].filter((sentence) => sentence !== undefined),
+      ...observations(record).map((text) => `${named}: ${text}`),
+      ...[alertSentence(attempt, clients, alerts) ?? []].flat(),
+    ],
+    ...(suspended.length > 0 && { suspended }),
   };
 }
 
+/** Returns what the run saw, the most telling first: why it did not pass, what changed, and the best clue of the logs. */
+function observations({ verdict, clues = [], faults }: RunRecord): string[] {
+  const { notBack } = faults[0]!;
+  const all = reasonsOf(verdict!).filter(({ result }) => result === verdict!.result);
+  // Alerts fail for the same cause as the rest, and say less about it.
+  const direct = all.filter(({ kind, result }) => result === 'fail' && kind !== 'alert');
+  const reasons = (direct.length > 0 ? direct.slice(0, SHOWN_MAX.reasons) : all.slice(0, 1)).map(({ text }) =>
+    notBack?.result === 'fail' && text.includes(notBack.text)
+      ? `not back after the heal: ${notBack.text}`
+      : withSettleHint(text),
+  );
+  const remarks = findingsOf(verdict!).flatMap(({ isRemark, text }) => (isRemark ? text : []));
+  const differences = tellingDifferences(verdict!.differences)
+    .map(({ text }) => text)
+    .filter((text) => !reasons.some((reason) => reason.includes(text)));
+  const said = [...reasons, ...differences.slice(0, SHOWN_MAX.differences), ...remarks.slice(0, SHOWN_MAX.remarks)];
+  const [clue] = verdict!.result === 'pass' ? [] : clues;
+  if (clue === undefined || said.some((text) => quotes(text, clue.text))) return said;
+  return [...said, `${clue.source} logs: ${clue.text}${similarText(clue)}`];
+}
+
+/** Whether a sentence has a log line, which it may have shortened, or taken from another time. */
+function quotes(sentence: string, line: string): boolean {
+  const letters = (text: string) => text.replaceAll(/\S*\d\S*|\P{L}/gu, '');
+  return letters(sentence).includes(letters(line).slice(0, QUOTED_LETTERS));
+}
+
 /**
- * Returns whether a row failed only by alerts that would fire if its last seconds lasted, while the system still had
- * time to recover. A worker may wait longer before it reconnects than the clients do.
+ * Returns whether a longer load may pass, while the system still had time to recover: the row failed only by alerts that would fire
+ * if its last seconds lasted, or those seconds leave a threshold or a restart open. A worker may reconnect later than the clients.
  */
 export function hasFailedEarly({ verdict, scenario, faults, load }: RunRecord): boolean {
-  const failed = verdict?.criteria.filter(({ result }) => result === 'fail') ?? [];
-  if (failed.length === 0 || !failed.every(({ ifLasted }) => ifLasted !== undefined)) return false;
-  if (verdict!.evidence?.some(({ result }) => result === 'fail')) return false;
+  if (verdict === undefined) return false;
+  const reasons = reasonsOf(verdict).filter(({ result }) => result === verdict.result);
+  const isEarly = ({ kind, result, criterion, excuse }: Reason) =>
+    result === 'fail'
+      ? criterion?.ifLasted !== undefined
+      : (kind === 'threshold' || kind === 'exit') && excuse === undefined;
+  if (reasons.length === 0 || !reasons.every(isEarly)) return false;
   return load!.to! < faults[0]!.healedAt! + scenario.objectives.recovery!.value * 1000;
 }
 
 /** The load of a row ends by itself, so another `duration` would not make it longer. */
 function withSettleHint(reason: string): string {
-  return /\ba load of\b|\blonger\b/.test(reason)
+  return /\ba load of\b|\blonger\b(?! `settle`)/.test(reason)
     ? `${reason} (\`settle\` in your scenario says how long the load goes on after the recovery)`
     : reason;
 }
@@ -103,17 +141,6 @@ function alertsIfLasting({ verdict, scenario, faults }: RunRecord, subject: Subj
     return { alert, outcome: 'unknown', reason: waived?.reason ?? criterion?.reason ?? 'it was not judged' };
   });
   return alerts.sort((a, b) => (a.afterMs ?? Number.MAX_VALUE) - (b.afterMs ?? Number.MAX_VALUE));
-}
-
-function awaySentence({ service, fault }: Attempt, record: RunRecord, { tested }: Subject): string | undefined {
-  const { notBack, recoveredAt } = record.faults[0]!;
-  if (notBack?.result !== 'fail' || record.verdict!.result !== 'fail') return undefined;
-  // Unless all members were ready again, the dependency itself may be what has not come back.
-  const headline =
-    recoveredAt === undefined
-      ? 'the system did not come back'
-      : `${listText(tested)} never ${fault === 'kill' && !notBack.isSlow ? 'reconnected' : 'recovered'}`;
-  return `${headline} after ${service} was ${STATES[fault]}: ${notBack.text}`;
 }
 
 function alertSentence(

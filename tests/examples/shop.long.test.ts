@@ -77,7 +77,9 @@ describeWith('docker', canMakeStandIns())('the shop', () => {
       change('scenarios/load.yaml', 'criteria:', 'objectives: { recovery: 10s }\ncriteria:');
       const { code, rows, results } = await sweep('redis');
       expect(results).toEqual(['pause pass', 'kill fail', 'slow pass']);
-      expect(rows[1]!.findings[0]).toMatch(/^api never reconnected .* 10 virtual users waited for an answer$/);
+      expect(rows[1]!.findings[0]).toMatch(
+        /^redis kill: not back after the heal: .* 10 virtual users waited for an answer$/,
+      );
       expect(code).toBe(1);
       const again = await playground.run('run', rows[1]!.scenario!, ...system);
       expect(again.stdout).toContain('the service did not come back');

@@ -23,7 +23,8 @@ export function dependencyTable(rows: readonly DependencyRow[], { width, colors 
     return cell === NOTE ? colors.yellow(cell) : paints[rows[line - 1]!.result](cell);
   });
   const findings = sentences(rows).map((sentence) => indented(sentence, width));
-  return [table, '', resultLine(rows, colors), ...findings].join('\n');
+  const notes = suspendedNote(rows).map((note) => colors.dim(indented(note, width)));
+  return [table, ...notes, '', resultLine(rows, colors), ...findings].join('\n');
 }
 
 /** The same for the summary of a CI job. */
@@ -31,7 +32,14 @@ export function dependencyMarkdown(rows: readonly DependencyRow[]): string {
   const table = asTable([HEAD, ...rows.map(cells)]).join('\n');
   const findings = sentences(rows).map((sentence) => `- ${asWritten(sentence)}`);
   const result = asWritten(resultLine(rows));
-  return ['### When a dependency breaks', result, table, findings.join('\n')].join('\n\n').trimEnd();
+  return ['### When a dependency breaks', result, table, ...suspendedNote(rows).map(asWritten), findings.join('\n')]
+    .join('\n\n')
+    .trimEnd();
+}
+
+function suspendedNote(rows: readonly DependencyRow[]): string[] {
+  const metrics = [...new Set(rows.flatMap(({ suspended = [] }) => suspended))];
+  return metrics.length === 0 ? [] : [`suspended during a fault: the script's thresholds on ${listText(metrics)}`];
 }
 
 function paintsOf(colors: Page['colors']) {
