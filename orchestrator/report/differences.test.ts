@@ -1,15 +1,18 @@
 import { expect, test } from '@jest/globals';
+import { html } from '../../basics/markup.ts';
 import type { Difference } from '../model/differences.ts';
 import { renderMarkdown } from './markdown.ts';
-import { renderDifferences } from './page/differences.ts';
+import { renderDifferences, renderLesserDifferences } from './page/differences.ts';
 import { syntheticDifference, withDifferences } from './testdata/differences.ts';
 import { START, syntheticRecord } from './testdata/synthetic.ts';
 
 function reports(differences: readonly Difference[]) {
   const record = withDifferences(syntheticRecord('pass'), differences);
   const input = { record, panels: null, load: null, runbooks: new Map<string, string>() };
-  const section = renderDifferences(input);
-  return { markdown: renderMarkdown(input), page: section === false ? '' : section.text };
+  return {
+    markdown: renderMarkdown(input),
+    page: html`${renderDifferences(input)}${renderLesserDifferences(input)}`.text,
+  };
 }
 
 const withValues = (values: readonly (number | null)[], kind: Difference['kind'] = 'stopped') =>
@@ -28,7 +31,7 @@ test('both reports show five differences, and fold the others and the details', 
   const texts = ['one', 'two', 'three', 'four', 'five', 'six'].map((word) => `api: ${word}`);
   const detail = syntheticDifference({ text: 'db: detail', isDetail: true });
   for (const report of Object.values(reports([detail, ...texts.map((text) => syntheticDifference({ text }))]))) {
-    const [open = '', folded = ''] = report.slice(report.indexOf('What changed')).split('2 lesser changes');
+    const [open = '', folded = ''] = report.slice(report.indexOf('What changed')).split('<details');
     expect(open.match(/\b(api|db): \w+/g)).toEqual(texts.slice(0, 5));
     expect(folded.match(/\b(api|db): \w+/g)).toEqual(['db: detail', 'api: six']);
   }
@@ -36,7 +39,7 @@ test('both reports show five differences, and fold the others and the details', 
 
 test('details alone get no heading', () => {
   for (const report of Object.values(reports([syntheticDifference({ isDetail: true })]))) {
-    expect(report).toContain('1 lesser change');
+    expect(report).toMatch(/<details.*lesser change/i);
     expect(report).not.toContain('What changed');
   }
 });

@@ -233,12 +233,24 @@ describe('the page', () => {
     expect(text.includes('Node n:1 and ‹nobody›.')).toBe(true);
   });
 
-  test('folds what was met away where something was not', () => {
-    const sections = [page(), page({ record: syntheticRecord('pass') })].map(
-      (text) => /<details class="met"[^>]*>/.exec(text)?.[0],
-    );
-    expect(sections).toEqual(['<details class="met">', '<details class="met" open>']);
-    expect(page()).toContain('<summary class="met-count">3 criteria met</summary>');
+  const openSections = (text: string) =>
+    [...text.matchAll(/<details class="fold" open>.*?<div id="([^"]+)"/g)].map(([, id]) => id);
+
+  test('folds the sections and the criteria that do not explain the verdict', () => {
+    expect(openSections(page())).toEqual(['criteria', 'faults']);
+    expect(page()).toContain('<details class="met"><summary class="met-count">3 criteria met</summary>');
+    const passed = page({ record: syntheticRecord('pass') });
+    expect(openSections(passed)).toEqual(['criteria', 'faults']);
+    expect(passed).toMatch(/<th scope="row">KvNoLeader.*<details class="met"><summary[^>]*>2 more criteria met/s);
+  });
+
+  test('has two cards open, and names the other criteria that were not met', () => {
+    const record = syntheticRecord('fail');
+    const failed = record.verdict!.criteria.find(({ result }) => result === 'fail')!;
+    const criteria = ['A', 'B', 'C', 'D'].map((alert) => ({ ...failed, alert }));
+    const text = page({ record: { ...record, verdict: { ...record.verdict!, criteria } } });
+    const cards = text.split('2 more not met: ✘ C · ✘ D').map((part) => part.match(/<article/g)?.length);
+    expect(cards).toEqual([2, 2]);
   });
 
   test('an interrupted run has numbers so far, none of them good', () => {

@@ -10,7 +10,7 @@ import { renderDashboards, renderData } from './page/charts.ts';
 import { renderCheckers } from './page/checkers.ts';
 import { renderClues } from './page/clues.ts';
 import { renderCriteria } from './page/criteria.ts';
-import { renderDifferences } from './page/differences.ts';
+import { renderDifferences, renderLesserDifferences } from './page/differences.ts';
 import { renderEnvironment } from './page/environment.ts';
 import { renderEvidence } from './page/evidence.ts';
 import { type PageAssets, renderFrame, renderNavigation } from './page/frame.ts';
@@ -69,7 +69,7 @@ ${renderRequestTables(input)}${hasPassed && renderEvidence(input)}${renderCriter
 ${renderAttempts(input)}${renderTraces(input)}
 ${renderCheckers(input)}${!hasPassed && renderEvidence(input)}
 ${renderBaseline(whole)}
-${renderRecoveries(input)}${renderPerformance(input)}
+${renderRecoveries(input)}${renderPerformance(input)}${renderLesserDifferences(input)}
 ${panels === null ? html`<section><h2>Charts</h2><p class="notice">No charts: the stored metrics of this run could not be read.</p></section>` : renderDashboards(panels, { hoisted: new Set(panels.dashboards[0]?.rows[0]?.panels) })}
 ${renderLoad(input)}
 ${renderEnvironment(input)}

@@ -56,11 +56,12 @@ function folded(title: string, lines: readonly string[]): string[] {
 
 function differences({ record }: ReportInput): string[] {
   const telling = bullets(unsaidDifferences(record));
-  const lesser = foldedDifferences(record).map(({ text }) => text);
-  return [
-    ...(telling.length === 0 ? [] : ['', `**${DIFFERENCES_TITLE}**`, ...telling]),
-    ...folded(counted(lesser.length, 'lesser change'), bullets(lesser)),
-  ];
+  return telling.length === 0 ? [] : ['', `**${DIFFERENCES_TITLE}**`, ...telling];
+}
+
+function lesserDifferences({ record }: ReportInput): string[] {
+  const texts = foldedDifferences(record).map(({ text }) => text);
+  return folded(counted(texts.length, 'lesser change'), bullets(texts));
 }
 
 function criteriaTable(criteria: readonly CriterionResult[]): string[] {
@@ -218,6 +219,7 @@ export function renderMarkdown(input: ReportInput): string {
     ...traces(input),
     ...baseline(input),
     ...checkers(input),
+    ...lesserDifferences(input),
     ...others(input),
     '',
     `<sub>${asWritten(scenario.id)} · ${asWritten(record.system)}, ${load} · ${formatInstant(record.startedAt)}, took ${formatSeconds((runEnd(record) - record.startedAt) / 1000, 0)} · seed ${asCode(String(record.seed))} · run ${asCode(record.id)} · ${asCode(`${program} open ${record.id}`)}</sub>`,

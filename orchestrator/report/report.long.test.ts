@@ -126,8 +126,34 @@ withBrowser('the report in a browser', () => {
     }
     await page.locator('.criterion[data-outcome="fail"] canvas').waitFor();
     expect(await page.locator('.row canvas').count()).toBe(0);
-    expect(await page.evaluate('document.documentElement.scrollHeight')).toBeLessThan(5000);
+    expect(await page.evaluate('document.documentElement.scrollHeight')).toBeLessThan(2500);
     expect(complaints).toEqual([]);
+    await page.close();
+  });
+
+  test.each([true, false])(
+    'a link and an address open the section that they point into; script: %s',
+    async (hasScript) => {
+      const page = await browser.newPage({ javaScriptEnabled: hasScript });
+      await page.goto(`${url}#gameday-kv`);
+      await page.locator('#gameday-kv .lead').waitFor();
+      expect(await page.locator('dl.environment').isVisible()).toBe(false);
+      await page.getByRole('link', { name: 'Environment' }).click();
+      await page.locator('dl.environment').waitFor();
+      await page.close();
+    },
+  );
+
+  test('folded sections are printed, with the charts of their criteria, and folded again', async () => {
+    const page = await visit('light', 1280);
+    const folded = `document.querySelectorAll('.fold:not([open]), .met:not([open])').length`;
+    const drawn = `document.querySelectorAll('.met .criterion canvas').length`;
+    const before = await page.evaluate(folded);
+    expect(await page.evaluate(`dispatchEvent(new Event('beforeprint')), [${folded}, ${drawn} > 0]`)).toEqual([
+      0,
+      true,
+    ]);
+    expect(await page.evaluate(`dispatchEvent(new Event('afterprint')), ${folded}`)).toBe(before);
     await page.close();
   });
 

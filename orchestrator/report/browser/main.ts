@@ -2,6 +2,7 @@
 import type { PageData } from '../page/data.ts';
 import type { TimelineData } from '../timeline/data.ts';
 import { type Chart, createChart } from './chart.ts';
+import { reveal, startFolds } from './folds.ts';
 import { startTheme } from './theme.ts';
 import { Timeline } from './timeline/timeline.ts';
 
@@ -26,6 +27,7 @@ function start(): void {
     const open = unfold.getAttribute('aria-pressed') !== 'true';
     unfold.setAttribute('aria-pressed', String(open));
     for (const row of rows) row.open = open;
+    if (open) [...rows, ...charts.keys()].forEach(reveal);
   });
   const data = embedded<PageData>('data');
   const first = data?.times[0] ?? Number.NEGATIVE_INFINITY;
@@ -45,19 +47,22 @@ function start(): void {
   for (const zoomButton of document.querySelectorAll<HTMLElement>('button.zoom')) {
     zoomButton.addEventListener('click', () => {
       zoom(Number(zoomButton.dataset.from) / 1000, Number(zoomButton.dataset.to) / 1000);
-      if (!rows.some((row) => row.open)) rows.find((row) => row.querySelector('.chart'))?.setAttribute('open', '');
+      reveal(rows.find((row) => row.open) ?? rows.find((row) => row.querySelector('.chart')));
       document.querySelector('.key')?.scrollIntoView({ block: 'start' });
     });
   }
 
   // A closed row has no width, so its charts are created when it is opened.
+  const resize = (host: Element, width: number) => {
+    if (width === 0) return;
+    charts.get(host)?.fit(Math.floor(width));
+    charts.get(host)?.zoom(shown.from, shown.to);
+  };
   const observer = new ResizeObserver((entries) => {
-    for (const { target, contentRect } of entries) {
-      if (contentRect.width === 0) continue;
-      const chart = charts.get(target);
-      chart?.fit(Math.floor(contentRect.width));
-      chart?.zoom(shown.from, shown.to);
-    }
+    for (const { target, contentRect } of entries) resize(target, contentRect.width);
+  });
+  startFolds(() => {
+    for (const host of charts.keys()) if (host.checkVisibility()) resize(host, host.clientWidth);
   });
   for (const host of document.querySelectorAll<HTMLElement>('[data-chart]')) {
     const id = host.dataset.chart ?? '';

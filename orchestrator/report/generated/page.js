@@ -1,3 +1,32 @@
+/** Opens what is folded away: for a link that points into it, and for printing. */
+
+/** Opens all folds around the element. */
+function reveal(element                            )       {
+  for (let fold = element?.closest('details'); fold; fold = fold.parentElement?.closest('details')) fold.open = true;
+}
+
+/** @param opened is called when the folds are open for printing, before the browser has laid them out */
+function startFolds(opened            )       {
+  // Older browsers do not open a fold for a link.
+  const follow = (hash        ) => {
+    const target = document.getElementById(hash.slice(1));
+    reveal(target);
+    target?.scrollIntoView();
+  };
+  for (const link of document.querySelectorAll                   ('a[href^="#"]'))
+    link.addEventListener('click', () => follow(link.hash));
+  follow(location.hash);
+  let closed                       = [];
+  addEventListener('beforeprint', () => {
+    closed = [...document.querySelectorAll                    (':is(.fold, .met):not([open])')];
+    for (const fold of closed) fold.open = true;
+    opened();
+  });
+  addEventListener('afterprint', () => {
+    for (const fold of closed) fold.open = false;
+  });
+}
+
 /** Places times on the timeline. The page's script includes this file, so it imports nothing. */
 
 /** A bar of one moment is still this many percent wide. */
@@ -550,6 +579,7 @@ function start()       {
     const open = unfold.getAttribute('aria-pressed') !== 'true';
     unfold.setAttribute('aria-pressed', String(open));
     for (const row of rows) row.open = open;
+    if (open) [...rows, ...charts.keys()].forEach(reveal);
   });
   const data = embedded          ('data');
   const first = data?.times[0] ?? Number.NEGATIVE_INFINITY;
@@ -569,19 +599,22 @@ function start()       {
   for (const zoomButton of document.querySelectorAll             ('button.zoom')) {
     zoomButton.addEventListener('click', () => {
       zoom(Number(zoomButton.dataset.from) / 1000, Number(zoomButton.dataset.to) / 1000);
-      if (!rows.some((row) => row.open)) rows.find((row) => row.querySelector('.chart'))?.setAttribute('open', '');
+      reveal(rows.find((row) => row.open) ?? rows.find((row) => row.querySelector('.chart')));
       document.querySelector('.key')?.scrollIntoView({ block: 'start' });
     });
   }
 
   // A closed row has no width, so its charts are created when it is opened.
+  const resize = (host         , width        ) => {
+    if (width === 0) return;
+    charts.get(host)?.fit(Math.floor(width));
+    charts.get(host)?.zoom(shown.from, shown.to);
+  };
   const observer = new ResizeObserver((entries) => {
-    for (const { target, contentRect } of entries) {
-      if (contentRect.width === 0) continue;
-      const chart = charts.get(target);
-      chart?.fit(Math.floor(contentRect.width));
-      chart?.zoom(shown.from, shown.to);
-    }
+    for (const { target, contentRect } of entries) resize(target, contentRect.width);
+  });
+  startFolds(() => {
+    for (const host of charts.keys()) if (host.checkVisibility()) resize(host, host.clientWidth);
   });
   for (const host of document.querySelectorAll             ('[data-chart]')) {
     const id = host.dataset.chart ?? '';

@@ -1,8 +1,10 @@
 /** The table of the load's failed requests. */
+
 import { grouped } from '../../../basics/counted.ts';
 import { html, type Markup } from '../../../basics/markup.ts';
 import { errorsText, nodesText, outcomeText } from '../attempts.ts';
-import { loadStart, type ReportInput, spanText } from '../input.ts';
+import { loadStart, outcomeOf, type ReportInput, spanText } from '../input.ts';
+import { renderSection } from './section.ts';
 import { renderTable } from './table.ts';
 
 /** Renders nothing if no request failed. */
@@ -18,5 +20,6 @@ export function renderAttempts({ record, attempts = [] }: ReportInput): Markup |
     ];
   });
   const table = renderTable(['Outcome', 'Requests', 'When', 'At'], rows, 'Requests that failed, retries included');
-  return html`<section id="attempts"><h2>Failed requests</h2>${table}</section>`;
+  const gist = attempts.map(({ outcome, count }) => `${outcome}: ${grouped(count)}`).join(' · ');
+  return renderSection({ id: 'attempts', title: 'Failed requests', gist, isOpen: outcomeOf(record) !== 'pass' }, table);
 }

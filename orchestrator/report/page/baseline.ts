@@ -3,6 +3,7 @@
 import { html, type Markup } from '../../../basics/markup.ts';
 import { baselineCells, compareWithPublished } from '../baseline.ts';
 import type { ReportInput } from '../input.ts';
+import { renderSection } from './section.ts';
 import { renderTable } from './table.ts';
 
 /** Renders nothing if there are no figures to compare with. */
@@ -10,5 +11,8 @@ export function renderBaseline(input: ReportInput): Markup | false {
   const baseline = compareWithPublished(input);
   if (baseline === null) return false;
   const { title, lead, columns, rows } = baseline;
-  return html`<section id="reference"><h2>${title}</h2><p class="lead">${lead}</p>${renderTable(columns, rows.map(baselineCells))}</section>`;
+  return renderSection(
+    { id: 'reference', title, gist: 'this run next to published figures' },
+    html`<p class="lead">${lead}</p>${renderTable(columns, rows.map(baselineCells))}`,
+  );
 }

@@ -9,6 +9,7 @@ import { criterionChartData } from './criterion_charts.ts';
 import type { ChartData, PageData } from './data.ts';
 import { renderTile } from './header.ts';
 import type { PageInput } from './input.ts';
+import { renderSection } from './section.ts';
 
 /** Rounds to six digits, which is more than a chart can show and much shorter than Prometheus' values. */
 function short(value: number | null): number | null {
@@ -46,7 +47,7 @@ function renderChart(panel: PanelData, id: string): Markup {
 export interface DashboardOptions {
   /** Tiles that are shown elsewhere on the page. */
   readonly hoisted?: ReadonlySet<PanelData>;
-  /** Whether the rows are open at first. */
+  /** Whether the dashboards and their rows are open at first. */
   readonly isOpen?: boolean;
 }
 
@@ -66,13 +67,20 @@ function renderDashboard(dashboard: DashboardData, index: number, { hoisted, isO
   const notDrawn =
     omitted.length > 0 &&
     html`<details class="omitted"><summary>${counted(omitted.length, 'panel')} not drawn, since there was no data or no change</summary><p>${omitted.join(', ')}.</p></details>`;
-  return html`<section id="${dashboard.uid}"><h2>${dashboard.title}</h2><p class="lead">${dashboard.description}</p>${rows}${notDrawn}</section>`;
+  const { uid: id, title, description } = dashboard;
+  return renderSection(
+    { id, title, gist: description, isOpen },
+    html`<p class="lead">${description}</p>${rows}${notDrawn}`,
+  );
 }
 
 export function renderDashboards(panels: Panels, options: DashboardOptions): Markup {
   const missing =
     panels.unsupported.length > 0 &&
-    html`<section><h2>Not drawn</h2><p>These panels can only be drawn by Grafana:</p><ul>${panels.unsupported.map((text) => html`<li>${text}</li>`)}</ul></section>`;
+    renderSection(
+      { id: 'not-drawn', title: 'Not drawn', gist: counted(panels.unsupported.length, 'panel') },
+      html`<p>These panels can only be drawn by Grafana:</p><ul>${panels.unsupported.map((text) => html`<li>${text}</li>`)}</ul>`,
+    );
   if (panels.dashboards.length === 0) return html`${missing}`;
   const unfold =
     !options.isOpen && html`<button type="button" id="unfold" aria-pressed="false">Show all charts</button>`;

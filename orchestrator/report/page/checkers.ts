@@ -1,11 +1,13 @@
 /** The section with the checkers' results and their examples. */
+
 import { counted } from '../../../basics/counted.ts';
 import { html, type Markup } from '../../../basics/markup.ts';
 import type { Examples, Violation } from '../../../checkers/index.ts';
 import { isAnomaly } from '../anomaly.ts';
 import { checkerExamples, checkerRows, lateWritesNote } from '../checkers.ts';
-import type { ReportInput } from '../input.ts';
+import { OUTCOMES, type ReportInput } from '../input.ts';
 import { renderAnomaly } from './anomaly.ts';
+import { renderSection } from './section.ts';
 import { renderSentence } from './sentence.ts';
 import { renderBadge, renderTable } from './table.ts';
 import { renderViolation } from './violation.ts';
@@ -17,9 +19,15 @@ const DRAWN_OPEN = 3;
 export function renderCheckers({ record, figures }: ReportInput): Markup | false {
   const { checkers } = record;
   if (checkers === undefined) return false;
-  const rows = checkerRows(checkers).map(({ name, result, text }) => [name, renderBadge(result), renderSentence(text)]);
+  const checked = checkerRows(checkers);
+  const rows = checked.map(({ name, result, text }) => [name, renderBadge(result), renderSentence(text)]);
   const note = lateWritesNote(record, figures);
-  return html`<section id="checkers"><h2>Correctness</h2><p class="lead">Computed after the load from everything that the clients did and saw. Alert rules on these results decide the verdict.</p>${renderTable(['Checker', 'Result', 'What it found'], rows)}${note !== undefined && html`<p class="note">${note}</p>`}${checkerExamples(checkers).map(renderExamples)}</section>`;
+  const gist = checked.map(({ name, result }) => `${OUTCOMES[result].symbol} ${name}`).join(' · ');
+  const isOpen = checked.some(({ result }) => result !== 'pass');
+  return renderSection(
+    { id: 'checkers', title: 'Correctness', gist, isOpen },
+    html`<p class="lead">Computed after the load from everything that the clients did and saw. Alert rules on these results decide the verdict.</p>${renderTable(['Checker', 'Result', 'What it found'], rows)}${note !== undefined && html`<p class="note">${note}</p>`}${checkerExamples(checkers).map(renderExamples)}`,
+  );
 }
 
 function renderExamples({ title, items, total, more = (count) => `${count} more` }: Examples): Markup {

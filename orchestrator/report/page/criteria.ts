@@ -6,11 +6,21 @@ import { formatRuleValue, isMeasure, labelsText, objectiveText } from '../../inp
 import { formatSeconds } from '../../model/format.ts';
 import type { CriterionResult, Interval } from '../../model/verdict.ts';
 import { CRITERIA_COLUMNS, expectationText, objectivesText } from '../criteria_table.ts';
-import { expandDescription, expandSummary, loadStart, type ReportInput, sortedCriteria, spanText } from '../input.ts';
+import {
+  expandDescription,
+  expandSummary,
+  loadStart,
+  OUTCOMES,
+  outcomeOf,
+  type ReportInput,
+  sortedCriteria,
+  spanText,
+} from '../input.ts';
 import { renderRunbook } from '../runbooks.ts';
 import { blindSpots } from '../tested.ts';
 import { renderCriterionCharts } from './criterion_charts.ts';
 import type { PageInput } from './input.ts';
+import { renderSection } from './section.ts';
 import { renderSentence } from './sentence.ts';
 import { renderBadge } from './table.ts';
 
@@ -106,15 +116,36 @@ function table(criteria: readonly CriterionResult[], input: ReportInput): Markup
 <tbody>${criteria.map((criterion) => row(criterion, input))}</tbody></table>`;
 }
 
-/** Renders the judged criteria. Those that were met are folded away if any other was not. */
+/** The number of cards that are not folded away. Each takes half a screen. */
+const CARDS_OPEN = 2;
+
+/** Whether a criterion that was met says more than that its alert was silent. */
+function isNotable({ expect, caveat }: CriterionResult): boolean {
+  return expect === 'firing' || caveat !== undefined;
+}
+
+/** Renders the judged criteria. The gravest of those that were not met are open, or else the notable ones. */
 function judged(input: PageInput): Markup {
   const criteria = sortedCriteria(input.record);
-  const met = criteria.filter(({ result }) => result === 'pass');
-  const others = criteria.filter(({ result }) => result !== 'pass');
-  return html`${others.map((criterion) => card(criterion, input))}${
-    met.length > 0 &&
-    html`<details class="met"${others.length === 0 && html` open`}><summary class="met-count">${counted(met.length, 'criterion', 'criteria')} met</summary>${table(met, input)}</details>`
-  }`;
+  const notMet = criteria.filter(({ result }) => result !== 'pass');
+  const cards = notMet.slice(0, CARDS_OPEN).filter(({ result }) => result === notMet[0]!.result);
+  const further = notMet.slice(cards.length);
+  const notable = outcomeOf(input.record) === 'pass' ? criteria.filter(isNotable) : [];
+  const met = criteria.filter((criterion) => criterion.result === 'pass' && !notable.includes(criterion));
+  const folded = (summary: string, body: Content) =>
+    html`<details class="met"><summary class="met-count">${summary}</summary>${body}</details>`;
+  const names = further.map(({ alert, result }) => `${OUTCOMES[result].symbol} ${alert}`).join(' · ');
+  const noun = notable.length === 0 ? '' : 'more ';
+  return html`${[
+    cards.map((criterion) => card(criterion, input)),
+    further.length > 0 &&
+      folded(
+        `${further.length} more not met: ${names}`,
+        further.map((criterion) => card(criterion, input)),
+      ),
+    notable.length > 0 && table(notable, input),
+    met.length > 0 && folded(`${counted(met.length, `${noun}criterion`, `${noun}criteria`)} met`, table(met, input)),
+  ]}`;
 }
 
 function notJudged({ record }: ReportInput): Markup | false {
@@ -128,14 +159,17 @@ export function renderCriteria(input: PageInput): Markup {
   const { verdict, scenario } = input.record;
   const wanted = objectivesText(scenario);
   const objectives = wanted !== '' && html`<p class="note">Objectives: ${wanted}</p>`;
+  const section = (body: Markup) => renderSection({ id: 'criteria', title: 'Criteria', isOpen: true }, body);
   if (verdict?.criteria.length === 0)
-    return html`<section id="criteria"><h2>Criteria</h2><p class="lead">No alert contributed to the verdict.</p>${notJudged(input)}${objectives}</section>`;
+    return section(html`<p class="lead">No alert contributed to the verdict.</p>${notJudged(input)}${objectives}`);
   if (verdict === undefined) {
     const asked = scenario.criteria.map(
       (criterion) => html`<li>${criterion.alert}: ${expectationText(criterion)}</li>`,
     );
-    return html`<section id="criteria"><h2>Criteria</h2><details class="left"><summary class="met-count">${counted(asked.length, 'criterion', 'criteria')}, not judged</summary><ul>${asked}</ul></details>${objectives}</section>`;
+    return section(
+      html`<details class="left"><summary class="met-count">${counted(asked.length, 'criterion', 'criteria')}, not judged</summary><ul>${asked}</ul></details>${objectives}`,
+    );
   }
-  return html`<section id="criteria"><h2>Criteria</h2><p class="lead">Each criterion says whether an alert must fire or stay silent. Times are relative to the start of the ${input.record.observed === undefined ? 'load' : 'judged time'}.</p>
-${judged(input)}${notJudged(input)}${objectives}</section>`;
+  return section(html`<p class="lead">Each criterion says whether an alert must fire or stay silent. Times are relative to the start of the ${input.record.observed === undefined ? 'load' : 'judged time'}.</p>
+${judged(input)}${notJudged(input)}${objectives}`);
 }

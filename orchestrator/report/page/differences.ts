@@ -1,4 +1,5 @@
 /** What changed during the run, under the verdict. Each difference has a small chart that needs no script. */
+
 import { counted } from '../../../basics/counted.ts';
 import { html, type Markup } from '../../../basics/markup.ts';
 import { type Difference, type DifferenceChart, tellingDifferences } from '../../model/differences.ts';
@@ -8,6 +9,7 @@ import type { Span } from '../../model/verdict.ts';
 import { DIFFERENCES_TITLE, foldedDifferences } from '../differences.ts';
 import { loadStart, type ReportInput, runEnd, spanText } from '../input.ts';
 import { barPlace, percentAt } from '../timeline/scale.ts';
+import { renderSection } from './section.ts';
 import { renderSentence } from './sentence.ts';
 
 const UNITS: Readonly<Record<DifferenceChart['unit'], string>> = {
@@ -23,18 +25,25 @@ const UNITS: Readonly<Record<DifferenceChart['unit'], string>> = {
 /** The axis of these kinds begins at the lowest value, since slow growth is a flat line on an axis from zero. */
 const RISING: readonly Difference['kind'][] = ['growth', 'stored', 'too short'];
 
-/** Renders nothing for a run in which nothing changed. */
+/** Renders nothing for a run without telling differences. */
 export function renderDifferences({ record }: ReportInput): Markup | false {
   const telling = tellingDifferences(record.verdict?.differences);
+  if (telling.length === 0) return false;
+  const { length } = foldedDifferences(record);
+  const more = length > 0 && html` <a class="note" href="#lesser-changes">and ${counted(length, 'lesser change')}</a>`;
+  return html`<section id="changes"><div class="changes"><h2>${DIFFERENCES_TITLE}</h2>${more}${renderList(telling, record)}</div></section>`;
+}
+
+/** Renders the other differences, folded away. */
+export function renderLesserDifferences({ record }: ReportInput): Markup | false {
   const folded = foldedDifferences(record);
-  if (telling.length === 0 && folded.length === 0) return false;
-  const list = (differences: readonly Difference[]) =>
-    html`<ul>${differences.map((difference) => renderDifference(difference, record))}</ul>`;
-  const rest =
-    folded.length > 0 &&
-    html`<details class="met"><summary class="met-count">${counted(folded.length, 'lesser change')}</summary>${list(folded)}</details>`;
-  if (telling.length === 0) return html`<section id="changes">${rest}</section>`;
-  return html`<section id="changes"><div class="changes"><h2>${DIFFERENCES_TITLE}</h2>${list(telling)}${rest}</div></section>`;
+  const gist = [...new Set(folded.map(({ subject }) => subject))].join(' · ');
+  const section = { id: 'lesser-changes', title: 'Lesser changes', gist };
+  return folded.length > 0 && renderSection(section, renderList(folded, record));
+}
+
+function renderList(differences: readonly Difference[], record: RunRecord): Markup {
+  return html`<ul>${differences.map((difference) => renderDifference(difference, record))}</ul>`;
 }
 
 function renderDifference(difference: Difference, record: RunRecord): Markup {

@@ -6,6 +6,7 @@ import type { NodeRecord, RemoteWriteRecord, RunRecord } from '../../model/recor
 import { backendOf, kubernetesFacts, repeatCommand } from '../../model/repetition.ts';
 import { type ReportInput, startedFromText } from '../input.ts';
 import { environmentFacts, setupFacts } from '../setup_facts.ts';
+import { renderSection } from './section.ts';
 import { renderSentence } from './sentence.ts';
 
 function copyText({ url, sent, missing, reason }: RemoteWriteRecord): string {
@@ -36,8 +37,11 @@ export function renderEnvironment({ record, program = 'gameday' }: ReportInput):
     ['Explore the stored metrics, in Grafana if it is available', `${program} open ${record.id}`],
     ...(again === undefined ? [] : [['Run it again with the same seed', again] as const]),
   ] as const;
-  return html`<section id="environment"><h2>Environment</h2><dl class="environment">${facts.map(([name, value]) => html`<dt>${name}</dt><dd>${renderSentence(value)}</dd>`)}</dl>
-<h3>Next steps</h3><dl class="commands">${next.map(([what, command]) => html`<dt>${what}</dt><dd><code>${command}</code></dd>`)}</dl></section>`;
+  return renderSection(
+    { id: 'environment', title: 'Environment', gist: 'versions, machine, nodes, and what to type next' },
+    html`<dl class="environment">${facts.map(([name, value]) => html`<dt>${name}</dt><dd>${renderSentence(value)}</dd>`)}</dl>
+<h3>Next steps</h3><dl class="commands">${next.map(([what, command]) => html`<dt>${what}</dt><dd><code>${command}</code></dd>`)}</dl>`,
+  );
 }
 
 function backendFactsOf({ backendFacts, kubernetes }: RunRecord): RunRecord['backendFacts'] {

@@ -1,10 +1,12 @@
 /** The section with k6's own summary. */
 
+import { counted } from '../../../basics/counted.ts';
 import { html, type Markup } from '../../../basics/markup.ts';
 import { formatSeconds, formatValue } from '../../model/format.ts';
 import type { LoadMetric } from '../../programs/k6/summary.ts';
 import type { ReportInput } from '../input.ts';
 import { loadName } from '../setup_facts.ts';
+import { renderSection } from './section.ts';
 
 /** The statistics of a trend, in the order of the table's columns. */
 const TREND_COLUMNS = ['min', 'avg', 'med', 'p(90)', 'p(95)', 'p(99)', 'p(99.9)', 'max', 'count'] as const;
@@ -55,18 +57,30 @@ export function renderLoad({ record, load }: ReportInput): Markup {
     record.load === null
       ? 'The load was not started.'
       : `${loadName(record.scenario.load)}, profile ${record.scenario.load.profile}, exit code ${record.load.exitCode ?? 'none'}.${chain(record)}`;
+  const section = (title: string, gist: string, body: Markup, isOpen = false) =>
+    renderSection({ id: 'load', title, gist, isOpen }, body);
   if (record.observed !== undefined)
-    return html`<section id="load"><h2>Load</h2><p>No load was started: an existing system was judged.</p></section>`;
+    return section('Load', 'none', html`<p>No load was started: an existing system was judged.</p>`);
   if (record.simulated !== undefined)
-    return html`<section id="load"><h2>Load</h2><p>Simulated clients took the place of k6 and ${record.scenario.load.script}.</p>${others(load?.metrics ?? [])}</section>`;
-  if (load === null) return html`<section id="load"><h2>Load (k6)</h2><p>${started} k6 wrote no summary.</p></section>`;
+    return section(
+      'Load',
+      'simulated',
+      html`<p>Simulated clients took the place of k6 and ${record.scenario.load.script}.</p>${others(load?.metrics ?? [])}`,
+    );
+  if (load === null) return section('Load (k6)', '', html`<p>${started} k6 wrote no summary.</p>`, true);
   const thresholds =
     load.thresholds.length > 0 &&
     html`<div class="scroll"><table><caption>Thresholds of k6</caption><thead><tr><th scope="col">Result</th><th scope="col">Metric</th><th scope="col">Threshold</th></tr></thead><tbody>${load.thresholds.map(
       ({ metric, expression, ok }) =>
         html`<tr data-outcome="${ok ? 'pass' : 'fail'}"><td><span class="badge">${ok ? '✔ met' : '✘ crossed'}</span></td><th scope="row">${metric}</th><td><code>${expression}</code></td></tr>`,
     )}</tbody></table></div>`;
-  return html`<section id="load"><h2>Load (k6)</h2><p>${started}</p>${thresholds}<details class="met"><summary class="met-count">All metrics of k6</summary>${trends(load.metrics.filter((metric) => metric.type === 'trend'))}${others(
-    load.metrics.filter((metric) => metric.type !== 'trend'),
-  )}</details></section>`;
+  const crossed = load.thresholds.filter(({ ok }) => !ok).length;
+  const gist = `${counted(load.thresholds.length, 'threshold')}, ${crossed} crossed; all metrics of k6`;
+  return section(
+    'Load (k6)',
+    gist,
+    html`<p>${started}</p>${thresholds}<details class="met"><summary class="met-count">All metrics of k6</summary>${trends(load.metrics.filter((metric) => metric.type === 'trend'))}${others(
+      load.metrics.filter((metric) => metric.type !== 'trend'),
+    )}</details>`,
+  );
 }

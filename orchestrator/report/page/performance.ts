@@ -1,9 +1,22 @@
 import { html, type Markup } from '../../../basics/markup.ts';
 import type { ReportInput } from '../input.ts';
 import { PERFORMANCE_COLUMNS, performanceRow } from '../performance.ts';
+import { isRising } from '../periods.ts';
+import { renderSection } from './section.ts';
 import { renderTable } from './table.ts';
 
-export function renderPerformance({ performance }: ReportInput): Markup | false {
+export function renderPerformance({ record, performance }: ReportInput): Markup | false {
   if (!performance) return false;
-  return html`<section id="performance"><h2>Throughput and latency</h2><p class="lead">${performance.sentence}</p>${renderTable(PERFORMANCE_COLUMNS, performance.periods.map(performanceRow))}</section>`;
+  const { sentence, periods } = performance;
+  // A rising load is run for this table.
+  const isOpen = isRising(record);
+  return renderSection(
+    {
+      id: 'performance',
+      title: 'Throughput and latency',
+      gist: periods.length > 1 ? 'in each part of the run' : '',
+      isOpen,
+    },
+    html`<p class="lead">${sentence}</p>${renderTable(PERFORMANCE_COLUMNS, periods.map(performanceRow))}`,
+  );
 }

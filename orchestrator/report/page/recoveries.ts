@@ -1,23 +1,32 @@
 /** The table of faults, with the outage and the recovery of each. */
+
 import { type Content, html, type Markup } from '../../../basics/markup.ts';
 import { askedClauses } from '../../model/asked.ts';
 import { formatDuration } from '../../model/duration.ts';
 import { formatClock, formatOffset } from '../../model/format.ts';
 import { describeFaultRecord, type FaultRecord } from '../../model/record.ts';
-import { clientsText, outagesOf, readyAfterText } from '../../model/recovery.ts';
-import { loadStart, type ReportInput, reportWindow, spanText } from '../input.ts';
+import { clientsText, outagesOf, readyAfterText, slowestRecoveryText } from '../../model/recovery.ts';
+import { loadStart, outcomeOf, type ReportInput, reportWindow, spanText } from '../input.ts';
 import { type ListedFault, listedFaults } from '../listed_faults.ts';
+import { renderSection } from './section.ts';
 import { renderTable } from './table.ts';
 
 const COLUMNS = ['Fault', 'What', 'Injected', 'Healed', 'Clients', 'All nodes ready', 'Ready before → after'];
 const CAPTION = 'An outage is a time in which the load, or one kind of its requests, kept trying and was not served.';
 const ZOOM_MARGIN_MS = 5000;
+/** More faults than this are folded away in a run that passed. */
+const FAULTS_OPEN = 3;
 
 /** Renders nothing if the run has no faults. */
 export function renderRecoveries(input: ReportInput): Markup | false {
   const rows = listedFaults(input.record.faults).map((fault) => row(fault, input));
   if (rows.length === 0) return false;
-  return html`<section id="faults"><h2>Faults and recoveries</h2>${renderTable(COLUMNS, rows, CAPTION)}</section>`;
+  const gist = slowestRecoveryText(input.record.faults.filter(({ injectedAt }) => injectedAt !== undefined));
+  const isOpen = outcomeOf(input.record) !== 'pass' || rows.length <= FAULTS_OPEN;
+  return renderSection(
+    { id: 'faults', title: 'Faults and recoveries', gist, isOpen },
+    renderTable(COLUMNS, rows, CAPTION),
+  );
 }
 
 function row({ name, fault }: ListedFault, input: ReportInput): Content[] {

@@ -1,8 +1,11 @@
 /** The parts of the page about the requests of a plain k6 script. */
+
 import { counted } from '../../../basics/counted.ts';
 import { html, type Markup } from '../../../basics/markup.ts';
 import type { ReportInput } from '../input.ts';
+import { outcomeOf } from '../input.ts';
 import type { RequestChart } from '../requests/types.ts';
+import { renderSection } from './section.ts';
 import { renderTable } from './table.ts';
 
 /** Renders the header's lines about the worst route and check. */
@@ -26,11 +29,13 @@ function renderChart({ id, title, description, crossed, leftOut }: RequestChart)
 </figure>`;
 }
 
-export function renderRequestTables({ requests }: ReportInput): Markup | false {
+export function renderRequestTables({ record, requests }: ReportInput): Markup | false {
   if (requests === undefined) return false;
   const tables = requests.tables.map(
     ({ title, columns, rows, notes }) =>
       html`${renderTable(columns, rows, title)}${notes.length > 0 && html`<p class="note">${notes.join(' ')}</p>`}`,
   );
-  return html`<section id="requests"><h2>Requests</h2>${tables}</section>`;
+  const gist = requests.tables.map(({ title }) => title).join(' · ');
+  const isOpen = outcomeOf(record) !== 'pass' && requests.worst.length > 0;
+  return renderSection({ id: 'requests', title: 'Requests', gist, isOpen }, tables);
 }

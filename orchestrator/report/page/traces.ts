@@ -5,6 +5,7 @@ import { formatSeconds } from '../../model/format.ts';
 import type { Waterfall } from '../../model/traces.ts';
 import { loadStart, type ReportInput } from '../input.ts';
 import { activeFaultsText, slowSpanText, slowTitle, traceTitle, waterfallRows } from '../waterfall.ts';
+import { renderSection } from './section.ts';
 
 /** The narrowest bar in percent of the width, so that the shortest span is visible. */
 const BAR_MIN = 0.3;
@@ -15,7 +16,7 @@ export function renderTraces({ record }: ReportInput): Markup | false {
     (slow) =>
       html`<h3>${slowTitle(slow)}</h3><p class="lead">${activeFaultsText(slow)}</p>${slow.traces.map((trace, place) => waterfall(trace, loadStart(record), place === 0))}`,
   );
-  return groups !== undefined && html`<section id="traces"><h2>Traces</h2>${groups}</section>`;
+  return groups !== undefined && renderSection({ id: 'traces', title: 'Traces', isOpen: true }, groups);
 }
 
 /** Returns round times since the start of the trace, with their positions in percent of the width. */
