@@ -12,8 +12,8 @@ import { buildPrograms, importImages } from './programs.ts';
 interface Outcome {
   readonly exitCode: number | null;
   readonly terminal: string;
-  /** The number of differences that the terminal shows. */
-  readonly lines: number;
+  /** The number of differences that the terminal shows. Absent without a verdict. */
+  readonly lines?: number;
 }
 
 const { values: flags, positionals: names } = parseArgs({
@@ -84,17 +84,17 @@ function run(project: string, defect: Defect): Omit<Outcome, 'lines'> {
 
 function judge(project: string, defect: Defect): Outcome {
   const ending = flags.recheck ? gameday(project, 'recheck') : run(project, defect);
-  const [file] = fs.globSync(join(project, '.gameday/runs/*/verdict.json'));
-  const verdict: Partial<Verdict> = file ? JSON.parse(fs.readFileSync(file, 'utf8')) : {};
-  return { ...ending, lines: tellingDifferences(verdict.differences).length };
+  const [file] = fs.globSync(join(project, '.gameday/runs/*/run.json'));
+  const { verdict }: { verdict?: Verdict } = file ? JSON.parse(fs.readFileSync(file, 'utf8')) : {};
+  return { ...ending, lines: verdict && tellingDifferences(verdict.differences).length };
 }
 
 /** A leak is also found by a run that passes and names a difference. */
 function cells({ name, fault, cause }: Defect, broken: Outcome, twin: Outcome): unknown[] {
-  const isFound = broken.exitCode === 1 || (!fault && broken.exitCode === 0 && broken.lines > 0);
+  const isFound = broken.exitCode === 1 || (!fault && broken.exitCode === 0 && Boolean(broken.lines));
   const isNamed = cause.test(broken.terminal.replaceAll(/\s+/g, ' '));
   const answers = [isFound, isNamed, twin.exitCode === 0 && twin.lines === 0].map((is) => (is ? 'yes' : 'NO'));
-  return [name, broken.exitCode, answers[0], answers[1], twin.exitCode, twin.lines, answers[2]];
+  return [name, broken.exitCode, answers[0], answers[1], twin.exitCode, twin.lines ?? '-', answers[2]];
 }
 
 const HEADINGS = ['defect'.padEnd(20), 'exit code', 'found', 'cause named', 'twin: exit code', 'lines', 'quiet pass'];
