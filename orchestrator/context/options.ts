@@ -10,6 +10,7 @@ import type { RunDirectories, RunDirectory } from './directory.ts';
 import type { RunEvent } from './events.ts';
 import type { KilledRun } from './resume_state.ts';
 import type { SharedBuilds } from './shared_builds.ts';
+import type { SharedStack } from './shared_stack.ts';
 
 export type Tools = ReadonlyMap<ToolName, ObtainedTool>;
 
@@ -40,6 +41,8 @@ export interface RunOptions {
   readonly traceShare?: number;
   /** If set, only the first run builds the system. */
   readonly builds?: SharedBuilds;
+  /** If set, a backend may use the members of the last run, and leave its own running. */
+  readonly stack?: SharedStack | undefined;
   /** The user's own home, if the run's is a checkout. Their stack may be running from there. */
   readonly originalHome?: string;
   /** Starts the nodes under the call watcher even if no fault needs it. */

@@ -22,23 +22,31 @@ export const STATES: Readonly<Record<Break, string>> = {
 export interface Attempt {
   readonly service: string;
   readonly fault: Break;
+  /** How long the fault lasted in the run that counts; absent if it was not run. */
+  readonly faultMs?: number;
+  /** Set if that run had the containers and the data of the run before it. */
+  readonly isOnKeptStack?: true;
+  /** The id of an earlier run of this row on a kept stack. It did not pass, so the row was decided on a new stack. */
+  readonly runOnKeptStack?: string;
 }
 
-const BEFORE_MS = 5000;
-const FAULT_MS = 8000;
+const BEFORE_MS = 7000;
 /** Packets are delayed in both directions, so a round trip takes half a second longer. */
 const DELAY = '250ms';
-const RECOVERY = '30s';
+const RECOVERY_MS_MIN = 30_000;
+/** A client that doubles its pauses may wait as long after the heal as the fault has lasted. It then gets this much time. */
+const RECONNECT_MS = 15_000;
 /** A backend takes time to inject and to heal. */
 const SLACK_MS = 8000;
-/** The most that a row takes if the service comes back at once, with an ordinary start of its members. */
-export const ROW_MS = 45_000;
+/** The most that a row takes besides its fault if the service comes back at once, with an ordinary start of its members. */
+export const ROW_MS = 35_000;
 
 export function rowName({ service, fault }: Attempt): string {
   return `${service.toLowerCase().replaceAll(/[^a-z\d]+/g, '-')}-${fault}`;
 }
 
-interface RowOptions {
+export interface RowOptions {
+  readonly faultMs: number;
   /** The service as a scenario names it. */
   readonly target: string;
   /** Whether an earlier row has shown that the load uses the service. */
@@ -50,15 +58,15 @@ interface RowOptions {
 
 /** @param base the scenario as it is written. Its faults, and the criteria and objectives that go with them, are left out. */
 export function rowScenario(base: ScenarioSource, attempt: Attempt, options: RowOptions): string {
-  const { target, isUsed, ci, isPatient } = options;
+  const { target, isUsed, ci, isPatient, faultMs } = options;
   const { service, fault } = attempt;
-  const recovery = base.objectives?.recovery ?? RECOVERY;
+  const recovery = base.objectives?.recovery ?? durationLiteral(Math.max(RECOVERY_MS_MIN, faultMs + RECONNECT_MS));
   const settle = isPatient ? recovery : (base.settle ?? durationLiteral(CALM_MS));
   const afterMs = parseDuration(recovery)! + Math.max(CALM_MS, parseDuration(settle)!);
-  const durationMs = BEFORE_MS + FAULT_MS + afterMs + SLACK_MS;
+  const durationMs = BEFORE_MS + faultMs + afterMs + SLACK_MS;
   const rate = (ci ? base.ci?.load?.rate : undefined) ?? base.load.rate;
   const strike = fault === 'slow' ? { latency: target, delay: DELAY } : { [fault]: target };
-  const times = { at: durationLiteral(BEFORE_MS), heal_after: durationLiteral(FAULT_MS) };
+  const times = { at: durationLiteral(BEFORE_MS), heal_after: durationLiteral(faultMs) };
   const fields = {
     version: 2,
     id: `${base.system}-${rowName(attempt)}`.slice(-64).replace(/^-/, ''),

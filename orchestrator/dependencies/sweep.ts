@@ -6,6 +6,7 @@ import { listText } from '../../basics/list_text.ts';
 import { messageOf } from '../../basics/message_of.ts';
 import { suggestion } from '../../basics/suggestion.ts';
 import { SharedBuilds } from '../context/shared_builds.ts';
+import type { SharedStack } from '../context/shared_stack.ts';
 import { makeFolder } from '../files/data_directory.ts';
 import { replaceFile } from '../files/replace_file.ts';
 import { rulesOf } from '../inputs/project.ts';
@@ -28,16 +29,19 @@ import {
   type StoredRun,
   scenarioOfChild,
 } from '../run/index.ts';
-import { type DependencyRow, hasFailedEarly, readRow, type Subject, unrunRow } from './rows.ts';
+import { FAULT_LENGTHS_MS } from './fault_length.ts';
+import { isUnusable, RowRuns, type RowRunsOptions, type Variant } from './row_runs.ts';
+import { type DependencyRow, readRow, type Subject, unrunRow } from './rows.ts';
 import { type Attempt, BREAKS, ROW_MS, rowName, rowScenario } from './scenarios.ts';
 
-export interface SweepOptions {
+export interface SweepOptions extends Pick<RowRunsOptions, 'failFast' | 'faultFor'> {
   /** The scenario that has the load. */
   readonly base: LoadedScenario;
   readonly only?: readonly string[];
   readonly ci: boolean;
-  readonly failFast?: boolean;
   readonly remoteWrite?: Endpoint | undefined;
+  /** Called with each row when it is known. */
+  onRow?(row: DependencyRow): void;
 }
 
 interface Sweep extends Engine, SweepOptions {
@@ -66,7 +70,7 @@ export async function sweepDependencies(engine: Engine, options: SweepOptions): 
   const attempts = services
     .flatMap((service) => BREAKS.map((fault) => ({ service, fault })))
     .filter(({ service, fault }) => fault !== 'failover' || !unmoved.has(service));
-  const minutes = Math.ceil((attempts.length * ROW_MS) / 60_000);
+  const minutes = Math.ceil((attempts.length * (ROW_MS + (options.faultFor ?? FAULT_LENGTHS_MS[0]))) / 60_000);
   engine.note(`breaking ${listText(services)}: ${attempts.length} runs, about ${minutes} min`);
   for (const { name, reason } of only === undefined ? found.others : []) engine.note(`  not ${name}: ${reason}`);
   for (const [reason, same] of groupBy(unmoved, ([, why]) => why))
@@ -119,58 +123,67 @@ async function ownAlerts({ root }: Engine, base: LoadedScenario): Promise<string
 
 async function runRows(sweep: Sweep, attempts: readonly Attempt[]): Promise<RowResult[]> {
   const { signal } = sweep.signals;
-  const removeBuilds = () =>
-    sweep.builds.remove().catch((error: unknown) => sweep.note(`warning: ${messageOf(error)}`));
+  const runs = new RowRuns({
+    ...sweep,
+    signal,
+    conduct: async (variant, stack) => conduct(sweep, await planRow(sweep, writeScenario(sweep, variant)), stack),
+    read: (attempt, record) => readRow(attempt, record, sweep.subject),
+  });
   const perform = async (attempt: Attempt, earlier: readonly RowResult[]) => {
-    using _ = sweep.builds.removeOnAbort(signal);
     sweep.note(`\n${earlier.length + 1} of ${attempts.length}`);
-    return await runRow(sweep, attempt, earlier);
+    const result = await runRow(sweep, runs, attempt, earlier);
+    sweep.onRow?.(result.row);
+    return result;
   };
   const isLast = ({ run }: RowResult, { length }: readonly RowResult[]) => {
     // A system that does not start, or does not serve its load, would do the same in every row.
-    const isUnusable = length === 1 && (run!.record.error ?? run!.record.clients?.noBaseline) !== undefined;
-    return isUnusable || (sweep.failFast && run && hasFailed(run));
+    return (length === 1 && isUnusable(run!.record)) || (sweep.failFast && run && hasFailed(run));
   };
-  return inTurn(attempts, signal, perform, isLast).finally(removeBuilds);
+  try {
+    return await inTurn(attempts, signal, perform, isLast);
+  } finally {
+    await runs.close();
+    await sweep.builds.remove().catch((error: unknown) => sweep.note(`warning: ${messageOf(error)}`));
+  }
 }
 
-async function runRow(sweep: Sweep, attempt: Attempt, earlier: readonly RowResult[]): Promise<RowResult> {
+async function runRow(
+  sweep: Sweep,
+  runs: RowRuns,
+  attempt: Attempt,
+  earlier: readonly RowResult[],
+): Promise<RowResult> {
   const isUsed = earlier.some(({ row }) => row.service === attempt.service && row.clients?.isNoticed);
-  const file = writeScenario(sweep, attempt, isUsed);
-  let plan: PlannedRun;
   try {
-    plan = await planRow(sweep, file);
+    const { run, row, variant } = await runs.decide({ attempt, isUsed, faultMs: runs.firstFaultMs });
+    // The file has to repeat the run that counts, which need not be the last.
+    return { run, row: { ...row, scenario: writeScenario(sweep, variant) } };
   } catch (error) {
     // A fault that one service cannot take must not cost the results of the others.
     if (earlier.length === 0 || !hasCode(error, 'SCENARIO_INVALID', 'USAGE', 'FAULT_UNAVAILABLE')) throw error;
     return { row: unrunRow(attempt, [`${attempt.service} ${attempt.fault}: ${error.message}`]) };
   }
-  let run = await conduct(sweep, plan);
-  if (!run.record.cutShort && !sweep.signals.signal.aborted && hasFailedEarly(run.record)) {
-    sweep.note(
-      '\nan alert would fire if the system stayed as it was after the heal: running again with more time to recover',
-    );
-    run = await conduct(sweep, await planRow(sweep, writeScenario(sweep, attempt, isUsed, true)));
-  }
-  return { run, row: { ...readRow(attempt, run.record, sweep.subject), scenario: file } };
 }
 
-function conduct(sweep: Sweep, plan: PlannedRun): Promise<StoredRun> {
+async function conduct(sweep: Sweep, plan: PlannedRun, stack?: SharedStack): Promise<StoredRun> {
+  const { builds, remoteWrite, signals } = sweep;
+  // A kept stack may be the one that has built the images. Their removal would take it away from under the run.
+  using _ = stack?.isKept ? undefined : builds.removeOnAbort(signals.signal);
   // Every row would repeat these events.
-  const request = { builds: sweep.builds, remoteWrite: sweep.remoteWrite, unshown: ['limit', 'prometheus'] as const };
-  return runInNamespaces(sweep, plan, () => sweep.run(plan, request), request);
+  const request = { builds, stack, remoteWrite, unshown: ['limit', 'prometheus'] as const };
+  return await runInNamespaces(sweep, plan, () => sweep.run(plan, request), request);
 }
 
 function planRow({ catalogue, workingDirectory, load, plan }: Sweep, file: string): Promise<PlannedRun> {
   return load(catalogue.find([file], workingDirectory)[0]!.file).then(plan);
 }
 
-function writeScenario(sweep: Sweep, attempt: Attempt, isUsed: boolean, isPatient = false): string {
+function writeScenario(sweep: Sweep, { attempt, ...options }: Variant): string {
   const { base, ci, found } = sweep;
   const { data } = sweep.directories;
   const { document } = parseYamlText(readYamlText(resolve(base.home, base.file)));
   const target = found.targetOf(attempt.service)!;
-  const text = rowScenario(document!.toJS(ALL_ALIASES) as ScenarioSource, attempt, { target, isUsed, ci, isPatient });
+  const text = rowScenario(document!.toJS(ALL_ALIASES) as ScenarioSource, attempt, { ...options, target, ci });
   const folder = join(data.base, 'dependencies');
   const file = join(folder, `${rowName(attempt)}.yaml`);
   data.make();

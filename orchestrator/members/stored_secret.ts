@@ -18,12 +18,11 @@ export function storedSecret(directory: string): string | undefined {
   return hasSecret(text) ? text : undefined;
 }
 
-/** Returns the stored secret, or else creates one. Only the owner can read its file. */
-export function ensureSecret(directory: string): string {
+/** Returns the stored secret, or else stores `secret`. Only the owner can read its file. */
+export function ensureSecret(directory: string, secret = newSecret()): string {
   const file = join(directory, SECRET_FILE);
   const stored = existsSync(file) ? readFileSync(file, 'utf8') : '';
   if (hasSecret(stored)) return stored;
-  const secret = newSecret();
   mkdirSync(directory, { recursive: true });
   rmSync(file, { force: true });
   writeFileSync(file, secret, { flag: 'wx', mode: 0o600 });

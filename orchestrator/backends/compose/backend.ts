@@ -1,5 +1,6 @@
 /** Nodes in the containers of a Compose file. A run starts its own copy of the project. */
 
+import { isLocked } from '../../context/directory.ts';
 import { LABELLED_FILE } from '../../inputs/compose/labels.ts';
 import { each, REAL_MEMBERS } from '../../model/capabilities.ts';
 import { type Backend, liveSource } from '../../run/index.ts';
@@ -41,6 +42,7 @@ export const compose: Backend = {
   async cleanUp(run, { root }) {
     const left = copyLeftBy(run.directory.path);
     if (left === undefined) return cleanUpOlderRun(run, root);
+    if (isLocked(left.folder)) return undefined;
     await removeCopy(left);
     return `removed the Compose project ${left.name}`;
   },

@@ -29,12 +29,15 @@ export class ContainerEvents {
   readonly #listeners = new Map<string, (event: ContainerEvent) => void>();
   #isClosed = false;
 
-  /** @param onLost called if Docker stops reporting before `close` */
-  constructor(copy: string, onLost: () => void) {
+  /**
+   * @param onLost called if Docker stops reporting before `close`
+   * @param since Docker's time until which the events belong to earlier runs
+   */
+  constructor(copy: string, onLost: () => void, since = '1') {
     const filters = ['type=container', ...ACTIONS.map((action) => `event=${action}`)];
     const words = [...ofCopy(copy), ...filters.flatMap((filter) => ['--filter', filter])];
     // With `--since`, Docker also reports what happens while the command starts. The command must not get the terminal's Ctrl-C.
-    const command = ['docker', 'events', '--since', '1', '--format', '{{json .}}', ...words];
+    const command = ['docker', 'events', '--since', since, '--format', '{{json .}}', ...words];
     const child = spawn('/bin/sh', ['-c', UNTIL_STDIN_ENDS, 'sh', ...command], {
       env: process.env,
       detached: true,

@@ -12,7 +12,7 @@ export class ContainerLog implements Log {
   readonly file: string;
   readonly #id: () => string;
   /** Docker's time of the last line that was copied. These texts sort as their times do. */
-  #copiedUntil = '';
+  #copiedUntil: string;
   #startedAt = 0;
   #last: string[] = [];
   #isFollowed = false;
@@ -20,8 +20,12 @@ export class ContainerLog implements Log {
   /** Copies are made one after another. */
   #copied: Promise<void> = Promise.resolve();
 
-  /** @param id returns the id of the present container */
-  constructor(file: string, id: () => string) {
+  /**
+   * @param id returns the id of the present container
+   * @param since Docker's time until which the lines belong to earlier runs
+   */
+  constructor(file: string, id: () => string, since = '') {
+    this.#copiedUntil = since;
     this.file = file;
     this.#id = id;
   }

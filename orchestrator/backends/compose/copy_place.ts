@@ -16,9 +16,9 @@ export interface CopyPlace {
   readonly folder: string;
 }
 
-/** Chooses a new name, and records it before Docker makes anything. */
-export function claimCopy(runDirectory: string): CopyPlace {
-  const place = { name: `gameday-${randomBytes(6).toString('hex')}`, folder: join(runDirectory, RUN_FILES.compose) };
+/** Records the name of the run's copy, which is a new one by default, before Docker makes anything. */
+export function claimCopy(runDirectory: string, name = `gameday-${randomBytes(6).toString('hex')}`): CopyPlace {
+  const place = { name, folder: join(runDirectory, RUN_FILES.compose) };
   mkdirSync(place.folder, { mode: 0o700 });
   writeFileSync(join(place.folder, NAME_FILE), place.name);
   return place;

@@ -4,7 +4,6 @@ import { dirname, relative, resolve } from 'node:path';
 import type { SystemManifest } from '../../../api/system.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { orUndefined } from '../../../basics/or_undefined.ts';
-import { within } from '../../../basics/within.ts';
 import type { RunContext } from '../../context/run_context.ts';
 import { dependenciesOf } from '../../inputs/compose/dependencies.ts';
 import { isSameReplica, type ReplicaPort } from '../../inputs/compose/hosts.ts';
@@ -14,6 +13,7 @@ import { containersOf } from '../../inputs/compose/members.ts';
 import { healthRequest } from '../../inputs/compose/services.ts';
 import { systemTools } from '../../inputs/manifest/systems.ts';
 import { serviceTargets } from '../../inputs/scenario/check_services.ts';
+import { ensureSecret, storedSecret } from '../../members/stored_secret.ts';
 import type { Cluster, ClusterOptions } from '../../members/types.ts';
 import { serviceTarget, type WithContainers } from '../../model/containers.ts';
 import type { WithDependencies } from '../../model/dependencies.ts';
@@ -24,6 +24,7 @@ import { Addresses, portsToPublish } from './addresses.ts';
 import { withBaseImages } from './base_images.ts';
 import { containerCluster, labelledCluster } from './container_cluster.ts';
 import { containerCommands } from './container_commands.ts';
+import { CopyLifetime } from './copy_lifetime.ts';
 import { type CopyPlace, claimCopy, placeInCache } from './copy_place.ts';
 import { assertLocalDocker } from './engine.ts';
 import { callsOf, openFront, readScript } from './front.ts';
@@ -32,23 +33,33 @@ import { ingredientsOf } from './ingredients.ts';
 import { copySources } from './mounts/host_copies.ts';
 import { isMounted, OwnMounts } from './mounts/own_mounts.ts';
 import { withMoves } from './moves.ts';
-import { ownCopy, serviceOfReplica } from './own_copy.ts';
+import { type OwnCopy, ownCopy, type Publication, serviceOfReplica } from './own_copy.ts';
 import { OwnNetworks } from './own_networks.ts';
 import { assertBuildsStayApart, outsideReach } from './reach/outside.ts';
 import { PortRedirect } from './reach/redirect.ts';
 import { assertOffHostNetwork, runningContainers, withRunningPorts } from './reach/running_original.ts';
 import { expectationsOf, mustRun, type Needed, succeeds, untilContainersReady } from './readiness.ts';
-import { removeCopy } from './removal.ts';
-import { RunningCopy } from './running_copy.ts';
+import { dockerTime, RunningCopy } from './running_copy.ts';
 import { answersAnywhere, withScrapedContainers } from './scraped_containers.ts';
-import { scriptVariables } from './script_address.ts';
+import { type Script, scriptVariables } from './script_address.ts';
 import { withSecret } from './secret.ts';
 
 /** Images start their databases and run their migrations, and a health check may first run after 30 s. */
 const READY_SECONDS = 120;
-/** The time for saving the containers' logs. An interrupted run has seven seconds in all. */
-const LOGS_MS = { normal: 60_000, interrupted: 1000 };
 const EVENTS_LOST = '`docker events` ended during the run, so a container may have ended unnoticed: run again';
+
+/** What stays the same for all runs on one copy. */
+interface Started {
+  readonly layout: Layout;
+  /** The layout with the ports that the running original has published. */
+  readonly exposed: Layout;
+  readonly script: Script | undefined;
+  readonly publications: readonly Publication[];
+  readonly projectDirectory: string;
+  readonly place: CopyPlace;
+  readonly redirect: PortRedirect;
+  readonly lifetime: CopyLifetime;
+}
 
 /** Returns the manifest against which scenarios are checked. Throws USAGE. */
 export async function withContainers(
@@ -77,7 +88,11 @@ export async function copyDriver(manifest: SystemManifest, home: string): Promis
   await assertLocalDocker();
   const layout = await layoutFor(manifest, home);
   const projectDirectory = dirname(resolve(home, [manifest.compose?.file ?? LABELLED_FILE].flat()[0]!));
-  return { tools: systemTools(manifest), start: (options, run) => startCopy(layout, projectDirectory, options, run) };
+  const start: ClusterDriver['start'] = (options, run) => {
+    const left = run.options.stack?.take() as CopyLifetime | undefined;
+    return left === undefined ? startCopy(layout, projectDirectory, options, run) : left.serveAgain!(options, run);
+  };
+  return { tools: systemTools(manifest), start };
 }
 
 /** The Compose file says how many members a group has. */
@@ -118,19 +133,15 @@ async function startCopy(
   const publications = wanted.map((each, index) => ({ ...each, published: reservation.ports[index]! }));
   const place = claimCopy(run.journal.directory.path);
   const redirect = new PortRedirect({ name: place.name, layout: exposed, publications, running, run, signal });
+  const lifetime = new CopyLifetime(place, redirect, run);
   let copy: RunningCopy | undefined;
-  const remove = async () => {
-    redirect.close();
-    await saveLogsAndRemove(copy, place, run, signal);
-  };
   try {
     const filesPlace = isMounted(layout, place.folder) ? placeInCache(place) : place;
     const mounts = new OwnMounts(layout, filesPlace.folder);
     const plain = ownCopy({ name: place.name, layout, publications, mounts });
     const { copy: buildable, bases } = withBaseImages(plain, layout, place.folder);
     const project = withSecret(buildable, options.dataDirectory);
-    const onEventsLost = () => run.journal.update({ inconclusive: [...run.journal.record.inconclusive, EVENTS_LOST] });
-    copy = new RunningCopy(project, place, { ...options, projectDirectory, onEventsLost });
+    copy = new RunningCopy(project, place, { ...options, projectDirectory, onEventsLost: () => noteEventsLost(run) });
     const built = Object.keys(project.services).filter((name) => project.services[name]!.build !== undefined);
     assertOffHostNetwork(running, layout);
     assertBuildsStayApart(exposed, built, running);
@@ -147,34 +158,68 @@ async function startCopy(
     await redirect.start(() => copy!.compose('create', '--no-build'));
     await reservation.release();
     await copy.compose('up', '--detach', '--no-build', '--no-recreate');
-    for (const command of await containerCommands(copy.project)) options.registry.commands.add(command);
-    const front = script && (await openFront(exposed, script, publications, copy, run));
-    const cluster = layout.labelled
-      ? await labelledCluster(layout, copy, options, run)
-      : await readyCluster(layout, copy, new Addresses(layout, publications), options, run);
-    const scraped = await withScrapedContainers(cluster, layout, publications, place.folder);
-    const movable = await withMoves(scraped, place.name, run, signal);
-    const ingredients = () => ingredientsOf(layout, copy!);
-    return { ...movable, front, ingredients, stop: (graceMs) => movable.stop(graceMs).finally(remove) };
+    const secret = storedSecret(options.dataDirectory);
+    const started = { layout, exposed, script, publications, projectDirectory, place, redirect, lifetime };
+    lifetime.serveAgain = (...next) => serveAgain(started, copy!.project, secret, ...next);
+    return await serve(started, copy, place.folder, options, run);
   } catch (error) {
     await reservation.release();
-    await remove();
+    await lifetime.endRun(run, copy, place.folder, false);
     throw error;
   }
 }
 
-async function saveLogsAndRemove(
-  copy: RunningCopy | undefined,
-  place: CopyPlace,
+/** Gives a run the containers that an earlier one has left. It gets only the logs and the events from now on. */
+async function serveAgain(
+  started: Started,
+  project: OwnCopy,
+  secret: string | undefined,
+  options: ClusterOptions,
   run: RunContext,
-  signal: AbortSignal,
-): Promise<void> {
-  copy?.events.close();
-  // A container whose log cannot be read must be removed all the same.
-  const limitMs = signal.aborted ? LOGS_MS.interrupted : LOGS_MS.normal;
-  await within(limitMs, 'saving the logs', async () => copy?.saveLogs()).catch(() => undefined);
-  const keepsImages = run.options.builds?.kept?.name === place.name && !signal.aborted;
-  await removeCopy(place, { keepsImages });
+): Promise<Cluster> {
+  const { place, projectDirectory, redirect, lifetime } = started;
+  let { folder } = place;
+  let copy: RunningCopy | undefined;
+  try {
+    run.options.emit({
+      type: 'backend',
+      label: 'compose',
+      text: `keeping the containers of the project ${place.name}`,
+    });
+    folder = claimCopy(run.journal.directory.path, place.name).folder;
+    ensureSecret(options.dataDirectory, secret);
+    redirect.run = run;
+    const own = { projectDirectory, onEventsLost: () => noteEventsLost(run), since: await dockerTime() };
+    copy = new RunningCopy(project, place, { ...options, ...own });
+    return await serve(started, copy, folder, options, run);
+  } catch (error) {
+    await lifetime.endRun(run, copy, folder, false);
+    throw error;
+  }
+}
+
+/** Makes the run's cluster of a copy that has started. @param folder the run's own folder for the copy */
+async function serve(
+  { layout, exposed, script, publications, place, lifetime }: Started,
+  copy: RunningCopy,
+  folder: string,
+  options: ClusterOptions,
+  run: RunContext,
+): Promise<Cluster> {
+  for (const command of await containerCommands(copy.project)) options.registry.commands.add(command);
+  const front = script && (await openFront(exposed, script, publications, copy, run));
+  const cluster = layout.labelled
+    ? await labelledCluster(layout, copy, options, run)
+    : await readyCluster(layout, copy, new Addresses(layout, publications), options, run);
+  const scraped = await withScrapedContainers(cluster, layout, publications, folder);
+  const movable = await withMoves(scraped, place.name, run, options.signal);
+  const ingredients = () => ingredientsOf(layout, copy);
+  const stop = (graceMs: number) => movable.stop(graceMs).finally(() => lifetime.endRun(run, copy, folder, true));
+  return { ...movable, front, ingredients, stop };
+}
+
+function noteEventsLost({ journal }: RunContext): void {
+  journal.update({ inconclusive: [...journal.record.inconclusive, EVENTS_LOST] });
 }
 
 async function readyCluster(

@@ -15,8 +15,9 @@ export async function obtainHelper(own: OwnProgram, { options }: RunContext, sig
   });
 }
 
-/** Makes an image that holds only the program. */
+/** Makes an image that holds only the program, unless the copy has it. A second import would leave the first image behind. */
 export async function importHelper(copy: string, { name, folder }: Program, signal: AbortSignal): Promise<void> {
+  if ((await docker(['image', 'ls', '--quiet', helperImage(copy, name)], { signal })).trim() !== '') return;
   const { create } = await import('tar');
   const input = Readable.from(create({ cwd: folder, portable: true }, [name]));
   await docker(['import', '-', helperImage(copy, name)], { input, signal });

@@ -47,6 +47,16 @@ export async function removeCopy({ name, folder }: CopyPlace, { keepsImages = fa
   throw new GamedayError('COMPOSE', `could not remove all of the Compose project ${name}: ${complaints}`, { hint });
 }
 
+/** Removes only the filters, which belong to one run. Returns whether they are gone. */
+export async function removeFilters(name: string): Promise<boolean> {
+  const kind = kindsOf(name, true)[0]!;
+  for (let round = 0; round < ROUNDS_MAX; round += 1) {
+    await removeDetached([kind]).catch(() => undefined);
+    if ((await docker(kind[0]).catch(() => 'unknown')).trim() === '') return true;
+  }
+  return false;
+}
+
 /** Files that remain must not cost the verdict: `tidyAway` warns of them, and the folder stays for `down --all`. */
 async function removeFiles(place: CopyPlace, keepsFolder: boolean): Promise<void> {
   const inCache = placeInCache(place);

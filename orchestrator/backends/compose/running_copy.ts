@@ -65,6 +65,8 @@ type Options = Pick<ClusterOptions, 'registry' | 'logDirectory' | 'signal'> & {
   readonly projectDirectory: string;
   /** Called if Docker stops reporting on the containers. */
   readonly onEventsLost: () => void;
+  /** If earlier runs have used the containers: the `dockerTime` at which this one took them over. */
+  readonly since?: string;
 };
 
 export class RunningCopy {
@@ -84,7 +86,7 @@ export class RunningCopy {
     this.#file = join(folder, 'compose.json');
     this.#options = options;
     writeFileSync(this.#file, JSON.stringify(copy));
-    this.events = new ContainerEvents(copy.name, options.onEventsLost);
+    this.events = new ContainerEvents(copy.name, options.onEventsLost, options.since);
   }
 
   /** Runs `docker compose` as a registered process, so that `down --all` ends it after a SIGKILL. Throws COMPOSE. */
@@ -166,7 +168,8 @@ export class RunningCopy {
 
   logOf(service: string): ContainerLog {
     const file = join(this.#options.logDirectory, `container-${service}.log`);
-    if (!this.#logs.has(service)) this.#logs.set(service, new ContainerLog(file, () => this.containerOf(service).id));
+    const id = () => this.containerOf(service).id;
+    if (!this.#logs.has(service)) this.#logs.set(service, new ContainerLog(file, id, this.#options.since));
     return this.#logs.get(service)!;
   }
 
@@ -197,6 +200,12 @@ function healthCheckOf({
   if (form !== 'CMD' && form !== 'CMD-SHELL') return undefined;
   const timeoutMs = Math.ceil((Healthcheck.Timeout ?? 0) / 1e6) || HEALTH_TIMEOUT_MS;
   return { command: form === 'CMD' ? words : [...Shell, ...words], timeoutMs };
+}
+
+/** Returns the time by Docker's clock, which may be that of a virtual machine, in the form that its logs have. */
+export async function dockerTime(): Promise<string> {
+  const now = JSON.parse(await docker(['info', '--format', '{{json .SystemTime}}'])) as string;
+  return new Date(now).toISOString().replace('Z', '000000Z');
 }
 
 /** @param more further words for `docker logs` */

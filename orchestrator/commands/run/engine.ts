@@ -38,6 +38,8 @@ export interface RunFlags extends SystemFlags, SetFlags, BackendFlagValues {
   readonly dependencies?: boolean;
   /** The services that `--dependencies` breaks. */
   readonly only?: readonly string[];
+  /** The length of each fault of `--dependencies`, in milliseconds. */
+  readonly faultFor?: number;
   readonly json: boolean;
   readonly keep: boolean;
   readonly inconclusive: 'fail' | 'warn';

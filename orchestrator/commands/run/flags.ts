@@ -74,6 +74,14 @@ function withDependencyFlags(command: Command): Command {
       new Option('--only <services>', 'With --dependencies: the services to break, such as redis,postgres')
         .argParser(names)
         .implies({ dependencies: true }),
+    )
+    .addOption(
+      new Option(
+        '--fault-for <time>',
+        'With --dependencies: the length of each fault, such as 2m (default: 8s, and up to 90s if the alerts need it)',
+      )
+        .argParser(duration)
+        .implies({ dependencies: true }),
     );
 }
 

@@ -39,6 +39,8 @@ export interface RedirectOptions {
 }
 
 export class PortRedirect {
+  /** The run that is told what the redirect sees. Between two runs on one copy there is none. */
+  run: RunContext | undefined;
   readonly #options: RedirectOptions;
   /** For each TCP port of the original, the copy's port on loopback. */
   readonly #routes: Record<number, number | undefined> = {};
@@ -46,6 +48,7 @@ export class PortRedirect {
 
   constructor(options: RedirectOptions) {
     this.#options = options;
+    this.run = options.run;
     const { layout, publications } = options;
     for (const [port, place] of new Hosts(layout.project, layout.started).published)
       this.#routes[port] ??= publishedPort(publications, place);
@@ -127,14 +130,14 @@ export class PortRedirect {
 
   async #stopCopy(): Promise<void> {
     if (this.#isClosed) return;
-    const { name, run } = this.#options;
-    run.journal.update({ inconclusive: [...run.journal.record.inconclusive, LOST] });
+    const { name } = this.#options;
+    this.run?.journal.update({ inconclusive: [...this.run.journal.record.inconclusive, LOST] });
     const containers = (await docker(['ps', '--quiet', ...ofCopy(name)])).match(/\w+/g) ?? [];
     await docker(['kill', ...containers]);
   }
 
   #warn(message: string): void {
-    this.#options.run.options.emit({ type: 'warning', message });
+    this.run?.options.emit({ type: 'warning', message });
   }
 }
 

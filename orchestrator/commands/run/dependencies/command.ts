@@ -9,6 +9,7 @@ import { exitCodeOfRun, worstExitCode } from '../../cli/exit_code.ts';
 import { remoteWriteOf } from '../../cli/remote_write.ts';
 import { findScenarios, outputPage, summary, warnOfLeftovers } from '../command.ts';
 import { createEngine, type RunFlags } from '../engine.ts';
+import { rowLines } from './row_line.ts';
 import { dependencyTable } from './table.ts';
 
 export async function dependenciesCommand(
@@ -25,7 +26,10 @@ export async function dependenciesCommand(
   const engine = createEngine(context, choice, flags);
   const base = await engine.load(entries[0]!.file);
   warnOfLeftovers(context);
-  const results = await sweepDependencies(engine, { ...flags, base, remoteWrite: remoteWriteOf(flags) });
+  // The single rows are progress, which goes to stderr as all output does with `--json`.
+  const progress = outputPage(context, { json: true });
+  const onRow = (row: DependencyRow) => progress.stream.write(`\n${rowLines(row, progress)}\n`);
+  const results = await sweepDependencies(engine, { ...flags, base, remoteWrite: remoteWriteOf(flags), onRow });
   const rows = results.map(({ row }) => row);
   const runs = results.flatMap(({ run }) => run ?? []);
   const isLenient = flags.inconclusive === 'warn';

@@ -1,0 +1,65 @@
+/** Ends a run's use of a copy: saves its logs, and removes the copy, or leaves it running for the next run of the command. */
+
+import { within } from '../../../basics/within.ts';
+import { lockDirectory } from '../../context/directory.ts';
+import type { RunContext } from '../../context/run_context.ts';
+import type { SharedBuilds } from '../../context/shared_builds.ts';
+import type { LeftRunning } from '../../context/shared_stack.ts';
+import { tidyAway } from '../../files/housekeeping.ts';
+import type { Cluster, ClusterOptions } from '../../members/types.ts';
+import type { CopyPlace } from './copy_place.ts';
+import type { PortRedirect } from './reach/redirect.ts';
+import { removeCopy, removeFilters } from './removal.ts';
+import type { RunningCopy } from './running_copy.ts';
+
+/** The time for saving the containers' logs. An interrupted run has seven seconds in all. */
+const LOGS_MS = { normal: 60_000, interrupted: 1000 };
+
+export class CopyLifetime implements LeftRunning {
+  /** Makes a cluster of the running copy for a further run. It is set once the copy has started. */
+  serveAgain: ((options: ClusterOptions, run: RunContext) => Promise<Cluster>) | undefined;
+  readonly #place: CopyPlace;
+  readonly #redirect: PortRedirect;
+  readonly #builds: SharedBuilds | undefined;
+  readonly #unlock: () => void;
+
+  /**
+   * @param place its folder lies in the first run, and names the copy for `down --all` until that is removed. It is locked
+   * meanwhile, since the lock of that run ends sooner.
+   */
+  constructor(place: CopyPlace, redirect: PortRedirect, { options }: RunContext) {
+    this.#place = place;
+    this.#redirect = redirect;
+    this.#builds = options.builds;
+    this.#unlock = lockDirectory(place.folder);
+  }
+
+  /**
+   * @param folder the run's own folder for the copy
+   * @param isUsable whether the containers have served the run until its end
+   */
+  async endRun(
+    { options }: RunContext,
+    copy: RunningCopy | undefined,
+    folder: string,
+    isUsable: boolean,
+  ): Promise<void> {
+    const { stack, signal } = options;
+    this.#redirect.run = undefined;
+    copy?.events.close();
+    // A container whose log cannot be read must be removed all the same.
+    const limitMs = signal.aborted ? LOGS_MS.interrupted : LOGS_MS.normal;
+    await within(limitMs, 'saving the logs', async () => copy?.saveLogs()).catch(() => undefined);
+    const mayStay = isUsable && stack !== undefined && !signal.aborted && (await removeFilters(this.#place.name));
+    if (folder !== this.#place.folder) tidyAway(folder);
+    if (mayStay && !signal.aborted) stack.leave(this);
+    else await this.remove(signal.aborted);
+  }
+
+  /** The images stay if later runs share them. */
+  async remove(isLast = false): Promise<void> {
+    this.#redirect.close();
+    this.#unlock();
+    await removeCopy(this.#place, { keepsImages: this.#builds?.kept?.name === this.#place.name && !isLast });
+  }
+}

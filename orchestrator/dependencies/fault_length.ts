@@ -1,0 +1,34 @@
+/** Decides whether a row is run again with a longer fault. Only the judge can tell whether a fault was long enough. Pure. */
+
+import type { AlertIfFaultLasted } from '../model/verdict.ts';
+import type { DependencyRow } from './rows.ts';
+
+/** The last one reaches beyond the timeouts of k6 and of most proxies, which are 60 s. */
+export const FAULT_LENGTHS_MS = [8000, 30_000, 90_000] as const;
+
+/** Matches the reasons of `verdict/lengthen/` that ask for a longer fault. */
+const ASKS_FOR_TIME = /\ba fault of \d|\bto extrapolate from it$/;
+
+/** Returns the length for the next run of the row, or undefined if more time would not show whether an alert fires. */
+export function longerFault({ faultMs = 0, result, clients, alerts }: DependencyRow): number | undefined {
+  if (clients === undefined || alerts.length === 0 || alerts.some(({ outcome }) => outcome === 'fires'))
+    return undefined;
+  // Requests that still wait are in no counter and no histogram yet.
+  if (!clients.hasHung && !alerts.some(asksForTime)) return undefined;
+  // The run of a row that fails is long already, and the row has something more urgent to say.
+  const lengths = result === 'fail' ? FAULT_LENGTHS_MS.slice(0, 2) : FAULT_LENGTHS_MS;
+  return lengths.find((length) => length > faultMs);
+}
+
+function asksForTime({ outcome, reason }: AlertIfFaultLasted): boolean {
+  return outcome === 'unknown' && ASKS_FOR_TIME.test(reason);
+}
+
+/** Whether the run with the longer fault takes the place of the other. It neither hides a failure, nor spoils a pass by lacking evidence. */
+export function isLongerCounted(
+  shorter: Pick<DependencyRow, 'result'>,
+  longer: Pick<DependencyRow, 'result'>,
+): boolean {
+  const rank = ({ result }: typeof shorter) => ['none', 'inconclusive', 'pass', 'fail'].indexOf(result);
+  return rank(longer) >= rank(shorter);
+}

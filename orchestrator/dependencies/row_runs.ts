@@ -1,0 +1,124 @@
+/** Decides which runs a row needs, on which stack, and which of them counts. */
+
+import { messageOf } from '../../basics/message_of.ts';
+import { SharedStack } from '../context/shared_stack.ts';
+import { tellingDifferences } from '../model/differences.ts';
+import { formatDuration } from '../model/duration.ts';
+import type { RunRecord } from '../model/record.ts';
+import { hasFailed, type StoredRun } from '../run/index.ts';
+import { FAULT_LENGTHS_MS, isLongerCounted, longerFault } from './fault_length.ts';
+import { type DependencyRow, hasFailedEarly } from './rows.ts';
+import type { Attempt, RowOptions } from './scenarios.ts';
+
+/** One way to run a row. */
+export interface Variant extends Omit<RowOptions, 'target' | 'ci'> {
+  readonly attempt: Attempt;
+}
+
+interface Outcome {
+  readonly variant: Variant;
+  readonly run: StoredRun;
+  readonly row: DependencyRow;
+}
+
+export interface RowRunsOptions {
+  readonly failFast?: boolean | undefined;
+  /** The length of every fault, in milliseconds. Without it, each lasts as long as its alerts need. */
+  readonly faultFor?: number | undefined;
+  readonly signal: AbortSignal;
+  note(text: string): void;
+  conduct(variant: Variant, stack: SharedStack | undefined): Promise<StoredRun>;
+  read(attempt: Attempt, record: RunRecord): DependencyRow;
+}
+
+/** Whether the system did not start, or did not serve its load before the fault. */
+export function isUnusable({ error, clients }: RunRecord): boolean {
+  return (error ?? clients?.noBaseline) !== undefined;
+}
+
+export class RowRuns {
+  readonly firstFaultMs: number;
+  readonly #options: RowRunsOptions;
+  readonly #stack = new SharedStack();
+  readonly #onAbort: Disposable;
+  /** False once the load has shown that it cannot run twice on the same data. */
+  #keepsStack = true;
+
+  constructor(options: RowRunsOptions) {
+    this.#options = options;
+    this.firstFaultMs = options.faultFor ?? FAULT_LENGTHS_MS[0];
+    this.#onAbort = this.#stack.removeOnAbort(options.signal);
+  }
+
+  /** Returns the run that counts. */
+  async decide(variant: Variant): Promise<Outcome> {
+    return this.#withAlertsDecided(await this.#withResultDecided(variant));
+  }
+
+  /** Removes the stack. Call it after the last row. */
+  async close(): Promise<void> {
+    this.#onAbort[Symbol.dispose]();
+    await this.#removeStack();
+  }
+
+  async #withAlertsDecided(shorter: Outcome): Promise<Outcome> {
+    const { failFast, faultFor, note } = this.#options;
+    const isOver = this.#wasEnded(shorter) || (failFast && hasFailed(shorter.run));
+    const faultMs = isOver || faultFor !== undefined ? undefined : longerFault(shorter.row);
+    if (faultMs === undefined) return shorter;
+    const was = formatDuration(shorter.variant.faultMs);
+    note(`\n${was} do not show whether an alert would fire: running again with a fault of ${formatDuration(faultMs)}`);
+    const longer = await this.#withResultDecided({ ...shorter.variant, faultMs });
+    if (isLongerCounted(shorter.row, longer.row)) return this.#withAlertsDecided(longer);
+    note(`\nthe result of ${longer.run.record.id} is ${longer.row.result}, so the run with the fault of ${was} counts`);
+    return shorter;
+  }
+
+  async #withResultDecided(variant: Variant): Promise<Outcome> {
+    let outcome = await this.#run(variant);
+    if (outcome.row.isOnKeptStack && outcome.row.result !== 'pass' && !this.#wasEnded(outcome))
+      outcome = await this.#onNewStack(outcome);
+    if (this.#wasEnded(outcome) || outcome.run.record.cutShort || !hasFailedEarly(outcome.run.record)) return outcome;
+    this.#options.note(
+      '\nan alert would fire if the system stayed as it was after the heal: running again with more time to recover',
+    );
+    return this.#run({ ...outcome.variant, isPatient: true });
+  }
+
+  /** What earlier rows have left in the data or in the processes must not count against this one. */
+  async #onNewStack({ variant, run: { record } }: Outcome): Promise<Outcome> {
+    const { note } = this.#options;
+    const what = isUnusable(record) ? 'the load was not served' : 'the row did not pass';
+    note(`\n${what} on the stack that earlier rows have used: deciding it on a new one`);
+    const outcome = await this.#run({ ...variant, attempt: { ...variant.attempt, runOnKeptStack: record.id } });
+    if (isUnusable(record) && !isUnusable(outcome.run.record)) {
+      note('\nthe load needs a new stack, so each further run gets one');
+      this.#keepsStack = false;
+      await this.#removeStack();
+    }
+    return outcome;
+  }
+
+  async #run(variant: Variant): Promise<Outcome> {
+    const { conduct, read } = this.#options;
+    const place = this.#stack.isKept ? { isOnKeptStack: true as const } : {};
+    const run = await conduct(variant, this.#keepsStack ? this.#stack : undefined);
+    if (!isAsBefore(run.record)) await this.#removeStack();
+    return { variant, run, row: read({ ...variant.attempt, faultMs: variant.faultMs, ...place }, run.record) };
+  }
+
+  #wasEnded({ run }: Outcome): boolean {
+    return this.#options.signal.aborted || run.record.interrupted !== undefined;
+  }
+
+  /** What cannot be removed stays for `down --all`, and must not cost the results. */
+  #removeStack(): Promise<void> {
+    return this.#stack.remove().catch((error: unknown) => this.#options.note(`warning: ${messageOf(error)}`));
+  }
+}
+
+/** Whether the next run can use the stack. After a failover, idle connections may still be silent. */
+function isAsBefore({ verdict, exits = [], faults }: RunRecord): boolean {
+  const hasChanged = tellingDifferences(verdict?.differences).length > 0 || exits.length > 0;
+  return verdict?.result === 'pass' && !hasChanged && faults.every(({ kind }) => kind !== 'failover');
+}
