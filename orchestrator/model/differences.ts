@@ -1,5 +1,4 @@
 /** What is different at the end of a run than at its healthy beginning. `verdict/differences/` finds it. */
-import type { EpochMs, Span } from './verdict.ts';
 
 /** The terminal has at most this many lines of differences. */
 export const DIFFERENCES_SHOWN_MAX = 5;
@@ -21,8 +20,8 @@ export interface Difference {
   readonly subject: string;
   /** One sentence with what was seen. It begins with the subject. */
   readonly text: string;
-  /** The time in which it was seen. */
-  readonly span: Span;
+  /** The time in which it was seen, in epoch milliseconds. */
+  readonly span: { readonly from: number; readonly to: number };
   /** Set if it is in the reports, and too plain or too unsure for the terminal. */
   readonly isDetail?: true;
   readonly chart: DifferenceChart;
@@ -34,7 +33,7 @@ export interface DifferenceChart {
   readonly title: string;
   readonly unit: 'bytes' | 'bytes/s' | 'count' | 'count/s' | 'seconds' | 'cores' | 'ratio';
   /** At most 120, in the order of time. The value is null where the signal had none. */
-  readonly points: readonly (readonly [at: EpochMs, value: number | null])[];
+  readonly points: readonly (readonly [at: number, value: number | null])[];
 }
 
 /** Returns those that the terminal and the top of the reports show. */

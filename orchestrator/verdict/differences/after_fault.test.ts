@@ -42,6 +42,26 @@ describe('work that stands still fails the recovery', () => {
       { series: { 'gameday_member_network_bytes_total{member="worker"}': phases(900, 0) } },
       'traffic',
     ],
+    [
+      'CPU time and a connection, without traffic',
+      {
+        series: {
+          'gameday_member_cpu_seconds_total{member="worker"}': phases(1, 0),
+          'gameday_link_connections{member="worker",peer="store"}': (second) => Number(second <= 8),
+        },
+      },
+      'CPU time fell from 100 % to 0; it has no connection with store any more',
+    ],
+    [
+      'a counter whose target was not scraped for a while before the fault',
+      {
+        series: {
+          [JOBS]: (second) => (second > 1 && second < 5 ? Number.NaN : phases(5, 0)(second)),
+          'up{job="worker"}': (second) => Number(second < 3 || second > 5),
+        },
+      },
+      'to 0',
+    ],
   ])('%s', async (_, run, seen) => {
     const { result, findings, lines } = await judged(run);
     expect(result).toBe('fail');
@@ -62,11 +82,11 @@ describe('work that stands still fails the recovery', () => {
       logs: { 'worker: job done': phases(5, 0), 'worker: ERROR the connection is closed': phases(0, 5, 5) },
       series: {
         [link('worker', 'store')]: phases(500, 0),
-        'gameday_link_connections{member="worker",peer="store"}': phases(1, 0),
+        'gameday_link_connections{member="worker",peer="store"}': (second) => Number(second <= 8),
       },
     });
     expect(lines).toEqual([
-      'worker: work has stopped since +0:08: lines "job done" fell from 5/s to 0 and traffic with store fell from 500 B/s to 0; they are no longer connected',
+      'worker: work has stopped since +0:08: lines "job done" fell from 5/s to 0 and traffic with store fell from 500 B/s to 0; it has no connection with store any more',
       'worker: errors go on after the heal: lines "ERROR the connection is closed" rose from 0 to 5/s',
     ]);
   });
@@ -104,6 +124,7 @@ test.each<[string, Partial<InventedRun>]>([
   ['another server is named', { logs: { 'api: read from blue': phases(5, 0), 'api: read from green': phases(0, 5) } }],
   ['the target is not scraped', { series: { [JOBS]: phases(5, Number.NaN), 'up{job="worker"}': phases(1, 0) } }],
   ['a link is no longer measured', { series: { [link('worker', 'store')]: phases(500, Number.NaN) } }],
+  ['a start needs more CPU time', { series: { 'gameday_member_cpu_seconds_total{member="worker"}': phases(1, 0) } }],
   ['the scenario allows it', { series: { [JOBS]: phases(5, 0) }, scenario: { mayIdle: ['worker'] } }],
   ['the fault is never healed', { series: { [JOBS]: phases(5, 0) }, fault: { healedAt: undefined } }],
   ['an upgrade renames a counter', { series: { [JOBS]: phases(5, 0) }, fault: { kind: 'upgrade' } }],
@@ -167,11 +188,17 @@ test('traffic shows that the load uses the struck member, unless it is there wit
     (await judged({ series: { [link('api', 'store')]: phases(500, 500, 0, idle) } })).use;
   expect(await useWith(20)).toBe('the load raised the traffic between api and store to 500 B/s');
   expect(await useWith(400)).toBeUndefined();
+  const lateMeter = {
+    [link('api', 'store')]: phases(50, 50, 0, Number.NaN),
+    'gameday_member_network_bytes_total{member="store"}': () => 200,
+  };
+  expect((await judged({ series: lateMeter })).use).toBeUndefined();
 });
 
 test.each<[string, InventedRun['series'], boolean]>([
   ['work is as before', { [JOBS]: phases(5, 5) }, false],
   ['rare work has not yet resumed', { [JOBS]: phases(0.5, 0) }, true],
+  ['traffic is not known', { [link('api', 'store')]: phases(500, Number.NaN) }, true],
   ['work catches up', { [JOBS]: phases(5, 11) }, true],
   ['work has caught up', { [JOBS]: phases(5, 30) }, false],
   ['a backlog falls', { [QUEUE]: (second) => (second <= 8 ? 0 : 500 - 5 * second) }, true],

@@ -11,7 +11,7 @@ import type { RouteSignals } from './routes.ts';
 import { type Shift, shiftOf } from './shifts.ts';
 import { chartOf, meanIn, type Signal, sumIn, summed, valuesIn, valueText } from './signal.ts';
 import type { Windows } from './windows.ts';
-import { backlogOf, findStops, followsLoad, isCatchingUp, type Stop } from './work.ts';
+import { backlogOf, findStops, followsLoad, isCatchingUp, isUnseen, type Stop } from './work.ts';
 
 export interface Seen {
   readonly record: RunRecord;
@@ -44,9 +44,11 @@ const SOURCES: readonly Signal['source'][] = ['log', 'metric', 'link', 'usage', 
 export function compareAfterFault(given: Seen): AfterFault {
   const seen = { ...given, signals: byGroups(given.signals) };
   const { signals, windows, routes } = seen;
-  const hasLinks = signals.some(({ source }) => source === 'link');
+  const hasLinks = signals.some(({ source, unit }) => source === 'link' && unit === 'bytes/s');
   const isTraffic = ({ source, unit }: Signal) => unit === 'bytes/s' && source === (hasLinks ? 'link' : 'usage');
-  const work = signals.filter((signal) => signal.unit === 'count/s' || isTraffic(signal));
+  const work = signals.filter(
+    (each) => each.unit === 'count/s' || isTraffic(each) || (each.unit === 'cores' && !hasLinks),
+  );
   const stops = findStops(work, windows, loadShare(seen));
   const stopped = [...groupBy(stops, (stop) => stoppedGroup(stop, stops, seen))];
   const backlogs = signals.filter((signal) => backlogOf(signal, windows) === 'rising');
@@ -64,7 +66,8 @@ export function compareAfterFault(given: Seen): AfterFault {
     stopped.some(([group, own]) => decides(group, own, seen)) ||
     differences.some(({ kind, weight }) => weight === 'decides' || kind === 'errors') ||
     signals.some((signal) => backlogOf(signal, windows) === 'falling') ||
-    work.some((signal) => isCatchingUp(signal, windows));
+    work.some((signal) => signal.unit !== 'cores' && isCatchingUp(signal, windows)) ||
+    work.some((signal) => signal.source !== 'metric' && isUnseen(signal, windows));
   return { differences, isUnsettled, use: useText(signals.filter(isTraffic), seen) };
 }
 
@@ -116,20 +119,33 @@ function isComparable(group: string, { record, groups }: Seen): boolean {
 
 /**
  * Traffic that has stopped decides. A counter or a log line alone does so only in a group that has no roles and was not struck:
- * in any other, a member may now do the same work in another way.
+ * in any other, a member may now do the same work in another way. CPU time falls for many reasons, and needs a lost connection.
  */
 function decides(group: string, stops: readonly Stop[], seen: Seen): boolean {
   const { groups } = seen;
   const isPlain = !groups.hasRoles(group) && !groups.isStruck(group);
-  const counts = ({ signal: { source, peer, owner, isEstimate } }: Stop) => {
+  const counts = ({ signal: { source, unit, peer, owner, isEstimate } }: Stop) => {
+    if (unit === 'cores') return lostPeer(group, seen) !== undefined;
     if (source === 'link') return !groups.hasEnded(owner) && !groups.hasEnded(peer!);
     return isPlain && !isEstimate;
   };
   return isComparable(group, seen) && stops.some(counts);
 }
 
+/** Returns a group with which this one was always connected before the fault, and is no longer. */
+function lostPeer(group: string, { signals, windows, groups }: Seen): string | undefined {
+  const lost = signals.find((signal) => {
+    if (signal.source !== 'link' || signal.unit !== 'count' || ![signal.owner, signal.peer].includes(group))
+      return false;
+    const [usual, now] = [valuesIn(signal, windows.before), valuesIn(signal, windows.late)];
+    return usual.length > 0 && now.length > 0 && usual.every((count) => count > 0) && now.every((count) => count === 0);
+  });
+  const peer = lost?.owner === group ? lost.peer : lost?.owner;
+  return peer === undefined || groups.isStruck(group) ? undefined : peer;
+}
+
 function stopDifference(group: string, stops: readonly Stop[], seen: Seen): Ranked {
-  const { record, signals, groups, windows } = seen;
+  const { record, groups, windows } = seen;
   const { cells, before, late } = windows;
   const sure = stops.filter(({ isSure }) => isSure);
   const bySource = groupBy(sure, ({ signal }) => signal.source);
@@ -140,14 +156,8 @@ function stopDifference(group: string, stops: readonly Stop[], seen: Seen): Rank
   const clauses = chosen.map(({ signal }) =>
     changeText(signal, meanIn(signal, before, cells), meanIn(signal, late, cells), group, groups),
   );
-  const link = chosen.find(({ signal }) => signal.source === 'link')?.signal;
-  const connections = signals.find(
-    ({ source, unit, owner, peer }) =>
-      source === 'link' && unit === 'count' && owner === link?.owner && peer === link.peer,
-  );
-  const wasConnected = connections !== undefined && sumIn(connections, before) > 0;
-  const isConnected = connections !== undefined && valuesIn(connections, late).at(-1)! > 0;
-  const state = wasConnected ? `; they are ${isConnected ? 'connected' : 'no longer connected'}` : '';
+  const peer = lostPeer(group, seen);
+  const state = peer === undefined ? '' : `; it has no connection with ${groups.nameOf(peer)} any more`;
   const span = cells.spanOf({ from: chosen[0]!.since, to: late.to });
   const subject = groups.nameOf(group);
   return {
@@ -221,13 +231,14 @@ function changeText(signal: Signal, before: number, after: number, group: string
   return `${titleOf(signal, group, groups)} ${after > before ? 'rose' : 'fell'} from ${from} to ${to}`;
 }
 
-function useText(traffic: readonly Signal[], { groups, windows }: Seen): string | undefined {
+function useText(traffic: readonly Signal[], { signals, groups, windows }: Seen): string | undefined {
   const endsOf = ({ owner, peer = owner }: Signal) => [...new Set([owner, peer])];
+  const totalOf = (group: string) =>
+    signals.find(({ source, owner, unit }) => source === 'usage' && owner === group && unit === 'bytes/s');
   const used = traffic.find(
     (signal) =>
       signal.owner !== signal.peer &&
-      endsOf(signal).some((group) => groups.isStruck(group)) &&
-      followsLoad(signal, windows),
+      endsOf(signal).some((group) => groups.isStruck(group) && followsLoad(signal, totalOf(group), windows)),
   );
   if (used === undefined) return undefined;
   const rate = valueText(meanIn(used, windows.before, windows.cells), used.unit);

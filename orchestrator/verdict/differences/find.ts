@@ -5,12 +5,13 @@ import { sendingEnd } from '../../model/early_end.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { SCRAPE_MS } from '../../model/scrape_times.ts';
 import { type AfterFault, compareAfterFault, type Ranked } from './after_fault.ts';
-import { Groups, groupOf } from './groups.ts';
+import { Groups } from './groups.ts';
 import { findGrowth, growthDifferences, type Level, type Resource, type Watched } from './growth.ts';
 import { logSignals } from './logs.ts';
 import type { Routes } from './routes.ts';
 import {
   exportedSignals,
+  freshSampler,
   isQueue,
   measuredSignal,
   type Queries,
@@ -65,33 +66,27 @@ export async function lookAfterFault({ api, record, runDirectory, routes }: Sour
   if (windows === undefined) return undefined;
   const { cells, fault } = windows;
   const groups = new Groups(record);
-  const [measured, exported, logged] = await Promise.all([
-    sample(api, MEASURED, cells),
+  const [sampleFresh, names] = await Promise.all([
+    freshSampler(api, cells, record),
     changedMetrics(api, record, groups, windows),
+  ]);
+  const [measured, exported, logged] = await Promise.all([
+    sampleFresh(MEASURED),
+    names.length === 0 ? [] : sampleFresh(selector(names)),
     logSignals(runDirectory, cells),
   ]);
-  const signals = [...knownAtEnd(measured, windows), ...exported, ...logged];
+  const signals = [...measured.flatMap(measuredSignal), ...exportedSignals(exported, groups, record), ...logged];
   return { ...compareAfterFault({ record, groups, windows, signals, routes: routes.signals(cells) }), fault };
 }
 
-/** A counter that is no longer measured looks like work that has stopped. */
-function knownAtEnd(measured: readonly Sampled[], { late }: Windows): Signal[] {
-  const isKnown = ({ labels, atEdges }: Sampled) =>
-    !labels.__name__!.endsWith('_total') || !Number.isNaN(atEdges[late.to]!);
-  return measured.filter(isKnown).flatMap(measuredSignal);
-}
-
-/** Looks at all exported series at four moments, and then reads those metrics closely that differ. */
-async function changedMetrics(api: Queries, record: RunRecord, groups: Groups, windows: Windows): Promise<Signal[]> {
+/** Looks at all exported series at four moments, and returns the metrics that are worth a closer look. */
+async function changedMetrics(api: Queries, record: RunRecord, groups: Groups, windows: Windows): Promise<string[]> {
   const names = (await api.metricNames()).filter(showsWork);
   if (names.length === 0) return [];
   const { cells, before, late } = windows;
   const coarse = new Cells(cells.edges[before.from]!);
   const [early, , last] = [before.to, late.from, late.to].map((edge) => coarse.extend(cells.edges[edge]!, 1, 1));
-  const [all, targets] = await Promise.all([sample(api, selector(names), coarse), sample(api, 'up', cells)]);
-  // The counters of a target that does not answer stand still, whatever it does.
-  const unanswered = targets.filter(({ atEdges }) => atEdges.slice(late.from + 1).some((value) => value === 0));
-  const blind = new Set(unanswered.map(({ labels }) => groupOf(groups.memberOf(labels))));
+  const all = await sample(api, selector(names), coarse);
   const distanceOf = (signal: Signal) => {
     const [one, other] = [early!, last!].map((range) => Math.abs(meanIn(signal, range, coarse)) || 0);
     return Math.abs(one! - other!) / (one! + other!) || 0;
@@ -101,13 +96,10 @@ async function changedMetrics(api: Queries, record: RunRecord, groups: Groups, w
     distanceOf(signal) +
     (signal.unit === 'count/s' && signal.values[0]! > 0 ? 2 : Number(isQueue(signal.family!) || signal.isError));
   const changed = exportedSignals(all, groups, record)
-    .filter((signal) => !blind.has(signal.owner) && distanceOf(signal) >= 1 / 3)
+    .filter((signal) => distanceOf(signal) >= 1 / 3)
     .map((signal) => ({ name: signal.family!, interest: interestOf(signal) }))
     .sort((a, b) => b.interest - a.interest);
-  const chosen = [...new Set(changed.map(({ name }) => name))].slice(0, METRICS_MAX);
-  if (chosen.length === 0) return [];
-  const signals = exportedSignals(await sample(api, selector(chosen), cells), groups, record);
-  return signals.filter(({ owner }) => !blind.has(owner));
+  return [...new Set(changed.map(({ name }) => name))].slice(0, METRICS_MAX);
 }
 
 /** The resource of each level, and the series of its limit. */

@@ -3,6 +3,7 @@
 import { RUNTIME_METRIC } from '../../model/comparison.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { shown } from '../../model/requests/names.ts';
+import { SCRAPE_MS } from '../../model/scrape_times.ts';
 import type { PromApi } from '../../programs/prometheus/api.ts';
 import { joined } from '../../programs/prometheus/pieces.ts';
 import { type Groups, groupOf } from './groups.ts';
@@ -14,6 +15,8 @@ export type Queries = Pick<PromApi, 'queryRange' | 'metricNames'>;
 export interface Sampled {
   readonly labels: Readonly<Record<string, string>>;
   readonly atEdges: readonly number[];
+  /** Whether its target had just been scraped at each edge. Absent if that is not known. */
+  readonly isFresh?: readonly boolean[] | undefined;
 }
 
 /** The series `gameday_member_…` that are compared, by the rest of their name. */
@@ -45,25 +48,51 @@ export async function sample(api: Queries, expression: string, cells: Cells): Pr
   });
 }
 
+/**
+ * Returns a function that samples like `sample`, and also says when each target was scraped. Prometheus repeats the last sample of
+ * a target that it could not ask in time, which would look like work that has stopped.
+ */
+export async function freshSampler(api: Queries, cells: Cells, { scrapeIntervalMs = SCRAPE_MS }: RunRecord) {
+  const targetOf = ({ job, instance }: Sampled['labels']) => `${job} ${instance}`;
+  const scrapes = await sample(api, 'timestamp(up) * up', cells);
+  const isRecent = (seconds: number, edge: number) => cells.edges[edge]! - 1000 * seconds <= 1.5 * scrapeIntervalMs;
+  const fresh = new Map(scrapes.map(({ labels, atEdges }) => [targetOf(labels), atEdges.map(isRecent)]));
+  return async (expression: string): Promise<Sampled[]> =>
+    (await sample(api, expression, cells)).map((each) => ({ ...each, isFresh: fresh.get(targetOf(each.labels)) }));
+}
+
 export function selector(names: readonly string[]): string {
   return `{__name__=~${JSON.stringify(names.map((name) => name.replaceAll(/\W/g, '\\$&')).join('|'))}}`;
 }
 
-/** A counter that is absent counts nothing, and one that falls has started again. */
-export function increments([first, ...rest]: readonly number[]): number[] {
-  let last = first || 0;
-  return rest.map((value) => {
-    if (Number.isNaN(value)) return 0;
-    const added = value < last ? value : value - last;
-    last = value;
-    return added;
-  });
+/**
+ * Returns what a counter has gained in each cell. One that is absent from a scrape counts nothing, and one that falls has started
+ * again. The gain over a time without scrapes is spread over its cells, and is unknown if no scrape follows.
+ */
+function increments({ atEdges, isFresh }: Sampled): number[] {
+  const gains: number[] = atEdges.slice(1).fill(Number.NaN);
+  let last: { readonly edge: number; readonly value: number } | undefined;
+  for (const [edge, seen] of atEdges.entries()) {
+    if (isFresh?.[edge] === false) continue;
+    const value = seen || 0;
+    if (last) gains.fill((value < last.value ? value : value - last.value) / (edge - last.edge), last.edge, edge);
+    last = { edge, value };
+  }
+  return gains;
+}
+
+function levels({ atEdges, isFresh }: Sampled): number[] {
+  return atEdges.map((value, edge) => (isFresh?.[edge] === false ? Number.NaN : value)).slice(1);
 }
 
 /** Returns the signal of a series `gameday_member_…` or `gameday_link_…`, or nothing for any other. */
-export function measuredSignal({ labels, atEdges }: Sampled): Signal[] {
+export function measuredSignal(series: Sampled): Signal[] {
+  const { labels, atEdges, isFresh } = series;
   const { __name__: name = '', member: owner = '', peer } = labels;
-  const values = name.endsWith('_total') ? increments(atEdges) : atEdges.slice(1);
+  // Gameday leaves out a counter that it cannot measure.
+  const born = atEdges.findIndex((value) => !Number.isNaN(value));
+  const isMeasured = atEdges.map((value, edge) => isFresh?.[edge] !== false && (edge < born || !Number.isNaN(value)));
+  const values = name.endsWith('_total') ? increments({ ...series, isFresh: isMeasured }) : levels(series);
   if (name === 'gameday_link_bytes_total')
     return [{ source: 'link', owner, peer, title: 'traffic', unit: 'bytes/s', values }];
   if (name === 'gameday_link_connections')
@@ -83,7 +112,8 @@ export function isQueue(name: string): boolean {
 
 /** Returns the signals of exported series, summed over each group, since roles and load move between its members. */
 export function exportedSignals(series: readonly Sampled[], groups: Groups, { isCounter }: RunRecord): Signal[] {
-  const signals = series.map(({ labels, atEdges }): Signal => {
+  const signals = series.map((each): Signal => {
+    const { labels } = each;
     const name = labels.__name__!;
     const counts = isCounter?.[name] ?? /_(total|count)$/.test(name);
     const title = name + labelsText(labels);
@@ -94,7 +124,7 @@ export function exportedSignals(series: readonly Sampled[], groups: Groups, { is
       unit: counts ? 'count/s' : unitOf(name),
       family: name,
       isError: FAILURE.test(title),
-      values: counts ? increments(atEdges) : atEdges.slice(1),
+      values: counts ? increments(each) : levels(each),
     };
   });
   return summed(signals).map((signal) => ({ ...signal, title: shown(signal.title) }));

@@ -1,7 +1,7 @@
 /** Finds the signals that are far from what they were before a fault. They explain a result, and decide none. Pure. */
 
 import { compare, type Yardstick } from '../../model/comparison.ts';
-import { halves, isRate, meanIn, type Range, type Signal, sumIn, valuesIn } from './signal.ts';
+import { halves, isRate, meanIn, type Range, type Signal, secondsIn, sumIn, valuesIn } from './signal.ts';
 import type { Windows } from './windows.ts';
 
 export interface Shift {
@@ -30,13 +30,13 @@ export function shiftOf(signal: Signal, windows: Windows): Shift | undefined {
   const isCount = signal.unit === 'count/s';
   const measure = (range: Range) =>
     isCount
-      ? { amount: sumIn(signal, range), units: cells.secondsOf(range) }
+      ? { amount: sumIn(signal, range), units: secondsIn(signal, range, cells) }
       : { amount: meanIn(signal, range, cells), units: 1 };
   const [early, later] = [halves(before), halves(late)];
   const pairs = [0, 1].map((half) => [measure(early[half]!), measure(later[half]!)] as const);
   const yardstick = cost ? { ...cost, least: 2 * cost.least } : yardstickOf(signal, before);
   const found = yardstick && compare(pairs, yardstick);
-  if (!found?.hasChanged) return undefined;
+  if (!found?.hasChanged || pairs.flat().some(({ units }) => units === 0)) return undefined;
   const hasRisen = found.after! > found.before!;
   const isError = isCount && signal.isError === true;
   if (((cost || isError) && !hasRisen) || (isError && hasEnded(signal, found.after!, windows))) return undefined;

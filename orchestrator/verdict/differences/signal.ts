@@ -92,21 +92,33 @@ export function sumIn(signal: Signal, range: Range): number {
   return valuesIn(signal, range).reduce((sum, value) => sum + value, 0);
 }
 
-/** The amount in a second, or the mean level. NaN for an empty range. */
-export function meanIn(signal: Signal, range: Range, cells: Cells): number {
-  return sumIn(signal, range) / (isRate(signal) ? cells.secondsOf(range) : valuesIn(signal, range).length);
+/** The seconds of the range in which the signal is known. */
+export function secondsIn({ values }: Signal, { from, to }: Range, cells: Cells): number {
+  let seconds = 0;
+  for (let cell = Math.max(0, from); cell < to; cell++)
+    if (!Number.isNaN(values[cell])) seconds += cells.secondsOf({ from: cell, to: cell + 1 });
+  return seconds;
 }
 
-/** Adds up the signals that have the same key. A sum is unknown only where all its parts are. */
+/** The amount in a second, or the mean level. NaN if the signal is unknown in the range. */
+export function meanIn(signal: Signal, range: Range, cells: Cells): number {
+  return sumIn(signal, range) / (isRate(signal) ? secondsIn(signal, range, cells) : valuesIn(signal, range).length);
+}
+
+/** Adds up the signals that have the same key. A rate is unknown where one of its parts is, and a level where all are. */
 export function summed(signals: Iterable<Signal>, keyOf = identityOf): Signal[] {
   const sums = new Map<string, Signal>();
-  const add = (one: number, other: number) => (Number.isNaN(one) ? other : one + (other || 0));
   for (const signal of signals) {
+    const add = (one: number, other: number) => (isRate(signal) ? one + other : addKnown(one, other));
     const known = sums.get(keyOf(signal));
     const values = known?.values.map((value, cell) => add(value, signal.values[cell]!)) ?? signal.values;
     sums.set(keyOf(signal), { ...(known ?? signal), values, isEstimate: known?.isEstimate || signal.isEstimate });
   }
   return [...sums.values()];
+}
+
+function addKnown(one: number, other: number): number {
+  return Number.isNaN(one) ? other : one + (other || 0);
 }
 
 function identityOf({ source, owner, peer, title }: Signal): string {

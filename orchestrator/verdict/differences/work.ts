@@ -1,7 +1,7 @@
 /** Finds the work that went on before a fault and stands still after it, and the backlogs that it leaves. Pure. */
 
 import { isQueue } from './series.ts';
-import { halves, isRate, meanIn, type Range, type Signal, sumIn, valuesIn } from './signal.ts';
+import { halves, isRate, meanIn, type Range, type Signal, secondsIn, sumIn, valuesIn } from './signal.ts';
 import type { Windows } from './windows.ts';
 
 /** Work stands still at this share of its usual rate. */
@@ -44,12 +44,11 @@ function stopOf(signal: Signal, windows: Windows, loadShare: number): Stop | und
   if (!(share(late) <= STILL)) return undefined;
   let since = late.from;
   const lastCells = () => ({ from: Math.max(before.from, since - 2), to: since });
-  while (since > before.to && share(lastCells()) * loadShare < 0.5) since -= 1;
-  const isAbrupt = share({ from: since, to: Math.min(cells.count, since + ABRUPT.cells) }) <= ABRUPT.share;
-  if (!isAbrupt || cells.edges[since]! > (fault.recoveredAt ?? fault.healedAt) + AFTER_HEAL_MS) return undefined;
-  const missing =
-    eventsIn(signal, before) *
-    (cells.secondsOf({ ...after, from: Math.max(since, after.from) }) / cells.secondsOf(before));
+  while (since > before.to && !(share(lastCells()) * loadShare >= 0.5)) since -= 1;
+  const isFading = share({ from: since, to: Math.min(cells.count, since + ABRUPT.cells) }) > ABRUPT.share;
+  if (isFading || cells.edges[since]! > (fault.recoveredAt ?? fault.healedAt) + AFTER_HEAL_MS) return undefined;
+  const stillSeconds = secondsIn(signal, { ...after, from: Math.max(since, after.from) }, cells);
+  const missing = (eventsIn(signal, before) * stillSeconds) / secondsIn(signal, before, cells);
   while (since > before.to && share({ from: since - 1, to: since }) <= STILL) since -= 1;
   return { signal, since, isSure: missing * loadShare >= EVENTS_MIN.missing };
 }
@@ -70,7 +69,8 @@ function usualRate(signal: Signal, { cells, before }: Windows): number {
 /** The first cells may be from before the first sample, and the others may still show the start. */
 function idleRate(signal: Signal, { cells, idle }: Windows): number {
   const last = [idle.to - 2, idle.to - 1].map((from) => meanIn(signal, { from, to: from + 1 }, cells));
-  return Math.min(...last);
+  const known = last.filter((rate) => !Number.isNaN(rate));
+  return known.length > 0 ? Math.min(...known) : Number.NaN;
 }
 
 /** Bytes are no events, so each cell that has some counts as two. */
@@ -88,9 +88,20 @@ function hasMoved(stopped: Signal, signals: readonly Signal[], { cells, before, 
   return newcomers.reduce((sum, each) => sum + gain(each), 0) >= -gain(stopped) / 2;
 }
 
-/** Whether the signal shows traffic that the load causes. */
-export function followsLoad(signal: Signal, windows: Windows): boolean {
-  return isSteady(signal, windows) && usualRate(signal, windows) > LOADED_FACTOR * idleRate(signal, windows);
+/**
+ * Whether the load causes the traffic.
+ * @param total all traffic of one of its ends. That is measured from earlier on than a link, which may only seem idle before the load.
+ */
+export function followsLoad(signal: Signal, total: Signal | undefined, windows: Windows): boolean {
+  const { cells, idle } = windows;
+  const usual = usualRate(signal, windows);
+  const gain = total === undefined ? usual : meanIn(total, windows.before, cells) - meanIn(total, idle, cells);
+  return isSteady(signal, windows) && usual > LOADED_FACTOR * meanIn(signal, idle, cells) && gain >= usual / 2;
+}
+
+/** Whether work that was steady before the fault has not been seen since. */
+export function isUnseen(signal: Signal, windows: Windows): boolean {
+  return isSteady(signal, windows) && valuesIn(signal, windows.late).length < 2;
 }
 
 /** Whether the work runs at twice its usual rate, and has not yet made up for the fault. */

@@ -84,8 +84,9 @@ function apiOf({ series = {}, seconds }: InventedRun): Sources['api'] {
   return {
     metricNames: async () => [...new Set(all.map(({ name }) => name))],
     async queryRange(expression, { fromMs, toMs, stepMs }) {
+      const asksScrapes = expression.startsWith('timestamp(up)');
       const quoted = /__name__=~(".*?")/.exec(expression)?.[1];
-      const names = new RegExp(`^(${quoted === undefined ? expression : JSON.parse(quoted)})$`);
+      const names = new RegExp(`^(${asksScrapes ? 'up' : JSON.parse(quoted!)})$`);
       const times = Array.from({ length: (toMs - fromMs) / stepMs + 1 }, (_, step) => fromMs + step * stepMs);
       return all
         .filter(({ name }) => names.test(name))
@@ -93,7 +94,12 @@ function apiOf({ series = {}, seconds }: InventedRun): Sources['api'] {
           const points = times.map(
             (time) => [time, values[Math.floor((time - START) / 1000) + IDLE_SECONDS]!] as const,
           );
-          return { labels, points: points.filter(([, value]) => !Number.isNaN(value)), histograms: [] };
+          const known = points.filter(([, value]) => !Number.isNaN(value));
+          return {
+            labels,
+            points: asksScrapes ? known.map(([time, up]) => [time, (up * time) / 1000] as const) : known,
+            histograms: [],
+          };
         });
     },
   };
