@@ -17,7 +17,7 @@ async function growthOf(run: Partial<InventedRun>) {
   return growth.map(({ kind, text, isDetail }) => `${kind}${isDetail ? ', folded' : ''} | ${text}`);
 }
 
-test.each<[string, Partial<InventedRun>, string[]]>([
+test.each<[string, Partial<InventedRun>, unknown[]]>([
   [
     'a leak',
     { series: LEAK },
