@@ -5,6 +5,7 @@ import type { Cluster, MeterPlaces } from '../../members/types.ts';
 import type { ContainerNode } from './container_node.ts';
 import { filterLabel, helperImage } from './copy_place.ts';
 import { engineAsker } from './stats.ts';
+import { hasOwnNetwork } from './usage.ts';
 
 const RUN = 'docker run -i --rm --pull never --log-driver none --read-only --cap-drop ALL';
 
@@ -21,8 +22,7 @@ export function meterPlaces({ all }: Cluster, copy: string): MeterPlaces {
     const { id } = all[position]!.member as ContainerNode;
     const inspected = await ask<Inspected>(`/containers/${id}/json`);
     // What a container sends from the namespace of another counts for that one.
-    if (!inspected?.State.Running || /^(host$|none$|container:)/.test(inspected.HostConfig.NetworkMode))
-      return undefined;
+    if (!inspected?.State.Running || !hasOwnNetwork(inspected.HostConfig.NetworkMode)) return undefined;
     const command = [...RUN.split(' '), '--network', `container:${id}`, ...program];
     return { namespace: `${id} ${inspected.State.StartedAt}`, command };
   };

@@ -1,19 +1,19 @@
 /**
- * What a container uses. Docker's API gives the processor time, the memory, the threads and the traffic. The descriptors and the
- * connections come from `/proc`, and so only if the container runs on this machine's kernel.
+ * What a container uses. Unless it runs on this machine's kernel, Docker's API gives the processor time, the memory, the threads and
+ * the traffic, and its descriptors and connections are unknown.
  */
 
 import { freemem } from 'node:os';
-import { textOrEmpty } from '../../../basics/or_undefined.ts';
 import { withTimeLimit } from '../../../basics/time_limit.ts';
 import type { Usage } from '../../members/member.ts';
 import { bytesIn, type DiskUse, fileSystemUse, fromDu, WALK_MS_MAX } from '../../programs/disk/disk_use.ts';
 import { docker } from '../../programs/docker.ts';
 import { descriptorsOf, type Holdings } from '../../programs/process/holdings.ts';
+import { ControlGroup } from './control_group.ts';
 import { type AskEngine, engineAsker, receivedBytes, type Stats } from './stats.ts';
 
-/** The processor time of one request for the stats, in Docker and in this process. */
-const COST_MS = 3;
+/** The processor time of a reading from the kernel's files, and of one from Docker, with Docker's share. */
+const COST_MS = { direct: 1.2, docker: 5 };
 /** Linux allows no more threads, so a higher limit is none. */
 const THREADS_MAX = 2 ** 22;
 
@@ -21,7 +21,7 @@ const THREADS_MAX = 2 ** 22;
 interface Inspected {
   readonly Id: string;
   readonly State: { readonly Pid: number; readonly StartedAt: string };
-  readonly HostConfig: { readonly Memory?: number };
+  readonly HostConfig: { readonly Memory?: number; readonly NetworkMode: string };
   readonly Mounts?: readonly Mount[];
   /** The size of the writable layer, if it was asked for. */
   readonly SizeRw?: number;
@@ -34,81 +34,75 @@ interface Mount {
   readonly RW: boolean;
 }
 
-/** One start of a container. */
+/** One start of a container. It has a group if it runs on this machine's kernel. */
 interface Life {
   readonly inspected: Inspected;
-  readonly isLocal: boolean;
+  readonly group: ControlGroup | undefined;
 }
 
 /** Returns a function that reads a container's usage. That resolves with undefined if the container does not run. */
 export function usageReader(ask: AskEngine = engineAsker()): (id: string) => Promise<Usage | undefined> {
-  const lives = new Map<string, Life>();
-  // Only `/proc` shows without a request that a container has not started again.
-  const lifeOf = async (id: string) => {
-    const known = lives.get(id);
-    if (known?.isLocal && isLocal(known.inspected)) return known;
+  const known = new Map<string, Inspected>();
+  const lifeOf = async (id: string): Promise<Life | undefined> => {
+    // Only `/proc` shows without a request that a container has not started again.
+    const last = known.get(id);
+    const group = last && groupOf(last);
+    if (group) return { inspected: last, group };
     const inspected = await ask<Inspected>(`/containers/${id}/json`);
     if (!inspected?.State.Pid) return undefined;
-    return lives.set(id, { inspected, isLocal: isLocal(inspected) }).get(id);
+    known.set(id, inspected);
+    return { inspected, group: groupOf(inspected) };
   };
   return async (id) => {
-    const stats = await ask<Stats>(`/containers/${id}/stats?stream=false&one-shot=true`);
-    const cpuSeconds = (stats?.cpu_stats?.cpu_usage?.total_usage ?? 0) / 1e9;
-    const life = cpuSeconds > 0 && (await lifeOf(id));
-    if (!stats || !life) return undefined;
+    const life = await lifeOf(id);
+    if (life === undefined) return undefined;
+    const { State, HostConfig } = life.inspected;
+    const direct = life.group?.stats(hasOwnNetwork(HostConfig.NetworkMode));
+    const stats = direct ?? (await ask<Stats>(`/containers/${id}/stats?stream=false&one-shot=true`));
+    if (!stats?.cpu_stats?.cpu_usage?.total_usage) return undefined;
     const { networks, memory_stats: memory } = stats;
     const memoryBytes = memory?.stats?.anon ?? memory?.stats?.total_rss ?? 0;
-    const { Pid, StartedAt } = life.inspected.State;
     return {
-      cpuSeconds,
+      cpuSeconds: stats.cpu_stats.cpu_usage.total_usage / 1e9,
       memoryBytes,
       receivedBytes: networks && receivedBytes(networks),
       sentBytes: networks && Object.values(networks).reduce((sum, { tx_bytes = 0 }) => sum + tx_bytes, 0),
       probes: {
-        life: `${id} ${StartedAt}`,
-        costMs: COST_MS,
+        life: `${id} ${State.StartedAt}`,
+        costMs: direct ? COST_MS.direct : COST_MS.docker,
         holdings: () => holdingsOf(life, stats, memoryBytes),
-        // A container without networks of its own is in the namespace of another, or of the machine.
-        connections: async (tables) => {
-          if (!life.isLocal) return undefined;
-          return networks ? tables.around(Pid) : tables.heldBy(processesOf(life.inspected));
-        },
+        connections: async (tables) =>
+          life.group && (networks ? tables.around(State.Pid) : tables.heldBy(life.group.processes())),
         disk: (signal) => diskUse(life, ask, signal),
       },
     };
   };
 }
 
-/** Whether the process id that Docker names is that of the container here, too. With Docker Desktop it is not. */
-function isLocal({ Id, State }: Inspected): boolean {
-  return textOrEmpty(`/proc/${State.Pid}/cgroup`).includes(Id);
+export function hasOwnNetwork(mode: string): boolean {
+  return !/^(host$|none$|container:)/.test(mode);
 }
 
-/** Lists the processes of the container's control group, with cgroup v1 or v2. */
-function processesOf({ Id, State }: Inspected): number[] {
-  const groups = textOrEmpty(`/proc/${State.Pid}/cgroup`).matchAll(/^\d+:(pids|):(.*)$/gm);
-  const lists = [...groups]
-    .filter(([, , path]) => path!.includes(Id))
-    .map(([, controller, path]) => textOrEmpty(`/sys/fs/cgroup/${controller}${path}/cgroup.procs`));
-  return [...new Set(lists.join('\n').match(/\d+/g))].map(Number);
+function groupOf({ Id, State }: Inspected): ControlGroup | undefined {
+  const group = new ControlGroup(Id, State.Pid);
+  return group.exists ? group : undefined;
 }
 
-async function holdingsOf({ inspected, isLocal }: Life, stats: Stats, memoryBytes: number): Promise<Holdings> {
+async function holdingsOf({ inspected, group }: Life, stats: Partial<Stats>, memoryBytes: number): Promise<Holdings> {
   const { current, limit = 0 } = stats.pids_stats ?? {};
-  const hasOnlyMachineLimit = isLocal && !inspected.HostConfig.Memory;
   return {
-    ...(isLocal && (await descriptorsOf(processesOf(inspected)))),
+    ...(group && (await descriptorsOf(group.processes()))),
     threads: current || undefined,
     maxThreads: limit > 0 && limit <= THREADS_MAX ? limit : undefined,
-    memoryLimitBytes: hasOnlyMachineLimit ? memoryBytes + freemem() : stats.memory_stats?.limit,
+    memoryLimitBytes: inspected.HostConfig.Memory || (group ? memoryBytes + freemem() : stats.memory_stats?.limit),
   };
 }
 
-async function diskUse({ inspected, isLocal }: Life, ask: AskEngine, signal: AbortSignal): Promise<DiskUse> {
+async function diskUse({ inspected, group }: Life, ask: AskEngine, signal: AbortSignal): Promise<DiskUse> {
   const mounts = (inspected.Mounts ?? []).filter(({ Type, RW }) => RW && (Type === 'volume' || Type === 'bind'));
   const sized = await ask<Inspected>(`/containers/${inspected.Id}/json?size=true`, signal);
   if (sized === undefined) return {};
-  const outside = isLocal ? await fromOutside(inspected, mounts, signal) : {};
+  const outside = group ? await fromOutside(inspected, mounts, signal) : {};
   const { diskBytes, diskFreeBytes } =
     outside.diskBytes === undefined ? await fromInside(inspected, mounts, signal) : outside;
   // Docker leaves out a size of 0, and says -1 if it has failed.

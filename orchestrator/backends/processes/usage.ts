@@ -8,8 +8,8 @@ import { bytesIn, type DiskUse, fileSystemUse } from '../../programs/disk/disk_u
 import { descriptorsOf, type Holdings, softLimit, threadsOf } from '../../programs/process/holdings.ts';
 import { usageOfLiving } from '../../programs/process/usage.ts';
 
-/** The processor time for reading one process from `/proc`, and for one run of `ps`. */
-const COST_MS = { proc: 0.3, ps: 3 };
+/** The processor time for a member and for each of its processes with `/proc`, and for one run of `ps`. */
+const COST_MS = { member: 0.6, process: 0.2, ps: 3 };
 
 interface Measured {
   /** The id of its command's process. */
@@ -28,7 +28,7 @@ export async function usageOfMember(pids: readonly number[], member: Measured): 
     ...usage,
     probes: {
       life: String(pid),
-      costMs: hasProc ? COST_MS.proc * pids.length : COST_MS.ps,
+      costMs: hasProc ? COST_MS.member + COST_MS.process * pids.length : COST_MS.ps,
       holdings: async () => (hasProc ? holdingsOf(pids, usage.memoryBytes) : {}),
       connections: (tables) => (hasOwnNetwork ? tables.around(pids[0]!) : tables.heldBy(pids)),
       disk: (signal) => diskUse(disk, dataDirectory, signal),
