@@ -67,6 +67,6 @@ export function nameOf({ kind, tags }: Batch): string {
   const { method = '', url = '', name = url, operation = 'operation', shard, check } = tags;
   if (kind === 'check') return `the checks "${check}"`;
   if (kind === 'operation') return shard === undefined ? `${operation}s` : `shard ${shard}`;
-  const path = name.replace(/^\w+:\/\/[^/]*|\?.*/g, '').replace(/(?<=\/)([^/]*\d[^/]*|\$\{\})/g, '#');
+  const path = name.replace(/^\w+:\/\/[^/]*|^\$\{\}(?=\/)|\?.*/g, '').replace(/(?<=\/)([^/]*\d[^/]*|\$\{\})/g, '#');
   return `${method} ${path}`.trim();
 }

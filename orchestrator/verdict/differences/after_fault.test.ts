@@ -25,7 +25,7 @@ async function judged(run: Partial<InventedRun>) {
 
 describe('work that stands still fails the recovery', () => {
   test.each<[string, Partial<InventedRun>, string]>([
-    ['a log line', { logs: { 'worker: job # done': phases(5, 0) } }, 'lines "job 7 done" fell from 5/s to 0'],
+    ['a log line', { logs: { 'worker: job # done': phases(5, 0) } }, 'lines "job # done" fell from 5/s to 0'],
     ['a counter', { series: { [JOBS]: phases(5, 0) } }, 'jobs_total{status="done"} fell from 5/s to 0'],
     ['one job in twenty', { series: { [JOBS]: phases(5, 0.25) } }, 'fell from 5/s to 0.2'],
     ['a job every two seconds', { series: { [JOBS]: phases(0.5, 0) } }, 'jobs_total'],
@@ -91,6 +91,14 @@ describe('work that stands still fails the recovery', () => {
     ]);
   });
 
+  test('so do errors that are new and go on, once their time is over', async () => {
+    const logs = { 'worker: cannot read: NOGROUP': phases(0, 9, 9) };
+    const { result, lines } = await judged({ logs });
+    expect([result, lines[0]]).toEqual(['fail', expect.stringMatching(/^worker: errors go on .*NOGROUP/)]);
+    expect((await judged({ logs, seconds: 29 })).result).toBe('pass');
+    expect((await judged({ logs: { 'worker: WARN cannot read': phases(0, 9, 9) } })).result).toBe('pass');
+  });
+
   test('a queue that keeps rising', async () => {
     const { result, lines } = await judged({ series: { [QUEUE]: (second) => Math.max(1, 3 * (second - 8)) } });
     expect([result, lines[0]]).toEqual([
@@ -114,6 +122,10 @@ test.each<[string, Partial<InventedRun>]>([
     { series: { [link('api', 'store')]: (second) => (second < 0 ? 0 : 9000 * Math.exp(-second / 7)) } },
   ],
   ['a start logs', { logs: { 'worker: loading class': (second) => (second < 4 ? 9 : 0) } }],
+  [
+    'an error comes every few seconds',
+    { logs: { 'api: ERROR no collector': (second) => (second > 8 && second % 5 === 0 ? 3 : 0) } },
+  ],
   ['errors end', { logs: { 'worker: ERROR no connection': (second) => (second < 19 ? 5 : 0) } }],
   [
     'the load ends its writes',

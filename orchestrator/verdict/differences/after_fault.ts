@@ -58,13 +58,15 @@ export function compareAfterFault(given: Seen): AfterFault {
   const differences = [
     ...stopped.flatMap(([group, own]) => (own.some(({ isSure }) => isSure) ? stopDifference(group, own, seen) : [])),
     ...[...groupBy(backlogs, ({ owner }) => owner).values()].map((own) => backlogDifference(own, seen)),
-    ...[...groupBy(shifts, ({ signal }) => `${signal.owner} ${kindOf(signal)}`).values()].map((own) =>
-      shiftDifference(own, seen),
-    ),
+    ...[
+      ...groupBy(shifts, ({ signal }) =>
+        signal.source === 'route' ? '' : `${signal.owner} ${kindOf(signal)}`,
+      ).values(),
+    ].map((own) => shiftDifference(own, seen)),
   ];
   const isUnsettled =
     stopped.some(([group, own]) => decides(group, own, seen)) ||
-    differences.some(({ kind, weight }) => weight === 'decides' || kind === 'errors') ||
+    differences.some(({ kind, weight }) => weight === 'decides' || (kind === 'errors' && weight === 'grave')) ||
     signals.some((signal) => backlogOf(signal, windows) === 'falling') ||
     work.some((signal) => signal.unit !== 'cores' && isCatchingUp(signal, windows)) ||
     work.some((signal) => signal.source !== 'metric' && isUnseen(signal, windows));
@@ -190,32 +192,42 @@ function kindOf({ isError, unit }: Signal): DifferenceKind {
   return isError && unit === 'count/s' ? 'errors' : 'changed';
 }
 
-/** Makes one difference of the signals of one owner that have moved together. */
-function shiftDifference(shifts: readonly Shift[], { groups, windows }: Seen): Ranked {
+/** Makes one difference of the signals of one group, or of all routes, that have moved together. */
+function shiftDifference(shifts: readonly Shift[], seen: Seen): Ranked {
+  const { groups, windows, record } = seen;
   const { cells, after, late, fault } = windows;
-  // A line that is new says more than one that is only more or less frequent, and a long one more than its summary.
+  // A line that is new says more than one that is only more or less frequent.
   const isNew = ({ before }: Shift) => Number(before === 0);
   const ordered = shifts.toSorted(
     (a, b) =>
+      Number(b.isFailure) - Number(a.isFailure) ||
       Number(b.isGrave) - Number(a.isGrave) ||
+      Number(b.signal.isError ?? 0) - Number(a.signal.isError ?? 0) ||
       SOURCES.indexOf(a.signal.source) - SOURCES.indexOf(b.signal.source) ||
       isNew(b) - isNew(a) ||
       b.after - a.after,
   );
-  const { signal, isGrave } = ordered[0]!;
+  const { signal, isGrave, isFailure } = ordered[0]!;
   const kind = kindOf(signal);
   const subject = signal.source === 'route' ? signal.owner : groups.nameOf(signal.owner);
   const clauses = ordered
+    .filter((shift) => shift.signal.owner === signal.owner)
     .slice(0, kind === 'errors' ? 1 : CLAUSES_MAX)
     .map((shift) => changeText(shift.signal, shift.before, shift.after, signal.owner, groups));
-  const isLasting = cells.spanOf(late).from >= (fault.recoveredAt ?? fault.healedAt) + RECONNECT_MS;
+  // Errors hold the load from the first moment on, so in such a load they are never too early to tell.
+  const isLasting =
+    (kind === 'errors' && record.scenario.load.endsAtRecovery) ||
+    cells.spanOf(late).from >= (fault.recoveredAt ?? fault.healedAt) + RECONNECT_MS;
+  const isKnown = signal.source === 'route' && areClientsUnserved(record);
+  const weight = isGrave && isLasting && !isKnown ? 'grave' : 'explains';
+  const fails = isFailure && isComparable(signal.owner, seen) && !groups.hasRoles(signal.owner);
   return {
     kind,
     subject,
     text: `${subject}: ${kind === 'errors' ? 'errors go on' : 'not as before'} after the heal: ${listText(clauses)}`,
     span: cells.spanOf(after),
     chart: chartOf(signal, cells),
-    weight: isGrave && isLasting ? 'grave' : 'explains',
+    weight: weight === 'grave' && fails ? 'decides' : weight,
   };
 }
 

@@ -30,7 +30,10 @@ export function workFindings({ record, differences }: EvidenceInput): RawFinding
     ? fault.healedAt + recovery.value * 1000
     : (fault.recoveredAt ?? fault.healedAt) + RESUME_MS;
   const when = `${formatDuration(end - fault.healedAt)} after the heal of "${injectionName(fault)}"`;
-  const failed = afterFault.filter(({ weight }) => weight === 'decides');
+  // Errors may belong to a slow reconnect, and say nothing new about work that has stopped.
+  const deciding = afterFault.filter(({ weight }) => weight === 'decides');
+  const isOnlyErrors = deciding.every(({ kind }) => kind === 'errors');
+  const failed = deciding.filter(({ kind }) => kind !== 'errors' || (isOnlyErrors && end >= dueAt));
   return failed.map(({ subject, text }): RawFinding => {
     if (end < dueAt) {
       const lacking = formatDuration(1000 * Math.ceil((dueAt - end + CALM_MS) / 1000));
@@ -47,8 +50,11 @@ export function listedDifferences(found: Found | undefined, result: Result): Dif
   const kept = afterFault.filter(({ weight }) => weight !== 'explains' || result !== 'pass');
   const ranked = [
     ...kept.map(({ weight, ...difference }) => {
-      const isDetail = weight === 'explains' && (result !== 'fail' || difference.kind === 'changed');
-      return { isDeciding: weight === 'decides', difference: { ...difference, ...(isDetail && { isDetail }) } };
+      const isDetail = weight === 'explains' && (result !== 'fail' || difference.kind !== 'stopped');
+      return {
+        isDeciding: weight === 'decides' && difference.kind !== 'errors',
+        difference: { ...difference, ...(isDetail && { isDetail }) },
+      };
     }),
     ...growth.map((difference) => ({ isDeciding: false, difference })),
   ];

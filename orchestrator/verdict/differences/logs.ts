@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { mask } from '../../../basics/secrets/mask.ts';
 import { readExcerpts } from '../../inputs/logs/excerpts.ts';
-import { isAlarming, isMasked, LogPatterns, WORD } from '../../inputs/logs/patterns.ts';
+import { isAlarming, isMasked, isSerious, LogPatterns, WORD } from '../../inputs/logs/patterns.ts';
 import { readableLine } from '../../inputs/logs/readable.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { shown } from '../../model/requests/names.ts';
@@ -12,6 +12,9 @@ import { type Cells, type Signal, summed } from './signal.ts';
 
 /** A line of a stack trace or of a printed object. The line before it says what happened. */
 const CONTINUATION = /^(\s|Traceback |[\])}]|\P{L}*$)/u;
+
+/** The levels below that of an error. */
+const MILD = /\b(warn(ing)?|wrn|info|inf|notice|debug|dbg|trace)\b|^[WI]\d{4} /i;
 
 export async function logSignals(runDirectory: string, cells: Cells): Promise<Signal[]> {
   const spans = cells.edges.slice(1).map((to, cell) => ({ from: cells.edges[cell]!, to }));
@@ -29,16 +32,22 @@ export async function logSignals(runDirectory: string, cells: Cells): Promise<Si
       }
     found.push(...own.values());
   }
-  const keys = new Map<Signal, string>();
-  for (const { id, line, ...counted } of found) {
-    const words = line.match(WORD)?.filter((word) => !isMasked(word)) ?? [];
-    // Lines that differ only in their last word may name the server that does the work.
-    const about = { title: line, family: words.slice(0, -1).join(' ') || line, isError: isAlarming(line) };
-    if (words.length > 0)
-      keys.set({ source: 'log', unit: 'count/s', ...about, ...counted }, `${counted.owner} ${patterns.resolve(id)}`);
-  }
-  return summed(keys.keys(), (signal) => keys.get(signal)!).map((signal) => ({
-    ...signal,
-    title: `lines "${shown(mask(signal.title, 'message'))}"`,
-  }));
+  const counted = new Map<Signal, string>();
+  for (const { id, line, ...rest } of found)
+    counted.set({ source: 'log', unit: 'count/s', title: line, ...rest }, `${rest.owner} ${patterns.resolve(id)}`);
+  return summed(counted.keys(), (signal) => counted.get(signal)!).flatMap(described);
+}
+
+/** Adds what the line in the title says. An error is quoted whole, and any other line without its numbers. */
+function described(signal: Signal): Signal[] {
+  const line = mask(signal.title, 'message');
+  const words = line.match(WORD)?.filter((word) => !isMasked(word)) ?? [];
+  if (words.length === 0) return [];
+  const isError = isAlarming(line);
+  const quoted = isError ? line : line.replace(WORD, (word) => (/\d/.test(word) ? '#' : word));
+  // Lines that differ only in their last word may name the server that does the work.
+  const family = words.slice(0, -1).join(' ') || line;
+  return [
+    { ...signal, title: `lines "${shown(quoted)}"`, family, isError, isFailure: isSerious(line) && !MILD.test(line) },
+  ];
 }

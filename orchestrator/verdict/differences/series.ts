@@ -43,8 +43,9 @@ const OF_TARGET = new Set(['__name__', 'job', 'instance', 'node', 'pod', 'hostna
 export async function sample(api: Queries, expression: string, cells: Cells): Promise<Sampled[]> {
   const pieces = await Promise.all(cells.grids.map((grid) => api.queryRange(expression, grid)));
   return joined(pieces).map(({ labels, points }) => {
-    const byTime = new Map(points);
-    return { labels, atEdges: cells.edges.map((edge) => byTime.get(edge) ?? Number.NaN) };
+    const atEdges = cells.edges.map(() => Number.NaN);
+    for (const [time, value] of points) atEdges[cells.edgeAt(time)] = value;
+    return { labels, atEdges };
   });
 }
 

@@ -1,4 +1,4 @@
-/** Finds the signals that are far from what they were before a fault. They explain a result, and decide none. Pure. */
+/** Finds the signals that are far from what they were before a fault. Pure. */
 
 import { compare, type Yardstick } from '../../model/comparison.ts';
 import { halves, isRate, meanIn, type Range, type Signal, secondsIn, sumIn, valuesIn } from './signal.ts';
@@ -10,9 +10,13 @@ export interface Shift {
   readonly after: number;
   /** Whether it is worth a line also in a run that passes. */
   readonly isGrave: boolean;
+  /** Whether these are logged errors that the time before the fault did not have. */
+  readonly isFailure: boolean;
 }
 
 const OF_ERRORS: Yardstick = { factor: 5, least: 3 };
+/** An error that comes too rarely to have been in so many cells before the fault may have nothing to do with it. */
+const BUSY_CELLS_MIN = 2.5;
 const OF_COUNTS: Yardstick = { factor: 3, least: 20 };
 /** The least rise of what a member uses or a client waits, by the signal's title. A fall is no finding. */
 const OF_COSTS: Readonly<Record<string, Yardstick>> = {
@@ -40,7 +44,10 @@ export function shiftOf(signal: Signal, windows: Windows): Shift | undefined {
   const hasRisen = found.after! > found.before!;
   const isError = isCount && signal.isError === true;
   if (((cost || isError) && !hasRisen) || (isError && hasEnded(signal, found.after!, windows))) return undefined;
-  return { signal, before: found.before!, after: found.after!, isGrave: cost !== undefined || isError };
+  const busyShare = valuesIn(signal, late).filter((value) => value > 0).length / cells.secondsOf(late);
+  const isGrave = cost !== undefined || (isError && busyShare * cells.secondsOf(before) >= BUSY_CELLS_MIN);
+  const isFailure = isGrave && signal.isFailure === true && sumIn(signal, { from: 0, to: before.to - 1 }) === 0;
+  return { signal, before: found.before!, after: found.after!, isGrave, isFailure };
 }
 
 /** Whether the last event is longer ago than the rate and the delay of a sample explain. */

@@ -1,5 +1,6 @@
 /** A signal is one figure of a member or of the clients over the cells of a run. Everything is compared in this form. Pure. */
 
+import { firstWhere } from '../../../basics/first_where.ts';
 import type { DifferenceChart } from '../../model/differences.ts';
 import { formatValue } from '../../model/format.ts';
 import type { Grid, Span } from '../../model/verdict.ts';
@@ -17,7 +18,10 @@ export interface Signal {
   readonly unit: Unit;
   /** Work may move between the signals of one family, as between the values of a label. */
   readonly family?: string;
+  /** Whether it counts errors, warnings, or things that are thrown away. */
   readonly isError?: boolean;
+  /** Set for the lines of a log that report an error, and no mere warning. */
+  readonly isFailure?: boolean;
   /** Set if the values are estimated from a part of the data. */
   readonly isEstimate?: boolean;
   /** For a rate the amount in each cell, and for a level its value at the cell's end. NaN where it is unknown. */
@@ -66,8 +70,12 @@ export class Cells {
 
   /** The first cell that ends after the time; `count` if there is none. */
   at(time: number): number {
-    const edge = this.edges.findIndex((each) => each > time);
-    return edge < 0 ? this.count : Math.max(0, edge - 1);
+    return Math.max(0, firstWhere(this.edges, (edge) => edge > time) - 1);
+  }
+
+  /** The edge of a point that Prometheus has returned. It may round a step down by a millisecond, so its points come a little early. */
+  edgeAt(time: number): number {
+    return firstWhere(this.edges, (edge) => edge >= time - 1);
   }
 }
 

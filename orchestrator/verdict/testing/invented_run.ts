@@ -87,7 +87,9 @@ function apiOf({ series = {}, seconds }: InventedRun): Sources['api'] {
       const asksScrapes = expression.startsWith('timestamp(up)');
       const quoted = /__name__=~(".*?")/.exec(expression)?.[1];
       const names = new RegExp(`^(${asksScrapes ? 'up' : JSON.parse(quoted!)})$`);
-      const times = Array.from({ length: (toMs - fromMs) / stepMs + 1 }, (_, step) => fromMs + step * stepMs);
+      // Prometheus reads a step such as 1.017 s as 1016 ms.
+      const realStepMs = stepMs % 1000 === 0 ? stepMs : stepMs - 1;
+      const times = Array.from({ length: (toMs - fromMs) / stepMs + 1 }, (_, step) => fromMs + step * realStepMs);
       return all
         .filter(({ name }) => names.test(name))
         .map(({ labels, values }) => {
