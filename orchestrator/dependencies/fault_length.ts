@@ -8,6 +8,8 @@ export const FAULT_LENGTHS_MS = [8000, 30_000, 90_000] as const;
 
 /** Matches the reasons of `verdict/lengthen/` that ask for a longer fault. */
 const ASKS_FOR_TIME = /\ba fault of \d|\bto extrapolate from it$/;
+/** Matches its words for a value that is less than two minutes away from its limit. Eight seconds are too few for a trend. */
+const NEARS_LIMIT = /\breaches the limit of .* in [\d.]+ m?s$/;
 
 /** Returns the length for the next run of the row, or undefined if more time would not show whether an alert fires. */
 export function longerFault({ faultMs = 0, result, clients, alerts }: DependencyRow): number | undefined {
@@ -21,7 +23,7 @@ export function longerFault({ faultMs = 0, result, clients, alerts }: Dependency
 }
 
 function asksForTime({ outcome, reason }: AlertIfFaultLasted): boolean {
-  return outcome === 'unknown' && ASKS_FOR_TIME.test(reason);
+  return (outcome === 'unknown' ? ASKS_FOR_TIME : NEARS_LIMIT).test(reason);
 }
 
 /** Whether the run with the longer fault takes the place of the other. It neither hides a failure, nor spoils a pass by lacking evidence. */

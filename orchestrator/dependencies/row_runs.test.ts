@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
 import type { RunRecord } from '../model/record.ts';
 import type { StoredRun } from '../run/index.ts';
+import { approachText } from '../verdict/lengthen/approach.ts';
 import { ifFaultLasted } from '../verdict/lengthen/decision.ts';
 import { RowRuns, type RowRunsOptions } from './row_runs.ts';
 import { type DependencyRow, unrunRow } from './rows.ts';
@@ -30,7 +31,7 @@ async function sweep(faults: readonly Break[], shown: readonly Shown[], options:
       const { result = 'pass', differences, exits, clients } = shown[count] ?? {};
       steps.push(`${stack?.take() ? 'kept' : 'new'} ${faultMs / 1000}`);
       stack?.leave({ remove: async () => void steps.push('removed') });
-      const verdict = { result, criteria: [], differences };
+      const verdict = { result, criteria: [], findings: [], differences };
       const record = { id: String(count++), verdict, exits, clients, faults: [{ kind: attempt.fault }] };
       return { record: record as unknown as RunRecord } as StoredRun;
     },
@@ -87,12 +88,20 @@ test('an interruption removes a stack that no run is using, and starts no furthe
 const situation = { fault: 'f', played: { from: 0, to: 8000 } };
 const answer = { outlooks: [{ situation, outlook: { kind: 'unable', because: '' } }] };
 const TOO_FEW_SCRAPES = ifFaultLasted([answer] as never, {} as never, 5000).reason;
+const rising = (afterMs: number) => {
+  const approach = { condition: { value: 'queue' }, perMinute: 2000, limit: 1000, afterMs };
+  return [
+    { alerts: alert('silent', approachText(approach as never, { annotations: {}, expr: 'queue > 1000' } as never)) },
+  ];
+};
 
 test.each<[string, readonly Shown[], string, number]>([
   ['an alert would fire', [{ alerts: [...alert('fires'), ...UNDECIDED.alerts] }], 'new 8, removed', 8],
   ['all alerts would stay silent', [{ alerts: alert('silent') }], 'new 8, removed', 8],
   ['time would not help', [{ alerts: alert('unknown', 'no series matches') }], 'new 8, removed', 8],
   ['figures still move', [UNDECIDED], 'new 8, kept 30, removed', 30],
+  ['a queue is about to reach its limit', rising(31_000), 'new 8, kept 30, removed', 30],
+  ['a limit is far away', rising(3_600_000), 'new 8, removed', 8],
   ['scrapes are too few', [{ alerts: alert('unknown', TOO_FEW_SCRAPES) }], 'new 8, kept 30, removed', 30],
   ['requests never stop waiting', [HUNG, HUNG, HUNG], 'new 8, kept 30, kept 90, removed', 90],
 ])('the length of a fault if %s', async (_, shown, expected, seconds) => {

@@ -132,7 +132,7 @@ async function runRows(sweep: Sweep, attempts: readonly Attempt[]): Promise<RowR
   const perform = async (attempt: Attempt, earlier: readonly RowResult[]) => {
     sweep.note(`\n${earlier.length + 1} of ${attempts.length}`);
     const result = await runRow(sweep, runs, attempt, earlier);
-    sweep.onRow?.(result.row);
+    if (!signal.aborted) sweep.onRow?.(result.row);
     return result;
   };
   const isLast = ({ run }: RowResult, { length }: readonly RowResult[]) => {
