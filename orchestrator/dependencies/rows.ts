@@ -7,7 +7,7 @@ import { tellingDifferences } from '../model/differences.ts';
 import { findingsOf, type Reason, reasonsOf } from '../model/reasons.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { AlertIfFaultLasted } from '../model/verdict.ts';
-import { explainOutcome, type Outcome, outcomeOf, similarText } from '../report/index.ts';
+import { explainOutcome, type Outcome, outcomeOf } from '../report/index.ts';
 import { type Attempt, STATES } from './scenarios.ts';
 
 export interface DependencyRow extends Attempt {
@@ -98,7 +98,7 @@ function observations({ verdict, clues = [], faults }: RunRecord): string[] {
   const said = [...reasons, ...differences.slice(0, SHOWN_MAX.differences), ...remarks.slice(0, SHOWN_MAX.remarks)];
   const [clue] = verdict!.result === 'pass' ? [] : clues;
   if (clue === undefined || said.some((text) => quotes(text, clue.text))) return said;
-  return [...said, `${clue.source} logs: ${clue.text}${similarText(clue)}`];
+  return [...said, `${clue.source} logs: ${clue.text}`];
 }
 
 /** Whether a sentence has a log line, which it may have shortened, or taken from another time. */
