@@ -37,7 +37,8 @@ export interface Subject {
 }
 
 const NAMED_MAX = 3;
-const SHOWN_MAX = { reasons: 2, differences: 2, remarks: 2 };
+/** A row shows at most this many sentences of each kind. Its report has all. */
+const SHOWN_MAX = 2;
 /** A sentence that quotes a log line has at least this many of its letters. */
 const QUOTED_LETTERS = 30;
 
@@ -86,7 +87,7 @@ function observations({ verdict, clues = [], faults }: RunRecord): string[] {
   const all = reasonsOf(verdict!).filter(({ result }) => result === verdict!.result);
   // Alerts fail for the same cause as the rest, and say less about it.
   const direct = all.filter(({ kind, result }) => result === 'fail' && kind !== 'alert');
-  const reasons = (direct.length > 0 ? direct.slice(0, SHOWN_MAX.reasons) : all.slice(0, 1)).map(({ text }) =>
+  const reasons = (direct.length > 0 ? direct.slice(0, SHOWN_MAX) : all.slice(0, 1)).map(({ text }) =>
     notBack?.result === 'fail' && text.includes(notBack.text)
       ? `not back after the heal: ${notBack.text}`
       : withSettleHint(text),
@@ -95,7 +96,11 @@ function observations({ verdict, clues = [], faults }: RunRecord): string[] {
   const differences = tellingDifferences(verdict!.differences)
     .map(({ text }) => text)
     .filter((text) => !reasons.some((reason) => reason.includes(text)));
-  const said = [...reasons, ...differences.slice(0, SHOWN_MAX.differences), ...remarks.slice(0, SHOWN_MAX.remarks)];
+  const said = [
+    ...reasons,
+    ...differences.slice(0, reasons.length > 0 ? 1 : SHOWN_MAX),
+    ...remarks.slice(0, SHOWN_MAX),
+  ];
   const [clue] = verdict!.result === 'pass' ? [] : clues;
   if (clue === undefined || said.some((text) => quotes(text, clue.text))) return said;
   return [...said, `${clue.source} logs: ${clue.text}`];

@@ -32,7 +32,7 @@ const TOPICS: readonly Topic[] = [
   // Lost connections are the symptom of every fault.
   {
     words:
-      /connect(?:ion|ing)?\b.*\b(?:lost|closed|refused|reset)|(?:error|fail|could not|unable|lost).*\bconnect|ECONN|EAI_AGAIN|ENOTFOUND|broken pipe|\bEOF\b/i,
+      /connect(?:ion|ing)?\b.*\b(?:lost|closed|refused|reset)|(?:error|fail|could not|unable|lost).*\bconnect|ECONN|EAI_AGAIN|ENOTFOUND|is starting up|broken pipe|\bEOF\b/i,
     weight: 2,
   },
   {
