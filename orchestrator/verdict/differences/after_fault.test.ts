@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import { tellingDifferences } from '../../model/differences.ts';
 import { resultOf } from '../../model/findings.ts';
 import { at, type InventedRun, inventedDifferences, withInventedRun } from '../testing/invented_run.ts';
-import { lookAfterFault } from './find.ts';
+import { findDifferences, lookAfterFault } from './find.ts';
 import { listedDifferences, workFindings } from './findings.ts';
 
 const SHOP = { seconds: 50, members: ['api', 'store', 'worker'], fault: {} };
@@ -28,7 +28,23 @@ describe('work that stands still fails the recovery', () => {
     ['a log line', { logs: { 'worker: job # done': phases(5, 0) } }, 'lines "job # done" fell from 5/s to 0'],
     ['a counter', { series: { [JOBS]: phases(5, 0) } }, 'jobs_total{status="done"} fell from 5/s to 0'],
     ['one job in twenty', { series: { [JOBS]: phases(5, 0.25) } }, 'fell from 5/s to 0.2'],
-    ['a job every two seconds', { series: { [JOBS]: phases(0.5, 0) } }, 'jobs_total'],
+    ['a job a second', { series: { [JOBS]: phases(1, 0) } }, 'jobs_total'],
+    [
+      'under a load that begins with logins',
+      {
+        series: { [JOBS]: phases(5, 0) },
+        requests: { 'GET /a': () => 9, 'POST /login': (second) => (second < 3 ? 3 : 0) },
+      },
+      'to 0',
+    ],
+    ['jobs that loop', { series: { [JOBS]: phases(5, 0), [JOBS.replace('done', 'requeued')]: phases(0, 5) } }, 'done'],
+    [
+      'beside a busier service',
+      { series: { [JOBS]: phases(5, 0), [JOBS.replace('worker', 'api')]: phases(10, 14) } },
+      'done',
+    ],
+    ['a name that only looks like an error', { series: { 'transferred_total{job="worker"}': phases(5, 0) } }, 'to 0'],
+    ['a line that counts no errors', { logs: { 'worker: sent=5 skipped=0': phases(5, 0) } }, 'to 0'],
     ['a counter that a restart has removed', { series: { [JOBS]: phases(5, Number.NaN) } }, 'to 0'],
     [
       'jobs that fail now',
@@ -99,6 +115,22 @@ describe('work that stands still fails the recovery', () => {
     expect((await judged({ logs: { 'worker: WARN cannot read': phases(0, 9, 9) } })).result).toBe('pass');
   });
 
+  test.each([
+    ['ERROR cannot load order info: closed', 0, 'fail'],
+    ['ERROR out of stock', 30, 'pass'],
+    ['{"s":"I","msg":"Error receiving request"}', 0, 'pass'],
+    ['replay: 3 sent, 0 failed', 0, 'pass'],
+  ])('the line %s from second %d on: %s', async (line, from, result) => {
+    const logs = { [`worker: ${line}`]: (second: number) => (second > 8 && second > from ? 9 : 0) };
+    expect((await judged({ logs })).result).toBe(result);
+  });
+
+  test('a rare job counts if its worker has lost the connection, too', async () => {
+    const connections = 'gameday_link_connections{member="worker",peer="store"}';
+    const series = { [JOBS]: phases(0.5, 0), [connections]: (second: number) => Number(second <= 8) };
+    expect((await judged({ series })).result).toBe('fail');
+  });
+
   test('a queue that keeps rising', async () => {
     const { result, lines } = await judged({ series: { [QUEUE]: (second) => Math.max(1, 3 * (second - 8)) } });
     expect([result, lines[0]]).toEqual([
@@ -125,6 +157,26 @@ test.each<[string, Partial<InventedRun>]>([
   [
     'an error comes every few seconds',
     { logs: { 'api: ERROR no collector': (second) => (second > 8 && second % 5 === 0 ? 3 : 0) } },
+  ],
+  ['a rare event does not come again', { series: { [JOBS]: phases(0.5, 0) } }],
+  [
+    'the load rises',
+    {
+      series: { 'requests_in_flight{job="api"}': (second) => Math.max(2, second - 8) },
+      requests: { 'GET /a': (second) => Math.max(9, second) },
+      seconds: 29,
+    },
+  ],
+  [
+    'a server with another name takes over',
+    {
+      members: ['api', 'store', 'spare'],
+      series: { [link('api', 'store')]: phases(500, 0), [link('api', 'spare')]: phases(0, 500) },
+    },
+  ],
+  [
+    'the other end of a link may idle',
+    { series: { [link('api', 'worker')]: phases(500, 0) }, scenario: { mayIdle: ['worker'] } },
   ],
   ['errors end', { logs: { 'worker: ERROR no connection': (second) => (second < 19 ? 5 : 0) } }],
   [
@@ -181,6 +233,34 @@ test.each<[string, Partial<InventedRun>, string]>([
   ],
 ])('a run passes, and shows %s', async (_, run, line) => {
   expect(await judged(run)).toMatchObject({ result: 'pass', lines: [line] });
+});
+
+test.each<[(second: number) => number, string]>([
+  [(second) => (second <= 8 ? 0 : 40 + Number(second > 45)), 'from 0 to 41, and does not fall'],
+  [(second) => (second <= 8 ? 0 : 500 - second), 'from 0 to 450, and needs 7 min 30 s more to be worked off'],
+])('a backlog that stays is shown, and passes', async (length, seen) => {
+  const lines = [`store: work has piled up: queue_length rose ${seen}`];
+  expect(await judged({ series: { [QUEUE]: length } })).toMatchObject({ result: 'pass', lines });
+});
+
+test('secrets in logs and labels are masked', async () => {
+  const { lines } = await judged({
+    logs: { 'api: {"level":"error","msg":"login failed","password":"correct horse battery"}': phases(0, 9) },
+    series: { 'jobs_total{job="postgres://u:hunter2@db"}': phases(5, 0) },
+  });
+  expect(lines).toHaveLength(2);
+  expect(lines.join()).not.toMatch(/horse|hunter/);
+});
+
+test('an error of the step keeps the run from passing, and does not cost the verdict', async () => {
+  const findings = await withInventedRun(SHOP, async ({ api, ...sources }) => {
+    const differences = await findDifferences({
+      ...sources,
+      api: { ...api, metricNames: () => Promise.reject(new Error('timeout')) },
+    });
+    return workFindings({ record: sources.record, differences, results: [], alerts: [], load: null });
+  });
+  expect(findings).toMatchObject([{ result: 'inconclusive', text: expect.stringContaining('timeout') }]);
 });
 
 test('where the clients are not served again, stopped work explains that and is no second failure', async () => {

@@ -3,15 +3,16 @@
 import { groupBy } from '../../../basics/group_by.ts';
 import { listText } from '../../../basics/list_text.ts';
 import type { Difference, DifferenceKind } from '../../model/differences.ts';
+import { formatDuration } from '../../model/duration.ts';
 import { formatOffset } from '../../model/format.ts';
 import { changesMembers } from '../../model/membership.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { type Groups, groupOf } from './groups.ts';
 import type { RouteSignals } from './routes.ts';
 import { type Shift, shiftOf } from './shifts.ts';
-import { chartOf, meanIn, type Signal, sumIn, summed, valuesIn, valueText } from './signal.ts';
+import { chartOf, halves, meanIn, type Signal, sumIn, summed, valuesIn, valueText } from './signal.ts';
 import type { Windows } from './windows.ts';
-import { backlogOf, findStops, followsLoad, isCatchingUp, isUnseen, type Stop } from './work.ts';
+import { type Backlog, backlogOf, findStops, followsLoad, gainOf, isCatchingUp, isUnseen, type Stop } from './work.ts';
 
 export interface Seen {
   readonly record: RunRecord;
@@ -39,6 +40,10 @@ export interface AfterFault {
 const CLAUSES_MAX = 2;
 /** Errors this soon after the heal are those of an ordinary reconnect. */
 const RECONNECT_MS = 5000;
+/** A silence counts if it is this unlikely by chance: alone, or together with a lost connection. */
+const CHANCE_MAX = { alone: 1e-4, disconnected: 1e-2 };
+/** A backlog that is worked off within this time is no news. */
+const DRAIN_SECONDS = 120;
 const SOURCES: readonly Signal['source'][] = ['log', 'metric', 'link', 'usage', 'route'];
 
 export function compareAfterFault(given: Seen): AfterFault {
@@ -49,15 +54,16 @@ export function compareAfterFault(given: Seen): AfterFault {
   const work = signals.filter(
     (each) => each.unit === 'count/s' || isTraffic(each) || (each.unit === 'cores' && !hasLinks),
   );
-  const stops = findStops(work, windows, loadShare(seen));
-  const stopped = [...groupBy(stops, (stop) => stoppedGroup(stop, stops, seen))];
-  const backlogs = signals.filter((signal) => backlogOf(signal, windows) === 'rising');
+  const stops = findStops(work, windows, loadShare(seen)).filter(({ signal }) => !hasFailedOver(signal, work, seen));
+  const stopped = [...groupBy(stops, blamer(stops, work, seen))];
+  const backlogs = signals.flatMap((signal) => backlogOf(signal, windows) ?? []);
+  const told = new Set([...stops, ...backlogs].map(({ signal }) => signal));
   const shifts = [...signals, ...routes.flatMap(({ failed, latency }) => [failed, latency])]
-    .filter((signal) => !backlogs.includes(signal) && stops.every((stop) => stop.signal !== signal))
+    .filter((signal) => !told.has(signal))
     .flatMap((signal) => shiftOf(signal, windows) ?? []);
   const differences = [
-    ...stopped.flatMap(([group, own]) => (own.some(({ isSure }) => isSure) ? stopDifference(group, own, seen) : [])),
-    ...[...groupBy(backlogs, ({ owner }) => owner).values()].map((own) => backlogDifference(own, seen)),
+    ...stopped.flatMap(([group, own]) => stopDifference(group, own, seen) ?? []),
+    ...[...groupBy(backlogs, ({ signal }) => signal.owner).values()].map((own) => backlogDifference(own, seen)),
     ...[
       ...groupBy(shifts, ({ signal }) =>
         signal.source === 'route' ? '' : `${signal.owner} ${kindOf(signal)}`,
@@ -67,7 +73,7 @@ export function compareAfterFault(given: Seen): AfterFault {
   const isUnsettled =
     stopped.some(([group, own]) => decides(group, own, seen)) ||
     differences.some(({ kind, weight }) => weight === 'decides' || (kind === 'errors' && weight === 'grave')) ||
-    signals.some((signal) => backlogOf(signal, windows) === 'falling') ||
+    backlogs.length > 0 ||
     work.some((signal) => signal.unit !== 'cores' && isCatchingUp(signal, windows)) ||
     work.some((signal) => signal.source !== 'metric' && isUnseen(signal, windows));
   return { differences, isUnsettled, use: useText(signals.filter(isTraffic), seen) };
@@ -92,11 +98,13 @@ function byGroups(signals: readonly Signal[]): Signal[] {
 function loadShare({ routes, windows, record }: Seen): number {
   const { cells, before, late } = windows;
   if (areClientsUnserved(record)) return 1;
-  const shares = routes.map(({ served }) => {
+  // A route that only began the load, such as a login, says nothing.
+  const lasting = routes.filter(({ served }) => sumIn(served, halves(before)[1]) > sumIn(served, before) / 5);
+  const shares = lasting.map(({ served }) => {
     const count = sumIn(served, late);
     return (count + 2 * Math.sqrt(count) + 2) / (meanIn(served, before, cells) * cells.secondsOf(late));
   });
-  const hasEnded = routes.some(({ served }, route) => sumIn(served, late) === 0 && shares[route]! < 0.4);
+  const hasEnded = lasting.some(({ served }, route) => sumIn(served, late) === 0 && shares[route]! < 0.4);
   return hasEnded ? 0 : Math.min(1, ...shares);
 }
 
@@ -104,12 +112,28 @@ function areClientsUnserved({ faults }: RunRecord): boolean {
   return faults.some(({ notBack }) => notBack !== undefined);
 }
 
-/** Of the ends of a link, it is the one that no fault has struck, or else the one whose other work has stopped. */
-function stoppedGroup({ signal: { owner, peer = owner } }: Stop, stops: readonly Stop[], { groups }: Seen): string {
-  const suspicion = (group: string) =>
-    (groups.isStruck(group) ? 0 : 100) +
-    stops.filter(({ signal }) => signal.owner === group || signal.peer === group).length;
-  return suspicion(peer) > suspicion(owner) ? peer : owner;
+/** Whether an end of a link has turned to a member with which it hardly talked before. */
+function hasFailedOver(link: Signal, work: readonly Signal[], { windows, groups }: Seen): boolean {
+  if (link.source !== 'link') return false;
+  const ends = [link.owner, link.peer!].filter((group) => !groups.isStruck(group));
+  const isNew = (other: Signal) =>
+    gainOf(other, windows) >= Math.max(-gainOf(link, windows) / 2, 3 * meanIn(other, windows.before, windows.cells));
+  return work.some((other) => other.source === 'link' && ends.some((end) => touches(other, end)) && isNew(other));
+}
+
+function touches({ owner, peer }: Signal, group: string): boolean {
+  return owner === group || peer === group;
+}
+
+/** Returns a function that names the group of a stop. Of the ends of a link, it takes the one that was not struck, or has lost more. */
+function blamer(stops: readonly Stop[], work: readonly Signal[], { groups }: Seen) {
+  const suspicion = (group: string) => {
+    const lost = stops.filter(({ signal }) => touches(signal, group)).length;
+    const links = work.filter((signal) => signal.source === 'link' && touches(signal, group)).length;
+    return groups.isStruck(group) ? 0 : lost / links;
+  };
+  return ({ signal: { owner, peer } }: Stop) =>
+    peer !== undefined && suspicion(peer) > suspicion(owner) ? peer : owner;
 }
 
 /** After a change of members or versions, other members do the work, or it has other names. */
@@ -128,7 +152,7 @@ function decides(group: string, stops: readonly Stop[], seen: Seen): boolean {
   const isPlain = !groups.hasRoles(group) && !groups.isStruck(group);
   const counts = ({ signal: { source, unit, peer, owner, isEstimate } }: Stop) => {
     if (unit === 'cores') return lostPeer(group, seen) !== undefined;
-    if (source === 'link') return !groups.hasEnded(owner) && !groups.hasEnded(peer!);
+    if (source === 'link') return isComparable(owner, seen) && isComparable(peer!, seen);
     return isPlain && !isEstimate;
   };
   return isComparable(group, seen) && stops.some(counts);
@@ -146,10 +170,12 @@ function lostPeer(group: string, { signals, windows, groups }: Seen): string | u
   return peer === undefined || groups.isStruck(group) ? undefined : peer;
 }
 
-function stopDifference(group: string, stops: readonly Stop[], seen: Seen): Ranked {
+function stopDifference(group: string, stops: readonly Stop[], seen: Seen): Ranked | undefined {
   const { record, groups, windows } = seen;
   const { cells, before, late } = windows;
-  const sure = stops.filter(({ isSure }) => isSure);
+  const peer = lostPeer(group, seen);
+  const sure = stops.filter(({ chance }) => chance <= CHANCE_MAX[peer === undefined ? 'alone' : 'disconnected']);
+  if (sure.length === 0) return undefined;
   const bySource = groupBy(sure, ({ signal }) => signal.source);
   const busiest = (some: readonly Stop[]) =>
     some.reduce((most, each) => (sumIn(each.signal, before) > sumIn(most.signal, before) ? each : most));
@@ -158,7 +184,6 @@ function stopDifference(group: string, stops: readonly Stop[], seen: Seen): Rank
   const clauses = chosen.map(({ signal }) =>
     changeText(signal, meanIn(signal, before, cells), meanIn(signal, late, cells), group, groups),
   );
-  const peer = lostPeer(group, seen);
   const state = peer === undefined ? '' : `; it has no connection with ${groups.nameOf(peer)} any more`;
   const span = cells.spanOf({ from: chosen[0]!.since, to: late.to });
   const subject = groups.nameOf(group);
@@ -172,20 +197,33 @@ function stopDifference(group: string, stops: readonly Stop[], seen: Seen): Rank
   };
 }
 
-function backlogDifference(queues: readonly Signal[], seen: Seen): Ranked {
-  const { cells, before, late } = seen.windows;
-  const lastOf = (signal: Signal) => valuesIn(signal, late).at(-1)!;
-  const queue = queues.reduce((longest, each) => (lastOf(each) > lastOf(longest) ? each : longest));
-  const subject = seen.groups.nameOf(queue.owner);
-  const change = changeText(queue, meanIn(queue, before, cells), lastOf(queue), queue.owner, seen.groups);
+function backlogDifference(backlogs: readonly Backlog[], seen: Seen): Ranked {
+  const { groups, routes, windows } = seen;
+  const { cells, before, late } = windows;
+  const ordered = backlogs.toSorted((a, b) => Number(b.isRising) - Number(a.isRising) || b.length - a.length);
+  const { signal, length, isRising, secondsLeft } = ordered[0]!;
+  const subject = groups.nameOf(signal.owner);
+  const change = changeText(signal, meanIn(signal, before, cells), length, signal.owner, groups);
+  const left = formatDuration(1000 * Math.ceil(secondsLeft));
+  const sequel = Number.isFinite(secondsLeft) ? `needs ${left} more to be worked off` : 'does not fall';
+  const [usual, now] = [before, late].map((range) =>
+    routes.reduce((sum, { served }) => sum + meanIn(served, range, cells), 0),
+  );
+  const isUsual = isComparable(signal.owner, seen) && !groups.hasRoles(signal.owner) && now! <= 1.5 * usual!;
+  const isGrave = isUsual && isLate(windows) && secondsLeft > DRAIN_SECONDS;
   return {
     kind: 'backlog',
     subject,
-    text: `${subject}: work piles up: ${change}, and keeps rising`,
+    text: `${subject}: work ${isRising ? 'piles' : 'has piled'} up: ${change}, and ${isRising ? 'keeps rising' : sequel}`,
     span: cells.spanOf({ from: before.to, to: late.to }),
-    chart: chartOf(queue, cells),
-    weight: isComparable(queue.owner, seen) && !seen.groups.hasRoles(queue.owner) ? 'decides' : 'explains',
+    chart: chartOf(signal, cells),
+    weight: isUsual && isRising ? 'decides' : isGrave ? 'grave' : 'explains',
   };
+}
+
+/** Whether the compared time begins after that of an ordinary reconnect. */
+function isLate({ cells, late, fault }: Windows): boolean {
+  return cells.spanOf(late).from >= (fault.recoveredAt ?? fault.healedAt) + RECONNECT_MS;
 }
 
 function kindOf({ isError, unit }: Signal): DifferenceKind {
@@ -195,7 +233,7 @@ function kindOf({ isError, unit }: Signal): DifferenceKind {
 /** Makes one difference of the signals of one group, or of all routes, that have moved together. */
 function shiftDifference(shifts: readonly Shift[], seen: Seen): Ranked {
   const { groups, windows, record } = seen;
-  const { cells, after, late, fault } = windows;
+  const { cells, after } = windows;
   // A line that is new says more than one that is only more or less frequent.
   const isNew = ({ before }: Shift) => Number(before === 0);
   const ordered = shifts.toSorted(
@@ -215,9 +253,7 @@ function shiftDifference(shifts: readonly Shift[], seen: Seen): Ranked {
     .slice(0, kind === 'errors' ? 1 : CLAUSES_MAX)
     .map((shift) => changeText(shift.signal, shift.before, shift.after, signal.owner, groups));
   // Errors hold the load from the first moment on, so in such a load they are never too early to tell.
-  const isLasting =
-    (kind === 'errors' && record.scenario.load.endsAtRecovery) ||
-    cells.spanOf(late).from >= (fault.recoveredAt ?? fault.healedAt) + RECONNECT_MS;
+  const isLasting = (kind === 'errors' && record.scenario.load.endsAtRecovery) || isLate(windows);
   const isKnown = signal.source === 'route' && areClientsUnserved(record);
   const weight = isGrave && isLasting && !isKnown ? 'grave' : 'explains';
   const fails = isFailure && isComparable(signal.owner, seen) && !groups.hasRoles(signal.owner);

@@ -1,8 +1,10 @@
 /** The step that says what changed in a run. The judge calls it on the stored series, and a run under way on its live ones. */
 
+import { messageOf } from '../../../basics/message_of.ts';
 import type { Difference } from '../../model/differences.ts';
 import { sendingEnd } from '../../model/early_end.ts';
 import type { RunRecord } from '../../model/record.ts';
+import { shown } from '../../model/requests/names.ts';
 import { SCRAPE_MS } from '../../model/scrape_times.ts';
 import { type AfterFault, compareAfterFault, type Ranked } from './after_fault.ts';
 import { Groups } from './groups.ts';
@@ -38,6 +40,8 @@ export interface Found extends Pick<AfterFault, 'use'> {
   readonly fault?: Windows['fault'] | undefined;
   /** The end of the load. */
   readonly end: number;
+  /** Why nothing could be compared. */
+  readonly problem?: string;
 }
 
 const MEASURED = '{__name__=~"gameday_(member|link)_.+"}';
@@ -45,7 +49,17 @@ const MEASURED = '{__name__=~"gameday_(member|link)_.+"}';
 const METRICS_MAX = 40;
 const GROWTH_CELLS = 120;
 
-export async function findDifferences(sources: Sources): Promise<Found> {
+/** Never rejects, so that an error of this step does not cost the verdict of the rules. */
+export function findDifferences(sources: Sources): Promise<Found> {
+  return compareRun(sources).catch((error: unknown) => ({
+    afterFault: [],
+    growth: [],
+    end: 0,
+    problem: messageOf(error),
+  }));
+}
+
+async function compareRun(sources: Sources): Promise<Found> {
   const { record } = sources;
   const loading = record.phases.find(({ name }) => name === 'loading')!;
   const ends = [
@@ -139,7 +153,7 @@ export async function readWatched(
   const isMeasured = (title: string) => usage.some((each) => each.title === title);
   const own = exported.flatMap(({ labels, atEdges }): Signal[] => {
     const name = labels.__name__!;
-    const title = EXPORTED[name] ?? name;
+    const title = EXPORTED[name] ?? shown(name);
     if (isMeasured(title) || record.isCounter?.[name] || (isQueue(name) && name.endsWith('_count'))) return [];
     // A scrape that has failed has no series.
     const values = atEdges.slice(1).map((value) => (title === 'series' && value === 0 ? Number.NaN : value));

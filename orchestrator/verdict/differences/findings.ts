@@ -4,6 +4,7 @@ import { CALM_MS } from '../../model/clients.ts';
 import type { Difference, DifferenceKind } from '../../model/differences.ts';
 import { formatDuration } from '../../model/duration.ts';
 import { injectionName } from '../../model/record.ts';
+import { shown } from '../../model/requests/names.ts';
 import type { Result } from '../../model/verdict.ts';
 import type { EvidenceInput, RawFinding } from '../evidence/inputs.ts';
 import type { Found } from './find.ts';
@@ -22,7 +23,15 @@ const MOST_TELLING_FIRST: readonly DifferenceKind[] = [
 const KEPT_MAX = 15;
 
 export function workFindings({ record, differences }: EvidenceInput): RawFinding[] {
-  const { afterFault = [], fault, end = 0 } = differences ?? {};
+  const { afterFault = [], fault, end = 0, problem } = differences ?? {};
+  if (problem !== undefined)
+    return [
+      {
+        kind: 'run',
+        result: 'inconclusive',
+        text: `the end of the run could not be compared with its beginning: ${shown(problem)}`,
+      },
+    ];
   if (fault === undefined) return [];
   const { recovery } = record.scenario.objectives;
   const hasObjective = recovery?.unit === 'seconds';

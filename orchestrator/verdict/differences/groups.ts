@@ -2,14 +2,18 @@
 
 import { groupBy } from '../../../basics/group_by.ts';
 import { type RunRecord, struckMembers } from '../../model/record.ts';
+import { shown } from '../../model/requests/names.ts';
 
 /** The parts of a name that tell replicas apart: `db2`, `redis-replica`, `mongo_a`, `worker:1`. */
-const REPLICA_WORD = /^([a-z]?|primary|master|main|leader|replica|slave|secondary|standby|follower|backup|exporter)s?$/;
+const REPLICA_WORD =
+  /^([a-z]?|primary|master|main|leader|replica|slave|secondary|standby|follower|backup|exporter|east|west|blue|green|r[ow])s?$/;
+/** `service-a` and `service-b` are no replicas. */
+const LETTERED_SERVICE = /^(service|svc|app)[_-][a-z]\b/i;
 
 /** Returns the name that replicas share, also if each is a service of its own. */
 export function groupOf(name: string): string {
   const words = name.split(/[\s:_.\d-]+/).filter((word) => !REPLICA_WORD.test(word.toLowerCase()));
-  return words.join('-') || 'replicas';
+  return LETTERED_SERVICE.exec(name)?.[0] ?? (words.join('-') || 'replicas');
 }
 
 export class Groups {
@@ -32,7 +36,7 @@ export class Groups {
     const position = this.#byInstance.get(instance) ?? Number(node);
     if (Number.isInteger(position)) return this.labels[position] ?? `node ${position}`;
     const candidates = [instance.replace(/:\d+$/, ''), job.replace(`${this.#record.system}-`, '')];
-    return candidates.find((name) => this.#members.has(groupOf(name))) ?? job;
+    return shown(candidates.find((name) => this.#members.has(groupOf(name))) ?? job);
   }
 
   /** Returns the name of the only member of a group, or else that of the group. */

@@ -33,10 +33,21 @@ test.each<[string, Partial<InventedRun>, unknown[]]>([
     { series: LEAK, requests: { 'GET /a': (second) => second } },
     ['too short, folded | api: memory grows by 120 MiB a minute; the load rises, too'],
   ],
+  [
+    'stored data near their limit',
+    { series: { ...LEAK, k6_data_sent_total: () => MIB }, ...WRITES },
+    [expect.stringMatching(/^stored \|/)],
+  ],
+  [
+    'a leak that has run into its limit',
+    { series: { [of('open_fds')]: (second) => Math.min(1024, 24 + 10 * second), [of('max_fds')]: () => 1024 } },
+    ['growth | api: open descriptors grow by 600 a minute, 1 a request; it has reached its limit of 1,024'],
+  ],
+  ['jobs that are done', { series: { 'queue_completed{job="db"}': (second) => second } }, []],
   ['a few megabytes', { series: { [of('memory_bytes')]: (second) => (100 + second / 100) * MIB } }, []],
   [
     'stored data',
-    { series: { ...LEAK, k6_data_sent_total: () => MIB }, ...WRITES },
+    { series: { ...LEAK, [of('memory_limit_bytes')]: () => 2 ** 34, k6_data_sent_total: () => MIB }, ...WRITES },
     [expect.stringMatching(/^stored, folded \| api: memory .*, which fits the data that the load stores; its limit/)],
   ],
   [

@@ -53,6 +53,10 @@ const SHARE_MIN = { bytes: 0.05, count: 0.1, seconds: 0.5 };
 const STORED_FACTOR = 4;
 /** A load rises if its last third has this many times the requests of the one before. */
 const RISING_LOAD = 1.2;
+/** A level has reached its limit at this share of it. */
+const FULL = 0.97;
+/** Stored data are worth a line if they reach a limit this soon. */
+const NEAR_SECONDS = 3600;
 const OF_CONNECTIONS = ['connections', 'open descriptors', 'threads'];
 
 export function findGrowth(watched: Watched): Growth[] {
@@ -91,13 +95,15 @@ function lifeOf({ owner }: Signal, { cells, groups }: Pick<Watched, 'cells' | 'g
 function risingOf(level: Level, watched: Watched): Rising | undefined {
   const range = lifeOf(level, watched);
   const values = valuesIn(level, range);
-  const trend = trendOf(values);
-  const unit = level.unit as keyof typeof RISE_MIN;
   const now = values.at(-1)!;
+  const full = FULL * (level.limit ?? Number.POSITIVE_INFINITY);
+  // What has run into its limit has not levelled off.
+  const trend = trendOf(now < full ? values : values.slice(0, values.findIndex((value) => value >= full) + 1));
+  const unit = level.unit as keyof typeof RISE_MIN;
   if (trend === undefined || trend.slope <= 0 || trend.rise < Math.max(RISE_MIN[unit], SHARE_MIN[unit] * now))
     return undefined;
   const perSecond = (trend.slope * values.length) / watched.cells.secondsOf(range);
-  const secondsToLimit = Math.max(0, (level.limit ?? Number.POSITIVE_INFINITY) - now) / perSecond;
+  const secondsToLimit = now < full ? (full / FULL - now) / perSecond : 0;
   return { level, range, perSecond, secondsToLimit };
 }
 
@@ -143,13 +149,14 @@ export function growthDifferences(found: readonly Growth[], watched: Watched): D
   const keyOf = ({ level: { source, owner, title }, kind }: Growth) =>
     `${source === 'route' ? '' : groupOf(owner)} ${title} ${kind}`;
   return [...groupBy(ordered, keyOf).values()].map(([first, ...others]) => {
-    const { level, range, kind } = first!;
+    const { level, range, kind, doubt, secondsToLimit } = first!;
+    const isTold = doubt === undefined && (kind === 'growth' || secondsToLimit < NEAR_SECONDS);
     return {
       kind,
       subject: level.owner,
       text: growthText(first!, others.length, found, watched),
       span: watched.cells.spanOf(range),
-      ...(kind !== 'growth' && { isDetail: true as const }),
+      ...(!isTold && { isDetail: true as const }),
       chart: chartOf(level, watched.cells),
     };
   });
@@ -194,5 +201,6 @@ function limitText({ level, secondsToLimit }: Growth, told: Growth): string {
   const roundedMs = secondsToLimit < 120 ? 1000 * Math.ceil(secondsToLimit) : 60_000 * Math.round(secondsToLimit / 60);
   const when = days > 2 ? `${days} days` : formatDuration(roundedMs);
   const noun = level === told.level ? '' : ' descriptors';
-  return `; its limit of ${valueText(level.limit!, level.unit)}${noun} is reached in ${when}`;
+  const limit = `its limit of ${valueText(level.limit!, level.unit)}${noun}`;
+  return secondsToLimit === 0 ? `; it has reached ${limit}` : `; ${limit} is reached in ${when}`;
 }

@@ -13,8 +13,11 @@ import { type Cells, type Signal, summed } from './signal.ts';
 /** A line of a stack trace or of a printed object. The line before it says what happened. */
 const CONTINUATION = /^(\s|Traceback |[\])}]|\P{L}*$)/u;
 
-/** The levels below that of an error. */
-const MILD = /\b(warn(ing)?|wrn|info|inf|notice|debug|dbg|trace)\b|^[WI]\d{4} /i;
+/** A level below that of an error: in capitals, as the first word, as a field, or as the letter of glog or MongoDB. */
+const MILD = /\b(WARN(ING)?|WRN|INFO|INF|NOTICE|DEBUG|DBG|TRACE)\b|^[WI]\d{4} |\bs=[IWD]\d?\b/;
+const MILD_WORD = /(^\W*|\b(level|lvl|severity)=\W?|\[)(warn|info|notice|debug|trace)/i;
+/** A count of nothing, such as `0 failed` or `skipped=0`. */
+const NONE = /\b0 [a-z]+|\b\w+[=:] ?0(?![\w.])/gi;
 
 export async function logSignals(runDirectory: string, cells: Cells): Promise<Signal[]> {
   const spans = cells.edges.slice(1).map((to, cell) => ({ from: cells.edges[cell]!, to }));
@@ -24,8 +27,10 @@ export async function logSignals(runDirectory: string, cells: Cells): Promise<Si
     const isEstimate = excerpts.some(({ share }) => share < 1);
     const own = new Map<number, (typeof found)[number]>();
     for (const [cell, { lines, share }] of excerpts.entries())
-      for (const line of lines.map(readableLine).filter((each) => !CONTINUATION.test(each))) {
-        const id = patterns.add(line);
+      for (const line of lines) {
+        const readable = readableLine(line);
+        if (CONTINUATION.test(readable)) continue;
+        const id = patterns.add(readable);
         if (!own.has(id)) own.set(id, { id, owner: groupOf(member), line, values: spans.map(() => 0), isEstimate });
         own.get(id)!.values[cell]! += 1 / share;
         own.get(id)!.line = line;
@@ -40,14 +45,14 @@ export async function logSignals(runDirectory: string, cells: Cells): Promise<Si
 
 /** Adds what the line in the title says. An error is quoted whole, and any other line without its numbers. */
 function described(signal: Signal): Signal[] {
-  const line = mask(signal.title, 'message');
+  const line = readableLine(mask(signal.title, 'message'));
   const words = line.match(WORD)?.filter((word) => !isMasked(word)) ?? [];
   if (words.length === 0) return [];
-  const isError = isAlarming(line);
+  const news = line.replace(NONE, '');
+  const isError = isAlarming(news);
+  const isFailure = isSerious(news) && !MILD.test(line) && !MILD_WORD.test(line);
   const quoted = isError ? line : line.replace(WORD, (word) => (/\d/.test(word) ? '#' : word));
   // Lines that differ only in their last word may name the server that does the work.
   const family = words.slice(0, -1).join(' ') || line;
-  return [
-    { ...signal, title: `lines "${shown(quoted)}"`, family, isError, isFailure: isSerious(line) && !MILD.test(line) },
-  ];
+  return [{ ...signal, title: `lines "${shown(quoted)}"`, family, isError, isFailure }];
 }

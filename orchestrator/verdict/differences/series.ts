@@ -33,8 +33,11 @@ export const USAGE = {
 const wordsMatcher = (words: string) => new RegExp(`(^|_)(${words})(_|$)`);
 const QUEUE = wordsMatcher('queued?|queues|backlog|pending|lag|waiting|depth|unacked|outbox|messages_ready|in_?flight');
 /** The words for something other than the length of a queue, in a metric about one. */
-const NOT_LENGTH = wordsMatcher('max|peak|limit|capacity|timestamp|time|offset|id|index|total|sum|bucket|created');
-const FAILURE = /err|fail|time_?d?out|retr[iy]|reject|refus|drop|dead|exception|lost|abort|reconnect|="5(\d\d|xx)"/i;
+const NOT_LENGTH = wordsMatcher(
+  'max|peak|limit|capacity|timestamp|time|offset|id|index|total|sum|bucket|created|completed|processed|done',
+);
+const FAILURE =
+  /(?<![a-z])(err(or)?s?|fail[a-z]*|time_?d?_?outs?|retry|retrie[sd]|reject[a-z]*|refused|drop(s|ped)?|dead|exceptions?|lost|abort[a-z]*|reconnect[a-z]*)(?![a-z])|="5(\d\d|xx)"/i;
 /** What says nothing about a member's work: Prometheus' and Gameday's own series, parts of histograms, clocks and recorded series. */
 const NO_WORK = /^(up$|scrape_|ALERTS|k6_|gameday_)|_(bucket|sum|created|info)$|time(stamp)?(_seconds)?$|uptime|:/;
 /** The labels of a target. Those whose values have digits, such as a peer's number, are left out, too. */
@@ -63,7 +66,7 @@ export async function freshSampler(api: Queries, cells: Cells, { scrapeIntervalM
 }
 
 export function selector(names: readonly string[]): string {
-  return `{__name__=~${JSON.stringify(names.map((name) => name.replaceAll(/\W/g, '\\$&')).join('|'))}}`;
+  return `{__name__=~${JSON.stringify(names.map((name) => name.replaceAll(/[.*+?^${}()|[\]\\]/g, '\\$&')).join('|'))}}`;
 }
 
 /**

@@ -3,6 +3,7 @@
 import { compare, type Yardstick } from '../../model/comparison.ts';
 import { halves, isRate, meanIn, type Range, type Signal, secondsIn, sumIn, valuesIn } from './signal.ts';
 import type { Windows } from './windows.ts';
+import { AFTER_HEAL_MS } from './work.ts';
 
 export interface Shift {
   readonly signal: Signal;
@@ -46,8 +47,13 @@ export function shiftOf(signal: Signal, windows: Windows): Shift | undefined {
   if (((cost || isError) && !hasRisen) || (isError && hasEnded(signal, found.after!, windows))) return undefined;
   const busyShare = valuesIn(signal, late).filter((value) => value > 0).length / cells.secondsOf(late);
   const isGrave = cost !== undefined || (isError && busyShare * cells.secondsOf(before) >= BUSY_CELLS_MIN);
-  const isFailure = isGrave && signal.isFailure === true && sumIn(signal, { from: 0, to: before.to - 1 }) === 0;
+  const isFailure = isGrave && signal.isFailure === true && beganWithFault(signal, windows);
   return { signal, before: found.before!, after: found.after!, isGrave, isFailure };
+}
+
+function beganWithFault({ values }: Signal, { cells, before, fault }: Windows): boolean {
+  const first = values.findIndex((value) => value > 0);
+  return first >= before.to - 1 && cells.edges[first]! <= (fault.recoveredAt ?? fault.healedAt) + AFTER_HEAL_MS;
 }
 
 /** Whether the last event is longer ago than the rate and the delay of a sample explain. */

@@ -1,18 +1,21 @@
 /** Finds the work that went on before a fault and stands still after it, and the backlogs that it leaves. Pure. */
 
+import { groupBy } from '../../../basics/group_by.ts';
 import { isQueue } from './series.ts';
 import { halves, isRate, meanIn, type Range, type Signal, secondsIn, sumIn, valuesIn } from './signal.ts';
 import type { Windows } from './windows.ts';
 
 /** Work stands still at this share of its usual rate. */
 const STILL = 0.15;
-/** So many events must have been seen before the fault, and must be missing after it. */
-const EVENTS_MIN = { before: 3, missing: 10 };
+/** Work is steady if it was seen in so many cells before the fault. */
+const ACTIVE_CELLS_MIN = 3;
 /** Work stops at once, while a warm-up or a cache that fills fades: this soon after its last usual second it is below this share. */
 const ABRUPT = { cells: 4, share: 0.25 };
 /** What stops later than this after the heal was not stopped by the fault. */
-const AFTER_HEAL_MS = 10_000;
+export const AFTER_HEAL_MS = 10_000;
 const BACKLOG_MIN = 10;
+/** Work that ends in this way has not been done in another. */
+const UNDONE = /retr(y|ie[sd])|requeue|nack|redeliver|expir|defer|pending/i;
 /** A link is used by the load if it carries this many times as much as without it. */
 const LOADED_FACTOR = 3;
 
@@ -20,8 +23,8 @@ export interface Stop {
   readonly signal: Signal;
   /** The cell from which on it stands still. */
   readonly since: number;
-  /** False while too few events are missing to rule out chance. */
-  readonly isSure: boolean;
+  /** How likely so long a silence is by chance. */
+  readonly chance: number;
 }
 
 /**
@@ -30,7 +33,8 @@ export interface Stop {
  */
 export function findStops(signals: readonly Signal[], windows: Windows, loadShare: number): Stop[] {
   const stops = signals.flatMap((signal) => stopOf(signal, windows, loadShare) ?? []);
-  return stops.filter(({ signal }) => !hasMoved(signal, signals, windows));
+  const gains = gainsByFamily(signals, windows);
+  return stops.filter(({ signal }) => (gains.get(familyOf(signal)) ?? 0) < -gainOf(signal, windows) / 2);
 }
 
 function stopOf(signal: Signal, windows: Windows, loadShare: number): Stop | undefined {
@@ -39,7 +43,7 @@ function stopOf(signal: Signal, windows: Windows, loadShare: number): Stop | und
   const usual = usualRate(signal, windows);
   // Heartbeats go on when the work has stopped.
   const idle = idleRate(signal, windows);
-  const floor = signal.source === 'link' && usual >= LOADED_FACTOR * idle ? idle : 0;
+  const floor = signal.source === 'link' && usual >= 2 * idle ? idle : 0;
   const share = (range: Range) => (meanIn(signal, range, cells) - floor) / ((usual - floor) * loadShare);
   if (!(share(late) <= STILL)) return undefined;
   let since = late.from;
@@ -47,10 +51,25 @@ function stopOf(signal: Signal, windows: Windows, loadShare: number): Stop | und
   while (since > before.to && !(share(lastCells()) * loadShare >= 0.5)) since -= 1;
   const isFading = share({ from: since, to: Math.min(cells.count, since + ABRUPT.cells) }) > ABRUPT.share;
   if (isFading || cells.edges[since]! > (fault.recoveredAt ?? fault.healedAt) + AFTER_HEAL_MS) return undefined;
-  const stillSeconds = secondsIn(signal, { ...after, from: Math.max(since, after.from) }, cells);
-  const missing = (eventsIn(signal, before) * stillSeconds) / secondsIn(signal, before, cells);
+  const chance = chanceOf(signal, { ...after, from: Math.max(since, after.from) }, windows, loadShare);
   while (since > before.to && share({ from: since - 1, to: since }) <= STILL) since -= 1;
-  return { signal, since, isSure: missing * loadShare >= EVENTS_MIN.missing };
+  return { signal, since, chance };
+}
+
+/**
+ * Returns how likely it is that so few of all events fall into `still`, if the rate has not changed. This is Chernoff's bound on
+ * the binomial distribution. Bytes are no events: a cell that has some counts as one, or as two if all cells have.
+ */
+function chanceOf(signal: Signal, still: Range, { cells, before }: Windows, loadShare: number): number {
+  const usual = valuesIn(signal, before);
+  const active = usual.filter((value) => value > 0).length;
+  const [earlier, later] =
+    signal.unit === 'count/s'
+      ? [sumIn(signal, before), sumIn(signal, still)]
+      : [active * (active === usual.length ? 2 : 1), 0];
+  const stillSeconds = loadShare * secondsIn(signal, still, cells);
+  const expected = ((earlier + later) * stillSeconds) / (stillSeconds + secondsIn(signal, before, cells));
+  return (expected / later) ** later * ((earlier + later - expected) / earlier) ** earlier;
 }
 
 /** Whether the signal is a rate that went on through the time before the fault. Any other says nothing. */
@@ -58,7 +77,7 @@ function isSteady(signal: Signal, { cells, before }: Windows): boolean {
   if (!isRate(signal)) return false;
   const [early, later] = halves(before).map((half) => meanIn(signal, half, cells));
   const active = valuesIn(signal, before).filter((value) => value > 0);
-  return active.length >= EVENTS_MIN.before && early! > 0 && later! >= early! / 4;
+  return active.length >= ACTIVE_CELLS_MIN && early! > 0 && later! >= early! / 4;
 }
 
 /** The start of a load may have had more. */
@@ -73,19 +92,25 @@ function idleRate(signal: Signal, { cells, idle }: Windows): number {
   return known.length > 0 ? Math.min(...known) : Number.NaN;
 }
 
-/** Bytes are no events, so each cell that has some counts as two. */
-function eventsIn(signal: Signal, range: Range): number {
-  if (signal.unit === 'count/s') return sumIn(signal, range);
-  return 2 * valuesIn(signal, range).filter((value) => value > 0).length;
+export function gainOf(signal: Signal, { cells, before, late }: Windows): number {
+  return meanIn(signal, late, cells) - meanIn(signal, before, cells);
 }
 
-/** Whether the other signals of the family have taken over at least half of the work. */
-function hasMoved(stopped: Signal, signals: readonly Signal[], { cells, before, late }: Windows): boolean {
-  if (stopped.family === undefined) return false;
-  const gain = (signal: Signal) => meanIn(signal, late, cells) - meanIn(signal, before, cells);
-  const others = signals.filter((each) => each.family === stopped.family && each !== stopped && !each.isError);
-  const newcomers = others.filter((each) => gain(each) > meanIn(each, before, cells) / 4);
-  return newcomers.reduce((sum, each) => sum + gain(each), 0) >= -gain(stopped) / 2;
+function familyOf({ owner, family }: Signal): string {
+  return `${owner} ${family}`;
+}
+
+/** Returns the work that the signals of each family have taken over. */
+function gainsByFamily(signals: readonly Signal[], windows: Windows): Map<string, number> {
+  const newcomers = signals.filter(
+    (each) =>
+      each.family !== undefined &&
+      !each.isError &&
+      !UNDONE.test(each.title) &&
+      gainOf(each, windows) > meanIn(each, windows.before, windows.cells) / 4,
+  );
+  const total = (some: readonly Signal[]) => some.reduce((sum, each) => sum + gainOf(each, windows), 0);
+  return new Map([...groupBy(newcomers, familyOf)].map(([family, some]) => [family, total(some)]));
 }
 
 /**
@@ -113,16 +138,28 @@ export function isCatchingUp(signal: Signal, windows: Windows): boolean {
   return isFast && meanIn(signal, { from: before.to, to: after.to }, cells) < 0.9 * usual;
 }
 
-/** Says whether a queue that was level before the fault is longer now, and which way it goes. */
-export function backlogOf(signal: Signal, { cells, before, late }: Windows): 'rising' | 'falling' | undefined {
+export interface Backlog {
+  readonly signal: Signal;
+  readonly length: number;
+  readonly isRising: boolean;
+  /** The time in which it is worked off at its present pace; infinite if it does not fall. */
+  readonly secondsLeft: number;
+}
+
+/** Returns the backlog of a queue that was level before the fault, and is much longer now. */
+export function backlogOf(signal: Signal, { cells, before, late }: Windows): Backlog | undefined {
   if (signal.source !== 'metric' || isRate(signal) || !isQueue(signal.family!)) return undefined;
   const [usual, now] = [valuesIn(signal, before), valuesIn(signal, late)];
-  if (usual.length < 3 || now.length < 2 || now.at(-1)! < 2 * Math.max(...usual) + BACKLOG_MIN) return undefined;
+  const length = now.at(-1)!;
+  if (usual.length < 3 || now.length < 2 || length < 2 * Math.max(...usual) + BACKLOG_MIN) return undefined;
   const slopeIn = (range: Range) => {
     const [early, later] = halves(range).map((half) => meanIn(signal, half, cells));
     return (later! - early!) / (cells.secondsOf(range) / 2);
   };
-  if (slopeIn(late) < 0) return 'falling';
+  const slope = slopeIn(late);
+  const wasLevel = Math.max(...usual) < BACKLOG_MIN || Math.abs(slope) >= 4 * slopeIn(before);
+  if (!wasLevel) return undefined;
   const neverFalls = now.every((value, place) => value >= 0.9 * Math.max(...now.slice(0, place + 1)));
-  return neverFalls && slopeIn(late) > 4 * Math.abs(slopeIn(before)) ? 'rising' : undefined;
+  const isRising = neverFalls && length - now[0]! >= BACKLOG_MIN;
+  return { signal, length, isRising, secondsLeft: slope < 0 ? length / -slope : Number.POSITIVE_INFINITY };
 }
