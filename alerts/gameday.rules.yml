@@ -71,6 +71,23 @@ groups:
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-faults"
           drill: messages/drills/two-leaders
 
+      # Gameday can tell the growth of memory only after 2 min of load. The first branch and the range are for the verdict: without a value
+      # for memory, silence is no pass, and the first 150 s without one are no gap.
+      - alert: ResourceRunningOut
+        expr: |
+          last_over_time(gameday_member_time_to_limit_seconds{resource="memory"}[150s]) < on () group_left () gameday_objective_time_to_limit_seconds
+            or last_over_time(gameday_member_time_to_limit_seconds[150s]) < on () group_left () gameday_objective_time_to_limit_seconds
+        labels: { severity: warning, route: ci, system: gameday }
+        annotations:
+          summary: "{{ $labels.member }} runs out of {{ $labels.resource }} sooner than the objective allows."
+          description: >-
+            At its pace so far it reaches the limit in {{ $value | humanizeDuration }}. The report shows what grows, and by how much a request.
+          runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ResourceRunningOut.md"
+          depends_on_speed: never
+          dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-soak"
+          drill: growth/drills/leak
+          stays: what has leaked is not given back, and the last outlook is kept after the load
+
       # Counters of k6 end with k6: the last value is looked at for 4 s, or the last second of the load would be in no evaluation.
       - alert: LoadIterationsDropped
         expr: |

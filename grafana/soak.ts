@@ -3,61 +3,127 @@ import type { Dashboard } from '@grafana/grafana-foundation-sdk/dashboard';
 import { dashboard } from './dashboard.ts';
 import { budgetUsed, loadPanels, scrapePanels } from './every_system.ts';
 import { stat, timeSinceStart, timeseries, type Unit } from './panels.ts';
-import { atEnd, bucketQuantile } from './queries.ts';
-import { NODES } from './variables.ts';
+import { atEnd, bucketQuantile, last } from './queries.ts';
+import { NODES, RUN } from './variables.ts';
+
+/** The series of a resource that the nodes export themselves. */
+interface Exported {
+  readonly used: string;
+  readonly limit: string;
+}
 
 interface Resource {
   readonly title: string;
-  readonly used: string;
-  readonly limit: string;
   readonly unit: Unit;
+  /** What a run measures of each member: the label of its growth, its use, and what is left of its limit. */
+  readonly measured?: { readonly resource: string; readonly used: string; readonly left: string };
+  /** It stands in where Gameday measures no member, as outside a run. */
+  readonly exported?: Exported;
 }
-
-const RESOURCES: readonly Resource[] = [
-  { title: 'Memory', used: 'process_resident_memory_bytes', limit: 'gameday_node_memory_limit_bytes', unit: 'bytes' },
-  { title: 'Heap', used: 'nodejs_heap_size_used_bytes', limit: 'gameday_node_heap_limit_bytes', unit: 'bytes' },
-  { title: 'Open files', used: 'process_open_fds', limit: 'process_max_fds', unit: 'none' },
-];
 
 const HOUR = 3600;
 
+const ofMembers = (name: string, matcher = '') => `gameday_member_${name}{${matcher}${RUN}}`;
+const lastOfMembers = (name: string, matcher = '') => `max by (member) (${last(ofMembers(name, matcher))})`;
+
+function limited(resource: string, used: string, limit: string): Resource['measured'] {
+  return { resource, used, left: `(${lastOfMembers(limit)} - ${lastOfMembers(used)})` };
+}
+
+const RESOURCES: readonly Resource[] = [
+  {
+    title: 'Memory',
+    unit: 'bytes',
+    measured: limited('memory', 'memory_bytes', 'memory_limit_bytes'),
+    exported: { used: 'process_resident_memory_bytes', limit: 'gameday_node_memory_limit_bytes' },
+  },
+  {
+    title: 'Open files',
+    unit: 'none',
+    measured: limited('descriptors', 'open_fds', 'max_fds'),
+    exported: { used: 'process_open_fds', limit: 'process_max_fds' },
+  },
+  { title: 'Threads', unit: 'none', measured: limited('threads', 'threads', 'max_threads') },
+  {
+    title: 'Disk',
+    unit: 'bytes',
+    measured: { resource: 'disk', used: 'disk_bytes', left: lastOfMembers('disk_free_bytes') },
+  },
+];
+
+const HEAP: Resource = {
+  title: 'Heap',
+  unit: 'bytes',
+  exported: { used: 'nodejs_heap_size_used_bytes', limit: 'gameday_node_heap_limit_bytes' },
+};
+
 /** A second, by a straight line through the window. */
-const slope = (metric: string) => `deriv(${metric}{${NODES}}[$__range])`;
+const slope = ({ used }: Exported) => `deriv(${used}{${NODES}}[$__range])`;
+/** A second, without a warm-up or the saw of a garbage collector. */
+const lastingGrowth = (resource: string) => lastOfMembers('growth_per_second', `resource="${resource}",`);
 
-const timesLeft = RESOURCES.map(({ title, used, limit }) =>
-  stat({
+/** Returns the query on what Gameday has measured, or else that on what the nodes export. */
+function either({ measured }: Resource, ofMeasured: string | undefined, ofExported: string | undefined): string {
+  if (measured === undefined || ofExported === undefined) return (ofMeasured ?? ofExported)!;
+  return `${ofMeasured} or (${ofExported} unless on () ${last(ofMembers(measured.used))})`;
+}
+
+function noValueOf({ measured }: Resource): { readonly noValue?: string } {
+  return measured === undefined ? {} : { noValue: 'Not known (needs a run of two minutes)' };
+}
+
+function timeLeft(resource: Resource) {
+  const { title, measured, exported } = resource;
+  const soonest = (left: string, growth: string) =>
+    `clamp(min(${left} / clamp_min(${growth}, 1e-9)), 0, ${1000 * HOUR})`;
+  const expr = either(
+    resource,
+    measured && soonest(measured.left, lastingGrowth(measured.resource)),
+    exported && soonest(`(${atEnd(exported.limit)} - ${atEnd(exported.used)})`, slope(exported)),
+  );
+  return stat({
     title: `${title}: time to the limit`,
-    description:
-      'Time until the first node hits its limit at this rate of growth, capped at 1,000 hours. Choose a window without restarts.',
+    description: 'Time until the first member hits its limit at this rate of growth, capped at 1,000 hours.',
     unit: 's',
-    width: 8,
-    query: {
-      expr: `clamp(min((${atEnd(limit)} - ${atEnd(used)}) / clamp_min(${slope(used)}, 1e-9)), 0, ${1000 * HOUR})`,
-      legend: 'left',
-    },
+    width: 6,
+    query: { expr, legend: 'left' },
     red: { below: 24 * HOUR },
-  }),
-);
+    ...noValueOf(resource),
+  });
+}
 
-const growth = RESOURCES.map(({ title, used, unit }) =>
-  stat({
+function growth(resource: Resource) {
+  const { title, unit, measured, exported } = resource;
+  const fastest = (perSecond: string) => `max(${perSecond}) * ${HOUR}`;
+  const expr = either(
+    resource,
+    measured && fastest(lastingGrowth(measured.resource)),
+    exported && fastest(slope(exported)),
+  );
+  return stat({
     title: `${title}: growth in an hour`,
-    description: 'Linear trend over this window, on the node where it grows fastest.',
+    description:
+      'Of the member where it grows fastest. For what the nodes export it is a straight line through the window: choose one without restarts.',
     unit,
-    width: 8,
-    query: { expr: `max(${slope(used)}) * ${HOUR}`, legend: 'growth' },
-  }),
-);
+    width: 6,
+    query: { expr, legend: 'growth' },
+    ...noValueOf(resource),
+  });
+}
 
-const use = RESOURCES.map(({ title, used, limit }) =>
-  timeseries({
-    title: `${title}: share of the limit`,
+function use({ title, unit, measured, exported }: Resource) {
+  const unmeasured = measured === undefined ? '' : ` unless on () ${ofMembers(measured.used)}`;
+  return timeseries({
+    title: `${title} in use`,
     description: 'A line that only climbs is a leak, or state that is never removed.',
-    unit: 'percentunit',
-    width: 8,
-    queries: [{ expr: `${used}{${NODES}} / ${limit}{${NODES}}`, legend: 'node {{node}}' }],
-  }),
-);
+    unit,
+    queries: [
+      ...(measured ? [{ expr: ofMembers(measured.used), legend: '{{member}}' }] : []),
+      ...(exported ? [{ expr: `${exported.used}{${NODES}}${unmeasured}`, legend: 'node {{node}}' }] : []),
+    ],
+    ...(measured && { noValue: 'Not measured (needs a run)' }),
+  });
+}
 
 const red = [
   timeseries({
@@ -95,9 +161,10 @@ export const soak: Dashboard = dashboard({
   description: 'What grows during a long run, and when does it reach its limit?',
   from: 'now-1h',
   rows: {
-    slo: [...timesLeft, ...growth, budgetUsed()],
+    slo: [...RESOURCES.map(timeLeft), ...RESOURCES.map(growth), budgetUsed()],
     red,
-    use,
+    own: [timeLeft(HEAP), growth(HEAP), use(HEAP)],
+    use: RESOURCES.map(use),
     k6: loadPanels(),
     telemetry: [series, timeSinceStart(), ...scrapePanels()],
   },

@@ -40,7 +40,7 @@ export function requestsDashboard(root: string): string {
   return join(root, 'grafana/dashboards/requests.json');
 }
 
-/** The shortest load that gets the soak dashboard. In a shorter run, growth is mostly warm-up. */
+/** The shortest load that gets the soak dashboard without the objective `time_to_limit`. */
 const SOAK_MS_MIN = 30 * 60_000;
 
 /** The report's dashboards in order: overview, the system's own, soak, faults. */
@@ -48,7 +48,8 @@ function dashboards(root: string, { observed, scenario }: RunRecord, own: readon
   const shared = (name: string) => join(root, 'grafana/dashboards', `${name}.json`);
   // For an existing system, only the series that rules read were copied. Most panels would be empty or show a false 0.
   if (observed !== undefined) return [];
-  const soak = scenario.load.durationMs >= SOAK_MS_MIN ? [shared('soak')] : [];
+  const isSoak = scenario.load.durationMs >= SOAK_MS_MIN || scenario.objectives.time_to_limit !== undefined;
+  const soak = isSoak ? [shared('soak')] : [];
   const faults = scenario.faults.length > 0 ? [shared('faults')] : [];
   return [shared('overview'), ...own, ...soak, ...faults].filter((file) => existsSync(file));
 }

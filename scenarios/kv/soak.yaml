@@ -9,7 +9,7 @@ nodes: 3
 
 load: { script: kv/steady.ts, profile: soak, rate: 100/s, duration: 2h, segment: 10m }
 
-objectives: { availability: 99.9%, recovery: 30s }
+objectives: { availability: 99.9%, recovery: 30s, time_to_limit: 24h }
 
 faults:
   - { name: kills, at: 2m, every: 10m, count: 12, kill: leader, heal_after: 30s }
@@ -25,7 +25,9 @@ criteria:
   - { alert: ErrorBudgetBurn1d, not_judged: the faults cause 503 }
   - { alert: ErrorBudgetBurn3d, not_judged: the faults cause 503 }
 
+# The short version cannot tell growth from a warm-up.
 ci:
+  objectives: { time_to_limit: none }
   load: { rate: 50/s, duration: 86s, segment: 43s }
   faults:
     - { name: pauses, at: 20s, count: 1, heal_after: 8s }

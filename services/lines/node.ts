@@ -3,7 +3,7 @@
  * leader. A leader acknowledges a change before it passes it on, and nobody ever steps down.
  * Arguments: its data directory, its index, its defect, and `host:port` of every node.
  */
-import { appendFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { connect, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -36,7 +36,7 @@ function apply({ changes, isSnapshot }: Batch): void {
 }
 
 function save(batch: Batch): void {
-  appendFileSync(logFile, `${JSON.stringify(batch)}\n`);
+  appendFileSync(defect === 'descriptor-leak' ? openSync(logFile, 'a') : logFile, `${JSON.stringify(batch)}\n`);
 }
 
 function pass(peer: Socket, batch: Batch): void {

@@ -22,6 +22,8 @@ export const DEFECTS = [
   'dirty-abort',
   // A follower leaves out a change.
   'diverged',
+  // Each change leaves a file open.
+  'descriptor-leak',
 ] as const;
 export type Defect = (typeof DEFECTS)[number];
 

@@ -133,6 +133,14 @@ describe.each(VIEWS)('production: $name', (each) => {
     expect(Object.entries(emptyPanels(page)).filter(([, text]) => !text.includes('needs a run'))).toEqual([]);
   });
 
+  test('without a run, the time to a limit comes from what the nodes export', async () => {
+    const { tiles } = await open('soak', view);
+    expect(tiles).toMatchObject({
+      'Memory: time to the limit': expect.any(Number),
+      'Open files: growth in an hour': 0,
+    });
+  });
+
   test('no tile shows a 0 that nobody measured', async () => {
     const measured = async (name: string) => {
       const { tiles } = await open(name, view);

@@ -34,3 +34,11 @@ test('each alert fires for its defect alone, is silent without it, and has a tru
   }
   expect(code).toBe(0);
 }, 900_000);
+
+test('a leak of descriptors fires ResourceRunningOut', async () => {
+  // Its healthy run takes minutes.
+  const { code, stdout } = await playground.run('drill', 'ResourceRunningOut', '--no-healthy', '--json');
+  const { drills } = JSON.parse(stdout) as { drills: DrillOutcome[] };
+  expect(drills).toMatchObject([{ result: 'pass', runbook: { steps: [{ result: 'pass' }, { result: 'pass' }] } }]);
+  expect(code).toBe(0);
+}, 300_000);

@@ -295,6 +295,7 @@ function startLivePage()       {
   const charts = startCharts();
   const showTiles = tileList(byId('tiles'));
   const showAlerts = entryList(byId('alerts'), charts.zoomTo);
+  const showGrowth = entryList(byId('growth'), charts.zoomTo);
   const showFaults = entryList(byId('faults'), charts.zoomTo);
   const events = new EventSource('/events');
   let last                       ;
@@ -311,6 +312,8 @@ function startLivePage()       {
     showTiles(state.tiles);
     showAlerts(state.alerts);
     showFaults(state.faults);
+    showGrowth(state.growth);
+    byId('growth').parentElement .hidden = state.growth.length === 0;
     charts.show(state);
   });
   events.addEventListener('error', () => last && showGone(last));

@@ -20,6 +20,7 @@ export interface LiveState {
   readonly tiles: readonly Tile[];
   readonly alerts: readonly Entry[];
   readonly faults: readonly Entry[];
+  readonly growth: readonly Entry[];
 }
 
 export interface Headline {
@@ -37,7 +38,7 @@ export interface Tile {
   readonly tone: Tone;
 }
 
-/** An alert or a fault in the lists beside the charts. */
+/** An alert, a fault or a growing resource in the lists beside the charts. */
 export interface Entry {
   readonly name: string;
   readonly tone: Tone;

@@ -1,6 +1,7 @@
-/** Queries the current figures of a run or a cluster: its rates, its latencies, and the nodes that answer. */
+/** Queries the current figures of a run or a cluster: its rates, its latencies, the nodes that answer, and what grows. */
 import { formatValue } from '../../model/format.ts';
-import type { Tile } from './data.ts';
+import type { Entry, Tile } from './data.ts';
+import { growthEntries } from './growth.ts';
 import type { Monitoring, Subject } from './subject.ts';
 import { presentRates, QUANTILES, type Rates, type Traffic } from './traffic.ts';
 
@@ -10,6 +11,7 @@ export interface Readings {
   readonly rates?: Rates;
   /** The nodes that Prometheus scrapes. */
   readonly nodes: readonly { readonly node: string; readonly isUp: boolean }[];
+  readonly growth?: readonly Entry[];
 }
 
 /** @param before the traffic found earlier, which stays when the load has ended */
@@ -21,7 +23,8 @@ export async function takeReadings(api: Monitoring['api'], subject: Subject, bef
   );
   const nodes = up.map(({ labels, value }) => ({ node: labels.node ?? labels.instance ?? '', isUp: value === 1 }));
   nodes.sort((one, other) => one.node.localeCompare(other.node, 'en', { numeric: true }));
-  return { traffic, nodes, rates: traffic && (await presentRates(api, traffic)) };
+  const growth = subject.record === undefined ? [] : await growthEntries(api);
+  return { traffic, nodes, growth, rates: traffic && (await presentRates(api, traffic)) };
 }
 
 export function tilesOfReadings({ traffic, rates, nodes }: Readings): Tile[] {

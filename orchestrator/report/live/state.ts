@@ -58,6 +58,7 @@ export function liveState(input: StateInput): LiveState {
     tiles: tilesOfReadings(readings).map((tile) => (hasCharts ? tile : { ...tile, value: '–', tone: 'plain' })),
     alerts: alertEntries(input),
     faults: faultEntries(input),
+    growth: readings.growth ?? [],
   };
 }
 
@@ -74,6 +75,7 @@ export function brokenState(now: number, error: string): LiveState {
     tiles: [],
     alerts: [],
     faults: [],
+    growth: [],
   };
 }
 

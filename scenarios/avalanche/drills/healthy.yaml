@@ -20,3 +20,4 @@ objectives:
 
 criteria:
   - { alert: AvalancheResourceGrowing, expect: silent, stretch: 10 }
+  - { alert: ResourceRunningOut, not_judged: its healthy run is growth/drills/healthy }

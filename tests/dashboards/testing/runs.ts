@@ -103,6 +103,15 @@ function recordOrchestrator(recording: Recording, run: Run, system: string): voi
   const phases = { starting: [0, LOAD[0] - 1], loading: LOAD, settling: [LOAD[1] + 1, LAST_SECOND] } as const;
   for (const [phase, [from, to]] of Object.entries(phases)) add('phase', { phase }, (at) => during(from, to)(at) ?? 0);
 
+  // Only the memory and the disk use of one member grow.
+  for (const member of ['node 0', 'db']) {
+    const levels = { memory_limit_bytes: 9000, disk_free_bytes: 500, max_fds: 100, max_threads: 100 };
+    for (const [name, value] of Object.entries(levels)) always(`member_${name}`, value, { member });
+    for (const name of ['memory_bytes', 'open_fds', 'threads', 'disk_bytes']) always(`member_${name}`, 50, { member });
+    for (const [resource, growth] of Object.entries({ memory: 2, descriptors: 0, threads: 0, disk: 5 }))
+      always('member_growth_per_second', member === 'db' ? growth * run.scale : 0, { member, resource });
+  }
+
   const fault = { fault: 'dies', kind: 'kill' };
   const injection = { fault: 'dies', injection: '1' };
   add('fault_active', { ...fault, target: 'leader' }, (second) => during(KILLED, run.deadUntil)(second) ?? 0);

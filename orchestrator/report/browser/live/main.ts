@@ -79,6 +79,7 @@ function startLivePage(): void {
   const charts = startCharts();
   const showTiles = tileList(byId('tiles'));
   const showAlerts = entryList(byId('alerts'), charts.zoomTo);
+  const showGrowth = entryList(byId('growth'), charts.zoomTo);
   const showFaults = entryList(byId('faults'), charts.zoomTo);
   const events = new EventSource('/events');
   let last: LiveState | undefined;
@@ -95,6 +96,8 @@ function startLivePage(): void {
     showTiles(state.tiles);
     showAlerts(state.alerts);
     showFaults(state.faults);
+    showGrowth(state.growth);
+    byId('growth').parentElement!.hidden = state.growth.length === 0;
     charts.show(state);
   });
   events.addEventListener('error', () => last && showGone(last));
