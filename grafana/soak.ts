@@ -112,15 +112,21 @@ function growth(resource: Resource) {
 }
 
 function use({ title, unit, measured, exported }: Resource) {
-  const unmeasured = measured === undefined ? '' : ` unless on () ${ofMembers(measured.used)}`;
+  const asMembers = (selector: string) =>
+    `label_join(label_replace(${selector}, "member", "node", "", ""), "member", " ", "member", "node")`;
+  const [ofMeasured, ofExported] = [
+    measured && ofMembers(measured.used),
+    exported && asMembers(`${exported.used}{${NODES}}`),
+  ];
+  const expr =
+    ofMeasured && ofExported
+      ? `${ofMeasured} or (${ofExported} unless on () ${ofMeasured})`
+      : (ofMeasured ?? ofExported)!;
   return timeseries({
     title: `${title} in use`,
     description: 'A line that only climbs is a leak, or state that is never removed.',
     unit,
-    queries: [
-      ...(measured ? [{ expr: ofMembers(measured.used), legend: '{{member}}' }] : []),
-      ...(exported ? [{ expr: `${exported.used}{${NODES}}${unmeasured}`, legend: 'node {{node}}' }] : []),
-    ],
+    queries: [{ expr, legend: '{{member}}' }],
     ...(measured && { noValue: 'Not measured (needs a run)' }),
   });
 }
