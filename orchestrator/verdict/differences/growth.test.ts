@@ -75,6 +75,11 @@ test.each<[string, Partial<InventedRun>, unknown[]]>([
     [expect.stringMatching(/^too short/)],
   ],
   [
+    'threads, while the users are all connected',
+    { series: { [of('connections')]: () => 500, [of('threads', 'db')]: (second) => second, k6_vus_max: () => 500 } },
+    [expect.stringMatching(/^growth \| db: threads/)],
+  ],
+  [
     'replicas',
     { series: { [of('threads', 'db:0')]: (second) => second, [of('threads', 'db:1')]: (second) => 2 * second } },
     ['growth | db:1: threads grow by 120 a minute, 0.2 a request (and in 1 more)'],

@@ -45,7 +45,7 @@ const SECONDS_MIN = { count: 30, other: 120 };
 /** A shorter load tells nothing. */
 export const SECONDS_TO_TELL = SECONDS_MIN.count;
 /** In a run below this length, a runtime may still be taking up the heap that it has reserved. */
-const YOUNG_HEAP = { seconds: 600, bytes: 96 * 2 ** 20 };
+const YOUNG_HEAP = { seconds: 600, bytes: 64 * 2 ** 20 };
 /** The least rise over the later two thirds, and its least share of the level. */
 const RISE_MIN = { bytes: 16 * 2 ** 20, count: 15, seconds: 0.02 };
 const SHARE_MIN = { bytes: 0.05, count: 0.1, seconds: 0.5 };
@@ -63,7 +63,7 @@ export function findGrowth(watched: Watched): Growth[] {
   const all = [...watched.levels, ...watched.routes.map(({ latency }) => latency)];
   const rising = all.flatMap((level) => risingOf(level, watched) ?? []);
   return rising.map((each) => {
-    const doubt = doubtOf(each, watched);
+    const doubt = doubtOf(each, rising, watched);
     if (isStored(each, rising, watched)) return { ...each, doubt, kind: 'stored' };
     return { ...each, doubt, kind: doubt === undefined ? 'growth' : 'too short' };
   });
@@ -111,16 +111,24 @@ function secondsNeeded({ unit }: Signal): number {
   return unit === 'count' ? SECONDS_MIN.count : SECONDS_MIN.other;
 }
 
-function doubtOf({ level, range, perSecond }: Rising, { cells, routes, users }: Watched): string | undefined {
+function doubtOf({ level, range, perSecond }: Rising, rising: readonly Rising[], watched: Watched): string | undefined {
+  const { cells, routes, users } = watched;
   const seconds = cells.secondsOf(range);
   const [middle, last] = halves({ from: Math.floor((2 * range.from + range.to) / 3), to: range.to });
   if (requestRate(routes, last, cells) > RISING_LOAD * requestRate(routes, middle, cells)) return 'the load rises, too';
   const isYoungHeap =
     level.resource === 'memory' && seconds < YOUNG_HEAP.seconds && perSecond * seconds < YOUNG_HEAP.bytes;
-  const mayBeUsers = OF_CONNECTIONS.includes(level.title) && perSecond * seconds <= 1.2 * users;
+  const mayBeUsers =
+    OF_CONNECTIONS.includes(level.title) && perSecond * seconds <= 1.2 * users && mayUsersConnect(rising, watched);
   if (Math.round(seconds) < secondsNeeded(level) || isYoungHeap || mayBeUsers)
     return `${formatDuration(1000 * Math.round(seconds))} are too short to tell that from a warm-up`;
   return undefined;
+}
+
+/** Whether the connections of the members that take the load rise, or are not known. */
+function mayUsersConnect(rising: readonly Rising[], { levels, groups }: Watched): boolean {
+  const counted = levels.filter(({ title, owner }) => title === 'connections' && groups.takesLoad(groupOf(owner)));
+  return counted.length === 0 || rising.some(({ level }) => counted.includes(level));
 }
 
 function requestRate(routes: readonly RouteSignals[], range: Range, cells: Cells): number {
