@@ -33,6 +33,12 @@ test('later ends are kept if they are crashes', () => {
   expect(record.exits).toMatchObject([{ at: 0, count: 3, laterCrashes: [{ at: 2, cause: 'panic: bad wal' }] }]);
 });
 
+test('a crash loop is shown with the cause of its last end', () => {
+  const { log, verdict } = setUp();
+  for (const cause of ['Error: no queue', 'ERROR stale lock']) log.note(SERVER, CRASH, { at: 4000, cause });
+  expect(verdict().reasons[0]).toContain('its log says: Error: no queue; at its last end: ERROR stale lock');
+});
+
 test('restarts are kept while each end may be on purpose, and not for a node', () => {
   const { log, record } = setUp();
   for (const member of [NODE, SERVER]) for (const at of [1, 2]) log.note(member, CRASH, { at, wasRestarted: true });

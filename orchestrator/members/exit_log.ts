@@ -80,8 +80,11 @@ export class ExitLog {
       const { count, laterCrashes = [] } = earlier;
       const isKept = endingOfExit({ how, cause }).isCrash && laterCrashes.length < LATER_CRASHES_MAX;
       const more = { count: count + 1, ...(isKept && { laterCrashes: [...laterCrashes, { at, how, cause }] }) };
+      const lastCause = cause === earlier.cause ? undefined : cause;
       const restarts = isRestart ? earlier.restarts?.concat(at).slice(-RESTARTS_MAX) : undefined;
-      journal.update({ exits: exits.map((exit) => (exit === earlier ? { ...exit, ...more, restarts } : exit)) });
+      journal.update({
+        exits: exits.map((exit) => (exit === earlier ? { ...exit, ...more, restarts, lastCause } : exit)),
+      });
       return;
     }
     const target = targets[0]!;

@@ -22,6 +22,8 @@ export interface ExitRecord {
   readonly how: string;
   /** The line of its log that most likely says why. */
   readonly cause?: string;
+  /** The same for its last end, if that has another cause. */
+  readonly lastCause?: string;
   /** Set if its supervisor started it again. */
   readonly wasRestarted?: true;
   /** How often it ended in all. */

@@ -59,7 +59,7 @@ const TOPICS: readonly Topic[] = [
 
 /** A line that continues another one, as those of a stack trace do. */
 const CONTINUATION =
-  /^(?:\s(?!\s*\W?(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL))|Traceback |Emitted 'error' event |Node\.js v\d|(?:node:|file:|\/)\S+:\d+$|\P{L}*$)/u;
+  /^(?:\s(?!\s*\W?(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL))|Traceback |Emitted 'error' event |.*\bthrow new |Node\.js v\d|(?:node:|file:|\/)\S+:\d+$|\P{L}*$)/u;
 
 /** The factors by which a line's weight is multiplied. */
 const FACTORS = {

@@ -32,7 +32,8 @@ export function exitFindings({ record }: EvidenceInput): RawFinding[] {
         ...missing(`${what}; ${cause}; the run ended too soon to show that it stays up: make the load longer`),
         ...about,
       };
-    const text = `${what}; ${cause} (if that is expected, write \`may_exit: [${exit.target}]\` in the scenario)`;
+    const last = isSerious(exit.lastCause ?? '') ? `; at its last end: ${exit.lastCause}` : '';
+    const text = `${what}; ${cause}${last} (if that is expected, write \`may_exit: [${exit.target}]\` in the scenario)`;
     return { result: scenario.examinesMembers ? 'inconclusive' : 'fail', text, ...about };
   });
 }
