@@ -4,6 +4,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { text } from 'node:stream/consumers';
+import { setTimeout as delay } from 'node:timers/promises';
 import { tidyAway } from '../../files/housekeeping.ts';
 import { GamedayError } from '../../model/error.ts';
 import { shellWord } from '../../model/shell_word.ts';
@@ -14,6 +15,8 @@ import { copiesIn } from './mounts/own_mounts.ts';
 
 /** Docker may still finish a request of a command that was killed, so what is left is listed again. */
 const ROUNDS_MAX = 5;
+/** A filter that has ended is removed by Docker itself, and `docker rm` does not wait for that. */
+const FILTER_REMOVAL_MS = 500;
 
 type Kind = readonly [listing: readonly string[], removal: string];
 
@@ -53,6 +56,7 @@ export async function removeFilters(name: string): Promise<boolean> {
   for (let round = 0; round < ROUNDS_MAX; round += 1) {
     await removeDetached([kind]).catch(() => undefined);
     if ((await docker(kind[0]).catch(() => 'unknown')).trim() === '') return true;
+    await delay(FILTER_REMOVAL_MS);
   }
   return false;
 }

@@ -6,6 +6,6 @@ import { dependencyTable } from './table.ts';
 
 /** Returns the row under the head of the table, and its findings. The result of all rows comes at the end. */
 export function rowLines(row: DependencyRow, page: Page): string {
-  const [table] = dependencyTable([row], page).split('\n\n');
-  return [table, ...row.findings.map((finding) => indented(finding, page.width))].join('\n');
+  const [head, line] = dependencyTable([row], page).split('\n');
+  return [head, line, ...row.findings.map((finding) => indented(finding, page.width))].join('\n');
 }
