@@ -24,10 +24,11 @@ describeWith('docker', canMakeStandIns())('the shop', () => {
     writeFileSync(join(shop, path), text.replace(from, to));
   }
 
-  async function sweep(service: string) {
-    const { code, stdout, stderr } = await playground.run('run', '--only', service, '--json', ...system);
+  async function sweep(service: string, ...flags: string[]) {
+    const { code, stdout, stderr } = await playground.run('run', '--only', service, '--json', ...flags, ...system);
     const rows: DependencyRow[] = JSON.parse(stdout).dependencies;
-    return { code, stderr, rows, results: rows.map(({ fault, result }) => `${fault} ${result}`) };
+    const runs: { directory: string }[] = JSON.parse(stdout).runs;
+    return { code, stderr, rows, runs, results: rows.map(({ fault, result }) => `${fault} ${result}`) };
   }
 
   function expectNothingLeft(said: string): void {
@@ -51,22 +52,30 @@ describeWith('docker', canMakeStandIns())('the shop', () => {
   });
 
   test(
-    'has no finding when it is mended, and is built once',
+    'has no finding when it is mended, is built once, and keeps its containers',
     async () => {
       execFileSync('patch', ['-p1', '--input', 'fix.patch'], { cwd: shop });
-      const { code, stderr, rows, results } = await sweep('redis');
+      const { code, stderr, rows, runs, results } = await sweep('redis');
       expect(rows.flatMap(({ findings }) => findings)).toEqual([]);
-      expect(results).toEqual(['pause pass', 'kill pass', 'slow pass']);
+      expect(results).toEqual(['pause pass', 'kill pass', 'slow pass', 'failover pass']);
       expect(rows[1]!.alerts[0]).toMatchObject({ alert: 'HighErrorRate', outcome: 'fires' });
       expect(code).toBe(0);
       expect(stderr.match(/building api/g)).toHaveLength(1);
+      expect(stderr).toContain('keeping the containers');
+      // Each start of Redis logs this line, and a run has only the starts of its own time.
+      for (const [index, { fault, isOnKeptStack }] of rows.entries()) {
+        const log = readFileSync(join(runs[index]!.directory, 'logs/container-redis.log'), 'utf8');
+        const starts = Number(!isOnKeptStack) + Number(fault === 'kill' || fault === 'failover');
+        expect([fault, log.split('Ready to accept connections').length - 1]).toEqual([fault, starts]);
+      }
+      expect(stderr).toMatch(/✔ +redis +pause .*\n2 of 4/s);
       expectNothingLeft(stderr);
     },
     RUNS_MS,
   );
 
   test(
-    'fails if it only hangs, in that row alone, and its scenario fails as well',
+    'fails if it only hangs, also on a new stack, and its scenario fails as well',
     async () => {
       change(
         'api/server.js',
@@ -75,8 +84,9 @@ describeWith('docker', canMakeStandIns())('the shop', () => {
       );
       change('k6/load.js', "['rate<0.01']", "[{ threshold: 'rate<0.01', abortOnFail: true }]");
       change('scenarios/load.yaml', 'criteria:', 'objectives: { recovery: 10s }\ncriteria:');
-      const { code, rows, results } = await sweep('redis');
-      expect(results).toEqual(['pause pass', 'kill fail', 'slow pass']);
+      const { code, rows, results } = await sweep('redis', '--fail-fast', '--fault-for', '4s');
+      expect(results).toEqual(['pause pass', 'kill fail', 'slow none', 'failover none']);
+      expect(rows[1]).toMatchObject({ faultMs: 4000, runOnKeptStack: expect.any(String) });
       expect(rows[1]!.findings[0]).toMatch(
         /^redis kill: not back after the heal: .* 10 virtual users waited for an answer$/,
       );
@@ -94,7 +104,7 @@ describeWith('docker', canMakeStandIns())('the shop', () => {
       change('api/server.js', 'SELECT id, name', 'SELECT id, price');
       const { code, rows, results } = await sweep('redis');
       expect(rows[0]!.findings).toEqual([expect.stringMatching(/of the requests failed before any fault/)]);
-      expect(results.slice(1)).toEqual(['kill none', 'slow none']);
+      expect(results.slice(1)).toEqual(['kill none', 'slow none', 'failover none']);
       expect(code).not.toBe(0);
     },
     RUNS_MS,
@@ -104,7 +114,7 @@ describeWith('docker', canMakeStandIns())('the shop', () => {
     'does not pass for a service that the load never uses, and leaves nothing after Ctrl-C',
     async () => {
       change('compose.yaml', '  redis:\n', '  spare:\n    extends: redis\n\n  redis:\n');
-      const run = playground.start('run', '--only', 'spare', '--json', ...system);
+      const run = playground.start('run', '--only', 'spare', '--fault-for', '4s', '--json', ...system);
       await run.says('spare-kill: kill spare', RUNS_MS);
       run.signal('SIGINT');
       const { code, stdout } = await run.ended;

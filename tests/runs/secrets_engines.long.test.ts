@@ -75,7 +75,7 @@ testWith('docker', hasDocker())(
   async () => {
     const script = COMPOSE_PROJECT['load.js'].replace('count<1', 'count>1');
     const project = new PlantedProject(folder, { ...COMPOSE_PROJECT, 'load.js': script }, COMPOSE_VARIABLE);
-    const { said } = await project.shell(`${COMPOSE_VARIABLE} ${CI_JOB} run load.js --dependencies`);
+    const { said } = await project.shell(`${COMPOSE_VARIABLE} ${CI_JOB} run load.js --dependencies --fault-for 1s`);
     expect(said + project.read('out/artifact/*/logs/*')).toContain('starting with REDACTED');
     expect(said).toContain('ledger');
     expect(project.leaks()).toEqual([]);
