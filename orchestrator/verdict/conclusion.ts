@@ -141,6 +141,8 @@ function rankOf({ kind, result, text, subject = '', criterion }: Ranked): number
   if (result === 'inconclusive') return criterion === undefined ? Number(kind === 'threshold') : 2;
   if (criterion !== undefined) return rankOfAlert(criterion);
   if (kind === 'history') return -2;
+  // A crash is the cause of the failed requests that come with it.
+  if (kind === 'exit') return 0.5;
   if (kind !== 'threshold') return 3;
   if (text.includes('`count==0`')) return 0;
   if (subject.startsWith('operations')) return 1;
