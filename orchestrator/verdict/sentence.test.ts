@@ -1,5 +1,6 @@
 import { expect, test } from '@jest/globals';
-import { underFault } from './sentence.ts';
+import { describeMissing, underFault } from './sentence.ts';
+import { RUN } from './testing/judgement.ts';
 
 const KILL = { name: 'kill', from: 10_000, healedAt: 20_000, to: 25_000 };
 const AGAIN = { name: 'kill', from: 40_000, healedAt: 50_000, to: 50_000 };
@@ -21,4 +22,9 @@ test.each([
 
 test('a run without faults does not claim that there were none', () => {
   expect(underFault({ from: 1000, to: 2000 }, [])).toBe('');
+});
+
+test('a run that is too short for the growth of memory says so, in place of a selector', () => {
+  const missing = ['gameday_member_time_to_limit_seconds{resource="memory"}'];
+  expect(describeMissing(missing, RUN)).toMatch(/^the memory of no member was measured for 2 min of load/);
 });

@@ -63,6 +63,8 @@ export function describeMissing([first, ...more]: readonly string[], { objective
     return objective in objectives
       ? `this run has no series for the objective \`${objective}\``
       : `the scenario has no objective \`${objective}\``;
+  if (first!.startsWith('gameday_member_time_to_limit_seconds'))
+    return 'the memory of no member was measured for 2 min of load without a restart, so its growth is unknown';
   const others = more.length === 0 ? '' : ` (nor ${more.map((selector) => `\`${selector}\``).join(', ')})`;
   return `no series matched \`${first}\`${others}, so the alert could not have fired`;
 }
