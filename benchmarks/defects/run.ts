@@ -52,8 +52,8 @@ function row({ store, fault }: Defect): string {
     id: `shop-${store}-${fault}`,
     title: `${fault} of ${store}`,
     system: 'shop',
-    load: { script: 'k6/load.js', duration: '55s' },
-    faults: [{ name: `${store}-${fault}`, [`${fault}`]: store, at: '5s', heal_after: '8s' }],
+    load: { script: 'k6/load.js', duration: '57s' },
+    faults: [{ name: `${store}-${fault}`, [`${fault}`]: store, at: '7s', heal_after: '8s' }],
     judge: 'recovery',
     objectives: { recovery: '30s' },
     settle: '4s',
@@ -77,7 +77,10 @@ function gameday(project: string, ...words: string[]): Omit<Outcome, 'lines'> {
 function run(project: string, defect: Defect): Omit<Outcome, 'lines'> {
   const init = gameday(project, 'init');
   if (init.exitCode !== 0) return init;
-  if (!defect.fault) return gameday(project, 'run', '--keep');
+  if (!defect.fault) {
+    fs.appendFileSync(join(project, 'scenarios/load.yaml'), 'objectives: { time_to_limit: 24h }\n');
+    return gameday(project, 'run', '--keep');
+  }
   fs.writeFileSync(join(project, 'scenarios/row.yaml'), row(defect));
   return gameday(project, 'run', 'scenarios/row.yaml', '--keep');
 }
