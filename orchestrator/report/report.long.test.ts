@@ -47,6 +47,15 @@ const HEATMAP_CELLS = pixelsOf('heat', '[data-kind="heatmap"] canvas');
 const BACKGROUND = 'getComputedStyle(document.body).backgroundColor';
 const OVERFLOW = 'document.documentElement.scrollWidth - innerWidth';
 
+/** Waits for an expression. Playwright's own wait repeats it with `eval`, which the page's policy forbids. */
+async function until(page: Page, expression: string): Promise<void> {
+  const deadline = Date.now() + 30_000;
+  while (!(await page.evaluate(expression))) {
+    if (Date.now() > deadline) throw new Error(`never true: ${expression.slice(0, 200)}`);
+    await page.evaluate('new Promise(requestAnimationFrame)');
+  }
+}
+
 withBrowser('the report in a browser', () => {
   let directory: string;
   let browser: Browser;
@@ -91,7 +100,8 @@ withBrowser('the report in a browser', () => {
   /** Unfolds all charts. They are made when the browser has laid out their frames. */
   async function waitForCharts(page: Page): Promise<void> {
     await page.getByRole('button', { name: 'Show all charts' }).click();
-    await page.waitForFunction(
+    await until(
+      page,
       `document.querySelectorAll('.chart canvas').length === document.querySelectorAll('.chart').length && document.querySelectorAll('.legend td').length > 0`,
     );
     await page.evaluate('new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))');
@@ -164,7 +174,7 @@ withBrowser('the report in a browser', () => {
     const button = page.getByRole('button', { name: 'Dark theme' });
     expect(await button.getAttribute('aria-pressed')).toBe('true');
     await button.click();
-    await page.waitForFunction(`${ALERT_MARKS} > 100`);
+    await until(page, `${ALERT_MARKS} > 100`);
     expect(await button.getAttribute('aria-pressed')).toBe('false');
     expect(await page.evaluate(BACKGROUND)).not.toBe(dark);
     await button.press('Enter');
@@ -187,10 +197,10 @@ withBrowser('the report in a browser', () => {
     await page.mouse.down();
     await page.mouse.move(seen.x + seen.width * 0.6, seen.y + 60, { steps: 5 });
     await page.mouse.up();
-    await page.waitForFunction(`${other} !== ${JSON.stringify(before)}`);
+    await until(page, `${other} !== ${JSON.stringify(before)}`);
     await page.getByRole('button', { name: 'Reset zoom' }).click();
     await page.mouse.move(5, 5);
-    await page.waitForFunction(`document.getElementById('reset').hidden`);
+    await until(page, `document.getElementById('reset').hidden`);
     expect(await canvases.count()).toBeGreaterThan(40);
     expect(complaints).toEqual([]);
     await page.close();
@@ -202,9 +212,10 @@ withBrowser('the report in a browser', () => {
     const first = `document.querySelector('.chart canvas').toDataURL()`;
     const before = await page.evaluate(first);
     await page.locator('.legend button.series').first().click();
-    await page.waitForFunction(`${first} !== ${JSON.stringify(before)}`);
+    await until(page, `${first} !== ${JSON.stringify(before)}`);
     await page.locator('.chart .u-over').first().hover();
-    await page.waitForFunction(
+    await until(
+      page,
       `document.querySelectorAll('.legend')[4].querySelector('th:nth-child(2)').textContent.startsWith('+')`,
     );
     expect(complaints).toEqual([]);
