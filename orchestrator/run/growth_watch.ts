@@ -63,9 +63,10 @@ export class GrowthWatch {
     const outlook = outlookOf(await readWatched({ api, record, routes }, record.load!.from, Date.now()));
     const isEarly = loadedMs < Math.min(durationMs / 2, WARM_UP_MS_MAX);
     for (const { member, resource, perSecond, secondsToLimit } of outlook) {
+      this.#growth.set({ member, resource }, perSecond);
+      if (secondsToLimit === undefined) continue;
       const counts = !isEarly || 1000 * secondsToLimit < durationMs - loadedMs;
       this.#timeToLimit.set({ member, resource }, counts ? secondsToLimit : Number.POSITIVE_INFINITY);
-      this.#growth.set({ member, resource }, perSecond);
     }
   }
 }

@@ -69,7 +69,7 @@ export function findGrowth(watched: Watched): Growth[] {
   });
 }
 
-/** Says for each resource of each member how fast it grows, and when it runs out. One that was seen too briefly is left out. */
+/** Says for each resource of each member how fast it grows, and when it runs out if its limit is known. One that was seen too briefly is left out. */
 export function outlookOf(watched: Watched) {
   const sure = findGrowth(watched).filter(({ doubt }) => doubt === undefined);
   return watched.levels.flatMap((level) => {
@@ -78,7 +78,7 @@ export function outlookOf(watched: Watched) {
     if (resource === undefined || Math.round(seconds) < secondsNeeded(level)) return [];
     const { perSecond = 0, secondsToLimit = Number.POSITIVE_INFINITY } =
       sure.find((each) => each.level === level) ?? {};
-    return [{ member, resource, perSecond, secondsToLimit }];
+    return [{ member, resource, perSecond, secondsToLimit: level.limit === undefined ? undefined : secondsToLimit }];
   });
 }
 
