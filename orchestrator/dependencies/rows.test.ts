@@ -19,12 +19,15 @@ interface Changes {
   readonly findings?: readonly object[];
   readonly differences?: readonly string[];
   readonly clue?: string;
+  readonly isNearing?: true;
 }
 
 function row(outcomes: Record<string, AlertIfFaultLasted['outcome'] | undefined>, changes: Changes = {}) {
-  const { clients, fault, notJudged, result = 'pass', clue } = changes;
+  const { clients, fault, notJudged, result = 'pass', clue, isNearing } = changes;
   const alerts = Object.entries(outcomes).flatMap(([alert, outcome]) =>
-    outcome === undefined ? [] : { alert, outcome, reason: 'why', ...(outcome === 'fires' && { afterMs: 135_000 }) },
+    outcome === undefined
+      ? []
+      : { alert, outcome, reason: 'why', isNearing, ...(outcome === 'fires' && { afterMs: 135_000 }) },
   );
   const { findings = result === 'pass' ? [] : [{ kind: 'recovery', result, text: 'the reason' }] } = changes;
   const differences = changes.differences?.map((text) => ({ text }));
@@ -67,6 +70,13 @@ test('only a failure that rests on the first seconds after the heal asks for a l
   expect(isEarly([supposed], 47_000)).toBe(false);
   expect(isEarly([supposed, { ...open, result: 'fail' }])).toBe(false);
   expect(isEarly([open, { ...open, kind: 'load' }])).toBe(false);
+});
+
+test('an alert whose value moves towards its limit is not missing', () => {
+  expect(row({ Queue: 'silent' }, { isNearing: true })).toMatchObject({
+    lacksAlert: false,
+    findings: ['redis was down, 61 % of the requests failed, and Queue would fire only later: why'],
+  });
 });
 
 test('a missing alert is a finding', () => {

@@ -56,7 +56,7 @@ export function readRow(attempt: Attempt, record: RunRecord, subject: Subject): 
     return { ...unrunRow(attempt, record.interrupted ? [] : [`${named}: ${why}`]), result, run: record.id };
   }
   const alerts = alertsIfLasting(record, subject);
-  const isSilent = alerts.length > 0 && alerts.every(({ outcome }) => outcome === 'silent');
+  const isSilent = alerts.length > 0 && alerts.every(({ outcome, isNearing }) => outcome === 'silent' && !isNearing);
   const found = findingsOf(verdict);
   // Served clients are no recovery while work stands still.
   const isBack = !found.some(
@@ -156,6 +156,8 @@ function alertSentence(
   if (!clients.isNoticed || alerts.some(({ outcome }) => outcome === 'fires')) return undefined;
   const start = `${service} was ${STATES[fault]}, ${sawText(clients)}`;
   if (alerts.length === 0) return `${start}, and the manifest names no alert that could fire`;
+  const nearing = alerts.find(({ isNearing }) => isNearing);
+  if (nearing !== undefined) return `${start}, and ${nearing.alert} would fire only later: ${nearing.reason}`;
   const unknown = alerts.filter(({ outcome }) => outcome === 'unknown');
   if (unknown.length === 0 && clients.hasHung)
     return `${start}; no alert would fire while they wait, and the fault was too short to reach their timeout`;

@@ -76,6 +76,8 @@ export interface AlertIfFaultLasted {
   readonly outcome: 'fires' | 'silent' | 'unknown';
   /** For `fires`: the time from the injection to the firing. */
   readonly afterMs?: number;
+  /** For `silent`: set if its value moves towards the limit, so that it would fire after a longer time. */
+  readonly isNearing?: true;
   /** One sentence that explains the outcome. */
   readonly reason: string;
 }

@@ -143,7 +143,7 @@ export function ifFaultLasted(
   const [because] = cases.flatMap(({ outlook }) => ('because' in outlook ? [outlook.because] : []));
   if (because !== undefined) return { outcome: 'unknown', reason: because };
   const nearing = fires === undefined ? approaching(cases) : undefined;
-  if (nearing !== undefined) return { outcome: 'silent', reason: nearing.text };
+  if (nearing !== undefined) return { outcome: 'silent', reason: nearing.text, isNearing: true };
   const until = fires === undefined ? blindness(cases) : ' until the fault is over';
   return { outcome: 'silent', reason: `${supposing(situation)}, it would stay silent${until}` };
 }

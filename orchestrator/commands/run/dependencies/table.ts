@@ -92,6 +92,8 @@ function alertCell({ alerts, clients }: DependencyRow): string {
   const [first, ...more] = alerts.filter(({ outcome }) => outcome === 'fires');
   if (first !== undefined)
     return `${first.alert} after ${formatDuration(first.afterMs!)}${more.length > 0 ? `, +${more.length}` : ''}`;
+  const nearing = alerts.find(({ isNearing }) => isNearing);
+  if (nearing !== undefined) return `${nearing.alert}, later`;
   const unknown = alerts.filter(({ outcome }) => outcome === 'unknown').length;
   if (unknown > 0) return `${unknown} of ${alerts.length} not judged`;
   if (alerts.length === 0) return 'no rules';
