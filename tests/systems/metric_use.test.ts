@@ -10,6 +10,7 @@ import { parseExpression, selectorsOf } from '../../orchestrator/inputs/rules/ex
 import { readRuleFile } from '../../orchestrator/inputs/rules/file.ts';
 import { LEADER_METRIC } from '../../orchestrator/model/bridge.ts';
 import { interpolate } from '../../orchestrator/report/interpolate.ts';
+import { USAGE } from '../../orchestrator/verdict/differences/series.ts';
 
 const cwd = resolve(import.meta.dirname, '../..');
 const texts = (pattern: string) =>
@@ -50,9 +51,12 @@ const emitted = [
 const OF_OTHERS =
   /^(up|ALERTS|gameday:rule_group_evaluation:timestamp|scrape_(duration_seconds|samples_scraped)|k6_(vus|vus_max|((http|grpc)_req_duration|ws_connecting)_seconds|(http_reqs|ws_sessions)_total|checks_rate|iterations_total|dropped_iterations_total)|traces_span_metrics_(calls_total|duration_seconds)|gameday_objective_\w+)$/;
 
-test('every metric that is emitted is on a panel or in a rule', () => {
+/** The verdict reads these, to say what changed. */
+const COMPARED = Object.keys(USAGE).map((name) => `gameday_member_${name}`);
+
+test('every metric that is emitted is on a panel, in a rule, or compared by the verdict', () => {
   expect(emitted.length).toBeGreaterThan(100);
-  expect(emitted.filter((name) => !read.has(name))).toEqual([]);
+  expect(emitted.filter((name) => !read.has(name) && !COMPARED.includes(name))).toEqual([]);
 });
 
 test('every metric that a panel or a rule reads is emitted', async () => {

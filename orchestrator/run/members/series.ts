@@ -6,20 +6,29 @@ import type { ClusterNode } from '../../members/types.ts';
 import type { Holdings } from '../../programs/process/holdings.ts';
 
 const GAUGES = {
-  memoryBytes: ['memory_bytes', 'Memory of the member, without cached files.'],
-  memoryLimitBytes: ['memory_limit_bytes', "Its limit, or else what it has plus the machine's available memory."],
-  openFds: ['open_fds', 'Open file descriptors of its processes.'],
-  maxFds: ['max_fds', 'Its open descriptors, plus those that the process closest to its limit can still open.'],
-  threads: ['threads', 'Threads of its processes.'],
-  maxThreads: ['max_threads', 'The most threads that it may have.'],
-  connections: ['connections', 'Its open TCP connections, also those that only the peer has closed.'],
-  diskBytes: ['disk_bytes', "Size of its data directory, or of its container's volumes and writable layer."],
-  diskFreeBytes: ['disk_free_bytes', 'Free space of the file system that holds its data.'],
+  memoryBytes: ['gameday_member_memory_bytes', 'Memory of the member, without cached files.'],
+  memoryLimitBytes: [
+    'gameday_member_memory_limit_bytes',
+    "Its limit, or else what it has plus the machine's available memory.",
+  ],
+  openFds: ['gameday_member_open_fds', 'Open file descriptors of its processes.'],
+  maxFds: [
+    'gameday_member_max_fds',
+    'Its open descriptors, plus those that the process closest to its limit can still open.',
+  ],
+  threads: ['gameday_member_threads', 'Threads of its processes.'],
+  maxThreads: ['gameday_member_max_threads', 'The most threads that it may have.'],
+  connections: ['gameday_member_connections', 'Its open TCP connections, also those that only the peer has closed.'],
+  diskBytes: [
+    'gameday_member_disk_bytes',
+    "Size of its data directory, or of its container's volumes and writable layer.",
+  ],
+  diskFreeBytes: ['gameday_member_disk_free_bytes', 'Free space of the file system that holds its data.'],
 } as const;
 
 const COUNTERS = {
-  cpu: ['cpu_seconds_total', 'Processor time of the member, over all its starts.'],
-  network: ['network_bytes_total', 'Bytes that it has received and sent, over all its starts.'],
+  cpu: ['gameday_member_cpu_seconds_total', 'Processor time of the member, over all its starts.'],
+  network: ['gameday_member_network_bytes_total', 'Bytes that it has received and sent, over all its starts.'],
 } as const;
 
 const LABELS = ['member', 'group'] as const;
@@ -44,7 +53,7 @@ export class MemberSeries {
   static create(nodes: readonly Named[], metrics: Metrics): MemberSeries[] {
     if (nodes.length === 0) return [];
     const describe = ([name, help]: readonly [string, string]) => ({
-      name: `gameday_member_${name}`,
+      name,
       help,
       labels: LABELS,
     });
