@@ -7,7 +7,10 @@ tests:
     interval: 10s
     input_series:
       - { series: gameday_objective_time_to_limit_seconds, values: "3600x20" }
-      - { series: 'gameday_member_time_to_limit_seconds{member="api", resource="memory"}', values: "_x12 Inf 600 600 Inf Inf" }
+      - {
+          series: 'gameday_member_time_to_limit_seconds{member="api", resource="memory"}',
+          values: "_x12 Inf 600 600 Inf Inf",
+        }
       - { series: 'gameday_member_time_to_limit_seconds{member="api", resource="threads"}', values: "_x3 Inf Inf" }
     alert_rule_test:
       - { alertname: ResourceRunningOut, eval_time: 20s, exp_alerts: [] }

@@ -58,7 +58,7 @@ import { explainRefusal, targetChanges, untilTeamScraped, withDead } from './pro
 import { scrapeBeforeLoad } from './scrapes_before_load.ts';
 
 /** Checking this many operations can block scrapes of the orchestrator, which would make the run inconclusive. */
-const LONG_HISTORY = 100_000;
+const LONG_HISTORY = 20_000;
 
 export function liveSource(driver: ClusterDriver): Source {
   return {

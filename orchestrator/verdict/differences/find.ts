@@ -146,7 +146,7 @@ export async function readWatched(
   const [measured, exported, ofLoad] = await Promise.all([
     sample(api, MEASURED, cells),
     sample(api, `sum by (__name__, job, instance, node) (${selector(names).replace('}', ', job!="gameday"}')})`, cells),
-    sample(api, 'sum by (__name__) ({__name__=~"k6_vus_max|k6_data_sent_total"})', cells),
+    sample(api, '{__name__=~"k6_vus_max|k6_data_sent_total"}', cells),
   ]);
   const signals = measured.flatMap(measuredSignal);
   const usage = signals.filter(({ source, unit }) => source === 'usage' && (unit === 'bytes' || unit === 'count'));
@@ -159,19 +159,20 @@ export async function readWatched(
     const values = atEdges.slice(1).map((value) => (title === 'series' && value === 0 ? Number.NaN : value));
     return [{ source: 'metric', owner: groups.memberOf(labels), title, unit: unitOf(name), values }];
   });
+  // Each k6 process of a long load has series of its own.
   const highest = (name: string) =>
-    Math.max(
-      0,
-      ...ofLoad.flatMap(({ labels, atEdges }) => (labels.__name__ === name ? atEdges.map((value) => value || 0) : [])),
-    );
+    ofLoad
+      .filter(({ labels }) => labels.__name__ === name)
+      .map(({ atEdges }) => Math.max(...atEdges.map((value) => value || 0)));
+  const sentBytes = highest('k6_data_sent_total').reduce((sum, bytes) => sum + bytes, 0);
   return {
     cells,
     groups,
     levels: [...usage, ...summed(own)].map((signal) => withLimit(signal, measured)),
     links: signals.filter(({ source }) => source === 'link'),
     routes: routes.signals(cells),
-    writtenPerSecond: routes.writes ? (1000 * highest('k6_data_sent_total')) / (to - from) : 0,
-    users: highest('k6_vus_max'),
+    writtenPerSecond: routes.writes ? (1000 * sentBytes) / (to - from) : 0,
+    users: Math.max(0, ...highest('k6_vus_max')),
   };
 }
 
