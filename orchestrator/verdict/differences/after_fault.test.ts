@@ -125,6 +125,14 @@ describe('work that stands still fails the recovery', () => {
     expect((await judged({ logs })).result).toBe(result);
   });
 
+  test('a connection that is open and silent is named', async () => {
+    const series = {
+      [link('worker', 'store')]: phases(500, 0),
+      'gameday_link_connections{member="worker",peer="store"}': () => 1,
+    };
+    expect((await judged({ series })).lines).toEqual([expect.stringMatching(/to 0; their connection is still open$/)]);
+  });
+
   test('a rare job counts if its worker has lost the connection, too', async () => {
     const connections = 'gameday_link_connections{member="worker",peer="store"}';
     const series = { [JOBS]: phases(0.5, 0), [connections]: (second: number) => Number(second <= 8) };

@@ -184,7 +184,8 @@ function stopDifference(group: string, stops: readonly Stop[], seen: Seen): Rank
   const clauses = chosen.map(({ signal }) =>
     changeText(signal, meanIn(signal, before, cells), meanIn(signal, late, cells), group, groups),
   );
-  const state = peer === undefined ? '' : `; it has no connection with ${groups.nameOf(peer)} any more`;
+  const state =
+    peer === undefined ? silenceText(chosen, seen) : `; it has no connection with ${groups.nameOf(peer)} any more`;
   const span = cells.spanOf({ from: chosen[0]!.since, to: late.to });
   const subject = groups.nameOf(group);
   return {
@@ -195,6 +196,16 @@ function stopDifference(group: string, stops: readonly Stop[], seen: Seen): Rank
     chart: chartOf({ ...chosen[0]!.signal, title: titleOf(chosen[0]!.signal, group, groups) }, cells),
     weight: decides(group, sure, seen) ? 'decides' : 'explains',
   };
+}
+
+/** Says if the link that has stopped still has a connection, as that of a client which waits for an answer. */
+function silenceText(stops: readonly Stop[], { signals, windows }: Seen): string {
+  const link = stops.find(({ signal }) => signal.source === 'link')?.signal;
+  const connections = signals.find(
+    ({ unit, owner, peer }) => unit === 'count' && peer && owner === link?.owner && peer === link.peer,
+  );
+  const now = connections === undefined ? [] : valuesIn(connections, windows.late);
+  return now.length > 0 && now.every((count) => count > 0) ? '; their connection is still open' : '';
 }
 
 function backlogDifference(backlogs: readonly Backlog[], seen: Seen): Ranked {
