@@ -53,7 +53,7 @@ describeWith('docker', canMakeStandIns())('the shop', () => {
   afterAll(() => images.remove());
 
   test(
-    'never reconnects to Redis, and no alert would say so',
+    'does not come back after a restart of Redis, and no alert would say so',
     async () => {
       const { text, shown } = blocksUnder('Break what a service depends on')[0]!;
       const commands = text.split('\n');

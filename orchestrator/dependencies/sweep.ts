@@ -61,7 +61,7 @@ export async function sweepDependencies(engine: Engine, options: SweepOptions): 
   const { base, only } = options;
   const found = findDependencies(base.manifest);
   const services = chosenServices(found, only);
-  const subject = { tested: found.tested, alerts: await ownAlerts(engine, base) };
+  const subject = { alerts: await ownAlerts(engine, base) };
   const sweep = { ...options, ...engine, found, subject, builds: new SharedBuilds() };
   // A process in namespaces makes the run of one row, and ends there.
   const ownRow = scenarioOfChild();

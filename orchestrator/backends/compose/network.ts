@@ -52,7 +52,7 @@ export function withNetwork(driver: ClusterDriver): ClusterDriver {
       return cluster.stop(graceMs);
     };
     try {
-      if (!(await hasImage(copy))) await importHelper(copy, program, options.signal);
+      await importHelper(copy, program, options.signal);
       await within(START_MS, 'starting the filters', () => network.update(), options.signal);
     } catch (error) {
       await stop(0);
@@ -75,15 +75,10 @@ export function withNetwork(driver: ClusterDriver): ClusterDriver {
 function withMeters(cluster: Cluster, run: RunContext, signal: AbortSignal): Cluster {
   const openMeters = async () => {
     const copy = copyLeftBy(run.journal.directory.path)!.name;
-    if (!(await hasImage(copy))) await importHelper(copy, await obtainHelper(LINK_FILTER, run, signal), signal);
+    await importHelper(copy, await obtainHelper(LINK_FILTER, run, signal), signal);
     return meterPlaces(cluster, copy);
   };
   return { ...cluster, openMeters };
-}
-
-/** A second import would leave the first image behind, without a name. */
-async function hasImage(copy: string): Promise<boolean> {
-  return (await docker(['image', 'ls', '--quiet', helperImage(copy, LINK_FILTER.name)])).trim() !== '';
 }
 
 /** Returns the function that asks Docker for the places. It throws if traffic would go past the filters by IPv6. */

@@ -103,7 +103,7 @@ function orderedStops(record: RunRecord, { member }: LogSource): Span[] {
   const position = memberNames(record).indexOf(member ?? '');
   return record.faults.flatMap((fault) => {
     const { kind, injectedAt, healedAt = runEnd(record) } = fault;
-    const isStop = (kind === 'restart' || kind === 'upgrade') && struckMembers(fault).includes(position);
+    const isStop = ['restart', 'upgrade', 'failover'].includes(kind) && struckMembers(fault).includes(position);
     return isStop && injectedAt !== undefined ? [{ from: injectedAt, to: healedAt }] : [];
   });
 }
