@@ -265,7 +265,7 @@ function shiftDifference(shifts: readonly Shift[], seen: Seen): Ranked {
     .map((shift) => changeText(shift.signal, shift.before, shift.after, signal.owner, groups));
   // Errors hold the load from the first moment on, so in such a load they are never too early to tell.
   const isLasting = (kind === 'errors' && record.scenario.load.endsAtRecovery) || isLate(windows);
-  const isKnown = signal.source === 'route' && areClientsUnserved(record);
+  const isKnown = (signal.source === 'route' || /="5(\d\d|xx)"/.test(signal.title)) && areClientsUnserved(record);
   const weight = isGrave && isLasting && !isKnown ? 'grave' : 'explains';
   const fails = isFailure && isComparable(signal.owner, seen) && !groups.hasRoles(signal.owner);
   return {
