@@ -79,14 +79,12 @@ export class RowRuns {
     if (outcome.row.isOnKeptStack && outcome.row.result !== 'pass' && !this.#wasEnded(outcome))
       outcome = await this.#onNewStack(outcome);
     if (this.#wasEnded(outcome) || outcome.run.record.cutShort || !hasFailedEarly(outcome.run.record)) return outcome;
-    this.#options.note(
-      '\nan alert would fire if the system stayed as it was after the heal: running again with more time to recover',
-    );
+    this.#options.note('\nthe last seconds of the load leave the result open: running again with more time to recover');
     return this.#run({ ...outcome.variant, isPatient: true });
   }
 
   /** What earlier rows have left in the data or in the processes must not count against this one. */
-  async #onNewStack({ variant, run: { record } }: Outcome): Promise<Outcome> {
+  async #onNewStack({ variant, row, run: { record } }: Outcome): Promise<Outcome> {
     const { note } = this.#options;
     const what = isUnusable(record) ? 'the load was not served' : 'the row did not pass';
     note(`\n${what} on the stack that earlier rows have used: deciding it on a new one`);
@@ -96,7 +94,11 @@ export class RowRuns {
       this.#keepsStack = false;
       await this.#removeStack();
     }
-    return outcome;
+    if (row.result !== 'fail' || outcome.row.result !== 'pass') return outcome;
+    const { service, fault } = row;
+    const reason = row.findings[0]?.replace(`${service} ${fault}: `, '');
+    const failed = `${service} ${fault}: it passed on a new stack, and failed after earlier rows in ${record.id}: ${reason}`;
+    return { ...outcome, row: { ...outcome.row, findings: [...outcome.row.findings, failed] } };
   }
 
   async #run(variant: Variant): Promise<Outcome> {

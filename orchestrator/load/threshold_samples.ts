@@ -67,8 +67,8 @@ export class ThresholdCollector {
     if (batch !== undefined && isRequest(batch)) {
       iteration.began = Math.min(iteration.began, batch.startedAt);
       iteration.slowestMs = Math.max(iteration.slowestMs, value);
-      // A 404 is an answer, and may be just what shows a loss.
-      iteration.hasFailed ||= batch.tally.failed > 0 && tags.status !== '404';
+      // A 404, 409, 410 or 422 is an answer about the data, and may be just what shows a loss.
+      iteration.hasFailed ||= batch.tally.failed > 0 && !/^4(04|09|10|22)$/.test(tags.status ?? '');
     }
     const isOutside = isOutsideLoad(tags) || metadata?.vu === '0';
     const { began, slowestMs, hasFailed } = iteration;

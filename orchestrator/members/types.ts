@@ -49,7 +49,7 @@ export interface Cluster {
   /** Absent if nothing can disturb the links between the members. */
   readonly network?: Network;
   /** Obtains the program that counts the traffic between the members. Absent, or undefined, where that cannot be had. */
-  openMeters?(): Promise<MeterPlaces | undefined>;
+  openMeters?(signal: AbortSignal): Promise<MeterPlaces | undefined>;
   /** Present if the scenario gives members new addresses. */
   readonly moves?: Moves;
   /** Where a script's load goes, if not simply to the nodes. */

@@ -47,7 +47,7 @@ interface LaterCrash {
 
 /** Matches the reports of a mistake in a program, and of a lack of memory. */
 const NOT_ON_PURPOSE =
-  /runtime error|^fatal error: |assert|\bpanicked at\b.*\b(?:bounds|overflow|None)\b|segmentation fault|out ?of ?memory|\b(?:Type|Reference|Range|Syntax|Attribute|Name|UnboundLocal|Key|Index|ZeroDivision|Recursion|Memory|StackOverflow|NoMethod)Error\b(?!: fetch failed)|\b(?:NullPointer|NullReference|ClassCast|\w*IndexOutOfBounds|ConcurrentModification)Exception\b/i;
+  /runtime error|(?:closed|nil) channel|nil map|interface conversion|negative WaitGroup|^fatal error: |assert|\bpanicked at\b.*\b(?:bounds|overflow|None)\b|segmentation fault|out ?of ?memory|\b(?:Type|Reference|Range|Syntax|Attribute|Name|UnboundLocal|Key|Index|ZeroDivision|Recursion|Memory|StackOverflow|NoMethod)Error\b(?!: fetch failed|: terminated)|\b(?:NullPointer|NullReference|ClassCast|\w*IndexOutOfBounds|ConcurrentModification)Exception\b/i;
 
 /**
  * Whether a program may end so by design, to be started afresh. Many leave the error of a lost connection uncaught for that. Docker

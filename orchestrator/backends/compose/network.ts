@@ -37,7 +37,7 @@ interface Inspected {
 export function withNetwork(driver: ClusterDriver): ClusterDriver {
   const start: ClusterDriver['start'] = async (options, run) => {
     const plans = run.options.loaded.scenario.faults.filter(({ kind }) => NAMESPACE_FAULTS.includes(kind));
-    if (plans.length === 0) return withMeters(await driver.start(options, run), run, options.signal);
+    if (plans.length === 0) return withMeters(await driver.start(options, run), run);
     const program = await obtainHelper(LINK_FILTER, run, options.signal);
     const cluster = await driver.start(options, run);
     const copy = copyLeftBy(run.journal.directory.path)!.name;
@@ -72,8 +72,8 @@ export function withNetwork(driver: ClusterDriver): ClusterDriver {
   return { ...driver, start };
 }
 
-function withMeters(cluster: Cluster, run: RunContext, signal: AbortSignal): Cluster {
-  const openMeters = async () => {
+function withMeters(cluster: Cluster, run: RunContext): Cluster {
+  const openMeters = async (signal: AbortSignal) => {
     const copy = copyLeftBy(run.journal.directory.path)!.name;
     await importHelper(copy, await obtainHelper(LINK_FILTER, run, signal), signal);
     return meterPlaces(cluster, copy);

@@ -75,7 +75,9 @@ export class MemberSampler {
     if (this.#members.length < 2) return;
     if (openMeters === undefined) this.#loopback = new LinkSeries(this.#metrics, false);
     if (this.#members.length > METERS_MAX) return;
-    const places = await openMeters?.();
+    const places = await openMeters?.(AbortSignal.any([signal, this.#stopper.signal])).catch((error: unknown) => {
+      if (!this.#stopper.signal.aborted) throw error;
+    });
     if (places === undefined || this.#stopper.signal.aborted) return;
     const links = new LinkWatch(places, this.#metrics);
     this.#links = links;

@@ -36,6 +36,8 @@ test.each([
   ['exited with code 1', 'pika.exceptions.StreamLostError: Transport indicated EOF', true],
   ['exited with code 2', 'panic: the channel was closed by the broker', true],
   ['exited with code 2', 'panic: runtime error: invalid memory address', false],
+  ['exited with code 2', 'panic: send on closed channel', false],
+  ['exited with code 1', 'TypeError: terminated', true],
   ['exited with code 1', "TypeError: Cannot read properties of undefined (reading 'ack')", false],
   ['exited with code 1', 'java.lang.OutOfMemoryError: Java heap space', false],
   ['exited with code 139', undefined, false],

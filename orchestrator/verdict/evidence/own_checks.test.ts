@@ -58,13 +58,22 @@ test.each<[string, string, string, ThresholdSample[], string]>([
     'errors that were there before',
     'errors rate<0.01',
     'rate',
-    [served(2000, 1), ...many(20, served(18_500, 1))],
+    [...many(20, served(2000, 1)), ...many(20, served(18_500, 1))],
     'not judged',
+  ],
+  [
+    'errors that go on after one by chance',
+    'errors rate<0.01',
+    'rate',
+    [served(2000, 1), ...many(60, served(2000, 0)), ...many(20, served(18_500, 1))],
+    'inconclusive',
   ],
   ['a queue that is still long', 'queue p(95)<10', 'trend', [served(18_500, 90)], 'not judged'],
   ['a queue that teardown() finds', 'queue p(95)<10', 'trend', [inTeardown(90)], 'fail'],
   ['a total of the whole load', 'orders count>1000', 'counter', [served(2000, 1)], 'not judged'],
   ['a total of teardown()', 'found count>=20', 'counter', [inTeardown(1)], 'inconclusive'],
+  ['an exact number of teardown()', 'found count==20', 'counter', many(19, inTeardown(1)), 'fail'],
+  ['an exact total of a load that was cut short', 'stored count==1000', 'counter', [inTeardown(400)], 'inconclusive'],
   ['a total of teardown() with a miss', 'found count>=2', 'counter', [inTeardown(1), inTeardown(0)], 'fail'],
   ['requests of teardown()', 'http_req_failed{name:verify} rate==0', 'rate', [inTeardown(1)], 'fail'],
   ['requests of the load', 'http_req_failed{name:cart} rate==0', 'rate', [served(8000, 1)], 'not judged'],
@@ -72,6 +81,16 @@ test.each<[string, string, string, ThresholdSample[], string]>([
 
 test('errors that go on fail when the time to recover is over', () => {
   expect(outcome('errors rate<0.01', 'rate', many(20, served(44_000, 1)), { until: 45_000 })).toBe('fail');
+});
+
+test('a total without samples is open if teardown() may have found nothing', () => {
+  const metrics = { gameday_in_teardown: { value: 0 } };
+  expect(outcome('found count==20', 'counter', [], { metrics })).toBe('inconclusive');
+  expect(outcome('found count==20', 'counter', [])).toBe('not judged');
+});
+
+test('`exec.test.fail()` counts some seconds after the recovery, however long the load goes on', () => {
+  expect(findings({ marks: [{ at: 25_000, text: 'wrong' }] }, { until: 50_000 })).toMatchObject([{ result: 'fail' }]);
 });
 
 test('teardown() is not held against a system whose clients are not back', () => {

@@ -14,6 +14,8 @@ import { type EvidenceInput, failed, isLeftOpen, type Load, missing, type RawFin
 const IN_TEARDOWN = 'gameday_in_teardown';
 /** A fault may strike a moment before its time is noted. */
 const EARLY_MS = 500;
+/** An iteration that calls `exec.test.fail()` is taken to have begun at most this much earlier. */
+const ITERATION_MS = 5000;
 /** Matches the thresholds that tolerate no single case. */
 const TOLERATES_NONE = /^((count|rate|max|value)(===?|<=)0|(count|max|value)<1|rate(===?|>=)1)$/;
 /** Matches the words by which scripts name a request that was not served, or not in time. */
@@ -63,29 +65,34 @@ function judge(threshold: SampledThreshold, input: EvidenceInput): { isSuspended
   const isOfLoad = isOnService(threshold) || (metric.startsWith('http_req_failed') && (hasLoad || !samples.length));
   const isGoal = type !== 'rate' && !holds(expression, 0) && /^\s*(count|rate|max)/.test(expression);
   if (isOfLoad || (isGoal && hasLoad)) return { isSuspended: true, findings: [] };
-  if (isGoal && samples.length === 0)
-    return {
-      isSuspended: true,
-      findings: [remark(`k6 had no samples for the threshold \`${expression}\` on ${metric}`)],
-    };
+  // Clients that are not served explain whatever the script finds after the fault.
+  const isBack = record.faults[0]!.clientsServedAt !== undefined;
+  if (isGoal && samples.length === 0) {
+    const text = `k6 had no samples for the threshold \`${expression}\` on ${metric}`;
+    // A teardown() that counts what it finds has no sample if all is lost.
+    const mayBeLost = isBack && input.load!.summary.metrics.some(({ name }) => name === IN_TEARDOWN);
+    const finding = mayBeLost ? missing(`${text}: teardown() may have found nothing`) : remark(text);
+    return { isSuspended: !mayBeLost, findings: [finding] };
+  }
   const isStrict = isOnData(threshold);
   const told = samples.filter((sample) => !mirrorsRequest(sample, record, !isStrict || metric.startsWith('checks')));
   const crossing = (...parts: Part[]) => {
     const values = told.filter((sample) => parts.includes(partOf(sample, record))).map(([, value]) => value);
     const value = statisticOf(threshold, values, record);
     if (value === undefined || holds(expression, value)) return [];
-    if (!isStrict && type === 'rate' && parts[0] === 'end' && mayBeChance(expression, value, values.length)) return [];
+    if (!isStrict && type === 'rate' && parts[0] !== 'teardown' && mayBeChance(expression, value, values.length))
+      return [];
     const judged = input.results.filter((result) => !isLeftOpen(result));
     return crossedFindings([{ metric, expression, value }], judged, record.scenario.notJudged).map(
       (finding): RawFinding => ({ ...finding, text: `${finding.text} ${PARTS[parts[0]!]}` }),
     );
   };
-  // Clients that are not served explain whatever the script finds after the fault.
-  const isBack = record.faults[0]!.clientsServedAt !== undefined;
   const inTeardown = isBack ? crossing('teardown') : [];
   if (isGoal) {
-    // A total that teardown() falls short of may depend on the length of the load, unless it has counted a miss.
-    const isSure = expression.includes('==') || samples.some(([, value]) => value === 0);
+    // A total that teardown() falls short of may depend on the length of the load, unless it has counted a miss, or
+    // counts one by one up to an exact number.
+    const isExact = expression.includes('==') && samples.every(([, value]) => value === 1);
+    const isSure = isExact || samples.some(([, value]) => value === 0);
     return { isSuspended: false, findings: isBack ? crossing('teardown', 'before').map(undecidedIf(!isSure)) : [] };
   }
   if (isStrict) {
@@ -167,9 +174,12 @@ function markFindings(record: RunRecord, { marks = [] }: Load): RawFinding[] {
   const parts = marks.map(({ at, text }) => ({
     text,
     part: partOf(at > loadEnd(record) ? [at, 0] : [at, 0, at], record),
+    isLate: partOf([at, 0, at - ITERATION_MS], record) !== 'fault',
   }));
   const isBack = record.faults[0]!.clientsServedAt !== undefined;
-  const counting = parts.findLast(({ part }) => part === 'before' || (isBack && part !== 'fault' && part !== 'after'));
+  const counting = parts.findLast(
+    ({ part, isLate }) => part === 'before' || (isBack && (isLate || part === 'end' || part === 'teardown')),
+  );
   const { text, part } = counting ?? parts[0] ?? {};
   if (part === undefined) return [];
   const sentence = `the load script marked the test as failed ${PARTS[part]}: ${text}`;
