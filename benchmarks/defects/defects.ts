@@ -6,9 +6,11 @@ export interface Defect {
   readonly api?: string;
   readonly worker?: string;
   readonly hasWorkerMetrics?: true;
-  readonly store: 'redis' | 'postgres';
+  readonly store: 'redis' | 'postgres' | 'nats';
   /** How the sound api hands an order to the worker. */
-  readonly queue?: 'table' | 'channel' | 'list' | 'stream';
+  readonly queue?: 'table' | 'channel' | 'list' | 'stream' | 'subject';
+  /** The script of a team that checks more than the answers. */
+  readonly script?: 'load' | 'audited';
   /** The fault of the store that brings the defect out. A leak has none, and gets a soak. */
   readonly fault?: 'kill' | 'pause' | 'failover';
   /** What the terminal has to say. It is written before the first run, and not fitted to any output. */
@@ -65,5 +67,47 @@ export const DEFECTS: readonly Defect[] = [
     store: 'redis',
     queue: 'list',
     cause: grows('worker', 'threads'),
+  },
+  {
+    name: 'second-handler',
+    worker: node('second_handler'),
+    store: 'redis',
+    queue: 'channel',
+    script: 'audited',
+    fault: 'kill',
+    cause: /orders_charged_twice|\bworker\b.{0,160}card charged/,
+  },
+  {
+    name: 'broken-connection',
+    worker: java('BrokenConnection'),
+    store: 'redis',
+    queue: 'list',
+    fault: 'pause',
+    cause: says('worker', 'label printed|cannot print labels'),
+  },
+  {
+    name: 'last-reconnect',
+    worker: go('last_reconnect'),
+    store: 'nats',
+    queue: 'subject',
+    fault: 'kill',
+    cause: says('worker', '(traffic|bytes|sen[dt]|connection).{0,60}nats'),
+  },
+  {
+    name: 'silent-listen',
+    worker: python('silent_listen'),
+    hasWorkerMetrics: true,
+    store: 'postgres',
+    queue: 'table',
+    fault: 'failover',
+    cause: says('worker', 'orders_shipped|(traffic|bytes|sen[dt]).{0,60}postgres'),
+  },
+  { name: 'path-label', api: python('path_label'), store: 'redis', cause: grows('api', 'series') },
+  {
+    name: 'open-rows',
+    worker: go('open_rows'),
+    store: 'postgres',
+    queue: 'table',
+    cause: grows('worker', 'connections|descriptors|open files|sockets'),
   },
 ];

@@ -4,6 +4,7 @@ import { createHash } from 'node:crypto';
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { obtain } from '../../tools/obtain.ts';
 import { cacheDirectory } from '../../tools/places.mjs';
 
 const BUILDS = {
@@ -13,10 +14,10 @@ const BUILDS = {
   java: `mvn --quiet dependency:copy-dependencies -DoutputDirectory=jars && javac -cp 'jars/*' -d classes *.java`,
 };
 
-const IMAGES = ['shop', 'redis', 'postgres'].map((name) => `gameday-defects/${name}`);
+const IMAGES = ['shop', 'redis', 'postgres', 'nats'].map((name) => `gameday-defects/${name}`);
 
 /** Returns the folder that containers see as `/app`. It is built once for each state of the source. */
-export function buildPrograms(): string {
+export async function buildPrograms(): Promise<string> {
   const hash = createHash('sha256');
   const files = fs.globSync(`{${Object.keys(BUILDS)}}/**/*.*`, { cwd: import.meta.dirname });
   for (const file of files.sort()) hash.update(fs.readFileSync(join(import.meta.dirname, file)));
@@ -28,6 +29,7 @@ export function buildPrograms(): string {
       fs.cpSync(join(import.meta.dirname, language), join(unfinished, language), { recursive: true });
       execFileSync('sh', ['-c', command], { cwd: join(unfinished, language), stdio: ['ignore', 2, 2] });
     }
+    fs.copyFileSync((await obtain(['nats-server'])).get('nats-server')!.path, join(unfinished, 'nats-server'));
     fs.renameSync(unfinished, programs);
   } finally {
     fs.rmSync(unfinished, { recursive: true, force: true });

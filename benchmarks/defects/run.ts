@@ -46,13 +46,13 @@ function writeProject(project: string, defect: Defect, isTwin: boolean, programs
 }
 
 /** Returns the one row of `--dependencies` that brings the defect out. */
-function row({ store, fault }: Defect): string {
+function row({ store, fault, script = 'load' }: Defect): string {
   return stringify({
     version: 2,
     id: `shop-${store}-${fault}`,
     title: `${fault} of ${store}`,
     system: 'shop',
-    load: { script: 'k6/load.js', duration: '57s' },
+    load: { script: `k6/${script}.js`, duration: '57s' },
     faults: [{ name: `${store}-${fault}`, [`${fault}`]: store, at: '7s', heal_after: '8s' }],
     judge: 'recovery',
     objectives: { recovery: '30s' },
@@ -75,7 +75,7 @@ function gameday(project: string, ...words: string[]): Omit<Outcome, 'lines'> {
 }
 
 function run(project: string, defect: Defect): Omit<Outcome, 'lines'> {
-  const init = gameday(project, 'init');
+  const init = gameday(project, 'init', '--script', `k6/${defect.script ?? 'load'}.js`);
   if (init.exitCode !== 0) return init;
   if (!defect.fault) {
     fs.appendFileSync(join(project, 'scenarios/load.yaml'), 'objectives: { time_to_limit: 24h }\n');
@@ -111,7 +111,7 @@ const chosen = DEFECTS.filter(({ name }) => names.length === 0 || names.includes
 const projectOf = ({ name }: Defect, isTwin: boolean) => resolve(flags.out, name, isTwin ? 'twin' : 'defect', 'shop');
 
 if (!flags.recheck) {
-  const programs = buildPrograms();
+  const programs = await buildPrograms();
   importImages();
   for (const defect of chosen) {
     for (const isTwin of [false, true]) writeProject(projectOf(defect, isTwin), defect, isTwin, programs);

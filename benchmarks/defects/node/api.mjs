@@ -1,6 +1,7 @@
 /** The sound api in front of each worker. `QUEUE` says how an order reaches the worker. */
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { connect } from '@nats-io/transport-node';
 import Redis from 'ioredis';
 import pg from 'pg';
 import { serve } from './serve.mjs';
@@ -29,11 +30,30 @@ async function onRedis(enqueue) {
       await enqueue(redis, id);
       return id;
     },
+    async audit() {
+      const [[, charges], [, orders]] = await redis.multi().get('charges').scard('charged').exec();
+      return JSON.stringify({ charges: Number(charges), orders });
+    },
+  };
+}
+
+async function onNats() {
+  const nats = await connect({ servers: 'nats', maxReconnectAttempts: -1, waitOnFirstConnect: true });
+  return {
+    products: (id) => JSON.stringify({ id }),
+    async orders() {
+      const id = randomUUID();
+      nats.publish('orders', id);
+      const isLate = await Promise.race([nats.flush().then(() => false), sleep(2000, true)]);
+      if (isLate) throw new Error('NATS did not answer');
+      return id;
+    },
   };
 }
 
 const queues = {
   table: onPostgres,
+  subject: onNats,
   channel: () => onRedis((redis, id) => redis.publish('orders', id)),
   list: () => onRedis((redis, id) => redis.lpush('orders', id)),
   stream: () => onRedis((redis, id) => redis.xadd('orders', 'MAXLEN', '~', 10_000, '*', 'id', id)),

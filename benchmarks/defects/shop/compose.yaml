@@ -34,6 +34,12 @@ services:
     user: postgres
     command: [sh, /postgres/start]
     expose: ["5432"]
+  nats:
+    <<: *machine
+    image: gameday-defects/nats
+    profiles: [nats]
+    command: [/app/nats-server]
+    expose: ["4222"]
   prometheus:
     image: prom/prometheus
     volumes: ["./monitoring:/etc/prometheus"]
