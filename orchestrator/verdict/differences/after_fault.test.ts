@@ -186,6 +186,10 @@ test.each<[string, Partial<InventedRun>]>([
     'the other end of a link may idle',
     { series: { [link('api', 'worker')]: phases(500, 0) }, scenario: { mayIdle: ['worker'] } },
   ],
+  [
+    "k6's users connect",
+    { series: { 'gameday_member_connections{member="api"}': phases(20, 300), k6_vus_max: () => 300 } },
+  ],
   ['errors end', { logs: { 'worker: ERROR no connection': (second) => (second < 19 ? 5 : 0) } }],
   [
     'the load ends its writes',
@@ -228,6 +232,16 @@ test.each<[string, Partial<InventedRun>, string]>([
     'errors',
     { logs: { 'api: event dropped': phases(0, 9, 9) } },
     'api: errors go on after the heal: lines "event dropped" rose from 0 to 9/s',
+  ],
+  [
+    'connections',
+    {
+      series: {
+        'gameday_member_connections{member="api"}': (second) => (second <= 8 ? 20 : 300),
+        k6_vus_max: () => 30,
+      },
+    },
+    'api: not as before after the heal: connections rose from 20 to 300',
   ],
   [
     'a loop',

@@ -9,6 +9,7 @@ import { changesMembers } from '../../model/membership.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { type Groups, groupOf } from './groups.ts';
 import type { RouteSignals } from './routes.ts';
+import { OF_CONNECTIONS } from './series.ts';
 import { type Shift, shiftOf } from './shifts.ts';
 import { chartOf, halves, meanIn, type Signal, sumIn, summed, valuesIn, valueText } from './signal.ts';
 import type { Windows } from './windows.ts';
@@ -21,6 +22,8 @@ export interface Seen {
   /** Those of members and links are not yet summed over groups. */
   readonly signals: readonly Signal[];
   readonly routes: readonly RouteSignals[];
+  /** The number of k6's virtual users. */
+  readonly users: number;
 }
 
 export interface Ranked extends Difference {
@@ -60,7 +63,8 @@ export function compareAfterFault(given: Seen): AfterFault {
   const told = new Set([...stops, ...backlogs].map(({ signal }) => signal));
   const shifts = [...signals, ...routes.flatMap(({ failed, latency }) => [failed, latency])]
     .filter((signal) => !told.has(signal))
-    .flatMap((signal) => shiftOf(signal, windows) ?? []);
+    .flatMap((signal) => shiftOf(signal, windows) ?? [])
+    .filter((shift) => !isOfUsers(shift, seen));
   const differences = [
     ...stopped.flatMap(([group, own]) => stopDifference(group, own, seen) ?? []),
     ...[...groupBy(backlogs, ({ signal }) => signal.owner).values()].map((own) => backlogDifference(own, seen)),
@@ -237,6 +241,14 @@ function isLate({ cells, late, fault }: Windows): boolean {
   return cells.spanOf(late).from >= (fault.recoveredAt ?? fault.healedAt) + RECONNECT_MS;
 }
 
+/** While requests wait in a fault, k6 calls on more of its users, and each keeps a connection with each node. */
+function isOfUsers({ signal, before, after }: Shift, { groups, users }: Seen): boolean {
+  const { title, owner } = signal;
+  return (
+    OF_CONNECTIONS.includes(title) && groups.takesLoad(owner) && after - before <= 1.2 * users * groups.sizeOf(owner)
+  );
+}
+
 function kindOf({ isError, unit }: Signal): DifferenceKind {
   return isError && unit === 'count/s' ? 'errors' : 'changed';
 }
@@ -260,7 +272,7 @@ function shiftDifference(shifts: readonly Shift[], seen: Seen): Ranked {
   const kind = kindOf(signal);
   const subject = signal.source === 'route' ? signal.owner : groups.nameOf(signal.owner);
   const clauses = ordered
-    .filter((shift) => shift.signal.owner === signal.owner)
+    .filter((shift) => shift.signal.owner === signal.owner && shift.isGrave === isGrave)
     .slice(0, kind === 'errors' ? 1 : CLAUSES_MAX)
     .map((shift) => changeText(shift.signal, shift.before, shift.after, signal.owner, groups));
   // Errors hold the load from the first moment on, so in such a load they are never too early to tell.

@@ -84,13 +84,14 @@ export async function lookAfterFault({ api, record, runDirectory, routes }: Sour
     freshSampler(api, cells, record),
     changedMetrics(api, record, groups, windows),
   ]);
-  const [measured, exported, logged] = await Promise.all([
+  const [measured, exported, logged, users] = await Promise.all([
     sampleFresh(MEASURED),
     names.length === 0 ? [] : sampleFresh(selector(names)),
     logSignals(runDirectory, cells),
+    countUsers(api, cells),
   ]);
   const signals = [...measured.flatMap(measuredSignal), ...exportedSignals(exported, groups, record), ...logged];
-  return { ...compareAfterFault({ record, groups, windows, signals, routes: routes.signals(cells) }), fault };
+  return { ...compareAfterFault({ record, groups, windows, signals, users, routes: routes.signals(cells) }), fault };
 }
 
 /** Looks at all exported series at four moments, and returns the metrics that are worth a closer look. */
@@ -143,10 +144,11 @@ export async function readWatched(
   cells.extend(to, Math.max(SCRAPE_MS, record.scrapeIntervalMs ?? 0), GROWTH_CELLS);
   const groups = new Groups(record);
   const names = [...Object.keys(EXPORTED), ...(await api.metricNames()).filter(isQueue)];
-  const [measured, exported, ofLoad] = await Promise.all([
+  const [measured, exported, sent, users] = await Promise.all([
     sample(api, MEASURED, cells),
     sample(api, `sum by (__name__, job, instance, node) (${selector(names).replace('}', ', job!="gameday"}')})`, cells),
-    sample(api, '{__name__=~"k6_vus_max|k6_data_sent_total"}', cells),
+    sample(api, selector(['k6_data_sent_total']), cells),
+    countUsers(api, cells),
   ]);
   const signals = measured.flatMap(measuredSignal);
   const usage = signals.filter(({ source, unit }) => source === 'usage' && (unit === 'bytes' || unit === 'count'));
@@ -160,11 +162,7 @@ export async function readWatched(
     return [{ source: 'metric', owner: groups.memberOf(labels), title, unit: unitOf(name), values }];
   });
   // Each k6 process of a long load has series of its own.
-  const highest = (name: string) =>
-    ofLoad
-      .filter(({ labels }) => labels.__name__ === name)
-      .map(({ atEdges }) => Math.max(...atEdges.map((value) => value || 0)));
-  const sentBytes = highest('k6_data_sent_total').reduce((sum, bytes) => sum + bytes, 0);
+  const sentBytes = sent.reduce((sum, each) => sum + highestOf(each), 0);
   return {
     cells,
     groups,
@@ -172,8 +170,16 @@ export async function readWatched(
     links: signals.filter(({ source }) => source === 'link'),
     routes: routes.signals(cells),
     writtenPerSecond: routes.writes ? (1000 * sentBytes) / (to - from) : 0,
-    users: Math.max(0, ...highest('k6_vus_max')),
+    users,
   };
+}
+
+function highestOf({ atEdges }: Sampled): number {
+  return Math.max(...atEdges.map((value) => value || 0));
+}
+
+async function countUsers(api: Queries, cells: Cells): Promise<number> {
+  return Math.max(0, ...(await sample(api, selector(['k6_vus_max']), cells)).map(highestOf));
 }
 
 function withLimit(signal: Signal, measured: readonly Sampled[]): Level {

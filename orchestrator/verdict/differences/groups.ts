@@ -45,6 +45,10 @@ export class Groups {
     return members.length === 1 ? members[0]! : group;
   }
 
+  sizeOf(group: string): number {
+    return this.#members.get(group)?.length ?? 1;
+  }
+
   takesLoad(group: string): boolean {
     return this.#record.nodes.some(({ index }) => groupOf(this.labels[index] ?? 'node') === group);
   }

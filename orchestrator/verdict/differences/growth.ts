@@ -5,6 +5,7 @@ import type { Difference } from '../../model/differences.ts';
 import { formatDuration } from '../../model/duration.ts';
 import { type Groups, groupOf } from './groups.ts';
 import type { RouteSignals } from './routes.ts';
+import { OF_CONNECTIONS } from './series.ts';
 import { type Cells, chartOf, halves, meanIn, type Range, type Signal, summed, valuesIn, valueText } from './signal.ts';
 import { trendOf } from './trend.ts';
 
@@ -57,7 +58,6 @@ const RISING_LOAD = 1.2;
 const FULL = 0.97;
 /** Stored data are worth a line if they reach a limit this soon. */
 const NEAR_SECONDS = 3600;
-const OF_CONNECTIONS = ['connections', 'open descriptors', 'threads'];
 
 export function findGrowth(watched: Watched): Growth[] {
   const all = [...watched.levels, ...watched.routes.map(({ latency }) => latency)];
@@ -118,8 +118,11 @@ function doubtOf({ level, range, perSecond }: Rising, rising: readonly Rising[],
   if (requestRate(routes, last, cells) > RISING_LOAD * requestRate(routes, middle, cells)) return 'the load rises, too';
   const isYoungHeap =
     level.resource === 'memory' && seconds < YOUNG_HEAP.seconds && perSecond * seconds < YOUNG_HEAP.bytes;
+  const values = valuesIn(level, range);
   const mayBeUsers =
-    OF_CONNECTIONS.includes(level.title) && perSecond * seconds <= 1.2 * users && mayUsersConnect(rising, watched);
+    OF_CONNECTIONS.includes(level.title) &&
+    values.at(-1)! - values[0]! <= 1.2 * users &&
+    mayUsersConnect(rising, watched);
   if (Math.round(seconds) < secondsNeeded(level) || isYoungHeap || mayBeUsers)
     return `${formatDuration(1000 * Math.round(seconds))} are too short to tell that from a warm-up`;
   return undefined;

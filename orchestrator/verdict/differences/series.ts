@@ -30,6 +30,15 @@ export const USAGE = {
   disk_bytes: ['disk use', 'bytes'],
 } as const satisfies Record<string, readonly [title: string, unit: Unit]>;
 
+/** The titles of the levels that each connection of a client raises. */
+export const OF_CONNECTIONS = [
+  'connections',
+  'open descriptors',
+  'threads',
+  'go_goroutines',
+  'nodejs_active_resources_total',
+];
+
 const wordsMatcher = (words: string) => new RegExp(`(^|_)(${words})(_|$)`);
 const QUEUE = wordsMatcher('queued?|queues|backlog|pending|lag|waiting|depth|unacked|outbox|messages_ready|in_?flight');
 /** The words for something other than the length of a queue, in a metric about one. */

@@ -23,6 +23,7 @@ test.each<[string, (place: number) => number]>([
   ['a cache of random keys', (t) => 1000 * (1 - Math.exp(-t / 120))],
   ['a cache that is full after half of the time', (t) => Math.min(t, 60)],
   ['a cache that is full shortly before the end', (t) => Math.min(t, 105) + noise(t) / 100],
+  ['a cache that is full, and dips once', (t) => Math.min(t, 80) - Number(t === 82) * 3],
   ['a short saw', (t) => 10 * (t % 7)],
   ['a saw with a long last tooth', (t) => 10 * (t % 61)],
   ['a saw that has fallen once, early', (t) => 10 * (t < 30 ? t + 70 : t - 30)],

@@ -19,6 +19,11 @@ export interface Trend {
 /** Returns undefined unless the floor of the values rises through the later two thirds, and up to the end. */
 export function trendOf(values: readonly number[]): Trend | undefined {
   const floor = floorOf(values);
+  const [whole, sure] = [floor, floor.slice(0, lengthBeforeTooth(values, floor))].map(trendOfFloor);
+  return whole && sure && (whole.slope < sure.slope ? whole : sure);
+}
+
+function trendOfFloor(floor: readonly number[]): Trend | undefined {
   if (floor.length < VALUES_MIN) return undefined;
   const third = Math.floor((floor.length - 1) / 3);
   const [first, second, last] = [3, 2, 1].map(
@@ -30,17 +35,22 @@ export function trendOf(values: readonly number[]): Trend | undefined {
   return isGradual(later) ? { slope: theilSen(later), rise: second + last } : undefined;
 }
 
-/**
- * Returns for each time the lowest value from then on. The values since the last deep fall may be one more tooth of a saw, so they
- * are left out. They count only if they make up most of the time, and have risen above the tooth before.
- */
+/** Returns for each time the lowest value from then on. */
 function floorOf(values: readonly number[]): number[] {
   const floor = [...values];
   for (let place = floor.length - 2; place >= 0; place--) floor[place] = Math.min(floor[place]!, floor[place + 1]!);
+  return floor;
+}
+
+/**
+ * The values since the last deep fall may be one more tooth of a saw, so the growth has to show without them, too. That is not so
+ * if they make up most of the time, and have risen above the tooth before.
+ */
+function lengthBeforeTooth(values: readonly number[], floor: readonly number[]): number {
   const tooth = Math.max(...values.map((value, place) => value - floor[place]!));
   const lastFall = values.findLastIndex((value, place) => tooth > 0 && values[place - 1]! - value > tooth / 2);
   const isTooth = lastFall > values.length / 2 || values.at(-1)! <= values[lastFall - 1]!;
-  return isTooth ? floor.slice(0, lastFall + 1) : floor;
+  return isTooth ? lastFall + 1 : values.length;
 }
 
 /** Whether the floor rises in several steps, and its last pause is not much longer than the others. */
