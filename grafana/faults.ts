@@ -143,34 +143,6 @@ const own = [
   }),
 ];
 
-const use = [
-  timeseries({
-    title: 'Traffic between groups',
-    description:
-      'What the members send to each other. A line that does not come back after a fault is work that has stopped.',
-    unit: 'Bps',
-    queries: [
-      {
-        expr: `sum by (group, peer_group) (rate(gameday_link_bytes_total{${RUN}}[$__rate_interval]))`,
-        legend: '{{group}} to {{peer_group}}',
-      },
-    ],
-    noValue: 'Not measured (needs a run with faults, in containers or namespaces)',
-  }),
-  timeseries({
-    title: 'Connections between groups',
-    description: 'Established TCP connections, as the first group sees them.',
-    unit: 'none',
-    queries: [
-      {
-        expr: `sum by (group, peer_group) (gameday_link_connections{${RUN}})`,
-        legend: '{{group}} with {{peer_group}}',
-      },
-    ],
-    noValue: 'Not measured (needs a run with faults)',
-  }),
-];
-
 const k6 = [
   timeseries({
     title: 'Failed attempts',
@@ -195,5 +167,5 @@ export const faults: Dashboard = dashboard({
   uid: 'gameday-faults',
   title: 'Gameday / Faults',
   description: 'The injected faults, their effect on clients, and how fast the system recovered.',
-  rows: { slo, red, own, use, k6 },
+  rows: { slo, red, own, k6 },
 });

@@ -52,7 +52,11 @@ const OF_OTHERS =
   /^(up|ALERTS|gameday:rule_group_evaluation:timestamp|scrape_(duration_seconds|samples_scraped)|k6_(vus|vus_max|((http|grpc)_req_duration|ws_connecting)_seconds|(http_reqs|ws_sessions)_total|checks_rate|iterations_total|dropped_iterations_total)|traces_span_metrics_(calls_total|duration_seconds)|gameday_objective_\w+)$/;
 
 /** The verdict reads these, to say what changed. */
-const COMPARED = Object.keys(USAGE).map((name) => `gameday_member_${name}`);
+const COMPARED = [
+  ...Object.keys(USAGE).map((name) => `gameday_member_${name}`),
+  'gameday_link_bytes_total',
+  'gameday_link_connections',
+];
 
 test('every metric that is emitted is on a panel, in a rule, or compared by the verdict', () => {
   expect(emitted.length).toBeGreaterThan(100);
