@@ -87,6 +87,8 @@ test('servers reach each other through the proxies only, and not at all when tho
       ),
     );
   await set(false);
+  const isCutOff = async () => (await others(0)).length === 0 && (await others(1)).length === 1;
+  await until(isCutOff, { what: 'the servers to notice the closed routes' });
   // Three times as long as a server waits before it dials again.
   for (const end = performance.now() + 3000; performance.now() < end; await delay(100)) {
     expect(await others(0)).toEqual([]);
