@@ -33,8 +33,9 @@ export function scenarioName(script: string): string {
 }
 
 function manifestText(name: string, home: string, adoption: Adoption): string {
-  const { compose, command, targets, metrics, ruleFiles, script } = adoption;
+  const { compose, command, targets, metrics, ruleFiles, dashboards, script } = adoption;
   const path = (file: string) => pathFromHome(home, file);
+  const paths = (files: readonly string[]) => (files.length === 0 ? undefined : files.map(path));
   const fields = {
     version: 1,
     name,
@@ -46,7 +47,7 @@ function manifestText(name: string, home: string, adoption: Adoption): string {
     },
     elsewhere: targets && { targets },
     metrics: metrics && { path: metrics.path, job: metrics.job === name ? undefined : metrics.job },
-    files: ruleFiles.length === 0 ? undefined : { rules: ruleFiles.map(path) },
+    files: paths([...ruleFiles, ...dashboards]) && { rules: paths(ruleFiles), dashboards: paths(dashboards) },
     defaultScenario: scenarioName(script),
   };
   const lines = Object.entries(fields).flatMap(([key, value]) =>

@@ -19,6 +19,7 @@ import { formatProblem } from '../model/problems.ts';
 import type { AlertNotJudged } from '../model/scenario.ts';
 import { shellWord } from '../model/shell_word.ts';
 import { chooseNodes, contextsAround, endpointWord, mountedConfiguration, mountedRules } from './compose_nodes.ts';
+import { chooseDashboards } from './dashboards.ts';
 import { calledEntries, localAddress, portOf, strayAddress } from './entry_choice.ts';
 import type { HomeOptions } from './home.ts';
 import { chooseEntry, filesWithApplication } from './load_target.ts';
@@ -43,6 +44,7 @@ export interface Adoption extends Pick<HomeOptions, 'command' | 'targets'> {
   readonly otherScripts: readonly string[];
   readonly ruleFiles: readonly string[];
   readonly rules: readonly FileRule[];
+  readonly dashboards: readonly string[];
   /** It is absent if the nodes are not scraped. */
   readonly metrics?: Pick<SystemMetrics, 'path' | 'job'> | undefined;
   /** Its paths are absolute. */
@@ -68,7 +70,7 @@ export async function adopt(request: AdoptionRequest, repository: Repository): P
   const ruleFiles = request.rules ?? (loaded.length > 0 ? loaded : repository.ruleFiles());
   const rules = readTeamRules(ruleFiles);
   const otherScripts = scripts.filter(({ file, isUsable }) => isUsable && file !== script).map(({ file }) => file);
-  const common = { script, otherScripts, ruleFiles, rules };
+  const common = { script, otherScripts, ruleFiles, rules, dashboards: chooseDashboards(repository, project) };
   const nodes =
     files === undefined || project === undefined
       ? { command, targets, metrics: metricsOutside(request, repository, common), notes: [] }
@@ -86,11 +88,13 @@ export async function adopt(request: AdoptionRequest, repository: Repository): P
 function metricsOutside(
   { targets }: AdoptionRequest,
   repository: Repository,
-  { script, rules }: Pick<Adoption, 'script' | 'rules'>,
+  { script, rules, dashboards }: Pick<Adoption, 'script' | 'rules' | 'dashboards'>,
 ): Adoption['metrics'] {
-  if (rules.length === 0) return undefined;
+  if (rules.length + dashboards.length === 0) return undefined;
   const address = targets?.[0] ?? localAddress(script);
   const scraped = address === undefined ? undefined : scrapeAt(address, repository);
+  // Dashboards alone are no sign of a metrics page: they may show only k6's results.
+  if (scraped === undefined && rules.length === 0) return undefined;
   const job = scraped?.labels.job ?? jobsNamedBy(rules)[0];
   return { path: scraped?.path ?? '/metrics', ...(job !== undefined && job !== 'gameday' && { job }) };
 }

@@ -32,7 +32,7 @@ export class Repository {
   constructor(folder: string) {
     this.folder = folder;
     const options = { cwd: folder, ignore: [SKIPPED], deep: DEPTH_MAX, dot: true, followSymbolicLinks: false };
-    this.#files = globSync('**/*.{yaml,yml,rules,js,mjs,ts}', options)
+    this.#files = globSync('**/*.{yaml,yml,rules,json,js,mjs,ts}', options)
       .sort((a, b) => depthOf(a) - depthOf(b) || (a < b ? -1 : 1))
       .map((file) => join(folder, file));
   }
@@ -86,9 +86,19 @@ export class Repository {
     return this.#yaml((text) => /^scrape_configs:/m.test(text) && !/^(positions|clients):/m.test(text));
   }
 
+  dashboardFiles(): string[] {
+    return this.#files.filter((file) => file.endsWith('.json') && isDashboard(file));
+  }
+
   #yaml(matches: (text: string) => boolean): string[] {
     return this.#files.filter((file) => /\.(ya?ml|rules)$/.test(file) && matches(readOrEmpty(file)));
   }
+}
+
+/** Whether the file looks like a dashboard of Grafana with a query of Prometheus. */
+export function isDashboard(file: string): boolean {
+  const text = readOrEmpty(file);
+  return /"(panels|elements)"\s*:/.test(text) && /"expr"\s*:/.test(text);
 }
 
 function isK6Script(file: string): boolean {

@@ -1,5 +1,6 @@
 /** Says what `init` has found in a repository, and how a run uses it. */
 
+import { dirname } from 'node:path';
 import { counted } from '../../basics/counted.ts';
 import { listText } from '../../basics/list_text.ts';
 import { isJob } from '../inputs/compose/members.ts';
@@ -12,7 +13,7 @@ import { pathWord, type Surroundings } from './options.ts';
 import type { Summary } from './writing.ts';
 
 export function summarize(surroundings: Surroundings, system: string, adoption: Adoption): Summary {
-  const { compose, layout, metrics, script, ruleFiles, rules, notes } = adoption;
+  const { compose, layout, metrics, script, ruleFiles, rules, dashboards, notes } = adoption;
   const paths = (files: readonly string[]) => listText(files.map((file) => pathWord(surroundings, file)));
   const rows: [string, string][] = [];
   if (compose !== undefined && layout !== undefined) {
@@ -28,6 +29,13 @@ export function summarize(surroundings: Surroundings, system: string, adoption: 
     rows.push(['metrics', `${listText(jobs)}${compose?.prometheus ? `, from ${paths([compose.prometheus])}` : ''}`]);
   const alerts = `${counted(rules.filter(({ alert }) => alert).length, 'alert')} in ${paths(ruleFiles)}`;
   rows.push(['rules', ruleFiles.length === 0 ? 'none were found: k6 alone judges the load' : alerts]);
+  if (dashboards.length > 0) {
+    const folders = paths([...new Set(dashboards.map(dirname))]);
+    rows.push([
+      'panels',
+      dashboards.length === 1 ? paths(dashboards) : `${dashboards.length} dashboards in ${folders}`,
+    ]);
+  }
   const breakable = layout?.started.filter((name) => !isJob(name, layout));
   if (breakable !== undefined) rows.push(['faults', `can strike ${listText(breakable)}`]);
   const targets = scrapes.map(({ labels }) => labels);

@@ -224,6 +224,59 @@ test.each<[string, Files, string]>([
   expect(manifest()).toContain(expected);
 });
 
+describe('the dashboards', () => {
+  const dashboard = JSON.stringify({ panels: [{ type: 'timeseries', targets: [{ expr: 'up' }] }] });
+  const provider = (path: string) => `apiVersion: 1\nproviders: [{ name: shop, options: { path: ${path} } }]`;
+  const grafana = (volumes: string[], more = '') =>
+    composeFile(API, `graphs: { image: 'grafana/grafana:11.0.0', volumes: ${JSON.stringify(volumes)}${more} }`);
+  const FILES = {
+    'g/boards/api.json': dashboard,
+    'g/boards/db/postgres.json': dashboard,
+    'g/boards/k6.json': JSON.stringify({ panels: [{ targets: [{ query: 'SELECT 1' }] }] }),
+    'old/api.json': dashboard,
+    'package.json': '{}',
+  };
+  const PROVISIONED = ['g/boards/api.json', 'g/boards/db/postgres.json'];
+
+  test.each<[string, Files, string[]]>([
+    [
+      'those below the path of a provider',
+      {
+        'compose.yaml': grafana(['./g/p:/etc/grafana/provisioning', './g/boards:/var/lib/grafana/boards']),
+        'g/p/dashboards/all.yml': provider('/var/lib/grafana/boards'),
+      },
+      PROVISIONED,
+    ],
+    [
+      'those that are mounted one by one',
+      {
+        'compose.yaml': grafana(['./all.yaml:/etc/grafana/provisioning/dashboards/a.yaml', './old/api.json:/b/x.json']),
+        'all.yaml': provider('/b'),
+      },
+      ['old/api.json'],
+    ],
+    [
+      'those of another folder for provisioning',
+      {
+        'compose.yaml': grafana(['./g:/g'], ', environment: [GF_PATHS_PROVISIONING=/g]'),
+        'g/dashboards/all.yml': provider('/g/boards/'),
+      },
+      PROVISIONED,
+    ],
+    ['all, if no mount shows which', { 'compose.yaml': grafana([]) }, ['old/api.json', ...PROVISIONED]],
+  ])('are %s', async (_, files, expected) => {
+    const { stdout } = await init({ ...FILES, ...files });
+    expect(manifest()).toContain(`dashboards: ['${expected.join("', '")}']`);
+    expect(stdout).toMatch(/panels +(old\/api.json|\d dashboards in )/);
+  });
+
+  test('are taken without rules, and are then no reason to expect a metrics page', async () => {
+    await init({ ...UNWATCHED, 'old/api.json': dashboard });
+    expect(manifest()).toContain("files: { dashboards: ['old/api.json'] }");
+    expect(manifest()).not.toContain('metrics');
+  });
+});
+
 describe('the summary', () => {
   test('names what can be broken and what is not started, and offers to try the dependencies', async () => {
     const more = ['migrate: { build: . }', 'mail: { image: mailhog, profiles: [mail] }'];
