@@ -1,0 +1,66 @@
+import { expect, test } from '@jest/globals';
+import { exportsMetrics, leadVariables, type Variables } from './variables.ts';
+
+const intake = 'http://127.0.0.1:9';
+const led = (environment: Variables) => leadVariables(environment, { intake, stays: ({ host }) => host === 'otel' });
+
+test('an address is led to the run in the form that it has', () => {
+  for (const [name, before, after] of [
+    ['OTEL_EXPORTER_OTLP_ENDPOINT', 'https://user:key@vendor.example/otlp', intake],
+    ['OTEL_EXPORTER_OTLP_ENDPOINT', 'vendor.example:4317', '127.0.0.1:9'],
+    ['OTEL_EXPORTER_OTLP_METRICS_ENDPOINT', 'https://vendor.example:4317', intake],
+    ['OTEL_EXPORTER_OTLP_METRICS_ENDPOINT', 'https://vendor.example/v2/datapoint', `${intake}/v1/metrics`],
+    ['MANAGEMENT_OTLP_TRACING_ENDPOINT', 'https://vendor.example/v1/traces', `${intake}/v1/traces`],
+    ['Otlp__Endpoint', 'https://vendor.example', intake],
+    ['METRICS_URL', 'https://vendor.example/api/prom/push', `${intake}/api/v1/write`],
+    [
+      'JAVA_OPTS',
+      '-Xmx1g -Dotel.exporter.otlp.endpoint=https://x.example',
+      `-Xmx1g -Dotel.exporter.otlp.endpoint=${intake}`,
+    ],
+    ['OTEL_EXPORTER_ZIPKIN_ENDPOINT', 'https://vendor.example/api/v2/spans', `${intake}/api/v2/spans`],
+    ['SENTRY_DSN', 'https://key@vendor.example/7', 'http://key@127.0.0.1:9/7'],
+    ['OTEL_EXPORTER_OTLP_ENDPOINT', 'http://otel:4318', undefined],
+    ['PAYMENTS_URL', 'https://pay.example/v1/metrics', undefined],
+  ] as const)
+    expect(led({ [name]: before }).variables[name]).toBe(after);
+});
+
+test("a vendor's credentials go, and the notes name only its host", () => {
+  const credentials = { OTEL_EXPORTER_OTLP_HEADERS: 'key=hush', OTEL_EXPORTER_OTLP_CERTIFICATE: '/ca.pem' };
+  const { variables, notes } = led({ ...credentials, OTEL_EXPORTER_OTLP_ENDPOINT: 'me:hush@vendor.example:443' });
+  expect(variables.OTEL_EXPORTER_OTLP_HEADERS).toBe('');
+  expect(variables.OTEL_EXPORTER_OTLP_CERTIFICATE).toBe('');
+  expect(variables.OTEL_EXPORTER_OTLP_INSECURE).toBe('true');
+  expect(notes).toEqual([
+    'sends to the run what it would send to vendor.example (OTEL_EXPORTER_OTLP_ENDPOINT)',
+    'is asked to export its metrics every second (OTEL_METRIC_EXPORT_INTERVAL)',
+  ]);
+  const kept = led({ ...credentials, OTEL_EXPORTER_OTLP_ENDPOINT: 'http://otel:4318' });
+  expect(kept.variables.OTEL_EXPORTER_OTLP_HEADERS).toBe(undefined);
+});
+
+test('intervals only get shorter, and the timeout fits the interval', () => {
+  expect(led({})).toEqual({
+    variables: {
+      OTEL_EXPORTER_OTLP_ENDPOINT: intake,
+      OTEL_METRIC_EXPORT_INTERVAL: '1000',
+      OTEL_METRIC_EXPORT_TIMEOUT: '1000',
+      OTEL_BSP_SCHEDULE_DELAY: '1000',
+    },
+    notes: [],
+    warnings: [],
+  });
+  const { variables } = led({ OTEL_METRIC_EXPORT_INTERVAL: '200', OTEL_METRIC_EXPORT_TIMEOUT: '30000' });
+  expect([variables.OTEL_METRIC_EXPORT_INTERVAL, variables.OTEL_METRIC_EXPORT_TIMEOUT]).toEqual([undefined, '200']);
+});
+
+test('a file of the SDK is named, since it overrides the variables', () => {
+  expect(led({ OTEL_CONFIG_FILE: '/otel.yaml' }).warnings[0]!).toMatch(/the file in OTEL_CONFIG_FILE/);
+});
+
+test('an endpoint for traces alone shows no pushed metrics', () => {
+  expect(exportsMetrics({ OTEL_EXPORTER_OTLP_ENDPOINT: 'http://otel:4318' })).toBe(true);
+  expect(exportsMetrics({ OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: 'http://otel:4317' })).toBe(false);
+  expect(exportsMetrics({ OTEL_EXPORTER_OTLP_ENDPOINT: 'otel:4317', OTEL_METRICS_EXPORTER: 'none' })).toBe(false);
+});

@@ -1,0 +1,172 @@
+/** Leads the exporters of a process or a container to the run, by the variables that their SDKs read. */
+
+import { listText } from '../../../basics/list_text.ts';
+import { type HostPort, hostPortOf } from '../../model/routes.ts';
+
+export type Variables = Readonly<Record<string, string | null | undefined>>;
+
+export interface Leading {
+  /** The URL of the run's intake, as the program reaches it. */
+  readonly intake: string;
+  /**
+   * Whether an exporter keeps its address, such as that of the team's collector. By default none does.
+   * @param isTaken whether the intake takes the exporter's protocol
+   */
+  readonly stays?: (address: HostPort, isTaken: boolean) => boolean;
+}
+
+export interface LedVariables {
+  /** The variables to set. An SDK takes an empty one as unset. */
+  readonly variables: Record<string, string>;
+  /** Sentences without a subject that say what was changed, such as `exports every second, …`. They hold no secret. */
+  readonly notes: string[];
+  /** Sentences of the same form that say what could not be led. */
+  readonly warnings: string[];
+}
+
+/** A variable, or an option in one, such as `-Dotel.exporter.otlp.endpoint=…` in `JAVA_TOOL_OPTIONS`. */
+interface Setting {
+  readonly name: string;
+  /** The name in the form of a variable. */
+  readonly key: string;
+  readonly value: string;
+}
+
+export const EXPORT_INTERVAL_MS = 1000;
+
+const ENDPOINT = 'OTEL_EXPORTER_OTLP_ENDPOINT';
+const DEFAULT_ENDPOINT = { host: 'localhost', port: 4318 };
+const OPTION = /(?<=(?:^|[\s"'])(?:-D|--))([\w.-]+)=([^\s"']+)/g;
+/** Matches the standard names, those of Spring and Quarkus, and a team's own, such as `OTLP_URL`. */
+const TAKEN_NAME = /(^|_)(OTLP|OTEL|OPENTELEMETRY|REMOTE_?WRITE)_(.*_)?(ENDPOINT|UR[LI]|ADDR(ESS)?)$/;
+const TAKEN_URL = /^https?:\/\/\S+(\/v1\/traces|\/otlp(\/v1\/\w+)?|\/api\/v1\/write|\/api\/prom\/push)\/?$/;
+/** Matches the addresses of exporters whose protocols the intake does not take. */
+const OTHER_NAME =
+  /(ZIPKIN|JAEGER)_(.*_)?(ENDPOINT|BASE_?URL|AGENT_HOST)$|(SENTRY|UPTRACE)_DSN$|^ELASTIC_APM_SERVER_URL$|^DD_(AGENT_HOST|TRACE_AGENT_URL)$|PUSH_?GATEWAY(_(BASE_?)?URL|_ADDRESS)?$/;
+const CREDENTIAL = /OTLP_(.*_)?(HEADERS(_.+)?|CERTIFICATE|CLIENT_KEY)$/;
+const INTERVAL = /^OTEL_(METRIC_EXPORT_(INTERVAL|TIMEOUT)|BSP_SCHEDULE_DELAY)$/;
+const CONFIGURATION_FILE = /^OTEL_(EXPERIMENTAL_CONFIG|CONFIG|JAVAAGENT_CONFIGURATION)_FILE$/;
+/** These frameworks have their own variable for the interval. */
+const FRAMEWORKS = [
+  [/^(SPRING|MANAGEMENT)_/, 'MANAGEMENT_OTLP_METRICS_EXPORT_STEP'],
+  [/^QUARKUS_/, 'QUARKUS_OTEL_METRIC_EXPORT_INTERVAL'],
+] as const;
+
+/** Returns what to change in an environment, so that its exporters send to the run, and soon. */
+export function leadVariables(environment: Variables, { intake, stays = () => false }: Leading): LedVariables {
+  const settings = settingsIn(environment);
+  const exporters = exportersAmong(settings);
+  const led = exporters.filter(({ address, isTaken }) => !stays(address, isTaken));
+  const [taken, dropped] = [led.filter(({ isTaken }) => isTaken), led.filter(({ isTaken }) => !isTaken)];
+  const isAllLed = taken.length > 0 && exporters.every((each) => !each.isTaken || led.includes(each));
+  const newValue = ({ name, key, value }: Setting): string | undefined => {
+    const exporter = led.find((each) => each.name === name && each.value === value);
+    if (exporter !== undefined) return ledAddress(exporter, intake);
+    if (INTERVAL.test(key)) return Number(value) <= EXPORT_INTERVAL_MS ? undefined : String(EXPORT_INTERVAL_MS);
+    if (!isAllLed) return undefined;
+    // Some vendors ask for deltas, which Prometheus does not store.
+    if (key.endsWith('_TEMPORALITY_PREFERENCE')) return 'cumulative';
+    if (/OTLP_(.*_)?INSECURE$/.test(key)) return 'true';
+    return CREDENTIAL.test(key) ? '' : undefined;
+  };
+  const variables = {
+    ...changed(environment, newValue),
+    ...intervals(environment),
+    ...(!environment[ENDPOINT] && !stays(DEFAULT_ENDPOINT, true) && { [ENDPOINT]: intake }),
+    // Without a scheme, gRPC would use TLS.
+    ...(isAllLed && taken.some(({ value }) => !value.includes('://')) && { OTEL_EXPORTER_OTLP_INSECURE: 'true' }),
+  };
+  const places = (all: typeof led) => listText(all.map(({ name, address }) => `${address.host} (${name})`));
+  const isShortened = 'OTEL_METRIC_EXPORT_INTERVAL' in variables && exportsMetrics(environment);
+  const notes = [
+    taken.length > 0 && `sends to the run what it would send to ${places(taken)}`,
+    dropped.length > 0 && `sends nothing to ${places(dropped)}`,
+    isShortened && 'is asked to export its metrics every second (OTEL_METRIC_EXPORT_INTERVAL)',
+  ].filter((note) => note !== false);
+  const warnings = settings
+    .filter(({ key }) => CONFIGURATION_FILE.test(key))
+    .map(({ name }) => `may export as the file in ${name} says, which Gameday does not change: unset it for the run`);
+  return { variables, notes, warnings };
+}
+
+/** Lists the addresses to which the environment sends OTLP or remote write. */
+export function pushAddresses(environment: Variables): HostPort[] {
+  return exportersAmong(settingsIn(environment)).flatMap(({ address, isTaken }) => (isTaken ? address : []));
+}
+
+/** Whether the environment shows that the program pushes metrics. */
+export function exportsMetrics(environment: Variables): boolean {
+  const settings = settingsIn(environment);
+  const settingOf = (wanted: string) => settings.findLast(({ key }) => key === wanted)?.value.toLowerCase();
+  if (settingOf('OTEL_SDK_DISABLED') === 'true') return false;
+  const chosen = settingOf('OTEL_METRICS_EXPORTER');
+  if (chosen !== undefined) return chosen.includes('otlp');
+  return exportersAmong(settings).some((each) => each.isTaken && ['metrics', undefined].includes(signalOf(each)));
+}
+
+function settingsIn(environment: Variables): Setting[] {
+  return Object.entries(environment).flatMap(([name, value]) => {
+    if (!value) return [];
+    const options = [...value.matchAll(OPTION)].map(([, option, text]) => setting(option!, text!));
+    return options.length > 0 ? options : [setting(name, value)];
+  });
+}
+
+function setting(name: string, value: string): Setting {
+  return { name, key: name.toUpperCase().replaceAll(/[._-]+/g, '_'), value };
+}
+
+function exportersAmong(settings: readonly Setting[]) {
+  return settings.flatMap((each) => {
+    const isOther = OTHER_NAME.test(each.key);
+    const isExporter = isOther || TAKEN_NAME.test(each.key) || TAKEN_URL.test(each.value);
+    const address = isExporter ? hostPortOf(each.value.trim()) : undefined;
+    return address === undefined ? [] : { ...each, address, isTaken: !isOther };
+  });
+}
+
+/** Returns the variables in which a setting gets another value. */
+function changed(environment: Variables, newValue: (setting: Setting) => string | undefined): Record<string, string> {
+  const entries = Object.entries(environment).flatMap(([name, value]) => {
+    if (!value) return [];
+    const inOption = (_: string, option: string, text: string) =>
+      `${option}=${newValue(setting(option, text)) ?? text}`;
+    const now = value.search(OPTION) < 0 ? newValue(setting(name, value)) : value.replaceAll(OPTION, inOption);
+    return now === undefined || now === value ? [] : [[name, now] as const];
+  });
+  return Object.fromEntries(entries);
+}
+
+/** Returns the intervals that the environment leaves to the SDK. Node's refuses a timeout that is longer than the interval. */
+function intervals(environment: Variables): Record<string, string> {
+  const names = Object.keys(environment);
+  const shortest = (name: string) => Math.min(Number(environment[name]) || Infinity, EXPORT_INTERVAL_MS);
+  const interval = shortest('OTEL_METRIC_EXPORT_INTERVAL');
+  const wanted = [
+    ['OTEL_METRIC_EXPORT_INTERVAL', String(interval)],
+    ['OTEL_METRIC_EXPORT_TIMEOUT', String(Math.min(interval, shortest('OTEL_METRIC_EXPORT_TIMEOUT')))],
+    ['OTEL_BSP_SCHEDULE_DELAY', String(shortest('OTEL_BSP_SCHEDULE_DELAY'))],
+    ...FRAMEWORKS.filter(([sign]) => names.some((name) => sign.test(name))).map(([, name]) => [name, '1s'] as const),
+  ] as const;
+  return Object.fromEntries(wanted.filter(([name, value]) => environment[name] !== value));
+}
+
+function signalOf({ key, value }: Setting): string | undefined {
+  const word = /\/v1\/(trace|metric|log)s\/?$/.exec(value)?.[1] ?? /_(TRAC|METRIC|LOG)(E?S|G?ING)_/.exec(key)?.[1];
+  return word && { t: 'traces', m: 'metrics', l: 'logs' }[word[0]!.toLowerCase()];
+}
+
+/** The new address has the form of the old one: gRPC takes no path, and some programs no scheme. */
+function ledAddress(exporter: Setting & { readonly isTaken: boolean }, intake: string): string {
+  const { key, value, isTaken } = exporter;
+  const { host, hostname } = new URL(intake);
+  if (key.endsWith('_HOST')) return hostname;
+  const [, scheme, user = '', path = ''] = /^(\w+:\/{2,3})?([^/]*@)?[^/]*(.*)$/s.exec(value.trim())!;
+  const origin = (credentials = '') => `${scheme === undefined ? '' : 'http://'}${credentials}${host}`;
+  // A DSN is not valid without its key and its path.
+  if (!isTaken) return `${origin(user)}${path}`;
+  if (path.length <= 1) return origin();
+  if (/REMOTE_?WRITE/.test(key) || /\/(write|push)\/?$/.test(path)) return `${origin()}/api/v1/write`;
+  const signal = signalOf(exporter);
+  return signal === undefined ? origin() : `${origin()}/v1/${signal}`;
+}
