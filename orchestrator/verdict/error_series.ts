@@ -52,10 +52,13 @@ const FAILURE_WORD = /err|fail|fatal|crit|panic|time_?out|timed_?out|reject|deni
 /** Matches the names of counters that a healthy system may never touch. */
 const FAILURE_COUNTER = /exception|retr(y|ies)|refus|invalid|dead_?letter|dlq|throttl|unavailable|lost|5xx|4xx|crash/i;
 
+export function isFailureWord(word: string): boolean {
+  return FAILURE_WORD.test(word) || FAILURE_COUNTER.test(word);
+}
+
 /** Whether a selector is about errors by the name of its metric, or by a matcher. Its series may appear with the first one. */
 export function isAboutErrors({ name, text }: { readonly name: string | null; readonly text: string }): boolean {
-  const isFailure = (word: string) => FAILURE_WORD.test(word) || FAILURE_COUNTER.test(word);
-  return isFailure(name ?? '') || labelMatchers(text).some(({ value }) => isFailure(value));
+  return isFailureWord(name ?? '') || labelMatchers(text).some(({ value }) => isFailureWord(value));
 }
 
 export interface ErrorSelector {

@@ -1,6 +1,8 @@
 /** Judges a stored run by its alert rules. */
 
 export { compareFindings, findingsSoFar, withFindings } from './conclusion.ts';
+export { Probe } from './dead_ends/probe.ts';
+export { type NoSeries, whyNoSeries } from './dead_ends/selector.ts';
 export { lookAfterFault, readWatched } from './differences/find.ts';
 export { outlookOf, SECONDS_TO_TELL } from './differences/growth.ts';
 export { Routes } from './differences/routes.ts';

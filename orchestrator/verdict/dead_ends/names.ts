@@ -1,0 +1,93 @@
+/**
+ * Tells a misspelt or renamed metric from one that the run only lacks. Edit distance cannot: `jobs_acked` is nearer to
+ * `jobs_unacked` than `node_cpu` is to `node_cpu_seconds_total`. So names are compared word by word. Pure.
+ */
+
+import { distance } from 'fastest-levenshtein';
+import { nearest } from '../../../basics/suggestion.ts';
+import { isFailureWord } from '../error_series.ts';
+
+const TIME_UNIT = /^((milli|micro|nano)?seconds?|secs?|ms|millis)$/;
+/** The words that come and go between versions, libraries and OpenTelemetry's conventions. */
+const FILLER = /^(total|count|bucket|sum|bytes?|ratio|percent|in|server|debugging)$/;
+/** Libraries name the one metric of HTTP requests with any of these. */
+const HTTP_FILLER = /^(requests?|duration|latency)$/;
+
+/** A prefix is the namespace of a program if so many metrics have it. */
+const NAMESPACE_METRICS_MIN = 3;
+
+/** Whether two words differ by a slip of the finger: one letter, or two that are swapped. */
+export function isTypo(one: string, other: string): boolean {
+  const digits = (word: string) => word.replaceAll(/\D/g, '');
+  if (Math.min(one.length, other.length) < 4 || one[0] !== other[0] || digits(one) !== digits(other)) return false;
+  const edits = distance(one, other);
+  return edits === 1 || (edits === 2 && [...one].sort().join('') === [...other].sort().join(''));
+}
+
+/** Reduces `failed`, `failures` and `fail` to one word, and a plural to its singular. */
+export function stem(word: string): string {
+  return word
+    .toLowerCase()
+    .replace(/^fail(ed|ures?|ing)$/, 'fail')
+    .replace(/^err(ors?|ored|s)$/, 'err')
+    .replace(/^latenc(y|ies)$/, 'duration')
+    .replace(/ies$/, 'y')
+    .replace(/(?<=\w\w[^s])s$/, '');
+}
+
+interface Name {
+  readonly text: string;
+  /** The words that say what is measured. */
+  readonly words: readonly string[];
+  /** The part of a histogram. Its `_count` is like any counter, and has none. */
+  readonly part: string | undefined;
+  readonly unit: 'time' | 'bytes' | undefined;
+}
+
+function readName(text: string): Name {
+  const all = text
+    .replaceAll(/(?<=[a-z])(?=[A-Z])/g, '_')
+    .toLowerCase()
+    .split(/[^a-z\d]+/);
+  const isFiller = (word: string) =>
+    word === '' || FILLER.test(word) || TIME_UNIT.test(word) || (all.includes('http') && HTTP_FILLER.test(word));
+  const timeUnit = all.some((word) => TIME_UNIT.test(word)) ? 'time' : undefined;
+  return {
+    text,
+    words: all.filter((word) => !isFiller(word)).map(stem),
+    part: /_(bucket|sum)$/.exec(text)?.[1],
+    unit: all.includes('bytes') ? 'bytes' : timeUnit,
+  };
+}
+
+/** Returns the names that are the given one in another spelling, the nearest first. */
+export function twinsOf(name: string, names: readonly string[]): string[] {
+  const wanted = readName(name);
+  const isNamespace = (word: string) =>
+    !isFailureWord(word) && names.filter((each) => each.startsWith(`${word}_`)).length >= NAMESPACE_METRICS_MIN;
+  const isTwin = ({ text, words, part, unit }: Name): boolean => {
+    // Only a rule gives a name with colons, so that it cannot come later as a counter does.
+    if (name.includes(':') && text.includes(':') && distance(name, text) <= 2) return true;
+    if (part !== wanted.part || (unit ?? wanted.unit) !== (wanted.unit ?? unit)) return false;
+    if (text.endsWith(`_${name}`) && name.split('_').length > 2) return isNamespace(text.slice(0, -name.length - 1));
+    const onlyWanted = wanted.words.filter((word) => !words.includes(word));
+    const onlyFound = words.filter((word) => !wanted.words.includes(word));
+    if (onlyWanted.length + onlyFound.length === 0) return words.length > 0;
+    if (onlyWanted.length === 1 && onlyFound.length === 1) return isTypo(onlyWanted[0]!, onlyFound[0]!);
+    return false;
+  };
+  const isMisspelt = (text: string) => {
+    const [written, found] = [name.split('_'), text.split('_')];
+    const differing = written.filter((word, place) => word !== found[place]);
+    const isOneWord = written.length === found.length && differing.length === 1;
+    return isOneWord && isTypo(differing[0]!, found[written.indexOf(differing[0]!)]!);
+  };
+  return names
+    .filter((text) => text !== name && (isMisspelt(text) || isTwin(readName(text))))
+    .sort((a, b) => distance(name, a) - distance(name, b));
+}
+
+/** Returns the most similar name, for a reader to judge. */
+export function nearestName(name: string, names: readonly string[]): string | undefined {
+  return twinsOf(name, names)[0] ?? nearest(name, names);
+}
