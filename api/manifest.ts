@@ -362,6 +362,8 @@ export interface SystemManifest {
     readonly loadtests?: string;
     /** None when absent. */
     readonly dashboards?: readonly string[];
+    /** A `prometheus.yml`, whose settings for pushed metrics a run takes. `compose.prometheus` when absent. */
+    readonly prometheus?: string;
     /** Published figures, for the report to compare with: JSON, see `orchestrator/report/reference.ts`. */
     readonly reference?: string;
     /** One for each alert, `<alert>.md`, in this folder; `docs/runbooks` when absent. */

@@ -26,6 +26,8 @@ export interface ResumeState {
   /** Set if the run has namespaces of its own. Its addresses and mounts then mean nothing to another process. */
   readonly isEnclosed?: true;
   readonly prometheusUrl: string;
+  /** Where the nodes push to. Older runs have it only in `plan`. */
+  readonly intakeUrl?: string;
   readonly toxiproxyUrl?: string;
   readonly traceShare?: number;
   readonly clockSteps: readonly { readonly ms: number; readonly text: string }[];

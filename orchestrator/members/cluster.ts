@@ -102,7 +102,7 @@ export function planOf(places: readonly NodePlace[], options: Omit<ClusterOption
     secret: storedSecret(dataDirectory),
     tools,
     faultToken,
-    otlpEndpoint,
+    otlpEndpoint: options.isUntraced ? undefined : otlpEndpoint,
     traceRatio,
   };
 }

@@ -28,8 +28,14 @@ export interface NodeNetwork {
 export interface ClusterOptions
   extends ReadyOptions,
     ClusterSize,
-    Pick<ClusterPlan, 'otlpEndpoint' | 'traceRatio' | 'parameters' | 'programFolders'> {
+    Pick<ClusterPlan, 'traceRatio' | 'parameters' | 'programFolders'> {
   readonly manifest: SystemManifest;
+  /** The URL that takes OTLP and remote write. */
+  readonly otlpEndpoint?: string | undefined;
+  /** Set if no traces are wanted. The manifest's functions then do not get `otlpEndpoint`. */
+  readonly isUntraced?: boolean;
+  /** Called for each program whose interval of export is shortened, with the one that it has at home. */
+  readonly onShortened?: (intervalAtHomeMs: number) => void;
   /** The manifest of the previous release, if the nodes start from that release. */
   readonly earlier?: SystemManifest;
   /** What the nodes start with, and then what upgrades may move them to. */

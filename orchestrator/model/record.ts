@@ -16,6 +16,7 @@ import type { Hold, Impact } from './impact.ts';
 import type { MemberRecord } from './members.ts';
 import type { PagingRecord } from './paging.ts';
 import type { CapacityRecord, PeakRecord } from './peak.ts';
+import type { PushRecord } from './pushes.ts';
 import type { RoutesRecord } from './routes.ts';
 import { describeParameters, type FaultParameters, type FaultPlan, type Scenario } from './scenario.ts';
 import type { UnscrapedTarget } from './scrape_targets.ts';
@@ -171,6 +172,8 @@ export interface RunRecord {
    * counter. Absent in older records.
    */
   readonly isCounter?: Readonly<Record<string, boolean>>;
+  /** Absent if no metrics were pushed, and in older records. */
+  readonly pushed?: PushRecord;
   /** A sentence for each node whose scrapes timed out outside faults; absent if there is none. */
   readonly slowPages?: readonly string[];
   /** The version that all nodes reported, if the manifest has `release`. */

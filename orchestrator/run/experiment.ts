@@ -47,6 +47,7 @@ import { watchProcessors } from '../programs/process/processors.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
 import type { ClusterDriver } from './backend.ts';
 import { ClockWatch } from './machine/clock_watch.ts';
+import type { Pushes } from './pushes.ts';
 import { workWatch } from './work_watch.ts';
 
 /** The hooks by which a live run monitors an experiment. A trial leaves most of them out. */
@@ -66,8 +67,10 @@ export interface Watcher {
   /** Returns the Prometheus to which k6 sends its metrics. */
   prometheusUrl?(): string;
   prometheusApi?(): PromApi;
-  /** Returns the endpoint to which the nodes send their spans. */
-  otlpEndpoint?(): string | undefined;
+  /** Where the nodes push to, once `beforeStart` has resolved. */
+  readonly intake?: Pick<Pushes, 'url' | 'isTraced' | 'noteInterval'>;
+  /** Called again and again during the load, which it may end by throwing. */
+  tick?(): void;
   /** Called whenever something changes that `gameday resume` would need. */
   keep?(state: Pick<ResumeState, 'plan' | 'segment' | 'earlierSegments' | 'toxiproxyUrl' | 'clockSteps'>): void;
 }
@@ -304,6 +307,7 @@ export class Experiment {
       onTick: () => {
         this.cluster.network?.assertWorking?.();
         cluster.bridge?.assertWorking();
+        this.#watcher.tick?.();
         assertInForeground(cluster.all);
         assertWatched(cluster.all);
         if (this.#clock.seen.length > clockSteps) this.#keepState();
@@ -329,7 +333,7 @@ export class Experiment {
     const { manifest, home } = loaded;
     const { path } = journal.directory;
     const { programs = [], upgrades } = journal.record;
-    const otlpEndpoint = this.#watcher.otlpEndpoint?.();
+    const { intake } = this.#watcher;
     return {
       manifest,
       home,
@@ -349,9 +353,11 @@ export class Experiment {
       logDirectory: join(path, RUN_FILES.logs),
       readyTimeoutMs: readyTimeoutMs(manifest),
       signal,
-      otlpEndpoint,
+      otlpEndpoint: intake?.url,
+      isUntraced: !intake?.isTraced,
+      onShortened: (ms) => intake?.noteInterval(ms),
       // k6 chooses what is traced.
-      traceRatio: otlpEndpoint === undefined ? undefined : 0,
+      traceRatio: intake?.isTraced ? 0 : undefined,
       ...this.#faults.clusterOptions(),
       onUnexpectedExit: (node, status, details) => this.#exits.note(node, status, details),
     };

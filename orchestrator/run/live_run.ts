@@ -3,6 +3,7 @@
  * orchestrator, and stops after it has seen the checkers' results. The results are in the run directory.
  */
 
+import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Document } from 'yaml';
 import { messageOf } from '../../basics/message_of.ts';
@@ -24,6 +25,7 @@ import { serveStatuses } from '../members/node_statuses.ts';
 import { releaseOf } from '../members/releases.ts';
 import type { Cluster } from '../members/types.ts';
 import { Lanes } from '../members/watch/lanes.ts';
+import type { GamedayError } from '../model/error.ts';
 import { processesOf } from '../model/hosting.ts';
 import { absencesOf, changesMembers } from '../model/membership.ts';
 import { remainingNodes } from '../model/permanent_faults.ts';
@@ -32,7 +34,6 @@ import { missesRecovery } from '../model/recovery.ts';
 import { QUERY_OFFSET_MS, RESULTS_SEEN_MS, type ScrapeTimes, scrapeTimes } from '../model/scrape_times.ts';
 import { Rehearsal } from '../programs/alertmanager/rehearsal.ts';
 import { pidsExceptK6, splitCores } from '../programs/k6/own_core.ts';
-import { receiveSpans, type SpanReceiver } from '../programs/otlp/receiver.ts';
 import type { ProcessRegistry } from '../programs/process/registry.ts';
 import { type Prometheus, startPrometheus } from '../programs/prometheus/server.ts';
 import { trustForGo } from '../programs/trust.ts';
@@ -48,13 +49,15 @@ import { MetricsServer } from './metrics_server.ts';
 import { findChanges, readOwnRules } from './prometheus/changes.ts';
 import { drainCopy, endCopy } from './prometheus/copy_end.ts';
 import { writePrometheusFiles, writeTargets } from './prometheus/files.ts';
+import { configureReceivers, receiverFeatures } from './prometheus/receivers.ts';
 import { RemoteCopy } from './prometheus/remote_copy.ts';
 import { rewriterOf } from './prometheus/run_rules.ts';
 import { delayRules, slowPages, targetsOfRun, unboundedSeries, untilScraped } from './prometheus/scrape.ts';
 import { removeScrapeCredentials, scrapeWithCredentials } from './prometheus/scrape_credentials.ts';
 import { renamedMetrics } from './prometheus/taken_names.ts';
 import { TeamScrapes } from './prometheus/team_scrapes.ts';
-import { explainRefusal, targetChanges, untilTeamScraped, withDead } from './prometheus/team_start.ts';
+import { explainRefusal, noTargetAnswers, targetChanges, untilTeamScraped, withDead } from './prometheus/team_start.ts';
+import { Pushes } from './pushes.ts';
 import { scrapeBeforeLoad } from './scrapes_before_load.ts';
 
 /** Checking this many operations can block scrapes of the orchestrator, which would make the run inconclusive. */
@@ -99,7 +102,7 @@ class LiveRun {
   /** The number of nodes that answered the first scrapes of that file. NaN keeps TargetMissing from being judged. */
   #teamNodes = Number.NaN;
   #measuringHealthy: Promise<void> | undefined;
-  #spans: SpanReceiver | undefined;
+  readonly #pushes: Pushes;
 
   constructor(context: RunContext) {
     const { options, journal, registry, tools } = context;
@@ -108,6 +111,7 @@ class LiveRun {
     this.#journal = journal;
     this.#tools = tools;
     this.#registry = registry;
+    this.#pushes = new Pushes(context);
     this.#logClock = new LogClock(join(journal.directory.path, RUN_FILES.logs));
     this.#copy = options.remoteWrite && new RemoteCopy(options.remoteWrite, journal.directory);
     this.#rehearsal =
@@ -124,7 +128,7 @@ class LiveRun {
       version: journal.record.gamedayVersion,
       scenario,
       nodes: options.loaded.manifest.metrics === undefined ? undefined : processesOf(scenario),
-      outside: () => this.#countAbsent(),
+      outside: () => (this.#hasNoPages ? Number.NaN : this.#countAbsent()),
       scrapedNodes:
         options.loaded.manifest.compose?.prometheus === undefined
           ? undefined
@@ -161,6 +165,7 @@ class LiveRun {
         await watchBridge(experiment.cluster, this.#metrics.metrics, this.#journal);
         await (killedRun === undefined ? this.#startMonitoring() : this.#resumeMonitoring());
         this.#journal.update({ prometheusUrl: prometheusUrl() });
+        this.#pushes.forwardTo(prometheusUrl());
         await metered;
         this.#options.signal.throwIfAborted();
         await experiment.load().finally(() => this.#growth.stop());
@@ -187,13 +192,15 @@ class LiveRun {
       silence: () => this.#server!.silence(),
       prometheusUrl,
       prometheusApi: () => this.#prometheus!.api,
-      otlpEndpoint: () => this.#spans?.url,
+      intake: this.#pushes,
+      tick: () => this.#pushes.assertMetrics(Date.now() - (this.experiment.loadStartedAt || Date.now())),
       keep: (state) =>
         writeResumeState(this.#journal.directory.path, {
           version: 1,
           ...state,
           scenario: this.#journal.record.scenario,
           traceShare,
+          intakeUrl: this.#pushes.url,
           prometheusUrl: prometheusUrl(),
         }),
     };
@@ -223,12 +230,13 @@ class LiveRun {
     if (release !== undefined)
       this.#journal.update({ release: await releaseOf(remainingNodes(cluster.nodes), release, signal) });
     await this.#startPrometheus();
+    this.#options.emit({ type: 'prometheus', url: this.#prometheus!.url });
     await this.#awaitFirstScrapes();
   }
 
   /** Prometheus starts after the nodes, so that no rule sees them start. */
-  async #startPrometheus(): Promise<void> {
-    const { root, loaded, signal, emit } = this.#options;
+  async #startPrometheus(port?: number): Promise<void> {
+    const { root, loaded, signal } = this.#options;
     const { home, manifest, scenario } = loaded;
     const { path } = this.#journal.directory;
     this.#ownRules = await readOwnRules(home, manifest.files.rules);
@@ -237,6 +245,7 @@ class LiveRun {
     const change = (document: Document) => {
       addTeamJobs?.(document);
       delayRules(document, manifest.metrics);
+      configureReceivers(document, manifest, home);
       scrapeWithCredentials(document, manifest, path);
       this.#copy?.configure(document);
       this.#rehearsal?.configure(document);
@@ -251,11 +260,24 @@ class LiveRun {
       configFile,
       logFile: join(path, RUN_FILES.logs, 'prometheus.log'),
       mode: 'run',
+      port,
+      features: receiverFeatures(this.experiment.cluster.scrapedContainers?.layout.scrapeSources.file?.container),
       signal,
       environment: { ...this.#registry.environment(), ...trustForGo(process.env, () => path) },
       onProcess: (pid) => this.#registry.add('prometheus', pid),
     }).catch(explainRefusal);
-    emit({ type: 'prometheus', url: this.#prometheus.url });
+  }
+
+  /** Starts Prometheus afresh, since the failed scrapes would show the rules nodes that are down. */
+  async #giveUpPages(error: GamedayError): Promise<void> {
+    const { url, pid, stop } = this.#prometheus!;
+    this.#pushes.takePlaceOfScrapes(error);
+    this.#journal.update({ nodes: this.#journal.record.nodes.map((node) => ({ ...node, scraped: false })) });
+    await stop();
+    this.#registry.remove(pid);
+    await rm(join(this.#journal.directory.path, RUN_FILES.tsdb), { recursive: true });
+    await this.#startPrometheus(Number(new URL(url).port));
+    await this.#awaitScrapes();
   }
 
   async #startTeamScrapes(): Promise<((document: Document) => void) | undefined> {
@@ -273,8 +295,10 @@ class LiveRun {
   async #awaitTeamScrapes(team: TeamScrapes): Promise<void> {
     const { loaded, signal, emit } = this.#options;
     const times = scrapeTimes(loaded.manifest.metrics);
-    const hasOwnRules = this.#ownRules.length > 0;
-    const dead = await untilTeamScraped({ api: this.#prometheus!.api, team, times, hasOwnRules, signal });
+    const listed = team.listed.length;
+    const dead = await untilTeamScraped({ api: this.#prometheus!.api, team, times, signal });
+    if (this.#ownRules.length > 0 && dead.size > 0 && dead.size === listed)
+      this.#pushes.takePlaceOfScrapes(noTargetAnswers(dead));
     this.#journal.update(withDead(this.#journal.record, dead));
     this.#teamNodes = this.#journal.record.nodes.filter(({ scraped }) => scraped !== false).length || Number.NaN;
     for (const [{ labels, target }, reason] of dead)
@@ -282,12 +306,18 @@ class LiveRun {
         emit({ type: 'warning', message: `${labels.instance} of the job ${labels.job} gives no metrics: ${reason}` });
   }
 
-  /** Fails the run unless every node is scraped, because the rules about an unscraped node would all be silent. */
+  /** Fails the run if only some nodes are scraped, because the rules about the others would all be silent. */
+  async #awaitScrapes(): Promise<void> {
+    const { loaded, signal } = this.#options;
+    const times = scrapeTimes(loaded.manifest.metrics);
+    const lack = await untilScraped(this.#prometheus!.api, this.#targets().length, signal, times);
+    if (lack !== undefined) await this.#giveUpPages(lack);
+  }
+
   async #awaitFirstScrapes(): Promise<void> {
     const { loaded, signal, emit } = this.#options;
+    await (this.#team === undefined ? this.#awaitScrapes() : this.#awaitTeamScrapes(this.#team));
     const { api } = this.#prometheus!;
-    if (this.#team !== undefined) await this.#awaitTeamScrapes(this.#team);
-    else await untilScraped(api, this.#targets().length, signal, scrapeTimes(loaded.manifest.metrics));
     const renamed = await renamedMetrics(api);
     if (renamed !== undefined) emit({ type: 'warning', message: renamed });
     if (loaded.manifest.metrics === undefined && this.#team === undefined) return;
@@ -304,24 +334,16 @@ class LiveRun {
 
   /** Starts what receives the nodes' telemetry. */
   async #startWatching(): Promise<void> {
-    const { traceShare, emit, killedRun } = this.#options;
+    const { emit, killedRun } = this.#options;
     this.#prometheus = killedRun?.prometheus();
     if (this.#prometheus) emit({ type: 'prometheus', url: this.#prometheus.url });
     else emit({ type: 'phase', phase: 'starting', expectedMs: 0 });
     this.#logClock.start();
     this.#server = await MetricsServer.start(this.#metrics);
+    const earlier = killedRun?.state.intakeUrl ?? killedRun?.state.plan?.otlpEndpoint;
+    await this.#pushes.start(earlier === undefined ? undefined : Number(new URL(earlier).port));
     await this.#machine.start();
     if (this.#rehearsal) emit({ type: 'alertmanager', url: await this.#rehearsal.start() });
-    // With these variables, the nodes send their spans to the user's own collector.
-    if (!traceShare || process.env.OTEL_EXPORTER_OTLP_ENDPOINT || process.env.OTEL_EXPORTER_OTLP_TRACES_ENDPOINT)
-      return;
-    const onLoss = (message: string) => emit({ type: 'warning', message });
-    const file = join(this.#journal.directory.path, RUN_FILES.spans);
-    const otlpEndpoint = killedRun?.state.plan?.otlpEndpoint;
-    const port = otlpEndpoint === undefined ? 0 : Number(new URL(otlpEndpoint).port);
-    this.#spans = await receiveSpans({ file, port, onLoss }).catch(
-      (error) => void onLoss(`spans are not stored: ${messageOf(error)}`),
-    );
   }
 
   /** Waits for recoveries, checkers and the last scrapes. */
@@ -333,7 +355,8 @@ class LiveRun {
     const judgesOnlyCheckers = ignores?.includes('objective') && criteria.every(({ byDefault }) => byDefault);
     // A load that has waited for the recovery leaves nothing to settle: the rules only have to see its end.
     const hasWaited = loaded.scenario.load.endsAtRecovery && loaded.manifest.checkers === undefined;
-    const settledAt = Date.now() + (judgesOnlyCheckers || hasWaited ? 0 : settleMs);
+    const loadEndedAt = Date.now();
+    const settledAt = loadEndedAt + (judgesOnlyCheckers || hasWaited ? 0 : settleMs);
     await experiment.recover();
     const broken: string[] = [];
     if (!judgesOnlyCheckers) await noteStrain(experiment.cluster, this.#journal);
@@ -345,7 +368,9 @@ class LiveRun {
     const times = scrapeTimes(loaded.manifest.metrics);
     const hasNews = !hasWaited || missesRecovery(this.#journal.record);
     await systemClock.until(Date.now() + (hasNews ? RESULTS_SEEN_MS : QUERY_OFFSET_MS) + times.lateMs, signal);
+    await this.#pushes.untilPushedAfter(loadEndedAt);
     await untilOrSkipped(systemClock, settledAt, signal, this.#options.cutShort);
+    this.#pushes.assertMetrics();
     if (this.#prometheus?.hasEnded())
       broken.push('Prometheus stopped before the run was over: see logs/prometheus.log');
     else await this.#noteSlowPages(times);
@@ -413,6 +438,7 @@ class LiveRun {
         () => this.#measuringHealthy,
         () => drainCopy(this.#copy, this.#prometheus, this.#journal, this.#options),
         () => this.#noteChanges(),
+        () => this.#pushes.finish(this.#prometheus?.url),
         () => this.#team?.freeze(),
       ],
       withStop: [() => this.#prometheus?.stop(graceMs), () => this.#rehearsal?.stop(graceMs)],
@@ -421,7 +447,7 @@ class LiveRun {
         () => this.#server?.stop(),
         () => this.#team?.stop(),
         () => removeResumeState(this.#journal.directory.path),
-        () => this.#spans?.stop(),
+        () => this.#pushes.stop(),
         () => this.#machine.stop(),
         // The credentials go first: the last step may wait for a receiver, and a second Ctrl-C cuts it short.
         () => removeScrapeCredentials(this.#journal.directory.path),
@@ -444,7 +470,13 @@ class LiveRun {
 
   #targets() {
     const { manifest } = this.#options.loaded;
-    return targetsOfRun(this.#server!.port, this.experiment.cluster, manifest, this.#journal.record.faults);
+    const all = targetsOfRun(this.#server!.port, this.experiment.cluster, manifest, this.#journal.record.faults);
+    return this.#hasNoPages ? all.filter(({ labels }) => labels.node === undefined) : all;
+  }
+
+  get #hasNoPages(): boolean {
+    const { nodes } = this.#journal.record;
+    return nodes.length > 0 && nodes.every(({ scraped }) => scraped === false);
   }
 
   #writeTargets(): void {

@@ -224,6 +224,7 @@ const FIELDS = {
       scenarios: optional(FILE),
       loadtests: optional(FILE),
       dashboards: optional(list(FILE)),
+      prometheus: optional(FILE),
       reference: optional(FILE),
       runbooks: optional(FILE),
       readme: optional(FILE),

@@ -1,73 +1,133 @@
-/** Receives the nodes' spans by OTLP/HTTP on loopback and appends them to a file, so that a run needs no collector. */
-import { once } from 'node:events';
+/**
+ * Receives what a system pushes by OTLP or remote write, so that a run needs no collector. Spans go to a file, metrics go
+ * to Prometheus, and logs are dropped.
+ */
 import { appendFileSync, statSync } from 'node:fs';
-import { createServer, type IncomingMessage } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import { gunzipSync } from 'node:zlib';
-import { messageOf } from '../../../basics/message_of.ts';
 import type { TraceSpan } from '../../model/traces.ts';
+import { Forwarder } from './forwarder.ts';
+import type { Batch, MetricsFormat } from './metrics.ts';
+import { type Export, listen, MEBIBYTE, Refusal } from './transport.ts';
 
-export interface SpanReceiverOptions {
-  readonly file: string;
+export interface ReceiverOptions {
   /** The port to listen on; by default any free one. */
-  readonly port?: number;
-  readonly fileBytesMax?: number;
-  /** Called once, the first time that spans are lost. The verdict does not depend on them. */
-  readonly onLoss: (message: string) => void;
+  readonly port?: number | undefined;
+  /** Without it, spans are dropped. */
+  readonly spanFile?: string | undefined;
+  readonly spanBytesMax?: number;
+  /** Matches the names that pushed metrics must not have. */
+  readonly reserved: RegExp;
+  readonly seriesMax?: number;
 }
 
-export interface SpanReceiver {
-  readonly url: string;
-  stop(): void;
+export type Signal = 'spans' | 'metrics' | 'logs';
+
+/** Each reason for a loss is reported once. It has no signal if the export was not understood. */
+export type Report =
+  | { readonly batches: readonly Batch[]; readonly arrivedAt: number }
+  | { readonly lost: Signal | undefined; readonly reason: string; readonly isLasting?: boolean | undefined };
+
+export interface Receiver {
+  readonly port: number;
+  /** Metrics wait until this names a Prometheus. After null, they are dropped. */
+  forwardTo(prometheusUrl: string | null): void;
+  close(): void;
 }
 
-const MEBIBYTE = 2 ** 20;
-const BODY_BYTES_MAX = 16 * MEBIBYTE;
-const FORMATS = { 'application/json': 'json', 'application/x-protobuf': 'protobuf' } as const;
+const REPORTS_MAX = 10;
 
-export async function receiveSpans(options: SpanReceiverOptions): Promise<SpanReceiver> {
-  const { file, port = 0, fileBytesMax = 256 * MEBIBYTE, onLoss } = options;
-  let bytes = statSync(file, { throwIfNoEntry: false })?.size ?? 0;
-  let hasLost = false;
-  const store = (spans: readonly TraceSpan[]) => {
-    if (bytes >= fileBytesMax) throw new Error(`a run keeps ${fileBytesMax / MEBIBYTE} MiB of them: lower --traces`);
+/** Backends put OTLP's paths below a prefix, and each has its own path for remote write. */
+const PATHS = [
+  ['spans', /\/v1\/traces\/?$|\.TraceService\/Export$/],
+  ['logs', /\/v1\/logs\/?$|\.LogsService\/Export$|\/loki\/api\/v1\/push$/],
+  ['metrics', /\/v1\/metrics\/?$|\.MetricsService\/Export$|\/opentelemetry\/api\/v1\/push$/],
+] as const;
+const WRITE_PATH = /\/(write|push|receive)\/?$/;
+
+export async function startReceiver(options: ReceiverOptions, report: (report: Report) => void): Promise<Receiver> {
+  const reported = new Set<string>();
+  const lose = (lost: Signal | undefined, reason: string, isLasting?: boolean) => {
+    // What a reason quotes in brackets differs from push to push.
+    const kind = reason.replace(/\(.*\)/, '');
+    if (!isLasting && (reported.has(kind) || reported.size === REPORTS_MAX)) return;
+    reported.add(kind);
+    report({ lost, reason, isLasting });
+  };
+  let forwarder: Forwarder | undefined = new Forwarder(
+    {
+      stored: ({ batches }, arrivedAt) => report({ batches, arrivedAt }),
+      lost: (reason, isLasting) => forwarder && lose('metrics', reason, isLasting),
+    },
+    options.seriesMax ?? 200_000,
+  );
+  const storeSpans = spanStore(options);
+  // The library for protobuf is slow to load, and the nodes wait for the receiver.
+  const take = async (sent: Export) => {
+    const signal = signalOf(sent);
+    if (signal === undefined)
+      throw new Refusal(404, `a run takes only OTLP and remote write (got POST ${sent.path.slice(0, 80)})`);
+    const format = formatOf(sent);
+    const body = await sent.read();
+    if (signal === 'spans' && storeSpans !== undefined) {
+      const { readExport } = await import('./decode.ts');
+      storeSpans(decoded(() => readExport(body, format === 'json' ? format : 'protobuf')));
+    }
+    if (signal !== 'metrics') return undefined;
+    const { readPush } = await import('./metrics.ts');
+    const push = decoded(() => readPush(body, format, options.reserved));
+    forwarder?.add(push, format);
+    // A sender of remote write 2.0 takes an answer without this count for a failure.
+    return { 'x-prometheus-remote-write-samples-written': push.samples };
+  };
+  const server = await listen(options.port ?? 0, {
+    take,
+    refused: (reason, sent) => lose(sent && signalOf(sent), reason),
+  });
+  return {
+    ...server,
+    forwardTo(url) {
+      if (url === null) forwarder = undefined;
+      else forwarder?.start(url);
+    },
+  };
+}
+
+function otlpSignalOf({ path }: Export): Signal | undefined {
+  return PATHS.find(([, pattern]) => pattern.test(path))?.[0];
+}
+
+function signalOf(sent: Export): Signal | undefined {
+  const isWrite = WRITE_PATH.test(sent.path) || 'x-prometheus-remote-write-version' in sent.headers;
+  return otlpSignalOf(sent) ?? (isWrite ? 'metrics' : undefined);
+}
+
+function formatOf(sent: Export): MetricsFormat {
+  const type = sent.headers['content-type'] ?? '';
+  if (otlpSignalOf(sent) === undefined) {
+    if (sent.headers['content-encoding'] === 'snappy') return type.includes('write.v2') ? 'write2' : 'write1';
+    // The agent of VictoriaMetrics changes to snappy after this answer.
+    throw new Refusal(415, 'remote write has to be compressed with snappy');
+  }
+  if (/^application\/(x-protobuf|grpc)/.test(type)) return 'protobuf';
+  if (type.startsWith('application/json')) return 'json';
+  throw new Refusal(415, `OTLP has to be protobuf or JSON (got ${type.slice(0, 80) || 'no Content-Type'})`);
+}
+
+/** The message of a parser may quote the body, which may hold users' data. */
+function decoded<Result>(decode: () => Result): Result {
+  try {
+    return decode();
+  } catch {
+    throw new Refusal(400, "a request cannot be decoded: check the exporter's protocol");
+  }
+}
+
+function spanStore({ spanFile, spanBytesMax = 256 * MEBIBYTE }: ReceiverOptions) {
+  if (spanFile === undefined) return undefined;
+  let bytes = statSync(spanFile, { throwIfNoEntry: false })?.size ?? 0;
+  return (spans: readonly TraceSpan[]) => {
+    if (bytes >= spanBytesMax) throw new Error(`a run keeps ${spanBytesMax / MEBIBYTE} MiB of them: lower --traces`);
     const line = `${JSON.stringify({ spans })}\n`;
     bytes += line.length;
-    appendFileSync(file, line);
+    appendFileSync(spanFile, line);
   };
-  const server = createServer(async (request, response) => {
-    const type = request.headers['content-type']?.split(';')[0] as keyof typeof FORMATS;
-    if (request.method !== 'POST' || request.url !== '/v1/traces') return void response.writeHead(404).end();
-    if (!Object.hasOwn(FORMATS, type)) return void response.writeHead(415).end();
-    try {
-      // The library for protobuf is slow to load, and the nodes wait for the receiver.
-      const [body, { readExport }] = await Promise.all([readBody(request), import('./decode.ts')]);
-      store(readExport(body, FORMATS[type]));
-      response.writeHead(200, { 'content-type': type }).end(FORMATS[type] === 'json' ? '{}' : '');
-    } catch (error) {
-      // Exporters do not retry after a 400.
-      response.writeHead(400).end();
-      // A node that is killed may be in the middle of a request.
-      if (hasLost || (error as NodeJS.ErrnoException).code === 'ECONNRESET') return;
-      hasLost = true;
-      onLoss(`spans are not stored: ${messageOf(error)}`);
-    }
-  });
-  await once(server.listen(port, '127.0.0.1'), 'listening');
-  return {
-    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
-    stop: () => server.close().closeAllConnections(),
-  };
-}
-
-async function readBody(request: IncomingMessage): Promise<Buffer> {
-  const parts: Buffer[] = [];
-  let bytes = 0;
-  for await (const part of request as AsyncIterable<Buffer>) {
-    bytes += part.length;
-    if (bytes <= BODY_BYTES_MAX) parts.push(part);
-  }
-  if (bytes > BODY_BYTES_MAX) throw new Error(`a request has more than ${BODY_BYTES_MAX / MEBIBYTE} MiB`);
-  const body = Buffer.concat(parts);
-  return request.headers['content-encoding'] === 'gzip' ? gunzipSync(body, { maxOutputLength: BODY_BYTES_MAX }) : body;
 }

@@ -36,6 +36,8 @@ export interface PrometheusOptions {
   readonly mode: 'run' | 'judge';
   /** If set, Prometheus accepts no samples, and answers only requests that have this login. */
   readonly readOnly?: Login;
+  /** Further names for `--enable-feature`. */
+  readonly features?: readonly string[];
   /** Aborting stops the process. */
   readonly signal?: AbortSignal;
   /** Variables added to this process's environment. */
@@ -90,7 +92,7 @@ const POLL_MS = 10;
 const ANSWER_MS = 2000;
 
 function commandLine(options: PrometheusOptions): string[] {
-  const { readOnly } = options;
+  const { readOnly, features = [] } = options;
   return [
     `--config.file=${options.configFile}`,
     `--storage.tsdb.path=${options.directory}`,
@@ -99,13 +101,14 @@ function commandLine(options: PrometheusOptions): string[] {
     `--web.listen-address=127.0.0.1:${options.port ?? 0}`,
     readOnly ? `--web.config.file=${readOnly.webConfigFile}` : '--web.enable-remote-write-receiver',
     NO_OTHER_ORIGINS,
-    '--enable-feature=exemplar-storage',
+    `--enable-feature=${['exemplar-storage', ...features].join(',')}`,
     `--query.lookback-delta=${LOOKBACK}`,
     // The default of five seconds would delay the first scrape of a run by as much.
     '--scrape.discovery-reload-interval=10ms',
     // The default is a minute. A run that uses remote write has already waited for it before stopping Prometheus.
     '--storage.remote.flush-deadline=1s',
     ...(options.mode === 'judge' ? JUDGE_FLAGS : []),
+    ...(options.mode === 'run' && !readOnly ? ['--web.enable-otlp-receiver'] : []),
   ];
 }
 

@@ -118,6 +118,7 @@ export function nodeTarget(
 
 /**
  * Resolves when `expected` targets have been scraped successfully.
+ * @returns the error, if all that is wrong is that no node has a page of metrics. They may push instead.
  * @throws TELEMETRY_MISSING with the reason for each failed target
  */
 export async function untilScraped(
@@ -125,7 +126,7 @@ export async function untilScraped(
   expected: number,
   signal: AbortSignal,
   { intervalMs, timeoutMs } = scrapeTimes(),
-): Promise<void> {
+): Promise<GamedayError | undefined> {
   const definiteMs = DEFINITE_SCRAPES * intervalMs;
   let startedAt: number | undefined;
   for (;;) {
@@ -136,11 +137,15 @@ export async function untilScraped(
     startedAt ??= performance.now();
     const down = targets.filter(({ health }) => health !== 'up');
     const up = targets.length - down.length;
-    if (up >= expected) return;
+    if (up >= expected) return undefined;
     const waitedMs = performance.now() - startedAt;
     const isDefinite = targets.length >= expected && down.some(hasInvalidResponse);
-    if (waitedMs > SCRAPED_TIMEOUT_MS + definiteMs || (isDefinite && waitedMs > definiteMs))
-      throw missingTelemetry(up, expected, down, timeoutMs);
+    if (waitedMs > SCRAPED_TIMEOUT_MS + definiteMs || (isDefinite && waitedMs > definiteMs)) {
+      const error = missingTelemetry(up, expected, down, timeoutMs);
+      const isNode = ({ labels }: ScrapeTarget) => labels.node !== undefined;
+      if (isDefinite && targets.every((target) => isNode(target) === down.includes(target))) return error;
+      throw error;
+    }
     await delay(POLL_MS, undefined, { signal });
   }
 }

@@ -15,6 +15,9 @@ const TAKEN = [
 ];
 const NODE_METRICS = 'gameday_node_.+';
 
+/** Matches the names that are renamed in a push. A collector that scrapes pushes `up`, and the team's rules read it. */
+export const TAKEN_FROM_PUSHES = new RegExp(`^(?!${NODE_METRICS}|up$|scrape_)(?:${TAKEN.join('|')})$`);
+
 /** Returns whether Prometheus, k6 or Gameday reserves the name. */
 export function isTaken(name: string): boolean {
   return new RegExp(`^(?:${TAKEN.join('|')})$`).test(name);

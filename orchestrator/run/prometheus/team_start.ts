@@ -17,17 +17,15 @@ export interface FirstScrapes {
   readonly api: Pick<PromApi, 'targets'>;
   readonly team: Pick<TeamScrapes, 'listed' | 'withdraw'>;
   readonly times: ScrapeTimes;
-  readonly hasOwnRules: boolean;
   readonly signal: AbortSignal;
 }
 
 /**
  * A dead target of the file stays, as it does at home. A node that the file lacks need not serve metrics.
  * @returns the targets that do not answer, each with the reason
- * @throws TELEMETRY_MISSING if the system has rules, and no target answers
  */
 export async function untilTeamScraped(options: FirstScrapes): Promise<Map<Listed, string>> {
-  const { api, team, times, hasOwnRules, signal } = options;
+  const { api, team, times, signal } = options;
   const definiteMs = DEFINITE_SCRAPES * times.intervalMs;
   const startedAt = performance.now();
   const { listed } = team;
@@ -44,13 +42,6 @@ export async function untilTeamScraped(options: FirstScrapes): Promise<Map<Liste
     await delay(POLL_MS, undefined, { signal });
   }
   const dead = new Map(down.map(([each, found]) => [each, reasonOf(found, times)]));
-  if (hasOwnRules && dead.size > 0 && dead.size === listed.length) {
-    const lines = [...dead].map(([{ labels }, reason]) => `the job ${labels.job} (${labels.instance}): ${reason}`);
-    throw new GamedayError(
-      'TELEMETRY_MISSING',
-      ['Prometheus gets metrics from none of the targets', ...lines].join('\n'),
-    );
-  }
   const added = [...dead.keys()].filter(({ target }) => target === undefined);
   for (const each of added) team.withdraw(each);
   while (added.length > 0 && (await api.targets().then((active) => added.some((each) => activeAs(each, active)))))
@@ -58,14 +49,24 @@ export async function untilTeamScraped(options: FirstScrapes): Promise<Map<Liste
   return dead;
 }
 
+/** Returns the error for a run in which no target answers. */
+export function noTargetAnswers(dead: ReadonlyMap<Listed, string>): GamedayError {
+  const lines = [...dead].map(([{ labels }, reason]) => `the job ${labels.job} (${labels.instance}): ${reason}`);
+  const message = ['Prometheus gets metrics from none of the targets', ...lines].join('\n');
+  return new GamedayError('TELEMETRY_MISSING', message);
+}
+
 /** Throws the error of a Prometheus that did not start. The file that it names for a mistake in a job is gone after the run. */
 export function explainRefusal(error: unknown): never {
-  const [, mistake] = /jobs\.yml\\": (.*)" \(log/.exec(messageOf(error)) ?? [];
+  const [, ofJob] = /jobs\.yml\\": (.*)" \(log/.exec(messageOf(error)) ?? [];
+  const [, mistake = ofJob] =
+    /parsing YAML file \S+: (.*(?:OTLP|OTel|_attributes|config\.plain).*)" \(log/.exec(ofJob ? '' : messageOf(error)) ??
+    [];
   if (mistake === undefined) throw error;
   const text = mistake.replaceAll(/\\n\s*(line \d+: )?/g, ' ').replaceAll('\\"', '"');
   throw new GamedayError(
     'USAGE',
-    `Prometheus refuses a job of your prometheus.yml (${text}): \`promtool check config\` says where`,
+    `Prometheus refuses ${ofJob ? 'a job' : '`otlp`'} of your prometheus.yml (${text}): \`promtool check config\` says where`,
   );
 }
 

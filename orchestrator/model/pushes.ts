@@ -1,0 +1,15 @@
+/** The metrics that services have pushed to a run, by OTLP or remote write. */
+
+/** What sends the series with one `job` and `instance`. A label that they lack is empty. */
+export interface PushSource {
+  readonly job: string;
+  readonly instance: string;
+  /** The longest time from a sample to its arrival. A collector's batch adds to it. */
+  readonly lateMs: number;
+}
+
+export interface PushRecord {
+  readonly sources: readonly PushSource[];
+  /** The shortest interval at which a service exports at home; absent if the run has shortened none. */
+  readonly intervalAtHomeMs?: number | undefined;
+}

@@ -1,0 +1,34 @@
+/** Gives the receivers of the run's Prometheus the team's settings, so that pushed series have their names and labels. */
+import { resolve } from 'node:path';
+import type { Document } from 'yaml';
+import type { SystemManifest } from '../../../api/system.ts';
+import type { PrometheusContainer } from '../../inputs/compose/scrape_container.ts';
+import { isFields, readYamlFields } from '../../inputs/compose/yaml_file.ts';
+import { parsePrometheusDuration } from '../../model/duration.ts';
+
+const WINDOW = ['storage', 'tsdb', 'out_of_order_time_window'];
+
+/** The feature flags that change what is stored of a push. */
+const FEATURES = [
+  'otlp-deltatocumulative',
+  'otlp-native-delta-ingestion',
+  'created-timestamp-zero-ingestion',
+  'type-and-unit-labels',
+];
+
+/** Takes `otlp` from the team's `prometheus.yml`, and its window for late samples if that is longer than the run's. */
+export function configureReceivers(configuration: Document, { files, compose }: SystemManifest, home: string): void {
+  const file = files.prometheus ?? compose?.prometheus;
+  if (file === undefined) return;
+  const { otlp, storage } = readYamlFields(resolve(home, file));
+  if (isFields(otlp)) configuration.set('otlp', otlp);
+  const window = isFields(storage) && isFields(storage.tsdb) ? storage.tsdb.out_of_order_time_window : undefined;
+  const ms = (duration: unknown) => parsePrometheusDuration(String(duration)) ?? 0;
+  if (ms(window) > ms(configuration.getIn(WINDOW))) configuration.setIn(WINDOW, window);
+}
+
+/** Without a Prometheus whose flags are known, deltas are summed up: the team's backend may well take them. */
+export function receiverFeatures(container: PrometheusContainer | undefined): string[] {
+  if (container?.service === undefined) return ['otlp-deltatocumulative'];
+  return FEATURES.filter((name) => container.hasFeature(name));
+}
