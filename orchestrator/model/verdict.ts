@@ -116,6 +116,8 @@ export interface CriterionResult {
   readonly byDefault?: true;
   /** False for an inconclusive criterion whose rule could not have fired in this run. */
   readonly couldFire?: false;
+  /** Set if a rule of the alert cannot fire as it is written. The criterion then does not pass. */
+  readonly deadEnd?: DeadEnd;
   readonly result: Result;
   /** Set if a cause outside the system made it inconclusive. */
   readonly excuse?: Excuse;
@@ -142,6 +144,30 @@ export interface CriterionResult {
   /** The rule's annotations as written (templates not expanded): summary, description, runbook_url, dashboard_url. */
   readonly annotations: Readonly<Record<string, string>>;
   readonly labels: Readonly<Record<string, string>>;
+}
+
+/** The place in an expression where data go in and nothing comes out, other than at a threshold. */
+export interface DeadEnd {
+  /** Set if the place is in this recording rule, and not in the alert's own expression. */
+  readonly recordingRule?: string;
+  /** `before`, `part` and `after` are the expression. `part` is the place. */
+  readonly before: string;
+  readonly part: string;
+  readonly after: string;
+  /** When the rule cannot fire, if not always: `at home`. */
+  readonly when?: string;
+  /** A clause that says what is wrong. */
+  readonly cause: string;
+  /** For an operator: how many series each side has before its thresholds, and the labels of one. */
+  readonly sides?: Readonly<
+    Record<'left' | 'right', { readonly series: number; readonly example: Interval['labels'] }>
+  >;
+  /** The whole expression as it was probably meant. Prometheus has evaluated it. */
+  readonly mended?: string;
+  /** Whether `mended` had a result at some time of the run, whatever the rule's `for`. Absent if that is unknown. */
+  readonly wouldHold?: boolean;
+  /** What to do, where no expression can be given. */
+  readonly advice?: string;
 }
 
 /** A rule as `stretch: auto` evaluated it: as it is written, or shortened in the records of older versions. */

@@ -1,8 +1,10 @@
 /** Writes and serves the pages of a run. */
+
 export { describeExample } from './anomaly.ts';
 export { withShortValues } from './checkers.ts';
 export type { ComparedFigure, Comparison } from './comparison.ts';
 export { expectationText } from './criteria_table.ts';
+export { deadEndLines, deadEndsOf, deadEndTitle } from './dead_end.ts';
 export { DIFFERENCES_TITLE, unsaidDifferences } from './differences.ts';
 export { type Figures, readFigures } from './figures.ts';
 export {

@@ -8,6 +8,7 @@ import { type Content, html, type Markup, trusted } from '../../basics/markup.ts
 import type { RunRecord } from '../model/record.ts';
 import type { CriterionResult, Verdict } from '../model/verdict.ts';
 import { expectationText } from './criteria_table.ts';
+import { deadEndLines } from './dead_end.ts';
 import { explainOutcome, reasonsOfRun, runEnd } from './input.ts';
 
 interface Case {
@@ -19,13 +20,14 @@ interface Case {
 }
 
 function criterionCase(criterion: CriterionResult, { result }: Verdict): Case {
+  const place = criterion.deadEnd === undefined ? '' : `${deadEndLines(criterion.deadEnd).join('\n')}\n\n`;
   return {
     name: `${criterion.alert} ${expectationText(criterion)}`,
     seconds: (criterion.window.to - criterion.window.from) / 1000,
     // Older releases left a criterion failed in a run that too few cores made inconclusive.
     outcome: criterion.result === 'fail' ? result : criterion.result,
     message: criterion.reason,
-    text: `${criterion.reason}\n\nexpr: ${criterion.expr}\nfor: ${criterion.for / 1000}s\nfaults in force: ${criterion.faultsActive.join(', ') || 'none'}`,
+    text: `${criterion.reason}\n\n${place}expr: ${criterion.expr}\nfor: ${criterion.for / 1000}s\nfaults in force: ${criterion.faultsActive.join(', ') || 'none'}`,
   };
 }
 

@@ -16,6 +16,7 @@ import { errorsText, nodesText } from './attempts.ts';
 import { baselineCells, compareWithPublished } from './baseline.ts';
 import { checkerExamples, checkerRows, lateWritesNote } from './checkers.ts';
 import { CRITERIA_COLUMNS } from './criteria_table.ts';
+import { deadEndsMarkdown } from './dead_end.ts';
 import { DIFFERENCES_TITLE, foldedDifferences, unsaidDifferences } from './differences.ts';
 import {
   alertHeadline,
@@ -211,6 +212,7 @@ export function renderMarkdown(input: ReportInput): string {
     ...numbers(input),
     ...repetition(input),
     ...notMet(input),
+    ...deadEndsMarkdown(record),
     ...requestTables(input),
     ...evidence(input),
     ...faults(input),

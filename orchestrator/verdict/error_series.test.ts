@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { parseExpression } from '../inputs/rules/expression.ts';
-import { errorSelector, mismatches, selectsErrors, withSelectors } from './error_series.ts';
+import { errorSelector, selectsErrors, withSelectors } from './error_series.ts';
 
 function isAccepted(matchers: string, ...values: string[]): boolean {
   const found = errorSelector(`requests{${matchers}}`);
@@ -56,13 +56,4 @@ test('the series of any outcome have to match all other labels, and have that of
   expect(withSelectors(parseExpression(`rate(${selector}[5m]) / rate(requests[5m])`), instead).text).toBe(
     'rate(requests{job="shop","code"!=""}[5m]) / rate(requests[5m])',
   );
-});
-
-test('a selector that matches nothing is told which of its labels are wrong', () => {
-  const series = ['a', 'b', 'c', 'd'].map((job) => ({ job, code: '200' }));
-  expect(mismatches('requests{job="shop", code="200", path="/"}', series)).toEqual([
-    'its `job` is "a", "b", "c" …',
-    'the metric has no label `path`',
-  ]);
-  expect(mismatches('requests{job="shop"}', [])).toEqual([]);
 });

@@ -32,7 +32,8 @@ const GRPC_FAILURES = `Canceled Cancelled Unknown InvalidArgument DeadlineExceed
 const numbers = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, i) => String(from + i));
 
 const NOTATIONS: readonly Notation[] = [
-  { success: /^2\d\d$/, failures: numbers(400, 599) },
+  // The pattern `5*` matches 555, and no status that exists.
+  { success: /^2\d\d$/, failures: numbers(400, 599).filter((status) => status !== '555') },
   { success: /^2xx$/, failures: ['4xx', '5xx'] },
   { success: /^2XX$/, failures: ['4XX', '5XX'] },
   { success: /^NOERROR$/, failures: ['FORMERR', 'SERVFAIL', 'NXDOMAIN', 'NOTIMP', 'REFUSED'] },
@@ -95,24 +96,6 @@ export function selectsErrors(matcher: LabelMatcher, values: readonly string[]):
   if (others.length > 0) return others.some(matches) ? 'yes' : 'no';
   if (matcher.operator.startsWith('!')) return 'yes';
   return FAILURE_WORD.test(matcher.value) ? 'presumably' : 'no';
-}
-
-const VALUES_SHOWN = 3;
-
-/**
- * Returns a clause for each matcher that fits none of the series of the selector's metric, with the values that they
- * have.
- */
-export function mismatches(selector: string, series: readonly Readonly<Record<string, string>>[]): string[] {
-  return labelMatchers(selector).flatMap((matcher) => {
-    const { label } = matcher;
-    const values = [...new Set(series.map((labels) => labels[label] ?? ''))].sort();
-    if (values.length === 0 || values.some(compileMatcher(matcher) ?? (() => true))) return [];
-    if (values.every((value) => value === '')) return [`the metric has no label \`${label}\``];
-    const set = values.filter((value) => value !== '');
-    const shown = set.slice(0, VALUES_SHOWN).map((value) => JSON.stringify(value));
-    return [`its \`${label}\` is ${shown.join(', ')}${set.length > VALUES_SHOWN ? ' …' : ''}`];
-  });
 }
 
 /** Replaces each selector of the expression that `instead` has an entry for. */

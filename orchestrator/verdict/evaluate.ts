@@ -102,7 +102,7 @@ function conclude({ expect }: Criterion, rules: readonly QueriedRule[], judgemen
 }
 
 /** The labels that distinguish the rule from others of the same name, such as `severity="critical"`. */
-export function distinguishingLabels(rule: RuleFacts, rules: readonly QueriedRule[]): string {
+export function distinguishingLabels(rule: RuleFacts, rules: readonly Pick<QueriedRule, 'rule'>[]): string {
   return Object.entries(rule.labels)
     .filter(([name, value]) => rules.some((other) => other.rule?.labels[name] !== value))
     .map(([name, value]) => `${name}=${JSON.stringify(value)}`)

@@ -83,14 +83,19 @@ export class ExistingSystem {
     return [...found.values()];
   }
 
+  /** The longest time between two samples among the series of a raw selector; null if none has two. */
+  async intervalMs({ text }: Selector): Promise<number | null> {
+    return slowestCadenceMs((await this.#series(text)).map(timesOf));
+  }
+
   async #shortRange(part: Rule, selector: Selector): Promise<string | null> {
     const { rules, standIns } = this.#options;
-    const { name, text, range } = selector;
+    const { name, range } = selector;
     if (range === '' || name === null || standIns.includes(name)) return null;
     const recorded = rules.recordings.get(name);
     const intervalMs =
       recorded === undefined
-        ? slowestCadenceMs((await this.#series(text)).map(timesOf))
+        ? await this.intervalMs(selector)
         : Math.max(...recorded.map(({ group }) => group.intervalMs));
     return intervalMs === null ? null : shortRange(part, selector, intervalMs);
   }

@@ -1,6 +1,7 @@
 /** Judges a stored run by its alert rules. */
 
 export { compareFindings, findingsSoFar, withFindings } from './conclusion.ts';
+export { findDeadEnd } from './dead_ends/find.ts';
 export { Probe } from './dead_ends/probe.ts';
 export { type NoSeries, whyNoSeries } from './dead_ends/selector.ts';
 export { lookAfterFault, readWatched } from './differences/find.ts';

@@ -22,6 +22,7 @@ import type { PromApi } from '../programs/prometheus/api.ts';
 import { type SeriesAccess, withStoredSeries } from '../programs/prometheus/stored.ts';
 import { withCheckerReasons } from './checker_reasons.ts';
 import { concludeRun } from './conclusion.ts';
+import { withDeadEnds } from './dead_ends/criteria.ts';
 import { findDifferences } from './differences/find.ts';
 import { Routes } from './differences/routes.ts';
 import { judgeAlert, judgeCriterion } from './evaluate.ts';
@@ -216,7 +217,9 @@ async function judgeAll(api: PromApi, context: JudgeContext): Promise<Judged> {
     await mapConcurrently(automatic, RULES_AT_ONCE, async (each) => results.set(each, await lengthened.judge(each)));
     if (asksFaults) ifFaultsLasted = await lengthened.ifFaultsLasted();
   }
-  return { criteria: criteria.map((each) => results.get(each)!), ifFaultsLasted, machine: realTime.run.machine };
+  const judged = criteria.map((each) => results.get(each)!);
+  const checked = await withDeadEnds(judged, reader, options.record, context.teamRules);
+  return { criteria: checked, ifFaultsLasted, machine: realTime.run.machine };
 }
 
 async function realTimeOptions(

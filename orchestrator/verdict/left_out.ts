@@ -14,16 +14,14 @@ import { routeOf } from '../model/routes.ts';
 import type { UnscrapedTarget } from '../model/scrape_targets.ts';
 import type { CriterionResult } from '../model/verdict.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
-import { isAboutErrors, mismatches, OUTCOME } from './error_series.ts';
+import { DEPLOYMENT, whyUnmet } from './dead_ends/matchers.ts';
+import { OF_THE_RUN } from './dead_ends/selector.ts';
+import { isAboutErrors } from './error_series.ts';
 import { tolerated } from './rule_reader.ts';
 
 type Api = Pick<PromApi, 'series' | 'query' | 'metricNames'>;
 type Labels = Readonly<Record<string, string>>;
 
-/** Matches the metrics that do not come from the system. */
-const OF_THE_RUN = /^(k6|gameday)[_:]|^ALERTS/;
-/** Matches the labels that say where a system is deployed. */
-const DEPLOYMENT = /^(env|environment|stage|cluster|namespace|region|zone|datacenter|dc)$/;
 /** Matches the metrics of the requests that a service answers. */
 const OF_REQUESTS = /^(?!.*client).*(request|response|http|grpc)/;
 
@@ -37,6 +35,8 @@ interface Lack {
   readonly mayBeFault?: true;
   /** What the lack has done to the alert; by default it has left it without series. */
   readonly effect?: string;
+  /** Set for a wrong selector. If dead_ends/ has let it pass, it is the spelling for another version. */
+  readonly isMistake?: boolean;
 }
 
 interface RuleLack extends Lack {
@@ -66,7 +66,7 @@ export async function findLacks(
     systemSelectors(rule, rules).some(({ name }) => name !== 'up' && !rules.recordings.has(name!));
   const judged = results.filter(({ result }) => result !== 'inconclusive').flatMap(ownRules);
   const finder = await LackFinder.open(api, record, judged.length > 0 && !judged.some(readsMetrics), idle);
-  for (const result of results) {
+  for (const result of results.filter(({ deadEnd }) => deadEnd === undefined)) {
     const found = await tolerated(() => Promise.all(ownRules(result).map((rule) => finder.ofRule(rule, rules))));
     const applies = !record.scenario.inapplicable?.some(({ alert }) => alert === result.alert);
     const reason = 'value' in found && applies && lackReason(result, found.value);
@@ -154,7 +154,7 @@ class LackFinder {
       const lack =
         (await this.#lackingLoad(selector)) ??
         (empty.includes(selector) ? await this.#ofSelector(selector, recordings) : undefined);
-      const isRequired = needs(rule, rules).selectors.some(({ text }) => text === selector.text);
+      const isRequired = !lack?.isMistake && needs(rule, rules).selectors.some(({ text }) => text === selector.text);
       if (lack !== undefined) lacks.push({ ...lack, selector, isRequired, leavesNothing });
     }
     return lacks;
@@ -262,20 +262,19 @@ class LackFinder {
 
 /** Finds a matcher that no series of the metric meets. One that selects errors may yet be met, if the label is there. */
 function lackingLabel(selector: Selector, series: readonly Labels[]): Lack | undefined {
-  const unmet = labelMatchers(selector.text).find((matcher) => {
-    const { label } = matcher;
-    if (series.some((labels) => meets(labels, matcher))) return false;
-    if (!series.some((labels) => label in labels)) return !/error|exception/i.test(label);
-    if (DEPLOYMENT.test(label)) return true;
-    return !OUTCOME.test(label) && !isAboutErrors({ name: selector.name, text: `{${matcher.text}}` });
-  });
-  if (unmet === undefined) return undefined;
-  return {
-    what: `the run has no ${selector.name} with ${unmet.text}`,
-    detail: mismatches(`{${unmet.text}}`, series)[0],
-    remedy: 'correct the rule, or let the run have such a series',
-    ...(!DEPLOYMENT.test(unmet.label) && { mayBeFault: true }),
-  };
+  for (const matcher of labelMatchers(selector.text)) {
+    if (series.some((labels) => meets(labels, matcher))) continue;
+    const { kind, text } = whyUnmet(selector.name!, matcher, series);
+    if (kind === 'no errors') continue;
+    return {
+      what: `the run has no ${selector.name} with ${matcher.text}`,
+      detail: text,
+      remedy: 'correct the rule, or let the run have such a series',
+      isMistake: kind === 'mistake',
+      ...(!DEPLOYMENT.test(matcher.label) && { mayBeFault: true }),
+    };
+  }
+  return undefined;
 }
 
 /** Returns the Compose service of a target. It is empty unless the target is a node. */

@@ -9,7 +9,7 @@ import type { Statement } from '../../model/evidence.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { durationLiteral } from '../../model/units.ts';
 import { blindSpotsOf, type CriterionResult, type Result } from '../../model/verdict.ts';
-import { describeSlowTraces, whatWasTested } from '../../report/index.ts';
+import { deadEndLines, deadEndsOf, deadEndTitle, describeSlowTraces, whatWasTested } from '../../report/index.ts';
 import { type Colors, headedColumns, resultPaints, shorten } from '../cli/terminal.ts';
 
 export const SYMBOL: Readonly<Record<Result, string>> = { pass: '✔', fail: '✘', inconclusive: '?' };
@@ -34,7 +34,16 @@ export function verdictTable(record: RunRecord, width: number, colors: Colors): 
   const left = blindSpotsOf(verdict).map(({ alert }) => alert);
   const notJudged = left.length === 0 ? [] : [colors.dim(notJudgedLine(left, width))];
   const judged = rows.length === 0 ? [] : [table];
-  return [...traces(record, width, colors), ...judged, ...notJudged, ...evidence(record, width, colors)].join('\n');
+  const below = [...evidence(record, width, colors), ...deadEnds(record, width, colors)];
+  return [...traces(record, width, colors), ...judged, ...notJudged, ...below].join('\n');
+}
+
+function deadEnds(record: RunRecord, width: number, colors: Colors): string[] {
+  return deadEndsOf(record).flatMap(([alert, deadEnd]) => [
+    '',
+    colors.dim(printableLine(deadEndTitle(alert, deadEnd)).replace(/^W/, 'w')),
+    ...deadEndLines(deadEnd, width - 2).map((line) => `  ${line}`),
+  ]);
 }
 
 /** Names as many alerts as fit. */

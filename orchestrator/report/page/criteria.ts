@@ -6,6 +6,7 @@ import { formatRuleValue, isMeasure, labelsText, objectiveText } from '../../inp
 import { formatSeconds } from '../../model/format.ts';
 import type { CriterionResult, Interval } from '../../model/verdict.ts';
 import { CRITERIA_COLUMNS, expectationText, objectivesText } from '../criteria_table.ts';
+import { deadEndFacts } from '../dead_end.ts';
 import {
   expandDescription,
   expandSummary,
@@ -71,9 +72,18 @@ function details(criterion: CriterionResult, { record, runbooks }: ReportInput):
   }`;
 }
 
+function deadEndPlace({ deadEnd }: CriterionResult): Content {
+  if (deadEnd === undefined) return null;
+  const { before, part, after } = deadEnd;
+  const facts = deadEndFacts(deadEnd).map(([label, text]) =>
+    label === '' ? html`<p>${text}</p>` : html`<p><span class="label">${label}</span> <code>${text}</code></p>`,
+  );
+  return html`<pre><code>${before}<mark>${part}</mark>${after}</code></pre>${facts}`;
+}
+
 function whatHappened(criterion: CriterionResult, input: ReportInput): Markup {
   const description = expandDescription(criterion);
-  return html`<p>${renderSentence(criterion.reason)}</p>${times(criterion, loadStart(input.record))}${
+  return html`<p>${renderSentence(criterion.reason)}</p>${deadEndPlace(criterion)}${times(criterion, loadStart(input.record))}${
     description !== null && html`<p><span class="label">the alert says</span> ${renderSentence(description)}</p>`
   }${details(criterion, input)}`;
 }

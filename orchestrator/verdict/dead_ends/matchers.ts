@@ -8,6 +8,8 @@ import { type Labels, labelNames, valuesOf, valuesText } from './probe.ts';
 
 /** Matches the labels that say where a system is deployed. */
 export const DEPLOYMENT = /^(env|environment|stage|cluster|namespace|region|zone|datacenter|dc)$/;
+/** Matches the labels that a Prometheus gives its targets, which may be others at home than in a run. */
+const OF_TARGETS = /^(job|instance|node|app|application|service|pod|container|team)$/;
 /** Matches the labels that many programs set only for a failure. */
 const OF_FAILURES = /error|exception|reason|cause/i;
 /** Matches the metrics of calls, which may have a word in place of a status when no answer came. */
@@ -36,7 +38,7 @@ export function matcherOf(label: string, operator: string, value: string): Label
 export function whyUnmet(metric: string, matcher: LabelMatcher, series: readonly Labels[]): Unmet {
   const { label, value } = matcher;
   const values = valuesOf(label, series).filter((each) => each !== '');
-  const isOfPlace = label === 'job' || label === 'instance' || DEPLOYMENT.test(label);
+  const isOfPlace = OF_TARGETS.test(label) || DEPLOYMENT.test(label);
   if (values.length === 0) {
     const text = `the metric has no label \`${label}\``;
     const meant = withOtherLabel(matcher, series);
@@ -47,10 +49,10 @@ export function whyUnmet(metric: string, matcher: LabelMatcher, series: readonly
   const isBound = label === 'le' || label === 'quantile';
   const text = `its \`${label}\` is ${valuesText(values, isBound ? BOUNDS_SHOWN : undefined)}`;
   if (isBound) return { kind: 'mistake', text, meant: nearestBound(matcher, values) };
-  const meant = withOtherValue(metric, matcher, values) ?? exported(matcher, series);
+  const meant = withOtherValue(metric, matcher, values) ?? (label === 'node' ? undefined : exported(matcher, series));
   if (meant !== undefined) return { kind: 'mistake', text, meant };
   const mayCome = OUTCOME.test(label) || isFailureWord(metric) || isFailureWord(value);
-  return { kind: mayCome && !isOfPlace ? 'no errors' : 'lack', text };
+  return { kind: mayCome && !/^(job|instance)$/.test(label) && !DEPLOYMENT.test(label) ? 'no errors' : 'lack', text };
 }
 
 /** Whether the matcher selects one of the values, or would select a failure of a program that has them. */
@@ -67,7 +69,8 @@ function withOtherLabel({ label, operator, value }: LabelMatcher, series: readon
   const plain = (name: string) => stem(name.replaceAll(/[^a-z\d]/gi, ''));
   const isAlike = (name: string) => plain(name) === plain(label) || isTypo(name, label);
   const others = labelNames(series).map((name) => matcherOf(name, operator, value));
-  const mayBeMeant = ({ label: name }: LabelMatcher) => !DEPLOYMENT.test(label) && !/^(job|le|node)$/.test(name);
+  const mayBeMeant = ({ label: name }: LabelMatcher) =>
+    !DEPLOYMENT.test(label) && !/^(job|instance|le|node)$/.test(name);
   const hasValue = (other: LabelMatcher) =>
     OF_FAILURES.test(label)
       ? valuesOf(other.label, series).includes(value)
@@ -94,7 +97,10 @@ function nearestBound({ label, operator, value }: LabelMatcher, values: readonly
 
 function withOtherValue(metric: string, matcher: LabelMatcher, values: readonly string[]): LabelMatcher | undefined {
   const { label, operator, value } = matcher;
-  if (operator.startsWith('!') || value === '' || fits(matcher, values)) return undefined;
+  if (operator.startsWith('!') || value === '') return undefined;
+  const inOtherCase = values.find((each) => each.toLowerCase() === value.toLowerCase());
+  if (inOtherCase !== undefined) return matcherOf(label, '=', inOtherCase);
+  if (fits(matcher, values)) return undefined;
   const asPattern = (pattern: string) => matcherOf(label, '=~', pattern);
   const isOutcome = OUTCOME.test(label);
   const patterns = [
@@ -121,8 +127,10 @@ function otherNotations(metric: string, value: string, values: readonly string[]
   const seen = (pattern: RegExp) => values.filter((each) => pattern.test(each));
   if (classes.every((each) => each !== undefined)) {
     const each = (rest: string) => [...new Set(classes)].map((digit) => digit + rest).join('|');
-    const isNumbers = seen(/^\d/).length > 0;
-    return isNumbers ? [each('..')] : values.filter(isFailureWord);
+    // A status that has not come yet is no mistake.
+    if (seen(/^\d{3}$/).length > 0) return /^[\d.|]+$/.test(value) && /\d[\d.]{2}/.test(value) ? [] : [each('..')];
+    if (seen(/^\dxx$/i).length > 0) return [each('..')];
+    return seen(/^(ok|success)/i).length > 0 ? values.filter(isFailureWord) : [];
   }
   const isBesideStatus = isGeneralFailure(value) && seen(/^5(\d\d|xx)$/i).length > 0 && !OF_CALLS.test(metric);
   return isBesideStatus ? ['5..'] : [];

@@ -52,12 +52,23 @@ function readName(text: string): Name {
   const isFiller = (word: string) =>
     word === '' || FILLER.test(word) || TIME_UNIT.test(word) || (all.includes('http') && HTTP_FILLER.test(word));
   const timeUnit = all.some((word) => TIME_UNIT.test(word)) ? 'time' : undefined;
+  const unit = all.includes('bytes') ? 'bytes' : timeUnit;
   return {
     text,
     words: all.filter((word) => !isFiller(word)).map(stem),
     part: /_(bucket|sum)$/.exec(text)?.[1],
-    unit: all.includes('bytes') ? 'bytes' : timeUnit,
+    unit: text.endsWith('_count') ? undefined : unit,
   };
+}
+
+function isCounter(name: string): boolean {
+  return /_(total|count)$/.test(name);
+}
+
+/** Whether two names have different units of time, so that a limit for one is wrong for the other. */
+export function differInUnit(one: string, other: string): boolean {
+  const [first, second] = [one, other].map((name) => /_(seconds|(?:milli|micro|nano)seconds|ms)(_|$)/.exec(name)?.[1]);
+  return first !== undefined && second !== undefined && first !== second && !/_count$/.test(one);
 }
 
 /** Returns the names that are the given one in another spelling, the nearest first. */
@@ -69,6 +80,8 @@ export function twinsOf(name: string, names: readonly string[]): string[] {
     // Only a rule gives a name with colons, so that it cannot come later as a counter does.
     if (name.includes(':') && text.includes(':') && distance(name, text) <= 2) return true;
     if (part !== wanted.part || (unit ?? wanted.unit) !== (wanted.unit ?? unit)) return false;
+    // A count of things is not their duration or size.
+    if (wanted.unit !== undefined && unit === undefined && isCounter(text) !== isCounter(name)) return false;
     if (text.endsWith(`_${name}`) && name.split('_').length > 2) return isNamespace(text.slice(0, -name.length - 1));
     const onlyWanted = wanted.words.filter((word) => !words.includes(word));
     const onlyFound = words.filter((word) => !wanted.words.includes(word));

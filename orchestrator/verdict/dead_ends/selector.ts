@@ -10,7 +10,7 @@ import {
 import { meets } from '../../inputs/rules/matching.ts';
 import { isAboutErrors } from '../error_series.ts';
 import { type Unmet, whyUnmet } from './matchers.ts';
-import { nearestName, twinsOf } from './names.ts';
+import { differInUnit, nearestName, twinsOf } from './names.ts';
 import type { Labels, Probe } from './probe.ts';
 
 export interface NoSeries extends Unmet {
@@ -81,12 +81,12 @@ async function whyNoMetric(probe: Probe, name: string, selector: string): Promis
     (await probe.series(byName(other))).some((labels) => isOfTarget(labels, matchers));
   const absent = `there is no metric \`${name}\``;
   const base = name.replace(/_bucket$/, '');
-  if (base === name && names.includes(`${name}_bucket`) && (await isExported(`${name}_bucket`)))
-    return {
-      kind: 'mistake',
-      text: `${absent}: it is a histogram, whose series end in \`_bucket\`, \`_sum\` and \`_count\``,
-    };
-  if (base !== name && !names.includes(name)) {
+  if (base === name && names.includes(`${name}_bucket`) && (await isExported(`${name}_bucket`))) {
+    const text = `${absent}: it is a histogram, whose series end in \`_bucket\`, \`_sum\` and \`_count\``;
+    const isOfSummary = matchers.some(({ label }) => label === 'quantile');
+    return { kind: 'mistake', text, mended: isOfSummary ? undefined : renamed(selector, `${name}_count`) };
+  }
+  if (base !== name) {
     const other = [base, `${base}_count`].find((each) => names.includes(each));
     if (other !== undefined && (await isExported(other)))
       return {
@@ -97,7 +97,8 @@ async function whyNoMetric(probe: Probe, name: string, selector: string): Promis
   for (const twin of twinsOf(name, names)) {
     if (!(await isExported(twin))) continue;
     const mended = renamed(selector, twin);
-    return { kind: 'mistake', text: `${absent}; the nearest name is \`${twin}\``, mended };
+    const unit = differInUnit(name, twin) ? ', whose unit needs another limit' : '';
+    return { kind: 'mistake', text: `${absent}; the nearest name is \`${twin}\`${unit}`, mended };
   }
   const near = nearestName(name, names);
   return {

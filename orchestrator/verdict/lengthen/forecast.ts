@@ -148,10 +148,8 @@ export class Forecast {
     if (outlook.kind === 'fires' && awaitsJob !== undefined && (situation.fault === undefined || outlook.afterMs < 0))
       return { kind: 'unable', because: `it cannot be stretched: ${awaitsJob}` };
     if (outlook.kind === 'unable' && outlook.missing !== undefined) {
-      const mismatches = await measured.mismatches(outlook.missing);
-      return mismatches.length === 0
-        ? outlook
-        : { ...outlook, because: `${outlook.because} (${mismatches.join('; ')})` };
+      const mismatch = await measured.mismatch(outlook.missing);
+      return mismatch === undefined ? outlook : { ...outlook, because: `${outlook.because} (${mismatch})` };
     }
     const because =
       outlook.kind === 'fires'

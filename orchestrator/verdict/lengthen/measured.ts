@@ -5,7 +5,9 @@ import { type AlertingRule, dependencies } from '../../inputs/rules/rule_set.ts'
 import type { Span } from '../../model/verdict.ts';
 import type { MatrixSeries } from '../../programs/prometheus/api.ts';
 import { keyOf } from '../../programs/prometheus/pieces.ts';
-import { errorSelector, mismatches, selectsErrors } from '../error_series.ts';
+import { type Labels, Probe } from '../dead_ends/probe.ts';
+import { whyNoSeries } from '../dead_ends/selector.ts';
+import { errorSelector, selectsErrors } from '../error_series.ts';
 import { judgedExpression } from '../materialise.ts';
 import { type RuleReaderOptions, tolerated } from '../rule_reader.ts';
 import { type KindHints, Ticks, type Track, toTracks } from './tracks.ts';
@@ -28,7 +30,7 @@ export class Measured {
   readonly #options: RuleReaderOptions;
   readonly #isCounter: KindHints['isCounter'];
   readonly #series = new Map<string, Promise<MatrixSeries[]>>();
-  readonly #labels = new Map<string, Promise<Record<string, string>[]>>();
+  readonly #probe: Probe;
 
   /** @param options those of the reader in real time, whose recording rules are computed */
   constructor(options: RuleReaderOptions, isCounter: KindHints['isCounter']) {
@@ -37,6 +39,8 @@ export class Measured {
     this.ticks = new Ticks({ fromMs: loading.from - IDLE_TICKS * stepMs, toMs: window.to, stepMs });
     this.#options = options;
     this.#isCounter = isCounter;
+    const rewrite = (expr: string) => judgedExpression(parseExpression(expr), options.rules);
+    this.#probe = new Probe({ api: options.api, span: options.data, rewrite });
   }
 
   /** The part of the load in which requests were sent. */
@@ -76,22 +80,16 @@ export class Measured {
     return accepted;
   }
 
-  /** Says which labels of a selector fit no series of its metric. */
-  async mismatches(selector: string): Promise<string[]> {
-    const { name } = selectorsOf(parseExpression(selector))[0]!;
-    return mismatches(selector, await this.labelSets(`{${JSON.stringify(name)}}`));
+  /** Says what is wrong with a selector that matches nothing, if the other series show it. */
+  async mismatch(selector: string): Promise<string | undefined> {
+    const found = await tolerated(() => whyNoSeries(this.#probe, selector));
+    const why = 'value' in found ? found.value : undefined;
+    return why?.matcher !== undefined || why?.kind === 'mistake' ? why.text : undefined;
   }
 
   /** The label sets that a selector matched at some time of the run. */
-  labelSets(selector: string): Promise<Record<string, string>[]> {
-    const { api, rules, data } = this.#options;
-    const ask = async () => {
-      const found = await tolerated(() =>
-        api.series([judgedExpression(parseExpression(selector), rules)], data.from, data.to),
-      );
-      return 'value' in found ? found.value : [];
-    };
-    if (!this.#labels.has(selector)) this.#labels.set(selector, ask());
-    return this.#labels.get(selector)!;
+  async labelSets(selector: string): Promise<Labels[]> {
+    const found = await tolerated(() => this.#probe.series(selector));
+    return 'value' in found ? found.value : [];
   }
 }

@@ -1,0 +1,175 @@
+/** Finds the conditions that have no result just when they should have one. */
+
+import type { SyntaxNode } from '@lezer/common';
+import {
+  binaryOperands,
+  calledFunction,
+  isAbsent,
+  isComparison,
+  isUnfiltered,
+  operands,
+  textOf,
+} from '../../inputs/rules/expression.ts';
+import { evaluateConstant, type Part, partsIn, withoutParentheses } from '../../inputs/rules/stretch/parts.ts';
+import { isAboutErrors } from '../error_series.ts';
+import {
+  aggregationOf,
+  editedPart,
+  type Found,
+  opened,
+  operatorOf,
+  replacing,
+  resolved,
+  type Site,
+  selectorsIn,
+} from './site.ts';
+
+/** A comparison that filters a vector by a number. */
+interface Threshold {
+  readonly value: SyntaxNode;
+  readonly limit: number;
+  readonly holdsFor: (value: number) => boolean;
+}
+
+const COMPARE: Readonly<Record<string, (a: number, b: number) => boolean>> = {
+  Eql: (a, b) => a === b,
+  Neq: (a, b) => a !== b,
+  Gtr: (a, b) => a > b,
+  Gte: (a, b) => a >= b,
+  Lss: (a, b) => a < b,
+  Lte: (a, b) => a <= b,
+};
+
+function thresholdOf({ node: outer, text }: Part): Threshold | undefined {
+  const node = withoutParentheses(outer);
+  if (!isComparison(node) || node.getChild('BoolModifier') !== null) return undefined;
+  const [left, right] = binaryOperands(node);
+  const [first, second] = [left, right].map((side) => evaluateConstant({ node: side, text })) as [number, number];
+  const compare = COMPARE[operatorOf(node).name]!;
+  if (!Number.isNaN(second)) return { value: left, limit: second, holdsFor: (value) => compare(value, second) };
+  return Number.isNaN(first) ? undefined : { value: right, limit: first, holdsFor: (value) => compare(first, value) };
+}
+
+/** Whether the part counts series or samples, as `sum(up == 1)` does, too. */
+function isCount({ node, text }: Part): boolean {
+  if (aggregationOf(node, text) === 'count' || calledFunction(node, text) === 'count_over_time') return true;
+  const filter = aggregationOf(node, text) === 'sum' ? thresholdOf({ node: operands(node)[0]!, text }) : undefined;
+  return filter?.limit === 1 && filter.holdsFor(1) && !filter.holdsFor(0) && !filter.holdsFor(2);
+}
+
+export async function countOfNothing(site: Site): Promise<Found | undefined> {
+  const { node, text, probe, alternatives, faults = [] } = site;
+  const threshold = isComparison(node) ? thresholdOf(site) : undefined;
+  if (threshold === undefined || !threshold.holdsFor(0)) return undefined;
+  const { value, limit, holdsFor } = threshold;
+  const count = resolved({ node: value, text }, site);
+  if (!isCount(count) || alternatives.flatMap(partsIn).some((part) => isAbsent(part.node, part.text))) return undefined;
+  const written = textOf(value, text);
+  const isFiltered = !isUnfiltered(count.node, count.text);
+  const isGrouped = count.node.name !== 'AggregateExpr' || count.node.getChild('AggregateModifier') !== null;
+  const ofGroups = isFiltered ? `0 * ${opened(count)}` : undefined;
+  const zero = isGrouped ? ofGroups : 'vector(0)';
+  const found = {
+    at: node,
+    cause: 'a count of no series is no result, and not 0',
+    mend: zero === undefined ? undefined : [replacing(value, `(${written} or ${zero})`)],
+    advice: zero === undefined ? 'ask with `absent` or `absent_over_time`' : undefined,
+  };
+  if (![1, Math.floor(limit) + 1].some(holdsFor)) return (await probe.hasValue(opened(count))) ? found : undefined;
+  if (!isFiltered || faults.length === 0 || (await probe.hasValue(textOf(node, text)))) return undefined;
+  const vanished = `(${opened(count)}) unless (${textOf(count.node, count.text)})`;
+  for (const fault of faults)
+    if ((await probe.results(vanished, fault)).length > 0)
+      return { ...found, when: 'when none is left, as in a fault of this run' };
+  return undefined;
+}
+
+export async function neverAbsent(site: Site): Promise<Found | undefined> {
+  const { node, text, probe } = site;
+  const threshold = isComparison(node) ? thresholdOf(site) : undefined;
+  if (threshold !== undefined && isAbsent(withoutParentheses(threshold.value), text) && !threshold.holdsFor(1)) {
+    const mend = [replacing(node, textOf(threshold.value, text))];
+    return { at: node, cause: '`absent` is 1 or has no result, so this comparison is never true', mend };
+  }
+  if (calledFunction(node, text) !== 'absent') return undefined;
+  const argument = resolved({ node: operands(node)[0]!, text }, site);
+  const inner = textOf(argument.node, argument.text);
+  if (!/\b(vector|absent)/.test(inner) || isAbsent(argument.node, argument.text)) return undefined;
+  if (!(await probe.hasValueWithoutSeries(inner)) || (await probe.hasValue(textOf(node, text)))) return undefined;
+  const isDefault = argument.text === text && argument.node.getChild('Or') !== null;
+  if (isDefault && !isUnfiltered(operands(argument.node)[0]!, text)) return undefined;
+  if (!isDefault && !isUnfiltered(argument.node, argument.text)) return undefined;
+  return {
+    at: operands(node)[0]!,
+    cause: 'what `absent` looks at has a value even without any series',
+    mend: isDefault ? [replacing(argument.node, textOf(operands(argument.node)[0]!, text))] : undefined,
+  };
+}
+
+/** `vector(0) or sum(x)` is always 0. */
+export async function defaultFirst({ node, text, probe }: Site): Promise<Found | undefined> {
+  if (node.getChild('Or') === null) return undefined;
+  const [left, right] = binaryOperands(node);
+  if (calledFunction(withoutParentheses(left), text) !== 'vector') return undefined;
+  const series = await probe.results(textOf(right, text));
+  if (series.length === 0 || series.some((labels) => Object.keys(labels).length > 0)) return undefined;
+  return {
+    at: operatorOf(node),
+    cause: 'the left side of `or` always has a value, which hides that of the right side',
+    mend: [replacing(left, textOf(right, text)), replacing(right, textOf(left, text))],
+  };
+}
+
+/**
+ * `unless` asks whether a series exists, whatever its value. That is right for a series that exists only at times, and
+ * for a rule that reports a missing one. It is wrong for a flag that is 0, or for a measurement.
+ */
+export async function removesAll(site: Site): Promise<Found | undefined> {
+  const { node, text, probe } = site;
+  if (node.getChild('Unless') === null) return undefined;
+  const [left, right] = binaryOperands(node);
+  const exception = resolved({ node: right, text }, site);
+  if (isUnfiltered(left, text) || !isUnfiltered(exception.node, exception.text)) return undefined;
+  const [ofLeft, ofRight] = [left, right].map((side) => selectorsIn({ node: side, text }));
+  const isAboutPresence = ofLeft!.every(({ name }) => /(^|_)(up|info)$/.test(name ?? ''));
+  if (ofRight!.some(({ offset }) => offset !== '') || ofLeft!.some(({ offset }) => offset !== '')) return undefined;
+  const inner = textOf(right, text);
+  const isSame = ofRight!.every((selector) => ofLeft!.some((each) => each.text === selector.text));
+  if (isAboutPresence && !isSame && thresholdOf({ node: left, text })?.holdsFor(1) !== false) return undefined;
+  const openLeft = opened({ node: left, text });
+  if (!(await probe.hasValue(openLeft))) return undefined;
+  const isOff = (await probe.hasValue(`(${inner}) == 0`)) && !(await probe.hasValue(`(${inner}) != 0`));
+  if (!isSame && !isOff) return undefined;
+  if (await probe.hasValue(editedPart(site, [replacing(left, openLeft)]))) return undefined;
+  return {
+    at: { from: operatorOf(node).from, to: node.to },
+    cause: `\`unless\` removes every series, since its right side always has a match${isOff ? ', although its value is 0' : ''}`,
+    mend: isOff ? [replacing(right, right.name === 'BinaryExpr' ? `(${inner}) > 0` : `${inner} > 0`)] : undefined,
+    advice: isOff ? undefined : 'give the right side a condition',
+  };
+}
+
+/** A counter that is created by its first failure begins at 1, and has not risen. */
+export async function missesFirstFailure(site: Site): Promise<Found | undefined> {
+  const { node, text, probe, alternatives } = site;
+  const threshold = isComparison(node) ? thresholdOf(site) : undefined;
+  if (threshold?.limit !== 0 || threshold.holdsFor(0) || !threshold.holdsFor(1)) return undefined;
+  let call = withoutParentheses(threshold.value);
+  while (/^(sum|max)$/.test(aggregationOf(call, text))) call = withoutParentheses(operands(call)[0]!);
+  const name = calledFunction(call, text);
+  if (!/^(i?rate|increase)$/.test(name) || operands(call)[0]!.name !== 'MatrixSelector') return undefined;
+  const selector = selectorsIn(site)[0]!;
+  const isCovered = alternatives.flatMap(selectorsIn).some((each) => each.name === selector.name);
+  if (!site.isAlive || isCovered || !(isAboutErrors(selector) || /"5(\d\d|\.\.|xx)"/.test(selector.text)))
+    return undefined;
+  const before = `offset ${2 * probe.stepMs}ms`;
+  const begun = `(${selector.text} > 0 unless ${selector.text} ${before}) and on (job, instance) up ${before} == 1`;
+  if ((await probe.hasValue(textOf(node, text))) || !(await probe.hasValue(begun))) return undefined;
+  const isNew = `(${selector.text} > 0 unless ${selector.text} offset ${selector.range.slice(1, -1)})`;
+  return {
+    at: call,
+    when: 'on a first failure, and has missed one in this run',
+    cause: `the series of \`${selector.name}\` begins with that failure, so \`${name}\` sees no rise`,
+    mend: [replacing(call, `(${isNew} or ${textOf(call, text)})`)],
+  };
+}

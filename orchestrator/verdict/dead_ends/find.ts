@@ -1,0 +1,267 @@
+/**
+ * Finds the place in an expression where data go in and nothing comes out, other than at a threshold. Prometheus
+ * evaluates the parts, the innermost first. An expression that has a number before its thresholds costs one query.
+ */
+
+import type { SyntaxNode } from '@lezer/common';
+import {
+  binaryOperands,
+  calledFunction,
+  type Edit,
+  type Expression,
+  edited,
+  isAbsent,
+  isComparison,
+  labelMatchers,
+  operands,
+  readExpression,
+  textOf,
+} from '../../inputs/rules/expression.ts';
+import { meets } from '../../inputs/rules/matching.ts';
+import { isScalar } from '../../inputs/rules/required_series.ts';
+import type { RecordingRule } from '../../inputs/rules/rule_set.ts';
+import { evaluateConstant, type Part, partsIn, withoutParentheses } from '../../inputs/rules/stretch/parts.ts';
+import type { DeadEnd } from '../../model/verdict.ts';
+import { tolerated } from '../rule_reader.ts';
+import { countOfNothing, defaultFirst, missesFirstFailure, neverAbsent, removesAll } from './conditions.ts';
+import { neverMatches } from './joins.ts';
+import { twinsOf } from './names.ts';
+import type { Probe } from './probe.ts';
+import { type NoSeries, OF_THE_RUN, whyNoSeries } from './selector.ts';
+import {
+  type Check,
+  type Found,
+  numbersOf,
+  opened,
+  replacing,
+  type Site,
+  type Surroundings,
+  selectorsIn,
+} from './site.ts';
+import { meetsItself, quantileWithoutBuckets, rangeTooShort, scalarOfSeveral, sumOfNaN } from './values.ts';
+
+const CHECKS: readonly Check[] = [
+  wrongSelector,
+  rangeTooShort,
+  quantileWithoutBuckets,
+  scalarOfSeveral,
+  sumOfNaN,
+  neverMatches,
+  meetsItself,
+  countOfNothing,
+  neverAbsent,
+  defaultFirst,
+  removesAll,
+  missesFirstFailure,
+];
+
+/** One mend may uncover the next mistake, as when a name is misspelt on both sides of a ratio. */
+const MENDS_MAX = 5;
+
+/**
+ * Returns the first dead end, with a mend that Prometheus has evaluated. A part that Prometheus refuses to evaluate has
+ * none. Throws like `PromApi` if Prometheus does not answer.
+ */
+export async function findDeadEnd(probe: Probe, expr: string, around: Surroundings = {}): Promise<DeadEnd | undefined> {
+  const search = (expression: Expression) => new Search(probe, around).inExpression(expression);
+  const expression = readExpression(expr);
+  const found = await search(expression);
+  if (found === undefined) return undefined;
+  const { at, within, cause, when, sides, advice } = found;
+  const { text } = within?.expression ?? expression;
+  let mended = text;
+  let left: Found | undefined = found;
+  for (let round = 0; round < MENDS_MAX && left?.mend !== undefined && (round === 0 || !left.within); round++) {
+    mended = edited(mended, left.mend);
+    left = await search(readExpression(mended));
+  }
+  const holds = mended === text ? undefined : await tolerated(() => probe.hasValue(mended));
+  const isMended = holds !== undefined && 'value' in holds;
+  const cuts = editsOfRun(text);
+  const piece = (from: number, to: number) =>
+    edited(
+      text.slice(0, to),
+      cuts.filter((cut) => cut.from >= from && cut.to <= to),
+    ).slice(from);
+  return {
+    recordingRule: within?.name,
+    before: piece(0, at.from),
+    part: piece(at.from, at.to),
+    after: piece(at.to, text.length),
+    when: when || undefined,
+    cause,
+    sides,
+    advice,
+    mended: isMended ? edited(mended, editsOfRun(mended)).trim() : undefined,
+    wouldHold: isMended && left === undefined && within === undefined ? holds.value : undefined,
+  };
+}
+
+/** Returns the edits that take out what a run adds to the team's rules, so that a reader finds their own text. */
+function editsOfRun(expr: string): Edit[] {
+  const { root, text } = readExpression(expr);
+  const matchers = [...text.matchAll(/\{job!="gameday"\}|job!="gameday", /g)];
+  const wrappers = partsIn({ node: root, text }).flatMap(({ node }) => {
+    if (calledFunction(node, text) !== 'label_replace') return [];
+    const [inner] = operands(node) as [SyntaxNode];
+    if (text.slice(inner.to, node.to) !== ', "node", "", "node", "[0-9]+")') return [];
+    return [replacing({ from: node.from, to: inner.from }, ''), replacing({ from: inner.to, to: node.to }, '')];
+  });
+  return [
+    ...wrappers,
+    ...matchers.map(({ index, 0: { length } }) => replacing({ from: index, to: index + length }, '')),
+  ];
+}
+
+type Outside = Pick<Site, 'isAlive' | 'threshold' | 'alternatives'>;
+
+class Search {
+  readonly #probe: Probe;
+  readonly #around: Surroundings;
+  readonly #recorded = new Map<RecordingRule, Found | undefined>();
+
+  constructor(probe: Probe, around: Surroundings) {
+    this.#probe = probe;
+    this.#around = around;
+  }
+
+  async inExpression(
+    { root, text, unreadAt }: Expression,
+    outside: Outside = { isAlive: false, alternatives: [] },
+  ): Promise<Found | undefined> {
+    if (unreadAt !== undefined) return undefined;
+    return this.#inBranch({ ...this.#around, ...outside, probe: this.#probe, node: root, text });
+  }
+
+  /** Looks into a part that may be dead while all around it lives. */
+  async #inBranch(site: Site): Promise<Found | undefined> {
+    const { node, text, probe, hasFailed } = site;
+    const isAsked = !site.isAlive && !hasFailed && !isScalar(node, text) && selectorsIn(site).length > 0;
+    const alive = isAsked ? await tolerated(() => probe.hasValueMidway(numbersOf(opened(site)))) : undefined;
+    return this.#inPart({ ...site, isAlive: site.isAlive || (alive !== undefined && 'value' in alive && alive.value) });
+  }
+
+  async #inPart(site: Site): Promise<Found | undefined> {
+    const inner = site.node.name === 'VectorSelector' ? await this.#inRecordings(site) : await this.#inOperands(site);
+    if (inner !== undefined) return inner;
+    for (const check of CHECKS) {
+      const found = await tolerated(() => check(site));
+      if ('value' in found && found.value !== undefined) return found.value;
+    }
+    return undefined;
+  }
+
+  async #inOperands(site: Site): Promise<Found | undefined> {
+    const { node, text, alternatives } = site;
+    // Where nothing comes out within `absent` or on the right of `unless`, the rule fires more and not less.
+    if (isAbsent(node, text)) return undefined;
+    const all = operands(node).slice(0, node.getChild('Unless') === null ? undefined : 1);
+    const threshold = isComparison(node) ? { node, text } : site.threshold;
+    for (const operand of all) {
+      const inner = { ...site, node: operand, threshold };
+      const others = all.filter((other) => other !== operand).map((other) => ({ node: other, text }));
+      let found: Found | undefined;
+      if (node.getChild('Or') !== null) {
+        const more = others.filter((other) => !isZero(other));
+        found = await this.#inBranch({ ...inner, isAlive: false, alternatives: [...alternatives, ...more] });
+        if (found !== undefined && !others.every(isZero)) found = { when: 'on one side of its `or`', ...found };
+      } else if (calledFunction(node, text) === 'scalar') found = await this.#inBranch({ ...inner, isAlive: false });
+      else found = await this.#inPart(inner);
+      if (found !== undefined) return found;
+    }
+    return undefined;
+  }
+
+  /** A recorded series is dead if all rules are that could give it. */
+  async #inRecordings(site: Site): Promise<Found | undefined> {
+    const rules = fittingRecordings(site);
+    let first: Found | undefined;
+    for (const rule of rules) {
+      if (!this.#recorded.has(rule)) {
+        // The entry also ends a circle of rules.
+        this.#recorded.set(rule, undefined);
+        const found = await this.inExpression(rule.expression, {
+          isAlive: site.isAlive && rules.length === 1,
+          threshold: site.threshold,
+          alternatives: site.alternatives,
+        });
+        this.#recorded.set(rule, found && { within: rule, ...found });
+      }
+      if (this.#recorded.get(rule) === undefined) return undefined;
+      first ??= this.#recorded.get(rule);
+    }
+    return first;
+  }
+}
+
+/** Whether the part is a default such as `vector(0)` or `0 * requests`. */
+function isZero({ node: outer, text }: Part): boolean {
+  const node = withoutParentheses(outer);
+  if (calledFunction(node, text) === 'vector') return true;
+  return (
+    node.getChild('Mul') !== null && binaryOperands(node).some((side) => evaluateConstant({ node: side, text }) === 0)
+  );
+}
+
+/** The rules that record the selector's metric, without those whose own labels contradict it. */
+function fittingRecordings(site: Site): RecordingRule[] {
+  const { name, text } = selectorsIn(site)[0]!;
+  const rules = site.recordings?.get(name ?? '') ?? [];
+  const matchers = rules.length === 0 ? [] : labelMatchers(text);
+  return rules.filter(({ labels }) => matchers.every((each) => !(each.label in labels) || meets(labels, each)));
+}
+
+async function wrongSelector(site: Site): Promise<Found | undefined> {
+  const { node, text, probe, recordings } = site;
+  if (site.isAlive || node.name !== 'VectorSelector') return undefined;
+  const { name } = selectorsIn(site)[0]!;
+  if (name === null || OF_THE_RUN.test(name)) return undefined;
+  const why = await whyNoSeries(probe, textOf(node, text));
+  if (why === undefined) return undefined;
+  if (recordings?.has(name)) {
+    const { matcher } = why;
+    const rules = fittingRecordings(site);
+    // A recording rule that had nothing to record is no mistake.
+    if (matcher === undefined || rules.some(({ labels }) => matcher.label in labels)) return undefined;
+    if (await dropsLabel(site, rules, matcher.label))
+      return {
+        at: node,
+        cause: `${why.text}, since its recording rule drops it`,
+        advice: `keep \`${matcher.label}\` in that rule`,
+      };
+  }
+  if (why.kind !== 'mistake' || (await isForOtherVersion(site, name, why))) return undefined;
+  return { at: node, cause: why.text, mend: why.mended === undefined ? undefined : [replacing(node, why.mended)] };
+}
+
+/** Whether the series that the rules read have the label, and those that they record do not. */
+async function dropsLabel({ probe }: Site, rules: readonly RecordingRule[], label: string): Promise<boolean> {
+  const hasLabel = async (selector: string) => (await probe.series(selector)).some((labels) => label in labels);
+  for (const { name, expression } of rules) {
+    const read = selectorsIn({ node: expression.root, text: expression.text });
+    if (
+      textOf(expression.root, expression.text).match(/\w+/g)?.includes(label) &&
+      !/\b(without|ignoring)\b/.test(expression.text)
+    )
+      continue;
+    for (const { text } of read) if ((await hasLabel(text)) && !(await hasLabel(name))) return true;
+  }
+  return false;
+}
+
+/** Whether the other side of an `or` is the selector as this system needs it. */
+async function isForOtherVersion(site: Site, name: string, { matcher, meant }: NoSeries): Promise<boolean> {
+  const family = (metric: string) => metric.replace(/_(bucket|count|sum)$/, '');
+  for (const other of site.alternatives.flatMap(selectorsIn)) {
+    if (other.name === null) continue;
+    const isRelated = family(other.name) === family(name) || twinsOf(name, [other.name]).length > 0;
+    if (other.name !== name && isRelated && (await site.probe.series(other.text)).length > 0) return true;
+    if (other.name !== name || matcher === undefined) continue;
+    const own = labelMatchers(textOf(site.node, site.text)).map(({ label }) => label);
+    const isMeant = labelMatchers(other.text).some(({ label, value }) =>
+      meant?.label === matcher.label ? label === meant.label && value === meant.value : !own.includes(label),
+    );
+    if (isMeant) return true;
+  }
+  return false;
+}
