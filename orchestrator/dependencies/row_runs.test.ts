@@ -87,8 +87,8 @@ test('an interruption removes a stack that no run is using, and starts no furthe
 });
 
 const situation = { fault: 'f', played: { from: 0, to: 8000 } };
-const answer = { outlooks: [{ situation, outlook: { kind: 'unable', because: '' } }] };
-const TOO_FEW_SCRAPES = ifFaultLasted([answer] as never, {} as never, 5000).reason;
+const answer = { tickMs: 5000, outlooks: [{ situation, outlook: { kind: 'unable', because: '' } }] };
+const TOO_FEW_SCRAPES = ifFaultLasted([answer] as never, {} as never).reason;
 const rising = (afterMs: number) => {
   const approach = { condition: { value: 'queue' }, perMinute: 2000, limit: 1000, afterMs };
   return [

@@ -8,6 +8,7 @@ import { findSlowSpan } from './slow_span.ts';
 
 const BAR = { min: 10, max: 40 };
 const NAME_MAX = 32;
+const SOURCE_MAX = 20;
 const SLOW_MARK = '◀ slow';
 
 /** Returns the slowest traces of a run as text that is at most `width` columns wide, for the terminal and for Markdown. */
@@ -22,8 +23,8 @@ export function describeSlowTraces(record: RunRecord, width: number) {
   }));
 }
 
-export function slowTitle({ alerts }: SlowTraces): string {
-  return `Slowest traces of ${alerts.join(', ')}`;
+export function slowTitle({ alerts, haveFailed }: SlowTraces): string {
+  return `${haveFailed ? 'Failed' : 'Slowest'} traces of ${alerts.join(', ')}`;
 }
 
 export function activeFaultsText({ faults }: SlowTraces): string {
@@ -69,6 +70,7 @@ export function waterfallRows(waterfall: Waterfall) {
 export function waterfallLines(waterfall: Waterfall, width: number): string[] {
   const rows = waterfallRows(waterfall).map((row) => ({
     ...row,
+    source: row.source.slice(0, SOURCE_MAX),
     name: (' '.repeat(row.depth) + row.name).slice(0, NAME_MAX),
     note: [row.isSlow && SLOW_MARK, row.error].filter(Boolean).join(', '),
   }));

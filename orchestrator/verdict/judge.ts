@@ -75,7 +75,7 @@ export async function judgeRun({ directory, registry, ...options }: JudgedRun): 
     environment: registry.environment(),
     onProcess: (pid) => registry.add('prometheus (judge)', pid),
   });
-  const slow = await slowTraces(verdict.criteria, record.faults, (take) => eachSpan(directory.path, take, signal));
+  const slow = await slowTraces(verdict, record, (take) => eachSpan(directory.path, take, signal));
   return { ...verdict, slowTraces: slow.length > 0 ? slow : undefined };
 }
 
@@ -230,10 +230,14 @@ async function realTimeOptions(
   const { window } = phases;
   const { observed, scrapeIntervalMs = configuration.scrapeIntervalMs } = record;
   const data = { from: observed?.dataFrom ?? record.startedAt, to: window.to };
+  const lateMs = Math.max(
+    0,
+    ...(record.pushed?.sources ?? []).map((each) => each.lateMs - configuration.queryOffsetMs),
+  );
   const live =
     options.live === false || observed !== undefined || record.simulated !== undefined
       ? null
-      : { rules: liveRules, heartbeats: await readHeartbeats(api, data.from, data.to) };
+      : { rules: liveRules, heartbeats: await readHeartbeats(api, data.from, data.to), lateMs };
   const run: RunFacts = {
     ...phases,
     faults: faultWindows(record, window.to),

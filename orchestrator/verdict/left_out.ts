@@ -1,13 +1,20 @@
 /**
  * What Gameday left out cannot pass. This finds the system's own alerts that had no series because the run lacks a job,
- * a label or a service, or that are about the requests of a service without load. A counter of
+ * a label or a service, that are about the requests of a service without load, or whose pushes were too few. A counter of
  * errors that does not exist yet is no such case.
  */
 import { listText } from '../../basics/list_text.ts';
 import { labelMatchers, type Selector, selectorsOf } from '../inputs/rules/expression.ts';
 import { lackingProgram, lackingTarget, notJudgedLine, targetMatchers } from '../inputs/rules/lacks.ts';
 import { meets } from '../inputs/rules/matching.ts';
-import { type AlertingRule, dependencies, needs, type RecordingRule, type RuleSet } from '../inputs/rules/rule_set.ts';
+import {
+  type AlertingRule,
+  dependencies,
+  needs,
+  type RecordingRule,
+  type RuleSet,
+  rawSelectors,
+} from '../inputs/rules/rule_set.ts';
 import { isOwnRule } from '../model/other_alerts.ts';
 import type { RunRecord } from '../model/record.ts';
 import { routeOf } from '../model/routes.ts';
@@ -17,13 +24,16 @@ import type { PromApi } from '../programs/prometheus/api.ts';
 import { DEPLOYMENT, whyUnmet } from './dead_ends/matchers.ts';
 import { OF_THE_RUN } from './dead_ends/selector.ts';
 import { isAboutErrors } from './error_series.ts';
+import { endOf, isFrom, moreSamplesAdvice, Pushes, pushObjection } from './pushes.ts';
 import { tolerated } from './rule_reader.ts';
 
-type Api = Pick<PromApi, 'series' | 'query' | 'metricNames'>;
+type Api = Pick<PromApi, 'series' | 'query' | 'queryRange' | 'metricNames'>;
 type Labels = Readonly<Record<string, string>>;
 
 /** Matches the metrics of the requests that a service answers. */
 const OF_REQUESTS = /^(?!.*client).*(request|response|http|grpc)/;
+
+const IF_PUSHED = `if a service pushes the metric, and perhaps only once a minute, ${moreSamplesAdvice()}`;
 
 interface Lack {
   /** Short enough for `not_judged`: `the run has no target with job="node"`. */
@@ -66,10 +76,18 @@ export async function findLacks(
     systemSelectors(rule, rules).some(({ name }) => name !== 'up' && !rules.recordings.has(name!));
   const judged = results.filter(({ result }) => result !== 'inconclusive').flatMap(ownRules);
   const finder = await LackFinder.open(api, record, judged.length > 0 && !judged.some(readsMetrics), idle);
+  const pushes = new Pushes(api, record);
+  const unpushed = async (result: CriterionResult) => {
+    // What has fired on few samples has fired.
+    if (result.firing.length > 0) return undefined;
+    const found = await tolerated(() => pushes.of(ownRules(result).flatMap((rule) => rawSelectors(rule, rules))));
+    if ('value' in found) return pushObjection(found.value, record);
+    return found.mayHaveFired ? found.because : undefined;
+  };
   for (const result of results.filter(({ deadEnd }) => deadEnd === undefined)) {
     const found = await tolerated(() => Promise.all(ownRules(result).map((rule) => finder.ofRule(rule, rules))));
     const applies = !record.scenario.inapplicable?.some(({ alert }) => alert === result.alert);
-    const reason = 'value' in found && applies && lackReason(result, found.value);
+    const reason = applies && ((await unpushed(result)) ?? ('value' in found && lackReason(result, found.value)));
     if (reason) reasons.set(result, reason);
   }
   return reasons;
@@ -107,6 +125,8 @@ interface Scraped {
   /** The labels of the targets that answered at some time, and of those that never did. */
   readonly live: readonly Labels[];
   readonly dead: readonly Labels[];
+  /** The labels of the processes that pushed. They stand for targets, but have no `up`. */
+  readonly pushing: readonly Labels[];
   /** Whether alerts on `up` are the only ones of the system that were judged. They show nothing of its metrics. */
   readonly isOnlyUpJudged: boolean;
   readonly idle: readonly string[];
@@ -137,6 +157,7 @@ class LackFinder {
       names: await api.metricNames(),
       live: having(1),
       dead: having(0),
+      pushing: record.pushed?.sources.map(({ job, instance }) => ({ job, instance })) ?? [],
       isOnlyUpJudged,
       idle,
     });
@@ -162,7 +183,8 @@ class LackFinder {
 
   /** Explains a metric of requests that only services without load could have. It shows their scrapes and health checks at most. */
   async #lackingLoad(selector: Selector): Promise<Lack | undefined> {
-    const { live, idle } = this.#scraped;
+    const { idle } = this.#scraped;
+    const live = this.#sourcesOf(selector);
     if (idle.length === 0 || !OF_REQUESTS.test(selector.name!)) return undefined;
     const series = await this.#find(`{__name__=${JSON.stringify(selector.name)}}`);
     const having = live.filter(({ job, instance }) =>
@@ -186,7 +208,7 @@ class LackFinder {
     const matchers = targetMatchers(selector);
     // With `honor_labels`, and by recording rules, series have jobs that no target has.
     const ofAnyMetric = `{__name__=~".+", __name__!~"up|scrape_.+", ${matchers.map(({ text }) => text)}}`;
-    const what = lackingTarget(selector, this.#scraped.live);
+    const what = lackingTarget(selector, this.#sourcesOf(selector));
     const hasOtherSource = async () =>
       recordings?.some(({ labels }) => 'job' in labels) ||
       (matchers.length > 0 && selector.name !== 'up' && (await this.#find(ofAnyMetric)).length > 0);
@@ -197,18 +219,31 @@ class LackFinder {
     return recordings === undefined ? this.#lackingMetric(selector) : undefined;
   }
 
+  #sourcesOf({ name }: Selector): readonly Labels[] {
+    const { live, pushing } = this.#scraped;
+    return name === 'up' ? live : [...live, ...pushing];
+  }
+
   #whyNoTarget(selector: Selector): Pick<Lack, 'detail' | 'remedy'> {
     const matchers = targetMatchers(selector);
     const fits = (labels: Labels, only = matchers) => only.every((matcher) => meets(labels, matcher));
     const ofJob = matchers.filter(({ label }) => label === 'job');
     const dead = this.#scraped.dead.find((labels) => fits(labels));
-    const isFound = this.#scraped.live.some((labels) => fits(labels, ofJob));
+    if (this.#scraped.pushing.some((labels) => fits(labels)))
+      return {
+        detail: 'a service that pushes has no `up`',
+        remedy: 'let the rule ask for one of its metrics with `absent`',
+      };
+    const sources = this.#sourcesOf(selector);
+    const isFound = sources.some((labels) => fits(labels, ofJob));
     const known = isFound ? undefined : this.#record.unscraped?.find(({ job }) => fits({ job }, ofJob));
     if (known !== undefined)
       return { detail: `${known.address}: ${known.reason}`, remedy: 'add that target to the run' };
     if (dead !== undefined) return { detail: `${dead.instance} never answered`, remedy: 'make that target answer' };
-    const jobs = [...new Set(this.#scraped.live.map(({ job }) => JSON.stringify(job)))];
+    const jobs = [...new Set(sources.map(({ job }) => JSON.stringify(job)))];
     const detail = isFound || jobs.length === 0 ? undefined : `its jobs are ${jobs.join(', ')}`;
+    if (this.#mayPush() && selector.name !== 'up')
+      return { detail, remedy: `scrape such a target, or correct the rule; ${IF_PUSHED}` };
     if (this.#record.teamIntervals !== undefined) return { detail, remedy: 'scrape such a target in prometheus.yml' };
     const ofCompose = 'name your prometheus.yml in `compose.prometheus` or the job in `compose.jobs`';
     const otherwise = isFound ? 'take the label out of the rule' : "name the job in the manifest's `metrics.job`";
@@ -244,9 +279,14 @@ class LackFinder {
     return {
       what: `no target of the run exports ${name}`,
       detail: dead[0] && `${dead[0].instance} never answered`,
-      remedy: 'scrape the service that has it, or let the load cause it',
+      remedy: `scrape the service that has it, or let the load cause it${this.#mayPush() ? `; ${IF_PUSHED}` : ''}`,
       mayBeFault: true,
     };
+  }
+
+  #mayPush(): boolean {
+    const { pushing, live, dead } = this.#scraped;
+    return pushing.length > 0 || live.length + dead.length === 0;
   }
 
   async #hasSeries({ name, text }: Selector): Promise<boolean> {
@@ -277,14 +317,11 @@ function lackingLabel(selector: Selector, series: readonly Labels[]): Lack | und
   return undefined;
 }
 
-/** Returns the Compose service of a target. It is empty unless the target is a node. */
-function serviceOf(labels: Labels, { nodes, routes }: RunRecord): string {
+/** Returns the Compose service of a target. It is empty unless the target is a node, or pushes under the service's name. */
+function serviceOf(labels: Labels, { nodes, routes, pushed }: RunRecord): string {
+  if (pushed?.sources.some((source) => isFrom(labels, source))) return labels.job!.split('/').at(-1)!;
   const node = nodes.find(({ index, target = { node: String(index) } }) =>
     Object.entries(target).every(([name, value]) => labels[name] === value),
   );
   return routeOf(routes, node?.url ?? '')?.service ?? '';
-}
-
-function endOf({ phases, startedAt }: RunRecord): number {
-  return Math.max(startedAt + 1, ...phases.map(({ from, to = from }) => to));
 }

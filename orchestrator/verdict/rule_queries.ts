@@ -39,6 +39,8 @@ import { Presence } from './presence.ts';
 export interface LiveRun {
   readonly rules: RuleSet;
   readonly heartbeats: Heartbeats;
+  /** How long after its evaluation a pushed sample arrived at most, as through a collector's batch. */
+  readonly lateMs?: number;
 }
 
 export interface RuleQuerierOptions {
@@ -260,7 +262,7 @@ export class RuleQuerier {
     const evaluated = new Set(this.#options.live?.heartbeats.get(live.group.key));
     const lag = recordingLag(live, this.#options.live?.rules ?? this.#options.rules);
     // Allow one evaluation for samples that arrive around it, such as a late push of k6.
-    const slack = 1 + Math.ceil(lag / compared.grid.stepMs);
+    const slack = 1 + Math.ceil((lag + (this.#options.live?.lateMs ?? 0)) / compared.grid.stepMs);
     return disagreement({ ...compared, evaluated, window: this.#options.window, slack });
   }
 

@@ -35,7 +35,7 @@ export class Groups {
   memberOf({ job = '', instance = '', node }: Readonly<Record<string, string>>): string {
     const position = this.#byInstance.get(instance) ?? Number(node);
     if (Number.isInteger(position)) return this.labels[position] ?? `node ${position}`;
-    const candidates = [instance.replace(/:\d+$/, ''), job.replace(`${this.#record.system}-`, '')];
+    const candidates = [instance.replace(/:\d+$/, ''), job.replace(/.*\//, '').replace(`${this.#record.system}-`, '')];
     return shown(candidates.find((name) => this.#members.has(groupOf(name))) ?? job);
   }
 

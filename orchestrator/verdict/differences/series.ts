@@ -1,11 +1,14 @@
 /** Reads signals from Prometheus: what Gameday has measured of the members, and what they export themselves. */
 
+import { groupBy } from '../../../basics/group_by.ts';
 import { RUNTIME_METRIC } from '../../model/comparison.ts';
+import { cadenceMs } from '../../model/observed.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { shown } from '../../model/requests/names.ts';
 import { SCRAPE_MS } from '../../model/scrape_times.ts';
 import type { PromApi } from '../../programs/prometheus/api.ts';
-import { joined } from '../../programs/prometheus/pieces.ts';
+import { joined, keyOf } from '../../programs/prometheus/pieces.ts';
+import { isFrom, silenceMsMax } from '../pushes.ts';
 import { type Groups, groupOf } from './groups.ts';
 import { type Cells, type Signal, summed, type Unit } from './signal.ts';
 
@@ -17,6 +20,8 @@ export interface Sampled {
   readonly atEdges: readonly number[];
   /** Whether its target had just been scraped at each edge. Absent if that is not known. */
   readonly isFresh?: readonly boolean[] | undefined;
+  /** For a pushed series: whether its pushes had stopped at each edge, as they do when a restart changes its `instance`. */
+  readonly hasEnded?: readonly boolean[];
 }
 
 /** The series `gameday_member_…` that are compared, by the rest of their name. */
@@ -65,13 +70,34 @@ export async function sample(api: Queries, expression: string, cells: Cells): Pr
  * Returns a function that samples like `sample`, and also says when each target was scraped. Prometheus repeats the last sample of
  * a target that it could not ask in time, which would look like work that has stopped.
  */
-export async function freshSampler(api: Queries, cells: Cells, { scrapeIntervalMs = SCRAPE_MS }: RunRecord) {
+export async function freshSampler(api: Queries, cells: Cells, { scrapeIntervalMs = SCRAPE_MS, pushed }: RunRecord) {
   const targetOf = ({ job, instance }: Sampled['labels']) => `${job} ${instance}`;
   const scrapes = await sample(api, 'timestamp(up) * up', cells);
   const isRecent = (seconds: number, edge: number) => cells.edges[edge]! - 1000 * seconds <= 1.5 * scrapeIntervalMs;
   const fresh = new Map(scrapes.map(({ labels, atEdges }) => [targetOf(labels), atEdges.map(isRecent)]));
-  return async (expression: string): Promise<Sampled[]> =>
-    (await sample(api, expression, cells)).map((each) => ({ ...each, isFresh: fresh.get(targetOf(each.labels)) }));
+  const isPushed = ({ labels }: Sampled) =>
+    !labels.__name__!.startsWith('gameday_') && pushed?.sources.some((source) => isFrom(labels, source));
+  return async (expression: string): Promise<Sampled[]> => {
+    const all = await sample(api, expression, cells);
+    const scraped = all.filter((each) => !isPushed(each));
+    const byName = [...groupBy(all.filter(isPushed), ({ labels }) => labels.__name__!)];
+    return [
+      ...scraped.map((each) => ({ ...each, isFresh: fresh.get(targetOf(each.labels)) })),
+      ...(await Promise.all(byName.map(([name, series]) => withPushTimes(api, name, series, cells)))).flat(),
+    ];
+  };
+}
+
+/** A pushed series is unknown between two pushes. A counter whose pushes have stopped counts nothing. */
+async function withPushTimes(api: Queries, name: string, series: readonly Sampled[], cells: Cells): Promise<Sampled[]> {
+  const stamps = await sample(api, `timestamp(${selector([name])})`, cells);
+  const timesOf = new Map(stamps.map(({ labels, atEdges }) => [keyOf({ ...labels, __name__: name }), atEdges]));
+  return series.map((each) => {
+    const times = timesOf.get(keyOf(each.labels))?.map((seconds) => 1000 * seconds) ?? [];
+    const limitMs = silenceMsMax(cadenceMs([...new Set(times.filter(Number.isFinite))]) ?? undefined);
+    const hasEnded = times.map((time, edge) => cells.edges[edge]! - time > limitMs);
+    return { ...each, hasEnded, isFresh: times.map((time, edge) => time !== times[edge - 1] || hasEnded[edge]!) };
+  });
 }
 
 export function selector(names: readonly string[]): string {
@@ -94,8 +120,8 @@ function increments({ atEdges, isFresh }: Sampled): number[] {
   return gains;
 }
 
-function levels({ atEdges, isFresh }: Sampled): number[] {
-  return atEdges.map((value, edge) => (isFresh?.[edge] === false ? Number.NaN : value)).slice(1);
+function levels({ atEdges, isFresh, hasEnded }: Sampled): number[] {
+  return atEdges.map((value, edge) => (isFresh?.[edge] === false || hasEnded?.[edge] ? Number.NaN : value)).slice(1);
 }
 
 /** Returns the signal of a series `gameday_member_…` or `gameday_link_…`, or nothing for any other. */

@@ -3,7 +3,6 @@
 import { SCRAPES_MIN, type Situation } from '../../inputs/rules/stretch/plan.ts';
 import { formatDuration } from '../../model/duration.ts';
 import type { Criterion } from '../../model/scenario.ts';
-import { SCRAPE_MS } from '../../model/scrape_times.ts';
 import { lengthOf } from '../../model/spans.ts';
 import { withSpeedDependence } from '../../model/speed.ts';
 import type { AlertIfFaultLasted, CriterionResult, Interval, Result } from '../../model/verdict.ts';
@@ -20,7 +19,10 @@ import type { Fires, Outlook } from './outlook.ts';
 export interface Answer {
   readonly rule: RuleFacts;
   readonly outlooks: readonly { readonly situation: Situation; readonly outlook: Outlook }[];
+  /** The time between two samples at home, and in the run. */
   readonly scrapeMs: number;
+  readonly tickMs: number;
+  readonly isPushed: boolean;
   readonly remarks: readonly string[];
   /** The result by the firings of the run itself that are certain. */
   readonly certain?: CriterionResult;
@@ -47,8 +49,15 @@ const WITHOUT_FAULT = 'it would fire without the fault, too';
 /** The part of a reason that says why a rule whose target is down stays silent. */
 export const BLINDED = 'its series disappear during the fault';
 
-export function answerFor(rule: RuleFacts, forecast: Forecast | undefined, outlooks: Answer['outlooks']): Answer {
-  return { rule, outlooks, scrapeMs: forecast?.subject.scrapeMs ?? 0, remarks: forecast?.remarks ?? [] };
+export function answerFor(
+  rule: RuleFacts,
+  forecast: Forecast | undefined,
+  outlooks: Answer['outlooks'],
+  tickMs: number,
+): Answer {
+  const { scrapeMs = 0, tracks = [] } = forecast?.subject ?? {};
+  const isPushed = tracks.some(({ pushedAtHomeMs }) => pushedAtHomeMs !== undefined);
+  return { rule, outlooks, scrapeMs, tickMs, isPushed, remarks: forecast?.remarks ?? [] };
 }
 
 export function decide(criterion: Criterion, answers: readonly Answer[], run: RunFacts): Decision {
@@ -85,7 +94,7 @@ function mustBeSilent(
   const remarks = [basis(last, run), ...last.answer.remarks].join('; ');
   const silence = nearing?.text ?? `${supposing(last.situation)}, it would stay silent${blindness(needed)}`;
   const reason = `${silence} (${remarks})`;
-  return objection ?? inability(needed, run) ?? { rule: last.answer.rule, result: 'pass', reason, caveat };
+  return objection ?? inability(needed) ?? { rule: last.answer.rule, result: 'pass', reason, caveat };
 }
 
 function mustFire(
@@ -123,21 +132,17 @@ function mustFire(
   return (
     certainly('pass', answers) ??
     doubt(unfired) ??
-    inability(needed, run) ?? { rule: answer.rule, result: run.interrupted ? 'inconclusive' : 'fail', reason }
+    inability(needed) ?? { rule: answer.rule, result: run.interrupted ? 'inconclusive' : 'fail', reason }
   );
 }
 
 /** Returns what the alert would do if the one fault of the answers lasted. */
-export function ifFaultLasted(
-  answers: readonly Answer[],
-  run: RunFacts,
-  scrapeMs: number,
-): Omit<AlertIfFaultLasted, 'alert'> {
+export function ifFaultLasted(answers: readonly Answer[], run: RunFacts): Omit<AlertIfFaultLasted, 'alert'> {
   const cases = casesOf(answers);
-  const [{ situation }] = cases as [Case];
+  const [{ answer, situation }] = cases as [Case];
   const fires = earliest(cases);
   if (fires !== undefined && fires.outlook.afterMs < 0) return { outcome: 'unknown', reason: WITHOUT_FAULT };
-  if (situation.measured === undefined) return { outcome: 'unknown', reason: tooShort(situation, scrapeMs) };
+  if (situation.measured === undefined) return { outcome: 'unknown', reason: tooShort(situation, answer.tickMs) };
   if (fires !== undefined && fires.outlook.afterMs <= fires.outlook.lastedMs)
     return { outcome: 'fires', afterMs: fires.outlook.afterMs, reason: fired(fires, 'pass', run).reason };
   const [because] = cases.flatMap(({ outlook }) => ('because' in outlook ? [outlook.because] : []));
@@ -187,11 +192,10 @@ function doubt(cases: readonly Case[]): Decision | undefined {
   return undefined;
 }
 
-function inability(cases: readonly Case[], run: RunFacts): Decision | undefined {
+function inability(cases: readonly Case[]): Decision | undefined {
   for (const { answer, outlook, situation } of cases) {
     if (situation.measured !== undefined && outlook.kind !== 'unable') continue;
-    const scrapeMs = Math.max(SCRAPE_MS, run.scrapeIntervalMs);
-    const reason = outlook.kind === 'unable' ? outlook.because : tooShort(situation, scrapeMs);
+    const reason = outlook.kind === 'unable' ? outlook.because : tooShort(situation, answer.tickMs);
     return { rule: answer.rule, result: 'inconclusive', couldFire: false, reason };
   }
   return undefined;
@@ -262,7 +266,8 @@ function basis({ situation: { measured, played }, answer }: Case, { loading }: R
   const [from, to] = [(measured ?? played).from, played.to].map((ms) =>
     at(second(ms), loading).replace('+0 ms', '+0 s'),
   );
-  const scraped = answer.scrapeMs === 0 ? '' : `, scraped every ${formatDuration(answer.scrapeMs)}`;
+  const scraped =
+    answer.scrapeMs === 0 ? '' : `, ${answer.isPushed ? 'pushed' : 'scraped'} every ${formatDuration(answer.scrapeMs)}`;
   return `${from} to ${to} of the run ${measured ? 'continued' : 'played once'}${scraped}`;
 }
 

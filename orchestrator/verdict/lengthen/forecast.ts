@@ -5,7 +5,7 @@ import { isAbsent, selectorsOf } from '../../inputs/rules/expression.ts';
 import { lowIsBad } from '../../inputs/rules/required_series.ts';
 import { type AlertingRule, dependencies, type RuleSet, rawSelectors } from '../../inputs/rules/rule_set.ts';
 import { partsOf } from '../../inputs/rules/stretch/parts.ts';
-import type { Situation } from '../../inputs/rules/stretch/plan.ts';
+import type { Schedule, Situation } from '../../inputs/rules/stretch/plan.ts';
 import { findTraits, fitsInto } from '../../inputs/rules/stretch/traits.ts';
 import { formatDuration } from '../../model/duration.ts';
 import type { RunRecord } from '../../model/record.ts';
@@ -30,13 +30,14 @@ const AFTER_FAULT_TICKS_MIN = 3;
 const WAIVE = 'or mark it `not_judged`';
 const WORD_UNPROVEN = 'only a run with errors can confirm that the rule matches their labels';
 
-/** What the forecasts of a run share. */
+/** What the forecasts of a run share. A rule on pushed series has its own `measured` and `schedule`. */
 export interface Surroundings {
   readonly realTime: RuleReaderOptions;
   /** The rules with the team's evaluation interval. */
   readonly rules: RuleSet;
   readonly intervals: RunRecord['teamIntervals'];
   readonly measured: Measured;
+  readonly schedule: Schedule;
   /** Returns a name that no other trial has. */
   readonly nextName: () => string;
 }
@@ -103,6 +104,10 @@ export class Forecast {
       around,
       scrapeMsOf,
     );
+  }
+
+  get schedule(): Schedule {
+    return this.#around.schedule;
   }
 
   /** Lets a healthy time begin soon after its fault, if the rule's series show nothing of the fault by then. */
@@ -201,7 +206,8 @@ function scrapeIntervals(
     selectorsOf(expression).flatMap(({ rangeMs }) => rangeMs ?? []),
   );
   const isBinding = intervals !== undefined && !fitsInto(lengthOf(run.loading), rule, rules, tickMs);
-  return ({ labels: { job = '' } }) => {
+  return ({ labels: { job = '' }, pushedAtHomeMs }) => {
+    if (pushedAtHomeMs !== undefined) return 2 * pushedAtHomeMs <= Math.min(...ranges) ? pushedAtHomeMs : tickMs;
     const statedMs = intervals === undefined ? ASSUMED_INTERVAL_MS : (intervals.byJob[job] ?? intervals.scrapeMs);
     return isBinding || 2 * statedMs <= Math.min(...ranges) ? statedMs : tickMs;
   };

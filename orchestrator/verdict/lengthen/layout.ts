@@ -15,7 +15,9 @@ export const GROWTH_MS = 3_600_000;
 const MOMENTS_MS_MAX = 1_800_000;
 /** Rules over hours and days get about this many samples and evaluations. */
 const STEPS = 1000;
-/** A series must have a sample within Prometheus' look-back of five minutes. */
+/** Prometheus shows the last sample of a series without a stale marker for this long. */
+const LOOKBACK_MS = 300_000;
+/** A series must have a sample within the look-back. */
 const INTERVAL_MS_MAX = 240_000;
 const SAMPLES_IN_RANGE = 4;
 const DAY_MS = 86_400_000;
@@ -74,7 +76,8 @@ export function layOut(subject: Subject, situation: Situation, reading: Reading 
   const inTicks = (ms: number) => Math.ceil(ms / tickMs);
   const lagMs = recordingLag(rule, rules) + 2 * (rule.group.intervalMs + scrapeMs);
   const ageMs = traits.age === undefined ? 0 : Number.isFinite(traits.age.limitMs) ? traits.age.limitMs : GROWTH_MS;
-  const memoryMs = ruleSpan(rule, rules) + ageMs + rule.keepFiringForMs + lagMs;
+  const lingersMs = subject.tracks.some(lingers) ? LOOKBACK_MS : 0;
+  const memoryMs = ruleSpan(rule, rules) + ageMs + rule.keepFiringForMs + lagMs + lingersMs;
   // Sparse evaluations of a long rule notice its condition later.
   const reactionMs = (memoryMs + rule.forMs) * (1 + 20 / STEPS);
   const played = windowOf(situation.played, ticks);
@@ -118,6 +121,10 @@ export function layOut(subject: Subject, situation: Situation, reading: Reading 
     enoughMs: Math.min(reactionMs / STEPS, densestNeedMs(subject)),
     enoughForAlertMs: reactionMs / STEPS,
   };
+}
+
+function lingers({ pushedAtHomeMs, isPresent, bornAt }: Track): boolean {
+  return pushedAtHomeMs !== undefined && isPresent.includes(0, bornAt);
 }
 
 function once(window: Window): Segment {

@@ -5,8 +5,8 @@
 
 import { groupBy } from '../../../basics/group_by.ts';
 import { mapConcurrently } from '../../../basics/map_concurrently.ts';
-import type { AlertingRule, RuleSet } from '../../inputs/rules/rule_set.ts';
-import { faultSituation, listSituations, type Schedule } from '../../inputs/rules/stretch/plan.ts';
+import { type AlertingRule, type RuleSet, rawSelectors } from '../../inputs/rules/rule_set.ts';
+import { faultSituation, listSituations } from '../../inputs/rules/stretch/plan.ts';
 import { fitsInto } from '../../inputs/rules/stretch/traits.ts';
 import { isOwnRule } from '../../model/other_alerts.ts';
 import type { RunRecord } from '../../model/record.ts';
@@ -16,6 +16,7 @@ import type { AlertIfFaultLasted, CriterionResult, LastingFault } from '../../mo
 import type { AlertLife } from '../alert_state.ts';
 import { distinguishingLabels, judgeAlert, type QueriedRule } from '../evaluate.ts';
 import { losingFault, windowsFor } from '../permanent_faults.ts';
+import { Pushes } from '../pushes.ts';
 import { RULES_AT_ONCE, type RuleReader, tolerated } from '../rule_reader.ts';
 import { type Answer, answerFor, type Decision, decide, ifFaultLasted } from './decision.ts';
 import { Forecast, type Surroundings } from './forecast.ts';
@@ -41,13 +42,15 @@ interface Prepared {
 export class Lengthened {
   readonly #reader: RuleReader;
   readonly #around: Surroundings;
-  readonly #schedule: Schedule;
+  readonly #record: RunRecord;
+  readonly #pushes: Pushes;
   readonly #prepared = new Map<AlertingRule, Promise<Prepared>>();
 
-  private constructor(reader: RuleReader, around: Surroundings, schedule: Schedule) {
+  private constructor(reader: RuleReader, around: Surroundings, record: RunRecord) {
     this.#reader = reader;
     this.#around = around;
-    this.#schedule = schedule;
+    this.#record = record;
+    this.#pushes = new Pushes(reader.options.api, record);
   }
 
   /**
@@ -58,10 +61,14 @@ export class Lengthened {
     const realTime = reader.options;
     const measured = new Measured(realTime, record.isCounter ?? {});
     let trials = 0;
-    const around = { realTime, rules, intervals: record.teamIntervals, measured, nextName: () => `longer${++trials}` };
+    const nextName = () => `longer${++trials}`;
     const { faults, pauses } = realTime.run;
     const schedule = { loading: await measured.busyTime(), faults, pauses, scrapeMs: measured.ticks.grid.stepMs };
-    return new Lengthened(reader, around, schedule);
+    return new Lengthened(
+      reader,
+      { realTime, rules, intervals: record.teamIntervals, measured, schedule, nextName },
+      record,
+    );
   }
 
   /** Judges a criterion whose alert has a rule. */
@@ -74,7 +81,7 @@ export class Lengthened {
     const isSeen = asWritten.result === (criterion.expect === 'silent' ? 'fail' : 'pass');
     const isFitting =
       all.every(({ forecast }) => forecast !== undefined) &&
-      named.every((rule) => fitsInto(lengthOf(run.loading), rule, rules, this.#schedule.scrapeMs));
+      named.every((rule) => fitsInto(lengthOf(run.loading), rule, rules, this.#around.schedule.scrapeMs));
     const isAmple = lengthOf(run.loading) >= AMPLE_LOAD_MS && asWritten.result === 'pass';
     if (isFitting && (isSeen || isAmple)) return asWritten;
     const answers: Answer[] = [];
@@ -91,17 +98,18 @@ export class Lengthened {
     const own = [...rules.alerts].filter(([, named]) => named.some(isOwnRule));
     const lasting: LastingFault[] = [];
     for (const [name, injections] of groupBy(run.faults, (fault) => fault.name)) {
-      const situations = injections.map((fault) => faultSituation(fault, this.#schedule));
-      const fullest = longest(situations.map(({ played }) => played));
-      const situation = situations.find(({ played }) => played === fullest) ?? situations[0]!;
       const alerts = await mapConcurrently(own, RULES_AT_ONCE, async ([alert, named]): Promise<AlertIfFaultLasted> => {
         const answers: Answer[] = [];
         for (const rule of named) {
           const { queried, forecast, failure } = await this.#prepare(rule);
+          const { schedule } = forecast ?? this.#around;
+          const situations = injections.map((fault) => faultSituation(fault, schedule));
+          const fullest = longest(situations.map(({ played }) => played));
+          const situation = situations.find(({ played }) => played === fullest) ?? situations[0]!;
           const outlook = failure ?? (await forecast!.outlook(situation));
-          answers.push(answerFor(queried.rule!, forecast, [{ situation, outlook }]));
+          answers.push(answerFor(queried.rule!, forecast, [{ situation, outlook }], schedule.scrapeMs));
         }
-        return { alert, ...ifFaultLasted(answers, run, this.#schedule.scrapeMs) };
+        return { alert, ...ifFaultLasted(answers, run) };
       });
       lasting.push({ fault: name, alerts });
     }
@@ -112,8 +120,8 @@ export class Lengthened {
     const prepare = async (): Promise<Prepared> => {
       const queried = await this.#reader.queried(rule);
       const { data } = queried;
-      const open = ({ pending, firing }: AlertLife) =>
-        Forecast.open(rule, pending.length + firing.length > 0, this.#around);
+      const open = async ({ pending, firing }: AlertLife) =>
+        Forecast.open(rule, pending.length + firing.length > 0, await this.#surroundingsOf(rule));
       const opened = 'because' in data ? data : await tolerated(() => open(data.life));
       if ('value' in opened) return { queried, stepwise: await this.#stepwise(rule, queried), forecast: opened.value };
       return { queried, failure: { kind: opened.mayHaveFired ? 'unknown' : 'unable', because: opened.because } };
@@ -122,8 +130,18 @@ export class Lengthened {
     return this.#prepared.get(rule)!;
   }
 
+  /** A rule on pushed series has their ticks, and its load ends with their last push. */
+  async #surroundingsOf(rule: AlertingRule): Promise<Surroundings> {
+    const { realTime, schedule } = this.#around;
+    const pushers = await this.#pushes.of(rawSelectors(rule, realTime.rules));
+    if (pushers.length === 0) return this.#around;
+    const measured = new Measured(realTime, this.#record.isCounter ?? {}, pushers);
+    const own = { loading: measured.pushedPart(schedule.loading), scrapeMs: measured.ticks.grid.stepMs };
+    return { ...this.#around, measured, schedule: { ...schedule, ...own } };
+  }
+
   async #stepwise(rule: AlertingRule, queried: QueriedRule): Promise<QueriedRule> {
-    const intervalMs = this.#schedule.scrapeMs;
+    const intervalMs = this.#around.schedule.scrapeMs;
     if (rule.group.intervalMs <= intervalMs) return queried;
     return this.#reader.queried({ ...rule, group: { ...rule.group, intervalMs } }, queried.run.window);
   }
@@ -132,7 +150,7 @@ export class Lengthened {
     const { data, run } = stepwise;
     const rule = queried.rule!;
     const stays = rule.annotations.stays !== undefined;
-    const schedule = { ...this.#schedule, faults: windowsFor(criterion, stays, run.faults) };
+    const schedule = { ...(forecast ?? this.#around).schedule, faults: windowsFor(criterion, stays, run.faults) };
     const permanent = run.faults.filter(({ lost }) => lost !== undefined);
     const isLost = (labels: Readonly<Record<string, string>>) => !!losingFault(criterion, stays, permanent, labels);
     const written: Written | undefined =
@@ -148,7 +166,7 @@ export class Lengthened {
       outlooks.push({ situation, outlook: isUntold ? { kind: 'unable', because: NEW_PROCESS } : outlook });
     }
     return {
-      ...answerFor(rule, forecast, outlooks),
+      ...answerFor(rule, forecast, outlooks, schedule.scrapeMs),
       certain: written && judgeCertainFirings(criterion, written),
       late: written && criterion.during === undefined ? lateCondition(criterion, written) : undefined,
     };

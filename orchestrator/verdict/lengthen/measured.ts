@@ -9,7 +9,9 @@ import { type Labels, Probe } from '../dead_ends/probe.ts';
 import { whyNoSeries } from '../dead_ends/selector.ts';
 import { errorSelector, selectsErrors } from '../error_series.ts';
 import { judgedExpression } from '../materialise.ts';
+import { isFrom, type Pusher, SDK_INTERVAL_MS, silenceMsMax } from '../pushes.ts';
 import { type RuleReaderOptions, tolerated } from '../rule_reader.ts';
+import { asPushed } from './pushed_tracks.ts';
 import { type KindHints, Ticks, type Track, toTracks } from './tracks.ts';
 
 /** The most scrapes before the load that are read. */
@@ -29,18 +31,24 @@ export class Measured {
   readonly ticks: Ticks;
   readonly #options: RuleReaderOptions;
   readonly #isCounter: KindHints['isCounter'];
+  readonly #pushers: readonly Pusher[];
   readonly #series = new Map<string, Promise<MatrixSeries[]>>();
   readonly #probe: Probe;
 
-  /** @param options those of the reader in real time, whose recording rules are computed */
-  constructor(options: RuleReaderOptions, isCounter: KindHints['isCounter']) {
+  /**
+   * @param options those of the reader in real time, whose recording rules are computed
+   * @param pushers those of the series that will be read. No tick is shorter than their intervals.
+   */
+  constructor(options: RuleReaderOptions, isCounter: KindHints['isCounter'], pushers: readonly Pusher[] = []) {
     const { loading, window, scrapeIntervalMs } = options.run;
-    const stepMs = Math.max(scrapeIntervalMs, options.rules.evaluationIntervalMs);
+    const pushedMs = pushers.map(({ intervalMs = SDK_INTERVAL_MS }) => intervalMs);
+    const stepMs = Math.max(scrapeIntervalMs, options.rules.evaluationIntervalMs, ...pushedMs);
     this.ticks = new Ticks({ fromMs: loading.from - IDLE_TICKS * stepMs, toMs: window.to, stepMs });
     this.#options = options;
     this.#isCounter = isCounter;
     const rewrite = (expr: string) => judgedExpression(parseExpression(expr), options.rules);
     this.#probe = new Probe({ api: options.api, span: options.data, rewrite });
+    this.#pushers = pushers;
   }
 
   /** The part of the load in which requests were sent. */
@@ -54,6 +62,16 @@ export class Measured {
     return { from: Math.min(from + IDLE_MS_MAX, ...firsts), to: Math.max(to - IDLE_MS_MAX, ...lasts) };
   }
 
+  /** Ends the load at the last tick that a push follows, since the last pushes may still have been on their way. */
+  pushedPart({ from, to }: Span): Span {
+    const { grid, count } = this.ticks;
+    const lasts = this.#pushers.flatMap(({ times, intervalMs }) => {
+      const last = times.findLast((time) => time <= this.ticks.timeOf(count - 1)) ?? to;
+      return to - last <= silenceMsMax(intervalMs) ? last - ((last - grid.fromMs) % grid.stepMs) : [];
+    });
+    return { from, to: Math.max(from, Math.min(to, ...lasts)) };
+  }
+
   /** Returns the tracks of all series that the selectors match, each once. */
   async tracks(selectors: readonly string[], rated: readonly string[]): Promise<Track[]> {
     for (const selector of selectors.filter((each) => !this.#series.has(each)))
@@ -61,7 +79,11 @@ export class Measured {
     const found = (await Promise.all(selectors.map((selector) => this.#series.get(selector)!))).flat();
     const hints = { isCounter: this.#isCounter, rated: new Set(rated) };
     const distinct = new Map(found.map((series) => [keyOf(series.labels), series]));
-    return [...distinct.values()].flatMap((series) => toTracks(series, this.ticks, hints));
+    return [...distinct.values()].flatMap((series) => {
+      const pusher = this.#pushers.find((each) => isFrom(series.labels, each));
+      const tracks = toTracks(series, this.ticks, hints);
+      return pusher === undefined ? tracks : tracks.map((track) => asPushed(track, pusher, this.ticks));
+    });
   }
 
   /** Returns the rule's selectors of errors whose absence would mean "no errors"; see error_series.ts. */

@@ -59,7 +59,8 @@ function isSum({ labels, part }: Track): boolean {
 }
 
 /** A scrape succeeds, so it is in no series of failures. Seconds go by without it. */
-function mayCountScrapes({ kind, labels: { __name__: name = '', ...labels } }: Track): boolean {
+function mayCountScrapes({ kind, pushedAtHomeMs, labels: { __name__: name = '', ...labels } }: Track): boolean {
+  if (pushedAtHomeMs !== undefined) return false;
   if (kind !== 'counter' || /uptime|_seconds_total$|err|fail/i.test(name)) return false;
   return !Object.entries(labels).some(
     ([label, value]) => label !== 'le' && /^([45](\d\d|xx)|error|fail\w*)$/i.test(value),

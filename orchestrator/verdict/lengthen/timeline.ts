@@ -39,7 +39,7 @@ export function continuedSeries(
   const { segments, tickMs, startMs, scrapedAtMs } = timeline;
   const endMs = startMs + tickMs * segments.reduce((sum, { ticks }) => sum + ticks, 0);
   return [...groupBy(tracks, ({ labels }) => keyOf(labels)).values()].map((parts) => {
-    const { labels, part } = parts[0]!;
+    const { labels, part, pushedAtHomeMs } = parts[0]!;
     const intervalMs = intervalOf(parts[0]!);
     const players = parts.map((track) => new Player(track, timeline));
     const samples: WrittenSample[] = [];
@@ -50,7 +50,9 @@ export function continuedSeries(
       const value = values[0]!;
       if (value !== null)
         samples.push(part === undefined ? { timeMs, value } : { timeMs, histogram: histogramOf(parts, values) });
-      else if (wasPresent) samples.push({ timeMs, stale: part === undefined ? 'float' : 'histogram' });
+      // A pushed series ends without a stale marker.
+      else if (wasPresent && pushedAtHomeMs === undefined)
+        samples.push({ timeMs, stale: part === undefined ? 'float' : 'histogram' });
       wasPresent = value !== null;
     }
     return { labels: { ...labels, __name__: prefix + labels.__name__ }, samples };

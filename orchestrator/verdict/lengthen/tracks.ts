@@ -29,6 +29,8 @@ export interface Track {
   readonly perMs: number;
   /** Set if a rule expects negative values, so that a falling gauge does not stop at 0. */
   readonly isSigned?: true;
+  /** Set for a pushed series: the time between two of its samples at home. */
+  readonly pushedAtHomeMs?: number;
 }
 
 export interface KindHints {

@@ -2,6 +2,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { groupBy } from '../../../basics/group_by.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { Criterion, Scenario } from '../../model/scenario.ts';
 import type { Verdict } from '../../model/verdict.ts';
@@ -15,6 +16,8 @@ export interface InventedSeries {
   readonly labels: Readonly<Record<string, string>>;
   /** The value at a second from the start of the load; null where the series does not exist. */
   readonly value: (second: number) => number | null;
+  /** For a pushed series: the seconds of its samples. */
+  readonly pushedAt?: readonly number[];
 }
 
 export interface StoredRun {
@@ -65,7 +68,7 @@ export async function judgeStored(run: StoredRun): Promise<Verdict> {
       nodeUrls: [],
       loading: { from: loadAt, to: at(loadSeconds) },
       settledAt: at(loadSeconds + settleSeconds),
-      changes: { faults: injected, teamIntervals: run.teamIntervals, isCounter: run.isCounter },
+      changes: { faults: injected, teamIntervals: run.teamIntervals, isCounter: run.isCounter, ...pushFacts(run) },
     });
     const record = { ...written, scenario: { ...written.scenario, others: run.others } };
     const tools = new Map([['prometheus' as const, { path: binary }]]);
@@ -75,19 +78,30 @@ export async function judgeStored(run: StoredRun): Promise<Verdict> {
   }
 }
 
+function pushFacts({ series }: StoredRun): Partial<RunRecord> {
+  const pushed = series.filter(({ pushedAt }) => pushedAt !== undefined);
+  const sources = [...groupBy(pushed, ({ labels }) => `${labels.job} ${labels.instance}`).values()].map(([first]) => {
+    const { job = '', instance = '' } = first!.labels;
+    return { job, instance, lateMs: 0 };
+  });
+  return sources.length === 0 ? {} : { manifestFile: 'system.ts', pushed: { sources, intervalAtHomeMs: 60_000 } };
+}
+
 async function storeSeries(run: StoredRun, directory: string): Promise<void> {
   const prometheus = await startJudge(directory);
   try {
-    const series = run.series.map(({ labels, value }) => ({ labels, samples: samplesOf(value, run) }));
+    const series = run.series.map((each) => ({ labels: each.labels, samples: samplesOf(each, run) }));
     await store(series, prometheus.api);
   } finally {
     await prometheus.stop();
   }
 }
 
-/** Ends a series with a stale marker, as a scrape does. */
-function samplesOf(value: InventedSeries['value'], run: StoredRun): WrittenSample[] {
+/** Ends a scraped series with a stale marker. */
+function samplesOf({ value, pushedAt }: InventedSeries, run: StoredRun): WrittenSample[] {
   const { loadAt, loadSeconds, settleSeconds, stepSeconds = 1 } = run;
+  if (pushedAt)
+    return pushedAt.map((second) => ({ timeMs: loadAt + Math.round(1000 * second), value: value(second)! }));
   const samples: WrittenSample[] = [];
   let exists = false;
   for (let second = firstSecond(run); second <= loadSeconds + settleSeconds; second += stepSeconds) {

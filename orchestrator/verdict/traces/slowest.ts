@@ -1,68 +1,129 @@
-/** Finds the slowest traces from the time in which an alert on latency or errors fired. */
+/** Finds the slowest or failed traces behind an alert, a threshold or an objective on latency or errors. */
 
 import { open, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { groupBy } from '../../../basics/group_by.ts';
 import { parseJson } from '../../../basics/or_undefined.ts';
+import { mask } from '../../../basics/secrets/mask.ts';
 import { parsePrometheusDuration } from '../../model/duration.ts';
-import { describeFaultRecord, type FaultRecord, injectionName, RUN_FILES } from '../../model/record.ts';
+import type { Finding } from '../../model/findings.ts';
+import { describeFaultRecord, type FaultRecord, injectionName, RUN_FILES, type RunRecord } from '../../model/record.ts';
 import { isExcused } from '../../model/scenario.ts';
-import type { SlowTraces, TraceSpan, Waterfall } from '../../model/traces.ts';
-import type { CriterionResult, Span } from '../../model/verdict.ts';
+import { lengthOf } from '../../model/spans.ts';
+import {
+  outline,
+  type SlowTraces,
+  type TraceOutline,
+  type TraceSpan,
+  tellingSpans,
+  type Waterfall,
+} from '../../model/traces.ts';
+import type { CriterionResult, Span, Verdict } from '../../model/verdict.ts';
 
 /** The most spans shown for a trace, so that three traces fit on two screens. */
 const SPANS_MAX = 20;
 
 const SHOWN = 3;
-/** Matches the name or the expression of an alert on latency or errors. */
-const LATENCY_OR_ERRORS = /latency|duration|quantile|availability|error|success_ratio|(?<!Too)Slow/i;
+const TEXT_MAX = 80;
+/** These match the name or the expression of an alert, the metric of a threshold, or the name of an objective. */
+const LATENCY = /latency|duration|quantile|_bucket|(?<!Too)Slow|_p99|^http_req_|response_?time/i;
+const ERRORS = /availab|error|fail|exception|success|5(xx|\.|\\\\d|\[|\d\d")|^checks\b|^operations\b/i;
+/** A rule on errors may read the count of a histogram of durations, and one on latency may leave errors out. */
+const SURELY_LATENCY = /latency|quantile|_bucket|(?<!Too)Slow/i;
 /**
  * Matches rules that measure requests. Other rules measure work that continues after the response, such as convergence.
  */
-const MEASURES_REQUESTS = /k6_|http_|grpc_|availability|error/i;
+const MEASURES_REQUESTS = /k6_|http_|grpc_|rpc_|request/i;
 /** The range assumed for a rule that has none of its own because it reads a recording rule. */
 const RANGE_MS_DEFAULT = 15_000;
 
-interface Extent {
-  /** The time from the start of the first span to the end of the last. */
-  readonly whole: Span;
-  /** The time of the root span. */
-  readonly request: Span | undefined;
+/** A finding that traces may explain. */
+interface Question {
+  readonly name: string;
+  readonly isOnErrors: boolean;
+  readonly isOnRequests: boolean;
+  /** Whether a trace of this time counts for the finding. */
+  readonly isJudged: (time: Span) => boolean;
 }
 
-type Found = Span & { readonly trace: string };
+type Found = Span & { readonly trace: string; readonly failure: number };
 
 /** @param eachSpan reads all spans of the run; it is called twice, so that only the shown traces are held */
 export async function slowTraces(
-  criteria: readonly CriterionResult[],
-  faults: readonly FaultRecord[],
+  { criteria, findings = [] }: Pick<Verdict, 'criteria' | 'findings'>,
+  { faults, load }: Pick<RunRecord, 'faults' | 'load'>,
   eachSpan: (take: (span: TraceSpan) => void) => Promise<void>,
 ): Promise<SlowTraces[]> {
-  // An alert that fired on a busy machine is inconclusive, and its traces show where the time went.
-  const red = criteria.filter(
-    ({ result, expect, alert, expr, firing }) =>
-      result !== 'pass' && firing.length > 0 && expect === 'silent' && LATENCY_OR_ERRORS.test(alert + expr),
-  );
-  if (red.length === 0) return [];
-  const extents = new Map<string, Extent>();
-  await eachSpan(({ trace, parent, from, to }) => {
-    const { whole = { from, to }, request } = extents.get(trace) ?? {};
-    extents.set(trace, {
-      whole: { from: Math.min(whole.from, from), to: Math.max(whole.to, to) },
-      request: parent === undefined ? { from, to } : request,
-    });
-  });
-  const chosen = red
-    .map((criterion) => ({ alert: criterion.alert, found: slowest(criterion, faults, extents) }))
+  const loaded = { from: load?.from ?? 0, to: load?.to ?? Number.POSITIVE_INFINITY };
+  const questions = [
+    ...criteria.flatMap((criterion) => ofAlert(criterion, faults) ?? []),
+    ...findings.flatMap((finding) => ofLoad(finding, loaded, faults) ?? []),
+  ];
+  if (questions.length === 0) return [];
+  const outlines = new Map<string, TraceOutline>();
+  await eachSpan((span) => outlines.set(span.trace, outline(outlines.get(span.trace), span)));
+  const candidates = [...outlines.values()].filter(({ top, whole }) => top.kind !== 'probe' && whole.to >= loaded.from);
+  const chosen = questions
+    .map((question) => ({ name: question.name, found: choose(question, candidates) }))
     .filter(({ found }) => found.length > 0);
   const spans = new Map(chosen.flatMap(({ found }) => found.map(({ trace }) => [trace, [] as TraceSpan[]])));
   if (spans.size > 0) await eachSpan((span) => spans.get(span.trace)?.push(span));
-  // Group the alerts by their slowest trace, since alerts with one cause have the same traces.
-  return [...groupBy(chosen, ({ found }) => found[0]!.trace).values()].map((same) => ({
-    alerts: [...new Set(same.map(({ alert }) => alert))],
+  // Group the findings by their first trace, since findings with one cause have the same traces.
+  const groups = [...groupBy(chosen, ({ found }) => found[0]!.trace).values()];
+  return groups.map((same) => ({
+    alerts: [...new Set(same.map(({ name }) => name))],
+    ...(same.every(({ found }) => found[0]!.failure > 0) && { haveFailed: true }),
     faults: faults.flatMap((fault) => faultText(fault, same[0]!.found) ?? []),
     traces: same[0]!.found.map((found) => buildWaterfall(spans.get(found.trace)!, found)),
   }));
+}
+
+/** An alert that fired on a busy machine is inconclusive, and its traces show where the time went. */
+function ofAlert(criterion: CriterionResult, faults: readonly FaultRecord[]): Question | undefined {
+  const { alert, expr, result, expect, firing, outside, during, ifLasted } = criterion;
+  const text = `${alert} ${expr}`;
+  if (result === 'pass' || expect !== 'silent' || firing.length === 0) return undefined;
+  if (!LATENCY.test(text) && !ERRORS.test(text)) return undefined;
+  const ranges = [...expr.matchAll(/\[(\w+)[\]:]/g)].flatMap(([, range]) => parsePrometheusDuration(range!) ?? []);
+  // The firing of an alert that would fire is the part of the run that was continued.
+  const beforeMs = ifLasted ? 0 : criterion.for + (ranges.length === 0 ? RANGE_MS_DEFAULT : Math.max(...ranges));
+  const isOnErrors = ERRORS.test(text) && !SURELY_LATENCY.test(text);
+  return {
+    name: alert,
+    isOnErrors,
+    isOnRequests: isOnErrors || MEASURES_REQUESTS.test(text),
+    isJudged: (time) =>
+      firing.some(({ from, to }) => time.to >= from - beforeMs && time.from <= to) &&
+      !faults.some((fault) => isExcused(outside, fault) && isDuring(time, fault)) &&
+      (during === undefined || faults.some((fault) => fault.name === during && isDuring(time, fault))),
+  };
+}
+
+/** Thresholds and `availability` count the whole load, and the objectives on latency only the time outside faults. */
+function ofLoad(finding: Finding, loaded: Span, faults: readonly FaultRecord[]): Question | undefined {
+  const { kind, result, excuse, subject: name = '' } = finding;
+  if ((kind !== 'threshold' && kind !== 'objective') || (result !== 'fail' && excuse === undefined)) return undefined;
+  if (!LATENCY.test(name) && !ERRORS.test(name)) return undefined;
+  const isOnErrors = ERRORS.test(name);
+  const excused = kind === 'objective' && !isOnErrors ? faults : [];
+  const isJudged = (time: Span) => time.from <= loaded.to && !excused.some((fault) => isDuring(time, fault));
+  return { name, isOnErrors, isOnRequests: true, isJudged };
+}
+
+/** Returns the slowest traces or, for errors, the slowest of those that failed, if any did. */
+function choose({ isOnErrors, isOnRequests, isJudged }: Question, traces: readonly TraceOutline[]): Found[] {
+  const judged = traces.filter(({ top, whole }) => isJudged(isOnRequests ? top : whole));
+  const preferring = (all: readonly TraceOutline[], isWanted: (trace: TraceOutline) => boolean) =>
+    all.some(isWanted) ? all.filter(isWanted) : all;
+  const failed = preferring(judged, ({ failure }) => isOnErrors && failure > 0);
+  return preferring(failed, ({ isRequest }) => isOnRequests && isRequest)
+    .map(({ top, whole, failure }) => {
+      // A span may fail after the response, as in a worker.
+      const { from, to } = isOnRequests && !(isOnErrors && failure === 1) ? top : whole;
+      return { trace: top.trace, from, to, failure: isOnErrors ? failure : 0 };
+    })
+    .sort((a, b) => b.failure - a.failure || lengthOf(b) - lengthOf(a))
+    .slice(0, SHOWN);
 }
 
 /** Describes a fault that touched the traces, and says so if it was not active in all. Undefined if it touched none. */
@@ -78,26 +139,6 @@ function faultText(fault: FaultRecord, traces: readonly Span[]): string | undefi
   return parts.filter(Boolean).join(', ');
 }
 
-function slowest(
-  criterion: CriterionResult,
-  faults: readonly FaultRecord[],
-  extents: ReadonlyMap<string, Extent>,
-): Found[] {
-  const { alert, expr, firing, outside, during } = criterion;
-  const ranges = [...expr.matchAll(/\[(\w+)[\]:]/g)].flatMap(([, text]) => parsePrometheusDuration(text!) ?? []);
-  const beforeMs = criterion.for + (ranges.length === 0 ? RANGE_MS_DEFAULT : Math.max(...ranges));
-  const isJudged = (span: Span) =>
-    firing.some(({ from, to }) => span.to >= from - beforeMs && span.from <= to) &&
-    !faults.some((fault) => isExcused(outside, fault) && isDuring(span, fault)) &&
-    (during === undefined || faults.some((fault) => fault.name === during && isDuring(span, fault)));
-  const ofRequests = MEASURES_REQUESTS.test(alert + expr);
-  return [...extents]
-    .map(([trace, { whole, request = whole }]) => ({ trace, ...(ofRequests ? request : whole) }))
-    .filter(isJudged)
-    .sort((a, b) => b.to - b.from - (a.to - a.from))
-    .slice(0, SHOWN);
-}
-
 function isDuring({ from, to }: Span, { injectedAt, healedAt, recoveredAt }: FaultRecord): boolean {
   return injectedAt !== undefined && to >= injectedAt && from <= (recoveredAt ?? healedAt ?? Number.POSITIVE_INFINITY);
 }
@@ -107,15 +148,28 @@ export function buildWaterfall(spans: readonly TraceSpan[], { from, to }: Span):
   const byId = new Map(spans.map((span) => [span.id, span]));
   const sorted = [...byId.values()].sort((a, b) => a.from - b.from);
   const children = groupBy(sorted, ({ parent }) => (parent !== undefined && byId.has(parent) ? parent : undefined));
-  const below = (parent: string | undefined, depth: number): Waterfall['spans'] =>
-    (depth < SPANS_MAX ? bySource(children.get(parent) ?? []) : []).flatMap(({ trace: _, parent: __, id, ...span }) => [
-      { ...span, depth },
-      ...below(id, depth + 1),
-    ]);
-  const all = below(undefined, 0);
-  const longest = new Set(all.toSorted((a, b) => b.to - b.from - (a.to - a.from)).slice(0, SPANS_MAX));
-  const shown = all.filter((span) => longest.has(span));
+  const depths = new Map<TraceSpan, number>();
+  // Spans that are their own ancestors have no root, so all spans come last, in case they were not reached.
+  const waiting = [...bySource(children.get(undefined) ?? []), ...sorted].map((span) => ({ span, depth: 0 })).reverse();
+  for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
+    if (depths.has(next.span)) continue;
+    depths.set(next.span, next.depth);
+    const depth = Math.min(SPANS_MAX, next.depth + 1);
+    for (const span of bySource(children.get(next.span.id) ?? []).reverse()) waiting.push({ span, depth });
+  }
+  const shown = tellingSpans([...depths.keys()], SPANS_MAX).map((span) => ({
+    name: shownText(span.name),
+    source: shownText(span.source),
+    from: span.from,
+    to: span.to,
+    error: span.error && shownText(span.error),
+    depth: depths.get(span)!,
+  }));
   return { trace: spans[0]!.trace, from, to, spans: shown, omitted: byId.size - shown.length };
+}
+
+function shownText(text: string): string {
+  return mask(text).slice(0, TEXT_MAX);
 }
 
 /** Orders the spans so that those of one node stay together. */
