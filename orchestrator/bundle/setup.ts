@@ -83,6 +83,7 @@ export class SetupRecorder {
     for (const file of [manifestFile, this.#scenario, join(home, '.env')]) needed.follow(file);
     if (scenario.load.workload === undefined) needed.follow(scriptFile(home, scenario.load));
     for (const file of [...(files?.rules ?? []), ...(files?.dashboards ?? [])]) needed.add(resolve(home, file));
+    if (files?.prometheus !== undefined) needed.add(resolve(home, files.prometheus));
     if (files?.runbooks !== undefined) needed.addFolder(resolve(home, files.runbooks));
     this.#learnSecrets([]);
   }

@@ -1,6 +1,7 @@
 /** The options with which a backend starts a cluster. */
 
 import type { ClusterPlan, LinkPlan, SystemManifest } from '../../api/system.ts';
+import type { LedVariables } from '../inputs/telemetry/variables.ts';
 import type { Exiting } from '../model/exits.ts';
 import type { ClusterSize } from '../model/groups.ts';
 import type { DialledLink } from '../model/links.ts';
@@ -34,7 +35,11 @@ export interface ClusterOptions
   readonly otlpEndpoint?: string | undefined;
   /** Set if no traces are wanted. The manifest's functions then do not get `otlpEndpoint`. */
   readonly isUntraced?: boolean;
-  /** Called for each program whose interval of export is shortened, with the one that it has at home. */
+  /** Set for a user's system, whose exporters must not reach their usual addresses. */
+  readonly leadsExporters?: boolean;
+  /** Called with what was changed for a program. Each sentence is shown once. */
+  readonly onLed?: (name: string, led: Pick<LedVariables, 'notes' | 'warnings'>) => void;
+  /** Called for each program that may export metrics, with the interval that it has at home. */
   readonly onShortened?: (intervalAtHomeMs: number) => void;
   /** The manifest of the previous release, if the nodes start from that release. */
   readonly earlier?: SystemManifest;

@@ -155,7 +155,8 @@ export const VARIABLES: readonly Variable[] = [
   {
     names: ['OTEL_EXPORTER_OTLP_ENDPOINT', 'OTEL_EXPORTER_OTLP_TRACES_ENDPOINT'],
     group: 'commands',
-    meaning: "Your own OTLP/HTTP collector. Nodes send their spans there, and the run does not store the nodes' spans.",
+    meaning:
+      "For Gameday's four systems: your own OTLP/HTTP collector. Their nodes send their spans there, and the run does not store them. The nodes of your own system send to the run instead.",
   },
   {
     names: ['GOGC', 'GOMEMLIMIT'],

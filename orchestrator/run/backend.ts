@@ -91,6 +91,8 @@ export interface Source {
 
 /** The part of a live run that differs between backends. `liveSource` makes a source of it. */
 export interface ClusterDriver {
+  /** The port of the intake, if Gameday cannot tell the nodes where to push. */
+  readonly intakePort?: number;
   /** The tools that its nodes and faults need. */
   readonly tools?: readonly ToolName[];
   /** Resolves when every node is ready. If it rejects, nothing is left running. */

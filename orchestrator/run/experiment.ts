@@ -67,8 +67,8 @@ export interface Watcher {
   /** Returns the Prometheus to which k6 sends its metrics. */
   prometheusUrl?(): string;
   prometheusApi?(): PromApi;
-  /** Where the nodes push to, once `beforeStart` has resolved. */
-  readonly intake?: Pick<Pushes, 'url' | 'isTraced' | 'noteInterval'>;
+  /** Takes what the nodes push, once `beforeStart` has resolved. */
+  readonly intake?: Pick<Pushes, 'clusterOptions'>;
   /** Called again and again during the load, which it may end by throwing. */
   tick?(): void;
   /** Called whenever something changes that `gameday resume` would need. */
@@ -333,7 +333,6 @@ export class Experiment {
     const { manifest, home } = loaded;
     const { path } = journal.directory;
     const { programs = [], upgrades } = journal.record;
-    const { intake } = this.#watcher;
     return {
       manifest,
       home,
@@ -353,11 +352,8 @@ export class Experiment {
       logDirectory: join(path, RUN_FILES.logs),
       readyTimeoutMs: readyTimeoutMs(manifest),
       signal,
-      otlpEndpoint: intake?.url,
-      isUntraced: !intake?.isTraced,
-      onShortened: (ms) => intake?.noteInterval(ms),
-      // k6 chooses what is traced.
-      traceRatio: intake?.isTraced ? 0 : undefined,
+      leadsExporters: journal.record.manifestFile !== undefined,
+      ...this.#watcher.intake?.clusterOptions(),
       ...this.#faults.clusterOptions(),
       onUnexpectedExit: (node, status, details) => this.#exits.note(node, status, details),
     };

@@ -2,6 +2,7 @@
 
 import type { RunContext } from '../context/run_context.ts';
 import type { ClusterOptions } from '../members/types.ts';
+import { type Receiver, startSink } from '../programs/otlp/receiver.ts';
 import type { ClusterDriver } from './backend.ts';
 import { Experiment, type Watcher } from './experiment.ts';
 
@@ -39,7 +40,12 @@ export async function runExperiment<Result>(
   driver: ClusterDriver,
   procedure: Procedure<Result>,
 ): Promise<Result> {
-  const start = (options: ClusterOptions) => driver.start({ ...options, ...procedure.clusterOptions }, run);
+  let sink: Receiver | undefined;
+  const start = async (options: ClusterOptions) => {
+    if (options.leadsExporters && procedure.intake === undefined) sink = await startSink();
+    const intake = sink && { otlpEndpoint: `http://127.0.0.1:${sink.port}`, isUntraced: true };
+    return driver.start({ ...options, ...intake, ...procedure.clusterOptions }, run);
+  };
   const experiment = new Experiment(run, { ...driver, start }, procedure);
   try {
     await experiment.start();
@@ -58,6 +64,7 @@ export async function runExperiment<Result>(
       ...afterHeal,
       [...withStop, ...own.stop],
       () => driver.close?.(),
+      () => sink?.close(),
       () => run.options.killedRun?.cleanUpLeftovers(run.registry.processes, graceMs),
       ...afterStop,
     ]);

@@ -54,7 +54,6 @@ import { RemoteCopy } from './prometheus/remote_copy.ts';
 import { rewriterOf } from './prometheus/run_rules.ts';
 import { delayRules, slowPages, targetsOfRun, unboundedSeries, untilScraped } from './prometheus/scrape.ts';
 import { removeScrapeCredentials, scrapeWithCredentials } from './prometheus/scrape_credentials.ts';
-import { renamedMetrics } from './prometheus/taken_names.ts';
 import { TeamScrapes } from './prometheus/team_scrapes.ts';
 import { explainRefusal, noTargetAnswers, targetChanges, untilTeamScraped, withDead } from './prometheus/team_start.ts';
 import { Pushes } from './pushes.ts';
@@ -151,11 +150,11 @@ class LiveRun {
     });
   }
 
-  procedure({ hidesNodes }: ClusterDriver): Procedure<void> {
+  procedure({ hidesNodes, intakePort }: ClusterDriver): Procedure<void> {
     const { traceShare, killedRun } = this.#options;
     const prometheusUrl = () => this.#prometheus!.url;
     return {
-      beforeStart: () => this.#startWatching(),
+      beforeStart: () => this.#startWatching(intakePort),
       steps: async (experiment) => {
         this.experiment = experiment;
         this.#sampler = new MemberSampler(experiment.cluster, this.#metrics.metrics);
@@ -315,11 +314,10 @@ class LiveRun {
   }
 
   async #awaitFirstScrapes(): Promise<void> {
-    const { loaded, signal, emit } = this.#options;
+    const { loaded, signal } = this.#options;
     await (this.#team === undefined ? this.#awaitScrapes() : this.#awaitTeamScrapes(this.#team));
     const { api } = this.#prometheus!;
-    const renamed = await renamedMetrics(api);
-    if (renamed !== undefined) emit({ type: 'warning', message: renamed });
+    await this.#pushes.warnOfRenamed(api);
     if (loaded.manifest.metrics === undefined && this.#team === undefined) return;
     const { intervalMs } = scrapeTimes(loaded.manifest.metrics);
     this.#journal.update(await scrapeBeforeLoad(api, loaded.scenario, intervalMs, signal));
@@ -333,15 +331,14 @@ class LiveRun {
   }
 
   /** Starts what receives the nodes' telemetry. */
-  async #startWatching(): Promise<void> {
+  async #startWatching(intakePort: number | undefined): Promise<void> {
     const { emit, killedRun } = this.#options;
     this.#prometheus = killedRun?.prometheus();
     if (this.#prometheus) emit({ type: 'prometheus', url: this.#prometheus.url });
     else emit({ type: 'phase', phase: 'starting', expectedMs: 0 });
     this.#logClock.start();
     this.#server = await MetricsServer.start(this.#metrics);
-    const earlier = killedRun?.state.intakeUrl ?? killedRun?.state.plan?.otlpEndpoint;
-    await this.#pushes.start(earlier === undefined ? undefined : Number(new URL(earlier).port));
+    await this.#pushes.start(intakePort);
     await this.#machine.start();
     if (this.#rehearsal) emit({ type: 'alertmanager', url: await this.#rehearsal.start() });
   }
@@ -438,7 +435,7 @@ class LiveRun {
         () => this.#measuringHealthy,
         () => drainCopy(this.#copy, this.#prometheus, this.#journal, this.#options),
         () => this.#noteChanges(),
-        () => this.#pushes.finish(this.#prometheus?.url),
+        () => this.#pushes.finish(this.#prometheus),
         () => this.#team?.freeze(),
       ],
       withStop: [() => this.#prometheus?.stop(graceMs), () => this.#rehearsal?.stop(graceMs)],

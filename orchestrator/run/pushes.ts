@@ -1,18 +1,23 @@
 /** The intake of a live run: what the system has pushed to it, what was refused, and what is still to come. */
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import type { RunEvent } from '../context/events.ts';
 import type { RunContext } from '../context/run_context.ts';
+import { EXPORT_INTERVAL_MS } from '../inputs/telemetry/variables.ts';
+import type { ClusterOptions } from '../members/types.ts';
 import { GamedayError } from '../model/error.ts';
 import { RUN_FILES } from '../model/record.ts';
 import { RESULTS_SEEN_MS } from '../model/scrape_times.ts';
 import { type Intake, startIntake } from '../programs/otlp/intake.ts';
 import type { Batch } from '../programs/otlp/metrics.ts';
 import type { Report } from '../programs/otlp/receiver.ts';
-import { TAKEN_FROM_PUSHES } from './prometheus/taken_names.ts';
+import type { Prometheus } from '../programs/prometheus/server.ts';
+import { renamedMetrics, TAKEN_FROM_PUSHES } from './prometheus/taken_names.ts';
 
 /** An SDK that ignores its variable exports once a minute. */
 const PUSH_WAIT_MS = 70_000;
 const POLL_MS = 50;
+const ANSWER_MS = 5000;
 const SOURCES_MAX = 1000;
 const GAPS_KEPT = 20;
 /** The counters of what Prometheus drops from a push that it accepts. */
@@ -31,45 +36,68 @@ export class Pushes {
   readonly #context: RunContext;
   readonly #sources = new Map<string, Heard>();
   readonly #refused: string[] = [];
+  readonly #said = new Set<string>();
   #intake: Intake | undefined;
+  /** Whether it is the user who has to tell the nodes where to push. */
+  #isAddressUntold = false;
   /** Why the nodes are not scraped, if the run can only go on because they may push. */
   #unscraped: string | undefined;
   #intervalAtHomeMs: number | undefined;
   /** Whether the nodes are to send their spans to the run. */
-  readonly isTraced: boolean;
+  readonly #isTraced: boolean;
 
   constructor(context: RunContext) {
     const { OTEL_EXPORTER_OTLP_ENDPOINT: all, OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: traces } = process.env;
     this.#context = context;
     // With these variables, Gameday's own systems send their spans to the user's collector.
-    this.isTraced = Boolean(context.options.traceShare) && (this.#isUsers || !(all || traces));
+    this.#isTraced = Boolean(context.options.traceShare) && (this.#isUsers || !(all || traces));
   }
 
   get #isUsers(): boolean {
     return this.#context.journal.record.manifestFile !== undefined;
   }
 
+  get #shortenedFromMs(): number | undefined {
+    return this.#intervalAtHomeMs! > EXPORT_INTERVAL_MS ? this.#intervalAtHomeMs : undefined;
+  }
+
   get url(): string | undefined {
     return this.#intake?.url;
   }
 
-  /** @param wanted the port, if senders know one already. If it is taken, the run gets another one and says so. */
-  async start(wanted?: number): Promise<void> {
-    if (!this.#isUsers && !this.isTraced) return;
+  /** @param usualPort see `ClusterDriver.intakePort`. If it is taken, the run gets another one. */
+  async start(usualPort: number | undefined): Promise<void> {
+    if (!this.#isUsers && !this.#isTraced) return;
     const { options, journal } = this.#context;
-    const spanFile = options.traceShare === 0 ? undefined : join(journal.directory.path, RUN_FILES.spans);
+    const { killedRun, traceShare, loaded } = options;
+    const earlier = killedRun?.state.intakeUrl ?? killedRun?.state.plan?.otlpEndpoint;
+    const spanFile = traceShare === 0 ? undefined : join(journal.directory.path, RUN_FILES.spans);
     const start = (port?: number) =>
       startIntake({ port, spanFile, reserved: TAKEN_FROM_PUSHES }, (report) => this.#note(report));
+    const wanted = earlier === undefined ? usualPort : Number(new URL(earlier).port);
     this.#intake = await start(wanted).catch((error: NodeJS.ErrnoException) => {
       if (error.code !== 'EADDRINUSE') throw error;
-      this.#warn(`port ${wanted} is taken, so what the nodes push there does not reach the run`);
+      if (earlier !== undefined) this.#warn(`${earlier} is taken, so what the nodes push does not reach the run`);
       return start();
     });
+    this.#isAddressUntold = usualPort !== undefined && this.#isUsers;
+    if (loaded.manifest.metrics === undefined && loaded.manifest.files.rules.length > 0) this.#tellAddress();
   }
 
-  /** Notes the interval at which a program would export, were it not for the run. */
-  noteInterval(atHomeMs: number): void {
-    this.#intervalAtHomeMs = Math.min(this.#intervalAtHomeMs ?? atHomeMs, atHomeMs);
+  clusterOptions(): Partial<ClusterOptions> {
+    return {
+      otlpEndpoint: this.url,
+      isUntraced: !this.#isTraced,
+      // k6 chooses what is traced.
+      traceRatio: this.#isTraced ? 0 : undefined,
+      onShortened: (atHomeMs) => {
+        this.#intervalAtHomeMs = Math.min(this.#intervalAtHomeMs ?? atHomeMs, atHomeMs);
+      },
+      onLed: (name, { notes, warnings }) => {
+        for (const note of notes) this.#say(`${name} ${note}`);
+        for (const warning of warnings) this.#warn(`${name} ${warning}`);
+      },
+    };
   }
 
   /** Pushes wait until this names a Prometheus. After null, they are dropped. */
@@ -84,8 +112,8 @@ export class Pushes {
   takePlaceOfScrapes(error: GamedayError): void {
     if (!this.#isUsers) throw error;
     this.#unscraped = error.message;
-    const text = 'the nodes serve no page of metrics, so the run relies on what they push';
-    this.#context.options.emit({ type: 'backend', label: 'metrics', text });
+    this.#say('no page of metrics answers, so the run relies on what is pushed');
+    this.#tellAddress();
   }
 
   /** @throws TELEMETRY_MISSING if the nodes have no pages, and have had time enough to push */
@@ -107,14 +135,21 @@ export class Pushes {
     }
   }
 
+  /** Names the metrics, scraped or pushed, that are stored under another name. */
+  async warnOfRenamed(api: Prometheus['api']): Promise<void> {
+    const renamed = await renamedMetrics(api);
+    if (renamed !== undefined) this.#warn(renamed);
+  }
+
   /** Call this before Prometheus stops. An exporter that flushes at its end still gets its answer. */
-  async finish(prometheusUrl: string | undefined): Promise<void> {
+  async finish(prometheus: Prometheus | undefined): Promise<void> {
     this.forwardTo(null);
-    if (this.#sources.size > 0 && DROPPED.test(await ownMetrics(prometheusUrl)))
-      this.#note({ lost: 'metrics', reason: 'Prometheus drops some as invalid: logs/prometheus.log names them' });
-    const { journal } = this.#context;
+    const { journal, options } = this.#context;
+    // The look only adds warnings, so its errors are ignored.
+    if (this.#sources.size > 0 && !options.signal.aborted)
+      await this.#lookForLosses(prometheus!).catch(() => undefined);
     const sources = [...this.#sources.values()].map(({ job, instance, lateMs }) => ({ job, instance, lateMs }));
-    if (sources.length > 0) journal.update({ pushed: { sources, intervalAtHomeMs: this.#intervalAtHomeMs } });
+    if (sources.length > 0) journal.update({ pushed: { sources, intervalAtHomeMs: this.#shortenedFromMs } });
     if (this.#refused.length > 0)
       journal.update({ changes: [...(journal.record.changes ?? []), ...this.#refused.map((text) => ({ text }))] });
   }
@@ -123,9 +158,21 @@ export class Pushes {
     await this.#intake?.stop();
   }
 
+  async #lookForLosses({ url, api }: Prometheus): Promise<void> {
+    const own = await fetch(`${url}/metrics`, { signal: AbortSignal.timeout(ANSWER_MS) });
+    if (DROPPED.test(await own.text()))
+      this.#note({ lost: 'metrics', reason: 'Prometheus drops some as invalid: logs/prometheus.log names them' });
+    await this.warnOfRenamed(api);
+  }
+
   #note(report: Report): void {
     if ('batches' in report) {
       for (const batch of report.batches) this.#hear(batch, report.arrivedAt);
+      const fromMs = this.#shortenedFromMs;
+      if (fromMs !== undefined)
+        this.#say(
+          `metrics are pushed: OTEL_METRIC_EXPORT_INTERVAL asks for them every second, not every ${fromMs / 1000} s`,
+        );
       return;
     }
     const { lost, reason, isLasting } = report;
@@ -149,18 +196,26 @@ export class Pushes {
     }
   }
 
+  #tellAddress(): void {
+    if (!this.#isAddressUntold) return;
+    const variables = `OTEL_EXPORTER_OTLP_ENDPOINT=${this.url} OTEL_METRIC_EXPORT_INTERVAL=${EXPORT_INTERVAL_MS}`;
+    this.#say(`the run does not start the nodes, and gets only what they push to it: set ${variables}`);
+  }
+
+  #say(text: string): void {
+    this.#once(text, { type: 'backend', label: 'telemetry', text });
+  }
+
   #warn(message: string): void {
-    this.#context.options.emit({ type: 'warning', message });
+    this.#once(message, { type: 'warning', message });
+  }
+
+  #once(text: string, event: RunEvent): void {
+    if (!this.#said.has(text)) this.#context.options.emit(event);
+    this.#said.add(text);
   }
 }
 
 function intervalOf({ gapsMs }: Heard): number | undefined {
   return gapsMs.toSorted((a, b) => a - b)[gapsMs.length >> 1];
-}
-
-/** They only add a warning, so they are empty if Prometheus does not answer. */
-function ownMetrics(prometheusUrl: string | undefined): Promise<string> {
-  return fetch(`${prometheusUrl}/metrics`, { signal: AbortSignal.timeout(1000) })
-    .then((response) => response.text())
-    .catch(() => '');
 }

@@ -188,6 +188,7 @@ export class StandingClusters {
       logDirectory,
       hostNodes,
       otlpEndpoint: collectorUrl(observers),
+      leadsExporters: manifestFile !== undefined,
       home,
       dataDirectory,
       readyTimeoutMs: readyTimeoutMs(manifest),
@@ -255,6 +256,7 @@ export class StandingClusters {
       ports: [...standing.nodes, ...(standing.backing ?? [])].map(({ ports }) => ports),
       links: standing.links?.plan,
       otlpEndpoint: collectorUrl(standing.observers),
+      leadsExporters: standing.manifestFile !== undefined,
     });
     return { cluster: control.cluster, control, standing, faultToken };
   }

@@ -17,6 +17,9 @@ export interface ElsewhereFlags {
   readonly targets?: readonly string[];
 }
 
+/** OTLP's own port may belong to the team's collector. */
+const INTAKE_PORT = 14_318;
+
 export const elsewhere: Backend<ElsewhereFlags> = {
   name: 'elsewhere',
   description: "Uses nodes that are already running. The hooks in the manifest's `elsewhere` inject the faults.",
@@ -59,7 +62,7 @@ export const elsewhere: Backend<ElsewhereFlags> = {
         `the manifest of ${manifest.name} has no ${lack}: give the addresses of running nodes, such as --targets http://10.0.0.1:2379, or set \`elsewhere\` in the manifest`,
       );
     }
-    return liveSource({ tools: systemTools(manifest), start: connectElsewhere });
+    return liveSource({ tools: systemTools(manifest), start: connectElsewhere, intakePort: INTAKE_PORT });
   },
 };
 

@@ -41,7 +41,7 @@ export async function obtainFilter({ scenario }: Subject, options: ObtainOptions
 /** Returns a driver that starts the nodes of `driver` in namespaces. */
 export function inNamespaces(driver: ClusterDriver): ClusterDriver {
   let network: NodeNetwork | undefined;
-  let spans: Entrance | undefined;
+  let intake: Entrance | undefined;
   let links: NamespaceNetwork | undefined;
   const start = async (options: ClusterOptions, run: RunContext): Promise<Cluster> => {
     if (!isInOwn('network'))
@@ -57,22 +57,22 @@ export function inNamespaces(driver: ClusterDriver): ClusterDriver {
     if (filter !== undefined) await links.startFilters(filter);
     if (options.otlpEndpoint !== undefined) {
       const port = Number(new URL(options.otlpEndpoint).port);
-      spans = await openEntrance(GATEWAY, 0, (socket) => relayTo(port, socket));
+      intake = await openEntrance(GATEWAY, 0, (socket) => relayTo(port, socket));
     }
     const addresses = [...new Set([network.host(0), network.host(members.length - 1)])].join(' to ');
     run.options.emit({ type: 'backend', label: 'network', text: `a namespace for each node: ${addresses}` });
-    if (run.options.traceShare && USER_COLLECTOR.some((name) => process.env[name]))
+    if (!options.leadsExporters && run.options.traceShare && USER_COLLECTOR.some((name) => process.env[name]))
       warn(
         `nodes in namespaces cannot reach the collector of ${USER_COLLECTOR[0]}: unset it, and the run stores their spans`,
       );
     const watch = new LoopbackWatch(network, members, options.registry, warn);
     const ports = members.map((member) => member.ports);
-    const otlpEndpoint = spans && `http://${GATEWAY}:${spans.port}`;
+    const otlpEndpoint = intake && `http://${GATEWAY}:${intake.port}`;
     const cluster = await watch.during(driver.start({ ...options, network, ports, otlpEndpoint }, run));
     return Object.assign(cluster, { network: links, openMeters: () => openMeters(network!, options.signal) });
   };
   const close = async () => {
-    spans?.close();
+    intake?.close();
     await links?.close();
     await network?.close();
   };

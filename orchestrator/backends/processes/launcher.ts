@@ -23,6 +23,8 @@ export interface LauncherOptions {
   readonly ownValues?: () => Partial<ClusterPlan>;
   readonly registry: ProcessRegistry;
   readonly workingDirectory: string;
+  /** Leads a command's exporters to the run. */
+  readonly lead?: ((command: NodeCommand) => NodeCommand) | undefined;
   /** Puts a command line into the node's network namespace. */
   readonly wrap?: ((words: readonly string[]) => readonly string[]) | undefined;
 }
@@ -44,6 +46,7 @@ export function launcher({
   ownValues,
   registry,
   workingDirectory,
+  lead = (command) => command,
   wrap = (words) => words,
 }: LauncherOptions): Launch {
   // Accounts are cached, because a look-up blocks and would delay the restart after a fault.
@@ -56,13 +59,15 @@ export function launcher({
     refuseSecretInWords(name, command);
     if (!accounts.has(command.user)) accounts.set(command.user, accountOf(command.user));
     const account = accounts.get(command.user);
+    const led = lead(command);
     const environment = {
       ...(account && variablesOf(account)),
-      ...command.environment,
+      ...led.environment,
       ...pathWith(plan.programFolders ?? [], command),
     };
-    const own = [command.command, ...command.arguments];
-    registry.commands.add({ name, words: own, environment: command.environment, files: command.files });
+    const written = [command.command, ...command.arguments];
+    registry.commands.add({ name, words: written, environment: command.environment, files: command.files });
+    const own = [led.command, ...led.arguments];
     // A missing program is started without wrappers, so that the error names it.
     const path = environment.PATH ?? process.env.PATH ?? '';
     const file = findProgram(command.command, path, workingDirectory);

@@ -29,6 +29,7 @@ import { AdoptedProcess, type NodeProcess } from '../../programs/process/adopted
 import { Incarnation } from '../../programs/process/incarnation.ts';
 import type { ProcessTable } from '../../programs/process/process_table.ts';
 import { type Ending, isRunning } from '../../programs/process/process_tree.ts';
+import { type ExporterOptions, leadCommand } from './exporters.ts';
 import { prepareCommands, runSetUp } from './hook_commands.ts';
 import { holdsSecret, type Launch, launcher } from './launcher.ts';
 import { listeningPorts } from './listening.ts';
@@ -45,7 +46,8 @@ export type ProcessNode = ClusterNode<ProcessMember>;
 type MemberOptions = Pick<
   ClusterOptions,
   'manifest' | 'earlier' | 'versions' | 'registry' | 'home' | 'logDirectory' | 'network' | 'diskBytes' | 'callWatcher'
-> & { readonly plan: ClusterPlan; readonly roster: Roster };
+> &
+  ExporterOptions & { readonly roster: Roster };
 
 export class ProcessMember implements Member, LocalProcesses, MemberData {
   readonly name: string;
@@ -96,7 +98,11 @@ export class ProcessMember implements Member, LocalProcesses, MemberData {
     this.calls = callWatcher === undefined ? undefined : new CallWatcher(callWatcher, name, place.dataDirectory);
     const wrap = network && ((words: readonly string[]) => network.wrap(position, words));
     const ownValues = () => this.upgrades.values;
-    this.#launch = launcher({ place, plan, registry, workingDirectory: options.home, wrap, ownValues });
+    const hasPeers = places.filter((each) => each.group === place.group).length > 1;
+    const instance = group.takesLoad ? String(position) : fileNameOf({ name });
+    const sender = { name: place.group ?? manifest.name, instance: hasPeers ? instance : undefined };
+    const lead = (command: NodeCommand) => leadCommand(command, sender, options);
+    this.#launch = launcher({ place, plan, registry, workingDirectory: options.home, lead, wrap, ownValues });
     this.#data = new NodeData(
       place.dataDirectory,
       places.map(({ dataDirectory }) => dataDirectory),

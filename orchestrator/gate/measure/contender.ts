@@ -101,6 +101,7 @@ export class Contender {
       directories,
       signal,
       seed: 0,
+      manifestFile: this.#context.systems.manifestFile,
       builds: this.#builds,
       originalHome: this.#context.systems.home,
       emit,

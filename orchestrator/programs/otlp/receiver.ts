@@ -2,18 +2,16 @@
  * Receives what a system pushes by OTLP or remote write, so that a run needs no collector. Spans go to a file, metrics go
  * to Prometheus, and logs are dropped.
  */
-import { appendFileSync, statSync } from 'node:fs';
-import type { TraceSpan } from '../../model/traces.ts';
 import { Forwarder } from './forwarder.ts';
 import type { Batch, MetricsFormat } from './metrics.ts';
-import { type Export, listen, MEBIBYTE, Refusal } from './transport.ts';
+import { SpanStore } from './span_store.ts';
+import { type Export, listen, Refusal } from './transport.ts';
 
 export interface ReceiverOptions {
   /** The port to listen on; by default any free one. */
   readonly port?: number | undefined;
   /** Without it, spans are dropped. */
   readonly spanFile?: string | undefined;
-  readonly spanBytesMax?: number;
   /** Matches the names that pushed metrics must not have. */
   readonly reserved: RegExp;
   readonly seriesMax?: number;
@@ -59,7 +57,7 @@ export async function startReceiver(options: ReceiverOptions, report: (report: R
     },
     options.seriesMax ?? 200_000,
   );
-  const storeSpans = spanStore(options);
+  const spans = options.spanFile === undefined ? undefined : new SpanStore(options.spanFile);
   // The library for protobuf is slow to load, and the nodes wait for the receiver.
   const take = async (sent: Export) => {
     const signal = signalOf(sent);
@@ -67,11 +65,11 @@ export async function startReceiver(options: ReceiverOptions, report: (report: R
       throw new Refusal(404, `a run takes only OTLP and remote write (got POST ${sent.path.slice(0, 80)})`);
     const format = formatOf(sent);
     const body = await sent.read();
-    if (signal === 'spans' && storeSpans !== undefined) {
+    if (signal === 'spans' && spans !== undefined) {
       const { readExport } = await import('./decode.ts');
-      storeSpans(decoded(() => readExport(body, format === 'json' ? format : 'protobuf')));
+      spans.add(decoded(() => readExport(body, format === 'json' ? format : 'protobuf')));
     }
-    if (signal !== 'metrics') return undefined;
+    if (signal !== 'metrics' || (forwarder === undefined && format !== 'write2')) return undefined;
     const { readPush } = await import('./metrics.ts');
     const push = decoded(() => readPush(body, format, options.reserved));
     forwarder?.add(push, format);
@@ -83,12 +81,23 @@ export async function startReceiver(options: ReceiverOptions, report: (report: R
     refused: (reason, sent) => lose(sent && signalOf(sent), reason),
   });
   return {
-    ...server,
+    port: server.port,
+    close() {
+      server.close();
+      spans?.flush();
+    },
     forwardTo(url) {
       if (url === null) forwarder = undefined;
       else forwarder?.start(url);
     },
   };
+}
+
+/** Answers every export and keeps nothing, for an experiment without Prometheus. */
+export async function startSink(): Promise<Receiver> {
+  const receiver = await startReceiver({ reserved: /^$/ }, () => undefined);
+  receiver.forwardTo(null);
+  return receiver;
 }
 
 function otlpSignalOf({ path }: Export): Signal | undefined {
@@ -119,15 +128,4 @@ function decoded<Result>(decode: () => Result): Result {
   } catch {
     throw new Refusal(400, "a request cannot be decoded: check the exporter's protocol");
   }
-}
-
-function spanStore({ spanFile, spanBytesMax = 256 * MEBIBYTE }: ReceiverOptions) {
-  if (spanFile === undefined) return undefined;
-  let bytes = statSync(spanFile, { throwIfNoEntry: false })?.size ?? 0;
-  return (spans: readonly TraceSpan[]) => {
-    if (bytes >= spanBytesMax) throw new Error(`a run keeps ${spanBytesMax / MEBIBYTE} MiB of them: lower --traces`);
-    const line = `${JSON.stringify({ spans })}\n`;
-    bytes += line.length;
-    appendFileSync(spanFile, line);
-  };
 }

@@ -1,0 +1,85 @@
+/** Leads the exporters of a user's command to the run, wherever the shell, the manifest or a `.env` points them. */
+
+import { resolve } from 'node:path';
+import { parseEnv } from 'node:util';
+import type { ClusterPlan, NodeCommand } from '../../../api/system.ts';
+import { orUndefined } from '../../../basics/or_undefined.ts';
+import { isEnvironmentFile } from '../../../basics/secrets/secret_files.ts';
+import { readText } from '../../files/read_text.ts';
+import { type Leading, leadVariables, type Variables } from '../../inputs/telemetry/variables.ts';
+import type { ClusterOptions } from '../../members/types.ts';
+import type { HostPort } from '../../model/routes.ts';
+
+export type ExporterOptions = Pick<
+  ClusterOptions,
+  'home' | 'leadsExporters' | 'otlpEndpoint' | 'onShortened' | 'onLed'
+> & {
+  readonly plan: ClusterPlan;
+};
+
+export interface Sender {
+  /** What messages call the members of its group. */
+  readonly name: string;
+  /** Set if the group has several members. They share this machine's name, so their series could not be told apart. */
+  readonly instance: string | undefined;
+}
+
+/** A standing cluster has no intake. This name never resolves, which stops a program that ignores `SILENT`. */
+const NOWHERE = 'http://nowhere.invalid';
+const SILENT = { OTEL_METRICS_EXPORTER: 'none', OTEL_TRACES_EXPORTER: 'none', OTEL_LOGS_EXPORTER: 'none' };
+const THIS_MACHINE = /^(localhost|127\.[\d.]+|0\.0\.0\.0|\[?::1?\]?)$/;
+/** Matches the value of a flag or of an assignment in a command line whose words are joined by NUL. */
+const SETTING = /(?<=(?:^|[\s\0])([\w.-]*(?:otel|otlp|remote.?write)[\w.-]*)[=\s\0]["']?)[^-\s\0"'][^\s\0"']*/gi;
+
+export function leadCommand(command: NodeCommand, sender: Sender, options: ExporterOptions): NodeCommand {
+  const { otlpEndpoint, plan, leadsExporters } = options;
+  if (!leadsExporters) return command;
+  const leading: Leading = { intake: otlpEndpoint ?? NOWHERE, stays: (address) => isOfCluster(address, plan) };
+  const environment = { ...fromFiles(command, options.home), ...process.env, ...command.environment };
+  const line = command.arguments.join('\0');
+  const inWords = Object.fromEntries([...line.matchAll(SETTING)].map(([value, name]) => [name!, value]));
+  const [led, ledWords] = [leadVariables(environment, leading), leadVariables(inWords, leading)];
+  for (const each of [led, ledWords]) options.onLed?.(sender.name, each);
+  options.onShortened?.(Number(environment.OTEL_METRIC_EXPORT_INTERVAL) || 60_000);
+  const words = line.replaceAll(SETTING, (value, name) => ledWords.variables[name] ?? value).split('\0');
+  return {
+    ...command,
+    arguments: command.arguments.length === 0 ? [] : words,
+    environment: {
+      ...command.environment,
+      ...led.variables,
+      ...instanceVariable(environment, sender),
+      ...(otlpEndpoint === undefined && SILENT),
+    },
+  };
+}
+
+/** An exporter may send to a member, such as the team's collector. */
+function isOfCluster(
+  { host, port }: HostPort,
+  { nodes, backing = [], outside = [], links = [] }: ClusterPlan,
+): boolean {
+  const places = [...nodes, ...backing, ...outside, ...links.map(({ host, port }) => ({ host, ports: { port } }))];
+  return places.some(
+    (place) => Object.values(place.ports).includes(port!) && (place.host === host || THIS_MACHINE.test(host)),
+  );
+}
+
+/** Returns the variables of the files that the program may load itself. Loaders leave alone what is set already. */
+function fromFiles({ arguments: words, environment }: NodeCommand, home: string): Variables {
+  const mode = environment.NODE_ENV ?? process.env.NODE_ENV ?? 'development';
+  const paths = words.flatMap((word) => word.split(/[\s=;"']+/)).filter(Boolean);
+  const named = paths.filter(isEnvironmentFile);
+  const files = ['.env', `.env.${mode}`, '.env.local', `.env.${mode}.local`, ...named].map((file) =>
+    resolve(home, file),
+  );
+  return Object.assign({}, ...files.map((file) => orUndefined(() => parseEnv(readText(file)))));
+}
+
+function instanceVariable(
+  { OTEL_RESOURCE_ATTRIBUTES: given }: Variables,
+  { instance }: Sender,
+): Record<string, string> {
+  if (instance === undefined || given?.includes('service.instance.id=')) return {};
+  return { OTEL_RESOURCE_ATTRIBUTES: [given, `service.instance.id=${instance}`].filter(Boolean).join(',') };
+}
