@@ -4,6 +4,8 @@
 //
 // Its argument is a `configuration` as JSON. It prints "ready" when the rules are in force, "tcp PORT" at the first connection
 // to each port, and "udp" at the first datagram. Datagrams and IPv6 are dropped.
+//
+// With the arguments `stand-in PORT...` it does another job, which stand_in.go describes.
 package main
 
 import (
@@ -36,6 +38,10 @@ type portRange struct {
 }
 
 func main() {
+	if os.Args[1] == "stand-in" {
+		standInAt(os.Args[2:])
+		return
+	}
 	var config configuration
 	must("read the configuration", json.Unmarshal([]byte(os.Args[1]), &config))
 	local := netip.AddrPortFrom(bridgeAddress(config.Bridges), 0)

@@ -6,10 +6,10 @@
 import { copyFileSync, existsSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { textOrEmpty } from '../../../basics/or_undefined.ts';
+import { unescaped } from '../../inputs/compose/dollars.ts';
 import type { Layout } from '../../inputs/compose/layout.ts';
 import type { Service } from '../../inputs/compose/project.ts';
 import { replicasOf } from '../../inputs/compose/services.ts';
-import { unescaped } from './dollars.ts';
 import { imageOf, type OwnCopy } from './own_copy.ts';
 
 type Build = NonNullable<Service['build']>;

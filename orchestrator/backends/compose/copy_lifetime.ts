@@ -8,6 +8,7 @@ import type { LeftRunning } from '../../context/shared_stack.ts';
 import { tidyAway } from '../../files/housekeeping.ts';
 import type { Cluster, ClusterOptions } from '../../members/types.ts';
 import type { CopyPlace } from './copy_place.ts';
+import { StandIn } from './pushes/stand_in.ts';
 import type { PortRedirect } from './reach/redirect.ts';
 import { removeCopy, removeFilters } from './removal.ts';
 import type { RunningCopy } from './running_copy.ts';
@@ -18,6 +19,7 @@ const LOGS_MS = { normal: 60_000, interrupted: 1000 };
 export class CopyLifetime implements LeftRunning {
   /** Makes a cluster of the running copy for a further run. It is set once the copy has started. */
   serveAgain: ((options: ClusterOptions, run: RunContext) => Promise<Cluster>) | undefined;
+  readonly standIn = new StandIn();
   readonly #place: CopyPlace;
   readonly #redirect: PortRedirect;
   readonly #builds: SharedBuilds | undefined;
@@ -46,6 +48,7 @@ export class CopyLifetime implements LeftRunning {
   ): Promise<void> {
     const { stack, signal } = options;
     this.#redirect.run = undefined;
+    this.standIn.serve(undefined);
     copy?.events.close();
     // A container whose log cannot be read must be removed all the same.
     const limitMs = signal.aborted ? LOGS_MS.interrupted : LOGS_MS.normal;

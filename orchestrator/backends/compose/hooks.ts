@@ -5,9 +5,9 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { unescaped } from '../../inputs/compose/dollars.ts';
 import type { Hook } from '../../inputs/compose/project.ts';
 import { docker } from '../../programs/docker.ts';
-import { unescaped } from './dollars.ts';
 
 export type HookKind = 'pre_stop' | 'post_start';
 

@@ -11,6 +11,7 @@ import { LABELLED_FILE, readLabelledLayout } from '../../inputs/compose/labels.t
 import { groupOfService, type Layout, readLayout, replicaPorts } from '../../inputs/compose/layout.ts';
 import { containersOf } from '../../inputs/compose/members.ts';
 import { healthRequest } from '../../inputs/compose/services.ts';
+import { receiversOf } from '../../inputs/compose/telemetry.ts';
 import { systemTools } from '../../inputs/manifest/systems.ts';
 import { serviceTargets } from '../../inputs/scenario/check_services.ts';
 import { ensureSecret, storedSecret } from '../../members/stored_secret.ts';
@@ -18,7 +19,7 @@ import type { Cluster, ClusterOptions } from '../../members/types.ts';
 import { serviceTarget, type WithContainers } from '../../model/containers.ts';
 import type { WithDependencies } from '../../model/dependencies.ts';
 import { readyPath } from '../../model/older_forms.ts';
-import { reservePorts } from '../../programs/process/ports.ts';
+import { freePort, reservePorts } from '../../programs/process/ports.ts';
 import type { ClusterDriver } from '../../run/index.ts';
 import { Addresses, portsToPublish } from './addresses.ts';
 import { withBaseImages } from './base_images.ts';
@@ -35,6 +36,8 @@ import { isMounted, OwnMounts } from './mounts/own_mounts.ts';
 import { withMoves } from './moves.ts';
 import { type OwnCopy, ownCopy, type Publication, serviceOfReplica } from './own_copy.ts';
 import { OwnNetworks } from './own_networks.ts';
+import { leadPushes, type Pushes } from './pushes/lead.ts';
+import type { StandIn } from './pushes/stand_in.ts';
 import { assertBuildsStayApart, outsideReach } from './reach/outside.ts';
 import { PortRedirect } from './reach/redirect.ts';
 import { assertOffHostNetwork, runningContainers, withRunningPorts } from './reach/running_original.ts';
@@ -59,6 +62,7 @@ interface Started {
   readonly place: CopyPlace;
   readonly redirect: PortRedirect;
   readonly lifetime: CopyLifetime;
+  readonly pushes: Pushes | undefined;
 }
 
 /** Returns the manifest against which scenarios are checked. Throws USAGE. */
@@ -145,7 +149,6 @@ async function startCopy(
     const built = Object.keys(project.services).filter((name) => project.services[name]!.build !== undefined);
     assertOffHostNetwork(running, layout);
     assertBuildsStayApart(exposed, built, running);
-    for (const message of outsideReach(exposed, mounts)) run.options.emit({ type: 'warning', message });
     if (built.length > 0)
       await obtainImages(place, run.options.builds, async () => {
         say(`building ${listText(built)}`);
@@ -153,13 +156,17 @@ async function startCopy(
         await copy!.compose('build');
       });
     await useFirstImages(copy, layout, options);
+    const pushes = await leadPushes(exposed, copy, filesPlace.folder, run);
+    for (const message of outsideReach(pushes?.layout ?? exposed, mounts))
+      run.options.emit({ type: 'warning', message });
     say(`starting ${listText(layout.started)} as the project ${place.name}`);
     for (const folder of await copySources(mounts, filesPlace, signal)) say(`the copy of ${folder} starts empty`);
-    await redirect.start(() => copy!.compose('create', '--no-build'));
+    lifetime.standIn.serve({ run, intake: options.otlpEndpoint });
+    await startHelpers(copy, redirect, pushes && lifetime.standIn, exposed, signal);
     await reservation.release();
     await copy.compose('up', '--detach', '--no-build', '--no-recreate');
     const secret = storedSecret(options.dataDirectory);
-    const started = { layout, exposed, script, publications, projectDirectory, place, redirect, lifetime };
+    const started = { layout, exposed, script, publications, projectDirectory, place, redirect, lifetime, pushes };
     lifetime.serveAgain = (...next) => serveAgain(started, copy!.project, secret, ...next);
     return await serve(started, copy, place.folder, options, run);
   } catch (error) {
@@ -167,6 +174,23 @@ async function startCopy(
     await lifetime.endRun(run, copy, place.folder, false);
     throw error;
   }
+}
+
+/** Starts the redirect, and the stand-in if something pushes. Both need the copy's networks. */
+async function startHelpers(
+  copy: RunningCopy,
+  redirect: PortRedirect,
+  standIn: StandIn | undefined,
+  layout: Layout,
+  signal: AbortSignal,
+): Promise<void> {
+  const createNetworks = () => copy.compose('create', '--no-build');
+  if (standIn === undefined) return redirect.start(createNetworks);
+  await createNetworks();
+  const published = await freePort();
+  await standIn.start(copy.project, layout, published, signal);
+  redirect.leadPushes(receiversOf(layout), published);
+  await redirect.start(async () => undefined);
 }
 
 /** Gives a run the containers that an earlier one has left. It gets only the logs and the events from now on. */
@@ -189,6 +213,7 @@ async function serveAgain(
     folder = claimCopy(run.journal.directory.path, place.name).folder;
     ensureSecret(options.dataDirectory, secret);
     redirect.run = run;
+    lifetime.standIn.serve({ run, intake: options.otlpEndpoint });
     const own = { projectDirectory, onEventsLost: () => noteEventsLost(run), since: await dockerTime() };
     copy = new RunningCopy(project, place, { ...options, ...own });
     return await serve(started, copy, folder, options, run);
@@ -200,13 +225,14 @@ async function serveAgain(
 
 /** Makes the run's cluster of a copy that has started. @param folder the run's own folder for the copy */
 async function serve(
-  { layout, exposed, script, publications, place, lifetime }: Started,
+  { layout, exposed, script, publications, place, lifetime, pushes }: Started,
   copy: RunningCopy,
   folder: string,
   options: ClusterOptions,
   run: RunContext,
 ): Promise<Cluster> {
   for (const command of await containerCommands(copy.project)) options.registry.commands.add(command);
+  for (const intervalMs of pushes?.intervalsMs ?? []) options.onShortened?.(intervalMs);
   const front = script && (await openFront(exposed, script, publications, copy, run));
   const cluster = layout.labelled
     ? await labelledCluster(layout, copy, options, run)
@@ -256,7 +282,10 @@ async function readyCluster(
   return groups ? cluster : { ...cluster, scrapeTargets: addresses.scrapeTargets(manifest.metrics) };
 }
 
-/** Probes the manifest's path, or else the health check's URL, or else the metrics. The node may count other requests as errors. */
+/**
+ * Probes the manifest's path, or else the health check's URL, or else the metrics, which a node that pushes does not have.
+ * The node may count other requests as errors.
+ */
 function neededAt(place: ReplicaPort, layout: Layout, addresses: Addresses, path?: string): Needed {
   const { project, scrapes, scrapeSources } = layout;
   const health = healthRequest(project.services[place.service]!);
@@ -268,6 +297,7 @@ function neededAt(place: ReplicaPort, layout: Layout, addresses: Addresses, path
       : succeeds(
           `http://${addresses.of({ ...place, port: request.port })}${request.path}`,
           request === health ? health.host : undefined,
+          request === open,
         );
   return { service: serviceOfReplica(place), probe, isHealthCheck: health !== undefined && request === health };
 }

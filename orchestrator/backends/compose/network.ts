@@ -14,7 +14,7 @@ import type { ClusterDriver } from '../../run/index.ts';
 import { FilterNetwork, type Place } from '../filter_network.ts';
 import { ContainerEvents } from './container_events.ts';
 import type { ContainerNode } from './container_node.ts';
-import { copyLeftBy, filterLabel, helperImage, ofCopy } from './copy_place.ts';
+import { copyLeftBy, filterLabel, helperImage, helperLabel, ofCopy } from './copy_place.ts';
 import { meterPlaces } from './meters.ts';
 import { serviceOfReplica } from './own_copy.ts';
 import { importHelper, obtainHelper } from './program_image.ts';
@@ -92,7 +92,7 @@ function placeFinder(copy: string, members: readonly { name: string; service: st
     return members.map(({ name, service }, member) => {
       const container = running.find(({ Config }) => Config.Labels['com.docker.compose.service'] === service);
       if (container === undefined) {
-        const possible = lastAddresses[member]!.flatMap((last) => nextAddresses(last, members.length));
+        const possible = lastAddresses[member]!.flatMap((last) => nextAddresses(last, members.length + 1));
         return { name, addresses: possible.filter((address) => !taken.includes(address)) };
       }
       const addresses = addressesOf(container);
@@ -112,8 +112,11 @@ function placeFinder(copy: string, members: readonly { name: string; service: st
   };
 }
 
+/** Lists the helpers, too: the stand-in has addresses that no filter may take for those of a member. */
 async function runningContainers(copy: string): Promise<Inspected[]> {
-  const ids = (await docker(['ps', '--quiet', ...ofCopy(copy)])).split('\n').filter(Boolean);
+  const filters = [ofCopy(copy), ['--filter', `label=${helperLabel(copy)}`]];
+  const listed = await Promise.all(filters.map((filter) => docker(['ps', '--quiet', ...filter])));
+  const ids = listed.join('\n').split('\n').filter(Boolean);
   const found = ids.length === 0 ? [] : (JSON.parse(await docker(['container', 'inspect', ...ids])) as Inspected[]);
   return found.filter(({ State }) => State.Running && !State.Restarting);
 }

@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
 import { layoutOf } from '../../inputs/compose/layout.ts';
+import { hostsIn } from '../../inputs/compose/named_hosts.ts';
 import type { ComposeProject } from '../../inputs/compose/project.ts';
 import { Addresses, portsToPublish } from './addresses.ts';
 import { claimCopy, copyLeftBy } from './copy_place.ts';
 import { OwnMounts } from './mounts/own_mounts.ts';
 import { ownCopy } from './own_copy.ts';
-import { hostsIn } from './reach/named_hosts.ts';
 import { outsideReach } from './reach/outside.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'own-copy-'));

@@ -3,10 +3,10 @@
 import { BlockList, isIPv4 } from 'node:net';
 import { harmlessPart, SECOND_FILE } from '../../inputs/compose/keys.ts';
 import type { Layout } from '../../inputs/compose/layout.ts';
+import { settingsOf } from '../../inputs/compose/named_hosts.ts';
 import type { Attachment, Network, Service } from '../../inputs/compose/project.ts';
 import { replicaNames } from '../../inputs/compose/services.ts';
 import { GamedayError } from '../../model/error.ts';
-import { settingsOf } from './reach/named_hosts.ts';
 
 /** Takes the place of Docker's default bridge, on which the user's containers may be. */
 const OWN_BRIDGE = 'gameday-bridge';

@@ -37,11 +37,13 @@ async function answerAt(url: string, timeoutMs: number, signal?: AbortSignal, ho
 /**
  * Counts a container as ready when a GET succeeds.
  * @param healthHost the host name that its health check asks for. For that check a redirect is a success, as for `curl -f`.
+ * @param mayLack whether the container need not have the path
  */
-export function succeeds(url: string, healthHost?: string): Probe {
+export function succeeds(url: string, healthHost?: string, mayLack = false): Probe {
   return async () => {
     const answer = await answerAt(url, ANSWER_MS, undefined, healthHost);
     if (healthHost !== undefined && typeof answer === 'number' && answer < 400) return true;
+    if (mayLack && answer === 404) return true;
     return isSuccess(answer) || `GET ${url} ${typeof answer === 'number' ? `answered ${answer}` : 'got no answer'}`;
   };
 }

@@ -6,6 +6,7 @@ import { dirname, join } from 'node:path';
 import { messageOf } from '../../../basics/message_of.ts';
 import { mask } from '../../../basics/secrets/mask.ts';
 import { withTimeLimit } from '../../../basics/time_limit.ts';
+import type { Service } from '../../inputs/compose/project.ts';
 import { LOG_LINES } from '../../members/readiness.ts';
 import type { ClusterOptions } from '../../members/types.ts';
 import { GamedayError } from '../../model/error.ts';
@@ -73,7 +74,7 @@ export class RunningCopy {
   readonly events: ContainerEvents;
   /** The copy with the images of the moment. */
   project: OwnCopy;
-  readonly #copy: OwnCopy;
+  #copy: OwnCopy;
   readonly #logs = new Map<string, ContainerLog>();
   #recreated: Promise<unknown> = Promise.resolve();
   readonly #file: string;
@@ -171,6 +172,18 @@ export class RunningCopy {
     const id = () => this.containerOf(service).id;
     if (!this.#logs.has(service)) this.#logs.set(service, new ContainerLog(file, id, this.#options.since));
     return this.#logs.get(service)!;
+  }
+
+  /** Changes keys of a service for good. Call it before its container is created. */
+  change(service: string, changesOf: (now: Service) => Service): void {
+    const changes = changesOf(this.project.services[service]!);
+    const changed = (copy: OwnCopy) => ({
+      ...copy,
+      services: { ...copy.services, [service]: { ...copy.services[service], ...changes } },
+    });
+    this.#copy = changed(this.#copy);
+    this.project = changed(this.project);
+    writeFileSync(this.#file, JSON.stringify(this.project));
   }
 
   /** Sets the image of a service's next container. Undefined stands for that of the Compose file. */

@@ -1,6 +1,7 @@
 /** Tells the services on which the tested one depends from the other services of a Compose project. */
 
 import type { Dependencies } from '../../model/dependencies.ts';
+import { isCollector } from './collectors.ts';
 import type { Layout } from './layout.ts';
 import type { ComposeProject, Service } from './project.ts';
 import { hasBackingName, isBacking, isProxy } from './roles.ts';
@@ -43,9 +44,10 @@ export function dependenciesOf({ project, started, entry, nodes }: Layout): Omit
   };
 }
 
-function whyTool({ services }: ComposeProject, name: string): string | undefined {
+function whyTool(project: ComposeProject, name: string): string | undefined {
+  const { services } = project;
   const words = [name, programOf(services[name]!)];
-  if (words.some((word) => EXPORTER.test(word))) return 'it only watches';
+  if (words.some((word) => EXPORTER.test(word)) || isCollector(services[name]!, project)) return 'it only watches';
   if (words.some((word) => ADMIN_PAGE.test(word))) return 'it is a page for people';
   const isAwaited = ({ depends_on: needed }: Service) =>
     (needed?.[name] as { readonly condition?: string } | undefined)?.condition === 'service_completed_successfully';

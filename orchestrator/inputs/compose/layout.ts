@@ -13,11 +13,14 @@ import { readProject } from './reading.ts';
 import { readPrometheusFile } from './scrape_file.ts';
 import { planScrapes, type ScrapePlan, type ScrapeSources } from './scrape_jobs.ts';
 import { type Endpoint, mainPort, replicasOf, usualServices, whyLeftOut } from './services.ts';
+import { withReplaced } from './telemetry.ts';
 
 export interface Layout extends ScrapePlan {
   readonly project: ComposeProject;
   /** The services that a run starts. */
   readonly started: readonly string[];
+  /** The stores and agents of telemetry that a run does not start, each with the reason. */
+  readonly replaced?: ReadonlyMap<string, string>;
   readonly nodes: readonly ReplicaPort[];
   /** The members of the groups that take no load. */
   readonly servers: readonly ReplicaPort[];
@@ -49,14 +52,15 @@ export async function readLayout(described: Described, home: string): Promise<La
  * @param prometheus the path of the team's `prometheus.yml`
  * @throws USAGE
  */
-export function layoutOf(project: ComposeProject, prometheus: string | undefined, described: Described): Layout {
+export function layoutOf(written: ComposeProject, prometheus: string | undefined, described: Described): Layout {
   const { services, tested, entry: entryWord } = described.compose;
-  const listed = services.map((word) => namedEndpoint(project, word));
-  const [endpoints, servers] = byGroups(project, listed, described.groups);
+  const listed = services.map((word) => namedEndpoint(written, word));
+  const [endpoints, servers] = byGroups(written, listed, described.groups);
   const names = [...endpoints, ...servers].map(({ service }) => service);
   const twice = names.find((name, place) => names.indexOf(name) < place);
   if (twice !== undefined) throw mistake(`\`compose.services\` has ${twice} twice`);
-  const entry = entryWord === undefined ? endpoints[0]! : namedEndpoint(project, entryWord);
+  const entry = entryWord === undefined ? endpoints[0]! : namedEndpoint(written, entryWord);
+  const { project, replaced } = withReplaced(written, [...names, entry.service, ...(tested ?? [])]);
   const started = startedServices(project, [...names, entry.service]);
   // This throws for a key that the copy refuses, so that `init` and `check` report it, too.
   for (const name of started) harmlessPart('service', name, project.services[name]);
@@ -71,6 +75,7 @@ export function layoutOf(project: ComposeProject, prometheus: string | undefined
   return {
     project,
     started,
+    replaced,
     nodes,
     servers: servers.flatMap((endpoint) => replicaPorts(project, endpoint)),
     entry,

@@ -15,6 +15,12 @@ export interface ComposeProject {
 interface GivenFile {
   readonly file?: string;
   readonly content?: string;
+  readonly environment?: string;
+}
+
+interface Grant {
+  readonly source: string;
+  readonly target?: string;
 }
 
 export interface Volume {
@@ -57,6 +63,7 @@ export interface Service {
   };
   readonly command?: readonly string[] | null;
   readonly entrypoint?: readonly string[] | null;
+  readonly working_dir?: string;
   readonly container_name?: string;
   readonly hostname?: string;
   readonly profiles?: readonly string[];
@@ -71,8 +78,8 @@ export interface Service {
   readonly links?: readonly string[];
   readonly healthcheck?: { readonly test?: readonly string[] };
   readonly volumes?: readonly Mount[];
-  readonly configs?: readonly { readonly source: string }[];
-  readonly secrets?: readonly { readonly source: string }[];
+  readonly configs?: readonly Grant[];
+  readonly secrets?: readonly Grant[];
   readonly networks?: Readonly<Record<string, Attachment | null>>;
   readonly network_mode?: string;
   /** Entries such as `db=10.0.0.5`. */

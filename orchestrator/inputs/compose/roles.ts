@@ -1,7 +1,8 @@
 /** Tells the team's own services from the proxies before them, and from the programs that they rely on. */
 
+import { isCollector } from './collectors.ts';
 import type { Service } from './project.ts';
-import { dockerfileOf, mainPort, programOf, tcpPorts } from './services.ts';
+import { mainPort, programOf, programsOf, tcpPorts } from './services.ts';
 
 const PROXY = /^(nginx.*|openresty|haproxy|caddy|envoy|traefik|kong|varnish|apisix|krakend)$/;
 const PROXY_NAME = /^((reverse[-_])?proxy|(api[-_])?gateway|lb|load[-_]?balancer|edge|ingress)$/;
@@ -32,14 +33,12 @@ export function isProxy(name: string, service: Service): boolean {
 
 /** Whether the command or the last stage of the build is that of a proxy. Such a service may also be a team's front end. */
 export function runsProxy(service: Service): boolean {
-  const [first = ''] = service.entrypoint ?? service.command ?? [];
-  const base = [...dockerfileOf(service).matchAll(/^\s*FROM\s+(?:--\S+\s+)*(\S+)/gim)].at(-1)?.[1] ?? '';
-  return [first, base].some((image) => PROXY.test(programOf({ image })));
+  return programsOf(service).some((program) => PROXY.test(program));
 }
 
 /** Whether the image or the ports show a database, a broker or a tool, which is not the service under test. */
 export function isBacking(service: Service): boolean {
-  return takesNoLoad(service) || namesOneOf(WITH_HTTP, imageName(service));
+  return takesNoLoad(service) || namesOneOf(WITH_HTTP, imageName(service)) || isCollector(service);
 }
 
 /** Whether the image or the ports show a program to which no HTTP load may go. */

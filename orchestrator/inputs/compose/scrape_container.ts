@@ -5,18 +5,11 @@ import { dirname, join, posix } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { orUndefined } from '../../../basics/or_undefined.ts';
 import { readText } from '../../files/read_text.ts';
+import { grantsOf, type Mounted } from './container_files.ts';
 import type { ComposeProject, Service } from './project.ts';
 import { dockerfileOf, programOf } from './services.ts';
-import { isFields, mappings } from './yaml_file.ts';
 
 const USUAL_FILE = '/etc/prometheus/prometheus.yml';
-
-/** A file or folder in the container, with its path on this machine or its text. */
-interface Mounted {
-  readonly target: string;
-  readonly source?: string | undefined;
-  readonly text?: string | undefined;
-}
 
 export class PrometheusContainer {
   /** Undefined if the project has no Prometheus. That one then sees the files of this machine. */
@@ -40,7 +33,7 @@ export class PrometheusContainer {
     const binds = (this.service.volumes ?? []).filter(({ type }) => type === 'bind');
     // An image that the project builds usually has a copy of the folder of `prometheus.yml`.
     const built = file === undefined ? [] : [{ target: posix.dirname(this.configuration), source: dirname(file) }];
-    const granted = [...grants(project, this.service, 'secrets'), ...grants(project, this.service, 'configs')];
+    const granted = [...grantsOf(project, this.service, 'secrets'), ...grantsOf(project, this.service, 'configs')];
     this.#mounted = [...binds, ...granted, ...built].toSorted((a, b) => b.target.length - a.target.length);
   }
 
@@ -103,16 +96,4 @@ export class PrometheusContainer {
 function globPattern(glob: string): RegExp {
   const escaped = glob.replaceAll(/[\\$.+(){}|]/g, '\\$&');
   return new RegExp(`^${escaped.replaceAll('*', '[^/]*').replaceAll('?', '[^/]')}$`);
-}
-
-/** Returns the service's secrets or configs, which Compose gives it as files. */
-function grants(project: ComposeProject, service: Service, kind: 'secrets' | 'configs'): Mounted[] {
-  const defined: unknown = Reflect.get(project, kind);
-  return mappings(Reflect.get(service, kind)).flatMap(({ source, target = source }) => {
-    const found = isFields(defined) ? defined[String(source)] : undefined;
-    if (!isFields(found)) return [];
-    const { file, content, environment = '' } = found as Readonly<Record<string, string | undefined>>;
-    const path = posix.resolve(kind === 'secrets' ? '/run/secrets' : '/', String(target));
-    return [{ target: path, source: file, text: content?.replaceAll('$$', '$') ?? process.env[environment] }];
-  });
 }

@@ -10,6 +10,7 @@ export interface Endpoint {
   readonly port: number;
 }
 
+export const OBSERVER_LABEL = 'gameday.observer';
 /** Matches load generators and monitoring programs, which a run replaces with its own. */
 const OBSERVER = /^(k6|xk6.*|prometheus|grafana(-oss|-enterprise)?|alertmanager|cadvisor|node[-_]exporter)$/;
 /** Matches Docker's socket, and the folders that contain it. `:ro` does not keep a container from using a socket. */
@@ -23,6 +24,13 @@ export function programOf({ image = '', build }: Service): string {
   return build === undefined ? image.replace(/@.*/, '').split('/').at(-1)!.replace(/:.*/, '') : '';
 }
 
+/** Returns the names by which the service's program may be known: those of its image, its base image and its command. */
+export function programsOf(service: Service): string[] {
+  const [first = ''] = service.entrypoint ?? service.command ?? [];
+  const base = [...dockerfileOf(service).matchAll(/^\s*FROM\s+(?:--\S+\s+)*(\S+)/gim)].at(-1)?.[1] ?? '';
+  return [programOf(service), ...[first, base].map((image) => programOf({ image }))];
+}
+
 export function runsK6(name: string, service: Service): boolean {
   const [first = ''] = service.entrypoint ?? service.command ?? [];
   return [name, programOf(service), first.split('/').at(-1)].includes('k6');
@@ -31,8 +39,7 @@ export function runsK6(name: string, service: Service): boolean {
 /** Returns why a run never starts the service, or undefined if it may. */
 export function whyLeftOut(name: string, service: Service): string | undefined {
   const isObserver = [name, programOf(service)].some((word) => OBSERVER.test(word)) || runsK6(name, service);
-  if (isObserver || service.labels?.['gameday.observer'] === 'true')
-    return 'Gameday loads and watches the system itself';
+  if (isObserver || service.labels?.[OBSERVER_LABEL] === 'true') return 'Gameday loads and watches the system itself';
   const mounts = service.volumes ?? [];
   if (service.use_api_socket || mounts.some(({ source = '' }) => ENGINE_SOCKET.test(source)))
     return "Docker's socket gives control of your other containers";

@@ -12,6 +12,11 @@ export function isFields(value: unknown): value is Fields {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
+/** Returns a mapping, and an empty one for any other value. */
+export function fieldsOf(value: unknown): Fields {
+  return isFields(value) ? value : {};
+}
+
 /** Returns the mappings in a list, and none for any other value. */
 export function mappings(value: unknown): Fields[] {
   return Array.isArray(value) ? value.filter(isFields) : [];

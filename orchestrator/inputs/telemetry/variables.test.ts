@@ -32,10 +32,7 @@ test("a vendor's credentials go, and the notes name only its host", () => {
   expect(variables.OTEL_EXPORTER_OTLP_HEADERS).toBe('');
   expect(variables.OTEL_EXPORTER_OTLP_CERTIFICATE).toBe('');
   expect(variables.OTEL_EXPORTER_OTLP_INSECURE).toBe('true');
-  expect(notes).toEqual([
-    'sends to the run what it would send to vendor.example (OTEL_EXPORTER_OTLP_ENDPOINT)',
-    'is asked to export its metrics every second (OTEL_METRIC_EXPORT_INTERVAL)',
-  ]);
+  expect(notes).toEqual(['sends to the run what it would send to vendor.example (OTEL_EXPORTER_OTLP_ENDPOINT)']);
   const kept = led({ ...credentials, OTEL_EXPORTER_OTLP_ENDPOINT: 'http://otel:4318' });
   expect(kept.variables.OTEL_EXPORTER_OTLP_HEADERS).toBe(undefined);
 });

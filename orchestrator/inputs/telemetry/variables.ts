@@ -18,7 +18,7 @@ export interface Leading {
 export interface LedVariables {
   /** The variables to set. An SDK takes an empty one as unset. */
   readonly variables: Record<string, string>;
-  /** Sentences without a subject that say what was changed, such as `exports every second, …`. They hold no secret. */
+  /** Sentences without a subject that say what was changed, such as `sends nothing to …`. They hold no secret. */
   readonly notes: string[];
   /** Sentences of the same form that say what could not be led. */
   readonly warnings: string[];
@@ -39,10 +39,14 @@ const DEFAULT_ENDPOINT = { host: 'localhost', port: 4318 };
 const OPTION = /(?<=(?:^|[\s"'])(?:-D|--))([\w.-]+)=([^\s"']+)/g;
 /** Matches the standard names, those of Spring and Quarkus, and a team's own, such as `OTLP_URL`. */
 const TAKEN_NAME = /(^|_)(OTLP|OTEL|OPENTELEMETRY|REMOTE_?WRITE)_(.*_)?(ENDPOINT|UR[LI]|ADDR(ESS)?)$/;
-const TAKEN_URL = /^https?:\/\/\S+(\/v1\/traces|\/otlp(\/v1\/\w+)?|\/api\/v1\/write|\/api\/prom\/push)\/?$/;
+const TAKEN_URL =
+  /^https?:\/\/\S+(\/v1\/traces|\/otlp(\/v1\/\w+)?|\/api\/v1\/(write|push|receive)|\/api\/prom\/push)\/?$/;
 /** Matches the addresses of exporters whose protocols the intake does not take. */
 const OTHER_NAME =
   /(ZIPKIN|JAEGER)_(.*_)?(ENDPOINT|BASE_?URL|AGENT_HOST)$|(SENTRY|UPTRACE)_DSN$|^ELASTIC_APM_SERVER_URL$|^DD_(AGENT_HOST|TRACE_AGENT_URL)$|PUSH_?GATEWAY(_(BASE_?)?URL|_ADDRESS)?$/;
+/** Matches a URL, or a host with a port, within a text. */
+const ADDRESS = /https?:\/\/[^\s"'`,;<>()]+|(?<![\w./@:-])\w[\w.-]{0,252}:\d+(?![\w/])/g;
+const TAKEN_PORTS = [4317, 4318];
 const CREDENTIAL = /OTLP_(.*_)?(HEADERS(_.+)?|CERTIFICATE|CLIENT_KEY)$/;
 const INTERVAL = /^OTEL_(METRIC_EXPORT_(INTERVAL|TIMEOUT)|BSP_SCHEDULE_DELAY)$/;
 const CONFIGURATION_FILE = /^OTEL_(EXPERIMENTAL_CONFIG|CONFIG|JAVAAGENT_CONFIGURATION)_FILE$/;
@@ -77,16 +81,33 @@ export function leadVariables(environment: Variables, { intake, stays = () => fa
     ...(isAllLed && taken.some(({ value }) => !value.includes('://')) && { OTEL_EXPORTER_OTLP_INSECURE: 'true' }),
   };
   const places = (all: typeof led) => listText(all.map(({ name, address }) => `${address.host} (${name})`));
-  const isShortened = 'OTEL_METRIC_EXPORT_INTERVAL' in variables && exportsMetrics(environment);
   const notes = [
     taken.length > 0 && `sends to the run what it would send to ${places(taken)}`,
     dropped.length > 0 && `sends nothing to ${places(dropped)}`,
-    isShortened && 'is asked to export its metrics every second (OTEL_METRIC_EXPORT_INTERVAL)',
   ].filter((note) => note !== false);
   const warnings = settings
     .filter(({ key }) => CONFIGURATION_FILE.test(key))
     .map(({ name }) => `may export as the file in ${name} says, which Gameday does not change: unset it for the run`);
   return { variables, notes, warnings };
+}
+
+/**
+ * Leads the addresses in a configuration file or a word of a command whose path or port is that of OTLP or remote write.
+ * @returns the new text, and the hosts that it no longer names
+ */
+export function leadText(text: string, { intake, stays = () => false }: Leading) {
+  const hosts = new Set<string>();
+  const isAboutOtlp = /otlp|otel|opentelemetry/i.test(text);
+  const leadOne = (value: string) => {
+    const address = hostPortOf(value);
+    if (address === undefined || stays(address, true)) return value;
+    const isOtlp = TAKEN_PORTS.includes(address.port) || (isAboutOtlp && /\/v1\/(metrics|logs)$/.test(value));
+    if (!isOtlp && !TAKEN_URL.test(value)) return value;
+    hosts.add(address.host);
+    return ledAddress({ ...setting('', value), isTaken: !value.includes('/loki/') }, intake);
+  };
+  const led = text.replaceAll(/^(?![ \t]*(#|\/\/)).*/gm, (line) => line.replaceAll(ADDRESS, leadOne));
+  return { text: led, hosts: [...hosts] };
 }
 
 /** Lists the addresses to which the environment sends OTLP or remote write. */
@@ -118,7 +139,7 @@ function setting(name: string, value: string): Setting {
 
 function exportersAmong(settings: readonly Setting[]) {
   return settings.flatMap((each) => {
-    const isOther = OTHER_NAME.test(each.key);
+    const isOther = OTHER_NAME.test(each.key) || each.value.includes('/loki/api/v1/push');
     const isExporter = isOther || TAKEN_NAME.test(each.key) || TAKEN_URL.test(each.value);
     const address = isExporter ? hostPortOf(each.value.trim()) : undefined;
     return address === undefined ? [] : { ...each, address, isTaken: !isOther };
@@ -166,7 +187,7 @@ function ledAddress(exporter: Setting & { readonly isTaken: boolean }, intake: s
   // A DSN is not valid without its key and its path.
   if (!isTaken) return `${origin(user)}${path}`;
   if (path.length <= 1) return origin();
-  if (/REMOTE_?WRITE/.test(key) || /\/(write|push)\/?$/.test(path)) return `${origin()}/api/v1/write`;
+  if (/REMOTE_?WRITE/.test(key) || /\/(write|push|receive)\/?$/.test(path)) return `${origin()}/api/v1/write`;
   const signal = signalOf(exporter);
   return signal === undefined ? origin() : `${origin()}/v1/${signal}`;
 }

@@ -3,13 +3,13 @@
 import { existsSync, readdirSync, readlinkSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, posix, resolve } from 'node:path';
 import { orUndefined } from '../../../../basics/or_undefined.ts';
+import { unescaped } from '../../../inputs/compose/dollars.ts';
 import { SHAREABLE_DEVICE } from '../../../inputs/compose/keys.ts';
 import type { Layout } from '../../../inputs/compose/layout.ts';
 import { isJob } from '../../../inputs/compose/members.ts';
 import type { ComposeProject, Mount } from '../../../inputs/compose/project.ts';
 import { hasBackingName, isBacking } from '../../../inputs/compose/roles.ts';
 import { programOf } from '../../../inputs/compose/services.ts';
-import { unescaped } from '../dollars.ts';
 
 /** Where the images of databases and brokers keep their data. */
 const DATA_TARGET = /^\/(var\/lib|bitnami)\/|^\/data\/(config)?db\/?$|(\/|\/pg)data\/?$|^\/prometheus\/?$/;

@@ -6,12 +6,12 @@
 import { realpathSync, statSync } from 'node:fs';
 import { join, posix, relative } from 'node:path';
 import { orUndefined } from '../../../../basics/or_undefined.ts';
+import { escaped } from '../../../inputs/compose/dollars.ts';
 import { SECOND_FILE } from '../../../inputs/compose/keys.ts';
 import type { Layout } from '../../../inputs/compose/layout.ts';
 import type { ComposeProject, Mount } from '../../../inputs/compose/project.ts';
 import { isBelow } from '../../../inputs/system_files.ts';
 import { GamedayError } from '../../../model/error.ts';
-import { escaped } from '../dollars.ts';
 import { type Bind, bindsOf, coveredPaths, hasDatabaseFiles, hostPathOf, isMissing, socketsAt } from './binds.ts';
 
 const KERNEL_FILES = /^\/(proc|sys|dev(?!\/shm))(\/|$)/;

@@ -3,12 +3,19 @@
 import { listText } from '../../../../basics/list_text.ts';
 import { Hosts } from '../../../inputs/compose/hosts.ts';
 import type { Layout } from '../../../inputs/compose/layout.ts';
+import {
+  hostsIn,
+  type NamedHost,
+  settingsOf,
+  variableSettings,
+  withoutComments,
+} from '../../../inputs/compose/named_hosts.ts';
 import type { Service } from '../../../inputs/compose/project.ts';
 import { dockerfileOf } from '../../../inputs/compose/services.ts';
+import { INTAKE } from '../../../inputs/compose/telemetry.ts';
 import { isLoopbackName } from '../../../model/routes.ts';
 import type { OwnMounts } from '../mounts/own_mounts.ts';
 import { addressOf, isMachine, originalPorts, publisherOf } from './machine.ts';
-import { hostsIn, type NamedHost, settingsOf, variableSettings, withoutComments } from './named_hosts.ts';
 import { assertPortsUnused, type RunningContainer } from './running_original.ts';
 
 /** Matches the capabilities that no namespace confines. */
@@ -67,7 +74,7 @@ function outsideHosts({ project, started }: Layout, service: Service): string[] 
     .filter(({ host }) => !named.some((each) => each.host === host));
   const outside = [...named, ...aliases].filter(({ host, port }) => {
     const address = addressOf(host, extraHosts);
-    if (isLoopbackName(address) || inside.named(address).length > 0) return false;
+    if (isLoopbackName(address) || host === INTAKE.host || inside.named(address).length > 0) return false;
     if (isMachine(host, extraHosts)) return publisherOf(ports, port ?? 0) === undefined;
     // Without a dot or a port, a name is more likely that of an upstream in a proxy's configuration.
     return address.includes('.') || port !== undefined;

@@ -44,6 +44,8 @@ export class PortRedirect {
   readonly #options: RedirectOptions;
   /** For each TCP port of the original, the copy's port on loopback. */
   readonly #routes: Record<number, number | undefined> = {};
+  /** The services whose ports lead to the run's intake. */
+  #receivers: readonly string[] = [];
   #isClosed = false;
 
   constructor(options: RedirectOptions) {
@@ -52,6 +54,14 @@ export class PortRedirect {
     const { layout, publications } = options;
     for (const [port, place] of new Hosts(layout.project, layout.started).published)
       this.#routes[port] ??= publishedPort(publications, place);
+  }
+
+  /** Leads the ports that these services publish to a port of loopback. Call it before `start`. */
+  leadPushes(receivers: readonly string[], to: number): void {
+    const { project, started } = this.#options.layout;
+    this.#receivers = receivers;
+    for (const [port, { service }] of new Hosts(project, started).published)
+      if (receivers.includes(service)) this.#routes[port] ??= to;
   }
 
   /**
@@ -120,7 +130,7 @@ export class PortRedirect {
       this.#warn("a service sends UDP to a published port of this machine, which is dropped: use the receiver's name");
     const port = Number(/^tcp (\d+)/.exec(line)?.[1]);
     const service = publisherOf(ports, port);
-    if (service === undefined) return;
+    if (service === undefined || this.#receivers.includes(service)) return;
     const outcome =
       this.#routes[port] === undefined
         ? `The run does not start ${service}, so the connection is reset.`

@@ -1,15 +1,18 @@
 /** Finds the hosts that a service's settings name: in its variables, its commands and its configuration files. */
 
-import { readdirSync, statSync } from 'node:fs';
-import { basename, join } from 'node:path';
-import { orUndefined, textOrEmpty } from '../../../../basics/or_undefined.ts';
-import type { ComposeProject, Service } from '../../../inputs/compose/project.ts';
-import { unescaped } from '../dollars.ts';
+import { basename } from 'node:path';
+import { fileAt, type Grants, grantsOf, mountedIn, pathsIn, textOf } from './container_files.ts';
+import type { Service } from './project.ts';
 
 export interface Setting {
   /** The name of a variable, a key or a file. */
   readonly where: string;
   readonly text: string;
+}
+
+export interface ConfigurationFile extends Setting {
+  /** Its path in the container. */
+  readonly target: string;
 }
 
 export interface NamedHost {
@@ -19,9 +22,8 @@ export interface NamedHost {
 }
 
 const CONFIGURATION_FILE =
-  /^\.env$|^Caddyfile$|^(config|(app)?settings).*\.json$|\.(conf|cfg|cnf|ini|properties|toml|ya?ml)$/;
+  /^\.env$|^Caddyfile$|^(config|(app)?settings).*\.json$|\.(alloy|river|conf|cfg|cnf|ini|properties|toml|ya?ml)$/;
 const OTHER_FILE = /compose|lock|openapi|swagger|^(pyproject|Cargo)\.toml$|^\..*\.ya?ml$/;
-const FILE_BYTES_MAX = 256 * 1024;
 const COMMENT_LINE = /^[ \t]*(#|;|\/\/).*/gm;
 /** These match passwords, so that no part of one is taken for a host and shown: after a name, in a URL, and in a DSN. */
 const CREDENTIALS = [
@@ -45,23 +47,14 @@ const DEFAULT_PORTS: Readonly<Record<string, number>> = {
   redis: 6379,
 };
 
-export function settingsOf(project: ComposeProject, service: Service): Setting[] {
-  const { pre_start: before = [], post_start: after = [], pre_stop: atStop = [], volumes = [] } = service;
+export function settingsOf(project: Grants, service: Service): Setting[] {
+  const { pre_start: before = [], post_start: after = [], pre_stop: atStop = [] } = service;
   const programs = [service, ...before, ...after, ...atStop];
   const commands = [service.entrypoint, service.healthcheck?.test, ...programs.map(({ command }) => command)];
-  const given = (service.configs ?? []).map(({ source }) => ({ source, ...project.configs?.[source] }));
-  const secrets = (service.secrets ?? []).flatMap(({ source }) => project.secrets?.[source]?.file ?? []).map(unescaped);
-  const files = [
-    // A secret without a URL is a password or a key.
-    ...secrets.filter((file) => isSmallFile(file) && textOrEmpty(file).includes('://')),
-    ...given.flatMap(({ file }) => (file === undefined ? [] : unescaped(file))),
-    ...volumes.filter(({ type }) => type === 'bind').flatMap(({ source }) => configurationFiles(unescaped(source!))),
-  ];
   return [
     ...programs.flatMap(({ environment }) => variableSettings(environment)),
     ...commands.map((words) => ({ where: 'its command', text: words?.join(' ') ?? '' })),
-    ...given.map(({ source, content = '' }) => ({ where: source, text: content })),
-    ...files.filter(isSmallFile).map((file) => ({ where: basename(file), text: textOrEmpty(file) })),
+    ...configurationFiles(project, service),
   ].map(({ where, text }) => ({ where, text: withoutComments(text) }));
 }
 
@@ -85,13 +78,19 @@ export function hostsIn({ where, text }: Setting): NamedHost[] {
   });
 }
 
-/** Lists the configuration files at a path, or directly in it. */
-function configurationFiles(path: string): string[] {
-  const files = orUndefined(() => readdirSync(path).map((name) => join(path, name))) ?? [path];
-  return files.filter((file) => CONFIGURATION_FILE.test(basename(file)) && !OTHER_FILE.test(basename(file)));
-}
-
-function isSmallFile(path: string): boolean {
-  const entry = orUndefined(() => statSync(path));
-  return entry?.isFile() === true && entry.size <= FILE_BYTES_MAX;
+/** Lists the service's configs, and the configuration files that it mounts, alone or directly in a folder. */
+export function configurationFiles(project: Grants, service: Service): ConfigurationFile[] {
+  const configs = grantsOf(project, service, 'configs');
+  // A secret without a URL is a password or a key.
+  const secrets = grantsOf(project, service, 'secrets').filter((each) => textOf(each)?.includes('://'));
+  const binds = mountedIn(service);
+  const isConfiguration = (name: string) => CONFIGURATION_FILE.test(name) && !OTHER_FILE.test(name);
+  const mounted = [...new Set(binds.flatMap(pathsIn))]
+    .map((path) => fileAt([...configs, ...binds], path)!)
+    .filter(({ key, source }) => key === undefined && isConfiguration(basename(source!)));
+  return [...configs, ...secrets, ...mounted].map((file) => ({
+    where: file.source === undefined ? file.key! : basename(file.source),
+    target: file.target,
+    text: textOf(file) ?? '',
+  }));
 }

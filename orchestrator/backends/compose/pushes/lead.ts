@@ -1,0 +1,89 @@
+/** Leads the exporters of all services of a copy to the run, and says what that changes. */
+
+import { chmodSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { listText } from '../../../../basics/list_text.ts';
+import type { RunContext } from '../../../context/run_context.ts';
+import { isCollector, variablesOf } from '../../../inputs/compose/collectors.ts';
+import type { Layout } from '../../../inputs/compose/layout.ts';
+import { containersOf } from '../../../inputs/compose/members.ts';
+import { isBacking } from '../../../inputs/compose/roles.ts';
+import { mayPush } from '../../../inputs/compose/telemetry.ts';
+import { exportsMetrics, type Variables } from '../../../inputs/telemetry/variables.ts';
+import { docker } from '../../../programs/docker.ts';
+import { copiesIn } from '../mounts/own_mounts.ts';
+import { serviceOfReplica } from '../own_copy.ts';
+import type { RunningCopy } from '../running_copy.ts';
+import { changesOf, leadService } from './led_service.ts';
+
+/** The interval at which the SDKs export unless they are told another. */
+const USUAL_INTERVAL_MS = 60_000;
+
+export interface Pushes {
+  /** The layout with the changed services. */
+  readonly layout: Layout;
+  /** For each service that may push, the interval that it has at home. */
+  readonly intervalsMs: readonly number[];
+}
+
+/**
+ * Call it when the images are built, and before a container is created.
+ * @param folder takes the changed files, and is removed with the copy
+ * @returns undefined if nothing in the project pushes
+ */
+export async function leadPushes(layout: Layout, copy: RunningCopy, folder: string, run: RunContext) {
+  const { project, started, replaced = [] } = layout;
+  const ofImages = await imageVariables(copy, started);
+  const all = started.map((name) => ({ name, ...leadService(layout, name, ofImages.get(name)) }));
+  for (const { name, warnings } of all)
+    for (const warning of warnings) run.options.emit({ type: 'warning', message: `${name} ${warning}` });
+  if (!mayPush(layout) && all.every(({ notes }) => notes.length === 0)) return undefined;
+  const say = (text: string) => run.options.emit({ type: 'backend', label: 'compose', text });
+  for (const [name, reason] of replaced) say(`${name} is not started, since ${reason}; the run takes its pushes`);
+  for (const note of new Set(all.flatMap(({ notes }) => notes))) {
+    const names = all.filter(({ notes }) => notes.includes(note)).map(({ name }) => name);
+    say(`${names.length > 1 ? 'each of ' : ''}${listText(names)} ${note}`);
+  }
+  const write = (name: string, text: string) => writeOverlay(folder, name, text);
+  const services = { ...project.services };
+  const environments: Variables[] = [];
+  for (const led of all) {
+    const service = project.services[led.name]!;
+    const isSdk = !isCollector(service, project);
+    if (isSdk && isBacking(service) && led.notes.length === 0) continue;
+    const environment = { ...ofImages.get(led.name), ...variablesOf(service) };
+    if (isSdk) environments.push(environment);
+    services[led.name] = { ...service, ...changesOf(service, led, write) };
+    for (const container of containersOf(layout).members.filter((each) => each.service === led.name))
+      copy.change(serviceOfReplica(container), (own) => changesOf(own, led, write));
+  }
+  // If no variable shows which service pushes, any may.
+  const pushing = environments.some(exportsMetrics) ? environments.filter(exportsMetrics) : environments;
+  const intervalsMs = pushing.map((each) => Number(each.OTEL_METRIC_EXPORT_INTERVAL) || USUAL_INTERVAL_MS);
+  return { layout: { ...layout, project: { ...project, services } }, intervalsMs } satisfies Pushes;
+}
+
+/** An image may name a vendor in `ENV`. One that cannot be pulled is reported by the start. */
+async function imageVariables(copy: RunningCopy, names: readonly string[]): Promise<Map<string, Variables>> {
+  const images = names.map((name) => copy.project.services[name]!.image!);
+  const inspect = () => docker(['image', 'inspect', '--format', '{{json .Config.Env}}', ...images]);
+  const lines = await inspect().catch(async () => {
+    await copy.compose('pull', '--policy', 'missing', '--ignore-buildable', '--ignore-pull-failures');
+    return inspect().catch(() => '');
+  });
+  const variablesIn = (line = '') => {
+    const entries = (JSON.parse(line || 'null') as string[] | null) ?? [];
+    return Object.fromEntries(entries.map((entry) => entry.split(/=(.*)/s)));
+  };
+  return new Map(names.map((name, place) => [name, variablesIn(lines.split('\n')[place])]));
+}
+
+/** Any user of the container may read the file. Its folder keeps the other users of this machine out. */
+function writeOverlay(folder: string, name: string, text: string): string {
+  mkdirSync(folder, { recursive: true, mode: 0o700 });
+  mkdirSync(copiesIn(folder), { recursive: true });
+  const path = join(mkdtempSync(join(copiesIn(folder), 'led-')), name);
+  writeFileSync(path, text);
+  chmodSync(path, 0o666);
+  return path;
+}

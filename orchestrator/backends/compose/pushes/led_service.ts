@@ -1,0 +1,109 @@
+/** Changes a service of the copy so that what it pushes goes to the run. The user's files stay as they are. */
+
+import { posix } from 'node:path';
+import { stringify } from 'yaml';
+import { listText } from '../../../../basics/list_text.ts';
+import { type Collector, collectorOf, pathIn, variablesOf } from '../../../inputs/compose/collectors.ts';
+import { escaped } from '../../../inputs/compose/dollars.ts';
+import { Hosts } from '../../../inputs/compose/hosts.ts';
+import type { Layout } from '../../../inputs/compose/layout.ts';
+import { configurationFiles } from '../../../inputs/compose/named_hosts.ts';
+import type { Service } from '../../../inputs/compose/project.ts';
+import { destinationOf, INTAKE } from '../../../inputs/compose/telemetry.ts';
+import { leadCollector } from '../../../inputs/telemetry/collector.ts';
+import { providerOf } from '../../../inputs/telemetry/collector_sources.ts';
+import { type Leading, leadText, leadVariables, type Variables } from '../../../inputs/telemetry/variables.ts';
+
+export interface LedService {
+  /** The variables to set. */
+  readonly variables: Readonly<Record<string, string>>;
+  /** The new texts of files, by their paths in the container. */
+  readonly files: Readonly<Record<string, string>>;
+  /** Returns the new words of its command or its entry point. */
+  readonly words: (old: readonly string[]) => string[];
+  readonly notes: readonly string[];
+  readonly warnings: readonly string[];
+}
+
+/** @param ofImage the variables that the service's image sets */
+export function leadService(layout: Layout, name: string, ofImage: Variables = {}): LedService {
+  const { project, started } = layout;
+  const service = project.services[name]!;
+  const hosts = new Hosts(project, started);
+  const collector = collectorOf(project, service);
+  if (collector !== undefined) return ledCollector(collector, name, layout, hosts);
+  const stays: Leading['stays'] = (address, isTaken) => {
+    const destination = destinationOf(hosts, address);
+    if (destination !== 'traces') return destination === 'collector' || destination === 'member';
+    // A store of traces may listen under its own name.
+    return !isTaken || hosts.behind(address)[0]!.service === name;
+  };
+  const leading = { intake: INTAKE.url, stays };
+  const { variables, notes, warnings } = leadVariables({ ...ofImage, ...variablesOf(service) }, leading);
+  const files = configurationFiles(project, service)
+    .map((file) => ({ ...file, ...leadText(file.text, leading) }))
+    .filter((file) => file.hosts.length > 0);
+  const words = [...(service.entrypoint ?? []), ...(service.command ?? [])];
+  const places = [...files, { where: 'its command', ...leadText(words.join('\n'), leading) }].flatMap((each) =>
+    each.hosts.map((host) => `${host} (${each.where})`),
+  );
+  return {
+    variables,
+    files: Object.fromEntries(files.map(({ target, text }) => [target, text])),
+    words: (old) => old.map((word) => leadText(word, leading).text),
+    notes: places.length === 0 ? notes : [...notes, `sends to the run what it would send to ${listText(places)}`],
+    warnings,
+  };
+}
+
+/** Each file or variable that the collector reads gets the whole new configuration, so the options in its command can go. */
+function ledCollector(collector: Collector, name: string, { project, scrapes }: Layout, hosts: Hosts): LedService {
+  const service = project.services[name]!;
+  const { fields, notes } = leadCollector(collector, {
+    intake: INTAKE.url,
+    destinationOf: (address) => destinationOf(hosts, address),
+    isScraped: (port) => scrapes.some((each) => each.service === name && each.port === port),
+  });
+  const text = stringify(fields, { aliasDuplicateObjects: false, lineWidth: 0, compat: 'yaml-1.1' });
+  const given = (wanted: string) =>
+    collector.sources.map(providerOf).flatMap(([provider, rest]) => (provider === wanted ? rest : []));
+  const before = JSON.stringify(collector.fields);
+  const isIn = (whole: string, variable: string) => whole.split(/\W+/).includes(variable);
+  // These held the addresses and the keys of the exporters that are gone.
+  const unused = Object.keys(service.environment ?? {}).filter((each) => isIn(before, each) && !isIn(text, each));
+  const inline = escaped(`yaml:${JSON.stringify(fields)}`);
+  return {
+    variables: Object.fromEntries([...unused.map((each) => [each, '']), ...given('env').map((each) => [each, text])]),
+    files: Object.fromEntries(given('file').map((path) => [pathIn(service, path), text])),
+    words: (old) =>
+      old
+        .filter((word, place) => !/^--set(=|$)/.test(word) && old[place - 1] !== '--set')
+        .map((word) => word.replace(/(?<=^(--config=)?)yaml:.*/s, () => inline)),
+    notes,
+    warnings: [],
+  };
+}
+
+/**
+ * Returns the keys that change.
+ * @param write stores the text of a file under its name, and returns its path
+ */
+export function changesOf(service: Service, led: LedService, write: (name: string, text: string) => string): Service {
+  const isKept = (folder: string) => (each: { readonly source?: string; readonly target?: string }) =>
+    !(posix.resolve(folder, each.target ?? each.source!) in led.files);
+  const overlays = Object.entries(led.files).map(([target, text]) => ({
+    type: 'bind',
+    source: escaped(write(posix.basename(target), text)),
+    target: escaped(target),
+    bind: { selinux: 'z' },
+  }));
+  const variables = Object.entries(led.variables).map(([name, value]) => [name, escaped(value)]);
+  return {
+    environment: { ...service.environment, ...Object.fromEntries(variables) },
+    entrypoint: service.entrypoint && led.words(service.entrypoint),
+    command: service.command && led.words(service.command),
+    volumes: [...(service.volumes ?? []).filter(isKept('/')), ...overlays],
+    configs: service.configs?.filter(isKept('/')),
+    secrets: service.secrets?.filter(isKept('/run/secrets')),
+  };
+}

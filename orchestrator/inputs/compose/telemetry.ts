@@ -1,0 +1,118 @@
+/** Where the services of a project push their telemetry, and for which of the receivers a run stands in. */
+
+import { type HostPort, isLoopbackName } from '../../model/routes.ts';
+import { type Destination, VENDOR } from '../telemetry/collector.ts';
+import { leadText, leadVariables } from '../telemetry/variables.ts';
+import { collectorOf, isCollector, runsCollector, variablesOf } from './collectors.ts';
+import { Hosts } from './hosts.ts';
+import { hostsIn, settingsOf } from './named_hosts.ts';
+import type { ComposeProject, Service } from './project.ts';
+import { dockerfileOf, OBSERVER_LABEL, programsOf, whyLeftOut } from './services.ts';
+
+/** The name under which every container of a copy reaches the run. */
+export const INTAKE = { host: 'gameday-intake', port: 4318, url: 'http://gameday-intake:4318' } as const;
+
+/** The part of a layout that says what a run starts. A project with Gameday's labels has no `replaced`. */
+interface Planned {
+  readonly project: ComposeProject;
+  readonly started: readonly string[];
+  readonly replaced?: ReadonlyMap<string, string>;
+}
+
+const STORE = /^(mimir|cortex|victoria-?metrics(-prod)?|vminsert|otel-lgtm)$/;
+const TRACE_STORE = /^(jaeger|tempo$|zipkin)/;
+/** Matches programs other than the collector that pass telemetry on. */
+const AGENT = /^(alloy|grafana-agent|vmagent(-prod)?|promtail|telegraf|vector|fluent-bit)$/;
+const VENDOR_AGENT =
+  /(^|\/)(datadog(hq)?\/(agent|dogstatsd)|newrelic\/infrastructure|dynatrace\/oneagent|instana\/agent|elastic-agent|cloudwatch-agent|aws-xray-daemon)\b/;
+const RECEIVER_FLAG = /(otlp|write)-receiver/;
+
+/**
+ * Marks as observers the services in whose place a run takes the pushes, so that it does not start them.
+ * @param named the services that the manifest names, which start in any case
+ */
+export function withReplaced(project: ComposeProject, named: readonly string[]) {
+  const replaced = new Map<string, string>();
+  const services = Object.entries(project.services).map(([name, service]) => {
+    const isDecided = named.includes(name) || service.labels?.[OBSERVER_LABEL] === 'false';
+    const reason = isDecided ? undefined : whyReplaced(project, name);
+    if (reason === undefined) return [name, service] as const;
+    replaced.set(name, reason);
+    return [name, { ...service, labels: { ...service.labels, [OBSERVER_LABEL]: 'true' } }] as const;
+  });
+  return { project: { ...project, services: Object.fromEntries(services) }, replaced };
+}
+
+function whyReplaced(project: ComposeProject, name: string): string | undefined {
+  const service = project.services[name]!;
+  if (isStore(service)) return 'it stores telemetry, as the run does';
+  if (VENDOR_AGENT.test(service.image ?? '')) return "it is a vendor's agent";
+  if (runsCollector(service) && collectorOf(project, service) === undefined)
+    return 'Gameday cannot read where it sends to (mount its configuration)';
+  const outside = isAgent(service) ? outsideOfAgent(project, service) : undefined;
+  if (outside !== undefined) return `it sends to ${outside}, which Gameday cannot lead to the run`;
+  return isAgent(service) || isCollector(service, project) ? whyLeftOut(name, service) : undefined;
+}
+
+/** Whether the service is a Prometheus that takes pushes. */
+function takesPushes(service: Service): boolean {
+  return RECEIVER_FLAG.test([service.entrypoint, service.command, dockerfileOf(service)].flat().join(' '));
+}
+
+function isStore(service: Service): boolean {
+  const { image = '', command, volumes = [], configs = [] } = service;
+  const programs = programsOf(service);
+  // With a configuration of its own, Jaeger may compute metrics from the spans.
+  const isPlainJaeger = /jaegertracing\/(all-in-one|jaeger)(?![\w-])/.test(image) && configs.length === 0;
+  if (isPlainJaeger) return volumes.every(({ type }) => type !== 'bind');
+  return programs.some((each) => STORE.test(each)) || (programs.includes('thanos') && command?.[0] === 'receive');
+}
+
+function isAgent(service: Service): boolean {
+  return programsOf(service).some((each) => AGENT.test(each)) || /(^|\/)grafana\/agent\b/.test(service.image ?? '');
+}
+
+/** Returns an outside host or a vendor that an agent's settings still name when its known addresses are led. */
+function outsideOfAgent(project: ComposeProject, service: Service): string | undefined {
+  const hosts = new Hosts(project, Object.keys(project.services));
+  const environment = variablesOf(service);
+  const { variables } = leadVariables(environment, { intake: INTAKE.url });
+  const settings = settingsOf(project, { ...service, environment: { ...service.environment, ...variables } });
+  const led = settings.map(({ where, text }) => ({ where, text: leadText(text, { intake: INTAKE.url }).text }));
+  const isOutside = (address: HostPort) =>
+    address.host !== INTAKE.host && !isLoopbackName(address.host) && hosts.behind(address).length === 0;
+  const outside = led.flatMap(hostsIn).find(({ host, port = 0 }) => isOutside({ host, port }));
+  const plugins = led.flatMap(
+    ({ text }) => text.match(/(?<=(exporter\.|outputs\.|\b(type|name)[ \t:="]{1,12}))\w+/gi) ?? [],
+  );
+  if (outside === undefined && service.build !== undefined) return 'addresses in its image';
+  return outside?.host ?? plugins.find((plugin) => VENDOR.test(plugin));
+}
+
+/** Says what a container of the run finds at an address. */
+export function destinationOf(hosts: Hosts, address: HostPort): Destination {
+  if (isLoopbackName(address.host)) return 'member';
+  const { project, started } = hosts;
+  const name = hosts.behind(address)[0]?.service;
+  if (name === undefined) return 'outside';
+  if (!started.includes(name)) return 'store';
+  const service = project.services[name]!;
+  if (isCollector(service, project) || isAgent(service)) return 'collector';
+  return [name, ...programsOf(service)].some((word) => TRACE_STORE.test(word)) ? 'traces' : 'member';
+}
+
+/** Lists the services that a run does not start, and whose pushes it takes. */
+export function receiversOf({ project, started, replaced }: Planned): string[] {
+  const isPrometheus = (name: string) => [name, ...programsOf(project.services[name]!)].includes('prometheus');
+  const others = Object.keys(project.services).filter((name) => !started.includes(name));
+  return others.filter((name) => replaced?.has(name) || isPrometheus(name) || takesPushes(project.services[name]!));
+}
+
+/** Whether the project has something that takes pushes, so that a service may push without a setting that shows it. */
+export function mayPush({ project, started, replaced }: Planned): boolean {
+  const others = Object.keys(project.services).filter((name) => !started.includes(name));
+  return (
+    others.some((name) => replaced?.has(name) || (replaced !== undefined && takesPushes(project.services[name]!))) ||
+    started.some((name) => isCollector(project.services[name]!, project) || isAgent(project.services[name]!))
+  );
+}

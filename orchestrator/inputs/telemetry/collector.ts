@@ -1,0 +1,193 @@
+/**
+ * Rewrites the configuration of a team's collector, so that it sends to the run and to nothing outside. Its receivers and
+ * processors stay, so series have the names and labels that they have at home.
+ */
+
+import { listText } from '../../../basics/list_text.ts';
+import { type HostPort, hostPortOf } from '../../model/routes.ts';
+import { type Fields, fieldsOf, isFields, texts } from '../compose/yaml_file.ts';
+import { type CollectorConfiguration, typeOf } from './collector_sources.ts';
+import { withShortWaits } from './collector_waits.ts';
+
+/**
+ * What is at an address: a store for which the run stands in, a further collector, a store of traces that runs, another part of
+ * the system, or none of these.
+ */
+export type Destination = 'store' | 'collector' | 'traces' | 'member' | 'outside';
+
+export interface CollectorLeading {
+  /** The URL of the run's intake, as the collector reaches it. */
+  readonly intake: string;
+  readonly destinationOf: (address: HostPort) => Destination;
+  /** Whether the run scrapes this port of the collector. */
+  readonly isScraped: (port: number) => boolean;
+}
+
+export interface LedCollector {
+  /** The whole configuration. It may hold secrets. */
+  readonly fields: Fields;
+  /** Sentences without a subject that say what was changed. */
+  readonly notes: string[];
+}
+
+interface Exporter {
+  readonly id: string;
+  readonly action: 'keep' | 'lead' | 'drop';
+  readonly destination: Destination;
+  readonly host: string | undefined;
+  /** How near its data are to those that the team's rules read, from 0. It is infinite if they do not reach the run. */
+  readonly rank: number;
+}
+
+interface Pipeline {
+  readonly signal: string;
+  readonly receivers: readonly string[];
+  readonly exporters: readonly Exporter[];
+}
+
+/** Matches the components of vendors and clouds, whose addresses are built in. */
+export const VENDOR =
+  /^(datadog|aws|google|azure|sigv4|sumologic|signalfx|sapm|coralogix|logzio|logicmonitor|honeycomb|sentry|mezmo|dataset|alibaba|tencent|new_?relic|dynatrace)/;
+const GRPC = /^otlp(_grpc)?$/;
+const HTTP = /^otlp_?http$/;
+const REMOTE_WRITE = /^prometheus_?remote_?write$/;
+const LOCAL = /^(debug|logging|nop|file|prometheus|jaeger_storage_exporter)$/;
+const ADDRESS_KEY = /(^|_)(endpoints?|urls?|brokers?|host(name)?s?|dsn|address(es)?|targets)$/;
+/** Matches the settings of an exporter that belong to its old destination. */
+const CONNECTION_KEY = /endpoint$|^(auth|authority|headers|tls|proxy_url|compression(_params)?|middlewares|http)$/;
+/** Matches the connectors that give each of their pipelines other data. */
+const ROUTER = /^(routing|failover|round_?robin)/;
+const RANKS = { scraped: 0, collector: 1, store: 2, outside: 3, traces: 6, member: Infinity };
+
+export function leadCollector(configuration: CollectorConfiguration, leading: CollectorLeading): LedCollector {
+  const { fields, resolved } = configuration;
+  const service = fieldsOf(fields.service);
+  const defined = fieldsOf(fields.exporters);
+  const leaves = (settings: unknown) =>
+    addressesIn(settings, resolved).some((address) => leading.destinationOf(address) === 'outside');
+  const exporters = Object.keys(defined).map((id) => exporterOf(id, configuration, leading));
+  const own = `${Object.keys(defined).map(typeOf).find(isOtlp) ?? 'otlphttp'}/gameday`;
+  const { pipelines, used } = leadPipelines(configuration, exporters, own);
+  const chosen = new Set(Object.values(pipelines).flatMap((pipeline) => texts(pipeline.exporters)));
+  const led = exporters.filter(({ id, action }) => action === 'lead' && chosen.has(id));
+  const left = used.filter(({ id }) => !chosen.has(id));
+  const newExporters = [...chosen].flatMap((id) => {
+    if (id === own || led.some((each) => each.id === id)) return [[id, ledSettings(id, defined[id], leading.intake)]];
+    return id in defined ? [[id, defined[id]]] : [];
+  });
+  const { fields: prompt, shortened } = withShortWaits(fields, resolved, leaves);
+  const rest = { ...prompt, exporters: Object.fromEntries(newExporters) };
+  const isNeeded = (id: string) => JSON.stringify({ ...rest, service: {}, extensions: {} }).includes(`":"${id}"`);
+  const extensions = Object.entries(fieldsOf(fields.extensions));
+  const callers = extensions
+    .filter(([id, settings]) => (VENDOR.test(id) || leaves(settings)) && !isNeeded(id))
+    .map(([id]) => id);
+  const telemetry = withoutItems(service.telemetry, leaves);
+  const named = (all: readonly Exporter[]) => all.map(({ id, host }) => (host ? `${id} (${host})` : id));
+  const dropped = [
+    ...named(left),
+    ...callers,
+    ...(leaves(service.telemetry) ? ['the export of its own telemetry'] : []),
+  ];
+  return {
+    fields: {
+      ...rest,
+      extensions: Object.fromEntries(extensions.filter(([id]) => !callers.includes(id))),
+      service: {
+        ...service,
+        pipelines,
+        extensions: texts(service.extensions).filter((id) => !callers.includes(resolved(id))),
+        ...(isFields(telemetry) && { telemetry }),
+      },
+    },
+    notes: [
+      led.length > 0 && `sends to the run with ${listText(named(led))}`,
+      chosen.has(own) && `gets the exporter ${own}, which sends to the run`,
+      dropped.length > 0 && `runs without ${listText(dropped)}`,
+      shortened.length > 0 && `waits at most a second in ${listText(shortened)}`,
+    ].filter((note) => note !== false),
+  };
+}
+
+function exporterOf(id: string, { fields, resolved }: CollectorConfiguration, leading: CollectorLeading): Exporter {
+  const type = typeOf(id);
+  const addresses = addressesIn(fieldsOf(fields.exporters)[id], resolved);
+  if (LOCAL.test(type)) {
+    const port = Number(/:(\d+)$/.exec(resolved(fieldsOf(fieldsOf(fields.exporters)[id]).endpoint))?.[1]);
+    const destination = type.startsWith('jaeger') ? 'traces' : 'member';
+    const rank = RANKS[type === 'prometheus' && leading.isScraped(port) ? 'scraped' : destination];
+    return { id, action: 'keep', destination, host: undefined, rank };
+  }
+  const all = VENDOR.test(type) ? [] : addresses.map(leading.destinationOf);
+  const destination = all.includes('outside') ? 'outside' : all.includes('store') ? 'store' : (all[0] ?? 'outside');
+  const known = { id, destination, host: addresses[0]?.host };
+  if (destination !== 'store' && destination !== 'outside')
+    return { ...known, action: 'keep', rank: RANKS[destination] };
+  if (!isOtlp(type) && !REMOTE_WRITE.test(type)) return { ...known, action: 'drop', rank: RANKS.outside + 2 };
+  // Of two outside backends, the rules more likely read the one that takes remote write.
+  return { ...known, action: 'lead', rank: RANKS[destination] + Number(destination === 'outside' && isOtlp(type)) };
+}
+
+/**
+ * Gives each pipeline one way to the run, so that nothing arrives twice.
+ * @param own the exporter to use where the team has none that can be led
+ */
+function leadPipelines({ fields, resolved }: CollectorConfiguration, exporters: readonly Exporter[], own: string) {
+  const written = Object.entries(fieldsOf(fieldsOf(fields.service).pipelines));
+  const idsOf = (pipeline: unknown, key: string) => texts(fieldsOf(pipeline)[key]).map(resolved);
+  const all = written.map(([name, pipeline]) => ({
+    signal: typeOf(name),
+    receivers: idsOf(pipeline, 'receivers'),
+    exporters: exporters.filter(({ id }) => idsOf(pipeline, 'exporters').includes(id)),
+  }));
+  const bestOf = (among: readonly Exporter[]) =>
+    exporters.filter((each) => among.includes(each) && each.rank < Infinity).sort((a, b) => a.rank - b.rank)[0];
+  /** Whether other pipelines bring the data of all its receivers to the run by a better way. */
+  const isRepeated = ({ signal, receivers }: Pipeline, way: Exporter) =>
+    way.rank >= RANKS.outside &&
+    receivers.every((receiver) => {
+      const sharing = all.filter((other) => other.signal === signal && other.receivers.includes(receiver));
+      return !ROUTER.test(receiver) && bestOf(sharing.flatMap((other) => other.exporters)) !== way;
+    });
+  const pipelines = written.flatMap(([name, settings], place) => {
+    const pipeline = all[place]!;
+    const best = bestOf(pipeline.exporters);
+    const way = best && !isRepeated(pipeline, best) ? best : undefined;
+    const isGone = (id: string) =>
+      pipeline.exporters.some(
+        (each) => each.id === id && each.action !== 'keep' && (each !== way || each.action === 'drop'),
+      );
+    const needsOwn = way?.action === 'drop' || (way?.destination === 'traces' && pipeline.signal === 'traces');
+    const ids = [...idsOf(settings, 'exporters').filter((id) => !isGone(id)), ...(needsOwn ? [own] : [])];
+    return ids.length === 0 ? [] : [[name, { ...fieldsOf(settings), exporters: ids }] as const];
+  });
+  return { pipelines: Object.fromEntries(pipelines), used: [...new Set(all.flatMap((each) => each.exporters))] };
+}
+
+function ledSettings(id: string, settings: unknown, intake: string): Fields {
+  const kept = Object.fromEntries(Object.entries(fieldsOf(settings)).filter(([key]) => !CONNECTION_KEY.test(key)));
+  if (GRPC.test(typeOf(id))) return { ...kept, endpoint: new URL(intake).host, tls: { insecure: true } };
+  return { ...kept, endpoint: HTTP.test(typeOf(id)) ? intake : `${intake}/api/v1/write` };
+}
+
+function addressesIn(value: unknown, resolved: CollectorConfiguration['resolved'], key = ''): HostPort[] {
+  if (Array.isArray(value)) return value.flatMap((each) => addressesIn(each, resolved, key));
+  if (isFields(value))
+    return Object.entries(value).flatMap(([name, each]) =>
+      name === 'headers' ? [] : addressesIn(each, resolved, name),
+    );
+  const address = ADDRESS_KEY.test(key) ? hostPortOf(resolved(value)) : undefined;
+  return address === undefined ? [] : [address];
+}
+
+/** Removes the unwanted items from all lists, and the lists that become empty. */
+function withoutItems(value: unknown, isUnwanted: (item: unknown) => boolean): unknown {
+  if (Array.isArray(value)) return value.every(isUnwanted) ? undefined : value.filter((item) => !isUnwanted(item));
+  if (!isFields(value)) return value;
+  const entries = Object.entries(value).map(([key, each]) => [key, withoutItems(each, isUnwanted)]);
+  return Object.fromEntries(entries.filter(([, each]) => each !== undefined));
+}
+
+function isOtlp(type: string): boolean {
+  return GRPC.test(type) || HTTP.test(type);
+}
