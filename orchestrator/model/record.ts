@@ -8,6 +8,7 @@ import type { BridgeRecord } from './bridge.ts';
 import type { CheckerName, CheckersRecord } from './checkers.ts';
 import type { ClientsRecord, NotBack, RecoveryWait } from './clients.ts';
 import type { Clue } from './clues.ts';
+import type { DashboardRemarks } from './dashboards.ts';
 import type { ErrorRecord, InterruptionSignal } from './error.ts';
 import type { ExitRecord } from './exits.ts';
 import type { SeenEvent } from './fault_events.ts';
@@ -281,6 +282,8 @@ export interface RunRecord {
   readonly verdict?: Verdict;
   /** The log lines that are new around the failure, the best first. Absent if the run passed, and in older records. */
   readonly clues?: readonly Clue[];
+  /** What the report found in the team's dashboards. Absent if there are none, and in older records. */
+  readonly dashboards?: DashboardRemarks;
 }
 
 /** Returns a text such as `sampled 2 %` if the run simulated only a part of its load. */

@@ -1,10 +1,11 @@
 /** Reads the parts of Grafana's dashboards that the report draws. */
-import { readFile } from 'node:fs/promises';
 import path from 'node:path';
+import { grouped } from '../../basics/counted.ts';
+import { mask } from '../../basics/secrets/mask.ts';
+import { at, type Json, objectOf, objectsOf, readDashboardJson, stringOf } from '../programs/grafana/dashboard_json.ts';
 
-/** The kinds of panel that the report draws. */
-const DRAWN_KINDS = ['timeseries', 'stat', 'heatmap'] as const;
-export type PanelKind = (typeof DRAWN_KINDS)[number];
+/** The kinds of panel that the report draws. Any other panel with queries of Prometheus is drawn as a `timeseries`. */
+export type PanelKind = 'timeseries' | 'stat' | 'heatmap';
 
 export interface Target {
   readonly expr: string;
@@ -33,107 +34,198 @@ export interface PanelModel {
   readonly reduce: 'lastNotNull' | 'max';
   readonly thresholds: readonly Threshold[];
   readonly targets: readonly Target[];
+  /** The variable for each of whose values the panel is drawn. */
+  readonly repeat?: string;
+}
+
+export interface Variable {
+  readonly name: string;
+  /** Grafana's type, or `other` for a query of another data source. */
+  readonly type: string;
+  readonly query: string;
+  readonly regex: string;
+  readonly sort: string;
+  /** The values that were chosen when the dashboard was saved. */
+  readonly current: readonly string[];
+  readonly isMulti: boolean;
+  readonly hasAll: boolean;
+  readonly allValue: string | undefined;
+  /** The label matchers of an ad hoc variable. */
+  readonly filters: readonly string[];
 }
 
 export interface DashboardModel {
   readonly uid: string;
   readonly title: string;
   readonly description: string;
-  readonly rows: readonly { readonly title: string; readonly panels: readonly PanelModel[] }[];
+  /** False if `grafana/` has generated it. Such a dashboard is made for runs, and is drawn with "All" in each variable. */
+  readonly isTeams: boolean;
+  readonly rows: readonly {
+    readonly title: string;
+    readonly repeat?: string;
+    readonly panels: readonly PanelModel[];
+  }[];
   /** A short description of each panel that the report cannot draw. The report lists them. */
   readonly unsupported: readonly string[];
-  /** The values of the dashboard's variables when "All" is selected. */
-  readonly variables: Readonly<Record<string, string>>;
+  readonly variables: readonly Variable[];
 }
 
-/** The part of Grafana's classic JSON that is read; everything may be absent in a file from elsewhere. */
-interface PanelJson {
-  type?: string;
-  title?: string;
-  description?: string;
-  targets?: { expr?: string; legendFormat?: string; instant?: boolean; range?: boolean }[];
-  options?: { reduceOptions?: { calcs?: string[] }; yAxis?: { unit?: string } };
-  fieldConfig?: {
-    defaults?: {
-      unit?: string;
-      decimals?: number;
-      min?: number;
-      max?: number;
-      thresholds?: { steps?: { value?: number | null; color?: string }[] };
-      custom?: { lineInterpolation?: string; stacking?: { mode?: string } };
-    };
-  };
-  panels?: PanelJson[];
+/** The limits of one dashboard. */
+export const PANELS_MAX = 1000;
+const QUERIES_MAX = 3000;
+const VARIABLES_MAX = 100;
+const TITLE_LENGTH_MAX = 200;
+const DESCRIPTION_LENGTH_MAX = 2000;
+
+const KINDS = new Map<unknown, PanelKind>([
+  ['stat', 'stat'],
+  ['singlestat', 'stat'],
+  ['heatmap', 'heatmap'],
+]);
+/** These panels show no data, though they may have kept a query from the time when they were of another kind. */
+const WITHOUT_DATA = /^(text|news|dashlist|alertlist|annolist|pluginlist|welcome)$/;
+/** Other ids of Grafana for the units that `formatValue` knows. */
+const UNITS: readonly (readonly [RegExp, string])[] = [
+  [/^(req|r|w|io|c|p|e|m|rec|rows)ps$/, 'ops'],
+  [/^decbytes$/, 'bytes'],
+  [/^binBps$/, 'Bps'],
+  [/^(dtdurations|dthms|dtdhms|clocks)$/, 's'],
+  [/^percent$/, '%'],
+  [/^$|^(dateTime|bool|string|locale|sci)|:|.{12}/, 'none'],
+];
+
+/** Shortens a text from a dashboard, without cutting through a secret. */
+export function cut(text: string, lengthMax = TITLE_LENGTH_MAX): string {
+  return text.length <= lengthMax ? text : `${mask(text.slice(0, 10 * lengthMax)).slice(0, lengthMax)}…`;
 }
 
-interface DashboardJson {
-  uid?: string;
-  title?: string;
-  description?: string;
-  panels?: PanelJson[];
-  templating?: { list?: { name?: string; type?: string; allValue?: string }[] };
+function numberOf(value: unknown): number | undefined {
+  return Number.isFinite(Number.parseFloat(stringOf(value))) ? Number.parseFloat(stringOf(value)) : undefined;
 }
 
-function isDrawn(kind: string | undefined): kind is PanelKind {
-  return DRAWN_KINDS.some((drawn) => drawn === kind);
+function unitOf(panel: Json, kind: PanelKind): string {
+  const unit = stringOf(
+    kind === 'heatmap'
+      ? (at(panel, 'options', 'yAxis', 'unit') ?? at(panel, 'yAxis', 'format'))
+      : (at(panel, 'fieldConfig', 'defaults', 'unit') ?? at(panel, 'yaxes', 0, 'format') ?? panel.format),
+  );
+  return unit in Object.prototype ? 'none' : (UNITS.find(([ids]) => ids.test(unit))?.[1] ?? unit);
 }
 
-function parsePanel(json: PanelJson, kind: PanelKind): PanelModel {
-  const defaults = json.fieldConfig?.defaults ?? {};
+function parsePanel(json: Json, targets: readonly Json[]): PanelModel {
+  const kind = KINDS.get(json.type) ?? 'timeseries';
+  const defaults = objectOf(at(json, 'fieldConfig', 'defaults'));
+  const decimals = numberOf(defaults.decimals);
   return {
-    title: json.title ?? 'untitled',
-    description: json.description ?? '',
+    title: cut(stringOf(json.title)) || 'untitled',
+    description: cut(stringOf(json.description), DESCRIPTION_LENGTH_MAX),
     kind,
-    unit: (kind === 'heatmap' ? json.options?.yAxis?.unit : defaults.unit) ?? 'none',
-    decimals: defaults.decimals,
-    min: defaults.min,
-    max: defaults.max,
-    stacked: defaults.custom?.stacking?.mode === 'normal',
-    steps: defaults.custom?.lineInterpolation === 'stepAfter',
-    reduce: json.options?.reduceOptions?.calcs?.[0] === 'max' ? 'max' : 'lastNotNull',
-    thresholds: (defaults.thresholds?.steps ?? []).map((step) => ({
-      value: step.value ?? null,
-      color: step.color ?? 'text',
+    unit: unitOf(json, kind),
+    decimals: decimals && Math.min(Math.max(decimals, 0), 10),
+    min: numberOf(defaults.min),
+    max: numberOf(defaults.max),
+    stacked: at(defaults, 'custom', 'stacking', 'mode') === 'normal' || json.stack === true,
+    steps: at(defaults, 'custom', 'lineInterpolation') === 'stepAfter' || json.steppedLine === true,
+    reduce: (at(json, 'options', 'reduceOptions', 'calcs', 0) ?? json.valueName) === 'max' ? 'max' : 'lastNotNull',
+    thresholds: objectsOf(at(defaults, 'thresholds', 'steps')).map((step) => ({
+      value: numberOf(step.value) ?? null,
+      color: stringOf(step.color) || 'text',
     })),
-    targets: (json.targets ?? []).map((target) => ({
-      expr: target.expr ?? '',
-      legend: target.legendFormat ?? '',
+    targets: targets.map((target) => ({
+      expr: stringOf(target.expr),
+      legend: cut(stringOf(target.legendFormat)),
       instant: kind === 'stat' && target.instant === true && target.range !== true,
     })),
+    repeat: stringOf(json.repeat) || undefined,
   };
 }
 
-/** Parses a dashboard's JSON; `source` names the file in messages. Throws if it has no panels. */
-export function parseDashboard(text: string, source: string): DashboardModel {
-  const json = JSON.parse(text) as DashboardJson;
-  if (!Array.isArray(json.panels)) throw new TypeError(`${source} is no Grafana dashboard: it has no list "panels"`);
-  const rows: { title: string; panels: PanelModel[] }[] = [];
+/** Returns the type of a data source, if the dashboard tells it. An old one has only a name, or that of a variable. */
+function sourceType(reference: unknown, declared: ReadonlyMap<string, string>): string {
+  const name = stringOf(at(reference, 'uid') ?? reference);
+  const type = declared.get(name.replace(/^\$\{?|\}$/g, '')) ?? stringOf(at(reference, 'type'));
+  if (/^-- (Dashboard|Grafana)/.test(name)) return 'Grafana';
+  return /^(datasource|\$.*|)$/.test(type) ? (/loki/i.exec(name)?.[0] ?? '') : type;
+}
+
+function isPrometheus(type: string): boolean {
+  return /^$|prometheus|victoriametrics-(metrics-)?datasource/i.test(type);
+}
+
+/** Matches the pipeline of a query of Loki, which has the field `expr` too. */
+const LOG_PIPELINE = /"\s*\}\s*(\||![=~]\s*["`])/;
+
+function parseVariable(json: Json, declared: ReadonlyMap<string, string>, inputs: readonly Json[]): Variable {
+  const withInput = (text: string) => stringOf(inputs.find(({ name }) => text === `\${${name}}`)?.value ?? text);
+  const isOther = json.type === 'query' && !isPrometheus(sourceType(json.datasource, declared));
+  return {
+    name: stringOf(json.name),
+    type: isOther ? 'other' : stringOf(json.type),
+    query: withInput(stringOf(at(json.query, 'query') ?? json.query) || stringOf(json.definition)),
+    regex: stringOf(json.regex),
+    sort: stringOf(json.sort),
+    current: [at(json.current, 'value') ?? []].flat().map((value) => withInput(stringOf(value))),
+    isMulti: json.multi === true,
+    hasAll: json.includeAll === true,
+    allValue: stringOf(json.allValue) || undefined,
+    filters: objectsOf(json.filters)
+      .filter(({ operator }) => /^(=|!=|=~|!~)$/.test(stringOf(operator)))
+      .map(
+        ({ key, operator, value }) => `${JSON.stringify(stringOf(key))}${operator}${JSON.stringify(stringOf(value))}`,
+      ),
+  };
+}
+
+function checkLimit(count: number, limit: number, what: string): void {
+  if (count > limit) throw new Error(`it has more than ${grouped(limit)} ${what}, which is the limit: split it`);
+}
+
+/** Parses a dashboard in the classic form; `source` stands in for a missing title. Throws if it exceeds a limit. */
+export function parseDashboard(json: Json, source: string): DashboardModel {
+  const title = cut(stringOf(json.title)) || source;
+  const panels = objectsOf(json.panels);
+  const variables = objectsOf(at(json.templating, 'list'));
+  const inputs = objectsOf(json.__inputs);
+  checkLimit(panels.length, PANELS_MAX, 'panels');
+  checkLimit(panels.flatMap(({ targets }) => objectsOf(targets)).length, QUERIES_MAX, 'queries');
+  checkLimit(variables.length, VARIABLES_MAX, 'variables');
+  const sources = [...inputs, ...variables].filter(({ type }) => type === 'datasource');
+  const declared = new Map(sources.map((each) => [stringOf(each.name), stringOf(each.pluginId ?? each.query)]));
+  const rows: { title: string; repeat?: string; panels: PanelModel[] }[] = [];
   const unsupported: string[] = [];
-  // The panels of a collapsed row are inside it, those of an open one follow it.
-  for (const panel of json.panels.flatMap((entry) => [entry, ...(entry.panels ?? [])])) {
+  // Old versions of Grafana saved the copies of what is repeated.
+  for (const panel of panels.filter(({ repeatPanelId, repeatRowId }) => !(repeatPanelId ?? repeatRowId))) {
+    const shown = objectsOf(panel.targets).filter(({ hide }) => hide !== true);
+    const typeOf = ({ datasource }: Json) => sourceType(datasource, declared) || sourceType(panel.datasource, declared);
+    const targets = shown.filter(
+      (each) => isPrometheus(typeOf(each)) && stringOf(each.expr).trim() && !LOG_PIPELINE.test(stringOf(each.expr)),
+    );
     if (panel.type === 'row') {
-      rows.push({ title: panel.title ?? '', panels: [] });
-    } else if (isDrawn(panel.type)) {
+      rows.push({ title: cut(stringOf(panel.title)), repeat: stringOf(panel.repeat) || undefined, panels: [] });
+    } else if (WITHOUT_DATA.test(stringOf(panel.type))) {
+      // There is nothing to draw, and nothing is missing.
+    } else if (targets.length > 0 && panel.type !== 'logs') {
       if (rows.length === 0) rows.push({ title: '', panels: [] });
-      rows.at(-1)?.panels.push(parsePanel(panel, panel.type));
+      rows.at(-1)?.panels.push(parsePanel(panel, targets));
     } else {
+      const name = cut(stringOf(panel.title ?? at(panel.libraryPanel, 'name'))) || 'untitled';
       unsupported.push(
-        `${json.title ?? source}: "${panel.title ?? 'untitled'}" is a ${panel.type ?? 'panel without a type'}`,
+        `${title}: "${name}" ${panel.libraryPanel ? 'is a library panel' : 'shows no query of Prometheus'}`,
       );
     }
   }
-  const variables = (json.templating?.list ?? []).filter((variable) => variable.type === 'query');
   return {
-    uid: json.uid ?? source,
-    title: json.title ?? source,
-    description: json.description ?? '',
+    uid: cut(stringOf(json.uid)) || source,
+    title,
+    description: cut(stringOf(json.description), DESCRIPTION_LENGTH_MAX),
+    isTeams: !variables.some(({ name }) => name === 'copied_run'),
     rows,
     unsupported,
-    variables: Object.fromEntries(variables.map((variable) => [variable.name ?? '', variable.allValue ?? '.+'])),
+    variables: variables.map((variable) => parseVariable(variable, declared, inputs)),
   };
 }
 
 /** Reads the dashboards in the order of the files. */
 export async function loadDashboards(files: readonly string[]): Promise<DashboardModel[]> {
-  return Promise.all(files.map(async (file) => parseDashboard(await readFile(file, 'utf8'), path.basename(file))));
+  return files.map((file) => parseDashboard(readDashboardJson(file), path.basename(file)));
 }

@@ -20,6 +20,7 @@ import { renderLoad } from './page/load.ts';
 import { renderPerformance } from './page/performance.ts';
 import { renderRecoveries } from './page/recoveries.ts';
 import { renderRequestCharts, renderRequestTables } from './page/requests.ts';
+import { renderTeam } from './page/team.ts';
 import { topTiles } from './page/tiles.ts';
 import { renderPacks, renderTimeline, renderTimelineData } from './page/timeline.ts';
 import { renderTraces } from './page/traces.ts';
@@ -41,6 +42,8 @@ function navigation(input: ReportInput): Markup {
     ...(compareWithPublished(input) === null ? [] : ([['reference', 'Baseline']] as const)),
     ...(record.faults.length === 0 ? [] : ([['faults', 'Recoveries']] as const)),
     ...(input.performance ? ([['performance', 'Throughput']] as const) : []),
+    ...(input.review?.faults.length ? ([['moved', 'Your panels']] as const) : []),
+    ...(input.review?.dead.length ? ([['dead-panels', 'Dead panels']] as const) : []),
     ...(panels?.dashboards.length ? ([['charts', 'Charts']] as const) : []),
     ['load', 'Load'],
     ['environment', 'Environment'],
@@ -69,7 +72,7 @@ ${renderRequestTables(input)}${hasPassed && renderEvidence(input)}${renderCriter
 ${renderAttempts(input)}${renderTraces(input)}
 ${renderCheckers(input)}${!hasPassed && renderEvidence(input)}
 ${renderBaseline(whole)}
-${renderRecoveries(input)}${renderPerformance(input)}${renderLesserDifferences(input)}
+${renderRecoveries(input)}${renderPerformance(input)}${renderLesserDifferences(input)}${renderTeam(input)}
 ${panels === null ? html`<section><h2>Charts</h2><p class="notice">No charts: the stored metrics of this run could not be read.</p></section>` : renderDashboards(panels, { hoisted: new Set(panels.dashboards[0]?.rows[0]?.panels) })}
 ${renderLoad(input)}
 ${renderEnvironment(input)}

@@ -37,5 +37,6 @@ export { renderTable } from './page/table.ts';
 export { readWorst } from './requests/worst.ts';
 export { environmentFacts, formatLoad, loadName, setupFacts } from './setup_facts.ts';
 export { compareStoredRuns, type MaskedCopy, reportMaskedCopy, reportRun } from './stored_run.ts';
+export { dashboardLines } from './team/text.ts';
 export { blindSpots, whatWasTested } from './tested.ts';
 export { describeSlowTraces } from './waterfall.ts';

@@ -15,6 +15,7 @@ import type { Panels } from './panels.ts';
 import type { Performance } from './performance.ts';
 import type { Reference } from './reference.ts';
 import type { Requests } from './requests/types.ts';
+import type { Review } from './team/types.ts';
 import { passText } from './tested.ts';
 
 export interface ReportInput {
@@ -23,6 +24,8 @@ export interface ReportInput {
   readonly program?: string;
   /** Null when there was no Prometheus to ask. */
   readonly panels: Panels | null;
+  /** Absent if the team has no dashboards. */
+  readonly review?: Review | undefined;
   readonly load: LoadSummary | null;
   /** Only a script without Gameday's k6 library has this. */
   readonly requests?: Requests;

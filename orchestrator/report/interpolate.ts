@@ -1,4 +1,5 @@
 /** Substitutes variables in queries and labels in legends, as Grafana does. */
+import { anyOf } from '../model/jobs.ts';
 
 export interface QueryWindow {
   /** The start and the end, in epoch milliseconds. */
@@ -19,29 +20,92 @@ export function promDuration(ms: number): string {
   return ms % 1000 === 0 ? `${ms / 1000}s` : `${Math.round(ms)}ms`;
 }
 
-/**
- * Replaces Grafana's variables in a query. `$__rate_interval` is the larger of four scrapes and step + one scrape, as Grafana
- * documents it. `values` are those of the dashboard's own variables (such as `job`), as regular expressions.
- */
-export function interpolate(expr: string, window: QueryWindow, values: Readonly<Record<string, string>>): string {
-  const rangeSeconds = Math.max(1, Math.ceil(((window.end ?? window.to) - window.from) / 1000));
-  const rateMs = Math.max(window.stepMs + window.scrapeIntervalMs, 4 * window.scrapeIntervalMs);
-  const known: Readonly<Record<string, string>> = {
-    ...values,
-    __rate_interval: promDuration(rateMs),
-    __rate_interval_ms: String(rateMs),
+/** `$__rate_interval`: the larger of four scrapes and step + one scrape, as Grafana documents it. */
+export function rateIntervalMs({ stepMs, scrapeIntervalMs }: QueryWindow): number {
+  return Math.max(stepMs + scrapeIntervalMs, 4 * scrapeIntervalMs);
+}
+
+/** The chosen values of a variable. */
+export interface Choice {
+  readonly values: readonly string[];
+  /** What a title shows. */
+  readonly text: string;
+  /** Whether the variable allows several values. They then go into a query as a regular expression. */
+  readonly isPattern?: boolean;
+  /** The dashboard's own value for "All", which is never escaped. */
+  readonly verbatim?: string | undefined;
+}
+
+/** The values of variables by their names. A string is put in as it is. */
+export type Values = Readonly<Record<string, Choice | string>>;
+
+/** Matches `$name`, `[[name]]` and `${name}`. The last two may have a format after a colon. */
+const VARIABLE = /\$(\w+)|\[\[(\w+)(?::(\w+))?\]\]|\$\{(\w+)(?::([^}$]+))?\}/g;
+/** Variables that contain each other can make a text of any length. */
+const LENGTH_MAX = 100_000;
+
+function alternatives(values: readonly string[]): string {
+  return values.length === 1 ? values[0]! : `(${values.join('|')})`;
+}
+
+/** Formats the values by one of Grafana's formats. Without one, they are escaped for a string of PromQL. */
+function formatted({ values, text, isPattern, verbatim }: Choice, format: string | undefined): string {
+  const patterns = () => values.map((value) => anyOf([value]));
+  const quoted = (quote: string) => values.map((value) => quote + value.replaceAll(quote, `\\${quote}`) + quote);
+  if (format === 'text') return text;
+  if (verbatim !== undefined) return verbatim;
+  if (format === 'raw' || format === 'csv') return values.join(',');
+  if (format === 'pipe') return values.join('|');
+  if (format === 'regex') return alternatives(patterns());
+  if (format === 'glob') return values.length > 1 ? `{${values.join(',')}}` : values.join();
+  if (format === 'json') return JSON.stringify(isPattern ? values : values.join());
+  if (format === 'singlequote') return quoted("'").join(',');
+  if (format === 'doublequote') return quoted('"').join(',');
+  if (format?.startsWith('join')) return values.join(format.slice('join:'.length) || ',');
+  return alternatives(isPattern ? patterns() : values).replace(/[\\"]/g, '\\$&');
+}
+
+/** The names of the variables in a text. */
+export function variablesIn(text: string): string[] {
+  return [...text.matchAll(VARIABLE)].map(([, bare, old, , braced]) => (bare ?? old ?? braced)!);
+}
+
+/** Replaces the variables that have a value, and leaves the others. Throws if the text grows too long. */
+export function substitute(text: string, values: Values, usualFormat?: string): string {
+  let { length } = text;
+  return text.replace(VARIABLE, (whole, ...[bare, old, oldFormat, braced, newFormat]: (string | undefined)[]) => {
+    const format = oldFormat ?? newFormat ?? usualFormat;
+    const name = [`${braced}:${format}`, (bare ?? old ?? braced)!].find((each) => Object.hasOwn(values, each));
+    const value = name === undefined ? whole : values[name]!;
+    const replaced = typeof value === 'string' ? value : formatted(value, format);
+    length += replaced.length;
+    if (length > LENGTH_MAX) throw new Error(`with its variables it is longer than ${LENGTH_MAX} characters`);
+    return replaced;
+  });
+}
+
+/** Replaces Grafana's own variables in a query, and those of the dashboard. */
+export function interpolate(expr: string, window: QueryWindow, values: Values): string {
+  const { from, to, end = to } = window;
+  const rangeSeconds = Math.max(1, Math.ceil((end - from) / 1000));
+  const replaced = substitute(expr, {
+    __rate_interval: promDuration(rateIntervalMs(window)),
+    __rate_interval_ms: String(rateIntervalMs(window)),
     __interval: promDuration(window.stepMs),
     __interval_ms: String(window.stepMs),
     __range: promDuration(rangeSeconds * 1000),
     __range_s: String(rangeSeconds),
-  };
-  const replaced = expr.replace(/\$(?:\{(\w+)(?::\w+)?\}|(\w+))/g, (whole, braced?: string, bare?: string) => {
-    return known[braced ?? bare ?? ''] ?? whole;
+    __range_ms: String(rangeSeconds * 1000),
+    __from: String(from),
+    __to: String(end),
+    '__from:date:seconds': String(Math.floor(from / 1000)),
+    '__to:date:seconds': String(Math.floor(end / 1000)),
+    ...values,
   });
   return replaced.replace(EVERY_RUN, '');
 }
 
-const LABEL = /\{\{\s*(\w+)\s*\}\}/g;
+const LABEL = /\{\{\s*([\w.]+)\s*\}\}/g;
 
 /** The labels that a legend names. */
 export function legendLabels(format: string): string[] {

@@ -38,6 +38,7 @@ import { CLUES_TITLE, clueLines } from './logs/clue_text.ts';
 import { tileName, tileText, topTiles } from './page/tiles.ts';
 import { PERFORMANCE_COLUMNS, performanceRow } from './performance.ts';
 import { formatLoad, setupWords } from './setup_facts.ts';
+import { DEAD_TITLE, emptySentences, MOVED_TITLE, movedSentence, onlyEmptyTitle } from './team/text.ts';
 import { blindSpots, whatWasTested } from './tested.ts';
 import { describeSlowTraces } from './waterfall.ts';
 
@@ -115,6 +116,36 @@ function faults({ record }: ReportInput): string[] {
     return `- ${name}: ${asWritten(what)} at ${when}; ${asWritten(recoveryText(fault, record.faults))}`;
   });
   return lines.length === 0 ? [] : ['', '**Faults**', '', ...lines];
+}
+
+/** The most entries of one list about dashboards that a comment has room for. */
+const ENTRIES_MAX = 50;
+const PANEL_NAMES_MAX = 10;
+
+function limited(texts: readonly string[], most: number): readonly string[] {
+  return texts.length <= most
+    ? texts
+    : [...texts.slice(0, most), `and ${grouped(texts.length - most)} more in report.html`];
+}
+
+function teamDashboards({ review }: ReportInput): string[] {
+  if (review === undefined) return [];
+  const { faults: views, dead, empty, variables, problems } = review;
+  const moved = views.slice(0, ENTRIES_MAX).flatMap((view, place) => {
+    const texts = view.moved.map(({ dashboard, panel, text }) => `${dashboard}: "${panel}": ${text}`);
+    const sentence = [`${view.fault}:`, movedSentence(view), ...view.notes].join(' ');
+    const listed = limited(texts, place < PANEL_NAMES_MAX ? PANEL_NAMES_MAX : 1);
+    return [`- ${asWritten(sentence)}`, ...listed.map((text) => `  - ${asWritten(text)}`)];
+  });
+  const listOf = (some: typeof dead) => bullets(limited(emptySentences(some, PANEL_NAMES_MAX), ENTRIES_MAX));
+  const chosen = variables.map(({ dashboard, text }) => `${dashboard}: ${text}`);
+  return [
+    ...(moved.length === 0 ? [] : ['', `**${MOVED_TITLE}**`, '', ...moved]),
+    ...(dead.length === 0 ? [] : ['', `**${DEAD_TITLE}.** They change no verdict.`, ...listOf(dead)]),
+    ...folded(onlyEmptyTitle(review), listOf(empty)),
+    ...folded('The variables of your dashboards', bullets(limited(chosen, ENTRIES_MAX))),
+    ...bullets(limited(problems, ENTRIES_MAX)),
+  ];
 }
 
 /** The most violations that a comment has room for. */
@@ -216,6 +247,7 @@ export function renderMarkdown(input: ReportInput): string {
     ...requestTables(input),
     ...evidence(input),
     ...faults(input),
+    ...teamDashboards(input),
     ...throughput(input),
     ...failedRequests(input),
     ...traces(input),

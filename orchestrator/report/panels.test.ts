@@ -29,10 +29,7 @@ class FixedQueries {
 }
 
 function dashboardOf(...panels: object[]) {
-  return parseDashboard(
-    JSON.stringify({ uid: 'd', title: 'D', panels: [{ type: 'row', title: 'R' }, ...panels] }),
-    'd.json',
-  );
+  return parseDashboard({ uid: 'd', title: 'D', panels: [{ type: 'row', title: 'R' }, ...panels] }, 'd.json');
 }
 
 const timeseries = (...exprs: string[]) => ({
@@ -144,13 +141,13 @@ describe('collecting', () => {
     ]);
   });
 
-  test('panels of other kinds are listed', async () => {
+  test('panels without a query of Prometheus are listed', async () => {
     const { unsupported } = await collectPanels(
       [dashboardOf({ type: 'piechart', title: 'P' })],
       new FixedQueries([]),
       WINDOW,
     );
-    expect(unsupported).toEqual(['D: "P" is a piechart']);
+    expect(unsupported).toEqual(['D: "P" shows no query of Prometheus']);
   });
 
   test('a pause in ALERTS is two intervals', async () => {

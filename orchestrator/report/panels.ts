@@ -46,6 +46,8 @@ export interface DashboardData {
   readonly rows: readonly { readonly title: string; readonly panels: readonly PanelData[] }[];
   /** The titles of panels that are not drawn, since they would show nothing. */
   readonly omitted?: readonly string[];
+  /** For a team's dashboard: sentences on how it is drawn, such as the chosen values of its variables. */
+  readonly notes?: readonly string[];
 }
 
 /** When an alert fired, as Prometheus recorded it. Epoch milliseconds. */
@@ -97,7 +99,7 @@ export function onGrid(matrix: MatrixSeries, window: QueryWindow, points: number
 }
 
 /** Prometheus' buckets count everything up to their bound; a heatmap shows what is between two bounds. */
-function perBucket(cumulative: readonly Series[]): Series[] {
+export function perBucket(cumulative: readonly Series[]): Series[] {
   const bound = (series: Series) => (series.name === '+Inf' ? Number.POSITIVE_INFINITY : Number(series.name));
   const sorted = [...cumulative].sort((a, b) => bound(a) - bound(b));
   const buckets = sorted.map((series, row) => ({
@@ -112,7 +114,7 @@ function perBucket(cumulative: readonly Series[]): Series[] {
   return first === -1 ? buckets : buckets.slice(Math.max(0, first - 1), filled.lastIndexOf(true) + 2);
 }
 
-export function hasData({ series }: PanelData): boolean {
+export function hasData({ series }: Pick<PanelData, 'series'>): boolean {
   return series.some(({ values }) => values.some((value) => value !== null));
 }
 
@@ -129,27 +131,25 @@ export function withoutEmptyPanels(dashboard: DashboardData): DashboardData {
 }
 
 /** The result of an instant query, as the last point of the window. */
-async function atEnd(expr: string, api: RangeQueries, window: QueryWindow): Promise<MatrixSeries[]> {
+export async function atEnd(expr: string, api: RangeQueries, window: QueryWindow): Promise<MatrixSeries[]> {
   const end = window.end ?? window.to;
   const matrices = await api.queryRange(expr, { fromMs: end, toMs: end, stepMs: window.stepMs });
   return matrices.map((matrix) => ({ ...matrix, points: matrix.points.map(([, value]) => [window.to, value]) }));
 }
 
-/** The series of one query, sorted by name so that a node has the same colour in every chart. */
-async function querySeries(
-  target: Target,
-  expr: string,
-  api: RangeQueries,
-  window: QueryWindow,
-  points: number,
-): Promise<Series[]> {
+async function querySeries(target: Target, expr: string, api: RangeQueries, window: QueryWindow): Promise<Series[]> {
   const matrices = await (target.instant ? atEnd(expr, api, window) : api.queryRange(expr, promGrid(window)));
+  return drawable(seriesOf(matrices, target.legend, window));
+}
+
+/** The series of one query, sorted by name so that a node has the same colour in every chart. */
+export function seriesOf(matrices: readonly MatrixSeries[], legend: string, window: QueryWindow): Series[] {
+  const points = gridTimes(window).length;
   // A fallback such as `or vector(0)` has none of the legend's labels. Drop it if other series have them.
-  const named = matrices.filter(({ labels }) => legendLabels(target.legend).some((label) => label in labels));
-  const series = (named.length > 0 ? named : matrices)
-    .map((matrix) => ({ name: formatLegend(target.legend, matrix.labels), values: onGrid(matrix, window, points) }))
+  const named = matrices.filter(({ labels }) => legendLabels(legend).some((label) => label in labels));
+  return (named.length > 0 ? named : matrices)
+    .map((matrix) => ({ name: formatLegend(legend, matrix.labels), values: onGrid(matrix, window, points) }))
     .sort((one, other) => NAME_ORDER.compare(one.name, other.name));
-  return drawable(series);
 }
 
 /** Returns the series themselves or, if they are too many to draw, the highest and the lowest value at each time. */
@@ -170,14 +170,13 @@ async function collectPanel(
   api: RangeQueries,
   window: QueryWindow,
 ): Promise<PanelData> {
-  const points = gridTimes(window).length;
   const { targets, ...rest } = panel;
   const queries = targets.map((target) => interpolate(target.expr, window, variables));
   const errors: string[] = [];
   const found = await Promise.all(
     targets.map(async (target, index) => {
       try {
-        return await querySeries(target, queries[index] ?? '', api, window, points);
+        return await querySeries(target, queries[index] ?? '', api, window);
       } catch (error) {
         errors.push(messageOf(error));
         return [];
@@ -212,16 +211,19 @@ export async function collectFiring(api: RangeQueries, window: QueryWindow): Pro
 }
 
 /**
- * Queries the series of every panel. A query that fails becomes an error of its panel, and does not fail the report.
+ * Queries the series of every panel, with "All" in each variable. A query that fails becomes an error of its panel, and
+ * does not fail the report.
  */
 export async function collectPanels(
   dashboards: readonly DashboardModel[],
   api: RangeQueries,
   window: QueryWindow,
 ): Promise<Panels> {
-  const work = dashboards.flatMap((dashboard) =>
-    dashboard.rows.flatMap((row) => row.panels.map((panel) => ({ panel, variables: dashboard.variables }))),
-  );
+  const work = dashboards.flatMap(({ rows, variables: all }) => {
+    const queried = all.filter(({ type }) => type === 'query');
+    const variables = Object.fromEntries(queried.map(({ name, allValue = '.+' }) => [name, allValue]));
+    return rows.flatMap((row) => row.panels.map((panel) => ({ panel, variables })));
+  });
   const collected = await mapConcurrently(work, QUERIES_AT_ONCE, ({ panel, variables }) =>
     collectPanel(panel, variables, api, window),
   );

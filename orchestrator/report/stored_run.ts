@@ -14,10 +14,11 @@ export interface MaskedCopy {
   readonly path: string;
 }
 
-/** Writes the reports, and returns their clues. They have no charts if the stored series cannot be opened or the signal aborts. */
-export async function reportRun(run: StoredRun): Promise<WrittenReports['clues']> {
+/** Writes the reports, and returns what they add to the record. They have no charts if the stored series cannot be opened or the signal aborts. */
+export async function reportRun(run: StoredRun): Promise<Pick<WrittenReports, 'clues' | 'dashboards'>> {
   run.onProgress('writing the report');
-  return (await withSeries(run, writeReports)).clues;
+  const { clues, dashboards } = await withSeries(run, writeReports);
+  return { clues, dashboards };
 }
 
 /** Returns the differences between two runs, and the path of the comparison page in the directory of `a`. */
@@ -32,7 +33,9 @@ async function withSeries<T>(run: StoredRun, work: (options: ReportOptions) => P
   try {
     const series = await openRunSeries(run);
     const requests = { api: series.api, dashboard: requestsDashboard(run.root) };
-    return await work({ ...options, prometheus: series.api, requests }).finally(() => series.stop());
+    return await work({ ...options, prometheus: series.api, lookups: series.api, requests }).finally(() =>
+      series.stop(),
+    );
   } catch {
     // The series are missing or damaged, Prometheus is unavailable, or time ran out. A report without charts is still
     // useful.
@@ -49,5 +52,5 @@ export async function reportMaskedCopy(original: ReportedRun & SeriesAccess, { r
   if (series === undefined) return writeReports({ ...options, signal });
   const { api } = series;
   const requests = { api, dashboard: requestsDashboard(root) };
-  return writeReports({ ...options, prometheus: api, requests, signal }).finally(() => series.stop());
+  return writeReports({ ...options, prometheus: api, lookups: api, requests, signal }).finally(() => series.stop());
 }

@@ -79,7 +79,7 @@ test('a Prometheus that is gone and a dashboard that is not there are problems a
     dashboards: [overview, '/nowhere/kv.json'],
     runbooks: [directory],
   });
-  expect(written.problems[0]).toContain('/nowhere/kv.json');
+  expect(written.problems[0]).toContain('The dashboard kv.json could not be read');
   expect(written.problems.filter((problem) => problem.includes('ECONNREFUSED')).length).toBeGreaterThan(0);
   expect(await readFile(written.html, 'utf8')).toContain('PASS');
 });

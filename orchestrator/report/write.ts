@@ -26,11 +26,21 @@ import { renderComparison } from './page/comparison.ts';
 import { loadAssets } from './page/frame.ts';
 import type { PageInput } from './page/input.ts';
 import { withFigures } from './page/tiles.ts';
-import { byNode, collectPanels, type Panels, type RangeQueries, windowOf } from './panels.ts';
+import {
+  byNode,
+  collectPanels,
+  type DashboardData,
+  hasData,
+  type PanelData,
+  type RangeQueries,
+  windowOf,
+} from './panels.ts';
 import { collectPerformance } from './performance.ts';
 import { loadReference, type Reference } from './reference.ts';
 import { withRequests } from './requests/collect.ts';
 import { loadRunbooks } from './runbooks.ts';
+import type { Lookups } from './team/budget.ts';
+import { remarksOf, reviewDashboards } from './team/review.ts';
 import { readOperationDots } from './timeline/dots.ts';
 
 export interface ReportOptions {
@@ -38,6 +48,8 @@ export interface ReportOptions {
   readonly runDirectory: string;
   /** A Prometheus that has the run's data. Without it, the report has no charts and says so. */
   readonly prometheus?: RangeQueries;
+  /** The same Prometheus. It is asked why a panel of the team is empty. */
+  readonly lookups?: Lookups;
   /**
    * The paths of the dashboards' JSON files, in the order of the report. The first row of the first one is shown at the
    * top of the page.
@@ -67,22 +79,25 @@ export interface WrittenReports {
   readonly markdown: string;
   readonly junit: string;
   readonly clues: RunRecord['clues'];
+  readonly dashboards: RunRecord['dashboards'];
   /** A sentence for each thing that could not be included in the reports. */
   readonly problems: readonly string[];
 }
 
 async function readDashboards(files: readonly string[], problems: string[]): Promise<DashboardModel[]> {
-  const loaded = await Promise.all(
-    files.map(async (file) => {
-      try {
-        return await loadDashboards([file]);
-      } catch (error) {
-        problems.push(`The dashboard ${file} could not be read: ${messageOf(error)}`);
-        return [];
-      }
-    }),
-  );
-  return withoutRepeats(loaded.flat());
+  const loaded: DashboardModel[] = [];
+  for (const file of new Set(files)) {
+    try {
+      const [dashboard] = (await loadDashboards([file])) as [DashboardModel];
+      // The uid is the id of a section, which must not be that of another part of the page.
+      const uid = `dashboard-${dashboard.uid}`;
+      const isTaken = loaded.some((other) => other.uid === uid);
+      loaded.push(dashboard.isTeams ? { ...dashboard, uid: isTaken ? `${uid}-${loaded.length}` : uid } : dashboard);
+    } catch (error) {
+      problems.push(`The dashboard ${path.basename(file)} could not be read: ${messageOf(error)}`);
+    }
+  }
+  return loaded;
 }
 
 /** Removes the charts that an earlier dashboard has too, such as those about k6 and the scrapes. */
@@ -98,18 +113,37 @@ function withoutRepeats(dashboards: readonly DashboardModel[]): DashboardModel[]
   }));
 }
 
-async function queryPanels(options: ReportOptions, problems: string[]): Promise<Panels | null> {
-  if (options.prometheus === undefined) return null;
+async function queryPanels(
+  options: ReportOptions,
+  problems: string[],
+): Promise<Pick<ReportInput, 'panels' | 'review'>> {
+  if (options.prometheus === undefined) return { panels: null };
   const { from, to } = reportWindow(options.record);
   const window = windowOf(from, to, options.scrapeIntervalMs);
-  const api = byNode(options.prometheus, options.record.nodes);
-  const panels = await collectPanels(await readDashboards(options.dashboards, problems), api, window);
-  const own = options.ownMetricsOf && (await ownMetrics(options, window, options.ownMetricsOf, problems));
-  const all = panels.dashboards.flatMap((dashboard) => dashboard.rows.flatMap((row) => row.panels));
-  for (const panel of all)
+  const { record, prometheus: api, lookups, signal } = options;
+  const unread: string[] = [];
+  const models = await readDashboards(options.dashboards, unread);
+  const generated = withoutRepeats(models.filter(({ isTeams }) => !isTeams));
+  const ofTeam = models.filter(({ isTeams }) => isTeams);
+  const panels = await collectPanels(generated, byNode(api, record.nodes), window);
+  const { drawn, review } = await reviewDashboards(ofTeam, { record, api, lookups, window, signal });
+  problems.push(...unread, ...review.problems);
+  for (const panel of panelsOf(panels.dashboards))
     problems.push(...panel.errors.map((error) => `The panel "${panel.title}" has a query that failed: ${error}`));
-  // The system's own metrics follow the overview, in the place of a system's dashboard.
-  return own ? { ...panels, dashboards: panels.dashboards.toSpliced(1, 0, own) } : panels;
+  const hasTeam = ofTeam.length + unread.length > 0;
+  // Dashboards that show nothing do not replace the system's own metrics.
+  const job = options.ownMetricsOf ?? (hasTeam && !panelsOf(drawn).some(hasData) ? record.system : undefined);
+  const own = job && (await ownMetrics(options, window, job, problems));
+  // The system's dashboards follow the overview.
+  const dashboards = panels.dashboards.toSpliced(1, 0, ...drawn, ...(own ? [own] : []));
+  return {
+    panels: { ...panels, dashboards, unsupported: models.flatMap(({ unsupported }) => unsupported) },
+    review: hasTeam ? { ...review, problems: [...unread, ...review.problems] } : undefined,
+  };
+}
+
+function panelsOf(dashboards: readonly DashboardData[]): PanelData[] {
+  return dashboards.flatMap(({ rows }) => rows.flatMap(({ panels }) => panels));
 }
 
 async function ownMetrics({ prometheus, record }: ReportOptions, window: QueryWindow, job: string, problems: string[]) {
@@ -147,12 +181,13 @@ export async function collectInput(options: ReportOptions, problems: string[] = 
     options.signal,
     options.requests?.api,
   );
-  const panels = withFigures(await queryPanels(options, problems), figures, record);
+  const { panels, review } = await queryPanels(options, problems);
   const checkers = record.checkers && { checkers: withShortValues(record.checkers, record.id) };
   return {
     record: { ...record, ...checkers },
     program,
-    panels,
+    panels: withFigures(panels, figures, record),
+    review,
     attempts,
     figures,
     performance,
@@ -190,7 +225,8 @@ export async function writeReports(options: ReportOptions): Promise<WrittenRepor
   replaceFile(files.junit, renderJunit(mask(record)));
   replaceFile(files.markdown, renderMarkdown(input));
   replaceFile(files.html, renderHtml(input, await loadAssets()));
-  return { ...files, clues: input.record.clues, problems };
+  const { review } = input;
+  return { ...files, clues: input.record.clues, dashboards: review && remarksOf(review), problems };
 }
 
 /** Writes a page with two runs side by side into the directory of the first, and returns its absolute path. */

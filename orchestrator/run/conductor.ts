@@ -174,7 +174,7 @@ async function writeReport(run: ConductedRun): Promise<void> {
   const signal = options.signal.aborted ? withTimeLimit(undefined, PARTIAL_REPORT_MS) : options.signal;
   try {
     keepOwnFiles(run.journal.record, run.journal.directory.path);
-    run.journal.update({ clues: await reportRun(stageInput(run, signal)) });
+    run.journal.update(await reportRun(stageInput(run, signal)));
   } catch (error) {
     options.emit({ type: 'warning', message: `could not write the report: ${errorRecord(error).message}` });
   }

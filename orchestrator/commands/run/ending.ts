@@ -27,6 +27,7 @@ import {
   CLUES_TITLE,
   clueLines,
   DIFFERENCES_TITLE,
+  dashboardLines,
   explainOutcome,
   type Figures,
   loadStart,
@@ -86,6 +87,7 @@ export function resultText(
   const pauses = pausesText(record);
   const blocks = [
     record.verdict ? [verdictTable(record, page.width, colors)] : [],
+    dashboardBlock(record, page),
     further.length === 0 ? [] : [colors.dim('further reasons'), ...further],
     labelledLines(
       [...(figures === null ? [] : figureRows(figures)), ...worst, ...faultRows(record)],
@@ -140,6 +142,12 @@ function unjudgedLines(place: Place, record: RunRecord, { colors }: Page): strin
 function differenceBlock(record: RunRecord, { width, colors }: Page): string[] {
   const lines = unsaidDifferences(record).map((text) => indented(text, width));
   return lines.length === 0 ? [] : [colors.dim(DIFFERENCES_TITLE.toLowerCase()), ...lines];
+}
+
+/** Names the team's dead panels. */
+export function dashboardBlock({ dashboards }: Pick<RunRecord, 'dashboards'>, { width, colors }: Page): string[] {
+  const lines = dashboardLines(dashboards).map((text) => indented(text, width));
+  return lines.length === 0 ? [] : [colors.dim('your dashboards (these remarks change no verdict)'), ...lines];
 }
 
 /** Each clue takes one line, and the report has the rest of it. */

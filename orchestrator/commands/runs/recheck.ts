@@ -51,9 +51,9 @@ export async function recheckCommand(
     const judged = isCurrent
       ? await byCurrentRules(context, completed)
       : { ...completed.record, verdict: await judgeRun(completed) };
-    let record: RunRecord = { ...judged, clues: undefined };
+    let record: RunRecord = { ...judged, clues: undefined, dashboards: undefined };
     if (!isCurrent) {
-      record = { ...record, clues: await reportRun({ ...input, record }) };
+      record = { ...record, ...(await reportRun({ ...input, record })) };
       writeRecord(input.directory.path, record);
     }
     for (const { text, same } of history) note(context, same ? text : context.terminal.errColors.yellow(text));

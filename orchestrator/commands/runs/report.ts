@@ -11,6 +11,7 @@ import { pathFrom } from '../../model/shell_word.ts';
 import { compareStoredRuns, reportMaskedCopy, reportRun } from '../../report/index.ts';
 import { type Context, pathWord, print, printJson } from '../cli/context.ts';
 import { labelledLines, widthOf } from '../cli/terminal.ts';
+import { dashboardBlock } from '../run/ending.ts';
 import { comparisonTable } from './comparison_table.ts';
 import { withRun } from './stored_run.ts';
 
@@ -34,7 +35,9 @@ export async function reportCommand(
     if (bundle !== undefined) return bundleRun(context, input, bundle);
     if (against !== undefined) return compare(context, input, against, json);
     if (json) throw new GamedayError('USAGE', '--json needs --against: the report of one run as JSON is its run.json');
-    await reportRun(input);
+    const page = { width: widthOf(context.terminal.stdout), colors: context.terminal.outColors };
+    const remarks = dashboardBlock(await reportRun(input), page);
+    if (remarks.length > 0) print(context, `${remarks.join('\n')}\n`);
     print(context, `report  ${pathFrom(context.workingDirectory, join(input.directory.path, RUN_FILES.reportHtml))}`);
     return EXIT.pass;
   });

@@ -1,8 +1,9 @@
 /** Reads dashboards, and adapts them to Grafana's file provisioning, which accepts less than its import dialog does. */
 import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { messageOf } from '../../../basics/message_of.ts';
+import { readText } from '../../files/read_text.ts';
+import { DASHBOARD_BYTES_MAX, unwrapped } from './dashboard_json.ts';
 
 /** The parts of Grafana's classic JSON that are changed here. */
 export interface DashboardJson {
@@ -10,7 +11,9 @@ export interface DashboardJson {
   uid: string;
   title: string;
   tags?: string[];
-  panels: unknown[];
+  panels?: unknown[];
+  /** What a dashboard had in place of `panels` before Grafana 5. Grafana converts it. */
+  rows?: unknown[];
   templating?: { list?: Variable[] };
   /** What Grafana's import asks for, in a dashboard that was exported for another instance. */
   __inputs?: { name: string; type: string; pluginId?: string; value?: string }[];
@@ -50,7 +53,7 @@ export function readDashboards(files: readonly string[]): Dashboards {
   const problems: string[] = [];
   for (const file of new Set(files)) {
     try {
-      const dashboard = parse(readFileSync(file, 'utf8'), basename(file, '.json'));
+      const dashboard = parse(readText(file, DASHBOARD_BYTES_MAX), basename(file, '.json'));
       for (const [other, { uid, title }] of read) {
         if (uid === dashboard.uid) throw new Error(`its uid "${uid}" is that of ${other}`);
         if (title === dashboard.title) throw new Error(`its title "${title}" is that of ${other}`);
@@ -64,15 +67,15 @@ export function readDashboards(files: readonly string[]): Dashboards {
 }
 
 function parse(text: string, name: string): DashboardJson {
-  const json = JSON.parse(text) as Partial<DashboardJson> | null;
-  if (!Array.isArray(json?.panels))
+  const json = unwrapped(JSON.parse(text)) as Partial<DashboardJson>;
+  if (!Array.isArray(json.panels ?? json.rows))
     throw new Error('it is no Grafana dashboard in classic JSON: it has no list "panels"');
   const title = json.title || name;
   const uid = json.uid || `gameday-${createHash('sha256').update(title).digest('hex').slice(0, 12)}`;
   if (!UID.test(uid)) throw new Error(`its uid "${uid}" must be at most 40 letters, digits, dashes and underscores`);
   const tags = [...new Set([...(json.tags ?? []), TAG])];
   // The id is a row in the database of the Grafana that the dashboard came from.
-  return withoutInputs({ ...json, id: undefined, uid, title, tags, panels: json.panels });
+  return withoutInputs({ ...json, id: undefined, uid, title, tags });
 }
 
 /** Provisioning asks for no inputs. So a data source becomes a variable of the same name, and a constant gets its value. */

@@ -59,6 +59,13 @@ interface RawSeries {
   readonly histogram?: [number, NativeHistogram];
 }
 
+/** What Prometheus may spend on a query that nobody has checked. */
+export interface QueryLimits {
+  /** Further series are left out of the result. */
+  readonly series: number;
+  readonly timeoutMs: number;
+}
+
 /** Prometheus' error for a query that would hold more than `--query.max-samples`, 50 million by default. */
 const TOO_MANY_SAMPLES = /would load too many samples/;
 
@@ -148,13 +155,13 @@ export class PromApi {
   }
 
   /** Runs a range query at the times of the grid. A grid that is too long for one request is queried in pieces. */
-  async queryRange(expr: string, grid: Grid): Promise<MatrixSeries[]> {
-    return this.#inPieces(expr, piecesOf(grid));
+  async queryRange(expr: string, grid: Grid, limits?: QueryLimits): Promise<MatrixSeries[]> {
+    return this.#inPieces(expr, piecesOf(grid), limits);
   }
 
-  async #inPieces(expr: string, pieces: readonly Grid[]): Promise<MatrixSeries[]> {
+  async #inPieces(expr: string, pieces: readonly Grid[], limits?: QueryLimits): Promise<MatrixSeries[]> {
     const results: MatrixSeries[][] = [];
-    for (const piece of pieces) results.push(await this.#range(expr, piece));
+    for (const piece of pieces) results.push(await this.#range(expr, piece, limits));
     return joined(results);
   }
 
@@ -162,17 +169,17 @@ export class PromApi {
    * Queries the grid in one request. If Prometheus refuses to load that many samples at once, each half is queried
    * separately.
    */
-  async #range(expr: string, grid: Grid): Promise<MatrixSeries[]> {
+  async #range(expr: string, grid: Grid, limits?: QueryLimits): Promise<MatrixSeries[]> {
     const { fromMs, toMs, stepMs } = grid;
     const times = { start: String(fromMs / 1000), end: String(toMs / 1000), step: String(stepMs / 1000) };
+    const bounds = limits && { limit: String(limits.series), timeout: `${Math.ceil(limits.timeoutMs)}ms` };
     try {
-      return (await this.#post<{ result: RawSeries[] }>('query_range', { query: expr, ...times })).result.map(
-        matrixSeries,
-      );
+      const { result } = await this.#post<{ result: RawSeries[] }>('query_range', { query: expr, ...times, ...bounds });
+      return result.map(matrixSeries);
     } catch (error) {
       const halves = piecesOf(grid, Math.ceil(((toMs - fromMs) / stepMs + 1) / 2));
       const isTooLarge = hasCode(error, 'QUERY_FAILED') && TOO_MANY_SAMPLES.test(error.message);
-      if (!isTooLarge || halves.length < 2 || readsWholeRange(expr)) throw error;
+      if (!isTooLarge || limits || halves.length < 2 || readsWholeRange(expr)) throw error;
       return this.#inPieces(expr, halves);
     }
   }

@@ -14,10 +14,13 @@ import {
   collectPanels,
   gridTimes,
   onGrid,
+  type PanelData,
   promGrid,
   type RangeQueries,
   withoutEmptyPanels,
 } from '../panels.ts';
+import { Budget } from '../team/budget.ts';
+import { openDashboard } from '../team/open.ts';
 import type { LiveCharts, LivePanel, Tile } from './data.ts';
 import type { Subject } from './subject.ts';
 import { LATE_MS, QUANTILES, type Rates, type Traffic } from './traffic.ts';
@@ -134,24 +137,31 @@ function isForReport({ kind, targets }: PanelModel): boolean {
   return kind === 'stat' && targets.some(isUnfit);
 }
 
+async function collect({ subject, api }: ChartInput, dashboard: DashboardModel | undefined, window: QueryWindow) {
+  const { nodes, jobs } = subject.record?.() ?? {};
+  if (dashboard === undefined)
+    return collectOwnMetrics(byNode(api, nodes), window, subject.job ?? subject.system, jobs);
+  const rows = dashboard.rows.map((row) => ({ ...row, panels: row.panels.filter((panel) => !isForReport(panel)) }));
+  if (dashboard.isTeams)
+    return (await openDashboard({ ...dashboard, rows }, { api: new Budget(api), window }, nodes)).data;
+  return (await collectPanels([{ ...dashboard, rows }], byNode(api, nodes), window)).dashboards[0];
+}
+
 /**
  * Returns the panels of a dashboard that have data. Without a dashboard, it returns a panel for each metric of the
  * nodes that changes.
  */
 export async function dashboardCharts(input: ChartInput, dashboard: DashboardModel | undefined): Promise<LiveCharts> {
   const { subject, span, now } = input;
-  const api = byNode(input.api, subject.record?.().nodes);
   const window = liveWindow(span, now, subject.scrapeIntervalMs);
-  const rows =
-    dashboard?.rows.map((row) => ({ ...row, panels: row.panels.filter((panel) => !isForReport(panel)) })) ?? [];
-  const collected =
-    dashboard === undefined
-      ? await collectOwnMetrics(api, window, subject.job ?? subject.system, subject.record?.().jobs)
-      : (await collectPanels([{ ...dashboard, rows }], api, window)).dashboards[0];
+  const collected = await collect(input, dashboard, window);
   const shown = collected ? withoutEmptyPanels(collected) : undefined;
-  const panels = (shown?.rows ?? []).flatMap((row) =>
-    row.panels.map((panel) => ({ panel, id: [row.title, panel.title, panel.description].join('/') })),
-  );
+  // A team's panels may share a title.
+  const idOf = ({ title, description }: PanelData, place: number) =>
+    dashboard?.isTeams ? `${place}/${title}` : `${title}/${description}`;
+  const panels = (shown?.rows ?? [])
+    .flatMap((row) => row.panels.map((panel) => ({ panel, row })))
+    .map(({ panel, row }, place) => ({ panel, id: `${row.title}/${idOf(panel, place)}` }));
   const tiles = panels
     .filter(({ panel }) => panel.kind === 'stat')
     .map(({ panel }): Tile => {
@@ -164,10 +174,10 @@ export async function dashboardCharts(input: ChartInput, dashboard: DashboardMod
       const { title, description, errors } = panel;
       return { id, title, description, error: errors[0], chart: toChartData(panel) };
     });
-  const { omitted = [] } = shown ?? {};
+  const { omitted = [], notes = [] } = shown ?? {};
   let remark = panels.length === 0 ? 'No data.' : '';
   if (omitted.length > 0) remark = `Not drawn, since there is no data or no change: ${omitted.join(', ')}.`;
-  return { ...answer(input, window, drawn), tiles, remark };
+  return { ...answer(input, window, drawn), tiles, remark: [...notes, remark].join(' ').trim() };
 }
 
 function answer(input: ChartInput, window: QueryWindow, drawn: readonly Drawn[]): Pick<LiveCharts, 'panels' | 'data'> {

@@ -1,6 +1,6 @@
 /** Remembers the results of range queries, so that a chart of hours asks Prometheus only for its newest points. */
 import type { Grid } from '../../model/verdict.ts';
-import { type MatrixSeries, readsWholeRange } from '../../programs/prometheus/api.ts';
+import { type MatrixSeries, type QueryLimits, readsWholeRange } from '../../programs/prometheus/api.ts';
 import { joined } from '../../programs/prometheus/pieces.ts';
 import type { RangeQueries } from '../panels.ts';
 
@@ -28,15 +28,15 @@ export class RangeCache implements RangeQueries {
     this.#now = now;
   }
 
-  async queryRange(expr: string, grid: Grid): Promise<MatrixSeries[]> {
+  async queryRange(expr: string, grid: Grid, limits?: QueryLimits): Promise<MatrixSeries[]> {
     const { fromMs, toMs, stepMs } = grid;
-    if (fromMs % stepMs !== 0 || readsWholeRange(expr)) return this.#api.queryRange(expr, grid);
+    if (fromMs % stepMs !== 0 || readsWholeRange(expr)) return this.#api.queryRange(expr, grid, limits);
     const now = this.#now();
     for (const [key, { usedAt }] of this.#known) if (now - usedAt > KEPT_MS) this.#known.delete(key);
     const key = `${stepMs} ${expr}`;
     const known = this.#known.get(key);
     const askedFrom = known === undefined || fromMs < known.fromMs ? fromMs : Math.max(fromMs, known.openMs);
-    const newer = askedFrom > toMs ? [] : await this.#api.queryRange(expr, { ...grid, fromMs: askedFrom });
+    const newer = askedFrom > toMs ? [] : await this.#api.queryRange(expr, { ...grid, fromMs: askedFrom }, limits);
     const series = joined([cut(known?.series ?? [], fromMs, Math.min(toMs, askedFrom - 1)), newer]);
     const settledTo = Math.min(toMs, now - this.#settledMs);
     this.#known.set(key, { fromMs, series, usedAt: now, openMs: (Math.floor(settledTo / stepMs) + 1) * stepMs });

@@ -34,7 +34,7 @@ export function toChartData(panel: PanelData): ChartData {
 }
 
 /** Renders the frame of a chart. Its title and queries are readable without the script, and with a screen reader. */
-function renderChart(panel: PanelData, id: string): Markup {
+export function renderChart(panel: PanelData, id: string): Markup {
   const errors = panel.errors.map((error) => html`<p class="error">${error}</p>`);
   const body =
     hasData(panel) &&
@@ -42,6 +42,10 @@ function renderChart(panel: PanelData, id: string): Markup {
   return html`<figure class="panel"><figcaption><h4>${panel.title}</h4><p>${panel.description}</p></figcaption>${body}${errors}<details class="query"><summary>Query</summary>${panel.queries.map(
     (query) => html`<pre><code>${query}</code></pre>`,
   )}</details></figure>`;
+}
+
+export function movedChartId(fault: number, chart: number): string {
+  return `moved.${fault}.${chart}`;
 }
 
 export interface DashboardOptions {
@@ -52,7 +56,7 @@ export interface DashboardOptions {
 }
 
 function renderDashboard(dashboard: DashboardData, index: number, { hoisted, isOpen }: DashboardOptions): Markup {
-  const { omitted = [] } = dashboard;
+  const { omitted = [], notes = [] } = dashboard;
   const rows = dashboard.rows.map((row, rowIndex) => {
     const tiles = row.panels.filter((panel) => panel.kind === 'stat' && !hoisted?.has(panel));
     const charts = row.panels
@@ -69,8 +73,8 @@ function renderDashboard(dashboard: DashboardData, index: number, { hoisted, isO
     html`<details class="omitted"><summary>${counted(omitted.length, 'panel')} not drawn, since there was no data or no change</summary><p>${omitted.join(', ')}.</p></details>`;
   const { uid: id, title, description } = dashboard;
   return renderSection(
-    { id, title, gist: description, isOpen },
-    html`<p class="lead">${description}</p>${rows}${notDrawn}`,
+    { id, title, gist: description || notes[0], isOpen },
+    html`<p class="lead">${description}</p>${notes.length > 0 && html`<p class="lead">${notes.join(' ')}</p>`}${rows}${notDrawn}`,
   );
 }
 
@@ -104,6 +108,11 @@ export function renderData(input: PageInput): Markup {
   const ofCriteria = criterionChartData(input).map(([id, chart]) => [id, shortened(chart)] as const);
   const ofRequests = (input.requests?.charts ?? []).map(({ id, data }) => [id, shortened(data)] as const);
   const seconds = (time: number) => time / 1000;
+  const ofFaults = (input.review?.faults ?? []).flatMap(({ charts: moved, times }, fault) =>
+    moved.map(
+      (chart, place) => [movedChartId(fault, place), { ...toChartData(chart), times: times.map(seconds) }] as const,
+    ),
+  );
   const data: PageData = {
     origin: seconds(loadStart(record)),
     times: panels.times.map(seconds),
@@ -118,7 +127,7 @@ export function renderData(input: PageInput): Markup {
       to: seconds(phase.to ?? end),
     })),
     firing: firingSpans(input).map(({ alert, from, to }) => ({ name: alert, from: seconds(from), to: seconds(to) })),
-    charts: Object.fromEntries([...charts, ...ofCriteria, ...ofRequests]),
+    charts: Object.fromEntries([...charts, ...ofCriteria, ...ofRequests, ...ofFaults]),
   };
   return html`<script type="application/json" id="data">${json(data)}</script>`;
 }

@@ -1,0 +1,122 @@
+/** Says why a query of a panel shows nothing, and whether it would show nothing at home, too. */
+
+import { parseExpression, type Selector, selectorsOf } from '../../inputs/rules/expression.ts';
+import { lackingProgram } from '../../inputs/rules/lacks.ts';
+import { hasCode } from '../../model/error.ts';
+import { type NoSeries, type Probe, whyNoSeries } from '../../verdict/index.ts';
+import { variablesIn } from '../interpolate.ts';
+import { type Answer, errorText } from './open.ts';
+import type { Scope, Selection } from './variables.ts';
+
+export interface Cause {
+  readonly isDead: boolean;
+  readonly reason: string;
+}
+
+/** An exporter with so many metrics has optional parts, such as the collectors of node-exporter. */
+const EXPORTER_METRICS_MIN = 50;
+
+/** Matches the metrics that depend on the kernel and the hardware. */
+const OF_THE_MACHINE = /^(node|container)_[^:]*$/;
+
+const dead = (reason: string): Cause => ({ isDead: true, reason });
+const onlyEmpty = (reason: string): Cause => ({ isDead: false, reason });
+
+/** Returns undefined for a query that shows data. Throws like `Probe`. */
+export async function whyEmpty(answer: Answer, scope: Scope, probe: Probe): Promise<Cause | undefined> {
+  const { expr, matrices, error } = answer;
+  if (error !== undefined) return whyRefused(answer, scope, probe);
+  const hasNumbers = matrices.some(({ points }) => points.some(([, value]) => !Number.isNaN(value)));
+  if (hasNumbers && !/\bvector\s*\(/.test(expr)) return undefined;
+  const all = selectorsOf(parseExpression(expr));
+  const selectors = hasNumbers ? all : all.filter(({ required }) => required);
+  const found = [];
+  for (const selector of selectors) found.push(await whyUnselected(selector, answer.target.expr, scope, probe));
+  const causes = found.filter((cause) => cause !== undefined);
+  // `or` often joins the names that a metric has had in different versions.
+  const isDead = /\bor\b/i.test(expr) ? found.every((cause) => cause?.isDead) : causes.some((cause) => cause.isDead);
+  const cause = causes.find(({ isOfRun }) => isOfRun) ?? causes.find((each) => each.isDead === isDead);
+  if (hasNumbers) return cause?.isDead ? dead(`it shows only its default value: ${cause.reason}`) : undefined;
+  if (cause !== undefined) return cause;
+  if (matrices.some(({ histograms }) => histograms.length > 0))
+    return onlyEmpty('the report draws no native histogram');
+  if (matrices.length > 0) return onlyEmpty('each value is NaN, as 0 / 0 is while nothing happens');
+  if (all.some(({ offset }) => offset !== '')) return onlyEmpty('its `offset` reaches back before the run');
+  return onlyEmpty('its series exist, and nothing in this run met its condition');
+}
+
+async function whyRefused(answer: Answer, scope: Scope, probe: Probe): Promise<Cause> {
+  const { error, target } = answer;
+  if (!hasCode(error, 'QUERY_FAILED') || /too many samples/.test(error.message))
+    return onlyEmpty(`the query got no answer: ${errorText(answer)}`);
+  // A variable within a string cannot break the query.
+  const outsideStrings = target.expr.replaceAll(/"(\\.|[^"\\])*"|'(\\.|[^'\\])*'/g, '');
+  return (
+    (await ofVariables(outsideStrings, scope, probe)) ?? dead(`Prometheus refuses the query: ${errorText(answer)}`)
+  );
+}
+
+/** `isOfRun` is set if the run lacks a whole program. That explains a query better than anything else in it. */
+async function whyUnselected(selector: Selector, written: string, scope: Scope, probe: Probe) {
+  const found = await whyNoSeries(probe, selector.text);
+  if (found === undefined) return undefined;
+  const { matcher } = found;
+  const lack = matcher === undefined && found.kind !== 'mistake' && lackOf(selector, await probe.names());
+  if (lack) return { ...onlyEmpty(lack), isOfRun: true };
+  const matchers = [...written.matchAll(/\b(\w+)\s*(?:=~?|![=~])\s*["']([^"']*)/g)];
+  const value = matchers.find(([, label]) => label === matcher?.label)?.[2] ?? '';
+  return { ...((await ofVariables(value, scope, probe)) ?? causeOf(found, selector)), isOfRun: false };
+}
+
+function causeOf({ kind, text, matcher, meant }: NoSeries, { name }: Selector): Cause {
+  if (kind === 'no errors') return onlyEmpty(`its series may come with the first failure: ${text}`);
+  if (kind === 'mistake') return dead(meant === undefined ? text : `${text}; try \`${meant.text}\``);
+  if (matcher === undefined && OF_THE_MACHINE.test(name ?? ''))
+    return onlyEmpty(`there is no metric \`${name}\` on this machine`);
+  // At home a label has other values, and a rule that the run does not load may record the name.
+  return matcher !== undefined || name === null || name.includes(':') ? onlyEmpty(text) : dead(text);
+}
+
+/** Names the program, or the part of an exporter, of which the run has no metric at all. */
+function lackOf(selector: Selector, names: readonly string[]): string | undefined {
+  const [program = '', part, ...rest] = (selector.name ?? ':').split('_');
+  if (selector.name?.includes(':') !== false || part === undefined) return undefined;
+  const count = (prefix: string) => names.filter((name) => name.startsWith(prefix)).length;
+  const ofProgram = count(`${program}_`);
+  if (ofProgram === 0) return lackingProgram(selector) ?? `the run has no metric that begins with \`${program}_\``;
+  const lacksPart = ofProgram >= EXPORTER_METRICS_MIN && rest.length > 0 && count(`${program}_${part}_`) === 0;
+  return lacksPart
+    ? `the run has \`${program}_\` metrics, and none that begins with \`${program}_${part}_\``
+    : undefined;
+}
+
+/** Blames a variable in the text that is not defined, or has no values. */
+async function ofVariables(text: string, scope: Scope, probe: Probe): Promise<Cause | undefined> {
+  const names = variablesIn(text).filter((name) => /^[a-z]/i.test(name));
+  const missing = names.find((name) => !scope.selections.has(name));
+  if (missing !== undefined) return dead(`the dashboard has no variable \`$${missing}\``);
+  let selection = withoutValues(text, scope);
+  // The first of a chain leaves all others without values.
+  for (let link = 0; selection !== undefined && link < scope.selections.size; link++)
+    selection = withoutValues(selection.variable.query, scope) ?? selection;
+  if (selection === undefined) return undefined;
+  const { isDead, reason } = await whyNoOptions(selection, scope, probe);
+  return { isDead, reason: `the variable \`$${selection.variable.name}\` has no values: ${reason}` };
+}
+
+function withoutValues(text: string, { selections }: Scope): Selection | undefined {
+  return variablesIn(text)
+    .map((name) => selections.get(name))
+    .find((each) => each?.options.length === 0);
+}
+
+async function whyNoOptions({ variable, query, error }: Selection, scope: Scope, probe: Probe): Promise<Cause> {
+  if (error !== undefined) return dead(error);
+  if (query === undefined) return onlyEmpty('they do not come from Prometheus');
+  for (const selector of selectorsOf(parseExpression(query)).filter(({ name }) => name !== null)) {
+    const cause = await whyUnselected(selector, '', scope, probe);
+    if (cause !== undefined) return cause;
+  }
+  if (variable.regex !== '') return onlyEmpty(`nothing in this run matches \`${variable.regex}\``);
+  return onlyEmpty(`\`${variable.query}\` finds none in this run`);
+}

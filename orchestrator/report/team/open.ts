@@ -1,0 +1,221 @@
+/** Opens a team's dashboard: chooses its variables, repeats its rows and panels, and queries them. */
+
+import { grouped } from '../../../basics/counted.ts';
+import { mapConcurrently } from '../../../basics/map_concurrently.ts';
+import { messageOf } from '../../../basics/message_of.ts';
+import { hasCode } from '../../model/error.ts';
+import type { NodeRecord } from '../../model/record.ts';
+import type { MatrixSeries } from '../../programs/prometheus/api.ts';
+import { cut, type DashboardModel, PANELS_MAX, type PanelModel, type Target } from '../dashboards.ts';
+import { interpolate, type QueryWindow, rateIntervalMs, substitute, type Values, variablesIn } from '../interpolate.ts';
+import {
+  atEnd,
+  byNode,
+  type DashboardData,
+  drawable,
+  type PanelData,
+  perBucket,
+  promGrid,
+  QUERIES_AT_ONCE,
+  type RangeQueries,
+  seriesOf,
+} from '../panels.ts';
+import { OverBudget } from './budget.ts';
+import { type Fit, filtered, fitted } from './ranges.ts';
+import { choiceOf, choicesText, chooseValues, lookUp, type Option, type Scope, type Selection } from './variables.ts';
+
+const REPEATS_MAX = 10;
+/** Pushed series may have fewer samples than scraped ones. A query without a result is tried with ranges of these multiples. */
+const RANGE_FACTORS = [1, 4, 16];
+
+export interface Source {
+  readonly api: RangeQueries;
+  readonly window: QueryWindow;
+}
+
+/** A panel with the values of the variables that hold for it. */
+export interface Placed {
+  readonly panel: PanelModel;
+  readonly scope: Scope;
+}
+
+export interface Answer {
+  readonly target: Target;
+  /** The query with its variables replaced, and as it was sent. */
+  readonly expr: string;
+  readonly sent: string;
+  readonly matrices: readonly MatrixSeries[];
+  readonly error?: unknown;
+}
+
+export interface OpenPanel extends Placed {
+  readonly data: PanelData;
+  readonly answers: readonly Answer[];
+}
+
+export interface OpenDashboard {
+  readonly model: DashboardModel;
+  /** Whether its queries go through `byNode`. */
+  readonly hasNodeNumbers: boolean;
+  readonly scope: Scope;
+  readonly panels: readonly OpenPanel[];
+  readonly data: DashboardData;
+}
+
+/** A query that fails becomes an error of its panel. Throws if the dashboard exceeds a limit. */
+export async function openDashboard(
+  model: DashboardModel,
+  { api: plain, window }: Source,
+  nodes: readonly NodeRecord[] = [],
+): Promise<OpenDashboard> {
+  const hasNodeNumbers = await needsNodeNumbers(model, { api: plain, window });
+  const api = hasNodeNumbers ? byNode(plain, nodes) : plain;
+  const scope = await chooseScope(model, { api, window });
+  const rows = [];
+  for (const { title, panels } of placedRows(model, scope))
+    rows.push({ title, panels: await mapConcurrently(panels, QUERIES_AT_ONCE, (each) => draw(each, { api, window })) });
+  const panels = rows.flatMap((row) => row.panels);
+  const data = {
+    uid: model.uid,
+    title: model.title,
+    description: model.description,
+    rows: rows.map((row) => ({ title: row.title || 'Panels', panels: row.panels.map((panel) => panel.data) })),
+    notes: notesOf(model, scope, panels),
+  };
+  return { model, hasNodeNumbers, scope, panels, data };
+}
+
+function notesOf({ rows }: DashboardModel, { selections, filters }: Scope, panels: readonly OpenPanel[]): string[] {
+  const choices = [choicesText(selections.values()), ...filters].filter(Boolean).join(', ');
+  const repeats = rows.flatMap((row) => [row, ...row.panels]).map(({ repeat = '' }) => selections.get(repeat));
+  return [
+    choices && `Variables: ${choices}.`,
+    repeats.some((each) => each && each.chosen.length > REPEATS_MAX) &&
+      `What repeats is drawn for the first ${REPEATS_MAX} values.`,
+    panels.some(({ answers }) => answers.some(({ expr, sent }) => expr !== sent)) &&
+      'Some ranges are fitted to the length of the run. Each chart has its query as it was sent.',
+  ].flatMap((note) => note || []);
+}
+
+/** Whether the dashboard asks for Gameday's label `node`, which no metric of the run has. */
+async function needsNodeNumbers(model: DashboardModel, { api, window }: Source): Promise<boolean> {
+  if (!/[{,(] ?node ?[=!,)}]/.test(JSON.stringify([model.rows, model.variables]))) return false;
+  const own = await lookUp('count({node!="",job!="gameday",__name__!~"k6_.*|gameday.*|ALERTS.*"})', api, window);
+  return own.length === 0;
+}
+
+/** @param wanted the values that a user would switch a variable to, if it offers one of them */
+export function chooseScope(model: DashboardModel, source: Source, wanted: readonly string[] = []): Promise<Scope> {
+  return chooseValues(model.variables, source.api, source.window, async (selection) => {
+    const { variable, options, chosen, isAll } = selection;
+    if (variable.type !== 'query' || isAll || options.length < 2) return undefined;
+    const isWanted = ({ value }: Option) => wanted.includes(value);
+    if (chosen.some(isWanted)) return undefined;
+    const isSaved = variable.current.includes(chosen[0]!.value);
+    return options.find(isWanted) ?? (isSaved ? undefined : firstWithData(model, selection, source));
+  });
+}
+
+/** `label_values(up, job)` offers every job of the run. The first that has the dashboard's metrics is the one that is meant. */
+async function firstWithData({ rows }: DashboardModel, { variable, options }: Selection, { api, window }: Source) {
+  const exprs = rows.flatMap(({ panels }) => panels.flatMap(({ targets }) => targets.map(({ expr }) => expr)));
+  const text = exprs.filter((expr) => variablesIn(expr).includes(variable.name)).join('\n');
+  const matchers = [...text.matchAll(/\b(\w+) ?=~? ?["'](?:\$\{?|\[\[)(\w+)/g)];
+  const label = matchers.find(([, , name]) => name === variable.name)?.[1];
+  const names = [...new Set(text.match(/(?<![\w:])[\w:]+(?= ?\{)/g))].join('|');
+  if (label === undefined) return undefined;
+  const expr = `count by (${label}) (count by (${label}, __name__) ({__name__=~"${names}"}))`;
+  const found = await lookUp(expr, api, window).catch(() => []);
+  const counts = new Map(found.map(({ labels, points }) => [labels[label], points.at(-1)?.[1] ?? 0]));
+  const most = Math.max(...counts.values());
+  return options.find(({ value }) => (counts.get(value) ?? 0) > most / 2);
+}
+
+/** Returns a scope for each chosen value of the variable, or the scope itself. */
+function repeated(scope: Scope, name: string | undefined): Scope[] {
+  const selection = scope.selections.get(name ?? '');
+  if (selection === undefined || selection.chosen.length === 0) return [scope];
+  return selection.chosen.slice(0, REPEATS_MAX).map((option) => ({
+    ...scope,
+    values: { ...scope.values, [name!]: choiceOf({ ...selection, chosen: [option], isAll: false }) },
+  }));
+}
+
+function shown(text: string, values: Values, lengthMax?: number): string {
+  return cut(substitute(text, values, 'text'), lengthMax);
+}
+
+export function placedRows(model: DashboardModel, scope: Scope): { title: string; panels: Placed[] }[] {
+  let count = 0;
+  const place = (panel: PanelModel, own: Scope): Placed => {
+    if (++count > PANELS_MAX)
+      throw new Error(`with its repeats it has more than ${grouped(PANELS_MAX)} panels, which is the limit: split it`);
+    const { values } = own;
+    const targets = panel.targets.map((target) => ({ ...target, legend: shown(target.legend, values) }));
+    const description = shown(panel.description, values, 2 * panel.description.length);
+    return { panel: { ...panel, title: shown(panel.title, values), description, targets }, scope: own };
+  };
+  return model.rows.flatMap((row) =>
+    repeated(scope, row.repeat).map((ofRow) => ({
+      title: shown(row.title, ofRow.values),
+      panels: row.panels.flatMap((panel) =>
+        repeated(ofRow, panel.repeat === row.repeat ? undefined : panel.repeat).map((own) => place(panel, own)),
+      ),
+    })),
+  );
+}
+
+/** Queries one target. Only `OverBudget` is thrown. */
+export async function answer(target: Target, scope: Scope, fit: Fit, { api, window }: Source): Promise<Answer> {
+  const shortMs = fit === 'sharp' ? sharpRangeMs(window) : rateIntervalMs(window);
+  let expr = cut(target.expr);
+  let sent = '';
+  try {
+    expr = filtered(interpolate(target.expr, window, scope.values), scope.filters);
+    for (const factor of RANGE_FACTORS) {
+      const next = fitted(expr, fit, factor * shortMs, window);
+      if (next === sent) break;
+      sent = next;
+      const isOnce = fit === 'tile' && target.instant;
+      const matrices = await (isOnce ? atEnd(sent, api, window) : api.queryRange(sent, promGrid(window)));
+      if (matrices.length > 0) return { target, expr, sent, matrices };
+    }
+    return { target, expr, sent: expr, matrices: [] };
+  } catch (error) {
+    if (error instanceof OverBudget) throw error;
+    return { target, expr, sent: sent || expr, matrices: [], error };
+  }
+}
+
+/** The shortest range that always has two samples. */
+export function sharpRangeMs({ stepMs, scrapeIntervalMs }: QueryWindow): number {
+  return stepMs + 2 * scrapeIntervalMs;
+}
+
+/** Prometheus' own words, without the query that `PromApi` puts before them. */
+export function errorText({ error, sent }: Answer): string {
+  const message = messageOf(error);
+  return cut(hasCode(error, 'QUERY_FAILED') ? message.replace(`${sent}: `, '') : message, 500);
+}
+
+async function draw({ panel, scope }: Placed, source: Source): Promise<OpenPanel> {
+  const { targets, ...look } = panel;
+  const answers: Answer[] = [];
+  for (const target of targets)
+    answers.push(await answer(target, scope, look.kind === 'stat' ? 'tile' : 'chart', source));
+  const isHeatmap = look.kind === 'heatmap';
+  const series = answers.flatMap(({ target, matrices }) =>
+    drawable(seriesOf(matrices, isHeatmap ? '{{le}}' : target.legend, source.window)),
+  );
+  // A tile shows one number, and a heatmap one histogram.
+  const bounds = new Set(series.map(({ name }) => name).filter((name) => /^[-+\d]/.test(name)));
+  const fits = isHeatmap ? bounds.size === series.length : series.length === 1;
+  if (look.kind !== 'timeseries' && !fits) return draw({ panel: { ...panel, kind: 'timeseries' }, scope }, source);
+  const data = {
+    ...look,
+    series: isHeatmap ? perBucket(series) : series,
+    queries: answers.map(({ sent }) => sent),
+    errors: answers.filter(({ error }) => error !== undefined).map(errorText),
+  };
+  return { panel, scope, answers, data };
+}

@@ -1,0 +1,90 @@
+/** Draws a team's dashboards for a report, and finds their dead panels and those that moved during each fault. */
+
+import { messageOf } from '../../../basics/message_of.ts';
+import type { DashboardRemarks, EmptyPanel } from '../../model/dashboards.ts';
+import type { RunRecord } from '../../model/record.ts';
+import { Probe } from '../../verdict/index.ts';
+import { cut, type DashboardModel } from '../dashboards.ts';
+import type { QueryWindow } from '../interpolate.ts';
+import { type DashboardData, hasData, type RangeQueries } from '../panels.ts';
+import { Budget, type Lookups, OverBudget } from './budget.ts';
+import { type Cause, whyEmpty } from './empty.ts';
+import { viewFaults } from './faults.ts';
+import { type OpenDashboard, openDashboard } from './open.ts';
+import type { Review } from './types.ts';
+import { choicesText } from './variables.ts';
+
+const REASON_LENGTH_MAX = 600;
+
+export interface ReviewOptions {
+  readonly record: RunRecord;
+  readonly api: RangeQueries;
+  /** Without it, empty panels get no reason. */
+  readonly lookups?: Lookups | undefined;
+  readonly window: QueryWindow;
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** Never rejects. A dashboard that is left out is named in `problems`. */
+export async function reviewDashboards(
+  models: readonly DashboardModel[],
+  { record, api, lookups, window, signal }: ReviewOptions,
+): Promise<{ drawn: DashboardData[]; review: Review }> {
+  const budget = new Budget(api, signal);
+  const span = { from: window.from, to: window.end ?? window.to };
+  const probe = lookups && new Probe({ api: budget.bounded(lookups), span, stepMs: window.scrapeIntervalMs });
+  const opened: OpenDashboard[] = [];
+  const found: (EmptyPanel & Cause)[] = [];
+  const problems: string[] = [];
+  for (const model of models) {
+    try {
+      const dashboard = await openDashboard(model, { api: budget, window }, record.nodes);
+      if (probe !== undefined) found.push(...(await emptyPanels(dashboard, probe)));
+      opened.push(dashboard);
+    } catch (error) {
+      problems.push(`The dashboard ${model.title} is left out: ${messageOf(error)}`);
+    }
+  }
+  const those = (areDead: boolean) =>
+    found.filter(({ isDead }) => isDead === areDead).map(({ isDead: _, ...panel }) => panel);
+  const review = {
+    variables: opened
+      .map(({ model, scope }) => ({ dashboard: model.title, text: choicesText(scope.selections.values()) }))
+      .filter(({ text }) => text !== ''),
+    dead: those(true),
+    empty: those(false),
+    faults: opened.length === 0 ? [] : await viewFaults(record, opened, { api: new Budget(api, signal), window }),
+    problems,
+  };
+  return { drawn: opened.map(({ data }) => data), review };
+}
+
+/** A panel has an entry for each of its dead queries. Queries that are only empty count if the whole panel is. */
+async function emptyPanels({ model, panels, hasNodeNumbers }: OpenDashboard, probe: Probe) {
+  const found = new Map<string, EmptyPanel & Cause>();
+  for (const { answers, scope, data } of panels) {
+    const causes: (Cause | undefined)[] = [];
+    for (const answer of answers) {
+      const cause = await whyEmpty(answer, scope, probe).catch((error: unknown) => {
+        if (error instanceof OverBudget) throw error;
+        return hasData(data) ? undefined : { isDead: false, reason: `the reason is not known: ${messageOf(error)}` };
+      });
+      // The stored series lack the label that `byNode` adds.
+      const isOfNode = hasNodeNumbers && cause?.reason.includes('`node`');
+      causes.push(isOfNode ? { isDead: false, reason: 'it has no series of that node' } : cause);
+    }
+    const dead = causes.filter((cause) => cause?.isDead);
+    const isPartial = causes.includes(undefined);
+    for (const cause of dead.length > 0 || isPartial ? dead : causes.slice(0, 1)) {
+      const reason = cut(cause!.reason, REASON_LENGTH_MAX);
+      const entry = { dashboard: model.title, panel: data.title, isDead: cause!.isDead, reason };
+      found.set(JSON.stringify(entry), { ...entry, ...(isPartial && { isPartial }) });
+    }
+  }
+  return found.values();
+}
+
+/** Returns the remarks for the run's record, without the charts. */
+export function remarksOf(review: Review): DashboardRemarks {
+  return { ...review, faults: review.faults.map(({ charts: _, times: __, ...fault }) => fault) };
+}

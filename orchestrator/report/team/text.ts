@@ -1,0 +1,51 @@
+/** The sentences on a team's dashboards that the terminal and both reports share. */
+
+import { counted, grouped } from '../../../basics/counted.ts';
+import { groupBy } from '../../../basics/group_by.ts';
+import type { DashboardRemarks, EmptyPanel, FaultMovements, PanelName } from '../../model/dashboards.ts';
+
+export const DEAD_TITLE = 'Dead panels';
+export const MOVED_TITLE = 'Your panels during the faults';
+const REASONS_IN_BRIEF = 3;
+
+function nameOf({ panel, isPartial }: EmptyPanel): string {
+  return `"${panel}"${isPartial ? ' (one of its queries)' : ''}`;
+}
+
+/** Returns a sentence for each dashboard and reason, which names up to `namesMax` panels. */
+export function emptySentences(panels: readonly EmptyPanel[], namesMax: number): string[] {
+  return [...groupBy(panels, ({ dashboard, reason }) => `${dashboard}\n${reason}`).values()].map((group) => {
+    const { dashboard, reason } = group[0]!;
+    const more = group.length > namesMax ? ` and ${grouped(group.length - namesMax)} more` : '';
+    return `${dashboard}: ${group.slice(0, namesMax).map(nameOf).join(', ')}${more}: ${reason}`;
+  });
+}
+
+export function panelCount(panels: readonly PanelName[]): string {
+  return counted(new Set(panels.map(({ dashboard, panel }) => `${dashboard}\n${panel}`)).size, 'panel');
+}
+
+export function onlyEmptyTitle({ empty }: DashboardRemarks): string {
+  return `${panelCount(empty)} without data in this run, which may have some in production`;
+}
+
+/** Says how many panels moved, or that none did. It is empty if a note says why none were compared. */
+export function movedSentence({ compared, moved, notes }: FaultMovements): string {
+  if (compared === 0) return notes.length > 0 ? '' : 'None of your panels had data.';
+  const all = `${counted(compared, 'panel')} with data`;
+  return moved.length === 0 ? `None of your panels moved (${all}).` : `${grouped(moved.length)} of ${all} moved.`;
+}
+
+/** The lines for the terminal. There are none if each panel has data. */
+export function dashboardLines(remarks: DashboardRemarks | undefined): string[] {
+  if (remarks === undefined) return [];
+  const { dead, empty, problems } = remarks;
+  const all = emptySentences(dead, 2).map((sentence) => `dead panel in ${sentence}`);
+  const more = all.length - REASONS_IN_BRIEF;
+  return [
+    ...all.slice(0, REASONS_IN_BRIEF),
+    ...(more > 0 ? [`${panelCount(dead)} in all; the report has ${counted(more, 'more reason')}`] : []),
+    ...(empty.length > 0 ? [`${onlyEmptyTitle(remarks)}: see the report`] : []),
+    ...problems.slice(0, REASONS_IN_BRIEF),
+  ];
+}
