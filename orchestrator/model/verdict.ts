@@ -150,7 +150,7 @@ export interface CriterionResult {
 export interface DeadEnd {
   /** Set if the place is in this recording rule, and not in the alert's own expression. */
   readonly recordingRule?: string;
-  /** `before`, `part` and `after` are the expression. `part` is the place. */
+  /** `before`, `part` and `after` are the expression, or a label of the rule. `part` is the place. */
   readonly before: string;
   readonly part: string;
   readonly after: string;

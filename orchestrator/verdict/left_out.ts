@@ -258,7 +258,7 @@ class LackFinder {
     const isFamilyKnown = names.some((each) => each.startsWith(`${start}_`));
     const namesTarget = targetMatchers(selector).some(({ operator }) => operator === '=');
     const program = namesTarget ? undefined : lackingProgram(selector);
-    if (program !== undefined && !(isFamilyKnown && isAboutErrors(selector)))
+    if (program !== undefined && !isFamilyKnown)
       return { what: program, remedy: 'judge the alert where that runs, with `--prometheus`' };
     for (const { label, text } of labelMatchers(selector.text).filter((matcher) => !meets({}, matcher)))
       if (DEPLOYMENT.test(label) && (await this.#find(`{${text}}`)).length === 0)

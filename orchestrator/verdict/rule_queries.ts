@@ -284,7 +284,11 @@ function gridIn({ from, to }: Span, stepMs: number): Grid {
 /** Whether a label contains the value, so that each new value is a new alert whose `for` starts again. */
 function isRenewedByValue({ labels, forMs, keepFiringForMs }: AlertingRule): boolean {
   const texts = forMs + keepFiringForMs === 0 ? [] : Object.values(labels);
-  return texts.some((text) => /\{\{[^}]*(?:\$value|\.Value)\b/.test(text));
+  return texts.some(hasValueTemplate);
+}
+
+export function hasValueTemplate(text: string): boolean {
+  return /\{\{[^}]*(?:\$value|\.Value)\b/.test(text);
 }
 
 /**

@@ -255,6 +255,20 @@ test('with version 2 every alert is asked that could have fired there, and the o
   expect((await judged([], { match: parseMatch('{cluster="test"}') })).verdict!.result).toBe('fail');
 });
 
+test('a rule that cannot fire there keeps it from passing, although it matches nothing to copy', async () => {
+  const file = join(directory, 'home/alerts/shop.rules.yml');
+  const dead = [
+    `{ alert: Renamed, expr: 'shop_busy_total > 0' }`,
+    `{ alert: Short, expr: 'rate(shop_late[15s]) > 0' }`,
+  ];
+  await writeFile(file, RULES + dead.map((rule) => `      - ${rule}\n`).join(''));
+  const record = await judged([silent('Renamed'), silent('Short')]).finally(() => writeFile(file, RULES));
+  expect(results(record)).toEqual({
+    Renamed: ['inconclusive', expect.stringContaining('try `shop_busy > 0`, whose condition held')],
+    Short: ['inconclusive', expect.stringContaining('two samples in its range of 15 s, and there is one every 15 s')],
+  });
+});
+
 test('what is not well fails, with the value and the objective', async () => {
   const record = await judged([silent('ShopSlow'), silent('ShopErrors')], { match: parseMatch('{cluster="test"}') });
   const found = results(record);

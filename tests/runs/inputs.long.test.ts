@@ -128,17 +128,21 @@ groups:
       - { alert: NoErrorsYet, expr: payment_errors_total > 0 }
       - { alert: OfOtherJob, expr: 'entries{job="other"} > 0' }
       - { alert: OfProduction, expr: 'entries{env="prod"} > 0' }
+      - { alert: Full, expr: entries < 0, labels: { severity: warning } }
+      - { alert: Full, expr: entries < 0 and sum(entries) < 9, labels: { severity: critical } }
 `;
 
-test('alerts on a job or a label that the run lacks keep it from passing, until the scenario has the lines that it gives', async () => {
+test('alerts that cannot fire, or whose job or label the run lacks, keep it from passing until the scenario has the lines that it gives', async () => {
   const inHome = await init(`http://127.0.0.1:${await serve({})}`);
   writeFileSync(inHome('rules/shop.rules.yml'), FOREIGN_RULES);
   const run = () => playground.run('run', 'smoke', '--system', inHome('system.ts'));
-  const { code } = await run();
+  const { code, stdout } = await run();
   const { reasons } = playground.record().verdict!;
+  expect(stdout).toContain('  entries < 0 and sum(entries) < 9\n              ^^^\n');
   expect(reasons).toEqual([
     expect.stringMatching(/^OfOtherJob: .*no target with job="other" \(its jobs are "shop"\)/),
     expect.stringMatching(/^OfProduction: .*the metric has no label `env`/),
+    expect.stringMatching(/^Full: severity="critical": it cannot fire: the two sides of `and` never match/),
   ]);
   expect(code).toBe(3);
   const lines = reasons.map((reason) => `  ${/`(- \{.*\})`/.exec(reason)![1]}\n`);

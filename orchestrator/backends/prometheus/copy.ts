@@ -3,7 +3,7 @@
  * only the query API, which compatible servers have too.
  */
 
-import type { LabelMatcher, Selector } from '../../inputs/rules/expression.ts';
+import { type LabelMatcher, parseExpression, type Selector, selectorsOf } from '../../inputs/rules/expression.ts';
 import { formatDuration } from '../../model/duration.ts';
 import { GamedayError } from '../../model/error.ts';
 import { anyOf } from '../../model/jobs.ts';
@@ -13,6 +13,7 @@ import { type MatrixSeries, type NativeHistogram, type PromApi, timesOf } from '
 import { type ExponentialHistogram, exponentialHistogram } from '../../programs/prometheus/histogram.ts';
 import { keyOf } from '../../programs/prometheus/pieces.ts';
 import type { WrittenSample, WrittenSeries } from '../../programs/prometheus/remote_write.ts';
+import { OF_THE_RUN, Probe, whyNoSeries } from '../../run/index.ts';
 import { type ForeignSelector, foreignSelector } from './selectors.ts';
 
 /** The most samples to copy. Each takes about 100 bytes of memory. */
@@ -48,6 +49,7 @@ export async function copySeries(options: CopyOptions): Promise<Copy> {
   const copier = new Copier(options);
   for (const selector of options.selectors) await copier.add(selector);
   await copier.addScrapes();
+  await copier.addMeant();
   return copier.finish();
 }
 
@@ -95,6 +97,24 @@ class Copier {
       const { job, instance } = target.labels;
       return { ...foreign, __name__: SCRAPES, ...(job && { job }), ...(instance && { instance }) };
     });
+  }
+
+  /** Copies what a mistaken selector was meant to match, so that the judge can tell it from one that has no series yet. */
+  async addMeant(): Promise<void> {
+    const { source, data, selectors, matchers, system } = this.#options;
+    const foreign = (text: string) => foreignSelector(selectorsOf(parseExpression(text))[0]!, matchers, system);
+    const probe = new Probe({ api: source, span: data, rewrite: (text) => foreign(text).text });
+    for (const { text, name } of selectors) {
+      if (OF_THE_RUN.test(name!) || this.#asked.get(JSON.stringify(foreign(text)))!.keys.size > 0) continue;
+      try {
+        const why = await whyNoSeries(probe, text);
+        if (why?.kind !== 'mistake') continue;
+        const meant = why.matcher === undefined ? why.mended : withoutMatcher(text, why.matcher);
+        if (meant !== undefined) await this.#copy(foreign(meant), meant);
+      } catch {
+        // A compatible server may lack the API for series. The rules can be judged without these.
+      }
+    }
   }
 
   async finish(): Promise<Copy> {
@@ -238,6 +258,11 @@ class Copier {
     const own = `where a rule names no job, job="${system}" is meant; --match 'job="…"' says another one`;
     return [...new Set(sentences), ...(restricted ? [own] : [])];
   }
+}
+
+function withoutMatcher(selector: string, { text }: LabelMatcher): string {
+  const [before, after = ''] = selector.split(text);
+  return before + after.replace(/^\s*,/, '');
 }
 
 function written({ labels, points, histograms }: Copied, stale: readonly number[]): WrittenSeries {

@@ -76,11 +76,12 @@ export async function countOfNothing(site: Site): Promise<Found | undefined> {
     advice: zero === undefined ? 'ask with `absent` or `absent_over_time`' : undefined,
   };
   if (![1, Math.floor(limit) + 1].some(holdsFor)) return (await probe.hasValue(opened(count))) ? found : undefined;
-  if (!isFiltered || faults.length === 0 || (await probe.hasValue(textOf(node, text)))) return undefined;
-  const vanished = `(${opened(count)}) unless (${textOf(count.node, count.text)})`;
-  for (const fault of faults)
-    if ((await probe.results(vanished, fault)).length > 0)
-      return { ...found, when: 'when none is left, as in a fault of this run' };
+  if (site.hasFired) return undefined;
+  const counted = `(${textOf(count.node, count.text)})`;
+  const ended = `last_over_time(${counted}[${2 * probe.stepMs}ms:${probe.stepMs}ms]) unless ${counted}`;
+  // A condition such as `rate(x[1m]) > 0` also ends with the load.
+  for (const span of isFiltered ? faults : [undefined])
+    if ((await probe.results(ended, span)).length > 0) return { ...found, when: 'when none is left, as in this run' };
   return undefined;
 }
 

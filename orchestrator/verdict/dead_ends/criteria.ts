@@ -9,11 +9,12 @@ import type { RunRecord } from '../../model/record.ts';
 import type { CriterionResult, DeadEnd } from '../../model/verdict.ts';
 import { distinguishingLabels } from '../evaluate.ts';
 import { judgedExpression } from '../materialise.ts';
-import { ruleFacts } from '../rule_queries.ts';
+import { hasValueTemplate, ruleFacts } from '../rule_queries.ts';
 import { RULES_AT_ONCE, type RuleReader, tolerated } from '../rule_reader.ts';
 import { findDeadEnd } from './find.ts';
 import { SEVERAL_MATCHES } from './joins.ts';
 import { Probe } from './probe.ts';
+import { opened } from './site.ts';
 
 /**
  * @param reader reads in real time
@@ -45,16 +46,35 @@ export async function withDeadEnds(
   const intervalAtHome = intervalsAtHome(reader, probe, record, record.teamIntervals ? teamRules() : rules);
   const around = { recordings: rules.recordings, faults: run.faults, intervalAtHome };
   return mapConcurrently(results, RULES_AT_ONCE, async (result) => {
-    const hasFailed = SEVERAL_MATCHES.test(result.reason);
+    const seen = { hasFailed: SEVERAL_MATCHES.test(result.reason), hasFired: result.firing.length > 0 };
     for (const rule of rulesOf(result)) {
-      const found = await tolerated(() => {
+      const found = await tolerated(async () => {
         checkJudgeable(rule, rules);
-        return findDeadEnd(probe, rule.expression.text, { ...around, hasFailed });
+        const inExpression = await findDeadEnd(probe, rule.expression.text, { ...around, ...seen });
+        return inExpression ?? (seen.hasFired ? undefined : renewedByValue(probe, rule));
       });
       if ('value' in found && found.value !== undefined) return withDeadEnd(result, rule, rules, found.value);
     }
     return result;
   });
+}
+
+/** With `{{ $value }}` in a label, each value is another alert, so one that keeps changing never outlasts `for`. */
+async function renewedByValue(probe: Probe, rule: AlertingRule): Promise<DeadEnd | undefined> {
+  const [label, template = ''] = Object.entries(rule.labels).find(([, text]) => hasValueTemplate(text)) ?? [];
+  if (label === undefined || rule.forMs === 0) return undefined;
+  const { root, text } = rule.expression;
+  // A value that is rounded may stay the same, so only the rule's own results count then.
+  const values = /\{\{-?\s*(\$value|\.Value)\s*-?\}\}/.test(template) ? opened({ node: root, text }) : text;
+  if (!(await probe.hasValue(`changes((${values}\n)[${5 * probe.stepMs}ms:${probe.stepMs}ms]) >= 3`))) return undefined;
+  return {
+    before: `${label}: `,
+    part: template,
+    after: '',
+    when: 'while its value changes',
+    cause: `the label \`${label}\` has the value, so each value is a new alert whose \`for\` starts again`,
+    advice: 'put the value in an annotation',
+  };
 }
 
 function intervalsAtHome({ options }: RuleReader, probe: Probe, { teamIntervals }: RunRecord, atHome: RuleSet) {

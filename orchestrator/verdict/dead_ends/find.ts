@@ -12,6 +12,7 @@ import {
   edited,
   isAbsent,
   isComparison,
+  isUnfiltered,
   labelMatchers,
   operands,
   readExpression,
@@ -252,6 +253,10 @@ async function dropsLabel({ probe }: Site, rules: readonly RecordingRule[], labe
 /** Whether the other side of an `or` is the selector as this system needs it. */
 async function isForOtherVersion(site: Site, name: string, { matcher, meant }: NoSeries): Promise<boolean> {
   const family = (metric: string) => metric.replace(/_(bucket|count|sum)$/, '');
+  // In `old or new` either name may be lacking, or both.
+  const isValue = (other: Part) =>
+    isUnfiltered(other.node, other.text) && selectorsIn(other).some((each) => each.name !== name);
+  if (matcher === undefined && site.alternatives.some(isValue)) return true;
   for (const other of site.alternatives.flatMap(selectorsIn)) {
     if (other.name === null) continue;
     const isRelated = family(other.name) === family(name) || twinsOf(name, [other.name]).length > 0;

@@ -133,11 +133,11 @@ function sharesValue(label: string, { left, right }: Join, ofRight = label): boo
 
 /**
  * Describes a label whose values never meet. A condition may be about other things than the left side so far, as
- * `and on (queue) paused` is, so for `and` and comparisons something must show that this is for good.
+ * `and on (queue) paused` is, so for `and`, `*` and comparisons something must show that this is for good.
  */
 function differentValues(join: Join): string | undefined {
   const { site, left, right, compared } = join;
-  const isCondition = site.node.getChild('And') !== null || isComparison(site.node);
+  const isCondition = isComparison(site.node) || ['And', 'Mul'].some((name) => site.node.getChild(name) !== null);
   const plain = (value: string) => value.toLowerCase().replaceAll(/^\w+:\/\/|:\d+$|\.0$|[^a-z\d]/g, '');
   const isPinned = (label: string, { node }: Side) =>
     selectorsIn({ node, text: site.text }).some(({ text }) => new RegExp(`[{,\\s]${label}\\s*=`).test(text));

@@ -9,7 +9,7 @@ import { isFailureWord } from '../error_series.ts';
 
 const TIME_UNIT = /^((milli|micro|nano)?seconds?|secs?|ms|millis)$/;
 /** The words that come and go between versions, libraries and OpenTelemetry's conventions. */
-const FILLER = /^(total|count|bucket|sum|bytes?|ratio|percent|in|server|debugging)$/;
+const FILLER = /^(total|count|bucket|sum|bytes?|ratio|percent|server|debugging)$/;
 /** Libraries name the one metric of HTTP requests with any of these. */
 const HTTP_FILLER = /^(requests?|duration|latency)$/;
 
@@ -46,6 +46,7 @@ interface Name {
 
 function readName(text: string): Name {
   const all = text
+    .replace(/_in(?=_(bytes|seconds))/, '')
     .replaceAll(/(?<=[a-z])(?=[A-Z])/g, '_')
     .toLowerCase()
     .split(/[^a-z\d]+/);

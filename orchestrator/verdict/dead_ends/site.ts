@@ -31,6 +31,8 @@ export interface Surroundings {
   readonly intervalAtHome?: (selector: Selector) => Promise<number | undefined>;
   /** Set if Prometheus refused the expression at some time, so that a value at another time proves nothing. */
   readonly hasFailed?: boolean;
+  /** Set if the alert fired at some time. */
+  readonly hasFired?: boolean;
 }
 
 /** A part of an expression, with what is around it. */

@@ -1,11 +1,10 @@
-// @needs prometheus
-
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { labelMatchers, readExpression } from '../../inputs/rules/expression.ts';
 import { parseRules } from '../../inputs/rules/rule_set.ts';
+import type { WrittenSample } from '../../programs/prometheus/remote_write.ts';
 import type { Prometheus } from '../../programs/prometheus/server.ts';
 import { store } from '../../programs/prometheus/write_series.ts';
 import { startJudge } from '../../testing/prometheus.ts';
@@ -16,7 +15,7 @@ import { Probe } from './probe.ts';
 const START = Math.floor(Date.now() / 1000) * 1000 - 3_600_000;
 const SECONDS = 30;
 const span = { from: START + 3000, to: START + 1000 * SECONDS };
-const fault = { from: START + 20_000, to: START + 25_000 };
+const fault = { from: START + 19_000, to: START + 25_000 };
 
 const rising = (second: number) => 10 * second;
 const always = (value: number) => () => value;
@@ -50,6 +49,8 @@ const SERIES: Readonly<Record<string, (second: number) => number | undefined>> =
   'queue_limit{name="mail"}': always(5),
   'queue_paused{queue="sms"}': always(1),
   maintenance: always(0),
+  'worker_busy{worker="a"}': (second) => (second < 20 ? 1 : undefined),
+  'worker_busy{worker="b"}': (second) => (second < 20 ? 1 : undefined),
   freeze: always(1),
   'numbered{node="0"}': always(1),
   [`connections{${DB}}`]: always(9),
@@ -75,9 +76,9 @@ beforeAll(async () => {
   prometheus = await startJudge(folder);
   const series = Object.entries(SERIES).map(([text, valueAt]) => {
     const own = Object.fromEntries(labelMatchers(text).map(({ label, value }) => [label, value]));
-    const samples = Array.from({ length: SECONDS + 1 }, (_, second) => second).flatMap((second) => {
+    const samples = Array.from({ length: SECONDS + 1 }, (_, second): WrittenSample => {
       const value = valueAt(second);
-      return value === undefined ? [] : { timeMs: START + 1000 * second, value };
+      return { timeMs: START + 1000 * second, ...(value === undefined ? { stale: 'float' } : { value }) };
     });
     return { labels: { __name__: text.split('{')[0]!, job: 'api', instance: 'host:80', ...own }, samples };
   });
@@ -154,6 +155,7 @@ test.each([
   ],
   ['count(up{job="api"} == 1) < 1', 'or vector(0)) < 1'],
   ['sum by (job) (up == 1) == 0', 'or 0 * sum by (job)'],
+  ['count(worker_busy) < 2', 'or vector(0)) < 2'],
   ['job:up:count == 0', 'or 0 * count by (job)'],
   ['queue_length > scalar(mails_total) / 100', 'scalar(max(mails_total))'],
   ['avg(rate(mails_opened_total[1m]) / rate(mails_total[1m])) > 0.5', '>= 0)'],
@@ -179,7 +181,7 @@ test.each([
   ['queue_length > 1 unless queue_length', { part: 'unless queue_length' }],
   ['(queue_length > 100) * on (job) group_left (version) build_info', { cause: expect.stringContaining('refuses') }],
   ['count(up{job!="gameday"} == 0) == 0', { part: 'count(up == 0) == 0' }],
-  ['count(up{job="api"} == 1) < 0.5', { wouldHold: true }],
+  ['count(up{job="api"} == 1) < 2', { when: 'when none is left, as in this run' }],
 ])('%s is found', async (expr, found) => {
   expect(await find(expr)).toMatchObject(found);
 });
@@ -217,6 +219,7 @@ test.each([
   'count(up == 1) < 1 or absent(up == 1)',
   '(count(up == 1) or vector(0)) < 1',
   'count(up == 1) < 2',
+  '(rate(mails_failed[1m]) or rate(mails_lost_total[1m])) > 0',
   'absent(up{job="api"})',
   'sum by (instance, job) (numbered) / numbered > 1',
   'queue_length > 2 * queue_length offset 1w',

@@ -1,0 +1,13 @@
+import { expect, test } from '@jest/globals';
+import { deadEndLines } from './dead_end.ts';
+
+test('the carets stay under their part across lines, cuts and control characters', () => {
+  const deadEnd = { before: 'a{b="\u001b"} /\n  sum(', part: 'failed_total', after: ') > 1\n', cause: '' };
+  expect(deadEndLines(deadEnd, 15)).toEqual([
+    'a{b="\\u001b"} /',
+    '  sum(failed_to',
+    '      ^^^^^^^^^',
+    'tal) > 1',
+    '^^^',
+  ]);
+});
