@@ -2,6 +2,8 @@
 
 import type { SystemManifest } from '../../../api/system.ts';
 import { GamedayError } from '../../model/error.ts';
+import { groupsOf } from '../../model/groups.ts';
+import { type LedPods, leadPods } from './exporters.ts';
 import { type Size, setSizes, sizeVariables } from './layout.ts';
 import { CHAOS_MESH } from './network_chaos.ts';
 import {
@@ -54,6 +56,8 @@ export interface RunSettings {
   readonly withChaosMesh: boolean;
   /** Whether the scenario pauses a member. */
   readonly pauses?: boolean;
+  /** Set for a user's system, whose exporters are then led to the runner. It gets what that has changed. */
+  readonly onLed?: ((led: LedPods) => void) | undefined;
 }
 
 type Sizing = Pick<RunSettings, 'manifest' | 'size' | 'operations' | 'pauses'>;
@@ -81,9 +85,21 @@ export function runObjects(overlay: readonly KubernetesObject[], settings: RunSe
   const objects = fittedObjects(overlay, settings);
   setVariables(objects, 'ConfigMap', 'data', sizeVariables(settings.manifest, settings.size));
   setVariables(objects, 'Secret', 'stringData', settings.secrets);
+  settings.onLed?.(leadExporters(objects, settings.manifest));
   for (const object of objects) adopt(object, settings);
   const order = Object.keys(RESOURCES);
   return objects.sort((a, b) => order.indexOf(a.kind) - order.indexOf(b.kind));
+}
+
+function leadExporters(objects: KubernetesObject[], manifest: SystemManifest): LedPods {
+  const runner = find(objects, 'Pod', RUNNER)!;
+  label(runner, ROLE_LABEL, RUNNER);
+  const pods = objects.flatMap((object) => {
+    const template = object === runner ? undefined : templateOf(object);
+    return template ? { ...template, name: object.metadata.name } : [];
+  });
+  const ports = groupsOf(manifest).flatMap((group) => group.ports.map(({ first }) => first));
+  return leadPods(objects, pods, ports);
 }
 
 function podOf(object: KubernetesObject): KubernetesObject & PodTemplate {

@@ -33,6 +33,8 @@ export interface Order {
   readonly secret: string;
   readonly faultToken?: string;
   readonly remoteWrite?: Endpoint;
+  /** See `LedPods`. */
+  readonly intervalsMs?: readonly number[] | undefined;
   /** Whether a poll may have `cutShort`. */
   readonly mayEndEarly: boolean;
 }

@@ -20,10 +20,11 @@ import type { LoadPlan } from '../../model/scenario.ts';
 import type { Source } from '../../run/index.ts';
 import { requireChaosMesh, requireRights } from './access.ts';
 import { Claim, command, isNewNamespace, otherRuns } from './claim.ts';
+import type { LedPods } from './exporters.ts';
 import { Kubectl } from './kubectl.ts';
 import { sizeOf } from './layout.ts';
 import { needsChaosMesh } from './limits.ts';
-import { find, podCount, runObjects, templateOf } from './objects.ts';
+import { find, podCount, type RunSettings, runObjects, templateOf } from './objects.ts';
 import { refusal } from './obstacles.ts';
 import { WORK } from './order.ts';
 import { obstacleText, untilReady } from './rollout.ts';
@@ -63,22 +64,24 @@ export function kubernetesSource(loaded: LoadedScenario, destination: Destinatio
 
 class KubernetesRun {
   readonly #destination: Destination;
-  readonly #overlay: string;
+  readonly #overlay: Overlay;
   readonly #mark = randomBytes(4).toString('hex');
   readonly #secret = randomBytes(32).toString('hex');
   readonly #kubectl: Kubectl;
   readonly #faultToken: string | undefined;
-  readonly #objects: readonly KubernetesObject[];
+  readonly #settings: RunSettings;
+  #objects: readonly KubernetesObject[];
   /** True from when the runner gets the order until its results are fetched. */
   #holdsResults = false;
+  #intervalsMs: readonly number[] | undefined;
 
   constructor({ scenario, manifest }: LoadedScenario, destination: Destination, overlay: Overlay) {
     const { binary, context, namespace = `gameday-${this.#mark}`, image } = destination;
     this.#destination = destination;
-    this.#overlay = overlay.folder;
+    this.#overlay = overlay;
     this.#kubectl = new Kubectl(binary, context, namespace);
     this.#faultToken = needsFaultEndpoints({ scenario, manifest }) ? newFaultToken() : undefined;
-    this.#objects = runObjects(overlay.objects, {
+    this.#settings = {
       manifest,
       namespace,
       image,
@@ -91,20 +94,31 @@ class KubernetesRun {
         GAMEDAY_SECRET: this.#secret,
         ...(this.#faultToken && { GAMEDAY_ADMIN_TOKEN: this.#faultToken }),
       },
-    });
+    };
+    this.#objects = runObjects(overlay.objects, this.#settings);
     learnObjects(this.#objects);
+  }
+
+  #leadExporters({ emit }: RunOptions): void {
+    const onLed = ({ notes, warnings, intervalsMs }: LedPods) => {
+      this.#intervalsMs = intervalsMs;
+      for (const text of notes) emit({ type: 'backend', label: 'telemetry', text });
+      for (const message of warnings) emit({ type: 'warning', message });
+    };
+    this.#objects = runObjects(this.#overlay.objects, { ...this.#settings, onLed });
   }
 
   async gather(options: RunOptions, journal: Journal): Promise<void> {
     const { signal, emit } = options;
     journal.update({ scenario: { ...journal.record.scenario, inPods: true } });
+    if (journal.record.manifestFile !== undefined) this.#leadExporters(options);
     const claim = await this.#check(options, journal.record.id);
     const { context, version } = this.#destination;
     const { namespace } = this.#kubectl;
     const { image } = templateOf(find(this.#objects, 'Pod', RUNNER)!)!.spec.containers[0]!;
     // `down --all` finds the pods of a killed run by these names in its record.
     knownSecrets().keepReadable([context, namespace, claim.cleanUp, ...Object.values(claim.owned)]);
-    const kubernetes = { context, namespace, image, overlay: this.#overlay, version };
+    const kubernetes = { context, namespace, image, overlay: this.#overlay.folder, version };
     const note = (now: KubernetesRecord) => journal.update({ kubernetes: now, backendFacts: kubernetesFacts(now) });
     note({ ...kubernetes, cleanUp: claim.cleanUp, owned: claim.owned });
     emit(progress(`${podCount(this.#objects)} pods in the namespace ${namespace} of ${context}`));
@@ -169,7 +183,7 @@ class KubernetesRun {
       if (names.length > 0) emit(progress(`the runner gets the ${what} ${names.join(', ')}`));
     const secrets = { secret: this.#secret, faultToken: this.#faultToken, remoteWrite };
     const order = { record, root, links, variables, mark: this.#mark, mayEndEarly: options.cutShort !== undefined };
-    await sendOrder(kubectl, [...files], { ...order, ...secrets }, signal);
+    await sendOrder(kubectl, [...files], { ...order, ...secrets, intervalsMs: this.#intervalsMs }, signal);
     this.#holdsResults = true;
     const link = new RunnerLink(kubectl, journal, options);
     const ending = await link.follow().finally(() => link.close());

@@ -26,13 +26,36 @@ export interface KubernetesObject {
   metadata: Metadata;
 }
 
+interface KeyReference {
+  name: string;
+  key: string;
+}
+
+export interface Container {
+  name: string;
+  image: string;
+  command?: string[];
+  args?: string[];
+  env?: { name: string; value?: string; valueFrom?: { configMapKeyRef?: KeyReference; secretKeyRef?: KeyReference } }[];
+  envFrom?: { prefix?: string; configMapRef?: { name: string }; secretRef?: { name: string } }[];
+  volumeMounts?: { name: string; mountPath: string; subPath?: string }[];
+  livenessProbe?: object;
+}
+
+interface Volume {
+  name?: string;
+  configMap?: { name: string; items?: { key: string; path: string }[] };
+  secret?: { secretName: string; items?: { key: string; path: string }[] };
+  ephemeral?: { volumeClaimTemplate: { metadata?: Partial<Metadata> } };
+}
+
 export interface PodSpec {
-  containers: { name: string; image: string; livenessProbe?: object }[];
-  initContainers?: { name: string; image: string }[];
+  containers: Container[];
+  initContainers?: Container[];
   nodeName?: string;
   shareProcessNamespace?: boolean;
   schedulingGates?: { name: string }[];
-  volumes?: { ephemeral?: { volumeClaimTemplate: { metadata?: Partial<Metadata> } } }[];
+  volumes?: Volume[];
 }
 
 export interface PodTemplate {

@@ -50,6 +50,28 @@ test('so do those in the command line', () => {
   expect(lead({ arguments: words('https://vendor.invalid') }).arguments).toEqual(words(INTAKE));
 });
 
+test.each([
+  [['--config', 'otel.yaml', '--set=exporters.otlphttp.timeout=7s']],
+  [['-c', 'exec otelcol --config=otel.yaml']],
+])('a collector that starts with %j gets another configuration', (words) => {
+  const pipelines = 'service: { pipelines: { metrics: { receivers: [otlp], exporters: [otlphttp] } } }';
+  writeFileSync(
+    join(home, 'otel.yaml'),
+    `exporters: { otlphttp: { endpoint: "https://vendor.invalid" } }\n${pipelines}`,
+  );
+  const led = lead({ arguments: words });
+  const [, variable] = /--config=env:(\w+)$/.exec(led.arguments.at(-1)!)!;
+  expect(led.environment[variable!]).toContain(INTAKE);
+  expect(JSON.stringify(led)).not.toMatch(/vendor.invalid|otel.yaml/);
+});
+
+test('an address in a file of settings cannot be led, and is named', () => {
+  writeFileSync(join(home, 'shop.toml'), 'url = "https://vendor.invalid/api/v1/write"');
+  const said: string[] = [];
+  lead({ arguments: ['--settings=shop.toml'] }, { onLed: (_, { warnings }) => said.push(...warnings) });
+  expect(said).toEqual([expect.stringContaining('may export to vendor.invalid, as shop.toml says')]);
+});
+
 test("without an intake nothing is exported, and Gameday's own systems are left alone", () => {
   const environment = { [ENDPOINT]: 'https://vendor.invalid' };
   expect(lead({ environment }, { otlpEndpoint: undefined }).environment).toMatchObject({

@@ -1,14 +1,16 @@
 /** Leads the exporters of a user's command to the run, wherever the shell, the manifest or a `.env` points them. */
 
-import { resolve } from 'node:path';
+import { basename, resolve } from 'node:path';
 import { parseEnv } from 'node:util';
 import type { ClusterPlan, NodeCommand } from '../../../api/system.ts';
 import { orUndefined } from '../../../basics/or_undefined.ts';
 import { isEnvironmentFile } from '../../../basics/secrets/secret_files.ts';
 import { readText } from '../../files/read_text.ts';
-import { type Leading, leadVariables, type Variables } from '../../inputs/telemetry/variables.ts';
+import type { Surroundings } from '../../inputs/telemetry/collector_sources.ts';
+import { type Leading, leadText, leadVariables, type Variables } from '../../inputs/telemetry/variables.ts';
 import type { ClusterOptions } from '../../members/types.ts';
 import type { HostPort } from '../../model/routes.ts';
+import { type LedCommand, leadCollectorCommand } from '../collector_command.ts';
 
 export type ExporterOptions = Pick<
   ClusterOptions,
@@ -27,31 +29,61 @@ export interface Sender {
 /** A standing cluster has no intake. This name never resolves, which stops a program that ignores `SILENT`. */
 const NOWHERE = 'http://nowhere.invalid';
 const SILENT = { OTEL_METRICS_EXPORTER: 'none', OTEL_TRACES_EXPORTER: 'none', OTEL_LOGS_EXPORTER: 'none' };
+const ENDPOINT = 'OTEL_EXPORTER_OTLP_ENDPOINT';
+const SETTINGS_FILE = /\.(ya?ml|json|toml|ini|conf|properties|alloy)$/;
 const THIS_MACHINE = /^(localhost|127\.[\d.]+|0\.0\.0\.0|\[?::1?\]?)$/;
 /** Matches the value of a flag or of an assignment in a command line whose words are joined by NUL. */
 const SETTING = /(?<=(?:^|[\s\0])([\w.-]*(?:otel|otlp|remote.?write)[\w.-]*)[=\s\0]["']?)[^-\s\0"'][^\s\0"']*/gi;
 
 export function leadCommand(command: NodeCommand, sender: Sender, options: ExporterOptions): NodeCommand {
-  const { otlpEndpoint, plan, leadsExporters } = options;
-  if (!leadsExporters) return command;
-  const leading: Leading = { intake: otlpEndpoint ?? NOWHERE, stays: (address) => isOfCluster(address, plan) };
-  const environment = { ...fromFiles(command, options.home), ...process.env, ...command.environment };
-  const line = command.arguments.join('\0');
-  const inWords = Object.fromEntries([...line.matchAll(SETTING)].map(([value, name]) => [name!, value]));
-  const [led, ledWords] = [leadVariables(environment, leading), leadVariables(inWords, leading)];
-  for (const each of [led, ledWords]) options.onLed?.(sender.name, each);
-  options.onShortened?.(Number(environment.OTEL_METRIC_EXPORT_INTERVAL) || 60_000);
-  const words = line.replaceAll(SETTING, (value, name) => ledWords.variables[name] ?? value).split('\0');
+  const { otlpEndpoint, plan, home } = options;
+  if (!options.leadsExporters) return command;
+  const intake = otlpEndpoint ?? NOWHERE;
+  const stays = (address: HostPort) => isOfCluster(address, plan);
+  const environment = { ...fromFiles(command, home), ...process.env, ...command.environment };
+  const read = (path: string) => orUndefined(() => readText(resolve(home, path)));
+  const collector = leadCollectorCommand(
+    command.arguments,
+    { environment, read },
+    {
+      intake,
+      destinationOf: (address) => (stays(address) ? 'member' : 'outside'),
+      isScraped: (port) => stays({ host: 'localhost', port }),
+    },
+  );
+  const led = collector ?? leadProgram(command.arguments, { environment, read }, { intake, stays });
+  options.onLed?.(sender.name, led);
+  if (collector === undefined) options.onShortened?.(Number(environment.OTEL_METRIC_EXPORT_INTERVAL) || 60_000);
   return {
     ...command,
-    arguments: command.arguments.length === 0 ? [] : words,
+    arguments: led.words(command.arguments),
     environment: {
       ...command.environment,
       ...led.variables,
-      ...instanceVariable(environment, sender),
+      ...(collector === undefined && instanceVariable(environment, sender)),
       ...(otlpEndpoint === undefined && SILENT),
     },
   };
+}
+
+function leadProgram(words: readonly string[], { environment, read }: Surroundings, leading: Leading): LedCommand {
+  const inWords = Object.fromEntries([...words.join('\0').matchAll(SETTING)].map(([value, name]) => [name!, value]));
+  const [led, ofWords] = [leadVariables(environment, leading), leadVariables(inWords, leading)];
+  const newValue = (value: string, name: string) => ofWords.variables[name] ?? value;
+  const unled = pathsIn(words)
+    .filter((path) => SETTINGS_FILE.test(path))
+    .flatMap((path) => leadText(read(path) ?? '', leading).hosts.map((host) => ({ host, file: basename(path) })))
+    .map(({ host, file }) => `may export to ${host}, as ${file} says: let it read the address from ${ENDPOINT}`);
+  return {
+    variables: led.variables,
+    words: (old) => old.join('\0').replaceAll(SETTING, newValue).split('\0', old.length),
+    notes: [...led.notes, ...ofWords.notes],
+    warnings: [...led.warnings, ...ofWords.warnings, ...unled],
+  };
+}
+
+function pathsIn(words: readonly string[]): string[] {
+  return words.flatMap((word) => word.split(/[\s=;"']+/));
 }
 
 /** An exporter may send to a member, such as the team's collector. */
@@ -68,8 +100,7 @@ function isOfCluster(
 /** Returns the variables of the files that the program may load itself. Loaders leave alone what is set already. */
 function fromFiles({ arguments: words, environment }: NodeCommand, home: string): Variables {
   const mode = environment.NODE_ENV ?? process.env.NODE_ENV ?? 'development';
-  const paths = words.flatMap((word) => word.split(/[\s=;"']+/)).filter(Boolean);
-  const named = paths.filter(isEnvironmentFile);
+  const named = pathsIn(words).filter(isEnvironmentFile);
   const files = ['.env', `.env.${mode}`, '.env.local', `.env.${mode}.local`, ...named].map((file) =>
     resolve(home, file),
   );

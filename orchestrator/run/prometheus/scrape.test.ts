@@ -45,6 +45,14 @@ const target = (lastError: string, health: ScrapeTarget['health'] = 'down'): Scr
 const scraped = (targets: readonly ScrapeTarget[]) =>
   untilScraped({ targets: async () => targets } as unknown as PromApi, targets.length, new AbortController().signal);
 
+test('nodes that all lack a page may push instead, so their error is returned', async () => {
+  const orchestrator = { ...target('', 'up'), labels: { job: 'gameday' } };
+  const api = { targets: async () => [orchestrator, target('server returned HTTP status 404 Not Found')] };
+  const times = { intervalMs: 1, timeoutMs: 1, lateMs: 0 };
+  const lack = await untilScraped(api as unknown as PromApi, 2, new AbortController().signal, times);
+  expect(lack?.message).toContain('node 1 (http://n1/metrics): server returned HTTP status 404');
+});
+
 test('an answer that does not parse is said in the words of Prometheus, or in plainer ones', async () => {
   const broken = target('expected value after metric, got "is"');
   const html = target('expected a valid start token, got "<" ("INVALID") while parsing: "<"');

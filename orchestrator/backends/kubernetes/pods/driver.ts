@@ -9,7 +9,9 @@ import type { RunContext } from '../../../context/run_context.ts';
 import { connectCluster } from '../../../members/cluster.ts';
 import type { Cluster, ClusterOptions } from '../../../members/types.ts';
 import { fileNameOf, manifestOfGroup, membersOf, urlOfPlace } from '../../../model/groups.ts';
+import { type Entrance, openEntrance, relayTo } from '../../../programs/relay.ts';
 import type { ClusterDriver } from '../../../run/index.ts';
+import { INTAKE_PORT } from '../exporters.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { podsOf, setSizes } from '../layout.ts';
 import type { Order } from '../order.ts';
@@ -22,7 +24,19 @@ const RECONNECT_MS = 1000;
 const LOGS_AT_ONCE = 8;
 
 export function podDriver(kubectl: Kubectl, order: Order): ClusterDriver {
-  return { hidesNodes: true, start: (options, run) => connect(kubectl, order, options, run) };
+  let entrance: Entrance | undefined;
+  return {
+    hidesNodes: true,
+    async start(options, run) {
+      if (options.leadsExporters) {
+        const port = Number(new URL(options.otlpEndpoint!).port);
+        entrance = await openEntrance('', INTAKE_PORT, (socket) => relayTo(port, socket));
+      }
+      for (const ms of order.intervalsMs ?? []) options.onShortened?.(ms);
+      return connect(kubectl, order, options, run);
+    },
+    close: async () => entrance?.close(),
+  };
 }
 
 async function connect(kubectl: Kubectl, order: Order, options: ClusterOptions, run: RunContext): Promise<Cluster> {

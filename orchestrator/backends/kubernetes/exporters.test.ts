@@ -1,0 +1,66 @@
+import { expect, test } from '@jest/globals';
+import { leadPods } from './exporters.ts';
+import type { Container } from './types.ts';
+
+const INTAKE = 'http://gameday-intake:4318';
+const ENDPOINT = 'OTEL_EXPORTER_OTLP_ENDPOINT';
+const VENDOR = 'https://vendor.invalid';
+const CONFIGURATION = `
+  exporters: { otlphttp: { endpoint: "${VENDOR}" } }
+  service: { pipelines: { metrics: { receivers: [otlp], exporters: [otlphttp] } } }`;
+
+const object = (kind: string, name: string, more: object) => ({ apiVersion: 'v1', kind, metadata: { name }, ...more });
+
+function lead(settings: Partial<Container>) {
+  const api: Container = { name: 'api', image: 'api', ...settings };
+  const volumeMounts = [{ name: 'files', mountPath: '/etc/otel' }];
+  const relay: Container = { name: 'relay', image: 'relay', args: ['--config', '/etc/otel/a.yaml'], volumeMounts };
+  const volumes = [{ name: 'files', configMap: { name: 'otel', items: [{ key: 'relay', path: 'a.yaml' }] } }];
+  const objects = [
+    object('ConfigMap', 'otel', { data: { relay: CONFIGURATION, 'agent.yaml': `url: ${VENDOR}/api/v1/write\n` } }),
+    object('Secret', 'vendor', { data: { [ENDPOINT]: Buffer.from(VENDOR).toString('base64') } }),
+    object('Service', 'relay', { spec: { selector: { app: 'relay' } } }),
+    object('Service', 'tempo', { spec: { selector: { app: 'tempo' } } }),
+    object('NetworkPolicy', 'runner', { spec: { policyTypes: ['Ingress'] } }),
+    object('NetworkPolicy', 'nodes', { spec: { policyTypes: ['Egress'] } }),
+  ];
+  const pods = [
+    { name: 'api', spec: { containers: [api] } },
+    { name: 'relay', metadata: { labels: { app: 'relay' } }, spec: { containers: [relay], volumes } },
+  ];
+  return { ...leadPods(objects, pods, []), api, relay, objects };
+}
+
+const endpoint = (value: string) => ({ env: [{ name: ENDPOINT, value }] });
+
+test.each<[Partial<Container>, string]>([
+  [{}, INTAKE],
+  [endpoint(VENDOR), INTAKE],
+  [endpoint('http://$(HOST_IP):4317'), INTAKE],
+  [endpoint('http://relay.production:4317'), INTAKE],
+  [endpoint('http://tempo:4317'), INTAKE],
+  [endpoint('http://relay:4317'), 'http://relay:4317'],
+  [{ envFrom: [{ secretRef: { name: 'vendor' } }] }, INTAKE],
+  [{ env: [{ name: ENDPOINT, valueFrom: { secretKeyRef: { name: 'vendor', key: ENDPOINT } } }] }, INTAKE],
+])('a container with %j sends to %s', (settings, value) => {
+  expect(lead(settings).api.env!.filter(({ name }) => name === ENDPOINT)).toEqual([{ name: ENDPOINT, value }]);
+});
+
+test("the team's collector sends to the runner, the policies let it, and the run says so", () => {
+  const { relay, objects, notes } = lead({ envFrom: [{ secretRef: { name: 'vendor' } }] });
+  expect(relay.args).toEqual([`--config=env:${relay.env![0]!.name}`]);
+  expect(relay.env![0]!.value).toContain(INTAKE);
+  expect(JSON.stringify(relay)).not.toContain(VENDOR);
+  expect(notes).toEqual([
+    expect.stringMatching(/^api .*vendor.invalid/),
+    expect.stringMatching(/^relay .*vendor.invalid/),
+    'agent.yaml names the run in place of vendor.invalid',
+  ]);
+  expect(JSON.stringify(objects[0])).toContain(`url: ${INTAKE}/api/v1/write`);
+  const runner = { 'gameday/role': 'runner' };
+  expect(objects.slice(-3)).toMatchObject([
+    { spec: { ingress: [{ ports: [{ port: 4318 }] }] } },
+    { spec: { egress: [{ to: [{ podSelector: { matchLabels: runner } }] }] } },
+    { kind: 'Service', metadata: { name: 'gameday-intake' }, spec: { selector: runner } },
+  ]);
+});

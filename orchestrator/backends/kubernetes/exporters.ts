@@ -1,0 +1,142 @@
+/** Leads the exporters of a user's pods to the runner, which has the run's intake. */
+
+import { posix } from 'node:path';
+import { type LedVariables, leadText, leadVariables } from '../../inputs/telemetry/variables.ts';
+import type { HostPort } from '../../model/routes.ts';
+import { leadCollectorCommand } from '../collector_command.ts';
+import { type Container, type KubernetesObject, type PodSpec, type PodTemplate, ROLE_LABEL, RUNNER } from './types.ts';
+
+export const INTAKE_PORT = 4318;
+const SERVICE = 'gameday-intake';
+const INTAKE = `http://${SERVICE}:${INTAKE_PORT}`;
+const OF_RUNNER = { [ROLE_LABEL]: RUNNER };
+const PORTS = [{ port: INTAKE_PORT, protocol: 'TCP' }];
+/** Stands for a value that only the cluster knows, such as the address of a machine with the team's agent. */
+const UNKNOWN = 'unknown';
+
+interface Other extends KubernetesObject {
+  data?: Record<string, string>;
+  stringData?: Record<string, string>;
+  spec?: { selector?: object; policyTypes?: string[]; ingress?: object[]; egress?: object[] };
+}
+
+export interface LedPods {
+  /** Whole sentences. */
+  readonly notes: string[];
+  readonly warnings: string[];
+  /** For each container that is no collector, the interval of export that it has at home. */
+  readonly intervalsMs: number[];
+}
+
+/**
+ * Changes the objects, and adds the service of the intake to them.
+ * @param scraped the ports that the run may scrape
+ */
+export function leadPods(
+  objects: Other[],
+  pods: readonly (PodTemplate & { readonly name: string })[],
+  scraped: readonly number[],
+): LedPods {
+  const all: LedPods = { notes: [], warnings: [], intervalsMs: [] };
+  const isService = ({ host }: HostPort) => serviceAt(host, objects) !== undefined;
+  const destinationOf = (address: HostPort) => (isService(address) || isOwnPod(address) ? 'member' : 'outside');
+  const leading = { intake: INTAKE, destinationOf, isScraped: (port: number) => scraped.includes(port) } as const;
+  const containers = pods.flatMap((pod) =>
+    [...(pod.spec.initContainers ?? []), ...pod.spec.containers].map((container) => {
+      const environment = environmentOf(container, objects);
+      const read = (path: string) => mountedText(path, container, pod.spec, objects);
+      const words = [...(container.command ?? []), ...(container.args ?? [])];
+      return { pod, container, environment, collector: leadCollectorCommand(words, { environment, read }, leading) };
+    }),
+  );
+  const withCollector = containers.filter(({ collector }) => collector).map(({ pod }) => pod);
+  for (const { pod, container, environment, collector } of containers) {
+    // Only a collector that was changed is known to pass its data on to the run, and to nothing else.
+    const stays = (address: HostPort) =>
+      withCollector.some((other) =>
+        isOwnPod(address) ? other === pod : selects(serviceAt(address.host, objects), other),
+      );
+    const led: LedVariables = collector ?? leadVariables(environment, { intake: INTAKE, stays });
+    const kept = (container.env ?? []).filter(({ name }) => !(name in led.variables));
+    container.env = [...kept, ...Object.entries(led.variables).map(([name, value]) => ({ name, value }))];
+    if (collector === undefined) all.intervalsMs.push(Number(environment.OTEL_METRIC_EXPORT_INTERVAL) || 60_000);
+    else for (const key of ['command', 'args'] as const) container[key] &&= collector.words(container[key]);
+    for (const key of ['notes', 'warnings'] as const) all[key].push(...led[key].map((text) => `${pod.name} ${text}`));
+  }
+  all.notes.push(...leadFiles(objects, isService));
+  openWay(objects);
+  return all;
+}
+
+/** Changes the files in ConfigMaps, apart from those of collectors, and returns the notes. */
+function leadFiles(objects: readonly Other[], isService: (address: HostPort) => boolean): string[] {
+  const stays = (address: HostPort) => isService(address) || isOwnPod(address);
+  const notes: string[] = [];
+  for (const { data = {} } of objects.filter(({ kind }) => kind === 'ConfigMap'))
+    for (const [file, old] of Object.entries(data)) {
+      if (!old.includes('\n') || old.includes('pipelines:')) continue;
+      const { text, hosts } = leadText(old, { intake: INTAKE, stays });
+      data[file] = text;
+      notes.push(...hosts.map((host) => `${file} names the run in place of ${host}`));
+    }
+  return notes;
+}
+
+/** A new policy would cut off pods that have none, so the existing ones get a further rule. */
+function openWay(objects: Other[]): void {
+  for (const { kind, metadata, spec } of objects) {
+    if (kind !== 'NetworkPolicy' || spec === undefined) continue;
+    if (metadata.name === RUNNER)
+      spec.ingress = [...(spec.ingress ?? []), { from: [{ podSelector: {} }], ports: PORTS }];
+    if (spec.policyTypes?.includes('Egress') ?? spec.egress?.length)
+      spec.egress = [...(spec.egress ?? []), { to: [{ podSelector: { matchLabels: OF_RUNNER } }], ports: PORTS }];
+  }
+  const spec = { selector: OF_RUNNER, ports: PORTS };
+  objects.push({ apiVersion: 'v1', kind: 'Service', metadata: { name: SERVICE }, spec });
+}
+
+function isOwnPod({ host }: HostPort): boolean {
+  return /^(localhost|127\.0\.0\.1|0\.0\.0\.0)$/.test(host);
+}
+
+/** Finds `collector` and `collector-0.collector`. A name with a namespace is that of the team's real service. */
+function serviceAt(host: string, objects: readonly Other[]): Other | undefined {
+  const name = host.replace(/^([\w-]+)-\d+\.(?=\1$)/, '');
+  return objects.find(({ kind, metadata, spec }) => kind === 'Service' && metadata.name === name && spec?.selector);
+}
+
+function selects(service: Other | undefined, { metadata }: PodTemplate): boolean {
+  const wanted = Object.entries(service?.spec?.selector ?? {});
+  return wanted.length > 0 && wanted.every(([name, value]) => metadata?.labels?.[name] === value);
+}
+
+function dataOf(objects: readonly Other[], configMap?: string, secret?: string): Record<string, string> {
+  const [kind, name] = secret === undefined ? ['ConfigMap', configMap] : ['Secret', secret];
+  const { data = {}, stringData } = objects.find((each) => each.kind === kind && each.metadata.name === name) ?? {};
+  const decoded = (value: string) => (secret === undefined ? value : Buffer.from(value, 'base64').toString());
+  return { ...Object.fromEntries(Object.entries(data).map(([key, value]) => [key, decoded(value)])), ...stringData };
+}
+
+function environmentOf({ envFrom = [], env = [] }: Container, objects: readonly Other[]): Record<string, string> {
+  const environment: Record<string, string> = {};
+  for (const { prefix = '', configMapRef, secretRef } of envFrom)
+    for (const [name, value] of Object.entries(dataOf(objects, configMapRef?.name, secretRef?.name)))
+      environment[prefix + name] = value;
+  for (const { name, value = '', valueFrom } of env) {
+    const { configMapKeyRef: map, secretKeyRef: secret } = valueFrom ?? {};
+    environment[name] = valueFrom
+      ? (dataOf(objects, map?.name, secret?.name)[(map ?? secret)?.key ?? ''] ?? UNKNOWN)
+      : value.replaceAll(/\$\((\w+)\)/g, (_, other: string) => environment[other] ?? UNKNOWN);
+  }
+  return environment;
+}
+
+function mountedText(path: string, { volumeMounts = [] }: Container, pod: PodSpec, objects: readonly Other[]) {
+  const texts = volumeMounts.map(({ name, mountPath, subPath = '' }) => {
+    const { configMap, secret } = pod.volumes?.find((volume) => volume.name === name) ?? {};
+    const file = posix.join(subPath, posix.relative(mountPath, path));
+    const key = (configMap ?? secret)?.items?.find((item) => item.path === file)?.key ?? file;
+    return dataOf(objects, configMap?.name, secret?.secretName)[key];
+  });
+  return texts.find((text) => text !== undefined);
+}
