@@ -164,7 +164,8 @@ export async function missesFirstFailure(site: Site): Promise<Found | undefined>
   if (!site.isAlive || isCovered || !(isAboutErrors(selector) || /"5(\d\d|\.\.|xx)"/.test(selector.text)))
     return undefined;
   const before = `offset ${2 * probe.stepMs}ms`;
-  const begun = `(${selector.text} > 0 unless ${selector.text} ${before}) and on (job, instance) up ${before} == 1`;
+  const wasSeen = `(up ${before} == 1 or target_info ${before})`;
+  const begun = `(${selector.text} > 0 unless ${selector.text} ${before}) and on (job, instance) ${wasSeen}`;
   if ((await probe.hasValue(textOf(node, text))) || !(await probe.hasValue(begun))) return undefined;
   const isNew = `(${selector.text} > 0 unless ${selector.text} offset ${selector.range.slice(1, -1)})`;
   return {

@@ -9,6 +9,7 @@ import type { RunRecord } from '../../model/record.ts';
 import type { CriterionResult, DeadEnd } from '../../model/verdict.ts';
 import { distinguishingLabels } from '../evaluate.ts';
 import { judgedExpression } from '../materialise.ts';
+import { isFrom, Pushes, SDK_INTERVAL_MS } from '../pushes.ts';
 import { hasValueTemplate, ruleFacts } from '../rule_queries.ts';
 import { RULES_AT_ONCE, type RuleReader, tolerated } from '../rule_reader.ts';
 import { findDeadEnd } from './find.ts';
@@ -77,21 +78,27 @@ async function renewedByValue(probe: Probe, rule: AlertingRule): Promise<DeadEnd
   };
 }
 
-function intervalsAtHome({ options }: RuleReader, probe: Probe, { teamIntervals }: RunRecord, atHome: RuleSet) {
+/** Returns the function that gives the shortest time between two samples among a selector's series. */
+function intervalsAtHome({ options }: RuleReader, probe: Probe, record: RunRecord, atHome: RuleSet) {
+  const { api, existing } = options;
+  const pushes = new Pushes(api, record);
+  const byJob = record.teamIntervals?.byJob ?? {};
   return async (selector: Selector): Promise<number | undefined> => {
     const recordings = atHome.recordings.get(selector.name ?? '');
     if (recordings !== undefined) return Math.min(...recordings.map(({ group }) => group.intervalMs));
-    if (options.existing !== undefined) return (await options.existing.intervalMs(selector)) ?? undefined;
-    if (teamIntervals === undefined) return undefined;
-    const { byJob } = teamIntervals;
-    if (selector.rangeMs! >= 2 * Math.max(0, ...Object.values(byJob))) return undefined;
-    const intervals = (await probe.series(selector.text)).map(({ job = '' }) => byJob[job] ?? 0);
+    if (existing !== undefined) return (await existing.intervalMs(selector)) ?? undefined;
+    const ofPushes = record.pushed === undefined ? 0 : (record.pushed.intervalAtHomeMs ?? SDK_INTERVAL_MS);
+    if (selector.rangeMs! >= 2 * Math.max(ofPushes, ...Object.values(byJob))) return undefined;
+    const pushers = await pushes.of([selector]);
+    const intervals = (await probe.series(selector.text)).map(
+      (labels) => pushers.find((each) => isFrom(labels, each))?.intervalAtHomeMs ?? byJob[labels.job ?? ''] ?? 0,
+    );
     return intervals.length === 0 ? undefined : intervals.reduce((a, b) => Math.min(a, b));
   };
 }
 
 function withDeadEnd(result: CriterionResult, rule: AlertingRule, rules: RuleSet, deadEnd: DeadEnd): CriterionResult {
-  const { alert, byDefault, window, pending, firing, alertsSeries, faultsActive } = result;
+  const { alert, byDefault } = result;
   const named = rules.alerts.get(alert)!.map((each) => ({ rule: ruleFacts(each, 0) }));
   const differing = distinguishingLabels(ruleFacts(rule, 0), named);
   const { when, recordingRule, cause, advice } = deadEnd;
@@ -109,13 +116,16 @@ function withDeadEnd(result: CriterionResult, rule: AlertingRule, rules: RuleSet
   };
   // An alert that had to fire and did not has failed, and this says why.
   if (result.result === 'fail') return { ...result, ...facts, reason: `${result.reason}; ${finding}; ${step}` };
-  const { expect, during, outside, withinMs, stretch, stretched } = result;
   return {
-    ...{ alert, expect, during, outside, withinMs, stretch, stretched, byDefault },
+    ...result,
+    ...facts,
     result: 'inconclusive',
     reason: `${finding}; ${step}; to pass without it, ${accept}`,
-    ...{ window, pending, firing, alertsSeries, faultsActive },
-    ...facts,
+    couldFire: undefined,
+    excuse: undefined,
+    caveat: undefined,
+    // Nothing rests on lengthened data any more.
+    ...(result.stretched && { stretch: undefined, stretched: [] }),
   };
 }
 

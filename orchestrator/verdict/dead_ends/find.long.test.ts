@@ -147,6 +147,9 @@ test.each([
   ['rate(http_requests_total{path="/api/items"}[1m]) > 0', '{route="/api/items"}'],
   ['rate(http_requests_total{method="get"}[1m]) > 0', '{method="GET"}'],
   ['rate(jobs_total{result="failure"}[1m]) > 0', '{result="failed"}'],
+  ['rate(jobs_failed_total[1m]) > 0', 'jobs_total{result="failed"}'],
+  ['sum(mails_failed_total) + sum(payment_errors_total) > 1', '(sum(payment_errors_total) or 0 * '],
+  ['sum(call_errors_total{code="200"}) / sum(call_errors_total) < 0.9', 'or 0 * '],
   ['rate(mails_total[15s]) > 0', '[1m]'],
   ['rate(http_requests_total{status="200"}[1m]) / rate(http_requests_total[1m]) < 0.9', 'sum without (status)'],
   [
@@ -189,6 +192,8 @@ test.each([
 test.each([
   'payment_errors_total > 0',
   'rate(mails_errors_total[1m]) / rate(mails_total[1m]) > 0.01',
+  'sum(mails_failed_total) + sum(payment_errors_total) > 1e6',
+  'sum(memory_free_bytes) / sum(memory_bytes) < 0.1',
   'job:errors:rate5m > 0',
   'sum(rate(calls_total{code=~"5.."}[1m])) / sum(rate(calls_total[1m])) > 0.1',
   'rate(calls_total{code=~"5.."}[1m]) / ignoring (code) sum without (code) (rate(calls_total[1m])) > 0.1',

@@ -39,7 +39,14 @@ import {
   type Surroundings,
   selectorsIn,
 } from './site.ts';
-import { meetsItself, quantileWithoutBuckets, rangeTooShort, scalarOfSeveral, sumOfNaN } from './values.ts';
+import {
+  lacksOutcome,
+  meetsItself,
+  quantileWithoutBuckets,
+  rangeTooShort,
+  scalarOfSeveral,
+  sumOfNaN,
+} from './values.ts';
 
 const CHECKS: readonly Check[] = [
   wrongSelector,
@@ -49,6 +56,7 @@ const CHECKS: readonly Check[] = [
   sumOfNaN,
   neverMatches,
   meetsItself,
+  lacksOutcome,
   countOfNothing,
   neverAbsent,
   defaultFirst,

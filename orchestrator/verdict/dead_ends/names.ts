@@ -101,6 +101,15 @@ export function twinsOf(name: string, names: readonly string[]): string[] {
     .sort((a, b) => distance(name, a) - distance(name, b));
 }
 
+/** Returns the names that are the given one without one of its words, which may have become the value of a label. */
+export function twinsWithoutWord(name: string, names: readonly string[]): { word: string; twin: string }[] {
+  const words = name.split('_');
+  return words.flatMap((word, place) => {
+    const twin = words.toSpliced(place, 1).join('_');
+    return place > 0 && names.includes(twin) ? { word, twin } : [];
+  });
+}
+
 /** Returns the most similar name, for a reader to judge. */
 export function nearestName(name: string, names: readonly string[]): string | undefined {
   return twinsOf(name, names)[0] ?? nearest(name, names);

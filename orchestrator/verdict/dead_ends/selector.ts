@@ -9,9 +9,9 @@ import {
 } from '../../inputs/rules/expression.ts';
 import { meets } from '../../inputs/rules/matching.ts';
 import { isAboutErrors } from '../error_series.ts';
-import { type Unmet, whyUnmet } from './matchers.ts';
-import { differInUnit, nearestName, twinsOf } from './names.ts';
-import type { Labels, Probe } from './probe.ts';
+import { matcherOf, type Unmet, whyUnmet } from './matchers.ts';
+import { differInUnit, nearestName, twinsOf, twinsWithoutWord } from './names.ts';
+import { type Labels, labelNames, type Probe, valuesOf } from './probe.ts';
 
 export interface NoSeries extends Unmet {
   /** A whole clause, such as "there is no metric `a`; the nearest name is `b`". */
@@ -99,6 +99,14 @@ async function whyNoMetric(probe: Probe, name: string, selector: string): Promis
     const mended = renamed(selector, twin);
     const unit = differInUnit(name, twin) ? ', whose unit needs another limit' : '';
     return { kind: 'mistake', text: `${absent}; the nearest name is \`${twin}\`${unit}`, mended };
+  }
+  for (const { word, twin } of twinsWithoutWord(name, names)) {
+    const series = (await probe.series(byName(twin))).filter((labels) => isOfTarget(labels, matchers));
+    const label = labelNames(series).find((each) => each !== 'job' && valuesOf(each, series).includes(word));
+    if (label === undefined) continue;
+    const moved = matcherOf(label, '=', word).text;
+    const mended = renamed(`x{${[moved, ...matchers.map(({ text }) => text)].join(', ')}}`, twin);
+    return { kind: 'mistake', text: `${absent}, but \`${twin}\` has \`${moved}\``, mended };
   }
   const near = nearestName(name, names);
   return {

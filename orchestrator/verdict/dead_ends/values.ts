@@ -15,16 +15,19 @@ import { SAMPLES_IN_RANGE_MIN } from '../../inputs/rules/short_range.ts';
 import { type Part, partsIn, selectedMetric, withoutParentheses } from '../../inputs/rules/stretch/parts.ts';
 import { formatDuration } from '../../model/duration.ts';
 import { durationLiteral } from '../../model/units.ts';
+import { errorSelector, isAboutErrors } from '../error_series.ts';
 import { isJoin, keepingLabels, readJoin } from './joins.ts';
 import { valuesOf, valuesText } from './probe.ts';
 import { renamed } from './selector.ts';
 import {
   aggregationOf,
+  editedPart,
   type Found,
   firstWorking,
   labelList,
   numbersOf,
   opened,
+  operatorOf,
   replacing,
   type Site,
   selectorsIn,
@@ -111,6 +114,29 @@ export async function meetsItself(site: Site): Promise<Found | undefined> {
     cause: `its two sides match on ${listText(labels.map((label) => `\`${label}\``))}, so each series meets only itself, and ${isRatio ? 'their ratio is always 1' : 'their difference is always 0'}`,
     mend: await firstWorking(site, [summed]),
   };
+}
+
+/**
+ * In `failed / (failed + succeeded)` nothing comes out until both outcomes have happened. It is a finding only if the
+ * condition would have held with 0 for the one that has not.
+ */
+export async function lacksOutcome(site: Site): Promise<Found | undefined> {
+  const { node, text, probe, threshold } = site;
+  const isArithmetic = ['Add', 'Sub', 'Div'].some((name) => node.getChild(name) !== null);
+  if (site.isAlive || !isArithmetic || threshold?.text !== text || !isJoin(site)) return undefined;
+  const [left, right] = binaryOperands(node);
+  for (const [empty, other] of [[left, right] as const, ...(node.getChild('Div') ? [] : [[right, left] as const])]) {
+    const [selector, ...more] = selectorsIn({ node: empty, text });
+    if (selector?.required !== true || more.length > 0 || (await probe.series(selector.text)).length > 0) continue;
+    const anyOutcome = errorSelector(selector.text)?.anyOutcome;
+    const isOutcome = anyOutcome !== undefined && (await probe.series(anyOutcome)).length > 0;
+    if (!isOutcome && !isAboutErrors(selector) && !/succe(ss|ed).*_total$/.test(selector.name ?? '')) continue;
+    const mend = [replacing(empty, `(${textOf(empty, text)} or 0 * (${textOf(other, text)}))`)];
+    if (!(await probe.hasValue(editedPart(threshold, mend)))) continue;
+    const cause = `\`${textOf(operatorOf(node), text)}\` has no result if one side has no series, although 0 is meant`;
+    return { at: empty, when: `until \`${selector.text}\` has a series`, cause, mend };
+  }
+  return undefined;
 }
 
 /** A matcher on one side is enough to choose the targets of both. */

@@ -106,7 +106,8 @@ export class Measured {
   async mismatch(selector: string): Promise<string | undefined> {
     const found = await tolerated(() => whyNoSeries(this.#probe, selector));
     const why = 'value' in found ? found.value : undefined;
-    return why?.matcher !== undefined || why?.kind === 'mistake' ? why.text : undefined;
+    const saysMore = why?.matcher !== undefined || (why?.kind !== 'no errors' && why?.text.includes('nearest'));
+    return saysMore ? why?.text : undefined;
   }
 
   /** The label sets that a selector matched at some time of the run. */
