@@ -33,9 +33,10 @@ export function scenarioName(script: string): string {
 }
 
 function manifestText(name: string, home: string, adoption: Adoption): string {
-  const { compose, command, targets, metrics, ruleFiles, dashboards, script } = adoption;
+  const { compose, command, targets, metrics, ruleFiles, dashboards, prometheus, script } = adoption;
   const path = (file: string) => pathFromHome(home, file);
   const paths = (files: readonly string[]) => (files.length === 0 ? undefined : files.map(path));
+  const files = { rules: paths(ruleFiles), dashboards: paths(dashboards), prometheus: prometheus && path(prometheus) };
   const fields = {
     version: 1,
     name,
@@ -47,7 +48,7 @@ function manifestText(name: string, home: string, adoption: Adoption): string {
     },
     elsewhere: targets && { targets },
     metrics: metrics && { path: metrics.path, job: metrics.job === name ? undefined : metrics.job },
-    files: paths([...ruleFiles, ...dashboards]) && { rules: paths(ruleFiles), dashboards: paths(dashboards) },
+    files: Object.values(files).some(Boolean) ? files : undefined,
     defaultScenario: scenarioName(script),
   };
   const lines = Object.entries(fields).flatMap(([key, value]) =>

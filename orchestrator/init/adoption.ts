@@ -8,9 +8,11 @@ import { listText } from '../../basics/list_text.ts';
 import { readText } from '../files/read_text.ts';
 import { type Layout, layoutOf, namedEndpoint } from '../inputs/compose/layout.ts';
 import type { ComposeProject } from '../inputs/compose/project.ts';
+import { pushesMetrics } from '../inputs/compose/pushing.ts';
 import { readProject } from '../inputs/compose/reading.ts';
 import { readScrapeJobs } from '../inputs/compose/scrape_jobs.ts';
 import { whyLeftOut } from '../inputs/compose/services.ts';
+import { mayPush } from '../inputs/compose/telemetry.ts';
 import { labelMatchers, readExpression, type Selector, selectorsOf } from '../inputs/rules/expression.ts';
 import { type FileRule, readRuleFile } from '../inputs/rules/file.ts';
 import { GamedayError } from '../model/error.ts';
@@ -23,7 +25,7 @@ import { chooseDashboards } from './dashboards.ts';
 import { calledEntries, localAddress, portOf, strayAddress } from './entry_choice.ts';
 import type { HomeOptions } from './home.ts';
 import { chooseEntry, filesWithApplication } from './load_target.ts';
-import type { Repository } from './repository.ts';
+import { type Repository, readOrEmpty } from './repository.ts';
 import { assertAddressable, rankScripts, whyUnusable } from './script_choice.ts';
 
 /** The user's choices. Paths are absolute. */
@@ -47,6 +49,10 @@ export interface Adoption extends Pick<HomeOptions, 'command' | 'targets'> {
   readonly dashboards: readonly string[];
   /** It is absent if the nodes are not scraped. */
   readonly metrics?: Pick<SystemMetrics, 'path' | 'job'> | undefined;
+  /** Whether a service may push metrics. */
+  readonly pushes: boolean;
+  /** Without Compose: the `prometheus.yml` that says how pushed metrics are stored. */
+  readonly prometheus?: string | undefined;
   /** Its paths are absolute. */
   readonly compose?: ComposeNodes;
   readonly layout?: Layout;
@@ -73,7 +79,7 @@ export async function adopt(request: AdoptionRequest, repository: Repository): P
   const common = { script, otherScripts, ruleFiles, rules, dashboards: chooseDashboards(repository, project) };
   const nodes =
     files === undefined || project === undefined
-      ? { command, targets, metrics: metricsOutside(request, repository, common), notes: [] }
+      ? { command, targets, ...metricsOutside(request, repository, common), notes: [] }
       : await inCompose(files, project, common, request, repository);
   assertAddressable(script, { project, targets }, workingDirectory);
   const defect = request.script === undefined ? await whyUnusable(script, home) : undefined;
@@ -83,20 +89,30 @@ export async function adopt(request: AdoptionRequest, repository: Repository): P
 
 /**
  * Returns the path and the job with which the team's Prometheus scrapes the application's port. Otherwise it returns the
- * usual path, and the most frequent job of the rules.
+ * usual path, and the most frequent job of the rules, unless the application can only push.
  */
 function metricsOutside(
   { targets }: AdoptionRequest,
   repository: Repository,
   { script, rules, dashboards }: Pick<Adoption, 'script' | 'rules' | 'dashboards'>,
-): Adoption['metrics'] {
-  if (rules.length + dashboards.length === 0) return undefined;
+): Pick<Adoption, 'metrics' | 'pushes' | 'prometheus'> {
+  const { canPush, canServe } = repository.metricsLibraries();
+  const prometheus = repository.prometheusFiles().find(hasOtlpSettings);
+  const pushing = { pushes: canPush || prometheus !== undefined, prometheus };
+  if (rules.length + dashboards.length === 0) return pushing;
   const address = targets?.[0] ?? localAddress(script);
   const scraped = address === undefined ? undefined : scrapeAt(address, repository);
   // Dashboards alone are no sign of a metrics page: they may show only k6's results.
-  if (scraped === undefined && rules.length === 0) return undefined;
+  if (scraped === undefined && (rules.length === 0 || (canPush && !canServe))) return pushing;
   const job = scraped?.labels.job ?? jobsNamedBy(rules)[0];
-  return { path: scraped?.path ?? '/metrics', ...(job !== undefined && job !== 'gameday' && { job }) };
+  return {
+    ...pushing,
+    metrics: { path: scraped?.path ?? '/metrics', ...(job !== undefined && job !== 'gameday' && { job }) },
+  };
+}
+
+function hasOtlpSettings(prometheusFile: string): boolean {
+  return /^otlp:/m.test(readOrEmpty(prometheusFile));
 }
 
 function scrapeAt(url: string, repository: Repository) {
@@ -146,7 +162,7 @@ async function inCompose(
   { script, rules }: Pick<Adoption, 'script' | 'rules'>,
   request: AdoptionRequest,
   repository: Repository,
-): Promise<Pick<Adoption, 'compose' | 'layout' | 'metrics' | 'notes'>> {
+): Promise<Pick<Adoption, 'compose' | 'layout' | 'metrics' | 'pushes' | 'notes'>> {
   const { service: chosen, workingDirectory } = request;
   const entry =
     chosen === undefined
@@ -155,15 +171,18 @@ async function inCompose(
   const entryWord = endpointWord(project, entry);
   const prometheus = choosePrometheus(project, entryWord, repository);
   const jobs = prometheus === undefined ? [] : readScrapeJobs(prometheus, project);
+  const { canPush, canServe } = repository.metricsLibraries();
+  const onlyPushes = canPush && !canServe && pushesMetrics(project, entry.service);
   // Without a prometheus.yml, rules need metrics of every node, which a further service may not have.
-  const guessesMetrics = prometheus === undefined && rules.length > 0;
+  const guessesMetrics = prometheus === undefined && rules.length > 0 && !onlyPushes;
   const nodes = chooseNodes(project, entry, guessesMetrics || chosen ? [] : calledEntries(project, script), jobs);
   const services = nodes.map((node) => endpointWord(project, { ...node, path: '' }));
   const compose: ComposeNodes = {
     file: files.length === 1 ? files[0]! : files,
     services,
     ...(entryWord !== services[0] && { entry: entryWord }),
-    ...(prometheus === undefined ? guessedJobs(services, jobsNamedBy(rules)) : { prometheus }),
+    ...(prometheus !== undefined && { prometheus }),
+    ...(guessesMetrics && guessedJobs(services, jobsNamedBy(rules))),
   };
   // The manifest's `metrics` says that every node serves them.
   const paths = nodes.map(({ service }) => jobs.find((job) => job.service === service)?.path);
@@ -173,15 +192,31 @@ async function inCompose(
   const layout = layoutOf(project, prometheus, { compose, metrics });
   const stray = chosen === undefined ? strayAddress(project, script) : undefined;
   const guess = `No service is at ${stray}, which the script names, so the load goes to ${entry.service}: --service chooses another.`;
-  return { compose, layout, metrics, notes: [...(stray ? [guess] : []), ...composeNotes(layout, request)] };
+  return {
+    compose,
+    layout,
+    metrics,
+    pushes: takesPushes(layout),
+    notes: [...(stray ? [guess] : []), ...composeNotes(layout, request)],
+  };
 }
 
-/** Chooses the configuration that the project mounts, or else the first one that scrapes or probes a service of a run. */
+function takesPushes(layout: Layout): boolean {
+  return mayPush(layout) || layout.started.some((name) => pushesMetrics(layout.project, name));
+}
+
+/**
+ * Chooses the configuration that the project mounts, or else the first one of the repository. It must scrape or probe a
+ * service of a run, or be about pushed metrics.
+ */
 function choosePrometheus(project: ComposeProject, entry: string, repository: Repository): string | undefined {
   const mounted = mountedConfiguration(project);
   const described = { compose: { file: [], services: [entry] } };
   const files = mounted === undefined ? repository.prometheusFiles() : [mounted];
-  return files.find((file) => layoutOf(project, file, described).scrapes.length > 0);
+  return files.find((file) => {
+    const layout = layoutOf(project, file, described);
+    return layout.scrapes.length > 0 || hasOtlpSettings(file) || (file === mounted && mayPush(layout));
+  });
 }
 
 /**

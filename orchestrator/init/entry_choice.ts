@@ -1,5 +1,6 @@
 /** Finds the service of a Compose project that takes the script's load. */
 
+import { isCollector } from '../inputs/compose/collectors.ts';
 import { placeAt } from '../inputs/compose/hosts.ts';
 import type { Layout } from '../inputs/compose/layout.ts';
 import type { ComposeProject } from '../inputs/compose/project.ts';
@@ -18,7 +19,8 @@ const APPLICATION = /(^|[-_])(api|app|backend|gateway|server|service|web)\d*$/i;
 export function ownServices(project: ComposeProject): string[] {
   return usualServices(project).filter((name) => {
     const service = project.services[name]!;
-    return whyLeftOut(name, service) === undefined && !isBacking(service) && !hasBackingName(name);
+    const isTool = isBacking(service) || hasBackingName(name) || isCollector(service, project);
+    return whyLeftOut(name, service) === undefined && !isTool;
   });
 }
 

@@ -14,6 +14,12 @@ const SKIPPED =
 const DEPTH_MAX = 7;
 const BYTES_MAX = 4 * 2 ** 20;
 
+const DEPENDENCY_FILES =
+  'requirements*.txt,pyproject.toml,Pipfile,go.mod,pom.xml,build.gradle*,*.csproj,Gemfile,Cargo.toml';
+const OTEL_SDK = /opentelemetry|registry-otlp/i;
+/** Matches the libraries that serve a metrics page, such as `prom-client` and `prometheus_client`. */
+const PROMETHEUS_CLIENT = /prom[-_](client|bundle)|fastify-metrics|prometheus/i;
+
 const COMPOSE_NAME = /^(docker-)?compose([.-].+)?\.ya?ml$|[.-]compose\.ya?ml$/;
 const IMPORTS_K6 = /(from\s*|require\()['"]k6(\/[\w/-]+)?['"]/;
 const IS_ENTRY = /\bexport\s+(default\b|(const|let|var)\s+options\b|\{[^}]*\b(default|options)\b)|\bexports\.default\b/;
@@ -32,7 +38,7 @@ export class Repository {
   constructor(folder: string) {
     this.folder = folder;
     const options = { cwd: folder, ignore: [SKIPPED], deep: DEPTH_MAX, dot: true, followSymbolicLinks: false };
-    this.#files = globSync('**/*.{yaml,yml,rules,json,js,mjs,ts}', options)
+    this.#files = globSync(['**/*.{yaml,yml,rules,json,js,mjs,ts}', `**/{${DEPENDENCY_FILES}}`], options)
       .sort((a, b) => depthOf(a) - depthOf(b) || (a < b ? -1 : 1))
       .map((file) => join(folder, file));
   }
@@ -83,7 +89,15 @@ export class Repository {
   }
 
   prometheusFiles(): string[] {
-    return this.#yaml((text) => /^scrape_configs:/m.test(text) && !/^(positions|clients):/m.test(text));
+    return this.#yaml((text) => /^(scrape_configs|otlp):/m.test(text) && !/^(positions|clients):/m.test(text));
+  }
+
+  /** Says which ways to export metrics the lists of dependencies show. */
+  metricsLibraries(): { readonly canPush: boolean; readonly canServe: boolean } {
+    const isList = (file: string) => basename(file) === 'package.json' || !/\.(ya?ml|rules|json|m?js|ts)$/.test(file);
+    const lists = this.#files.filter(isList).map(readOrEmpty);
+    const has = (library: RegExp) => lists.some((text) => library.test(text));
+    return { canPush: has(OTEL_SDK), canServe: has(PROMETHEUS_CLIENT) };
   }
 
   dashboardFiles(): string[] {

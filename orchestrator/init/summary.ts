@@ -13,7 +13,7 @@ import { pathWord, type Surroundings } from './options.ts';
 import type { Summary } from './writing.ts';
 
 export function summarize(surroundings: Surroundings, system: string, adoption: Adoption): Summary {
-  const { compose, layout, metrics, script, ruleFiles, rules, dashboards, notes } = adoption;
+  const { compose, layout, metrics, pushes, script, ruleFiles, rules, dashboards, notes } = adoption;
   const paths = (files: readonly string[]) => listText(files.map((file) => pathWord(surroundings, file)));
   const rows: [string, string][] = [];
   if (compose !== undefined && layout !== undefined) {
@@ -25,8 +25,10 @@ export function summarize(surroundings: Surroundings, system: string, adoption: 
   const ofNodes = metrics && [{ path: metrics.path, labels: { job: metrics.job ?? system, instance: 'node' } }];
   const scrapes = layout?.scrapes ?? ofNodes ?? [];
   const jobs = [...new Set(scrapes.map(({ labels, path }) => `${path} as job="${labels.job}"`))];
-  if (jobs.length > 0)
-    rows.push(['metrics', `${listText(jobs)}${compose?.prometheus ? `, from ${paths([compose.prometheus])}` : ''}`]);
+  const sources = [...jobs, ...(pushes ? ['what is pushed by OTLP or remote write'] : [])];
+  const prometheus = compose?.prometheus ?? adoption.prometheus;
+  if (sources.length > 0)
+    rows.push(['metrics', `${listText(sources)}${prometheus ? `, from ${paths([prometheus])}` : ''}`]);
   const alerts = `${counted(rules.filter(({ alert }) => alert).length, 'alert')} in ${paths(ruleFiles)}`;
   rows.push(['rules', ruleFiles.length === 0 ? 'none were found: k6 alone judges the load' : alerts]);
   if (dashboards.length > 0) {
@@ -39,8 +41,10 @@ export function summarize(surroundings: Surroundings, system: string, adoption: 
   const breakable = layout?.started.filter((name) => !isJob(name, layout));
   if (breakable !== undefined) rows.push(['faults', `can strike ${listText(breakable)}`]);
   const targets = scrapes.map(({ labels }) => labels);
-  const scrapeConfigs = layout?.scrapes.flatMap(({ target }) => (target ? [target.job] : []));
-  return { rows, notes: [...notes, ...lackNotes(lackingAlerts(rules, targets, scrapeConfigs))] };
+  const scrapeConfigs = layout?.scrapes.flatMap(({ target }) => (target ? [target.job] : [])) ?? [];
+  // Pushed series bring their own job, as those of a job with `honor_labels` do.
+  const lacking = lackingAlerts(rules, targets, pushes ? [{ honor_labels: true }] : scrapeConfigs);
+  return { rows, notes: [...notes, ...lackNotes(lacking)] };
 }
 
 /** Names the alerts that will make a run inconclusive. The user has to accept that they are not judged. */

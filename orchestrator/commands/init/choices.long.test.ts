@@ -1,5 +1,5 @@
 /** Which script, service and nodes `init` takes, and what it says where it takes none. Docker is not installed. */
-import { existsSync, mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
@@ -222,6 +222,36 @@ test.each<[string, Files, string]>([
 ])('the nodes are %s', async (_, files, expected) => {
   expect(await init(files)).toMatchObject({ code: 0 });
   expect(manifest()).toContain(expected);
+});
+
+describe('a service that pushes', () => {
+  const PUSHING = API.replace(' }', ", environment: { OTEL_EXPORTER_OTLP_ENDPOINT: 'https://otlp.vendor.test' } }");
+  const SDK = { 'api/requirements.txt': 'opentelemetry-sdk==1.30.0\n' };
+  const SETTINGS = { 'monitoring/prometheus.yml': 'otlp: { promote_resource_attributes: [service.version] }' };
+  const OUTSIDE = ['--script', 'k6/load.js', '--command', 'python app.py'];
+
+  test.each<[string, Files, string[]]>([
+    ['in Compose', { 'compose.yaml': composeFile(PUSHING) }, []],
+    ['as a process', {}, OUTSIDE],
+  ])('%s is scraped only if it has a client of Prometheus', async (_, files, flags) => {
+    writeRepository(shop, { ...files, ...SDK, 'monitoring/prometheus.yml': undefined });
+    const { stdout } = await gameday('init', ...flags);
+    expect(manifest()).not.toMatch(/metrics|jobs/);
+    expect(stdout).toMatch(/metrics +what is pushed/);
+    expect(stdout.match(/(?<=alert: )\w+/g)).toEqual(['InstanceDown']);
+
+    writeFileSync(join(shop, 'package.json'), '{ "dependencies": { "prom-client": "15" } }');
+    await gameday('init', 'both', '--script', 'k6/load.js', ...flags.slice(2));
+    expect(readFileSync(join(shop, 'both/system.ts'), 'utf8')).toContain("metrics: { path: '/metrics'");
+  });
+
+  test.each([[[]], [OUTSIDE]])('gets the settings of a Prometheus that scrapes nothing: %j', async (flags) => {
+    writeRepository(shop, { ...SDK, ...SETTINGS });
+    await gameday('init', ...flags);
+    expect(manifest()).toContain("prometheus: 'monitoring/prometheus.yml'");
+    expect(manifest()).not.toContain('metrics');
+    expect(await gameday('check')).toMatchObject({ code: 0 });
+  });
 });
 
 describe('the dashboards', () => {
