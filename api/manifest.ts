@@ -63,7 +63,7 @@ export interface ClusterPlan {
    * `environment` or `files`, never in an argument. Absent where Gameday starts no nodes.
    */
   readonly secret?: string;
-  /** OTLP/HTTP endpoint, when traces are wanted. */
+  /** The run's OTLP endpoint, when traces are wanted. */
   readonly otlpEndpoint?: string;
   /** Share of the requests without a `traceparent` that are to start a trace; absent when the nodes decide. */
   readonly traceRatio?: number;
@@ -289,7 +289,7 @@ export interface SystemManifest {
      */
     readonly probe?: string;
   };
-  /** Absent: the nodes are not scraped, and no rule on their metrics can be judged. */
+  /** Absent: the nodes are not scraped, and rules have only the metrics that they push. */
   readonly metrics?: SystemMetrics;
   /**
    * The roles that a fault can target beside `node:N` and `any`, e.g. `leader`: the first node for which the promise is true. Empty when all

@@ -318,7 +318,7 @@ class LiveRun {
     await (this.#team === undefined ? this.#awaitScrapes() : this.#awaitTeamScrapes(this.#team));
     const { api } = this.#prometheus!;
     await this.#pushes.warnOfRenamed(api);
-    if (loaded.manifest.metrics === undefined && this.#team === undefined) return;
+    if (this.#targets().length === 1 && this.#team === undefined) return;
     const { intervalMs } = scrapeTimes(loaded.manifest.metrics);
     this.#journal.update(await scrapeBeforeLoad(api, loaded.scenario, intervalMs, signal));
   }

@@ -177,7 +177,7 @@ export class Pushes {
     }
     const { lost, reason, isLasting } = report;
     if (lost === 'logs') return;
-    const message = `${lost === 'spans' ? 'spans' : `pushed ${lost ?? 'data'}`} are not stored: ${reason}`;
+    const message = `some ${lost === 'spans' ? 'spans' : `pushed ${lost ?? 'data'}`} are not stored: ${reason}`;
     this.#warn(message);
     const { journal } = this.#context;
     if (isLasting) journal.update({ inconclusive: [...journal.record.inconclusive, message] });

@@ -136,15 +136,12 @@ describe('a system that is not ours', () => {
     for (const sentence of sentences) expect(stdout).toContain(sentence);
   });
 
-  test.concurrent('what a manifest leaves out is said by check, which refuses criteria that nobody can judge', async () => {
+  test.concurrent('what a manifest leaves out is said by check, which allows criteria on metrics that may be pushed', async () => {
     const file = homes.with('silent', 'metrics: undefined, paths: undefined, release: undefined');
     const { code, stdout } = await gameday('check', '--system', file);
-    expect(stdout).toMatch(/^bare: no `metrics`: .* cannot be judged \(TargetMissing, .*BareManyLeaders\)$/m);
+    expect(stdout).toMatch(/^bare: no `metrics`: .* what is pushed \(TargetMissing, .*BareManyLeaders\)$/m);
     expect(stdout).toContain('a node counts as ready when it accepts a TCP connection');
-    expect(stdout).toContain(
-      'scenarios/calm.yaml:8:14: BareManyLeaders can never be judged: it needs raft_is_leader, but the manifest of bare has no `metrics`',
-    );
-    expect(code).toBe(2);
+    expect(code).toBe(0);
   });
 
   test.concurrent('without `start` a fault is refused, naming the hooks, and a run that has no addresses', async () => {

@@ -169,7 +169,7 @@ function* judgeable(input: CheckInput): Iterable<Problem> {
     const alert = input.alerts.get(criterion.alert);
     if (alert === undefined) continue;
     const place = [...path, 'alert'];
-    const reason = neverJudged(alert.metrics, input.manifest);
+    const reason = neverJudged(alert.metrics, input.manifest, alert.isOwn);
     if (reason !== undefined) yield input.at.problem(place, `${alert.name} can never be judged: ${reason}`);
     if (alert.unjudged !== undefined)
       yield input.at.problem(place, `${alert.name} will be inconclusive: ${alert.unjudged}`, 'warning');
@@ -245,7 +245,7 @@ function whyNoneIsJudged(some: readonly AlertShape[], input: CheckInput): string
     criteria
       .filter((criterion) => criterion.alert === alert.name)
       .map((criterion) => {
-        const never = alert.unjudged ?? neverJudged(alert.metrics, manifest);
+        const never = alert.unjudged ?? neverJudged(alert.metrics, manifest, alert.isOwn);
         const lack = lackOfTime(alert, criterion, input);
         return never === undefined ? lack && `${alert.name} ${lack}` : `${alert.name}: ${never}`;
       }),

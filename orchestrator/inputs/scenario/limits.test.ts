@@ -25,9 +25,10 @@ describe('what a manifest leaves out', () => {
   test('metrics: the rules on nodes are named, those on clients and checkers are judged', () => {
     const manifest = without('metrics');
     expect(limitsOf(manifest, RULES)).toEqual([
-      'no `metrics`: alerts on metrics of the nodes cannot be judged (TargetMissing, KvNoLeader)',
+      'no `metrics`: nothing is scraped, so alerts on the nodes have only what is pushed (TargetMissing, KvNoLeader)',
     ]);
     expect(judged(manifest)).toEqual(['WriteLatencyHigh', 'NotLinearizable', 'StatesDiverged']);
+    expect(neverJudged(['payments_total'], manifest, true)).toBeUndefined();
   });
 
   test('checkers, or only their states', () => {

@@ -27,9 +27,13 @@ const NODES_EXPECTED = 'gameday_nodes_expected';
 
 const ALERTS_SHOWN = 6;
 
-/** Returns why a rule that needs these metrics can never be decided for the system, or undefined when it may be. */
-export function neverJudged(metrics: readonly string[], manifest: SystemManifest): string | undefined {
-  return metrics.map((metric) => whyNeverExported(metric, manifest)).find((reason) => reason !== undefined);
+/**
+ * Returns why a rule that needs these metrics can never be decided for the system, or undefined when it may be.
+ * @param isOwn whether it is the system's own rule, whose metrics the nodes may push
+ */
+export function neverJudged(metrics: readonly string[], manifest: SystemManifest, isOwn = false): string | undefined {
+  const needed = isOwn ? metrics.filter((metric) => NOT_A_NODE_METRIC.test(metric)) : metrics;
+  return needed.map((metric) => whyNeverExported(metric, manifest)).find((reason) => reason !== undefined);
 }
 
 function whyNeverExported(metric: string, manifest: SystemManifest): string | undefined {
@@ -75,7 +79,7 @@ export function limitsOf(manifest: WithContainers, alerts: Iterable<JudgedRule>)
     [(manifest.start ?? compose ?? containers ?? elsewhere?.up) === undefined, noStartText(elsewhere)],
     [
       (metrics ?? compose?.prometheus) === undefined,
-      `no \`metrics\`: alerts on metrics of the nodes cannot be judged${alertsNeeding(isNodeMetric)}`,
+      `no \`metrics\`: nothing is scraped, so alerts on the nodes have only what is pushed${alertsNeeding(isNodeMetric)}`,
     ],
     [
       hasOnlyHttp && manifest.compose === undefined && readyPath(manifest) === undefined,

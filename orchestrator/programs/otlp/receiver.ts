@@ -39,6 +39,7 @@ const PATHS = [
   ['logs', /\/v1\/logs\/?$|\.LogsService\/Export$|\/loki\/api\/v1\/push$/],
   ['metrics', /\/v1\/metrics\/?$|\.MetricsService\/Export$|\/opentelemetry\/api\/v1\/push$/],
 ] as const;
+const WRITE = 'x-prometheus-remote-write';
 const WRITE_PATH = /\/(write|push|receive)\/?$/;
 
 export async function startReceiver(options: ReceiverOptions, report: (report: Report) => void): Promise<Receiver> {
@@ -73,8 +74,12 @@ export async function startReceiver(options: ReceiverOptions, report: (report: R
     const { readPush } = await import('./metrics.ts');
     const push = decoded(() => readPush(body, format, options.reserved));
     forwarder?.add(push, format);
-    // A sender of remote write 2.0 takes an answer without this count for a failure.
-    return { 'x-prometheus-remote-write-samples-written': push.samples };
+    // A sender of remote write 2.0 takes an answer without counts for a failure. It looks only at their sum.
+    return {
+      [`${WRITE}-samples-written`]: push.samples,
+      [`${WRITE}-histograms-written`]: 0,
+      [`${WRITE}-exemplars-written`]: 0,
+    };
   };
   const server = await listen(options.port ?? 0, {
     take,
@@ -105,7 +110,7 @@ function otlpSignalOf({ path }: Export): Signal | undefined {
 }
 
 function signalOf(sent: Export): Signal | undefined {
-  const isWrite = WRITE_PATH.test(sent.path) || 'x-prometheus-remote-write-version' in sent.headers;
+  const isWrite = WRITE_PATH.test(sent.path) || `${WRITE}-version` in sent.headers;
   return otlpSignalOf(sent) ?? (isWrite ? 'metrics' : undefined);
 }
 
