@@ -48,11 +48,11 @@ export class CopyLifetime implements LeftRunning {
   ): Promise<void> {
     const { stack, signal } = options;
     this.#redirect.run = undefined;
-    this.standIn.serve(undefined);
     copy?.events.close();
     // A container whose log cannot be read must be removed all the same.
     const limitMs = signal.aborted ? LOGS_MS.interrupted : LOGS_MS.normal;
     await within(limitMs, 'saving the logs', async () => copy?.saveLogs()).catch(() => undefined);
+    this.standIn.serve(undefined);
     const mayStay = isUsable && stack !== undefined && !signal.aborted && (await removeFilters(this.#place.name));
     if (folder !== this.#place.folder) tidyAway(folder);
     if (mayStay && !signal.aborted) stack.leave(this);

@@ -36,7 +36,15 @@ require('node:http').createServer(async ({ url }, response) => {
   const target = new URL(url, 'http://exporter').searchParams.get('target');
   const isUp = target === null || (await fetch(target).then(({ ok }) => ok, () => false));
   response.end('probe_success ' + Number(isUp) + '\\n');
-}).listen(9115);`;
+}).listen(9115);
+const urls = { code: 'http://prometheus:9090/api/v1/otlp/v1/metrics', vendor: process.env.OTEL_EXPORTER_OTLP_METRICS_ENDPOINT };
+for (const [way, url] of Object.entries(urls))
+  setInterval(() => {
+    const point = { asDouble: 1, timeUnixNano: Date.now() + '000000', attributes: [{ key: 'way', value: { stringValue: way } }] };
+    const metrics = [{ name: 'jobs.queued', gauge: { dataPoints: [point] } }];
+    const body = JSON.stringify({ resourceMetrics: [{ scopeMetrics: [{ metrics }] }] });
+    fetch(url, { method: 'POST', headers: { 'content-type': 'application/json' }, body }).then((answer) => answer.text()).catch(() => {});
+  }, 1000);`;
 
 const prometheusFile = (outside: string) => `
 global: { scrape_interval: 30s }
@@ -88,6 +96,7 @@ const SILENT = {
   LabelNotHonoured: 'backups{job="nightly", instance="exporter:9443", tier="1.10"} != 2',
   ProbeFailed: 'probe_success{instance="http://api:3000/health"} != 1',
   NotFoundByDocker: 'up{job="docker", container="shop-exporter-1"} != 1',
+  PushLost: 'count(jobs_queued) != 2',
   NumberAttached: 'count(up{node=~"[0-9]+"} or up{job="any", instance="api:3000"}) != 1',
 };
 const OTHER = {
@@ -115,10 +124,17 @@ function composeFile(): string {
   const node = { image: IMAGE, volumes: [...system, `${process.execPath}:/node:ro`, './app:/app:ro'] };
   const services = {
     api: { ...node, command: ['/node', '/app/api.cjs'], expose: ['3000'], deploy: { replicas: 2 } },
-    exporter: { ...node, command: ['/node', '/app/exporter.cjs'], labels: { 'prometheus.port': '9115' } },
+    exporter: {
+      ...node,
+      command: ['/node', '/app/exporter.cjs'],
+      labels: { 'prometheus.port': '9115' },
+      environment: { OTEL_EXPORTER_OTLP_METRICS_ENDPOINT: 'https://vendor.invalid/v1/metrics' },
+      dns: ['127.0.0.1'],
+    },
     'node-exporter': { image: 'prom/node-exporter' },
     prometheus: {
       image: 'prom/prometheus:v2.53.0',
+      command: ['--enable-feature=otlp-write-receiver'],
       volumes: ['./monitoring:/etc/prometheus', './app/cert.pem:/etc/prometheus/cert.pem'],
       secrets: ['watcher'],
     },

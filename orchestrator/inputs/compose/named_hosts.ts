@@ -1,7 +1,7 @@
 /** Finds the hosts that a service's settings name: in its variables, its commands and its configuration files. */
 
 import { basename } from 'node:path';
-import { fileAt, type Grants, grantsOf, mountedIn, pathsIn, textOf } from './container_files.ts';
+import { fileAt, type Grants, grantsOf, type Mounted, mountedIn, pathsIn, textOf } from './container_files.ts';
 import type { Service } from './project.ts';
 
 export interface Setting {
@@ -78,19 +78,23 @@ export function hostsIn({ where, text }: Setting): NamedHost[] {
   });
 }
 
-/** Lists the service's configs, and the configuration files that it mounts, alone or directly in a folder. */
+/** Lists the service's configs, and the configuration files that it mounts. */
 export function configurationFiles(project: Grants, service: Service): ConfigurationFile[] {
-  const configs = grantsOf(project, service, 'configs');
   // A secret without a URL is a password or a key.
   const secrets = grantsOf(project, service, 'secrets').filter((each) => textOf(each)?.includes('://'));
+  const mounted = mountedFiles(project, service, (name) => CONFIGURATION_FILE.test(name) && !OTHER_FILE.test(name));
+  return [...[...grantsOf(project, service, 'configs'), ...secrets].map(withText), ...mounted];
+}
+
+/** Lists the files of the wanted names that the service mounts, alone or directly in a folder. */
+export function mountedFiles(project: Grants, service: Service, isWanted: (name: string) => boolean) {
   const binds = mountedIn(service);
-  const isConfiguration = (name: string) => CONFIGURATION_FILE.test(name) && !OTHER_FILE.test(name);
-  const mounted = [...new Set(binds.flatMap(pathsIn))]
-    .map((path) => fileAt([...configs, ...binds], path)!)
-    .filter(({ key, source }) => key === undefined && isConfiguration(basename(source!)));
-  return [...configs, ...secrets, ...mounted].map((file) => ({
-    where: file.source === undefined ? file.key! : basename(file.source),
-    target: file.target,
-    text: textOf(file) ?? '',
-  }));
+  const all = [...grantsOf(project, service, 'configs'), ...binds];
+  const seen = [...new Set(binds.flatMap(pathsIn))].map((path) => fileAt(all, path)!);
+  return seen.filter(({ key, source }) => key === undefined && isWanted(basename(source!))).map(withText);
+}
+
+function withText(file: Mounted): ConfigurationFile {
+  const where = file.source === undefined ? file.key! : basename(file.source);
+  return { where, target: file.target, text: textOf(file) ?? '' };
 }

@@ -2,12 +2,13 @@
 
 import { type HostPort, isLoopbackName } from '../../model/routes.ts';
 import { type Destination, VENDOR } from '../telemetry/collector.ts';
-import { leadText, leadVariables } from '../telemetry/variables.ts';
+import { leadText, leadVariables, OTLP_PORTS } from '../telemetry/variables.ts';
 import { collectorOf, isCollector, runsCollector, variablesOf } from './collectors.ts';
 import { Hosts } from './hosts.ts';
 import { hostsIn, settingsOf } from './named_hosts.ts';
 import type { ComposeProject, Service } from './project.ts';
-import { dockerfileOf, OBSERVER_LABEL, programsOf, whyLeftOut } from './services.ts';
+import { isProxy } from './roles.ts';
+import { dockerfileOf, type Endpoint, OBSERVER_LABEL, programsOf, whyLeftOut } from './services.ts';
 
 /** The name under which every container of a copy reaches the run. */
 export const INTAKE = { host: 'gameday-intake', port: 4318, url: 'http://gameday-intake:4318' } as const;
@@ -16,6 +17,7 @@ export const INTAKE = { host: 'gameday-intake', port: 4318, url: 'http://gameday
 interface Planned {
   readonly project: ComposeProject;
   readonly started: readonly string[];
+  readonly nodes: readonly Endpoint[];
   readonly replaced?: ReadonlyMap<string, string>;
 }
 
@@ -89,16 +91,21 @@ function outsideOfAgent(project: ComposeProject, service: Service): string | und
   return outside?.host ?? plugins.find((plugin) => VENDOR.test(plugin));
 }
 
-/** Says what a container of the run finds at an address. */
-export function destinationOf(hosts: Hosts, address: HostPort): Destination {
+/** Says what the service `from` finds at an address. */
+export function destinationOf({ project, started, nodes }: Planned, from: string, address: HostPort): Destination {
   if (isLoopbackName(address.host)) return 'member';
-  const { project, started } = hosts;
-  const name = hosts.behind(address)[0]?.service;
+  const name = new Hosts(project, started).behind(address)[0]?.service;
   if (name === undefined) return 'outside';
+  if (name === from) return 'member';
   if (!started.includes(name)) return 'store';
   const service = project.services[name]!;
   if (isCollector(service, project) || isAgent(service)) return 'collector';
-  return [name, ...programsOf(service)].some((word) => TRACE_STORE.test(word)) ? 'traces' : 'member';
+  if ([name, ...programsOf(service)].some((word) => TRACE_STORE.test(word))) return 'traces';
+  if (!OTLP_PORTS.includes(address.port)) return 'member';
+  if (isProxy(name, service)) return 'collector';
+  // An unknown receiver may be a collector whose image says where it sends to.
+  const isOfSystem = nodes.some((node) => node.service === name) || service.labels?.[OBSERVER_LABEL] === 'false';
+  return isOfSystem ? 'member' : 'outside';
 }
 
 /** Lists the services that a run does not start, and whose pushes it takes. */

@@ -1,5 +1,6 @@
 /** Tells the services under test, of which one has to get load, from the proxies that may answer in their place. */
 
+import { isCollector } from './collectors.ts';
 import { refersTo } from './dependencies.ts';
 import type { Layout } from './layout.ts';
 import { isJob } from './members.ts';
@@ -24,9 +25,10 @@ export function testedOf(layout: Layout): Tested {
   const isKnownProxy = (name: string) => isProxy(name, services[name]!) || runsProxy(services[name]!);
   const passesOn = (name: string) => isKnownProxy(name) || (name === entry.service && mayBeProxy(layout, own));
   const mayServe = (proxy: string, name: string) => !WORKER.test(name) || refersTo(project, proxy, name);
+  const watches = (name: string) => name !== entry.service && isCollector(services[name]!, project);
   const ofNodes = [...new Set(nodes.map(({ service }) => service))];
   const others = own.filter((name) => mayServe(entry.service, name) && !hasBackingName(name));
-  const found = [ofNodes, others].map((names) => names.filter((name) => !passesOn(name)));
+  const found = [ofNodes, others].map((names) => names.filter((name) => !passesOn(name) && !watches(name)));
   const tested = layout.tested ?? found.find((names) => names.length > 0) ?? ofNodes;
   const proxies = started.filter((name) => !tested.includes(name) && (name === entry.service || isKnownProxy(name)));
   const behind = proxies.map((proxy) => {

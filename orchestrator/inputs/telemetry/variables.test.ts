@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { exportsMetrics, leadVariables, type Variables } from './variables.ts';
+import { exportsMetrics, leadText, leadVariables, type Variables } from './variables.ts';
 
 const intake = 'http://127.0.0.1:9';
 const led = (environment: Variables) => leadVariables(environment, { intake, stays: ({ host }) => host === 'otel' });
@@ -50,6 +50,20 @@ test('intervals only get shorter, and the timeout fits the interval', () => {
   });
   const { variables } = led({ OTEL_METRIC_EXPORT_INTERVAL: '200', OTEL_METRIC_EXPORT_TIMEOUT: '30000' });
   expect([variables.OTEL_METRIC_EXPORT_INTERVAL, variables.OTEL_METRIC_EXPORT_TIMEOUT]).toEqual([undefined, '200']);
+});
+
+test('in a file, only addresses of exporters change', () => {
+  const kept = ['# https://a.example:4317', 'db: db.example:5432', 'listen: otel:4317', 'pay: https://pay.example/v1'];
+  const before = [
+    'OTEL_EXPORTER_OTLP_ENDPOINT=https://b.example',
+    'to: c.example:4317',
+    'url: "https://d.example/v1/logs"',
+  ];
+  const after = [`OTEL_EXPORTER_OTLP_ENDPOINT=${intake}`, 'to: 127.0.0.1:9', `url: "${intake}/v1/logs"`];
+  expect(leadText([...kept, ...before].join('\n'), { intake, stays: ({ host }) => host === 'otel' })).toEqual({
+    text: [...kept, ...after].join('\n'),
+    hosts: ['b.example', 'c.example', 'd.example'],
+  });
 });
 
 test('a file of the SDK is named, since it overrides the variables', () => {

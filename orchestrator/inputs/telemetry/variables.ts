@@ -33,6 +33,7 @@ interface Setting {
 }
 
 export const EXPORT_INTERVAL_MS = 1000;
+export const OTLP_PORTS = [4317, 4318];
 
 const ENDPOINT = 'OTEL_EXPORTER_OTLP_ENDPOINT';
 const DEFAULT_ENDPOINT = { host: 'localhost', port: 4318 };
@@ -46,7 +47,6 @@ const OTHER_NAME =
   /(ZIPKIN|JAEGER)_(.*_)?(ENDPOINT|BASE_?URL|AGENT_HOST)$|(SENTRY|UPTRACE)_DSN$|^ELASTIC_APM_SERVER_URL$|^DD_(AGENT_HOST|TRACE_AGENT_URL)$|PUSH_?GATEWAY(_(BASE_?)?URL|_ADDRESS)?$/;
 /** Matches a URL, or a host with a port, within a text. */
 const ADDRESS = /https?:\/\/[^\s"'`,;<>()]+|(?<![\w./@:-])\w[\w.-]{0,252}:\d+(?![\w/])/g;
-const TAKEN_PORTS = [4317, 4318];
 const CREDENTIAL = /OTLP_(.*_)?(HEADERS(_.+)?|CERTIFICATE|CLIENT_KEY)$/;
 const INTERVAL = /^OTEL_(METRIC_EXPORT_(INTERVAL|TIMEOUT)|BSP_SCHEDULE_DELAY)$/;
 const CONFIGURATION_FILE = /^OTEL_(EXPERIMENTAL_CONFIG|CONFIG|JAVAAGENT_CONFIGURATION)_FILE$/;
@@ -77,6 +77,7 @@ export function leadVariables(environment: Variables, { intake, stays = () => fa
     ...changed(environment, newValue),
     ...intervals(environment),
     ...(!environment[ENDPOINT] && !stays(DEFAULT_ENDPOINT, true) && { [ENDPOINT]: intake }),
+    ...(taken.length > 0 && pastProxy(environment, intake)),
     // Without a scheme, gRPC would use TLS.
     ...(isAllLed && taken.some(({ value }) => !value.includes('://')) && { OTEL_EXPORTER_OTLP_INSECURE: 'true' }),
   };
@@ -92,27 +93,26 @@ export function leadVariables(environment: Variables, { intake, stays = () => fa
 }
 
 /**
- * Leads the addresses in a configuration file or a word of a command whose path or port is that of OTLP or remote write.
+ * Leads the addresses in a configuration file or a word of a command whose name, path or port is that of OTLP or remote write.
  * @returns the new text, and the hosts that it no longer names
  */
 export function leadText(text: string, { intake, stays = () => false }: Leading) {
   const hosts = new Set<string>();
   const isAboutOtlp = /otlp|otel|opentelemetry/i.test(text);
-  const leadOne = (value: string) => {
+  const leadOne = (value: string, place: number, line: string) => {
     const address = hostPortOf(value);
-    if (address === undefined || stays(address, true)) return value;
-    const isOtlp = TAKEN_PORTS.includes(address.port) || (isAboutOtlp && /\/v1\/(metrics|logs)$/.test(value));
-    if (!isOtlp && !TAKEN_URL.test(value)) return value;
+    if (address === undefined) return value;
+    const named = setting(
+      /([\w.-]+)["']?[ :=]+["']?$/.exec(line.slice(Math.max(0, place - 100), place))?.[1] ?? '',
+      value,
+    );
+    const isOtlp = OTLP_PORTS.includes(address.port) || (isAboutOtlp && /\/v1\/(metrics|logs)$/.test(value));
+    if (!(isOtlp || TAKEN_URL.test(value) || TAKEN_NAME.test(named.key)) || stays(address, true)) return value;
     hosts.add(address.host);
-    return ledAddress({ ...setting('', value), isTaken: !value.includes('/loki/') }, intake);
+    return ledAddress({ ...named, isTaken: !value.includes('/loki/') }, intake);
   };
   const led = text.replaceAll(/^(?![ \t]*(#|\/\/)).*/gm, (line) => line.replaceAll(ADDRESS, leadOne));
   return { text: led, hosts: [...hosts] };
-}
-
-/** Lists the addresses to which the environment sends OTLP or remote write. */
-export function pushAddresses(environment: Variables): HostPort[] {
-  return exportersAmong(settingsIn(environment)).flatMap(({ address, isTaken }) => (isTaken ? address : []));
 }
 
 /** Whether the environment shows that the program pushes metrics. */
@@ -170,6 +170,11 @@ function intervals(environment: Variables): Record<string, string> {
     ...FRAMEWORKS.filter(([sign]) => names.some((name) => sign.test(name))).map(([, name]) => [name, '1s'] as const),
   ] as const;
   return Object.fromEntries(wanted.filter(([name, value]) => environment[name] !== value));
+}
+
+function pastProxy(environment: Variables, intake: string): Record<string, string> {
+  const names = ['NO_PROXY', 'no_proxy'].filter((name) => environment[name] && environment[name] !== '*');
+  return Object.fromEntries(names.map((name) => [name, `${environment[name]},${new URL(intake).hostname}`]));
 }
 
 function signalOf({ key, value }: Setting): string | undefined {

@@ -65,17 +65,22 @@ export async function leadPushes(layout: Layout, copy: RunningCopy, folder: stri
 
 /** An image may name a vendor in `ENV`. One that cannot be pulled is reported by the start. */
 async function imageVariables(copy: RunningCopy, names: readonly string[]): Promise<Map<string, Variables>> {
-  const images = names.map((name) => copy.project.services[name]!.image!);
-  const inspect = () => docker(['image', 'inspect', '--format', '{{json .Config.Env}}', ...images]);
-  const lines = await inspect().catch(async () => {
-    await copy.compose('pull', '--policy', 'missing', '--ignore-buildable', '--ignore-pull-failures');
-    return inspect().catch(() => '');
-  });
-  const variablesIn = (line = '') => {
-    const entries = (JSON.parse(line || 'null') as string[] | null) ?? [];
-    return Object.fromEntries(entries.map((entry) => entry.split(/=(.*)/s)));
+  const { services } = copy.project;
+  const found = new Map<string, Variables>();
+  const inspect = async (among: readonly string[]) => {
+    const images = among.map((name) => services[name]!.image!);
+    const lines = (await docker(['image', 'inspect', '--format', '{{json .Config.Env}}', ...images])).split('\n');
+    for (const [place, name] of among.entries()) {
+      const entries = (JSON.parse(lines[place]!) as string[] | null) ?? [];
+      found.set(name, Object.fromEntries(entries.map((entry) => entry.split(/=(.*)/s))));
+    }
   };
-  return new Map(names.map((name, place) => [name, variablesIn(lines.split('\n')[place])]));
+  const inspectEach = (among: readonly string[]) => Promise.allSettled(among.map((name) => inspect([name])));
+  await inspect(names).catch(() => inspectEach(names));
+  const missing = names.filter((name) => !found.has(name) && services[name]!.pull_policy !== 'never');
+  if (missing.length > 0) await copy.compose('pull', '--ignore-pull-failures', ...missing);
+  await inspectEach(missing);
+  return found;
 }
 
 /** Any user of the container may read the file. Its folder keeps the other users of this machine out. */

@@ -40,9 +40,10 @@ test.each([
   ['http://relay:4318', undefined],
   ['http://localhost:4318', undefined],
   ['http://tempo:4318', INTAKE.url],
+  ['http://unknown:4318', INTAKE.url],
   ['https://vendor.example', INTAKE.url],
 ])('the endpoint %s of an image becomes %s', (endpoint, after) => {
-  const layout = layoutWith({ relay, tempo: { image: 'grafana/tempo' } });
+  const layout = layoutWith({ relay, unknown: { image: 'acme/gateway' }, tempo: { image: 'grafana/tempo' } });
   const { variables } = leadService(layout, 'api', { OTEL_EXPORTER_OTLP_ENDPOINT: endpoint });
   expect(variables.OTEL_EXPORTER_OTLP_ENDPOINT).toBe(after);
 });

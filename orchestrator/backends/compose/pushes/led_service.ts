@@ -5,14 +5,16 @@ import { stringify } from 'yaml';
 import { listText } from '../../../../basics/list_text.ts';
 import { type Collector, collectorOf, pathIn, variablesOf } from '../../../inputs/compose/collectors.ts';
 import { escaped } from '../../../inputs/compose/dollars.ts';
-import { Hosts } from '../../../inputs/compose/hosts.ts';
 import type { Layout } from '../../../inputs/compose/layout.ts';
-import { configurationFiles } from '../../../inputs/compose/named_hosts.ts';
+import { configurationFiles, mountedFiles } from '../../../inputs/compose/named_hosts.ts';
 import type { Service } from '../../../inputs/compose/project.ts';
 import { destinationOf, INTAKE } from '../../../inputs/compose/telemetry.ts';
 import { leadCollector } from '../../../inputs/telemetry/collector.ts';
 import { providerOf } from '../../../inputs/telemetry/collector_sources.ts';
 import { type Leading, leadText, leadVariables, type Variables } from '../../../inputs/telemetry/variables.ts';
+
+const SOURCE_FILE = /\.([cm]?[jt]s|py|rb|php)$/;
+const SDK = /opentelemetry/i;
 
 export interface LedService {
   /** The variables to set. */
@@ -27,22 +29,23 @@ export interface LedService {
 
 /** @param ofImage the variables that the service's image sets */
 export function leadService(layout: Layout, name: string, ofImage: Variables = {}): LedService {
-  const { project, started } = layout;
+  const { project } = layout;
   const service = project.services[name]!;
-  const hosts = new Hosts(project, started);
   const collector = collectorOf(project, service);
-  if (collector !== undefined) return ledCollector(collector, name, layout, hosts);
+  if (collector !== undefined) return ledCollector(collector, name, layout);
   const stays: Leading['stays'] = (address, isTaken) => {
-    const destination = destinationOf(hosts, address);
-    if (destination !== 'traces') return destination === 'collector' || destination === 'member';
-    // A store of traces may listen under its own name.
-    return !isTaken || hosts.behind(address)[0]!.service === name;
+    const destination = destinationOf(layout, name, address);
+    return destination === 'traces' ? !isTaken : destination === 'collector' || destination === 'member';
   };
   const leading = { intake: INTAKE.url, stays };
   const { variables, notes, warnings } = leadVariables({ ...ofImage, ...variablesOf(service) }, leading);
-  const files = configurationFiles(project, service)
-    .map((file) => ({ ...file, ...leadText(file.text, leading) }))
-    .filter((file) => file.hosts.length > 0);
+  // The stand-in has the names of the stores, so code changes only where nothing else helps.
+  const inCode: Leading['stays'] = (address) => !['outside', 'traces'].includes(destinationOf(layout, name, address));
+  const sources = mountedFiles(project, service, (file) => SOURCE_FILE.test(file)).filter(({ text }) => SDK.test(text));
+  const files = [
+    ...configurationFiles(project, service).map((file) => ({ ...file, ...leadText(file.text, leading) })),
+    ...sources.map((file) => ({ ...file, ...leadText(file.text, { ...leading, stays: inCode }) })),
+  ].filter(({ hosts }) => hosts.length > 0);
   const words = [...(service.entrypoint ?? []), ...(service.command ?? [])];
   const places = [...files, { where: 'its command', ...leadText(words.join('\n'), leading) }].flatMap((each) =>
     each.hosts.map((host) => `${host} (${each.where})`),
@@ -57,11 +60,12 @@ export function leadService(layout: Layout, name: string, ofImage: Variables = {
 }
 
 /** Each file or variable that the collector reads gets the whole new configuration, so the options in its command can go. */
-function ledCollector(collector: Collector, name: string, { project, scrapes }: Layout, hosts: Hosts): LedService {
+function ledCollector(collector: Collector, name: string, layout: Layout): LedService {
+  const { project, scrapes } = layout;
   const service = project.services[name]!;
   const { fields, notes } = leadCollector(collector, {
     intake: INTAKE.url,
-    destinationOf: (address) => destinationOf(hosts, address),
+    destinationOf: (address) => destinationOf(layout, name, address),
     isScraped: (port) => scrapes.some((each) => each.service === name && each.port === port),
   });
   const text = stringify(fields, { aliasDuplicateObjects: false, lineWidth: 0, compat: 'yaml-1.1' });
