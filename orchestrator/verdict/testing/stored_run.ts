@@ -29,6 +29,8 @@ export interface StoredRun {
   readonly others?: Scenario['others'];
   readonly teamIntervals?: RunRecord['teamIntervals'];
   readonly isCounter?: RunRecord['isCounter'];
+  /** Further fields of `run.json`. */
+  readonly changes?: Partial<RunRecord>;
   /** The start of the load, in epoch milliseconds. */
   readonly loadAt: number;
   /** How long the series exist before the load. The default is two steps. */
@@ -68,7 +70,13 @@ export async function judgeStored(run: StoredRun): Promise<Verdict> {
       nodeUrls: [],
       loading: { from: loadAt, to: at(loadSeconds) },
       settledAt: at(loadSeconds + settleSeconds),
-      changes: { faults: injected, teamIntervals: run.teamIntervals, isCounter: run.isCounter, ...pushFacts(run) },
+      changes: {
+        faults: injected,
+        teamIntervals: run.teamIntervals,
+        isCounter: run.isCounter,
+        ...pushFacts(run),
+        ...run.changes,
+      },
     });
     const record = { ...written, scenario: { ...written.scenario, others: run.others } };
     const tools = new Map([['prometheus' as const, { path: binary }]]);
