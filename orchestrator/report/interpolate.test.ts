@@ -26,6 +26,18 @@ describe('queries', () => {
 });
 
 test.each([
+  ['', '(a\\\\.b|c)'],
+  [':regex', '(a\\.b|c)'],
+  [':pipe', 'a.b|c'],
+  [':csv', 'a.b,c'],
+  [':doublequote', '"a.b","c"'],
+  [':text', 'A + C'],
+])('several values in the format %j are %s', (format, text) => {
+  const v = { values: ['a.b', 'c'], text: 'A + C', isPattern: true };
+  expect(interpolate(`\${v${format}} [[v${format}]] $constructor`, WINDOW, { v })).toBe(`${text} ${text} $constructor`);
+});
+
+test.each([
   ['{{instance}} {{ job }}', { instance: 'a:1', job: 'kv' }, 'a:1 kv'],
   ['p99', {}, 'p99'],
   ['{{nothing}} x', {}, 'x'],

@@ -3,7 +3,7 @@
 import { parseExpression, type Selector, selectorsOf } from '../../inputs/rules/expression.ts';
 import { lackingProgram } from '../../inputs/rules/lacks.ts';
 import { hasCode } from '../../model/error.ts';
-import { type NoSeries, type Probe, whyNoSeries } from '../../verdict/index.ts';
+import { findDeadEnd, type NoSeries, type Probe, whyNoSeries } from '../../verdict/index.ts';
 import { variablesIn } from '../interpolate.ts';
 import { type Answer, errorText } from './open.ts';
 import type { Scope, Selection } from './variables.ts';
@@ -34,10 +34,13 @@ export async function whyEmpty(answer: Answer, scope: Scope, probe: Probe): Prom
   for (const selector of selectors) found.push(await whyUnselected(selector, answer.target.expr, scope, probe));
   const causes = found.filter((cause) => cause !== undefined);
   // `or` often joins the names that a metric has had in different versions.
-  const isDead = /\bor\b/i.test(expr) ? found.every((cause) => cause?.isDead) : causes.some((cause) => cause.isDead);
+  const hasAlternatives = /\bor\b(?!\s*(on\s*\(\)\s*)?vector\b)/i.test(expr);
+  const isDead = hasAlternatives ? found.every((cause) => cause?.isDead) : causes.some((cause) => cause.isDead);
   const cause = causes.find(({ isOfRun }) => isOfRun) ?? causes.find((each) => each.isDead === isDead);
-  if (hasNumbers) return cause?.isDead ? dead(`it shows only its default value: ${cause.reason}`) : undefined;
+  if (hasNumbers) return cause?.isDead ? dead(`its default value hides that ${cause.reason}`) : undefined;
   if (cause !== undefined) return cause;
+  const end = await findDeadEnd(probe, answer.sent);
+  if (end !== undefined) return dead(end.mended === undefined ? end.cause : `${end.cause}; try \`${end.mended}\``);
   if (matrices.some(({ histograms }) => histograms.length > 0))
     return onlyEmpty('the report draws no native histogram');
   if (matrices.length > 0) return onlyEmpty('each value is NaN, as 0 / 0 is while nothing happens');

@@ -20,7 +20,16 @@ import {
   windowOf,
 } from '../panels.ts';
 import { BEFORE_POINTS_MIN, type Movement, movementsOf, type Places } from './movement.ts';
-import { answer, chooseScope, type OpenDashboard, type Placed, placedRows, type Source, sharpRangeMs } from './open.ts';
+import {
+  answer,
+  chooseScope,
+  isFitted,
+  type OpenDashboard,
+  type Placed,
+  placedRows,
+  type Source,
+  sharpRangeMs,
+} from './open.ts';
 import type { FaultView } from './types.ts';
 import { choicesText, lookUp } from './variables.ts';
 
@@ -170,7 +179,7 @@ async function comparePanel({ panel, scope }: Placed, places: Places, source: So
     errors: [],
   };
   const text = first < 0 ? '' : movementText(movements[first]!, all.length > 1 ? cut(all[first]!.name, 80) : '', unit);
-  return { chart, weight, text, isSharpened: answers.some(({ expr, sent }) => expr !== sent) };
+  return { chart, weight, text, isSharpened: answers.some(isFitted) };
 }
 
 function movementText(movement: Movement, name: string, unit: string): string {

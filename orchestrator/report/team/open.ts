@@ -92,7 +92,7 @@ function notesOf({ rows }: DashboardModel, { selections, filters }: Scope, panel
     choices && `Variables: ${choices}.`,
     repeats.some((each) => each && each.chosen.length > REPEATS_MAX) &&
       `What repeats is drawn for the first ${REPEATS_MAX} values.`,
-    panels.some(({ answers }) => answers.some(({ expr, sent }) => expr !== sent)) &&
+    panels.some(({ answers }) => answers.some(isFitted)) &&
       'Some ranges are fitted to the length of the run. Each chart has its query as it was sent.',
   ].flatMap((note) => note || []);
 }
@@ -180,11 +180,15 @@ export async function answer(target: Target, scope: Scope, fit: Fit, { api, wind
       const matrices = await (isOnce ? atEnd(sent, api, window) : api.queryRange(sent, promGrid(window)));
       if (matrices.length > 0) return { target, expr, sent, matrices };
     }
-    return { target, expr, sent: expr, matrices: [] };
+    return { target, expr, sent, matrices: [] };
   } catch (error) {
     if (error instanceof OverBudget) throw error;
     return { target, expr, sent: sent || expr, matrices: [], error };
   }
+}
+
+export function isFitted({ expr, sent, matrices }: Answer): boolean {
+  return sent !== expr && matrices.length > 0;
 }
 
 /** The shortest range that always has two samples. */

@@ -1,0 +1,179 @@
+// @needs prometheus
+
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { temporaryFolder } from '../../../basics/testing/folders.ts';
+import type { Prometheus } from '../../programs/prometheus/server.ts';
+import { store } from '../../programs/prometheus/write_series.ts';
+import { startJudge } from '../../testing/prometheus.ts';
+import { parseDashboard } from '../dashboards.ts';
+import { windowOf } from '../panels.ts';
+import { START, syntheticRecord } from '../testdata/synthetic.ts';
+import { writeReports } from '../write.ts';
+import { openDashboard } from './open.ts';
+import { reviewDashboards } from './review.ts';
+
+/** Its node 0 is dead from second 25 to second 35. */
+const record = syntheticRecord('pass');
+const window = windowOf(START, START + 70_000);
+let prometheus: Prometheus;
+
+function series(name: string, labels: object, valueAt: (second: number) => number = () => 1) {
+  const samples = Array.from({ length: 71 }, (_, second) => ({
+    timeMs: START + second * 1000,
+    value: valueAt(second),
+  }));
+  return { labels: { __name__: name, job: 'shop', instance: '10.0.0.1:80', ...labels }, samples };
+}
+
+// Hooks run in this order, so Prometheus stops before its folder is removed.
+afterAll(() => prometheus?.stop());
+const directory = temporaryFolder();
+beforeAll(async () => {
+  prometheus = await startJudge(directory);
+  const served = (second: number) => 10 * (second - Math.min(10, Math.max(0, second - 25)));
+  const struck = { instance: '10.0.0.2:80', node: '0' };
+  const all = [
+    series('up', { node: '1' }),
+    series('up', struck, (second) => Number(second <= 25 || second > 35)),
+    series('up', { job: 'gameday', instance: '10.0.0.0:80' }),
+    series('up', { job: 'cache', instance: '10.0.0.3:80' }),
+    series('shop_requests_total', { route: '/items', code: '200' }, served),
+    series('shop_uptime_seconds', {}, (second) => second),
+    series('shop_queue_length', { queue: 'mail' }),
+    series('shop_queue_capacity', { name: 'mail' }),
+  ];
+  await store(all, prometheus.api);
+});
+
+const panel = (title: string, ...exprs: string[]) => ({ title, targets: exprs.map((expr) => ({ expr })) });
+const dashboard = (list: object[], ...panels: object[]) => ({ title: 'Shop', templating: { list }, panels });
+const modelOf = (...parts: Parameters<typeof dashboard>) => parseDashboard(dashboard(...parts), 'shop.json');
+const queried = (query: unknown, more = {}) => ({ type: 'query', query, ...more });
+const saved = (value: unknown) => ({ current: { value } });
+const job = { name: 'job', ...queried('label_values(shop_uptime_seconds, job)') };
+
+function review(...parts: Parameters<typeof dashboard>) {
+  const { api } = prometheus;
+  return reviewDashboards([modelOf(...parts)], { record, api, lookups: api, window });
+}
+
+test.each([
+  [queried('label_values(job)', { includeAll: true }), '(cache|shop)'],
+  [queried('label_values(job)', { includeAll: true, allValue: '.+', ...saved(['$__all']) }), '.+'],
+  [queried('label_values(job)', saved('shop')), 'shop'],
+  [queried('label_values(job)', saved('production')), 'cache'],
+  [queried({ query: 'label_values(up{job="$job",node!=""}, instance)' }, { sort: 2 }), '10.0.0.2:80'],
+  [queried('label_values(up, instance)', { multi: true, ...saved(['10.0.0.3:80', 'x']) }), '10\\\\.0\\\\.0\\\\.3:80'],
+  [queried('label_values(up, instance)', { regex: '/.*:(\\d+)/' }), '80'],
+  [queried('query_result(up{node="0"})', { regex: '/instance="(?<text>[^"]+).*node="(?<value>\\d)/' }), '0'],
+  [queried('metrics(queue_l)'), 'shop_queue_length'],
+  [queried('label_names()', { regex: 'rou.*' }), 'route'],
+  [queried('label_values(up, cluster)'), ''],
+  [{ type: 'custom', query: 'Items : /items, Cart : /a\\,b', ...saved('/a,b') }, '/a,b'],
+  [{ type: 'interval', query: '1m,5m', ...saved('$__auto_interval_v') }, '4s'],
+  [{ type: 'textbox', query: 'a"b' }, 'a\\"b'],
+  [{ type: 'constant', query: '$job' }, 'shop'],
+])('the variable %j is %j', async (variable, value) => {
+  const model = modelOf([{ name: 'v', ...variable }, job], panel('P', 'label_replace(up, "a", "[[v]]", "", "")'));
+  const { panels } = await openDashboard(model, { api: prometheus.api, window });
+  expect(panels[0]!.data).toMatchObject({ queries: [`label_replace(up, "a", "${value}", "", "")`], errors: [] });
+});
+
+test('a variable takes the first job that has the metrics, and a panel is repeated for its values', async () => {
+  const variables = [
+    { name: 'job', ...queried('label_values(up, job)') },
+    { name: 'host', ...queried('label_values(up{job="$job"}, instance)', { includeAll: true }) },
+  ];
+  const repeating = { ...panel('Up $host', 'up{instance=~"$host"}'), repeat: 'host' };
+  const { drawn } = await review(variables, panel('Queue of $job', 'shop_queue_length{job="$job"}'), repeating);
+  expect(drawn[0]!.notes).toEqual(['Variables: job = shop, host = All.']);
+  expect(drawn[0]!.rows[0]!.panels.map(({ title, series: lines }) => [title, lines.length])).toEqual([
+    ['Queue of shop', 1],
+    ['Up 10.0.0.1:80', 1],
+    ['Up 10.0.0.2:80', 1],
+  ]);
+});
+
+test('dead panels have their reason, and those that are only empty in this run are apart', async () => {
+  const { review: found } = await review(
+    [{ name: 'gone', ...queried('label_values(shop_uptime, job)') }],
+    panel('Renamed', 'rate(shop_request_total[5m])'),
+    panel('Label', 'shop_requests_total{status="200"}', 'up'),
+    panel('Sides', 'shop_queue_length / shop_queue_capacity'),
+    panel('Broken', 'rate(up)'),
+    panel('No values', 'up{job="$gone"}'),
+    panel('Undefined', 'up{job="$other"}'),
+    panel('Hidden', 'sum(shop_queue_lenght) or vector(0)'),
+    panel('Errors', 'rate(shop_requests_total{code=~"5.."}[5m])'),
+    panel('No errors', 'sum(shop_errors_total) or vector(0)'),
+    panel('Either name', 'shop_queue_size or shop_queue_length'),
+    panel('Machine', 'node_load1{job="$gone"}'),
+    panel('Filter', 'shop_queue_length > 5'),
+  );
+  const reasons = (panels: typeof found.dead) => Object.fromEntries(panels.map((each) => [each.panel, each.reason]));
+  expect(reasons(found.dead)).toEqual({
+    Renamed: 'there is no metric `shop_request_total`; the nearest name is `shop_requests_total`',
+    Label: expect.stringContaining('has no label `status`; try `code="200"`'),
+    Sides: expect.stringContaining('match'),
+    Broken: expect.stringMatching(/^Prometheus refuses the query: .*expected type range vector/),
+    'No values': expect.stringContaining('the variable `$gone` has no values: there is no metric `shop_uptime`'),
+    Undefined: 'the dashboard has no variable `$other`',
+    Hidden: expect.stringContaining('the nearest name is `shop_queue_length`'),
+  });
+  expect(found.dead.filter(({ isPartial }) => isPartial)).toMatchObject([{ panel: 'Label' }]);
+  expect(reasons(found.empty)).toEqual({
+    Errors: expect.stringContaining('first failure'),
+    Machine: 'the run does not have node-exporter',
+    Filter: expect.stringContaining('its condition'),
+  });
+});
+
+const STILL = [panel('Uptime', 'shop_uptime_seconds'), panel('Total', 'shop_requests_total')];
+
+test('a fault of seconds moves a rate of minutes, and a dashboard of one instance turns to the struck one', async () => {
+  const host = { name: 'host', ...queried('label_values(up, instance)') };
+  const moving = [panel('Rate', 'rate(shop_requests_total[5m])'), panel('Up', 'up{instance="$host"}')];
+  const [fault] = (await review([host], ...STILL, ...moving)).review.faults;
+  expect(fault!.moved.map(({ panel: title, text }) => `${title} ${text}`).sort()).toEqual([
+    'Rate fell from 10 to 0',
+    'Up fell from 1 to 0',
+  ]);
+  expect(fault!.notes[0]).toBe('Shop is shown with host = 10.0.0.2:80.');
+});
+
+test('the reports keep titles as text, and go on after a broken dashboard', async () => {
+  const title = '<img src=x> @team';
+  const texts = [JSON.stringify(dashboard([], ...STILL, panel(title, 'shop_uptime'))), '{'];
+  const dashboards = texts.map((_, place) => join(directory, `${place}.json`));
+  for (const [place, file] of dashboards.entries()) writeFileSync(file, texts[place]!);
+  const { api } = prometheus;
+  const options = { record, runDirectory: directory, prometheus: api, lookups: api, runbooks: [] };
+  const written = await writeReports({ ...options, dashboards });
+  expect(written.dashboards!.dead).toMatchObject([{ dashboard: 'Shop', panel: title }]);
+  for (const text of [written.html, written.markdown].map((file) => readFileSync(file, 'utf8'))) {
+    expect(text).toContain('None of your panels moved (2 panels with data).');
+    expect(text).toContain('The dashboard 1.json could not be read');
+    expect(text).toContain('img src=x');
+    expect(text).not.toContain('<img');
+  }
+});
+
+test('variables that contain each other, and a pattern that takes for ever, end with an error', async () => {
+  const doubling = Array.from({ length: 40 }, (_, place) => ({
+    name: `v${place}`,
+    type: 'constant',
+    query: place === 0 ? 'x' : `$v${place - 1}$v${place - 1}`,
+  }));
+  const slow = { name: 'slow', ...queried('query_result(up)', { regex: '/(.*)*!/' }) };
+  const { review: found } = await review(
+    [...doubling, slow],
+    panel('A', 'up{job="$v18"}'),
+    panel('B', 'up{job="$slow"}'),
+  );
+  expect([...found.dead, ...found.empty].map(({ reason }) => reason)).toContainEqual(
+    expect.stringContaining('timed out'),
+  );
+  expect(found.variables[0]!.text).toContain('v18 = (no value)');
+});
