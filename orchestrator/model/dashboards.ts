@@ -37,6 +37,6 @@ export interface DashboardRemarks {
   /** The panels that may only be empty in this run, because nothing failed or because it lacks an exporter. */
   readonly empty: readonly EmptyPanel[];
   readonly faults: readonly FaultMovements[];
-  /** A sentence for each dashboard that is left out. */
+  /** A sentence for each dashboard that is left out, and for a limit that was reached. */
   readonly problems: readonly string[];
 }

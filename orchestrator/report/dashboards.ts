@@ -73,6 +73,7 @@ export interface DashboardModel {
 /** The limits of one dashboard. */
 export const PANELS_MAX = 1000;
 const QUERIES_MAX = 3000;
+const QUERY_LENGTH_MAX = 20_000;
 const VARIABLES_MAX = 100;
 const TITLE_LENGTH_MAX = 200;
 const DESCRIPTION_LENGTH_MAX = 2000;
@@ -187,7 +188,9 @@ export function parseDashboard(json: Json, source: string): DashboardModel {
   const variables = objectsOf(at(json.templating, 'list'));
   const inputs = objectsOf(json.__inputs);
   checkLimit(panels.length, PANELS_MAX, 'panels');
-  checkLimit(panels.flatMap(({ targets }) => objectsOf(targets)).length, QUERIES_MAX, 'queries');
+  const queries = panels.flatMap(({ targets }) => objectsOf(targets));
+  checkLimit(queries.length, QUERIES_MAX, 'queries');
+  for (const { expr } of queries) checkLimit(stringOf(expr).length, QUERY_LENGTH_MAX, 'characters in one query');
   checkLimit(variables.length, VARIABLES_MAX, 'variables');
   const sources = [...inputs, ...variables].filter(({ type }) => type === 'datasource');
   const declared = new Map(sources.map((each) => [stringOf(each.name), stringOf(each.pluginId ?? each.query)]));

@@ -38,7 +38,7 @@ import { CLUES_TITLE, clueLines } from './logs/clue_text.ts';
 import { tileName, tileText, topTiles } from './page/tiles.ts';
 import { PERFORMANCE_COLUMNS, performanceRow } from './performance.ts';
 import { formatLoad, setupWords } from './setup_facts.ts';
-import { DEAD_TITLE, emptySentences, MOVED_TITLE, movedSentence, onlyEmptyTitle } from './team/text.ts';
+import { byReason, DEAD_TITLE, MOVED_TITLE, movedSentence, onlyEmptyTitle } from './team/text.ts';
 import { blindSpots, whatWasTested } from './tested.ts';
 import { describeSlowTraces } from './waterfall.ts';
 
@@ -122,29 +122,40 @@ function faults({ record }: ReportInput): string[] {
 const ENTRIES_MAX = 50;
 const PANEL_NAMES_MAX = 10;
 
-function limited(texts: readonly string[], most: number): readonly string[] {
-  return texts.length <= most
-    ? texts
-    : [...texts.slice(0, most), `and ${grouped(texts.length - most)} more in report.html`];
+/** Returns the first lines of a list, and one that counts the others. */
+function limited(lines: readonly string[], most = ENTRIES_MAX): string[] {
+  const more = lines.length > most ? [`- and ${grouped(lines.length - most)} more in report.html`] : [];
+  return [...lines.slice(0, most), ...more];
+}
+
+/** Escapes a sentence, but keeps the names in backquotes as code, so that they can be copied from the file. */
+function withNames(sentence: string): string {
+  const parts = sentence.split(/(`[\w:]+`)(?!`)/);
+  const spaced = (part: string) => part.replace(/\S(.*\S)?/s, asWritten).replaceAll(/\s/g, ' ');
+  return parts.map((part, place) => (place % 2 === 1 ? part : spaced(part))).join('');
 }
 
 function teamDashboards({ review }: ReportInput): string[] {
   if (review === undefined) return [];
   const { faults: views, dead, empty, variables, problems } = review;
-  const moved = views.slice(0, ENTRIES_MAX).flatMap((view, place) => {
-    const texts = view.moved.map(({ dashboard, panel, text }) => `${dashboard}: "${panel}": ${text}`);
+  const moved = views.map((view, place) => {
+    const lines = view.moved.map(({ dashboard, panel, text }) => `- ${asWritten(`${dashboard}: "${panel}": ${text}`)}`);
     const sentence = [`${view.fault}:`, movedSentence(view), ...view.notes].join(' ');
-    const listed = limited(texts, place < PANEL_NAMES_MAX ? PANEL_NAMES_MAX : 1);
-    return [`- ${asWritten(sentence)}`, ...listed.map((text) => `  - ${asWritten(text)}`)];
+    return [`- ${asWritten(sentence)}`, ...limited(lines, place < PANEL_NAMES_MAX ? PANEL_NAMES_MAX : 1)].join('\n  ');
   });
-  const listOf = (some: typeof dead) => bullets(limited(emptySentences(some, PANEL_NAMES_MAX), ENTRIES_MAX));
-  const chosen = variables.map(({ dashboard, text }) => `${dashboard}: ${text}`);
+  const [deadLines, emptyLines] = [dead, empty].map((panels) =>
+    byReason(panels, PANEL_NAMES_MAX).map(({ names, reason }) => `- ${asWritten(names)}: ${withNames(reason)}`),
+  );
+  const list = (lines: readonly string[] = []) => (lines.length === 0 ? [] : ['', ...limited(lines)]);
   return [
-    ...(moved.length === 0 ? [] : ['', `**${MOVED_TITLE}**`, '', ...moved]),
-    ...(dead.length === 0 ? [] : ['', `**${DEAD_TITLE}.** They change no verdict.`, ...listOf(dead)]),
-    ...folded(onlyEmptyTitle(review), listOf(empty)),
-    ...folded('The variables of your dashboards', bullets(limited(chosen, ENTRIES_MAX))),
-    ...bullets(limited(problems, ENTRIES_MAX)),
+    ...(views.length === 0 ? [] : ['', `**${MOVED_TITLE}**`, ...list(moved)]),
+    ...(dead.length === 0 ? [] : ['', `**${DEAD_TITLE}.** They change no verdict.`, ...list(deadLines)]),
+    ...folded(onlyEmptyTitle(review), list(emptyLines)),
+    ...folded(
+      'The variables of your dashboards',
+      bullets(variables.map(({ dashboard, text }) => `${dashboard}: ${text}`)),
+    ),
+    ...(problems.length === 0 ? [] : ['', '**Problems with your dashboards**', ...bullets(problems)]),
   ];
 }
 

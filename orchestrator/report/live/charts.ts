@@ -143,7 +143,7 @@ async function collect({ subject, api }: ChartInput, dashboard: DashboardModel |
     return collectOwnMetrics(byNode(api, nodes), window, subject.job ?? subject.system, jobs);
   const rows = dashboard.rows.map((row) => ({ ...row, panels: row.panels.filter((panel) => !isForReport(panel)) }));
   if (dashboard.isTeams)
-    return (await openDashboard({ ...dashboard, rows }, { api: new Budget(api), window }, nodes)).data;
+    return (await openDashboard({ ...dashboard, rows }, { api: new Budget(api, window), window }, nodes)).data;
   return (await collectPanels([{ ...dashboard, rows }], byNode(api, nodes), window)).dashboards[0];
 }
 

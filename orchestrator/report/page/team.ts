@@ -3,7 +3,7 @@
 import { html, type Markup } from '../../../basics/markup.ts';
 import type { EmptyPanel, MovedPanel } from '../../model/dashboards.ts';
 import type { ReportInput } from '../input.ts';
-import { DEAD_TITLE, emptySentences, MOVED_TITLE, movedSentence, onlyEmptyTitle, panelCount } from '../team/text.ts';
+import { byReason, DEAD_TITLE, MOVED_TITLE, movedSentence, onlyEmptyTitle, panelCount } from '../team/text.ts';
 import type { FaultView } from '../team/types.ts';
 import { movedChartId, renderChart } from './charts.ts';
 import { renderSection } from './section.ts';
@@ -13,7 +13,7 @@ export function renderTeam({ review }: ReportInput): Markup | false {
   if (review === undefined) return false;
   const { faults, dead, empty, problems } = review;
   const list = (some: readonly EmptyPanel[]) =>
-    html`<ul class="remarks">${emptySentences(some, some.length).map((text) => html`<li>${renderSentence(text)}</li>`)}</ul>`;
+    html`<ul class="remarks">${byReason(some, some.length).map(({ names, reason }) => html`<li><b>${names}</b>: ${renderSentence(reason)}</li>`)}</ul>`;
   const sections = [
     faults.length > 0 && renderSection({ id: 'moved', title: MOVED_TITLE, isOpen: true }, faults.map(renderFault)),
     dead.length > 0 &&

@@ -39,7 +39,8 @@ export async function whyEmpty(answer: Answer, scope: Scope, probe: Probe): Prom
   const cause = causes.find(({ isOfRun }) => isOfRun) ?? causes.find((each) => each.isDead === isDead);
   if (hasNumbers) return cause?.isDead ? dead(`its default value hides that ${cause.reason}`) : undefined;
   if (cause !== undefined) return cause;
-  const end = await findDeadEnd(probe, answer.sent);
+  // The query as it was sent has ranges that are long enough, and the written one gives the mend in the team's words.
+  const end = (await findDeadEnd(probe, answer.sent)) && (await findDeadEnd(probe, expr));
   if (end !== undefined) return dead(end.mended === undefined ? end.cause : `${end.cause}; try \`${end.mended}\``);
   if (matrices.some(({ histograms }) => histograms.length > 0))
     return onlyEmpty('the report draws no native histogram');

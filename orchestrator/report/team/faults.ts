@@ -185,5 +185,5 @@ async function comparePanel({ panel, scope }: Placed, places: Places, source: So
 function movementText(movement: Movement, name: string, unit: string): string {
   const values =
     'to' in movement ? ` from ${formatValue(movement.from, unit)} to ${formatValue(movement.to, unit)}` : '';
-  return `${name} ${movement.kind}${values}`.trim();
+  return `${name || 'its line'} ${movement.kind}${values}`;
 }

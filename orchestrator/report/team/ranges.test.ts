@@ -18,5 +18,9 @@ test.each([
 });
 
 test('ad hoc filters go into each selector', () => {
-  expect(filtered('rate(a[1m]) / b{c="d"}', ['e="f"'])).toBe('rate(a{e="f"}[1m]) / b{e="f",c="d"}');
+  expect(filtered('rate(a[1m]) / b{c="d"}', ['e="f"'])).toBe('rate(a{e="f"}[1m]) / b{e="f", c="d"}');
+});
+
+test("`up` leaves out Gameday's own target", () => {
+  expect(filtered('sum(up) + up{job="a"} + uptime', [])).toBe('sum(up{job!="gameday"}) + up{job="a"} + uptime');
 });

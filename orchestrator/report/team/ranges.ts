@@ -57,15 +57,18 @@ export function fitted(expr: string, fit: Fit, shortMs: number, { from, to, step
   return edited(text, visit(root, ''));
 }
 
-/** Adds the matchers of ad hoc variables to each selector. */
+/** Adds matchers to each selector. Those of `up` also lose Gameday's own target, which the team does not have. */
 export function filtered(expr: string, filters: readonly string[]): string {
-  if (filters.length === 0 || exceededLimit(expr) !== null) return expr;
+  if ((filters.length === 0 && !/\bup\b/.test(expr)) || exceededLimit(expr) !== null) return expr;
   const { root, text, unreadAt } = readExpression(expr);
   const selectors = unreadAt ? [] : partsIn({ node: root, text }).filter(({ node }) => node.name === 'VectorSelector');
-  const edits = selectors.map(({ node }): Edit => {
+  const edits = selectors.flatMap(({ node }): Edit[] => {
+    const isOfAnyJob = /^up\b(?!:)(?!.*\bjob\s*=\s*["'])/s.test(text.slice(node.from, node.to));
+    const added = [...(isOfAnyJob ? ['job!="gameday"'] : []), ...filters].join(', ');
     const braces = node.getChild('LabelMatchers');
-    if (braces === null) return { from: node.to, to: node.to, text: `{${filters.join(',')}}` };
-    return { from: braces.from + 1, to: braces.from + 1, text: `${filters.join(',')},` };
+    if (added === '') return [];
+    if (braces === null) return [{ from: node.to, to: node.to, text: `{${added}}` }];
+    return [{ from: braces.from + 1, to: braces.from + 1, text: `${added}, ` }];
   });
   return edited(text, edits);
 }

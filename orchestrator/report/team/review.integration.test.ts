@@ -76,9 +76,12 @@ test.each([
   [{ type: 'textbox', query: 'a"b' }, 'a\\"b'],
   [{ type: 'constant', query: '$job' }, 'shop'],
 ])('the variable %j is %j', async (variable, value) => {
-  const model = modelOf([{ name: 'v', ...variable }, job], panel('P', 'label_replace(up, "a", "[[v]]", "", "")'));
+  const model = modelOf(
+    [{ name: 'v', ...variable }, job],
+    panel('P', 'label_replace(vector(1), "a", "[[v]]", "", "")'),
+  );
   const { panels } = await openDashboard(model, { api: prometheus.api, window });
-  expect(panels[0]!.data).toMatchObject({ queries: [`label_replace(up, "a", "${value}", "", "")`], errors: [] });
+  expect(panels[0]!.data).toMatchObject({ queries: [`label_replace(vector(1), "a", "${value}", "", "")`], errors: [] });
 });
 
 test('a variable takes the first job that has the metrics, and a panel is repeated for its values', async () => {
@@ -136,15 +139,15 @@ test('a fault of seconds moves a rate of minutes, and a dashboard of one instanc
   const host = { name: 'host', ...queried('label_values(up, instance)') };
   const moving = [panel('Rate', 'rate(shop_requests_total[5m])'), panel('Up', 'up{instance="$host"}')];
   const [fault] = (await review([host], ...STILL, ...moving)).review.faults;
-  expect(fault!.moved.map(({ panel: title, text }) => `${title} ${text}`).sort()).toEqual([
-    'Rate fell from 10 to 0',
-    'Up fell from 1 to 0',
+  expect(fault!.moved.map(({ panel: title, text }) => `${title}: ${text}`).sort()).toEqual([
+    'Rate: its line fell from 10 to 0',
+    'Up: its line fell from 1 to 0',
   ]);
   expect(fault!.notes[0]).toBe('Shop is shown with host = 10.0.0.2:80.');
 });
 
 test('the reports keep titles as text, and go on after a broken dashboard', async () => {
-  const title = '<img src=x> @team';
+  const title = '<img src=x> `a` @team';
   const texts = [JSON.stringify(dashboard([], ...STILL, panel(title, 'shop_uptime'))), '{'];
   const dashboards = texts.map((_, place) => join(directory, `${place}.json`));
   for (const [place, file] of dashboards.entries()) writeFileSync(file, texts[place]!);
@@ -156,7 +159,7 @@ test('the reports keep titles as text, and go on after a broken dashboard', asyn
     expect(text).toContain('None of your panels moved (2 panels with data).');
     expect(text).toContain('The dashboard 1.json could not be read');
     expect(text).toContain('img src=x');
-    expect(text).not.toContain('<img');
+    expect(text).not.toMatch(/<img|<code>a</);
   }
 });
 

@@ -30,20 +30,26 @@ export async function reviewDashboards(
   models: readonly DashboardModel[],
   { record, api, lookups, window, signal }: ReviewOptions,
 ): Promise<{ drawn: DashboardData[]; review: Review }> {
-  const budget = new Budget(api, signal);
-  const span = { from: window.from, to: window.end ?? window.to };
-  const probe = lookups && new Probe({ api: budget.bounded(lookups), span, stepMs: window.scrapeIntervalMs });
+  // Each of the three steps has a budget of its own, so that the charts do not depend on the remarks.
+  const newBudget = () => new Budget(api, window, signal);
+  const source = { api: newBudget(), window };
   const opened: OpenDashboard[] = [];
-  const found: (EmptyPanel & Cause)[] = [];
   const problems: string[] = [];
   for (const model of models) {
     try {
-      const dashboard = await openDashboard(model, { api: budget, window }, record.nodes);
-      if (probe !== undefined) found.push(...(await emptyPanels(dashboard, probe)));
-      opened.push(dashboard);
+      opened.push(await openDashboard(model, source, record.nodes));
     } catch (error) {
       problems.push(`The dashboard ${model.title} is left out: ${messageOf(error)}`);
     }
+  }
+  const span = { from: window.from, to: window.end ?? window.to };
+  const probe = lookups && new Probe({ api: newBudget().bounded(lookups), span, stepMs: window.scrapeIntervalMs });
+  const found: (EmptyPanel & Cause)[] = [];
+  try {
+    for (const dashboard of opened)
+      if (probe) for await (const entry of emptyPanels(dashboard, probe)) found.push(entry);
+  } catch (error) {
+    problems.push(`Not all empty panels were looked into: ${messageOf(error)}`);
   }
   const those = (areDead: boolean) =>
     found.filter(({ isDead }) => isDead === areDead).map(({ isDead: _, ...panel }) => panel);
@@ -53,15 +59,15 @@ export async function reviewDashboards(
       .filter(({ text }) => text !== ''),
     dead: those(true),
     empty: those(false),
-    faults: opened.length === 0 ? [] : await viewFaults(record, opened, { api: new Budget(api, signal), window }),
+    faults: opened.length === 0 ? [] : await viewFaults(record, opened, { api: newBudget(), window }),
     problems,
   };
   return { drawn: opened.map(({ data }) => data), review };
 }
 
 /** A panel has an entry for each of its dead queries. Queries that are only empty count if the whole panel is. */
-async function emptyPanels({ model, panels, hasNodeNumbers }: OpenDashboard, probe: Probe) {
-  const found = new Map<string, EmptyPanel & Cause>();
+async function* emptyPanels({ model, panels, hasNodeNumbers }: OpenDashboard, probe: Probe) {
+  const seen = new Set<string>();
   for (const { answers, scope, data } of panels) {
     const causes: (Cause | undefined)[] = [];
     for (const answer of answers) {
@@ -78,10 +84,10 @@ async function emptyPanels({ model, panels, hasNodeNumbers }: OpenDashboard, pro
     for (const cause of dead.length > 0 || isPartial ? dead : causes.slice(0, 1)) {
       const reason = cut(cause!.reason, REASON_LENGTH_MAX);
       const entry = { dashboard: model.title, panel: data.title, isDead: cause!.isDead, reason };
-      found.set(JSON.stringify(entry), { ...entry, ...(isPartial && { isPartial }) });
+      if (!seen.has(JSON.stringify(entry))) yield { ...entry, ...(isPartial && { isPartial }) };
+      seen.add(JSON.stringify(entry));
     }
   }
-  return found.values();
 }
 
 /** Returns the remarks for the run's record, without the charts. */

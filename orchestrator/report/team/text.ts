@@ -6,18 +6,18 @@ import type { DashboardRemarks, EmptyPanel, FaultMovements, PanelName } from '..
 
 export const DEAD_TITLE = 'Dead panels';
 export const MOVED_TITLE = 'Your panels during the faults';
-const REASONS_IN_BRIEF = 3;
+const REASONS_IN_BRIEF = 5;
 
 function nameOf({ panel, isPartial }: EmptyPanel): string {
   return `"${panel}"${isPartial ? ' (one of its queries)' : ''}`;
 }
 
-/** Returns a sentence for each dashboard and reason, which names up to `namesMax` panels. */
-export function emptySentences(panels: readonly EmptyPanel[], namesMax: number): string[] {
+/** Returns an entry for each dashboard and reason, which names up to `namesMax` panels. */
+export function byReason(panels: readonly EmptyPanel[], namesMax: number): { names: string; reason: string }[] {
   return [...groupBy(panels, ({ dashboard, reason }) => `${dashboard}\n${reason}`).values()].map((group) => {
     const { dashboard, reason } = group[0]!;
     const more = group.length > namesMax ? ` and ${grouped(group.length - namesMax)} more` : '';
-    return `${dashboard}: ${group.slice(0, namesMax).map(nameOf).join(', ')}${more}: ${reason}`;
+    return { names: `${dashboard}: ${group.slice(0, namesMax).map(nameOf).join(', ')}${more}`, reason };
   });
 }
 
@@ -40,11 +40,11 @@ export function movedSentence({ compared, moved, notes }: FaultMovements): strin
 export function dashboardLines(remarks: DashboardRemarks | undefined): string[] {
   if (remarks === undefined) return [];
   const { dead, empty, problems } = remarks;
-  const all = emptySentences(dead, 2).map((sentence) => `dead panel in ${sentence}`);
+  const all = byReason(dead, 2).map(({ names, reason }) => `dead panel in ${names}: ${reason}`);
   const more = all.length - REASONS_IN_BRIEF;
   return [
     ...all.slice(0, REASONS_IN_BRIEF),
-    ...(more > 0 ? [`${panelCount(dead)} in all; the report has ${counted(more, 'more reason')}`] : []),
+    ...(more > 0 ? [`and ${grouped(more)} more in the report`] : []),
     ...(empty.length > 0 ? [`${onlyEmptyTitle(remarks)}: see the report`] : []),
     ...problems.slice(0, REASONS_IN_BRIEF),
   ];
