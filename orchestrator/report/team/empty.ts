@@ -51,7 +51,8 @@ export async function whyEmpty(answer: Answer, scope: Scope, probe: Probe): Prom
 
 async function whyRefused(answer: Answer, scope: Scope, probe: Probe): Promise<Cause> {
   const { error, target } = answer;
-  if (!hasCode(error, 'QUERY_FAILED') || /too many samples/.test(error.message))
+  // Grafana may ask only once for a range vector, which the report cannot draw.
+  if (!hasCode(error, 'QUERY_FAILED') || /too many samples|invalid expression type/.test(error.message))
     return onlyEmpty(`the query got no answer: ${errorText(answer)}`);
   // A variable within a string cannot break the query.
   const outsideStrings = target.expr.replaceAll(/"(\\.|[^"\\])*"|'(\\.|[^'\\])*'/g, '');
