@@ -128,11 +128,11 @@ function limited(lines: readonly string[], most = ENTRIES_MAX): string[] {
   return [...lines.slice(0, most), ...more];
 }
 
-/** Escapes a sentence, but keeps the names in backquotes as code, so that they can be copied from the file. */
-function withNames(sentence: string): string {
-  const parts = sentence.split(/(`[\w:]+`)(?!`)/);
-  const spaced = (part: string) => part.replace(/\S(.*\S)?/s, asWritten).replaceAll(/\s/g, ' ');
-  return parts.map((part, place) => (place % 2 === 1 ? part : spaced(part))).join('');
+/** Escapes a sentence, but keeps plain PromQL in backquotes as code, so that it can be copied from the file. */
+function withCode(sentence: string): string {
+  const isCode = (part: string) => /^`[\w :.,=~!"*/+()[\]{}-]+`$/.test(part);
+  const escaped = (part: string) => part.replace(/\S(.*\S)?/s, asWritten).replaceAll(/\s/g, ' ');
+  return sentence.replace(/`[^`]+`|[^`]+|`/g, (part) => (isCode(part) ? part : escaped(part)));
 }
 
 function teamDashboards({ review }: ReportInput): string[] {
@@ -144,7 +144,7 @@ function teamDashboards({ review }: ReportInput): string[] {
     return [`- ${asWritten(sentence)}`, ...limited(lines, place < PANEL_NAMES_MAX ? PANEL_NAMES_MAX : 1)].join('\n  ');
   });
   const [deadLines, emptyLines] = [dead, empty].map((panels) =>
-    byReason(panels, PANEL_NAMES_MAX).map(({ names, reason }) => `- ${asWritten(names)}: ${withNames(reason)}`),
+    byReason(panels, PANEL_NAMES_MAX).map(({ names, reason }) => `- ${asWritten(names)}: ${withCode(reason)}`),
   );
   const list = (lines: readonly string[] = []) => (lines.length === 0 ? [] : ['', ...limited(lines)]);
   return [

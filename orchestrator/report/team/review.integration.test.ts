@@ -13,6 +13,7 @@ import { START, syntheticRecord } from '../testdata/synthetic.ts';
 import { writeReports } from '../write.ts';
 import { openDashboard } from './open.ts';
 import { reviewDashboards } from './review.ts';
+import { dashboardLines } from './text.ts';
 
 /** Its node 0 is dead from second 25 to second 35. */
 const record = syntheticRecord('pass');
@@ -154,11 +155,11 @@ test('the reports keep titles as text, and go on after a broken dashboard', asyn
   const { api } = prometheus;
   const options = { record, runDirectory: directory, prometheus: api, lookups: api, runbooks: [] };
   const written = await writeReports({ ...options, dashboards });
-  expect(written.dashboards!.dead).toMatchObject([{ dashboard: 'Shop', panel: title }]);
+  expect(dashboardLines(written.dashboards)[0]).toContain(`dead panel in Shop: "${title}": there is no metric`);
   for (const text of [written.html, written.markdown].map((file) => readFileSync(file, 'utf8'))) {
     expect(text).toContain('None of your panels moved (2 panels with data).');
     expect(text).toContain('The dashboard 1.json could not be read');
-    expect(text).toContain('img src=x');
+    expect(text).toMatch(/img src=x.*nearest name is (`|<code>)shop_uptime_seconds/);
     expect(text).not.toMatch(/<img|<code>a</);
   }
 });
