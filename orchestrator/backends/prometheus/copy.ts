@@ -13,7 +13,7 @@ import { type MatrixSeries, type NativeHistogram, type PromApi, timesOf } from '
 import { type ExponentialHistogram, exponentialHistogram } from '../../programs/prometheus/histogram.ts';
 import { keyOf } from '../../programs/prometheus/pieces.ts';
 import type { WrittenSample, WrittenSeries } from '../../programs/prometheus/remote_write.ts';
-import { OF_THE_RUN, Probe, whyNoSeries } from '../../run/index.ts';
+import { OF_THE_RUN, Probe, whyNoSeries, withoutMatcher } from '../../run/index.ts';
 import { type ForeignSelector, foreignSelector } from './selectors.ts';
 
 /** The most samples to copy. Each takes about 100 bytes of memory. */
@@ -258,11 +258,6 @@ class Copier {
     const own = `where a rule names no job, job="${system}" is meant; --match 'job="…"' says another one`;
     return [...new Set(sentences), ...(restricted ? [own] : [])];
   }
-}
-
-function withoutMatcher(selector: string, { text }: LabelMatcher): string {
-  const [before, after = ''] = selector.split(text);
-  return before + after.replace(/^\s*,/, '');
 }
 
 function written({ labels, points, histograms }: Copied, stale: readonly number[]): WrittenSeries {

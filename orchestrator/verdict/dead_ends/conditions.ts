@@ -7,6 +7,7 @@ import {
   isAbsent,
   isComparison,
   isUnfiltered,
+  labelMatchers,
   operands,
   textOf,
 } from '../../inputs/rules/expression.ts';
@@ -23,6 +24,7 @@ import {
   type Site,
   selectorsIn,
 } from './site.ts';
+import { shapeOf } from './values.ts';
 
 /** A comparison that filters a vector by a number. */
 interface Threshold {
@@ -83,6 +85,33 @@ export async function countOfNothing(site: Site): Promise<Found | undefined> {
   for (const span of isFiltered ? faults : [undefined])
     if ((await probe.results(ended, span)).length > 0) return { ...found, when: 'when none is left, as in this run' };
   return undefined;
+}
+
+/** Whether the part is `part / whole` of one counter, or one minus that. */
+function isShare({ node, text }: Part): boolean {
+  if (node.name !== 'BinaryExpr') return false;
+  const [left, right] = binaryOperands(node).map((side) => ({ node: withoutParentheses(side), text })) as [Part, Part];
+  if (node.getChild('Sub') !== null) return evaluateConstant(left) === 1 && isShare(right);
+  const isScaled = partsIn({ node, text }).some((part) => part.node.name === 'NumberDurationLiteral');
+  if (node.getChild('Div') === null || isScaled || shapeOf(left) !== shapeOf(right)) return false;
+  const [part, whole, ...more] = selectorsIn({ node, text });
+  if (whole === undefined || whole.range === '' || more.length > 0) return false;
+  const [ofPart, ofWhole] = [part!, whole].map((each) => labelMatchers(each.text).map((matcher) => matcher.text));
+  return ofPart!.length > ofWhole!.length && ofWhole!.every((matcher) => ofPart!.includes(matcher));
+}
+
+/** A limit is the team's choice. But a share that has reached 1 can rise no more, so a higher one was meant in percent. */
+export async function shareAboveOne(site: Site): Promise<Found | undefined> {
+  const { node, text, probe } = site;
+  const threshold = isComparison(node) ? thresholdOf(site) : undefined;
+  if (threshold === undefined || threshold.limit < 1 || threshold.holdsFor(1) || threshold.holdsFor(0))
+    return undefined;
+  const { value } = threshold;
+  if (!isShare(resolved({ node: value, text }, site))) return undefined;
+  const share = `(${textOf(value, text)})`;
+  if (!(await probe.hasValue(`${share} > 0.999`)) || (await probe.hasValue(textOf(node, text)))) return undefined;
+  const cause = 'its value is a share of one counter, so at most 1, and it was 1 in this run';
+  return { at: node, cause, mend: [replacing(value, `100 * ${share}`)] };
 }
 
 export async function neverAbsent(site: Site): Promise<Found | undefined> {

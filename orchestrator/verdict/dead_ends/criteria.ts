@@ -10,12 +10,12 @@ import type { CriterionResult, DeadEnd } from '../../model/verdict.ts';
 import { distinguishingLabels } from '../evaluate.ts';
 import { judgedExpression } from '../materialise.ts';
 import { isFrom, Pushes, SDK_INTERVAL_MS } from '../pushes.ts';
-import { hasValueTemplate, ruleFacts } from '../rule_queries.ts';
+import { ruleFacts } from '../rule_queries.ts';
 import { RULES_AT_ONCE, type RuleReader, tolerated } from '../rule_reader.ts';
 import { findDeadEnd } from './find.ts';
 import { SEVERAL_MATCHES } from './joins.ts';
 import { Probe } from './probe.ts';
-import { opened } from './site.ts';
+import { endedByGaps, renewedByValue } from './restarts.ts';
 
 /**
  * @param reader reads in real time
@@ -52,30 +52,13 @@ export async function withDeadEnds(
       const found = await tolerated(async () => {
         checkJudgeable(rule, rules);
         const inExpression = await findDeadEnd(probe, rule.expression.text, { ...around, ...seen });
-        return inExpression ?? (seen.hasFired ? undefined : renewedByValue(probe, rule));
+        if (inExpression !== undefined || seen.hasFired || rule.forMs === 0) return inExpression;
+        return (await renewedByValue(probe, rule)) ?? endedByGaps(probe, rule, result.pending);
       });
       if ('value' in found && found.value !== undefined) return withDeadEnd(result, rule, rules, found.value);
     }
     return result;
   });
-}
-
-/** With `{{ $value }}` in a label, each value is another alert, so one that keeps changing never outlasts `for`. */
-async function renewedByValue(probe: Probe, rule: AlertingRule): Promise<DeadEnd | undefined> {
-  const [label, template = ''] = Object.entries(rule.labels).find(([, text]) => hasValueTemplate(text)) ?? [];
-  if (label === undefined || rule.forMs === 0) return undefined;
-  const { root, text } = rule.expression;
-  // A value that is rounded may stay the same, so only the rule's own results count then.
-  const values = /\{\{-?\s*(\$value|\.Value)\s*-?\}\}/.test(template) ? opened({ node: root, text }) : text;
-  if (!(await probe.hasValue(`changes((${values}\n)[${5 * probe.stepMs}ms:${probe.stepMs}ms]) >= 3`))) return undefined;
-  return {
-    before: `${label}: `,
-    part: template,
-    after: '',
-    when: 'while its value changes',
-    cause: `the label \`${label}\` has the value, so each value is a new alert whose \`for\` starts again`,
-    advice: 'put the value in an annotation',
-  };
 }
 
 /** Returns the function that gives the shortest time between two samples among a selector's series. */

@@ -11,6 +11,7 @@ import { startJudge } from '../../testing/prometheus.ts';
 import { judgedExpression, materialise } from '../materialise.ts';
 import { findDeadEnd } from './find.ts';
 import { Probe } from './probe.ts';
+import { endedByGaps, renewedByValue } from './restarts.ts';
 
 const START = Math.floor(Date.now() / 1000) * 1000 - 3_600_000;
 const SECONDS = 30;
@@ -49,6 +50,9 @@ const SERIES: Readonly<Record<string, (second: number) => number | undefined>> =
   'queue_limit{name="mail"}': always(5),
   'queue_paused{queue="sms"}': always(1),
   maintenance: always(0),
+  'backup_age{job="nightly"}': always(9),
+  looping: (second) => (second % 6 < 3 ? 0 : undefined),
+  flapping: (second) => Number(second % 6 >= 3),
   'worker_busy{worker="a"}': (second) => (second < 20 ? 1 : undefined),
   'worker_busy{worker="b"}': (second) => (second < 20 ? 1 : undefined),
   freeze: always(1),
@@ -150,6 +154,8 @@ test.each([
   ['rate(jobs_failed_total[1m]) > 0', 'jobs_total{result="failed"}'],
   ['sum(mails_failed_total) + sum(payment_errors_total) > 1', '(sum(payment_errors_total) or 0 * '],
   ['sum(call_errors_total{code="200"}) / sum(call_errors_total) < 0.9', 'or 0 * '],
+  ['backup_age{job="api"} > 1', 'backup_age > 1'],
+  ['sum(rate(call_errors_total{code="500"}[1m])) / sum(rate(call_errors_total[1m])) > 5', '100 * ('],
   ['rate(mails_total[15s]) > 0', '[1m]'],
   ['rate(http_requests_total{status="200"}[1m]) / rate(http_requests_total[1m]) < 0.9', 'sum without (status)'],
   [
@@ -194,6 +200,8 @@ test.each([
   'rate(mails_errors_total[1m]) / rate(mails_total[1m]) > 0.01',
   'sum(mails_failed_total) + sum(payment_errors_total) > 1e6',
   'sum(memory_free_bytes) / sum(memory_bytes) < 0.1',
+  'connections{job="api"} > 1',
+  'sum(rate(jobs_total{result="failed"}[1m])) / sum(rate(jobs_total{result="success"}[1m])) > 2',
   'job:errors:rate5m > 0',
   'sum(rate(calls_total{code=~"5.."}[1m])) / sum(rate(calls_total[1m])) > 0.1',
   'rate(calls_total{code=~"5.."}[1m]) / ignoring (code) sum without (code) (rate(calls_total[1m])) > 0.1',
@@ -232,6 +240,21 @@ test.each([
   'increase(mails_failed_total[1m]) > 0',
 ])('%s has no dead end', async (expr) => {
   expect(await find(expr)).toBeUndefined();
+});
+
+test('`for` that starts again is a finding if the series or its label ends, and not if the condition does', async () => {
+  const probe = new Probe({ api: prometheus.api, span });
+  const ruleOf = (expr: string) => ({ expression: readExpression(expr), labels: { now: '{{ $value }}' } }) as never;
+  const pending = [6000, 12_000, 18_000].map((ms) => ({
+    from: START + ms,
+    to: START + ms + 3000,
+    labels: {},
+    peak: 0,
+  }));
+  expect(await endedByGaps(probe, ruleOf('looping == 0'), pending)).toMatchObject({ part: 'looping == 0' });
+  expect(await endedByGaps(probe, ruleOf('flapping == 0'), pending)).toBeUndefined();
+  expect(await renewedByValue(probe, ruleOf('mails_total > 1'))).toMatchObject({ part: '{{ $value }}' });
+  expect(await renewedByValue(probe, ruleOf('up == 0'))).toBeUndefined();
 });
 
 test('a rule that has a value before its threshold costs one query', async () => {

@@ -24,7 +24,14 @@ import type { RecordingRule } from '../../inputs/rules/rule_set.ts';
 import { evaluateConstant, type Part, partsIn, withoutParentheses } from '../../inputs/rules/stretch/parts.ts';
 import type { DeadEnd } from '../../model/verdict.ts';
 import { tolerated } from '../rule_reader.ts';
-import { countOfNothing, defaultFirst, missesFirstFailure, neverAbsent, removesAll } from './conditions.ts';
+import {
+  countOfNothing,
+  defaultFirst,
+  missesFirstFailure,
+  neverAbsent,
+  removesAll,
+  shareAboveOne,
+} from './conditions.ts';
 import { neverMatches } from './joins.ts';
 import { twinsOf } from './names.ts';
 import type { Probe } from './probe.ts';
@@ -58,6 +65,7 @@ const CHECKS: readonly Check[] = [
   meetsItself,
   lacksOutcome,
   countOfNothing,
+  shareAboveOne,
   neverAbsent,
   defaultFirst,
   removesAll,
@@ -84,7 +92,8 @@ export async function findDeadEnd(probe: Probe, expr: string, around: Surroundin
     mended = edited(mended, left.mend);
     left = await search(readExpression(mended));
   }
-  const holds = mended === text ? undefined : await tolerated(() => probe.hasValue(mended));
+  const isStillDead = left !== undefined && left.within === undefined;
+  const holds = mended === text || isStillDead ? undefined : await tolerated(() => probe.hasValue(mended));
   const isMended = holds !== undefined && 'value' in holds;
   const cuts = editsOfRun(text);
   const piece = (from: number, to: number) =>
@@ -101,9 +110,13 @@ export async function findDeadEnd(probe: Probe, expr: string, around: Surroundin
     cause,
     sides,
     advice,
-    mended: isMended ? edited(mended, editsOfRun(mended)).trim() : undefined,
+    mended: isMended ? asWritten(mended) : undefined,
     wouldHold: isMended && left === undefined && within === undefined ? holds.value : undefined,
   };
+}
+
+export function asWritten(expr: string): string {
+  return edited(expr, editsOfRun(expr)).trim();
 }
 
 /** Returns the edits that take out what a run adds to the team's rules, so that a reader finds their own text. */

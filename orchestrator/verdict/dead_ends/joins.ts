@@ -169,7 +169,13 @@ async function matchesSeveral(join: Join): Promise<Found | undefined> {
     /grouping labels must ensure/.test(error) && /group_right/i.test(text.slice(join.at.from, join.at.to));
   const side = error.includes('on the right hand-side') || isGrouped ? 'right' : 'left';
   if (seen === undefined && !isUnfiltered(join[side].node, text)) return undefined;
-  const mends = [...regrouped(join, join.compared), ...regrouped(join, sharedLabels(join))];
+  const summed = `sum by ${labelList(join.compared)} (${textOf(join.left.node, text)})`;
+  const isShare = side === 'left' && node.getChild('Div') !== null && /rate|increase/.test(summed);
+  const mends = [
+    ...(isShare ? [[replacing(join.left.node, summed)]] : []),
+    ...regrouped(join, join.compared),
+    ...regrouped(join, sharedLabels(join)),
+  ];
   const one = `topk by ${labelList(join.compared)} (1, ${textOf(join[side].node, text)})`;
   return {
     at: join.at,

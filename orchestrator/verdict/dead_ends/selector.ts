@@ -11,7 +11,7 @@ import { meets } from '../../inputs/rules/matching.ts';
 import { isAboutErrors } from '../error_series.ts';
 import { matcherOf, type Unmet, whyUnmet } from './matchers.ts';
 import { differInUnit, nearestName, twinsOf, twinsWithoutWord } from './names.ts';
-import { type Labels, labelNames, type Probe, valuesOf } from './probe.ts';
+import { type Labels, labelNames, type Probe, valuesOf, valuesText } from './probe.ts';
 
 export interface NoSeries extends Unmet {
   /** A whole clause, such as "there is no metric `a`; the nearest name is `b`". */
@@ -38,6 +38,8 @@ export async function whyNoSeries(probe: Probe, selector: string): Promise<NoSer
   if (ofMetric.length === 0) return whyNoMetric(probe, name, selector);
   // Two programs may export one name with different labels.
   const ofTargets = ofMetric.filter((labels) => isOfTarget(labels, matchers));
+  const replaced = ofTargets.length === 0 ? await whyJobReplaced(probe, name, selector, ofMetric) : undefined;
+  if (replaced !== undefined) return replaced;
   const series = ofTargets.length > 0 ? ofTargets : ofMetric;
   const unmet = matchers
     .filter((matcher) => !series.some((labels) => meets(labels, matcher)))
@@ -62,6 +64,31 @@ function choosesTarget({ label }: LabelMatcher): boolean {
 
 function isOfTarget(labels: Labels, matchers: readonly LabelMatcher[]): boolean {
   return matchers.filter(choosesTarget).every((matcher) => meets(labels, matcher));
+}
+
+/** With `honor_labels`, as for a Pushgateway, series keep a job of their own in place of their target's. */
+async function whyJobReplaced(
+  probe: Probe,
+  name: string,
+  selector: string,
+  series: readonly Labels[],
+): Promise<NoSeries | undefined> {
+  const matcher = labelMatchers(selector).find(({ label }) => label === 'job');
+  if (matcher === undefined || name.includes(':')) return undefined;
+  const targets = await probe.series('up');
+  const chosen = targets.filter((labels) => meets(labels, matcher));
+  const isReplaced = ({ job, instance }: Labels) =>
+    targets.every((target) => target.job !== job) &&
+    chosen.some((target) => (instance ?? target.instance) === target.instance);
+  if (!series.every(isReplaced)) return undefined;
+  const jobs = valuesText(valuesOf('job', series));
+  const text = `no \`${name}\` has \`${matcher.text}\`: that target's series keep a \`job\` of their own, ${jobs}`;
+  return { kind: 'mistake', text, matcher, mended: withoutMatcher(selector, matcher) };
+}
+
+export function withoutMatcher(selector: string, { text }: LabelMatcher): string {
+  const [before, after = ''] = selector.split(text);
+  return (before + after.replace(/^\s*,\s*/, '')).replace(/\{\s*\}$/, '');
 }
 
 function whyNotTogether(name: string, selector: string, matchers: readonly LabelMatcher[]): NoSeries {

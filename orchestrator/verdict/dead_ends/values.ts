@@ -97,6 +97,7 @@ export async function meetsItself(site: Site): Promise<Found | undefined> {
   if (threshold === undefined || !(isRatio || node.getChild('Sub') !== null) || !isJoin(site)) return undefined;
   const sides = binaryOperands(node).map((side) => ({ node: side, text }));
   if (shapeOf(sides[0]!) !== shapeOf(sides[1]!) || selectorsIn(site).length !== 2) return undefined;
+  if (new Set(selectorsIn(site).map(({ name }) => name)).size > 1) return undefined;
   const [one, other] = selectorsIn(site).map((selector) => labelMatchers(selector.text));
   const all = [...one!, ...other!];
   const differing = all.filter((matcher) => all.filter((each) => each.text === matcher.text).length === 1);
@@ -144,10 +145,15 @@ function isOfTarget(label: string): boolean {
   return label === 'job' || label === 'instance';
 }
 
-/** The calls, metrics, ranges and offsets of a part. */
-function shapeOf(part: Part): string {
+/** The calls, metrics, ranges and offsets of a part. The buckets of a histogram are parts of its count. */
+export function shapeOf(part: Part): string {
   const calls = partsIn(part).map(({ node, text }) => calledFunction(node, text) + aggregationOf(node, text));
-  const read = selectorsIn(part).map(({ name, range, offset, reachMs }) => [name, range, offset, reachMs]);
+  const read = selectorsIn(part).map(({ name, range, offset, reachMs }) => [
+    name?.replace(/_bucket$/, '_count'),
+    range,
+    offset,
+    reachMs,
+  ]);
   return JSON.stringify([calls.filter(Boolean), read]);
 }
 

@@ -1,0 +1,59 @@
+/** Finds the rules whose `for` starts again and again although their condition does not end. */
+
+import { groupBy } from '../../../basics/group_by.ts';
+import type { AlertingRule } from '../../inputs/rules/rule_set.ts';
+import type { DeadEnd, Interval } from '../../model/verdict.ts';
+import { keyOf, labelsAgree } from '../../programs/prometheus/pieces.ts';
+import { hasValueTemplate } from '../rule_queries.ts';
+import { asWritten } from './find.ts';
+import type { Probe } from './probe.ts';
+import { numbersOf, opened } from './site.ts';
+
+/** Fewer starts may be the blips that `for` is meant to swallow. */
+const STARTS_MIN = 3;
+
+/** With `{{ $value }}` in a label, each value is another alert, so one that keeps changing never outlasts `for`. */
+export async function renewedByValue(probe: Probe, rule: AlertingRule): Promise<DeadEnd | undefined> {
+  const [label, template = ''] = Object.entries(rule.labels).find(([, text]) => hasValueTemplate(text)) ?? [];
+  if (label === undefined) return undefined;
+  const { root, text } = rule.expression;
+  // A value that is rounded may stay the same, so only the rule's own results count then.
+  const values = /\{\{-?\s*(\$value|\.Value)\s*-?\}\}/.test(template) ? opened({ node: root, text }) : text;
+  if (!(await probe.hasValue(`changes((${values}\n)[${5 * probe.stepMs}ms:${probe.stepMs}ms]) >= ${STARTS_MIN}`)))
+    return undefined;
+  return {
+    before: `${label}: `,
+    part: template,
+    after: '',
+    when: 'while its value changes',
+    cause: `the label \`${label}\` has the value, so each value is a new alert whose \`for\` starts again`,
+    advice: 'put the value in an annotation',
+  };
+}
+
+/** In a crash loop each failed scrape ends the series, and with it the time that the alert has been pending. */
+export async function endedByGaps(
+  probe: Probe,
+  rule: AlertingRule,
+  pending: readonly Interval[],
+): Promise<DeadEnd | undefined> {
+  const { root, text } = rule.expression;
+  const healthy = `${numbersOf(opened({ node: root, text }))} unless (${text}\n)`;
+  for (const spells of groupBy(pending, ({ labels }) => keyOf(labels)).values()) {
+    const last = spells.slice(-STARTS_MIN);
+    // Rules of one name may be pending at the same time.
+    if (last.length < STARTS_MIN || last.some(({ from }, i) => i > 0 && from < last[i - 1]!.to)) continue;
+    const span = { from: last[0]!.from, to: last.at(-1)!.from };
+    const isOwn = (labels: Interval['labels']) => labelsAgree(labels, last[0]!.labels);
+    if (!(await probe.results(text, span)).some(isOwn) || (await probe.results(healthy, span)).some(isOwn)) continue;
+    return {
+      before: '',
+      part: asWritten(text),
+      after: '',
+      when: 'while its series come and go',
+      cause: `it was pending ${spells.length} times, and \`for\` started again because the series ended, not the condition`,
+      advice: 'bridge the gaps with `last_over_time`',
+    };
+  }
+  return undefined;
+}
