@@ -127,7 +127,7 @@ test.each([
   ['connections > 5 and on (instance) freeze', '"instance", "(.*):[0-9]+")'],
   ['sum(queue_length) * on (job) freeze > 1', 'sum by (job) (queue_length)'],
   ['sum by (instance) (queue_length) / freeze > 1', 'sum by (instance, job)'],
-  ['rate(mails_total[1m]) / on (job) freeze > 1', 'on (job) group_left () freeze'],
+  ['rate(mails_total[1m]) / on (job) freeze > 1', 'sum by (job) (rate(mails_total[1m])) /'],
   ['queue_length * on (job) group_left (version) build_info > 1', 'topk by (job) (1, build_info)'],
   ['histogram_quantile(0.9, sum by (job) (rate(latency_seconds_bucket[1m]))) > 1', 'sum by (job, le)'],
   ['histogram_quantile(0.9, sum(rate(latency_seconds_count[1m]))) > 1', 'sum by (le) (rate(latency_seconds_bucket'],

@@ -179,7 +179,7 @@ async function matchesSeveral(join: Join): Promise<Found | undefined> {
   const one = `topk by ${labelList(join.compared)} (1, ${textOf(join[side].node, text)})`;
   return {
     at: join.at,
-    cause: `Prometheus refuses \`${textOf(operatorOf(node), text)}\`, since several series on the ${side} match the same one on the other side`,
+    cause: `Prometheus refuses \`${textOf(operatorOf(node), text)}\`, since several series on the ${side} match the same one on the other side (${error.includes('many-to-many') ? 'many-to-many' : 'many-to-one'})`,
     sides: sidesOf(join),
     mend: await firstWorking(site, [...mends, [replacing(join[side].node, one)]]),
   };

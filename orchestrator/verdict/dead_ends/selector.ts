@@ -77,8 +77,9 @@ async function whyJobReplaced(
   if (matcher === undefined || name.includes(':')) return undefined;
   const targets = await probe.series('up');
   const chosen = targets.filter((labels) => meets(labels, matcher));
+  const sources = [...targets, ...(await probe.series('target_info'))];
   const isReplaced = ({ job, instance }: Labels) =>
-    targets.every((target) => target.job !== job) &&
+    sources.every((source) => source.job !== job) &&
     chosen.some((target) => (instance ?? target.instance) === target.instance);
   if (!series.every(isReplaced)) return undefined;
   const jobs = valuesText(valuesOf('job', series));
