@@ -97,7 +97,7 @@ const SILENT = {
   ProbeFailed: 'probe_success{instance="http://api:3000/health"} != 1',
   NotFoundByDocker: 'up{job="docker", container="shop-exporter-1"} != 1',
   PushLost: 'count(jobs_queued) != 2',
-  NumberAttached: 'count(up{node=~"[0-9]+"} or up{job="any", instance="api:3000"}) != 1',
+  NumberAttached: 'count(up{node!~"[0-9]+"}) + count(up{job="any", instance="api:3000"}) != 7',
 };
 const OTHER = {
   ReplicaGone: 'count(up{job="shop"}) < 2',
