@@ -49,7 +49,7 @@ import { MetricsServer } from './metrics_server.ts';
 import { findChanges, readOwnRules } from './prometheus/changes.ts';
 import { drainCopy, endCopy } from './prometheus/copy_end.ts';
 import { writePrometheusFiles, writeTargets } from './prometheus/files.ts';
-import { configureReceivers, receiverFeatures } from './prometheus/receivers.ts';
+import { configureReceivers, keepOwnSeriesPlain, receiverFeatures } from './prometheus/receivers.ts';
 import { RemoteCopy } from './prometheus/remote_copy.ts';
 import { rewriterOf } from './prometheus/run_rules.ts';
 import { delayRules, slowPages, targetsOfRun, unboundedSeries, untilScraped } from './prometheus/scrape.ts';
@@ -241,10 +241,12 @@ class LiveRun {
     this.#ownRules = await readOwnRules(home, manifest.files.rules);
     const files = ruleFilesOfRun(root, home, manifest.files.rules, scenario);
     const addTeamJobs = await this.#startTeamScrapes();
+    const features = receiverFeatures(this.experiment.cluster.scrapedContainers?.layout.scrapeSources.file?.container);
     const change = (document: Document) => {
       addTeamJobs?.(document);
       delayRules(document, manifest.metrics);
       configureReceivers(document, manifest, home);
+      keepOwnSeriesPlain(document, features);
       scrapeWithCredentials(document, manifest, path);
       this.#copy?.configure(document);
       this.#rehearsal?.configure(document);
@@ -260,7 +262,7 @@ class LiveRun {
       logFile: join(path, RUN_FILES.logs, 'prometheus.log'),
       mode: 'run',
       port,
-      features: receiverFeatures(this.experiment.cluster.scrapedContainers?.layout.scrapeSources.file?.container),
+      features,
       signal,
       environment: { ...this.#registry.environment(), ...trustForGo(process.env, () => path) },
       onProcess: (pid) => this.#registry.add('prometheus', pid),

@@ -49,6 +49,7 @@ export class Pushes {
   constructor(context: RunContext) {
     const { OTEL_EXPORTER_OTLP_ENDPOINT: all, OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: traces } = process.env;
     this.#context = context;
+    this.#intervalAtHomeMs = context.journal.record.pushed?.intervalAtHomeMs;
     // With these variables, Gameday's own systems send their spans to the user's collector.
     this.#isTraced = Boolean(context.options.traceShare) && (this.#isUsers || !(all || traces));
   }
@@ -119,7 +120,8 @@ export class Pushes {
   /** @throws TELEMETRY_MISSING if the nodes have no pages, and have had time enough to push */
   assertMetrics(waitedMs = PUSH_WAIT_MS): void {
     if (this.#unscraped === undefined || this.#sources.size > 0 || waitedMs < PUSH_WAIT_MS) return;
-    throw new GamedayError('TELEMETRY_MISSING', `nothing was pushed, and ${this.#unscraped}`, { hint: BOTH_WAYS });
+    const lack = this.#refused.length > 0 ? 'all pushes were refused' : 'nothing was pushed';
+    throw new GamedayError('TELEMETRY_MISSING', `${lack}, and ${this.#unscraped}`, { hint: BOTH_WAYS });
   }
 
   /** Waits until each sender that still pushes has delivered a sample from after `at`, and until the rules have seen it. */
@@ -148,14 +150,19 @@ export class Pushes {
     // The look only adds warnings, so its errors are ignored.
     if (this.#sources.size > 0 && !options.signal.aborted)
       await this.#lookForLosses(prometheus!).catch(() => undefined);
-    const sources = [...this.#sources.values()].map(({ job, instance, lateMs }) => ({ job, instance, lateMs }));
-    if (sources.length > 0) journal.update({ pushed: { sources, intervalAtHomeMs: this.#shortenedFromMs } });
+    this.#record();
     if (this.#refused.length > 0)
       journal.update({ changes: [...(journal.record.changes ?? []), ...this.#refused.map((text) => ({ text }))] });
   }
 
   async stop(): Promise<void> {
     await this.#intake?.stop();
+  }
+
+  #record(): void {
+    const sources = [...this.#sources.values()].map(({ job, instance, lateMs }) => ({ job, instance, lateMs }));
+    if (sources.length > 0)
+      this.#context.journal.update({ pushed: { sources, intervalAtHomeMs: this.#shortenedFromMs } });
   }
 
   async #lookForLosses({ url, api }: Prometheus): Promise<void> {
@@ -168,6 +175,8 @@ export class Pushes {
   #note(report: Report): void {
     if ('batches' in report) {
       for (const batch of report.batches) this.#hear(batch, report.arrivedAt);
+      // A run that is killed is judged by what its record has.
+      if (this.#context.journal.record.pushed === undefined) this.#record();
       const fromMs = this.#shortenedFromMs;
       if (fromMs !== undefined)
         this.#say(

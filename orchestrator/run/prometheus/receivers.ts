@@ -27,6 +27,14 @@ export function configureReceivers(configuration: Document, { files, compose }: 
   if (ms(window) > ms(configuration.getIn(WINDOW))) configuration.setIn(WINDOW, window);
 }
 
+/** With `type-and-unit-labels`, Gameday's own rules would find no match between series of different types. */
+export function keepOwnSeriesPlain(configuration: Document, features: readonly string[]): void {
+  if (!features.includes('type-and-unit-labels')) return;
+  const path = ['scrape_configs', 0, 'metric_relabel_configs'];
+  const steps = configuration.toJS().scrape_configs[0].metric_relabel_configs;
+  configuration.setIn(path, [...steps, { action: 'labeldrop', regex: '__(type|unit)__' }]);
+}
+
 /** Without a Prometheus whose flags are known, deltas are summed up: the team's backend may well take them. */
 export function receiverFeatures(container: PrometheusContainer | undefined): string[] {
   if (container?.service === undefined) return ['otlp-deltatocumulative'];

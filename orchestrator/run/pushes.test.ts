@@ -1,0 +1,43 @@
+import { expect, test } from '@jest/globals';
+import { until } from '../../basics/until.ts';
+import type { RunEvent } from '../context/events.ts';
+import type { RunContext } from '../context/run_context.ts';
+import { GamedayError } from '../model/error.ts';
+import { Pushes } from './pushes.ts';
+
+const NO_PAGES = new GamedayError('TELEMETRY_MISSING', 'node 0: 404');
+
+function pushesOf(manifestFile: string | undefined) {
+  const record: Record<string, unknown> = { manifestFile };
+  const events: RunEvent[] = [];
+  const loaded = { manifest: { files: { rules: [] } } };
+  const options = { traceShare: 0, loaded, signal: new AbortController().signal, emit: events.push.bind(events) };
+  const journal = { record, update: (fields: object) => Object.assign(record, fields) };
+  return { pushes: new Pushes({ options, journal } as unknown as RunContext), record, events };
+}
+
+test('nodes without pages get their time to push, and then the advice names both ways', () => {
+  const { pushes } = pushesOf('system.ts');
+  pushes.assertMetrics();
+  pushes.takePlaceOfScrapes(NO_PAGES);
+  pushes.assertMetrics(61_000);
+  const details = { hint: expect.stringMatching(/metrics\.path.*OTEL_EXPORTER_OTLP_ENDPOINT/) };
+  expect(() => pushes.assertMetrics()).toThrow(expect.objectContaining({ code: 'TELEMETRY_MISSING', details }));
+  expect(() => pushesOf(undefined).pushes.takePlaceOfScrapes(NO_PAGES)).toThrow(NO_PAGES);
+});
+
+test('a user has an intake without traces, too, and what it refuses is said and recorded', async () => {
+  const { pushes, record, events } = pushesOf('system.ts');
+  await pushes.start(undefined);
+  try {
+    pushes.clusterOptions().onShortened!(60_000);
+    await fetch(`${pushes.url}/v1/metrics`, { method: 'POST', body: 'up 1' });
+    await until(() => events.length > 0);
+    await pushes.finish(undefined);
+  } finally {
+    await pushes.stop();
+  }
+  const text = expect.stringContaining('some pushed metrics are not stored: OTLP has to be protobuf or JSON');
+  expect(events).toEqual([{ type: 'warning', message: text }]);
+  expect(record).toEqual({ manifestFile: 'system.ts', changes: [{ text }] });
+});
