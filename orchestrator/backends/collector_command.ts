@@ -5,7 +5,7 @@ import { type CollectorLeading, leadCollector } from '../inputs/telemetry/collec
 import { collectorSources, readCollector, type Surroundings } from '../inputs/telemetry/collector_sources.ts';
 import type { LedVariables } from '../inputs/telemetry/variables.ts';
 
-const VARIABLE = 'GAMEDAY_COLLECTOR_CONFIGURATION';
+const VARIABLE = 'COLLECTOR_CONFIGURATION_OF_RUN';
 const FLAG = `--config=env:${VARIABLE}`;
 
 export interface LedCommand extends LedVariables {
