@@ -65,16 +65,28 @@ async function whyRefused(answer: Answer, scope: Scope, probe: Probe): Promise<C
 async function whyUnselected(selector: Selector, written: string, scope: Scope, probe: Probe) {
   const found = await whyNoSeries(probe, selector.text);
   if (found === undefined) return undefined;
-  const { matcher } = found;
-  const lack = matcher === undefined && found.kind !== 'mistake' && lackOf(selector, await probe.names());
-  if (lack) return { ...onlyEmpty(lack), isOfRun: true };
-  const matchers = [...written.matchAll(/\b(\w+)\s*(?:=~?|![=~])\s*["']([^"']*)/g)];
-  const value = matchers.find(([, label]) => label === matcher?.label)?.[2] ?? '';
-  return { ...((await ofVariables(value, scope, probe)) ?? causeOf(found, selector)), isOfRun: false };
+  const blame = (labels: readonly string[]) => {
+    const matchers = [...written.matchAll(/\b(\w+)\s*(?:=~?|![=~])\s*["']([^"']*)/g)];
+    const values = matchers.flatMap(([, label, value]) => (labels.includes(label!) ? value : []));
+    return ofVariables(values.join(' '), scope, probe);
+  };
+  const { matcher, kind } = found;
+  if (matcher !== undefined) return { ...((await blame([matcher.label])) ?? causeOf(found, selector)), isOfRun: false };
+  if (kind === 'mistake' || selector.name === null) return { ...causeOf(found, selector), isOfRun: false };
+  // Without a target, the metric's new name has no series either.
+  const ofTarget = await blame(['job', 'instance']);
+  const ofName = ofTarget && (await whyNoSeries(probe, `{__name__=${JSON.stringify(selector.name)}}`));
+  if (ofName?.kind === 'mistake') return { ...dead(ofName.text), isOfRun: false };
+  const names = await probe.names();
+  const lack = lackOfProgram(selector, names);
+  if (lack !== undefined) return { ...onlyEmpty(lack), isOfRun: true };
+  const cause = ofTarget?.isDead ? ofTarget : (lackOfPart(selector.name, names) ?? causeOf(found, selector));
+  return { ...cause, isOfRun: false };
 }
 
 function causeOf({ kind, text, matcher, meant }: NoSeries, { name }: Selector): Cause {
-  if (kind === 'no errors') return onlyEmpty(`its series may come with the first failure: ${text}`);
+  if (kind === 'no errors')
+    return onlyEmpty(`its series may come with the first failure: ${text.replace(/; the nearest name .*/, '')}`);
   if (kind === 'mistake') return dead(meant === undefined ? text : `${text}; try \`${meant.text}\``);
   if (matcher === undefined && OF_THE_MACHINE.test(name ?? ''))
     return onlyEmpty(`there is no metric \`${name}\` on this machine`);
@@ -82,17 +94,20 @@ function causeOf({ kind, text, matcher, meant }: NoSeries, { name }: Selector): 
   return matcher !== undefined || name === null || name.includes(':') ? onlyEmpty(text) : dead(text);
 }
 
-/** Names the program, or the part of an exporter, of which the run has no metric at all. */
-function lackOf(selector: Selector, names: readonly string[]): string | undefined {
-  const [program = '', part, ...rest] = (selector.name ?? ':').split('_');
-  if (selector.name?.includes(':') !== false || part === undefined) return undefined;
-  const count = (prefix: string) => names.filter((name) => name.startsWith(prefix)).length;
-  const ofProgram = count(`${program}_`);
-  if (ofProgram === 0) return lackingProgram(selector) ?? `the run has no metric that begins with \`${program}_\``;
-  const lacksPart = ofProgram >= EXPORTER_METRICS_MIN && rest.length > 0 && count(`${program}_${part}_`) === 0;
-  return lacksPart
-    ? `the run has \`${program}_\` metrics, and none that begins with \`${program}_${part}_\``
-    : undefined;
+/** Names the program of which the run has no metric at all. */
+function lackOfProgram(selector: Selector, names: readonly string[]): string | undefined {
+  const [, prefix] = /^([^_:]+_)[^:]*$/.exec(selector.name ?? '') ?? [];
+  if (prefix === undefined || names.some((name) => name.startsWith(prefix))) return undefined;
+  return lackingProgram(selector) ?? `the run has no metric that begins with \`${prefix}\``;
+}
+
+/** Names the part of an exporter of which the run has no metric at all. */
+function lackOfPart(metric: string, names: readonly string[]): Cause | undefined {
+  const [, part, program = ''] = /^(([^_:]+_)[^_:]+_)[^:]*$/.exec(metric) ?? [];
+  const ofProgram = names.filter((name) => name.startsWith(program));
+  if (part === undefined || ofProgram.length < EXPORTER_METRICS_MIN) return undefined;
+  if (ofProgram.some((name) => name.startsWith(part))) return undefined;
+  return onlyEmpty(`the run has \`${program}\` metrics, and none that begins with \`${part}\``);
 }
 
 /** Blames a variable in the text that is not defined, or has no values. */
@@ -100,26 +115,21 @@ async function ofVariables(text: string, scope: Scope, probe: Probe): Promise<Ca
   const names = variablesIn(text).filter((name) => /^[a-z]/i.test(name));
   const missing = names.find((name) => !scope.selections.has(name));
   if (missing !== undefined) return dead(`the dashboard has no variable \`$${missing}\``);
-  let selection = withoutValues(text, scope);
-  // The first of a chain leaves all others without values.
-  for (let link = 0; selection !== undefined && link < scope.selections.size; link++)
-    selection = withoutValues(selection.variable.query, scope) ?? selection;
+  const selection = names.map((name) => scope.selections.get(name)!).find(({ options }) => options.length === 0);
   if (selection === undefined) return undefined;
-  const { isDead, reason } = await whyNoOptions(selection, scope, probe);
+  // Its query may have another variable without values. In a circle, this one is not blamed again.
+  const cleared = { ...selection, options: [{ text: '', value: '' }] };
+  const selections = new Map(scope.selections).set(selection.variable.name, cleared);
+  const { isDead, reason } = await whyNoOptions(selection, { ...scope, selections }, probe);
+  if (reason.startsWith('the variable')) return { isDead, reason };
   return { isDead, reason: `the variable \`$${selection.variable.name}\` has no values: ${reason}` };
-}
-
-function withoutValues(text: string, { selections }: Scope): Selection | undefined {
-  return variablesIn(text)
-    .map((name) => selections.get(name))
-    .find((each) => each?.options.length === 0);
 }
 
 async function whyNoOptions({ variable, query, error }: Selection, scope: Scope, probe: Probe): Promise<Cause> {
   if (error !== undefined) return dead(error);
   if (query === undefined) return onlyEmpty('they do not come from Prometheus');
   for (const selector of selectorsOf(parseExpression(query)).filter(({ name }) => name !== null)) {
-    const cause = await whyUnselected(selector, '', scope, probe);
+    const cause = await whyUnselected(selector, variable.query, scope, probe);
     if (cause !== undefined) return cause;
   }
   if (variable.regex !== '') return onlyEmpty(`nothing in this run matches \`${variable.regex}\``);

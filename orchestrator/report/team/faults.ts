@@ -130,15 +130,17 @@ async function viewFault(
       options.some(({ value }) => instances.includes(value)),
     );
     const scope = isOffered.length > 0 ? await chooseScope(model, source, instances) : usual;
-    const changed = [...scope.selections].filter(
-      ([name, each]) => choicesText([each]) !== choicesText([usual.selections.get(name)!]),
+    const partial = [...scope.selections.values()].filter(
+      ({ variable, options, chosen }) => variable.type === 'query' && chosen.length < options.length,
     );
-    if (changed.length > 0) notes.push(`${model.title} is shown with ${choicesText(changed.map(([, each]) => each))}.`);
+    if (partial.length > 0) notes.push(`${model.title} is shown only for ${choicesText(partial)}.`);
     const panels = placedRows(model, scope).flatMap((row) => row.panels);
     const found = await mapConcurrently(panels, QUERIES_AT_ONCE, (panel) => comparePanel(panel, places, source));
     compared.push(...found.flatMap((each) => (each ? { ...each, dashboard: model.title } : [])));
   }
   const moved = compared.filter(({ weight }) => weight > 0).sort((one, other) => other.weight - one.weight);
+  const gaps = moved.filter(({ text }) => text.endsWith(' vanished')).length;
+  if (gaps > CHARTS_MAX) notes.unshift(`In ${gaps} of them a series vanished, as when its target does not answer.`);
   if (compared.some(({ isSharpened }) => isSharpened))
     notes.push(`Ranges are shortened for this, to ${formatDuration(sharpRangeMs(window))} where the samples allow it.`);
   return {

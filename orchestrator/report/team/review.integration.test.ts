@@ -102,12 +102,16 @@ test('a variable takes the first job that has the metrics, and a panel is repeat
 
 test('dead panels have their reason, and those that are only empty in this run are apart', async () => {
   const { review: found } = await review(
-    [{ name: 'gone', ...queried('label_values(shop_uptime, job)') }],
-    panel('Renamed', 'rate(shop_request_total[5m])'),
+    [
+      { name: 'gone', ...queried('label_values(shop_uptime{cluster="$cluster"}, job)') },
+      { name: 'cluster', ...queried('label_values(up, cluster)') },
+      { name: 'host', ...queried('label_values(up{job="$gone"}, instance)') },
+    ],
+    panel('Renamed', 'rate(shop_request_total{job="$gone"}[5m])'),
     panel('Label', 'shop_requests_total{status="200"}', 'up'),
     panel('Sides', 'shop_queue_length / shop_queue_capacity'),
     panel('Broken', 'rate(up)'),
-    panel('No values', 'up{job="$gone"}'),
+    panel('No values', 'up{instance="$host"}'),
     panel('Undefined', 'up{job="$other"}'),
     panel('Hidden', 'sum(shop_queue_lenght) or vector(0)'),
     panel('Errors', 'rate(shop_requests_total{code=~"5.."}[5m])'),
@@ -144,7 +148,7 @@ test('a fault of seconds moves a rate of minutes, and a dashboard of one instanc
     'Rate: its line fell from 10 to 0',
     'Up: its line fell from 1 to 0',
   ]);
-  expect(fault!.notes[0]).toBe('Shop is shown with host = 10.0.0.2:80.');
+  expect(fault!.notes[0]).toBe('Shop is shown only for host = 10.0.0.2:80.');
 });
 
 test('the reports keep titles as text, and go on after a broken dashboard', async () => {

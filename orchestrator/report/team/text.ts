@@ -8,8 +8,12 @@ export const DEAD_TITLE = 'Dead panels';
 export const MOVED_TITLE = 'Your panels during the faults';
 const REASONS_IN_BRIEF = 5;
 
+function keyOf({ dashboard, panel }: PanelName): string {
+  return `${dashboard}\n${panel}`;
+}
+
 function nameOf({ panel, isPartial }: EmptyPanel): string {
-  return `"${panel}"${isPartial ? ' (one of its queries)' : ''}`;
+  return `"${panel}"${isPartial ? ' (in part)' : ''}`;
 }
 
 /** Returns an entry for each dashboard and reason, which names up to `namesMax` panels. */
@@ -22,7 +26,7 @@ export function byReason(panels: readonly EmptyPanel[], namesMax: number): { nam
 }
 
 export function panelCount(panels: readonly PanelName[]): string {
-  return counted(new Set(panels.map(({ dashboard, panel }) => `${dashboard}\n${panel}`)).size, 'panel');
+  return counted(new Set(panels.map(keyOf)).size, 'panel');
 }
 
 export function onlyEmptyTitle({ empty }: DashboardRemarks): string {
@@ -40,11 +44,11 @@ export function movedSentence({ compared, moved, notes }: FaultMovements): strin
 export function dashboardLines(remarks: DashboardRemarks | undefined): string[] {
   if (remarks === undefined) return [];
   const { dead, empty, problems } = remarks;
-  const all = byReason(dead, 2).map(({ names, reason }) => `dead panel in ${names}: ${reason}`);
-  const more = all.length - REASONS_IN_BRIEF;
+  const firsts = [...groupBy(dead, keyOf).values()].map(([first]) => first!);
+  const all = byReason(firsts, 2).map(({ names, reason }) => `dead panel in ${names}: ${reason}`);
   return [
     ...all.slice(0, REASONS_IN_BRIEF),
-    ...(more > 0 ? [`and ${grouped(more)} more in the report`] : []),
+    ...(all.length > REASONS_IN_BRIEF ? [`${panelCount(dead)} are dead in all: see the report`] : []),
     ...(empty.length > 0 ? [`${onlyEmptyTitle(remarks)}: see the report`] : []),
     ...problems.slice(0, REASONS_IN_BRIEF),
   ];
