@@ -4,7 +4,7 @@ import type { SyntaxNode } from '@lezer/common';
 import { listText } from '../../../basics/list_text.ts';
 import { binaryOperands, type Edit, isComparison, isUnfiltered, textOf } from '../../inputs/rules/expression.ts';
 import { isScalar } from '../../inputs/rules/required_series.ts';
-import { partsIn } from '../../inputs/rules/stretch/parts.ts';
+import { partsIn, withoutParentheses } from '../../inputs/rules/stretch/parts.ts';
 import { errorSelector } from '../error_series.ts';
 import { tolerated } from '../rule_reader.ts';
 import { type Labels, labelNames, valuesOf, valuesText } from './probe.ts';
@@ -214,11 +214,15 @@ function mendsOf(join: Join): Edit[][] {
     labels.length === 0 ? [] : keepingLabels({ node: side, text }, labels);
   const kept = [...keeping(left, ofRight), ...keeping(right, ofLeft)];
   const isRate = ({ node: side }: Side) => /\b(rate|irate|increase)\b/.test(textOf(side, text));
-  const summing = (side: Side, labels: readonly string[]) =>
-    labels.length === 0 || !isRate(side) ? [] : around(side, (inner) => `sum without ${labelList(labels)} (${inner})`);
+  const summing = (side: Side, labels: readonly string[]) => {
+    if (labels.length === 0 || !isRate(side)) return [];
+    const inner = withoutParentheses(side.node);
+    const value = isComparison(inner) ? binaryOperands(inner)[0] : side.node;
+    return replacing(value, `sum without ${labelList(labels)} (${textOf(value, text)})`);
+  };
   const apart = compared.filter((label) => !sharesValue(label, join));
   const isOn = node.getChild('MatchingModifierClause')?.getChild('On') != null;
-  const canSum = !isOn && node.getChild('And') === null && !apart.includes('instance');
+  const canSum = !isOn && !apart.includes('instance');
   const summed = [
     summing(
       left,

@@ -109,7 +109,9 @@ function withOtherValue(metric: string, matcher: LabelMatcher, values: readonly 
     value.replaceAll(/(?<![.\])])[*%]/g, '.*'),
     value.replaceAll(/\s*[,|]\s*/g, '|'),
     ...(isOutcome ? otherNotations(metric, value, values) : []),
-    ...(operator === '=~' && !isOutcome ? [`(${value})[^a-zA-Z0-9].*`, `.*[^a-zA-Z0-9](${value})`] : []),
+    ...(operator === '=~' && !isOutcome && !/[[\\+]/.test(value)
+      ? [`(${value})[^a-zA-Z0-9].*`, `.*[^a-zA-Z0-9](${value})`]
+      : []),
   ];
   const fitting = patterns.map(asPattern).find((each) => fits(each, values));
   if (fitting?.value.includes('[^a-zA-Z0-9]')) return asPattern(`.*(${value}).*`);

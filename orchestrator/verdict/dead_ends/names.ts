@@ -13,6 +13,9 @@ const FILLER = /^(total|count|bucket|sum|bytes?|ratio|percent|server|debugging)$
 /** Libraries name the one metric of HTTP requests with any of these. */
 const HTTP_FILLER = /^(requests?|duration|latency)$/;
 
+/** Published programs and exporters have one of these after their prefix. */
+const OF_EXPORTERS = ['build_info', 'exporter_build_info', 'server_version', 'up'];
+
 /** A prefix is the namespace of a program if so many metrics have it. */
 const NAMESPACE_METRICS_MIN = 3;
 
@@ -75,8 +78,12 @@ export function differInUnit(one: string, other: string): boolean {
 /** Returns the names that are the given one in another spelling, the nearest first. */
 export function twinsOf(name: string, names: readonly string[]): string[] {
   const wanted = readName(name);
+  // `prometheus_http_requests_total` is not the `http_requests_total` of the team's service.
+  const isOfExporter = (word: string) => OF_EXPORTERS.some((ending) => names.includes(`${word}_${ending}`));
   const isNamespace = (word: string) =>
-    !isFailureWord(word) && names.filter((each) => each.startsWith(`${word}_`)).length >= NAMESPACE_METRICS_MIN;
+    !isFailureWord(word) &&
+    !isOfExporter(word) &&
+    names.filter((each) => each.startsWith(`${word}_`)).length >= NAMESPACE_METRICS_MIN;
   const isTwin = ({ text, words, part, unit }: Name): boolean => {
     // Only a rule gives a name with colons, so that it cannot come later as a counter does.
     if (name.includes(':') && text.includes(':') && distance(name, text) <= 2) return true;
