@@ -87,6 +87,10 @@ export const PROMISES: readonly ReadmePromise[] = [
     quotes: ['leads to a found loss and a pass'],
     guards: long('docs/guides/tutorials', 'your-own-system.md'),
   },
+  {
+    quotes: ['Your monitoring is under test, too'],
+    guards: [...long('orchestrator/verdict/dead_ends/find'), ...long('orchestrator/verdict/pushes')],
+  },
   { quotes: ['gameday init'], guards: long('orchestrator/init/home') },
   { quotes: ['The report puts'], guards: long('orchestrator/report/report') },
   {
