@@ -35,7 +35,7 @@ import {
 import { neverMatches } from './joins.ts';
 import { twinsOf } from './names.ts';
 import type { Probe } from './probe.ts';
-import { type NoSeries, OF_THE_RUN, whyNoSeries } from './selector.ts';
+import { type NoSeries, OF_THE_RUN, renamed, whyNoSeries } from './selector.ts';
 import {
   type Check,
   type Found,
@@ -252,8 +252,25 @@ async function wrongSelector(site: Site): Promise<Found | undefined> {
         advice: `keep \`${matcher.label}\` in that rule`,
       };
   }
-  if (why.kind !== 'mistake' || (await isForOtherVersion(site, name, why))) return undefined;
-  return { at: node, cause: why.text, mend: why.mended === undefined ? undefined : [replacing(node, why.mended)] };
+  const unrecorded = why.matcher === undefined ? besideRecordings(site, name) : undefined;
+  if ((unrecorded === undefined && why.kind !== 'mistake') || (await isForOtherVersion(site, name, why)))
+    return undefined;
+  const mend = why.mended === undefined ? undefined : [replacing(node, why.mended)];
+  return unrecorded ?? { at: node, cause: why.text, mend };
+}
+
+/** Finds a name that no rule records, although one records it in another spelling or for another window. */
+function besideRecordings({ node, text, recordings }: Site, name: string): Found | undefined {
+  if (recordings === undefined || recordings.has(name) || !name.includes(':')) return undefined;
+  const names = [...recordings.keys()];
+  const withoutNumbers = (each: string) => each.replaceAll(/\d+[smhdw]?/g, '');
+  const sibling = names.find((each) => withoutNumbers(each) === withoutNumbers(name));
+  if (sibling !== undefined)
+    return { at: node, cause: `no rule records \`${name}\``, advice: `add one like that for \`${sibling}\`` };
+  const [twin] = twinsOf(name, names);
+  if (twin === undefined) return undefined;
+  const mend = [replacing(node, renamed(textOf(node, text), twin))];
+  return { at: node, cause: `no rule records \`${name}\`; the nearest name is \`${twin}\``, mend };
 }
 
 /** Whether the series that the rules read have the label, and those that they record do not. */

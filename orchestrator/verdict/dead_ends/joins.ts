@@ -2,11 +2,22 @@
 
 import type { SyntaxNode } from '@lezer/common';
 import { listText } from '../../../basics/list_text.ts';
-import { binaryOperands, type Edit, isComparison, isUnfiltered, textOf } from '../../inputs/rules/expression.ts';
+import {
+  binaryOperands,
+  calledFunction,
+  type Edit,
+  isComparison,
+  isUnfiltered,
+  type LabelMatcher,
+  labelMatchers,
+  textOf,
+} from '../../inputs/rules/expression.ts';
+import { meets } from '../../inputs/rules/matching.ts';
 import { isScalar } from '../../inputs/rules/required_series.ts';
 import { partsIn, withoutParentheses } from '../../inputs/rules/stretch/parts.ts';
 import { errorSelector } from '../error_series.ts';
 import { tolerated } from '../rule_reader.ts';
+import { isOfPlace } from './matchers.ts';
 import { type Labels, labelNames, valuesOf, valuesText } from './probe.ts';
 import {
   type Found,
@@ -22,6 +33,8 @@ import {
 
 /** Matches Prometheus' errors for a join in which a side has several series with the same labels. */
 export const SEVERAL_MATCHES = /found duplicate series for the match group|multiple matches for labels/;
+
+const STATUSES = Array.from({ length: 500 }, (_, place) => String(100 + place));
 
 interface Side {
   readonly node: SyntaxNode;
@@ -70,13 +83,16 @@ export async function neverMatches(site: Site): Promise<Found | undefined> {
   if (site.isAlive || !isJoin(site) || node.getChild('Or') !== null || node.getChild('Unless') !== null)
     return undefined;
   const instead = await otherOutcomes(site);
-  const join = await readJoin(site, instead);
+  const read = await readJoin(site, instead);
+  const ofOutcomes = withExclusiveOutcomes(read, instead);
+  const join = ofOutcomes ?? read;
   const { left, right, compared } = join;
   if (left.series.length === 0 || right.series.length === 0) return undefined;
   const keyOf = (labels: Labels) => JSON.stringify(compared.map((label) => labels[label]));
   const keys = new Set(right.series.map(keyOf));
   if (left.series.some((labels) => keys.has(keyOf(labels)))) return instead.size > 0 ? undefined : matchesSeveral(join);
-  const difference = differentNames(join) ?? (instead.size > 0 ? undefined : differentValues(join));
+  const areValuesKnown = instead.size === 0 || ofOutcomes !== undefined;
+  const difference = differentNames(join) ?? (areValuesKnown ? differentValues(join) : undefined);
   if (difference === undefined || (await probe.hasValue(textOf(node, text))) || (await isFallback(site)))
     return undefined;
   return {
@@ -96,6 +112,31 @@ async function otherOutcomes(site: Site): Promise<Map<string, string>> {
     if (anyOutcome !== undefined) instead.set(text, anyOutcome);
   }
   return instead;
+}
+
+/**
+ * The sides of `x{code=~"5.."} / x{code=~"2.."}` cannot meet, whatever fails. Returns the join in which the series that
+ * stand in on the left have the outcome that it asks for.
+ */
+function withExclusiveOutcomes(join: Join, instead: ReadonlyMap<string, string>): Join | undefined {
+  const { site, left, compared } = join;
+  const [ofLeft, ofRight, ...more] = selectorsIn(site);
+  if (ofRight === undefined || more.length > 0 || !instead.has(ofLeft!.text) || instead.has(ofRight.text))
+    return undefined;
+  if (selectorsIn({ node: left.node, text: site.text }).length !== 1 || /\blabel_/.test(textOf(site.node, site.text)))
+    return undefined;
+  for (const asked of labelMatchers(ofLeft!.text).filter(({ label }) => compared.includes(label))) {
+    const { label, value } = asked;
+    const other = labelMatchers(ofRight.text).find((each) => each.label === label);
+    if (other === undefined || !left.series.every((labels) => label in labels)) continue;
+    const candidates = asked.operator === '=' ? [value] : other.operator === '=' ? [other.value] : STATUSES;
+    const meeting = (...all: LabelMatcher[]) =>
+      candidates.some((each) => all.every((matcher) => meets({ [label]: each }, matcher)));
+    if (asked.operator.startsWith('!') || meeting(asked, other) || (candidates === STATUSES && !meeting(asked)))
+      continue;
+    return { ...join, left: { ...left, series: left.series.map((labels) => ({ ...labels, [label]: value })) } };
+  }
+  return undefined;
 }
 
 /** Whether the other side of an `or` joins the same metrics in another way, as for another version of an exporter. */
@@ -164,7 +205,7 @@ async function matchesSeveral(join: Join): Promise<Found | undefined> {
   };
   const seen = await errorOf(() => probe.results(textOf(node, text)));
   const error = seen ?? (await errorOf(() => probe.hasValueMidway(opened(site))));
-  if (error === undefined) return undefined;
+  if (error === undefined || matchesOnLabelOfHome(join)) return undefined;
   const isGrouped =
     /grouping labels must ensure/.test(error) && /group_right/i.test(text.slice(join.at.from, join.at.to));
   const side = error.includes('on the right hand-side') || isGrouped ? 'right' : 'left';
@@ -183,6 +224,15 @@ async function matchesSeveral(join: Join): Promise<Found | undefined> {
     sides: sidesOf(join),
     mend: await firstWorking(site, [...mends, [replacing(join[side].node, one)]]),
   };
+}
+
+/** At home `on (pod)` tells the series apart, although in a run none has that label. */
+function matchesOnLabelOfHome({ site, left, right }: Join): boolean {
+  const matching = site.node.getChild('MatchingModifierClause');
+  if (matching?.getChild('On') == null) return false;
+  const present = labelNames([...left.series, ...right.series]);
+  const listed = listedLabels(matching.getChild('GroupingLabels'), site.text);
+  return listed.some((label) => isOfPlace(label) && !present.includes(label));
 }
 
 function sharedLabels(join: Join): string[] {
@@ -213,7 +263,12 @@ function mendsOf(join: Join): Edit[][] {
   const keeping = ({ node: side }: Side, labels: readonly string[]) =>
     labels.length === 0 ? [] : keepingLabels({ node: side, text }, labels);
   const kept = [...keeping(left, ofRight), ...keeping(right, ofLeft)];
-  const isRate = ({ node: side }: Side) => /\b(rate|irate|increase)\b/.test(textOf(side, text));
+  // A sum of ratios or of quantiles means nothing.
+  const isRate = ({ node: side }: Side) =>
+    /\b(rate|irate|increase)\b/.test(textOf(side, text)) &&
+    !partsIn({ node: side, text }).some(
+      (part) => part.node.getChild('Div') !== null || calledFunction(part.node, text) === 'histogram_quantile',
+    );
   const summing = (side: Side, labels: readonly string[]) => {
     if (labels.length === 0 || !isRate(side)) return [];
     const inner = withoutParentheses(side.node);

@@ -9,13 +9,16 @@ import { type Labels, labelNames, valuesOf, valuesText } from './probe.ts';
 /** Matches the labels that say where a system is deployed. */
 export const DEPLOYMENT = /^(env|environment|stage|cluster|namespace|region|zone|datacenter|dc)$/;
 /** Matches the labels that a Prometheus gives its targets, which may be others at home than in a run. */
-const OF_TARGETS = /^(job|instance|node|app|application|service|pod|container|team)$/;
+const OF_TARGETS =
+  /^(job|instance|node|host(name)?|app|application|service|component|pod|container|team|tier|role|project|tenant)$/;
+/** Matches those that Kubernetes, Docker, a cloud or OpenTelemetry's resource add. */
+const OF_PLATFORMS = /kubernetes|^(k8s|cloud|deployment|service|container_label)_|^(pod|cluster|host)_name$/;
 /** Matches the labels that many programs set only for a failure. */
 const OF_FAILURES = /error|exception|reason|cause/i;
 /** Matches the metrics of calls, which may have a word in place of a status when no answer came. */
 const OF_CALLS = /client|upstream|outgoing|outbound|external/;
-/** Matches a value that was meant as a pattern. */
-const PATTERN = /\.[*+]|\w\|\w|\[[^\]]+\]|\\d|^\^|^\d\.\.$/;
+/** Matches a value that was meant as a pattern, and no route such as `/items/[id]`. */
+const PATTERN = /\.[*+]|\w\|\w|\[(\d+|(\w-\w)+)\]|\\d|^\^|^\d\.\.$/;
 const BOUNDS_SHOWN = 15;
 
 export interface Unmet {
@@ -29,6 +32,11 @@ export interface Unmet {
   readonly meant?: LabelMatcher | undefined;
 }
 
+/** Whether series may have the label at home although they lack it in a run. */
+export function isOfPlace(label: string): boolean {
+  return OF_TARGETS.test(label) || OF_PLATFORMS.test(label) || DEPLOYMENT.test(label);
+}
+
 export function matcherOf(label: string, operator: string, value: string): LabelMatcher {
   const name = /^[a-z_]\w*$/i.test(label) ? label : JSON.stringify(label);
   return { label, operator, value, text: `${name}${operator}${JSON.stringify(value)}` };
@@ -38,12 +46,11 @@ export function matcherOf(label: string, operator: string, value: string): Label
 export function whyUnmet(metric: string, matcher: LabelMatcher, series: readonly Labels[]): Unmet {
   const { label, value } = matcher;
   const values = valuesOf(label, series).filter((each) => each !== '');
-  const isOfPlace = OF_TARGETS.test(label) || DEPLOYMENT.test(label);
   if (values.length === 0) {
     const text = `the metric has no label \`${label}\``;
     const meant = withOtherLabel(matcher, series);
     if (meant !== undefined) return { kind: 'mistake', text, meant };
-    if (isOfPlace) return { kind: 'lack', text };
+    if (isOfPlace(label)) return { kind: 'lack', text };
     return { kind: OF_FAILURES.test(label) ? 'no errors' : 'mistake', text };
   }
   const isBound = label === 'le' || label === 'quantile';
@@ -103,11 +110,13 @@ function withOtherValue(metric: string, matcher: LabelMatcher, values: readonly 
   if (fits(matcher, values)) return undefined;
   const asPattern = (pattern: string) => matcherOf(label, '=~', pattern);
   const isOutcome = OUTCOME.test(label);
+  // `/items/*` may be the name of a route, and is not meant to match `/items`.
+  const written = value.replaceAll('/*', '/.*');
   const patterns = [
-    value,
+    written,
     // A pattern must match the whole value, and `*` alone is no wildcard.
-    value.replaceAll(/(?<![.\])])[*%]/g, '.*'),
-    value.replaceAll(/\s*[,|]\s*/g, '|'),
+    written.replaceAll(/(?<![.\])])[*%]/g, '.*'),
+    written.replaceAll(/\s*[,|]\s*/g, '|'),
     ...(isOutcome ? otherNotations(metric, value, values) : []),
     ...(operator === '=~' && !isOutcome && !/[[\\+]/.test(value)
       ? [`(${value})[^a-zA-Z0-9].*`, `.*[^a-zA-Z0-9](${value})`]

@@ -13,6 +13,9 @@ const FILLER = /^(total|count|bucket|sum|bytes?|ratio|percent|server|debugging)$
 /** Libraries name the one metric of HTTP requests with any of these. */
 const HTTP_FILLER = /^(requests?|duration|latency)$/;
 
+/** A run often goes without the TLS of production, so `https` is no slip for `http`. */
+const SCHEME = /^(http|grpc|amqp|smtp|redis)s?$/i;
+
 /** Published programs and exporters have one of these after their prefix. */
 const OF_EXPORTERS = ['build_info', 'exporter_build_info', 'server_version', 'up'];
 
@@ -23,6 +26,7 @@ const NAMESPACE_METRICS_MIN = 3;
 export function isTypo(one: string, other: string): boolean {
   const digits = (word: string) => word.replaceAll(/\D/g, '');
   if (Math.min(one.length, other.length) < 4 || one[0] !== other[0] || digits(one) !== digits(other)) return false;
+  if (SCHEME.test(one) && SCHEME.test(other)) return false;
   const edits = distance(one, other);
   return edits === 1 || (edits === 2 && [...one].sort().join('') === [...other].sort().join(''));
 }

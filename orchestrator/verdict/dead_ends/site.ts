@@ -143,9 +143,10 @@ export async function firstWorking(
   for (const mend of mends) {
     const tried = await tolerated(() => {
       const { root, text } = parseExpression(editedPart(site, mend));
-      return site.probe.hasValue(opened({ node: root, text }, instead));
+      // A join may work while a fault leaves one node, so all times count.
+      return site.probe.results(`count(${opened({ node: root, text }, instead)}\n)`);
     });
-    if ('value' in tried && tried.value) return mend;
+    if ('value' in tried && tried.value.length > 0) return mend;
   }
   return undefined;
 }
