@@ -5,8 +5,8 @@ import { type CollectorLeading, leadCollector } from '../inputs/telemetry/collec
 import { collectorSources, readCollector, type Surroundings } from '../inputs/telemetry/collector_sources.ts';
 import type { LedVariables } from '../inputs/telemetry/variables.ts';
 
-const VARIABLE = 'COLLECTOR_CONFIGURATION_OF_RUN';
-const FLAG = `--config=env:${VARIABLE}`;
+export const COLLECTOR_VARIABLE = 'COLLECTOR_CONFIGURATION_OF_RUN';
+const FLAG = `--config=env:${COLLECTOR_VARIABLE}`;
 
 export interface LedCommand extends LedVariables {
   /** Returns the new words for a part of the command line. */
@@ -23,7 +23,7 @@ export function leadCollectorCommand(
   if (configuration === undefined) return undefined;
   const { fields, notes } = leadCollector(configuration, leading);
   const text = stringify(fields, { aliasDuplicateObjects: false, lineWidth: 0, compat: 'yaml-1.1' });
-  return { words: withFlag, variables: { [VARIABLE]: text }, notes, warnings: [] };
+  return { words: withFlag, variables: { [COLLECTOR_VARIABLE]: text }, notes, warnings: [] };
 }
 
 /** A word may be the script of `sh -c`. */

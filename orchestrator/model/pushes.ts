@@ -13,3 +13,7 @@ export interface PushRecord {
   /** The shortest interval at which a service exports at home; absent if the run has shortened none. */
   readonly intervalAtHomeMs?: number | undefined;
 }
+
+/** What the intake says when it is asked in place of a store. */
+export const NO_QUERIES =
+  'a service queries a store that the run does not start, and gets 404: unless that is Prometheus, give it the label `gameday.observer: "false"`';

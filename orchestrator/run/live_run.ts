@@ -241,7 +241,7 @@ class LiveRun {
     this.#ownRules = await readOwnRules(home, manifest.files.rules);
     const files = ruleFilesOfRun(root, home, manifest.files.rules, scenario);
     const addTeamJobs = await this.#startTeamScrapes();
-    const features = receiverFeatures(this.experiment.cluster.scrapedContainers?.layout.scrapeSources.file?.container);
+    const features = receiverFeatures(this.experiment.cluster.scrapedContainers?.layout);
     const change = (document: Document) => {
       addTeamJobs?.(document);
       delayRules(document, manifest.metrics);
@@ -392,7 +392,7 @@ class LiveRun {
       mappings: seriesRules(manifest),
     };
     const found = await findChanges(system, this.#prometheus!.api, { from: startedAt, to: Date.now() }, !!this.#copy);
-    const changes = [...targetChanges(this.#journal.record), ...found];
+    const changes = [...(this.#journal.record.changes ?? []), ...targetChanges(this.#journal.record), ...found];
     if (changes.length > 0) this.#journal.update({ changes });
   }
 

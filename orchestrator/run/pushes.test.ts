@@ -3,7 +3,7 @@ import { until } from '../../basics/until.ts';
 import type { RunEvent } from '../context/events.ts';
 import type { RunContext } from '../context/run_context.ts';
 import { GamedayError } from '../model/error.ts';
-import { Pushes } from './pushes.ts';
+import { isDue, Pushes } from './pushes.ts';
 
 const NO_PAGES = new GamedayError('TELEMETRY_MISSING', 'node 0: 404');
 
@@ -40,4 +40,12 @@ test('a user has an intake without traces, too, and what it refuses is said and 
   const text = expect.stringContaining('some pushed metrics are not stored: OTLP has to be protobuf or JSON');
   expect(events).toEqual([{ type: 'warning', message: text }]);
   expect(record).toEqual({ manifestFile: 'system.ts', changes: [{ text }] });
+});
+
+test('the end waits for a late last push, but not for a sender that is done, dead or too slow', () => {
+  const endedAt = 100_000;
+  const slow = { to: 95_000, arrivedAt: 96_000, gapsMs: [15_000, 10, 15_000] };
+  expect([100_000, 125_000, 127_000].map((now) => isDue(slow, endedAt, now))).toEqual([true, true, false]);
+  expect(isDue({ ...slow, to: endedAt }, endedAt, 101_000)).toBe(false);
+  expect(isDue({ ...slow, gapsMs: [300_000] }, endedAt, 171_000)).toBe(false);
 });

@@ -6,6 +6,7 @@ import type { RunContext } from '../context/run_context.ts';
 import { EXPORT_INTERVAL_MS } from '../inputs/telemetry/variables.ts';
 import type { ClusterOptions } from '../members/types.ts';
 import { GamedayError } from '../model/error.ts';
+import { NO_QUERIES } from '../model/pushes.ts';
 import { RUN_FILES } from '../model/record.ts';
 import { RESULTS_SEEN_MS } from '../model/scrape_times.ts';
 import { type Intake, startIntake } from '../programs/otlp/intake.ts';
@@ -127,11 +128,10 @@ export class Pushes {
   /** Waits until each sender that still pushes has delivered a sample from after `at`, and until the rules have seen it. */
   async untilPushedAfter(at: number): Promise<void> {
     const { signal, cutShort } = this.#context.options;
-    const isDue = (source: Heard) =>
-      source.to < at && Date.now() < Math.min(source.arrivedAt + 2 * (intervalOf(source) ?? 0), at + PUSH_WAIT_MS);
     let seenAt = 0;
     while (!cutShort?.aborted) {
-      if ([...this.#sources.values()].some(isDue)) seenAt = Date.now() + RESULTS_SEEN_MS;
+      if ([...this.#sources.values()].some((source) => isDue(source, at, Date.now())))
+        seenAt = Date.now() + RESULTS_SEEN_MS;
       if (Date.now() >= seenAt) return;
       await delay(POLL_MS, undefined, { signal });
     }
@@ -187,7 +187,7 @@ export class Pushes {
     const { lost, reason, isLasting } = report;
     if (lost === 'logs') return;
     const message = `some ${lost === 'spans' ? 'spans' : `pushed ${lost ?? 'data'}`} are not stored: ${reason}`;
-    this.#warn(message);
+    this.#warn(reason === NO_QUERIES ? reason : message);
     const { journal } = this.#context;
     if (isLasting) journal.update({ inconclusive: [...journal.record.inconclusive, message] });
     else if (lost === 'metrics') this.#refused.push(message);
@@ -225,6 +225,12 @@ export class Pushes {
   }
 }
 
-function intervalOf({ gapsMs }: Heard): number | undefined {
-  return gapsMs.toSorted((a, b) => a - b)[gapsMs.length >> 1];
+/** Whether a sender still owes a sample from after `at`. One that has missed two pushes may be dead, and is not awaited. */
+export function isDue(
+  { to, arrivedAt, gapsMs }: Pick<Heard, 'to' | 'arrivedAt' | 'gapsMs'>,
+  at: number,
+  now: number,
+): boolean {
+  const intervalMs = gapsMs.toSorted((a, b) => a - b)[gapsMs.length >> 1] ?? 0;
+  return to < at && now < Math.min(arrivedAt + 2 * intervalMs, at + PUSH_WAIT_MS);
 }

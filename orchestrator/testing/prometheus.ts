@@ -12,16 +12,22 @@ export async function startJudge(folder: string): Promise<Prometheus> {
 }
 
 /** Starts a Prometheus that scrapes and evaluates as the file says. */
-export function startScraper(folder: string, configFile: string): Promise<Prometheus> {
-  return startIn(folder, configFile, 'run');
+export function startScraper(folder: string, configFile: string, features?: string[]): Promise<Prometheus> {
+  return startIn(folder, configFile, 'run', features);
 }
 
-async function startIn(folder: string, configFile: string, mode: 'run' | 'judge'): Promise<Prometheus> {
+async function startIn(
+  folder: string,
+  configFile: string,
+  mode: 'run' | 'judge',
+  features: string[] = [],
+): Promise<Prometheus> {
   return startPrometheus({
     binary: (await obtain(['prometheus'])).get('prometheus')!.path,
     directory: join(folder, 'tsdb'),
     configFile,
     logFile: join(folder, 'logs/store.log'),
     mode,
+    features,
   });
 }

@@ -1,8 +1,8 @@
 /** Leads the exporters of a user's pods to the runner, which has the run's intake. */
 
 import { posix } from 'node:path';
-import { type LedVariables, leadText, leadVariables } from '../../inputs/telemetry/variables.ts';
-import type { HostPort } from '../../model/routes.ts';
+import { intervalAtHomeMs, type LedVariables, leadText, leadVariables } from '../../inputs/telemetry/variables.ts';
+import { type HostPort, isLoopbackName } from '../../model/routes.ts';
 import { leadCollectorCommand } from '../collector_command.ts';
 import { type Container, type KubernetesObject, type PodSpec, type PodTemplate, ROLE_LABEL, RUNNER } from './types.ts';
 
@@ -39,7 +39,8 @@ export function leadPods(
 ): LedPods {
   const all: LedPods = { notes: [], warnings: [], intervalsMs: [] };
   const isService = ({ host }: HostPort) => serviceAt(host, objects) !== undefined;
-  const destinationOf = (address: HostPort) => (isService(address) || isOwnPod(address) ? 'member' : 'outside');
+  const destinationOf = (address: HostPort) =>
+    isService(address) || isLoopbackName(address.host) ? 'member' : 'outside';
   const leading = { intake: INTAKE, destinationOf, isScraped: (port: number) => scraped.includes(port) } as const;
   const containers = pods.flatMap((pod) =>
     [...(pod.spec.initContainers ?? []), ...pod.spec.containers].map((container) => {
@@ -54,12 +55,12 @@ export function leadPods(
     // Only a collector that was changed is known to pass its data on to the run, and to nothing else.
     const stays = (address: HostPort) =>
       withCollector.some((other) =>
-        isOwnPod(address) ? other === pod : selects(serviceAt(address.host, objects), other),
+        isLoopbackName(address.host) ? other === pod : selects(serviceAt(address.host, objects), other),
       );
     const led: LedVariables = collector ?? leadVariables(environment, { intake: INTAKE, stays });
     const kept = (container.env ?? []).filter(({ name }) => !(name in led.variables));
     container.env = [...kept, ...Object.entries(led.variables).map(([name, value]) => ({ name, value }))];
-    if (collector === undefined) all.intervalsMs.push(Number(environment.OTEL_METRIC_EXPORT_INTERVAL) || 60_000);
+    if (collector === undefined) all.intervalsMs.push(intervalAtHomeMs(environment));
     else for (const key of ['command', 'args'] as const) container[key] &&= collector.words(container[key]);
     for (const key of ['notes', 'warnings'] as const) all[key].push(...led[key].map((text) => `${pod.name} ${text}`));
   }
@@ -70,7 +71,7 @@ export function leadPods(
 
 /** Changes the files in ConfigMaps, apart from those of collectors, and returns the notes. */
 function leadFiles(objects: readonly Other[], isService: (address: HostPort) => boolean): string[] {
-  const stays = (address: HostPort) => isService(address) || isOwnPod(address);
+  const stays = (address: HostPort) => isService(address) || isLoopbackName(address.host);
   const notes: string[] = [];
   for (const { data = {} } of objects.filter(({ kind }) => kind === 'ConfigMap'))
     for (const [file, old] of Object.entries(data)) {
@@ -93,10 +94,6 @@ function openWay(objects: Other[]): void {
   }
   const spec = { selector: OF_RUNNER, ports: PORTS };
   objects.push({ apiVersion: 'v1', kind: 'Service', metadata: { name: SERVICE }, spec });
-}
-
-function isOwnPod({ host }: HostPort): boolean {
-  return /^(localhost|127\.0\.0\.1|0\.0\.0\.0)$/.test(host);
 }
 
 /** Finds `collector` and `collector-0.collector`. A name with a namespace is that of the team's real service. */

@@ -9,6 +9,7 @@ import { hasFamily } from '../../model/fault_kinds.ts';
 import { obtainCallWatcher } from '../../programs/call_watcher/availability.ts';
 import { type Backend, type ClusterDriver, liveSource, type Source } from '../../run/index.ts';
 import { ProcessCluster } from './cluster.ts';
+import { withExportersInCode } from './exporters_in_code.ts';
 import { inNamespaces, isIsolated, obtainFilter } from './isolated.ts';
 import { onLoopback } from './network/loopback.ts';
 import { conflictOfNetworks, diskObstacle, isolationObstacle } from './obstacles.ts';
@@ -48,7 +49,12 @@ function processSource(loaded: LoadedScenario): Source {
     },
   };
   return {
-    ...liveSource(hasOwnNetwork ? inNamespaces(driver) : onLoopback(driver, hasFamily(scenario.faults, 'link'))),
+    ...liveSource(
+      withExportersInCode(
+        hasOwnNetwork ? inNamespaces(driver) : onLoopback(driver, hasFamily(scenario.faults, 'link')),
+        hasOwnNetwork,
+      ),
+    ),
     async obtain(options) {
       // A search asks for all its kinds at once, and its trials without `stall` may have namespaces.
       const faults = scenario.faults.filter(({ kind }) => kind !== 'stall');

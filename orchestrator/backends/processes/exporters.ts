@@ -1,20 +1,20 @@
 /** Leads the exporters of a user's command to the run, wherever the shell, the manifest or a `.env` points them. */
 
-import { basename, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { parseEnv } from 'node:util';
 import type { ClusterPlan, NodeCommand } from '../../../api/system.ts';
 import { orUndefined } from '../../../basics/or_undefined.ts';
 import { isEnvironmentFile } from '../../../basics/secrets/secret_files.ts';
 import { readText } from '../../files/read_text.ts';
-import type { Surroundings } from '../../inputs/telemetry/collector_sources.ts';
-import { type Leading, leadText, leadVariables, type Variables } from '../../inputs/telemetry/variables.ts';
+import { intervalAtHomeMs, type Leading, leadVariables, type Variables } from '../../inputs/telemetry/variables.ts';
 import type { ClusterOptions } from '../../members/types.ts';
-import type { HostPort } from '../../model/routes.ts';
+import { type HostPort, isLoopbackName } from '../../model/routes.ts';
 import { type LedCommand, leadCollectorCommand } from '../collector_command.ts';
+import { leadCode } from './exporters_in_code.ts';
 
 export type ExporterOptions = Pick<
   ClusterOptions,
-  'home' | 'leadsExporters' | 'otlpEndpoint' | 'onShortened' | 'onLed'
+  'home' | 'leadsExporters' | 'otlpEndpoint' | 'onShortened' | 'onLed' | 'codeSearch'
 > & {
   readonly plan: ClusterPlan;
 };
@@ -29,9 +29,6 @@ export interface Sender {
 /** A standing cluster has no intake. This name never resolves, which stops a program that ignores `SILENT`. */
 const NOWHERE = 'http://nowhere.invalid';
 const SILENT = { OTEL_METRICS_EXPORTER: 'none', OTEL_TRACES_EXPORTER: 'none', OTEL_LOGS_EXPORTER: 'none' };
-const ENDPOINT = 'OTEL_EXPORTER_OTLP_ENDPOINT';
-const SETTINGS_FILE = /\.(ya?ml|json|toml|ini|conf|properties|alloy)$/;
-const THIS_MACHINE = /^(localhost|127\.[\d.]+|0\.0\.0\.0|\[?::1?\]?)$/;
 /** Matches the value of a flag or of an assignment in a command line whose words are joined by NUL. */
 const SETTING = /(?<=(?:^|[\s\0])([\w.-]*(?:otel|otlp|remote.?write)[\w.-]*)[=\s\0]["']?)[^-\s\0"'][^\s\0"']*/gi;
 
@@ -51,9 +48,9 @@ export function leadCommand(command: NodeCommand, sender: Sender, options: Expor
       isScraped: (port) => stays({ host: 'localhost', port }),
     },
   );
-  const led = collector ?? leadProgram(command.arguments, { environment, read }, { intake, stays });
+  const led = collector ?? leadProgram(command, environment, { intake, stays }, options);
   options.onLed?.(sender.name, led);
-  if (collector === undefined) options.onShortened?.(Number(environment.OTEL_METRIC_EXPORT_INTERVAL) || 60_000);
+  if (collector === undefined) options.onShortened?.(intervalAtHomeMs(environment));
   return {
     ...command,
     arguments: led.words(command.arguments),
@@ -66,19 +63,24 @@ export function leadCommand(command: NodeCommand, sender: Sender, options: Expor
   };
 }
 
-function leadProgram(words: readonly string[], { environment, read }: Surroundings, leading: Leading): LedCommand {
+function leadProgram(
+  command: NodeCommand,
+  environment: Variables,
+  leading: Leading,
+  options: ExporterOptions,
+): LedCommand {
+  const words = command.arguments;
   const inWords = Object.fromEntries([...words.join('\0').matchAll(SETTING)].map(([value, name]) => [name!, value]));
   const [led, ofWords] = [leadVariables(environment, leading), leadVariables(inWords, leading)];
   const newValue = (value: string, name: string) => ofWords.variables[name] ?? value;
-  const unled = pathsIn(words)
-    .filter((path) => SETTINGS_FILE.test(path))
-    .flatMap((path) => leadText(read(path) ?? '', leading).hosts.map((host) => ({ host, file: basename(path) })))
-    .map(({ host, file }) => `may export to ${host}, as ${file} says: let it read the address from ${ENDPOINT}`);
+  const isToldWhere = led.notes.length + ofWords.notes.length > 0;
+  const program = { paths: pathsIn(words), environment, isToldWhere };
+  const ofCode = leadCode(program, leading, options);
   return {
-    variables: led.variables,
+    variables: { ...led.variables, ...ofCode.variables },
     words: (old) => old.join('\0').replaceAll(SETTING, newValue).split('\0', old.length),
-    notes: [...led.notes, ...ofWords.notes],
-    warnings: [...led.warnings, ...ofWords.warnings, ...unled],
+    notes: [...new Set([...led.notes, ...ofWords.notes, ...ofCode.notes])],
+    warnings: [...led.warnings, ...ofWords.warnings, ...ofCode.warnings],
   };
 }
 
@@ -93,7 +95,7 @@ function isOfCluster(
 ): boolean {
   const places = [...nodes, ...backing, ...outside, ...links.map(({ host, port }) => ({ host, ports: { port } }))];
   return places.some(
-    (place) => Object.values(place.ports).includes(port!) && (place.host === host || THIS_MACHINE.test(host)),
+    (place) => Object.values(place.ports).includes(port!) && (place.host === host || isLoopbackName(host)),
   );
 }
 

@@ -1,7 +1,7 @@
 /** The files that the container of a service sees, as far as the project shows them. */
 
 import { readdirSync, statSync } from 'node:fs';
-import { join, posix, resolve } from 'node:path';
+import { join, posix } from 'node:path';
 import { orUndefined, textOrEmpty } from '../../../basics/or_undefined.ts';
 import { unescaped } from './dollars.ts';
 import type { ComposeProject, Service } from './project.ts';
@@ -37,14 +37,24 @@ export function mountedIn({ volumes = [] }: Service): Mounted[] {
   return binds.map(({ source, target }) => ({ source: unescaped(source!), target: posix.resolve(unescaped(target)) }));
 }
 
-/** Returns what the service's Dockerfile copies into the image from the context, the last first. */
+/** Returns what the last stage of the service's Dockerfile copies into the image from the context, the last first. */
 export function copiedInto(service: Service): Mounted[] {
-  const steps = [...dockerfileOf(service).matchAll(/^\s*(?:COPY|ADD)\s+(?:--ch\S+\s+)*([^-\s]\S*)\s+(\/\S*)\s*$/gim)];
-  return steps.reverse().map(([, from, to]) => {
-    const source = resolve(service.build!.context!, from!);
-    const isIntoFolder = to!.endsWith('/') && orUndefined(() => statSync(source).isFile());
-    return { source, target: posix.resolve(to!, isIntoFolder ? posix.basename(from!) : '') };
-  });
+  const lines = dockerfileOf(service)
+    .split(/^\s*FROM\s/im)
+    .at(-1)!;
+  const copied: Mounted[] = [];
+  let folder = '/';
+  for (const [, step, rest] of lines.matchAll(/^\s*(WORKDIR|COPY|ADD)\s+(?!.*--from)(.*)/gim)) {
+    const words = rest!.split(/[\s",[\]]+/).filter((word) => word !== '' && !word.startsWith('--'));
+    const to = posix.resolve(folder, words.pop() ?? '');
+    if (/WORKDIR/i.test(step!)) folder = to;
+    for (const from of words) {
+      const source = join(service.build!.context!, from);
+      const isIntoFolder = /[/.]["\]\s]*$/.test(rest!) && orUndefined(() => statSync(source).isFile());
+      copied.unshift({ source, target: isIntoFolder ? posix.join(to, posix.basename(from)) : to });
+    }
+  }
+  return copied;
 }
 
 /** Returns the file that the container has at a path. The innermost mount decides. */

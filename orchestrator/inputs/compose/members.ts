@@ -3,7 +3,7 @@
 import type { ContainerName, Containers } from '../../model/containers.ts';
 import type { Layout } from './layout.ts';
 import type { Service } from './project.ts';
-import { hostNamesOf, replicasOf, whyLeftOut } from './services.ts';
+import { hostNamesOf, OBSERVER_LABEL, replicasOf, whyLeftOut } from './services.ts';
 
 /** Matches the usual names of services that prepare data and end: `migrate`, `db-seed`, `minio_init`. */
 const JOB_NAME =
@@ -25,7 +25,11 @@ export function containersOf(layout: Layout): Containers {
       if (project.services[alias] === undefined) refusals.set(alias, `it is a host name of ${name}: name the service`);
   for (const [name, service] of Object.entries(project.services)) {
     const profile = `it has the profile ${service.profiles?.[0]}`;
-    if (!started.includes(name)) refusals.set(name, `a run does not start it: ${whyLeftOut(name, service) ?? profile}`);
+    const replaced = layout.replaced
+      ?.get(name)
+      ?.concat(`. To have it started, give it the label \`${OBSERVER_LABEL}: "false"\``);
+    if (!started.includes(name))
+      refusals.set(name, `a run does not start it: ${replaced ?? whyLeftOut(name, service) ?? profile}`);
     else if (isJob(name, layout)) refusals.set(name, `it is a job that ends by itself: ${whyJob(name, layout)}`);
   }
   const networks = new Map(started.map((name) => [name, networksOf(project.services[name]!)]));

@@ -78,20 +78,16 @@ export function hostsIn({ where, text }: Setting): NamedHost[] {
   });
 }
 
-/** Lists the service's configs, and the configuration files that it mounts. */
+/** Lists the service's configs, and the configuration files that it mounts, alone or directly in a folder. */
 export function configurationFiles(project: Grants, service: Service): ConfigurationFile[] {
   // A secret without a URL is a password or a key.
   const secrets = grantsOf(project, service, 'secrets').filter((each) => textOf(each)?.includes('://'));
-  const mounted = mountedFiles(project, service, (name) => CONFIGURATION_FILE.test(name) && !OTHER_FILE.test(name));
-  return [...[...grantsOf(project, service, 'configs'), ...secrets].map(withText), ...mounted];
-}
-
-/** Lists the files of the wanted names that the service mounts, alone or directly in a folder. */
-export function mountedFiles(project: Grants, service: Service, isWanted: (name: string) => boolean) {
+  const configs = grantsOf(project, service, 'configs');
   const binds = mountedIn(service);
-  const all = [...grantsOf(project, service, 'configs'), ...binds];
-  const seen = [...new Set(binds.flatMap(pathsIn))].map((path) => fileAt(all, path)!);
-  return seen.filter(({ key, source }) => key === undefined && isWanted(basename(source!))).map(withText);
+  const seen = [...new Set(binds.flatMap(pathsIn))].map((path) => fileAt([...configs, ...binds], path)!);
+  const isWanted = (name: string) => CONFIGURATION_FILE.test(name) && !OTHER_FILE.test(name);
+  const mounted = seen.filter(({ key, source }) => key === undefined && isWanted(basename(source!)));
+  return [...configs, ...secrets, ...mounted].map(withText);
 }
 
 function withText(file: Mounted): ConfigurationFile {

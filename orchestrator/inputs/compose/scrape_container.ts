@@ -1,11 +1,11 @@
 /** The container of a team's Prometheus, which a run does not start: its version, its flags and the files that it sees. */
 
 import { statSync } from 'node:fs';
-import { dirname, join, posix } from 'node:path';
+import { dirname, posix } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { orUndefined } from '../../../basics/or_undefined.ts';
 import { readText } from '../../files/read_text.ts';
-import { grantsOf, type Mounted } from './container_files.ts';
+import { fileAt, grantsOf, type Mounted, mountedIn } from './container_files.ts';
 import type { ComposeProject, Service } from './project.ts';
 import { dockerfileOf, programOf } from './services.ts';
 
@@ -30,11 +30,10 @@ export class PrometheusContainer {
       return;
     }
     this.configuration = posix.resolve('/', /--config\.file[= ](\S+)/.exec(this.#words)?.[1] ?? USUAL_FILE);
-    const binds = (this.service.volumes ?? []).filter(({ type }) => type === 'bind');
     // An image that the project builds usually has a copy of the folder of `prometheus.yml`.
     const built = file === undefined ? [] : [{ target: posix.dirname(this.configuration), source: dirname(file) }];
     const granted = [...grantsOf(project, this.service, 'secrets'), ...grantsOf(project, this.service, 'configs')];
-    this.#mounted = [...binds, ...granted, ...built].toSorted((a, b) => b.target.length - a.target.length);
+    this.#mounted = [...mountedIn(this.service), ...granted, ...built];
   }
 
   get #words(): string {
@@ -52,21 +51,23 @@ export class PrometheusContainer {
     return major === undefined ? undefined : Number(major);
   }
 
+  hasFlag(name: string): boolean {
+    return new RegExp(`--${name}(?!=false)`).test(`${this.#words} ${dockerfileOf(this.service ?? {})}`);
+  }
+
   hasFeature(name: string): boolean {
     return [...this.#words.matchAll(/--enable-feature[= ](\S+)/g)].some(([, list]) => list!.split(',').includes(name));
   }
 
   /** Maps a path in the container to this machine. Returns undefined if no mount covers it. */
   hostPath(path: string): string | undefined {
-    const whole = this.#absolute(path);
-    const { source, target = '' } = this.#mountOf(whole) ?? {};
-    return source && join(source, posix.relative(target, whole));
+    return fileAt(this.#mounted, this.#absolute(path))?.source;
   }
 
   /** Returns the text of a file, or undefined if it is in no mount or cannot be read. */
   read(path: string): string | undefined {
-    const file = this.hostPath(path);
-    if (file === undefined) return this.#mountOf(this.#absolute(path))?.text;
+    const { source: file, text } = fileAt(this.#mounted, this.#absolute(path)) ?? {};
+    if (file === undefined) return text;
     return orUndefined(() => (statSync(file).isFile() ? readText(file) : undefined));
   }
 
@@ -86,10 +87,6 @@ export class PrometheusContainer {
 
   #absolute(path: string): string {
     return posix.resolve(this.configuration, '..', path);
-  }
-
-  #mountOf(path: string): Mounted | undefined {
-    return this.#mounted.find(({ target }) => !posix.relative(target, path).startsWith('..'));
   }
 }
 

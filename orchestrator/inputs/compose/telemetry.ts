@@ -5,10 +5,10 @@ import { type Destination, VENDOR } from '../telemetry/collector.ts';
 import { leadText, leadVariables, OTLP_PORTS } from '../telemetry/variables.ts';
 import { collectorOf, isCollector, runsCollector, variablesOf } from './collectors.ts';
 import { Hosts } from './hosts.ts';
-import { hostsIn, settingsOf } from './named_hosts.ts';
+import { hostsIn, type Setting, settingsOf } from './named_hosts.ts';
 import type { ComposeProject, Service } from './project.ts';
 import { isProxy } from './roles.ts';
-import { dockerfileOf, type Endpoint, OBSERVER_LABEL, programsOf, whyLeftOut } from './services.ts';
+import { dockerfileOf, type Endpoint, hostNamesOf, OBSERVER_LABEL, programsOf, whyLeftOut } from './services.ts';
 
 /** The name under which every container of a copy reaches the run. */
 export const INTAKE = { host: 'gameday-intake', port: 4318, url: 'http://gameday-intake:4318' } as const;
@@ -27,6 +27,8 @@ const TRACE_STORE = /^(jaeger|tempo$|zipkin)/;
 const AGENT = /^(alloy|grafana-agent|vmagent(-prod)?|promtail|telegraf|vector|fluent-bit)$/;
 const VENDOR_AGENT =
   /(^|\/)(datadog(hq)?\/(agent|dogstatsd)|newrelic\/infrastructure|dynatrace\/oneagent|instana\/agent|elastic-agent|cloudwatch-agent|aws-xray-daemon)\b/;
+/** Matches the programs that read a store only to watch the system. */
+const MONITORING = /^(vmalert|vmauth|tempo|loki|thanos|perses|karma)/;
 const RECEIVER_FLAG = /(otlp|write)-receiver/;
 
 /**
@@ -47,7 +49,7 @@ export function withReplaced(project: ComposeProject, named: readonly string[]) 
 
 function whyReplaced(project: ComposeProject, name: string): string | undefined {
   const service = project.services[name]!;
-  if (isStore(service)) return 'it stores telemetry, as the run does';
+  if (isStore(service)) return isUsed(project, name) ? undefined : 'it stores telemetry, as the run does';
   if (VENDOR_AGENT.test(service.image ?? '')) return "it is a vendor's agent";
   if (runsCollector(service) && collectorOf(project, service) === undefined)
     return 'Gameday cannot read where it sends to (mount its configuration)';
@@ -70,6 +72,24 @@ function isStore(service: Service): boolean {
   return programs.some((each) => STORE.test(each)) || (programs.includes('thanos') && command?.[0] === 'receive');
 }
 
+/** Whether a service of the system has a URL of the store that is no exporter's, so that it may read from it. */
+function isUsed(project: ComposeProject, store: string): boolean {
+  const names = hostNamesOf(project, store);
+  return Object.entries(project.services).some(([name, service]) => {
+    const isOfMonitoring = [name, ...programsOf(service)].some((word) => MONITORING.test(word));
+    if (isOfMonitoring || whyLeftOut(name, service) || isStore(service) || isAgent(service)) return false;
+    const urls = ledSettings(project, service).flatMap(({ text }) => text.match(/(?<=https?:\/\/)[\w.-]+/g) ?? []);
+    return urls.some((host) => names.includes(host)) && !isCollector(service, project);
+  });
+}
+
+/** Returns a service's settings without the addresses that are known to be those of exporters. */
+function ledSettings(project: ComposeProject, service: Service): Setting[] {
+  const { variables } = leadVariables(variablesOf(service), { intake: INTAKE.url });
+  const settings = settingsOf(project, { ...service, environment: { ...service.environment, ...variables } });
+  return settings.map(({ where, text }) => ({ where, text: leadText(text, { intake: INTAKE.url }).text }));
+}
+
 function isAgent(service: Service): boolean {
   return programsOf(service).some((each) => AGENT.test(each)) || /(^|\/)grafana\/agent\b/.test(service.image ?? '');
 }
@@ -77,10 +97,7 @@ function isAgent(service: Service): boolean {
 /** Returns an outside host or a vendor that an agent's settings still name when its known addresses are led. */
 function outsideOfAgent(project: ComposeProject, service: Service): string | undefined {
   const hosts = new Hosts(project, Object.keys(project.services));
-  const environment = variablesOf(service);
-  const { variables } = leadVariables(environment, { intake: INTAKE.url });
-  const settings = settingsOf(project, { ...service, environment: { ...service.environment, ...variables } });
-  const led = settings.map(({ where, text }) => ({ where, text: leadText(text, { intake: INTAKE.url }).text }));
+  const led = ledSettings(project, service);
   const isOutside = (address: HostPort) =>
     address.host !== INTAKE.host && !isLoopbackName(address.host) && hosts.behind(address).length === 0;
   const outside = led.flatMap(hostsIn).find(({ host, port = 0 }) => isOutside({ host, port }));

@@ -21,6 +21,10 @@ test('an address is led to the run in the form that it has', () => {
     ['OTEL_EXPORTER_ZIPKIN_ENDPOINT', 'https://vendor.example/api/v2/spans', `${intake}/api/v2/spans`],
     ['SENTRY_DSN', 'https://key@vendor.example/7', 'http://key@127.0.0.1:9/7'],
     ['OTEL_EXPORTER_OTLP_ENDPOINT', 'http://otel:4318', undefined],
+    ['MIMIR_URL', 'https://vendor.example/api/v1/push', `${intake}/api/v1/write`],
+    ['NOTIFY_URL', 'https://notify.example/api/v1/push', undefined],
+    ['USE_PUSHGATEWAY', 'false', undefined],
+    ['OTLP_LISTEN_ADDR', '0.0.0.0:9000', undefined],
     ['PAYMENTS_URL', 'https://pay.example/v1/metrics', undefined],
   ] as const)
     expect(led({ [name]: before }).variables[name]).toBe(after);
@@ -35,6 +39,15 @@ test("a vendor's credentials go, and the notes name only its host", () => {
   expect(notes).toEqual(['sends to the run what it would send to vendor.example (OTEL_EXPORTER_OTLP_ENDPOINT)']);
   const kept = led({ ...credentials, OTEL_EXPORTER_OTLP_ENDPOINT: 'http://otel:4318' });
   expect(kept.variables.OTEL_EXPORTER_OTLP_HEADERS).toBe(undefined);
+});
+
+test("deltas for a vendor become sums, and those for the team's Prometheus stay", () => {
+  const name = 'OTEL_EXPORTER_OTLP_METRICS_TEMPORALITY_PREFERENCE';
+  const after = (url: string) => led({ [name]: 'delta', OTEL_EXPORTER_OTLP_ENDPOINT: url }).variables[name];
+  expect(['https://vendor.example', 'http://prometheus:9090/api/v1/otlp'].map(after)).toEqual([
+    'cumulative',
+    undefined,
+  ]);
 });
 
 test('intervals only get shorter, and the timeout fits the interval', () => {

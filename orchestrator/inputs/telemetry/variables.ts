@@ -32,6 +32,13 @@ interface Setting {
   readonly value: string;
 }
 
+/** The address of an exporter within a text. */
+export interface WrittenAddress extends Setting {
+  readonly address: HostPort;
+  /** The index of its first character. */
+  readonly place: number;
+}
+
 export const EXPORT_INTERVAL_MS = 1000;
 export const OTLP_PORTS = [4317, 4318];
 
@@ -39,14 +46,21 @@ const ENDPOINT = 'OTEL_EXPORTER_OTLP_ENDPOINT';
 const DEFAULT_ENDPOINT = { host: 'localhost', port: 4318 };
 const OPTION = /(?<=(?:^|[\s"'])(?:-D|--))([\w.-]+)=([^\s"']+)/g;
 /** Matches the standard names, those of Spring and Quarkus, and a team's own, such as `OTLP_URL`. */
-const TAKEN_NAME = /(^|_)(OTLP|OTEL|OPENTELEMETRY|REMOTE_?WRITE)_(.*_)?(ENDPOINT|UR[LI]|ADDR(ESS)?)$/;
-const TAKEN_URL =
-  /^https?:\/\/\S+(\/v1\/traces|\/otlp(\/v1\/\w+)?|\/api\/v1\/(write|push|receive)|\/api\/prom\/push)\/?$/;
+const TAKEN_NAME = /(^|_)(OTLP|OTEL|OPEN_?TELEMETRY|REMOTE_?WRITE)_(.*_)?(ENDPOINT|UR[LI]|ADDR(ESS)?)$/;
+const TAKEN_URL = /^https?:\/\/\S+(\/v1\/traces|\/otlp(\/v1\/\w+)?|\/api\/v1\/write|\/api\/prom\/push)\/?$/;
+/** A service for notifications has such paths, too, so they count only beside one of `METRICS_WORD`. */
+const PUSH_URL = /^https?:\/\/\S+\/api\/v1\/(push|receive)\/?$/;
+const METRICS_WORD = /metric|prometheus|mimir|cortex|thanos|loki|remote.?write/i;
+/** Matches what comes before the address of an exporter in code, such as `new OTLPTraceExporter({ url: '`, or in YAML. */
+const BEFORE_ADDRESS = /(otlp\w*(exporter\b[^;)]*|\.with|:\s+)(endpoint|url)+|otlp\w*exporter)["']?[\s:=(]+["'`]?$/i;
+export const ABOUT_EXPORTS = /otlp|(?<![a-z])otel|opentelemetry|remote.?write/i;
+/** Matches the names of addresses at which a program listens, and the values of switches. */
+const NO_DESTINATION = /(^|_)(LISTEN|BIND|EXPORTER_PROMETHEUS)_.*=|=(true|false|yes|no|on|off|none|\d+)$/i;
 /** Matches the addresses of exporters whose protocols the intake does not take. */
 const OTHER_NAME =
   /(ZIPKIN|JAEGER)_(.*_)?(ENDPOINT|BASE_?URL|AGENT_HOST)$|(SENTRY|UPTRACE)_DSN$|^ELASTIC_APM_SERVER_URL$|^DD_(AGENT_HOST|TRACE_AGENT_URL)$|PUSH_?GATEWAY(_(BASE_?)?URL|_ADDRESS)?$/;
 /** Matches a URL, or a host with a port, within a text. */
-const ADDRESS = /https?:\/\/[^\s"'`,;<>()]+|(?<![\w./@:-])\w[\w.-]{0,252}:\d+(?![\w/])/g;
+const ADDRESS = /https?:\/\/(?:\$\{[^{}\s]*\}|[^\s"'`,;<>(){}])+|(?<![\w./@:-])\w[\w.-]{0,252}:\d+(?![\w/])/g;
 const CREDENTIAL = /OTLP_(.*_)?(HEADERS(_.+)?|CERTIFICATE|CLIENT_KEY)$/;
 const INTERVAL = /^OTEL_(METRIC_EXPORT_(INTERVAL|TIMEOUT)|BSP_SCHEDULE_DELAY)$/;
 const CONFIGURATION_FILE = /^OTEL_(EXPERIMENTAL_CONFIG|CONFIG|JAVAAGENT_CONFIGURATION)_FILE$/;
@@ -68,8 +82,9 @@ export function leadVariables(environment: Variables, { intake, stays = () => fa
     if (exporter !== undefined) return ledAddress(exporter, intake);
     if (INTERVAL.test(key)) return Number(value) <= EXPORT_INTERVAL_MS ? undefined : String(EXPORT_INTERVAL_MS);
     if (!isAllLed) return undefined;
-    // Some vendors ask for deltas, which Prometheus does not store.
-    if (key.endsWith('_TEMPORALITY_PREFERENCE')) return 'cumulative';
+    // Some vendors ask for deltas. Those for the team's Prometheus stay, so that the run stores or drops them as that does.
+    if (key.endsWith('_TEMPORALITY_PREFERENCE'))
+      return taken.some((each) => each.value.includes('/api/v1/otlp')) ? undefined : 'cumulative';
     if (/OTLP_(.*_)?INSECURE$/.test(key)) return 'true';
     return CREDENTIAL.test(key) ? '' : undefined;
   };
@@ -92,27 +107,43 @@ export function leadVariables(environment: Variables, { intake, stays = () => fa
   return { variables, notes, warnings };
 }
 
-/**
- * Leads the addresses in a configuration file or a word of a command whose name, path or port is that of OTLP or remote write.
- * @returns the new text, and the hosts that it no longer names
- */
-export function leadText(text: string, { intake, stays = () => false }: Leading) {
-  const hosts = new Set<string>();
-  const isAboutOtlp = /otlp|otel|opentelemetry/i.test(text);
-  const leadOne = (value: string, place: number, line: string) => {
+/** Lists the addresses in a file or in a word of a command whose name, path or port is that of OTLP or remote write. */
+export function writtenAddresses(text: string): WrittenAddress[] {
+  const [isAboutExports, isAboutMetrics] = [ABOUT_EXPORTS.test(text), METRICS_WORD.test(text)];
+  const uncommented = text.replaceAll(/^[ \t]*(#|\/\/).*/gm, (line) => ' '.repeat(line.length));
+  return [...uncommented.matchAll(ADDRESS)].flatMap(({ 0: value, index: place }) => {
     const address = hostPortOf(value);
-    if (address === undefined) return value;
-    const named = setting(
-      /([\w.-]+)["']?[ :=]+["']?$/.exec(line.slice(Math.max(0, place - 100), place))?.[1] ?? '',
-      value,
-    );
-    const isOtlp = OTLP_PORTS.includes(address.port) || (isAboutOtlp && /\/v1\/(metrics|logs)$/.test(value));
-    if (!(isOtlp || TAKEN_URL.test(value) || TAKEN_NAME.test(named.key)) || stays(address, true)) return value;
-    hosts.add(address.host);
-    return ledAddress({ ...named, isTaken: !value.includes('/loki/') }, intake);
+    if (address === undefined) return [];
+    const before = uncommented.slice(Math.max(0, place - 200), place);
+    const named = setting(/(?<![\w.-])([\w.-]+)["']?[ :=]+["'`]?$/.exec(before)?.[1] ?? '', value);
+    const isExporter =
+      OTLP_PORTS.includes(address.port) ||
+      TAKEN_URL.test(value) ||
+      TAKEN_NAME.test(named.key) ||
+      BEFORE_ADDRESS.test(before) ||
+      (isAboutExports && /\/v1\/(metrics|logs)$/.test(value)) ||
+      (PUSH_URL.test(value) && isAboutMetrics && (isAboutExports || METRICS_WORD.test(before + value)));
+    return isExporter && !NO_DESTINATION.test(`${named.key}=${value}`) ? { ...named, address, place } : [];
+  });
+}
+
+/** Returns the text with the run in place of these addresses, and the hosts that it no longer names. */
+export function leadText(
+  text: string,
+  { intake, stays = () => false }: Leading,
+  found: readonly WrittenAddress[] = writtenAddresses(text),
+) {
+  const led = found.filter(({ address }) => !stays(address, true));
+  const leadOne = (rest: string, each: WrittenAddress) => {
+    const address = ledAddress({ ...each, isTaken: !each.value.includes('/loki/') }, intake);
+    return rest.slice(0, each.place) + address + rest.slice(each.place + each.value.length);
   };
-  const led = text.replaceAll(/^(?![ \t]*(#|\/\/)).*/gm, (line) => line.replaceAll(ADDRESS, leadOne));
-  return { text: led, hosts: [...hosts] };
+  return { text: led.reduceRight(leadOne, text), hosts: [...new Set(led.map(({ address }) => address.host))] };
+}
+
+/** The SDKs export once a minute unless they are told another interval. */
+export function intervalAtHomeMs(environment: Variables): number {
+  return Number(environment.OTEL_METRIC_EXPORT_INTERVAL) || 60_000;
 }
 
 /** Whether the environment shows that the program pushes metrics. */
@@ -134,14 +165,16 @@ function settingsIn(environment: Variables): Setting[] {
 }
 
 function setting(name: string, value: string): Setting {
-  return { name, key: name.toUpperCase().replaceAll(/[._-]+/g, '_'), value };
+  return { name, key: name.replaceAll(/[._-]+|(?<=[a-z])(?=[A-Z])/g, '_').toUpperCase(), value };
 }
 
 function exportersAmong(settings: readonly Setting[]) {
   return settings.flatMap((each) => {
     const isOther = OTHER_NAME.test(each.key) || each.value.includes('/loki/api/v1/push');
-    const isExporter = isOther || TAKEN_NAME.test(each.key) || TAKEN_URL.test(each.value);
-    const address = isExporter ? hostPortOf(each.value.trim()) : undefined;
+    const whole = `${each.key}=${each.value}`;
+    const isPush = PUSH_URL.test(each.value) && METRICS_WORD.test(whole);
+    const isExporter = isOther || isPush || TAKEN_NAME.test(each.key) || TAKEN_URL.test(each.value);
+    const address = isExporter && !NO_DESTINATION.test(whole) ? hostPortOf(each.value.trim()) : undefined;
     return address === undefined ? [] : { ...each, address, isTaken: !isOther };
   });
 }

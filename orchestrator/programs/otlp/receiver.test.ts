@@ -122,6 +122,12 @@ test('refuses what is no export, gives each reason once, and goes on', async () 
   expect(losses).toHaveLength(3);
 });
 
+test("takes nothing from a page in a browser, and names a query that was meant for the team's store", async () => {
+  expect(await send(AS_JSON, 'application/json', { origin: 'https://page.example' })).toBe(403);
+  expect((await fetch(`http://127.0.0.1:${receiver.port}/api/v1/query?query=up`)).status).toBe(404);
+  expect(losses).toEqual([expect.stringContaining('queries a store')]);
+});
+
 test('refuses a request that says it is too large before its body comes, and one that unpacks to too much', async () => {
   const headers = { 'content-type': PROTOBUF, 'content-length': 2 ** 30 };
   const announced = request({ host: '127.0.0.1', port: receiver.port, method: 'POST', path: '/v1/metrics', headers });

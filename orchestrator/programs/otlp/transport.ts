@@ -6,11 +6,14 @@ import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { unzipSync } from 'node:zlib';
 import { uncompress } from 'snappyjs';
 import { messageOf } from '../../../basics/message_of.ts';
+import { NO_QUERIES } from '../../model/pushes.ts';
 
 export const MEBIBYTE = 2 ** 20;
 /** The limit of a request, packed and unpacked. Prometheus' own is twice as high. */
 const BODY_BYTES_MAX = 16 * MEBIBYTE;
 const TOO_LARGE = `a request has more than ${BODY_BYTES_MAX / MEBIBYTE} MiB: let the exporter send smaller batches`;
+
+const QUERY = /^[^?]*\/api\/(v1\/(query|series|label|export|read)|traces|services)/;
 
 /** A gRPC message starts with a flag for compression and its length. */
 const GRPC_PREFIX_BYTES = 5;
@@ -71,7 +74,11 @@ export async function listen(port: number, handler: Handler): Promise<{ readonly
 
 async function answer(request: Request, reply: ServerResponse | Http2ServerResponse, handler: Handler): Promise<void> {
   const response = reply as ServerResponse;
-  if (request.method !== 'POST') return void response.writeHead(404).end();
+  // Any page in the user's browser can send to loopback. A browser names the page, and an exporter does not.
+  if (request.headers.origin !== undefined) return void response.writeHead(403).end();
+  const isQuery = QUERY.test(request.url!);
+  if (isQuery) handler.refused(NO_QUERIES);
+  if (isQuery || request.method !== 'POST') return void response.writeHead(404).end();
   const type = request.headers['content-type'] ?? '';
   const isGrpc = type.startsWith('application/grpc');
   const read = async () => unpack(await readBody(request), request, isGrpc);

@@ -1,7 +1,10 @@
 // @needs prometheus
 
 /** Pushes as they go through the intake into a real Prometheus with the team's settings. */
+import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
@@ -11,14 +14,18 @@ import { type Receiver, type Report, startReceiver } from '../../programs/otlp/r
 import { encodeWriteRequest } from '../../programs/prometheus/remote_write.ts';
 import type { Prometheus } from '../../programs/prometheus/server.ts';
 import { startScraper } from '../../testing/prometheus.ts';
-import { writePrometheusFiles } from './files.ts';
-import { configureReceivers } from './receivers.ts';
+import { writePrometheusFiles, writeTargets } from './files.ts';
+import { configureReceivers, keepOwnSeriesPlain } from './receivers.ts';
 import { TAKEN_FROM_PUSHES } from './taken_names.ts';
 
 const root = resolve(import.meta.dirname, '../../..');
 const directory = mkdtempSync(join(tmpdir(), 'gameday-receivers-'));
 const reports: Report[] = [];
 const [DELTA, CUMULATIVE] = [1, 2];
+const FEATURES = ['type-and-unit-labels'];
+const page = createServer((_, response) =>
+  response.setHeader('content-type', 'text/plain; version=0.0.4').end('# TYPE scraped gauge\nscraped 1\n'),
+);
 let receiver: Receiver;
 let prometheus: Prometheus;
 
@@ -50,14 +57,20 @@ beforeAll(async () => {
     'otlp: { promote_resource_attributes: [service.name] }\nstorage: { tsdb: { out_of_order_time_window: 30m } }';
   writeFileSync(join(directory, 'team.yml'), settings);
   const manifest = { files: { rules: [], prometheus: 'team.yml' } } as unknown as SystemManifest;
-  const { configFile } = writePrometheusFiles(root, directory, [], [], (all) =>
-    configureReceivers(all, manifest, directory),
-  );
-  prometheus = await startScraper(directory, configFile);
+  const { configFile } = writePrometheusFiles(root, directory, [], [], (all) => {
+    configureReceivers(all, manifest, directory);
+    keepOwnSeriesPlain(all, FEATURES);
+  });
+  await once(page.listen(0, '127.0.0.1'), 'listening');
+  writeTargets(directory, [
+    { targets: [`127.0.0.1:${(page.address() as AddressInfo).port}`], labels: { job: 'page' } },
+  ]);
+  prometheus = await startScraper(directory, configFile, FEATURES);
   receiver.forwardTo(prometheus.url);
 });
 afterAll(async () => {
   receiver.close();
+  page.close();
   await prometheus.stop();
   rmSync(directory, { recursive: true });
 });
@@ -84,4 +97,9 @@ test("late samples have the team's window, and what Prometheus refuses is report
   await refusal(/temporality.*"refunds".*otlp-deltatocumulative/);
   await refusal(/too old.*out_of_order_time_window/);
   expect((await stored('count_over_time(late[1h])')).value).toBe(2);
+});
+
+test("with the team's type labels, a push has them, and the run's own scrapes do not", async () => {
+  expect((await stored('pay_attempts_total')).labels.__type__).toBe('counter');
+  expect((await stored('scraped')).labels).not.toHaveProperty('__type__');
 });

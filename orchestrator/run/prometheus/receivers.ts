@@ -2,7 +2,8 @@
 import { resolve } from 'node:path';
 import type { Document } from 'yaml';
 import type { SystemManifest } from '../../../api/system.ts';
-import type { PrometheusContainer } from '../../inputs/compose/scrape_container.ts';
+import type { Layout } from '../../inputs/compose/layout.ts';
+import { PrometheusContainer } from '../../inputs/compose/scrape_container.ts';
 import { isFields, readYamlFields } from '../../inputs/compose/yaml_file.ts';
 import { parsePrometheusDuration } from '../../model/duration.ts';
 
@@ -35,8 +36,12 @@ export function keepOwnSeriesPlain(configuration: Document, features: readonly s
   configuration.setIn(path, [...steps, { action: 'labeldrop', regex: '__(type|unit)__' }]);
 }
 
-/** Without a Prometheus whose flags are known, deltas are summed up: the team's backend may well take them. */
-export function receiverFeatures(container: PrometheusContainer | undefined): string[] {
-  if (container?.service === undefined) return ['otlp-deltatocumulative'];
-  return FEATURES.filter((name) => container.hasFeature(name));
+/** Unless the team's Prometheus takes OTLP, deltas are summed up: the team's backend may well take them. */
+export function receiverFeatures(layout: Layout | undefined): string[] {
+  const container = layout && (layout.scrapeSources.file?.container ?? new PrometheusContainer(layout.project));
+  const features = FEATURES.filter((name) => container?.hasFeature(name));
+  const takesOtlp = container?.hasFlag('web.enable-otlp-receiver') || container?.hasFeature('otlp-write-receiver');
+  return takesOtlp || features.some((name) => name.includes('delta'))
+    ? features
+    : [...features, 'otlp-deltatocumulative'];
 }

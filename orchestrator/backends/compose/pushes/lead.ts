@@ -9,15 +9,15 @@ import type { Layout } from '../../../inputs/compose/layout.ts';
 import { containersOf } from '../../../inputs/compose/members.ts';
 import { isBacking } from '../../../inputs/compose/roles.ts';
 import { mayPush } from '../../../inputs/compose/telemetry.ts';
-import { exportsMetrics, type Variables } from '../../../inputs/telemetry/variables.ts';
+import { CodeSearch } from '../../../inputs/telemetry/in_code.ts';
+import { exportsMetrics, intervalAtHomeMs, type Variables } from '../../../inputs/telemetry/variables.ts';
 import { docker } from '../../../programs/docker.ts';
 import { copiesIn } from '../mounts/own_mounts.ts';
 import { serviceOfReplica } from '../own_copy.ts';
 import type { RunningCopy } from '../running_copy.ts';
+import { leadCode } from './led_code.ts';
 import { changesOf, leadService } from './led_service.ts';
-
-/** The interval at which the SDKs export unless they are told another. */
-const USUAL_INTERVAL_MS = 60_000;
+import { lostAtHome } from './lost_at_home.ts';
 
 export interface Pushes {
   /** The layout with the changed services. */
@@ -34,10 +34,18 @@ export interface Pushes {
 export async function leadPushes(layout: Layout, copy: RunningCopy, folder: string, run: RunContext) {
   const { project, started, replaced = [] } = layout;
   const ofImages = await imageVariables(copy, started);
-  const all = started.map((name) => ({ name, ...leadService(layout, name, ofImages.get(name)) }));
+  const code = { search: new CodeSearch(), hasOtherImages: run.journal.record.upgrades !== undefined };
+  const all = started.map((name) => ({
+    name,
+    ...leadService(layout, name, ofImages.get(name), leadCode(layout, name, ofImages.get(name), code)),
+  }));
   for (const { name, warnings } of all)
     for (const warning of warnings) run.options.emit({ type: 'warning', message: `${name} ${warning}` });
-  if (!mayPush(layout) && all.every(({ notes }) => notes.length === 0)) return undefined;
+  const losses = lostAtHome(layout, code.search);
+  for (const message of losses) run.options.emit({ type: 'warning', message });
+  if (losses.length > 0)
+    run.journal.update({ changes: [...(run.journal.record.changes ?? []), ...losses.map((text) => ({ text }))] });
+  if (!mayPush(layout) && all.every(({ notes, blocked }) => notes.length + blocked.length === 0)) return undefined;
   const say = (text: string) => run.options.emit({ type: 'backend', label: 'compose', text });
   for (const [name, reason] of replaced) say(`${name} is not started, since ${reason}; the run takes its pushes`);
   for (const note of new Set(all.flatMap(({ notes }) => notes))) {
@@ -50,7 +58,7 @@ export async function leadPushes(layout: Layout, copy: RunningCopy, folder: stri
   for (const led of all) {
     const service = project.services[led.name]!;
     const isSdk = !isCollector(service, project);
-    if (isSdk && isBacking(service) && led.notes.length === 0) continue;
+    if (isSdk && isBacking(service) && led.notes.length + led.blocked.length === 0) continue;
     const environment = { ...ofImages.get(led.name), ...variablesOf(service) };
     if (isSdk) environments.push(environment);
     services[led.name] = { ...service, ...changesOf(service, led, write) };
@@ -59,7 +67,7 @@ export async function leadPushes(layout: Layout, copy: RunningCopy, folder: stri
   }
   // If no variable shows which service pushes, any may.
   const pushing = environments.some(exportsMetrics) ? environments.filter(exportsMetrics) : environments;
-  const intervalsMs = pushing.map((each) => Number(each.OTEL_METRIC_EXPORT_INTERVAL) || USUAL_INTERVAL_MS);
+  const intervalsMs = pushing.map(intervalAtHomeMs);
   return { layout: { ...layout, project: { ...project, services } }, intervalsMs } satisfies Pushes;
 }
 

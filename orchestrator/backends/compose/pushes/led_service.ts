@@ -6,15 +6,13 @@ import { listText } from '../../../../basics/list_text.ts';
 import { type Collector, collectorOf, pathIn, variablesOf } from '../../../inputs/compose/collectors.ts';
 import { escaped } from '../../../inputs/compose/dollars.ts';
 import type { Layout } from '../../../inputs/compose/layout.ts';
-import { configurationFiles, mountedFiles } from '../../../inputs/compose/named_hosts.ts';
+import { configurationFiles } from '../../../inputs/compose/named_hosts.ts';
 import type { Service } from '../../../inputs/compose/project.ts';
 import { destinationOf, INTAKE } from '../../../inputs/compose/telemetry.ts';
 import { leadCollector } from '../../../inputs/telemetry/collector.ts';
 import { providerOf } from '../../../inputs/telemetry/collector_sources.ts';
 import { type Leading, leadText, leadVariables, type Variables } from '../../../inputs/telemetry/variables.ts';
-
-const SOURCE_FILE = /\.([cm]?[jt]s|py|rb|php)$/;
-const SDK = /opentelemetry/i;
+import { type LedCode, NO_CODE } from './led_code.ts';
 
 export interface LedService {
   /** The variables to set. */
@@ -23,12 +21,19 @@ export interface LedService {
   readonly files: Readonly<Record<string, string>>;
   /** Returns the new words of its command or its entry point. */
   readonly words: (old: readonly string[]) => string[];
+  /** The host names that are to lead nowhere. */
+  readonly blocked: readonly string[];
   readonly notes: readonly string[];
   readonly warnings: readonly string[];
 }
 
 /** @param ofImage the variables that the service's image sets */
-export function leadService(layout: Layout, name: string, ofImage: Variables = {}): LedService {
+export function leadService(
+  layout: Layout,
+  name: string,
+  ofImage: Variables = {},
+  code: LedCode = NO_CODE,
+): LedService {
   const { project } = layout;
   const service = project.services[name]!;
   const collector = collectorOf(project, service);
@@ -39,23 +44,23 @@ export function leadService(layout: Layout, name: string, ofImage: Variables = {
   };
   const leading = { intake: INTAKE.url, stays };
   const { variables, notes, warnings } = leadVariables({ ...ofImage, ...variablesOf(service) }, leading);
-  // The stand-in has the names of the stores, so code changes only where nothing else helps.
-  const inCode: Leading['stays'] = (address) => !['outside', 'traces'].includes(destinationOf(layout, name, address));
-  const sources = mountedFiles(project, service, (file) => SOURCE_FILE.test(file)).filter(({ text }) => SDK.test(text));
+  const mounted = configurationFiles(project, service).map((file) => ({ ...file, ...leadText(file.text, leading) }));
   const files = [
-    ...configurationFiles(project, service).map((file) => ({ ...file, ...leadText(file.text, leading) })),
-    ...sources.map((file) => ({ ...file, ...leadText(file.text, { ...leading, stays: inCode }) })),
+    ...mounted,
+    ...code.files.filter(({ target }) => !mounted.some((each) => each.target === target)),
   ].filter(({ hosts }) => hosts.length > 0);
   const words = [...(service.entrypoint ?? []), ...(service.command ?? [])];
   const places = [...files, { where: 'its command', ...leadText(words.join('\n'), leading) }].flatMap((each) =>
     each.hosts.map((host) => `${host} (${each.where})`),
   );
+  const all = [...new Set([...notes, ...code.notes])];
   return {
-    variables,
+    variables: { ...code.variables, ...variables },
     files: Object.fromEntries(files.map(({ target, text }) => [target, text])),
     words: (old) => old.map((word) => leadText(word, leading).text),
-    notes: places.length === 0 ? notes : [...notes, `sends to the run what it would send to ${listText(places)}`],
-    warnings,
+    blocked: code.blocked,
+    notes: places.length === 0 ? all : [...all, `sends to the run what it would send to ${listText(places)}`],
+    warnings: [...warnings, ...code.warnings],
   };
 }
 
@@ -83,6 +88,7 @@ function ledCollector(collector: Collector, name: string, layout: Layout): LedSe
       old
         .filter((word, place) => !/^--set(=|$)/.test(word) && old[place - 1] !== '--set')
         .map((word) => word.replace(/(?<=^(--config=)?)yaml:.*/s, () => inline)),
+    blocked: [],
     notes,
     warnings: [],
   };
@@ -102,7 +108,9 @@ export function changesOf(service: Service, led: LedService, write: (name: strin
     bind: { selinux: 'z' },
   }));
   const variables = Object.entries(led.variables).map(([name, value]) => [name, escaped(value)]);
+  const hosts = (service.extra_hosts ?? []).filter((entry) => !led.blocked.includes(entry.split(/[=:]/)[0]!));
   return {
+    extra_hosts: [...hosts, ...led.blocked.map((host) => `${host}=0.0.0.0`)],
     environment: { ...service.environment, ...Object.fromEntries(variables) },
     entrypoint: service.entrypoint && led.words(service.entrypoint),
     command: service.command && led.words(service.command),
