@@ -52,6 +52,17 @@ test('as text it has an axis and a mark, within the width', () => {
   ]);
 });
 
+test('a long error stands below, once', () => {
+  const error = 'ValueError: the bank has refused';
+  const lines = waterfallLines(trace([0, 'request', 0, 400, error], [1, 'pay', 0, 400, error]), 60);
+  expect(lines.map((line) => line.replace(/.*[█─] +/, ''))).toEqual([
+    'error 1',
+    '◀ slow, error 1',
+    '400 ms',
+    `error 1: ${error}`,
+  ]);
+});
+
 test('on the page it has an axis at round times, and one marked row', () => {
   const record = syntheticRecord('fail');
   const verdict = { ...record.verdict!, slowTraces: [{ alerts: ['Slow'], faults: [], traces: [SLOW_DISK] }] };

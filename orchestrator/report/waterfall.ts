@@ -9,6 +9,8 @@ import { findSlowSpan } from './slow_span.ts';
 const BAR = { min: 10, max: 40 };
 const NAME_MAX = 32;
 const SOURCE_MAX = 20;
+/** A longer error stands below the waterfall. */
+const ERROR_MAX = 20;
 const SLOW_MARK = '◀ slow';
 
 /** Returns the slowest traces of a run as text that is at most `width` columns wide, for the terminal and for Markdown. */
@@ -52,13 +54,25 @@ export function slowSpanText(waterfall: Waterfall): string | undefined {
   return `${formatSeconds(slow.ownMs / 1000)} of the ${whole} were spent in "${name}" at ${source}${hasChildren ? ', outside the spans below it' : ''}.`;
 }
 
+function longErrors({ spans }: Waterfall): string[] {
+  return [...new Set(spans.flatMap(({ error = '' }) => (error.length > ERROR_MAX ? error : [])))];
+}
+
+/** Returns a line for each error that its row only numbers. */
+export function errorNotes(waterfall: Waterfall): string[] {
+  return longErrors(waterfall).map((error, place) => `error ${place + 1}: ${error}`);
+}
+
 /** Returns each span with its formatted duration, and its position in the trace from 0 to 1. */
 export function waterfallRows(waterfall: Waterfall) {
   const { spans, from, to } = waterfall;
   const place = (time: number) => Math.min(1, Math.max(0, (time - from) / (to - from || 1)));
   const slow = findSlowSpan(waterfall);
+  const long = longErrors(waterfall);
   return spans.map((span, index) => ({
     ...span,
+    source: span.source.slice(0, SOURCE_MAX),
+    error: long.includes(span.error!) ? `error ${long.indexOf(span.error!) + 1}` : span.error,
     left: place(span.from),
     right: place(span.to),
     took: formatSeconds((span.to - span.from) / 1000),
@@ -66,11 +80,10 @@ export function waterfallRows(waterfall: Waterfall) {
   }));
 }
 
-/** Returns a line for each span, and one for the axis. */
+/** Returns a line for each span, one for the axis, and one for each long error. */
 export function waterfallLines(waterfall: Waterfall, width: number): string[] {
   const rows = waterfallRows(waterfall).map((row) => ({
     ...row,
-    source: row.source.slice(0, SOURCE_MAX),
     name: (' '.repeat(row.depth) + row.name).slice(0, NAME_MAX),
     note: [row.isSlow && SLOW_MARK, row.error].filter(Boolean).join(', '),
   }));
@@ -85,5 +98,6 @@ export function waterfallLines(waterfall: Waterfall, width: number): string[] {
     return [...texts, bar, note].join('  ').trimEnd();
   });
   const end = ` ${formatSeconds((waterfall.to - waterfall.from) / 1000)}`;
-  return [...lines, `${' '.repeat(indent)}${'0 '.padEnd(cells - end.length, '─')}${end}`];
+  const axis = `${' '.repeat(indent)}${'0 '.padEnd(cells - end.length, '─')}${end}`;
+  return [...lines, axis, ...errorNotes(waterfall)];
 }

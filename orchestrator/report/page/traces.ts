@@ -1,15 +1,17 @@
-/** The slowest traces behind failed criteria, as waterfalls. */
+/** The slowest or failed traces behind a run's findings, as waterfalls. */
 
 import { html, type Markup } from '../../../basics/markup.ts';
 import { formatSeconds } from '../../model/format.ts';
 import type { Waterfall } from '../../model/traces.ts';
 import { loadStart, type ReportInput } from '../input.ts';
-import { activeFaultsText, slowSpanText, slowTitle, traceTitle, waterfallRows } from '../waterfall.ts';
+import { activeFaultsText, errorNotes, slowSpanText, slowTitle, traceTitle, waterfallRows } from '../waterfall.ts';
 import { renderSection } from './section.ts';
 
 /** The narrowest bar in percent of the width, so that the shortest span is visible. */
 const BAR_MIN = 0.3;
 const TICKS_MAX = 6;
+/** A longer name would push the bars out of sight. */
+const NAME_MAX = 48;
 
 export function renderTraces({ record }: ReportInput): Markup | false {
   const groups = record.verdict?.slowTraces?.map(
@@ -42,7 +44,7 @@ function waterfall(trace: Waterfall, origin: number, isOpen: boolean): Markup {
     const x = Math.min(100 - BAR_MIN, left * 100);
     const width = Math.max(BAR_MIN, (right - left) * 100);
     const kinds = [error !== undefined && 'failed', isSlow && 'slow'].filter(Boolean).join(' ');
-    return html`<tr${kinds !== '' && html` class="${kinds}"`}><td>${source}</td><th scope="row">${'\u2002'.repeat(depth)}${name}${error !== undefined && `: ${error}`}${isSlow && html` <span class="badge slowest">slow</span>`}</th><td>${took}</td><td><svg aria-hidden="true">${lines}<rect x="${x.toFixed(1)}%" width="${width.toFixed(1)}%" y="22%" height="56%" rx="2"/></svg></td></tr>`;
+    return html`<tr${kinds !== '' && html` class="${kinds}"`}><td>${source}</td><th scope="row">${'\u2002'.repeat(depth)}${name.slice(0, NAME_MAX)}${error !== undefined && `: ${error}`}${isSlow && html` <span class="badge slowest">slow</span>`}</th><td>${took}</td><td><svg aria-hidden="true">${lines}<rect x="${x.toFixed(1)}%" width="${width.toFixed(1)}%" y="22%" height="56%" rx="2"/></svg></td></tr>`;
   });
-  return html`<details class="waterfall"${isOpen && html` open`}><summary>${traceTitle(trace, origin)}</summary><p class="note">${slowSpanText(trace)}</p><table><thead><tr><th scope="col">Where</th><th scope="col">Span</th><th scope="col">Took</th><td><svg aria-hidden="true">${labels}</svg></td></tr></thead><tbody>${rows}</tbody></table></details>`;
+  return html`<details class="waterfall"${isOpen && html` open`}><summary>${traceTitle(trace, origin)}</summary><p class="note">${slowSpanText(trace)}</p><table><thead><tr><th scope="col">Where</th><th scope="col">Span</th><th scope="col">Took</th><td><svg aria-hidden="true">${labels}</svg></td></tr></thead><tbody>${rows}</tbody></table>${errorNotes(trace).map((text) => html`<p class="note">${text}</p>`)}</details>`;
 }
