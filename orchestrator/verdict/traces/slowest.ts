@@ -69,13 +69,15 @@ export async function slowTraces(
   const spans = new Map(chosen.flatMap(({ found }) => found.map(({ trace }) => [trace, [] as TraceSpan[]])));
   if (spans.size > 0) await eachSpan((span) => spans.get(span.trace)?.push(span));
   // Group the findings by their first trace, since findings with one cause have the same traces.
-  const groups = [...groupBy(chosen, ({ found }) => found[0]!.trace).values()];
-  return groups.map((same) => ({
-    alerts: [...new Set(same.map(({ name }) => name))],
-    ...(same.every(({ found }) => found[0]!.failure > 0) && { haveFailed: true }),
-    faults: faults.flatMap((fault) => faultText(fault, same[0]!.found) ?? []),
-    traces: same[0]!.found.map((found) => buildWaterfall(spans.get(found.trace)!, found)),
-  }));
+  return [...groupBy(chosen, ({ found }) => found[0]!.trace).values()].map((same) => {
+    const { found } = same.find((each) => each.found[0]!.failure === 0) ?? same[0]!;
+    return {
+      alerts: [...new Set(same.map(({ name }) => name))],
+      ...(found[0]!.failure > 0 && { haveFailed: true }),
+      faults: faults.flatMap((fault) => faultText(fault, found) ?? []),
+      traces: found.map((each) => buildWaterfall(spans.get(each.trace)!, each)),
+    };
+  });
 }
 
 /** An alert that fired on a busy machine is inconclusive, and its traces show where the time went. */
