@@ -243,7 +243,10 @@ class LackFinder {
     const jobs = [...new Set(sources.map(({ job }) => JSON.stringify(job)))];
     const detail = isFound || jobs.length === 0 ? undefined : `its jobs are ${jobs.join(', ')}`;
     if (this.#mayPush() && selector.name !== 'up')
-      return { detail, remedy: `scrape such a target, or correct the rule; ${IF_PUSHED}` };
+      return {
+        detail: sources.length === 0 ? 'and nothing was pushed' : detail,
+        remedy: `scrape such a target, or correct the rule; ${IF_PUSHED}`,
+      };
     if (this.#record.teamIntervals !== undefined) return { detail, remedy: 'scrape such a target in prometheus.yml' };
     const ofCompose = 'name your prometheus.yml in `compose.prometheus` or the job in `compose.jobs`';
     const otherwise = isFound ? 'take the label out of the rule' : "name the job in the manifest's `metrics.job`";
