@@ -133,7 +133,8 @@ function parsePanel(json: Json, targets: readonly Json[]): PanelModel {
       color: stringOf(step.color) || 'text',
     })),
     targets: targets.map((target) => ({
-      expr: stringOf(target.expr),
+      // The cells of a heatmap are read as rates.
+      expr: kind === 'heatmap' ? stringOf(target.expr).replaceAll(/\bincrease\b/g, 'rate') : stringOf(target.expr),
       legend: cut(stringOf(target.legendFormat)),
       instant: kind === 'stat' && target.instant === true && target.range !== true,
     })),

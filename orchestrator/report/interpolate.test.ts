@@ -30,7 +30,6 @@ test.each([
   [':regex', '(a\\.b|c)'],
   [':pipe', 'a.b|c'],
   [':csv', 'a.b,c'],
-  [':doublequote', '"a.b","c"'],
   [':text', 'A + C'],
 ])('several values in the format %j are %s', (format, text) => {
   const v = { values: ['a.b', 'c'], text: 'A + C', isPattern: true };

@@ -48,20 +48,14 @@ function alternatives(values: readonly string[]): string {
   return values.length === 1 ? values[0]! : `(${values.join('|')})`;
 }
 
-/** Formats the values by one of Grafana's formats. Without one, they are escaped for a string of PromQL. */
+/** Formats the values by one of those formats of Grafana that fit PromQL. Without one, they are escaped for a string of PromQL. */
 function formatted({ values, text, isPattern, verbatim }: Choice, format: string | undefined): string {
   const patterns = () => values.map((value) => anyOf([value]));
-  const quoted = (quote: string) => values.map((value) => quote + value.replaceAll(quote, `\\${quote}`) + quote);
   if (format === 'text') return text;
   if (verbatim !== undefined) return verbatim;
   if (format === 'raw' || format === 'csv') return values.join(',');
   if (format === 'pipe') return values.join('|');
   if (format === 'regex') return alternatives(patterns());
-  if (format === 'glob') return values.length > 1 ? `{${values.join(',')}}` : values.join();
-  if (format === 'json') return JSON.stringify(isPattern ? values : values.join());
-  if (format === 'singlequote') return quoted("'").join(',');
-  if (format === 'doublequote') return quoted('"').join(',');
-  if (format?.startsWith('join')) return values.join(format.slice('join:'.length) || ',');
   return alternatives(isPattern ? patterns() : values).replace(/[\\"]/g, '\\$&');
 }
 

@@ -130,7 +130,7 @@ function limited(lines: readonly string[], most = ENTRIES_MAX): string[] {
 
 /** Escapes a sentence, but keeps plain PromQL in backquotes as code, so that it can be copied from the file. */
 function withCode(sentence: string): string {
-  const isCode = (part: string) => /^`[\w $:.,=~!"*/+()[\]{}-]+`$/.test(part);
+  const isCode = (part: string) => /^`[\w $:.,=~!"*/+()[\]{}|\\^%-]+`$/.test(part);
   const escaped = (part: string) => part.replace(/\S(.*\S)?/s, asWritten).replaceAll(/\s/g, ' ');
   return sentence.replace(/`[^`]+`|[^`]+|`/g, (part) => (isCode(part) ? part : escaped(part)));
 }

@@ -2,6 +2,7 @@
 
 export { compareFindings, findingsSoFar, withFindings } from './conclusion.ts';
 export { findDeadEnd } from './dead_ends/find.ts';
+export { withMoreWords } from './dead_ends/names.ts';
 export { Probe } from './dead_ends/probe.ts';
 export { type NoSeries, OF_THE_RUN, whyNoSeries, withoutMatcher } from './dead_ends/selector.ts';
 export { lookAfterFault, readWatched } from './differences/find.ts';

@@ -33,7 +33,7 @@ export function unwrapped(document: unknown): Json {
 }
 
 /** The result has the list `panels`, in which the panels of a row follow it. Throws if the document is no dashboard. */
-export function classicForm(document: unknown): Json {
+function classicForm(document: unknown): Json {
   const json = unwrapped(document);
   if (json.elements !== undefined && json.layout !== undefined) {
     const list = objectsOf(json.variables).map(variableOfV2);

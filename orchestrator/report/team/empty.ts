@@ -3,7 +3,7 @@
 import { parseExpression, type Selector, selectorsOf } from '../../inputs/rules/expression.ts';
 import { lackingProgram } from '../../inputs/rules/lacks.ts';
 import { hasCode } from '../../model/error.ts';
-import { findDeadEnd, type NoSeries, type Probe, whyNoSeries } from '../../verdict/index.ts';
+import { findDeadEnd, type NoSeries, type Probe, whyNoSeries, withMoreWords } from '../../verdict/index.ts';
 import { variablesIn } from '../interpolate.ts';
 import { type Answer, errorText } from './open.ts';
 import type { Scope, Selection } from './variables.ts';
@@ -81,7 +81,11 @@ async function whyUnselected(selector: Selector, written: string, scope: Scope, 
   const lack = lackOfProgram(selector, names);
   if (lack !== undefined) return { ...onlyEmpty(lack), isOfRun: true };
   const cause = ofTarget?.isDead ? ofTarget : (lackOfPart(selector.name, names) ?? causeOf(found, selector));
-  return { ...cause, isOfRun: false };
+  const isUnknown = cause.isDead && cause !== ofTarget && mayComeWithUse(selector.name, names);
+  return {
+    ...(isUnknown ? onlyEmpty(`its series may come with the first use: ${found.text}`) : cause),
+    isOfRun: false,
+  };
 }
 
 function causeOf({ kind, text, matcher, meant }: NoSeries, { name }: Selector): Cause {
@@ -92,6 +96,11 @@ function causeOf({ kind, text, matcher, meant }: NoSeries, { name }: Selector): 
     return onlyEmpty(`there is no metric \`${name}\` on this machine`);
   // At home a label has other values, and a rule that the run does not load may record the name.
   return matcher !== undefined || name === null || name.includes(':') ? onlyEmpty(text) : dead(text);
+}
+
+/** A counter or a histogram with labels has no series until it is used. One that exists with more words is renamed. */
+function mayComeWithUse(metric: string, names: readonly string[]): boolean {
+  return /_(total|count|sum|bucket)$/.test(metric) && withMoreWords(metric, names) === undefined;
 }
 
 /** Names the program of which the run has no metric at all. */

@@ -80,12 +80,7 @@ function windowAround({ injectedAt, healedAt }: FaultRecord, whole: QueryWindow)
 }
 
 /** Throws if there is too little to compare. Only the time of the load counts, since its start and end move every panel. */
-export function placesOf(
-  fault: FaultRecord,
-  all: readonly FaultRecord[],
-  record: RunRecord,
-  window: QueryWindow,
-): Places {
+function placesOf(fault: FaultRecord, all: readonly FaultRecord[], record: RunRecord, window: QueryWindow): Places {
   const { load, scenario, pauses } = record;
   const lagMs = sharpRangeMs(window);
   const start = load?.from ?? window.from;
@@ -140,7 +135,8 @@ async function viewFault(
   }
   const moved = compared.filter(({ weight }) => weight > 0).sort((one, other) => other.weight - one.weight);
   const gaps = moved.filter(({ text }) => text.endsWith(' vanished')).length;
-  if (gaps > CHARTS_MAX) notes.unshift(`In ${gaps} of them a series vanished, as when its target does not answer.`);
+  if (gaps > CHARTS_MAX)
+    notes.unshift(`In ${gaps} of those that moved a series vanished, as when its target does not answer.`);
   if (compared.some(({ isSharpened }) => isSharpened))
     notes.push(`Ranges are shortened for this, to ${formatDuration(sharpRangeMs(window))} where the samples allow it.`);
   return {

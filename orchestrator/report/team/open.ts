@@ -180,7 +180,7 @@ export async function answer(target: Target, scope: Scope, fit: Fit, { api, wind
       const matrices = await (isOnce ? atEnd(sent, api, window) : api.queryRange(sent, promGrid(window)));
       if (matrices.length > 0) return { target, expr, sent, matrices };
     }
-    return { target, expr, sent, matrices: [] };
+    return { target, expr, sent: fitted(expr, fit, shortMs, window), matrices: [] };
   } catch (error) {
     if (error instanceof OverBudget) throw error;
     return { target, expr, sent: sent || expr, matrices: [], error };

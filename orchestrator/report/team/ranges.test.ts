@@ -21,6 +21,7 @@ test('ad hoc filters go into each selector', () => {
   expect(filtered('rate(a[1m]) / b{c="d"}', ['e="f"'])).toBe('rate(a{e="f"}[1m]) / b{e="f", c="d"}');
 });
 
-test("`up` leaves out Gameday's own target", () => {
+test("`up` and `ALERTS` leave out Gameday's own series", () => {
+  expect(filtered('ALERTS{alertstate="firing"}', [])).toBe('ALERTS{system!="gameday", alertstate="firing"}');
   expect(filtered('sum(up) + up{job="a"} + uptime', [])).toBe('sum(up{job!="gameday"}) + up{job="a"} + uptime');
 });

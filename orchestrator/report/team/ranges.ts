@@ -19,6 +19,11 @@ export type Fit = 'chart' | 'tile' | 'sharp';
 const NEEDS_TWO_SAMPLES = /^(i?rate|increase|i?delta|deriv|changes|resets|predict_linear)$/;
 /** The unit of these functions does not depend on their range. */
 const PER_SECOND = /^(rate|deriv)$/;
+/** The selectors that also match series of Gameday, each with the matcher that excludes those. */
+const WITHOUT_GAMEDAY = [
+  [/^up\b(?!:)(?!.*\bjob\s*=\s*["'])/s, 'job!="gameday"'],
+  [/^ALERTS\b(?!.*\b(alertname|system)\s*=\s*["'])/s, 'system!="gameday"'],
+] as const;
 
 /**
  * Throws if the query is too large. One that cannot be parsed stays as it is.
@@ -57,14 +62,14 @@ export function fitted(expr: string, fit: Fit, shortMs: number, { from, to, step
   return edited(text, visit(root, ''));
 }
 
-/** Adds matchers to each selector. Those of `up` also lose Gameday's own target, which the team does not have. */
+/** Adds matchers to each selector. Gameday's own target and alerts, which the team does not have, are filtered out too. */
 export function filtered(expr: string, filters: readonly string[]): string {
-  if ((filters.length === 0 && !/\bup\b/.test(expr)) || exceededLimit(expr) !== null) return expr;
+  if ((filters.length === 0 && !/\b(up|ALERTS)\b/.test(expr)) || exceededLimit(expr) !== null) return expr;
   const { root, text, unreadAt } = readExpression(expr);
   const selectors = unreadAt ? [] : partsIn({ node: root, text }).filter(({ node }) => node.name === 'VectorSelector');
   const edits = selectors.flatMap(({ node }): Edit[] => {
-    const isOfAnyJob = /^up\b(?!:)(?!.*\bjob\s*=\s*["'])/s.test(text.slice(node.from, node.to));
-    const added = [...(isOfAnyJob ? ['job!="gameday"'] : []), ...filters].join(', ');
+    const own = WITHOUT_GAMEDAY.filter(([selector]) => selector.test(text.slice(node.from, node.to)));
+    const added = [...own.map(([, matcher]) => matcher), ...filters].join(', ');
     const braces = node.getChild('LabelMatchers');
     if (added === '') return [];
     if (braces === null) return [{ from: node.to, to: node.to, text: `{${added}}` }];

@@ -121,7 +121,13 @@ export function twinsWithoutWord(name: string, names: readonly string[]): { word
   });
 }
 
+/** Returns a name that has the same beginning and all words of the given one, as `orders_created_total` for `orders_total`. */
+export function withMoreWords(name: string, names: readonly string[]): string | undefined {
+  const words = name.split('_');
+  return names.find((each) => each.startsWith(`${words[0]}_`) && words.every((word) => each.split('_').includes(word)));
+}
+
 /** Returns the most similar name, for a reader to judge. */
 export function nearestName(name: string, names: readonly string[]): string | undefined {
-  return twinsOf(name, names)[0] ?? nearest(name, names);
+  return twinsOf(name, names)[0] ?? withMoreWords(name, names) ?? nearest(name, names);
 }

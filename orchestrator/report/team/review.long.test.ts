@@ -1,5 +1,3 @@
-// @needs prometheus
-
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
@@ -41,6 +39,7 @@ beforeAll(async () => {
     series('up', { job: 'gameday', instance: '10.0.0.0:80' }),
     series('up', { job: 'cache', instance: '10.0.0.3:80' }),
     series('shop_requests_total', { route: '/items', code: '200' }, served),
+    series('shop_orders_created_total', {}),
     series('shop_uptime_seconds', {}, (second) => second),
     series('shop_queue_length', { queue: 'mail' }),
     series('shop_queue_capacity', { name: 'mail' }),
@@ -117,6 +116,8 @@ test('dead panels have their reason, and those that are only empty in this run a
     panel('Errors', 'rate(shop_requests_total{code=~"5.."}[5m])'),
     panel('No errors', 'sum(shop_errors_total) or vector(0)'),
     panel('Either name', 'shop_queue_size or shop_queue_length'),
+    panel('Unused', 'rate(shop_refunds_total[5m])'),
+    panel('Longer', 'rate(shop_orders_total[5m])'),
     panel('Machine', 'node_load1{job="$gone"}'),
     panel('Filter', 'shop_queue_length > 5'),
   );
@@ -127,12 +128,14 @@ test('dead panels have their reason, and those that are only empty in this run a
     Sides: expect.stringContaining('match'),
     Broken: expect.stringMatching(/^Prometheus refuses the query: .*expected type range vector/),
     'No values': expect.stringContaining('the variable `$gone` has no values: there is no metric `shop_uptime`'),
+    Longer: expect.stringContaining('the nearest name is `shop_orders_created_total`'),
     Undefined: 'the dashboard has no variable `$other`',
     Hidden: expect.stringContaining('the nearest name is `shop_queue_length`'),
   });
   expect(found.dead.filter(({ isPartial }) => isPartial)).toMatchObject([{ panel: 'Label' }]);
   expect(reasons(found.empty)).toEqual({
     Errors: expect.stringContaining('first failure'),
+    Unused: expect.stringContaining('first use'),
     Machine: 'the run does not have node-exporter',
     Filter: expect.stringContaining('its condition'),
   });
