@@ -53,7 +53,7 @@ export async function withDeadEnds(
         checkJudgeable(rule, rules);
         const inExpression = await findDeadEnd(probe, rule.expression.text, { ...around, ...seen });
         if (inExpression !== undefined || seen.hasFired || rule.forMs === 0) return inExpression;
-        return (await renewedByValue(probe, rule)) ?? endedByGaps(probe, rule, result.pending);
+        return (await renewedByValue(probe, rule)) ?? endedByGaps(probe, rule, result.pending, run.faults);
       });
       if ('value' in found && found.value !== undefined) return withDeadEnd(result, rule, rules, found.value);
     }

@@ -268,6 +268,8 @@ test('`for` that starts again is a finding if the series or its label ends, and 
     peak: 0,
   }));
   expect(await endedByGaps(probe, ruleOf('looping == 0'), pending)).toMatchObject({ part: 'looping == 0' });
+  const kills = pending.map(({ to }) => ({ from: to - 500, to: to + 2000 }));
+  expect(await endedByGaps(probe, ruleOf('looping == 0'), pending, kills)).toBeUndefined();
   expect(await endedByGaps(probe, ruleOf('flapping == 0'), pending)).toBeUndefined();
   expect(await renewedByValue(probe, ruleOf('mails_total > 1'))).toMatchObject({ part: '{{ $value }}' });
   expect(await renewedByValue(probe, ruleOf('up == 0'))).toBeUndefined();

@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../../basics/group_by.ts';
 import type { AlertingRule } from '../../inputs/rules/rule_set.ts';
-import type { DeadEnd, Interval } from '../../model/verdict.ts';
+import type { DeadEnd, Interval, Span } from '../../model/verdict.ts';
 import { keyOf, labelsAgree } from '../../programs/prometheus/pieces.ts';
 import { hasValueTemplate } from '../rule_queries.ts';
 import { asWritten } from './find.ts';
@@ -31,15 +31,22 @@ export async function renewedByValue(probe: Probe, rule: AlertingRule): Promise<
   };
 }
 
-/** In a crash loop each failed scrape ends the series, and with it the time that the alert has been pending. */
+/**
+ * In a crash loop each failed scrape ends the series, and with it the time that the alert has been pending. A series
+ * that the scenario's own faults end says nothing about the rule.
+ */
 export async function endedByGaps(
   probe: Probe,
   rule: AlertingRule,
   pending: readonly Interval[],
+  faults: readonly Span[] = [],
 ): Promise<DeadEnd | undefined> {
   const { root, text } = rule.expression;
   const healthy = `${numbersOf(opened({ node: root, text }))} unless (${text}\n)`;
-  for (const spells of groupBy(pending, ({ labels }) => keyOf(labels)).values()) {
+  const isEndedByFault = ({ to: end }: Interval) =>
+    faults.some(({ from, to }) => end >= from - probe.stepMs && end <= to + probe.stepMs);
+  const unprovoked = pending.filter((spell) => !isEndedByFault(spell));
+  for (const spells of groupBy(unprovoked, ({ labels }) => keyOf(labels)).values()) {
     const last = spells.slice(-STARTS_MIN);
     // Rules of one name may be pending at the same time.
     if (last.length < STARTS_MIN || last.some(({ from }, i) => i > 0 && from < last[i - 1]!.to)) continue;
