@@ -125,7 +125,7 @@ async function whyNoMetric(probe: Probe, name: string, selector: string): Promis
   for (const twin of twinsOf(name, names)) {
     if (!(await isExported(twin))) continue;
     const mended = renamed(selector, twin);
-    const unit = differInUnit(name, twin) ? ', whose unit needs another limit' : '';
+    const unit = differInUnit(name, twin) ? ', which has another unit' : '';
     return { kind: 'mistake', text: `${absent}; the nearest name is \`${twin}\`${unit}`, mended };
   }
   for (const { word, twin } of twinsWithoutWord(name, names)) {
