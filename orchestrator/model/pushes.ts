@@ -17,3 +17,9 @@ export interface PushRecord {
 /** What the intake says when it is asked in place of a store. */
 export const NO_QUERIES =
   'a service queries a store that the run does not start, and gets 404: unless that is Prometheus, give it the label `gameday.observer: "false"`';
+
+/**
+ * A collector's `prometheus` exporter serves old values as new ones. So the collector also sends its metrics to the run,
+ * with this header, and the run stores only when they came, as this metric.
+ */
+export const ARRIVALS = { header: 'x-gameday-arrivals', metric: 'gameday_push_arrival' } as const;

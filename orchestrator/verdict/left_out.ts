@@ -80,7 +80,11 @@ export async function findLacks(
   const unpushed = async (result: CriterionResult) => {
     // What has fired on few samples has fired.
     if (result.firing.length > 0) return undefined;
-    const found = await tolerated(() => pushes.of(ownRules(result).flatMap((rule) => rawSelectors(rule, rules))));
+    const selectors = ownRules(result).flatMap((rule) => rawSelectors(rule, rules));
+    const found = await tolerated(async () => [
+      ...(await pushes.of(selectors)),
+      ...(await pushes.behindCollector(selectors)),
+    ]);
     if ('value' in found) return pushObjection(found.value, record);
     return found.mayHaveFired ? found.because : undefined;
   };

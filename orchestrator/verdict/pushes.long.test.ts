@@ -14,6 +14,8 @@ interface Process {
   readonly pushedAt: readonly number[];
   readonly failed?: number;
   readonly paid?: number;
+  /** Whether it pushes to a collector that the run scrapes. */
+  readonly isScraped?: true;
 }
 type Case = readonly [what: string, rule: string, processes: readonly Process[], outcome: RegExp, Partial<Criterion>?];
 
@@ -23,8 +25,19 @@ function every(interval: number, from = interval, to = END): number[] {
   return Array.from({ length: count }, (_, place) => from + place * interval + (place % 7 < 3 ? 0.02 : -0.02));
 }
 
-function seriesOf(job: string, { pushedAt, failed = 0, paid = 10 }: Process, instance: number): InventedSeries[] {
+function seriesOf(
+  job: string,
+  { pushedAt, failed = 0, paid = 10, isScraped }: Process,
+  instance: number,
+): InventedSeries[] {
   const source = { job, instance: `${instance}` };
+  if (isScraped) {
+    const value = (second: number) => Math.round(paid * (pushedAt.findLast((time) => time <= second) ?? 0));
+    return [
+      { labels: { __name__: 'gameday_push_arrival', ...source }, value: () => 1, pushedAt },
+      { labels: { __name__: 'payments_total', job: 'collector', exported_job: job }, value },
+    ];
+  }
   const since = Math.max(0, 2 * pushedAt[0]! - (pushedAt[1] ?? 2 * pushedAt[0]!));
   const counter = (outcome: string, rate: number): InventedSeries => ({
     labels: { __name__: 'payments_total', ...source, outcome },
@@ -41,6 +54,7 @@ function seriesOf(job: string, { pushedAt, failed = 0, paid = 10 }: Process, ins
 /** `J` stands for the case's `job`. */
 const FAILING = 'sum(rate(payments_total{J,outcome="error"}[5m])) / sum(rate(payments_total{J}[5m])) > 0.05';
 const FEW = 'sum(rate(payments_total{J}[5m])) < 9.5';
+const SCRAPED = 'sum(rate(payments_total{exported_J}[5m])) > 100';
 const STAYS = /^pass if this lasted, it would stay silent .*pushed every 60 s/;
 const killed = { pushedAt: every(1, 1, FAULT.from) };
 const restarted = { pushedAt: every(1, FAULT.to + 2) };
@@ -59,6 +73,8 @@ const STEADY: readonly Case[] = [
   ['a push every 20 s', FAILING, [{ pushedAt: every(20) }], /^inconclusive .*only every 20 s.*last 2 min$/],
   ['one push', FAILING, [{ pushedAt: [50] }], /^inconclusive .*only once.*OTEL_METRIC_EXPORT_INTERVAL.*last 6 min$/],
   ['one push, in real time', 'payments_total{J} > 1e6', [{ pushedAt: [5] }], /only once/, { stretch: undefined }],
+  ['a scraped collector', SCRAPED, [{ pushedAt: every(1), isScraped: true }], /^pass/],
+  ['pushes to it that stop', SCRAPED, [{ pushedAt: every(1, 1, 40), isScraped: true }], /^inconclusive .* from \+40 s/],
   ['no push', FAILING, [], /^inconclusive .*no target with job=.*if a service pushes/],
   ['`up`', 'up{J} == 0', [{ pushedAt: every(1) }], /^inconclusive .*a service that pushes has no `up`/],
 ];

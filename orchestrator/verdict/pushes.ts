@@ -4,11 +4,12 @@
  */
 
 import { groupBy } from '../../basics/group_by.ts';
-import type { Selector } from '../inputs/rules/expression.ts';
+import { labelMatchers, type Selector } from '../inputs/rules/expression.ts';
 import { targetMatchers } from '../inputs/rules/lacks.ts';
 import { SCRAPES_MIN } from '../inputs/rules/stretch/plan.ts';
 import { formatDuration } from '../model/duration.ts';
 import { cadenceMs } from '../model/observed.ts';
+import { ARRIVALS } from '../model/pushes.ts';
 import type { RunRecord } from '../model/record.ts';
 import { shown } from '../model/requests/names.ts';
 import { SCRAPE_MS } from '../model/scrape_times.ts';
@@ -65,11 +66,7 @@ export class Pushes {
   async of(selectors: readonly Selector[]): Promise<Pusher[]> {
     const { pushed } = this.#record;
     if (pushed === undefined) return [];
-    // A series of errors may never come, so only the labels of the target select.
-    const texts = selectors
-      .filter(({ name }) => name !== null && !/^(k6|gameday)_/.test(name))
-      .map((each) => `{${[JSON.stringify(each.name), ...targetMatchers(each).map(({ text }) => text)]}}`);
-    const read = (await Promise.all(texts.map((text) => this.#timesOf(text)))).flat();
+    const read = (await Promise.all(ofTargets(selectors).map((text) => this.#timesOf(text)))).flat();
     const all = [...read, ...(await Promise.all(OF_EACH_PUSH.map((name) => this.#timesOf(name)))).flat()];
     const timesIn = (series: typeof read, source: Pick<Pusher, 'job' | 'instance'>) =>
       ascending(series.flatMap(({ labels, times }) => (isFrom(labels, source) ? times : [])));
@@ -83,6 +80,23 @@ export class Pushes {
         .map(({ job, instance }) => ({ job, instance, times: timesIn(all, { job, instance }) }))
         .filter(({ times }) => times.length > 0)
         .map((source) => ({ ...source, intervalMs, intervalAtHomeMs }));
+    });
+  }
+
+  /** Returns the instances that pushed the metrics of the selectors to a collector, from which the run scraped them. */
+  async behindCollector(selectors: readonly Selector[]): Promise<Pusher[]> {
+    const arrivals = await this.#timesOf(ARRIVALS.metric);
+    if (arrivals.length === 0) return [];
+    const { to } = judgedPhases(this.#record, 0)!.loading;
+    const atEnd = { fromMs: to, toMs: to, stepMs: SCRAPE_MS };
+    const jobsOf = (text: string) => this.#api.queryRange(`group by (job, exported_job) (${text})`, atEnd);
+    const read = (await Promise.all(ofTargets(selectors).map(jobsOf))).flat();
+    const jobs = new Set(read.map(({ labels }) => labels.exported_job ?? labels.job));
+    return [...groupBy(arrivals, ({ labels }) => labels.job)].flatMap(([job, instances]) => {
+      if (job === undefined || !jobs.has(job)) return [];
+      const intervalMs = this.#intervalOf(instances.map(({ times }) => times));
+      const intervals = { intervalMs, intervalAtHomeMs: intervalMs ?? SDK_INTERVAL_MS };
+      return instances.map(({ labels: { instance = '' }, times }) => ({ job, instance, times, ...intervals }));
     });
   }
 
@@ -110,6 +124,17 @@ export class Pushes {
     if (!this.#times.has(selector)) this.#times.set(selector, ask());
     return this.#times.get(selector)!;
   }
+}
+
+/** A series of errors may never come, so only the labels of the target select. */
+function ofTargets(selectors: readonly Selector[]): string[] {
+  const matchersOf = (each: Selector) => [
+    ...targetMatchers(each),
+    ...labelMatchers(each.text).filter(({ label }) => label === 'exported_job'),
+  ];
+  return selectors
+    .filter(({ name }) => name !== null && !/^(k6|gameday)_/.test(name))
+    .map((each) => `{${[JSON.stringify(each.name), ...matchersOf(each).map(({ text }) => text)]}}`);
 }
 
 function ascending(times: readonly number[]): number[] {

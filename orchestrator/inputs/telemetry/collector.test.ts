@@ -41,7 +41,10 @@ function led(pipelines: Readonly<Record<string, readonly string[]>>, more = {}, 
 test.each([
   [{ metrics: ['otlp/vendor', 'debug'] }, { metrics: ['otlp/vendor', 'debug'] }],
   [{ metrics: ['otlp/vendor', 'prometheusremotewrite'] }, { metrics: ['prometheusremotewrite'] }],
-  [{ metrics: ['prometheusremotewrite', 'prometheus/scraped'] }, { metrics: ['prometheus/scraped'] }],
+  [
+    { metrics: ['prometheusremotewrite', 'prometheus/scraped'] },
+    { metrics: ['prometheus/scraped', 'otlp/gameday-arrivals'] },
+  ],
   [{ metrics: ['otlp/vendor', 'prometheus/unused'] }, { metrics: ['otlp/vendor', 'prometheus/unused'] }],
   [{ metrics: ['otlp/vendor', 'otlp/gateway'] }, { metrics: ['otlp/gateway'] }],
   [{ 'metrics/a': ['datadog'], metrics: ['prometheusremotewrite'] }, { metrics: ['prometheusremotewrite'] }],

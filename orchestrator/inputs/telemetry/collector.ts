@@ -4,6 +4,7 @@
  */
 
 import { listText } from '../../../basics/list_text.ts';
+import { ARRIVALS } from '../../model/pushes.ts';
 import { type HostPort, hostPortOf } from '../../model/routes.ts';
 import { type Fields, fieldsOf, isFields, texts } from '../compose/yaml_file.ts';
 import { type CollectorConfiguration, typeOf } from './collector_sources.ts';
@@ -72,6 +73,8 @@ export function leadCollector(configuration: CollectorConfiguration, leading: Co
   const led = exporters.filter(({ id, action }) => action === 'lead' && chosen.has(id));
   const left = used.filter(({ id }) => !chosen.has(id));
   const newExporters = [...chosen].flatMap((id) => {
+    if (id === witnessOf(own))
+      return [[id, { ...ledSettings(id, {}, leading.intake), headers: { [ARRIVALS.header]: '1' } }]];
     if (id === own || led.some((each) => each.id === id)) return [[id, ledSettings(id, defined[id], leading.intake)]];
     return id in defined ? [[id, defined[id]]] : [];
   });
@@ -103,6 +106,7 @@ export function leadCollector(configuration: CollectorConfiguration, leading: Co
     notes: [
       led.length > 0 && `sends to the run with ${listText(named(led))}`,
       chosen.has(own) && `gets the exporter ${own}, which sends to the run`,
+      chosen.has(witnessOf(own)) && `gets the exporter ${witnessOf(own)}, which tells the run when metrics arrive`,
       dropped.length > 0 && `runs without ${listText(dropped)}`,
       shortened.length > 0 && `waits at most a second in ${listText(shortened)}`,
     ].filter((note) => note !== false),
@@ -159,9 +163,15 @@ function leadPipelines({ fields, resolved }: CollectorConfiguration, exporters: 
       );
     const needsOwn = way?.action === 'drop' || (way?.destination === 'traces' && pipeline.signal === 'traces');
     const ids = [...idsOf(settings, 'exporters').filter((id) => !isGone(id)), ...(needsOwn ? [own] : [])];
+    if (way?.rank === RANKS.scraped) ids.push(witnessOf(own));
     return ids.length === 0 ? [] : [[name, { ...fieldsOf(settings), exporters: ids }] as const];
   });
   return { pipelines: Object.fromEntries(pipelines), used: [...new Set(all.flatMap((each) => each.exporters))] };
+}
+
+/** Names the exporter by which the run learns when the metrics that it scrapes have arrived. */
+function witnessOf(own: string): string {
+  return `${own}-arrivals`;
 }
 
 function ledSettings(id: string, settings: unknown, intake: string): Fields {

@@ -1,5 +1,6 @@
 /** Reads who sends a push of metrics, and renames the metrics whose names are reserved. Prometheus reads all the rest. */
 import protobuf from 'protobufjs';
+import { ARRIVALS } from '../../model/pushes.ts';
 
 /** The fields of OTLP's metrics.proto and of both versions of remote write that are read. All others stay as they are. */
 const { root } = protobuf.parse(`syntax = "proto3";
@@ -73,6 +74,18 @@ export function readPush(body: Buffer, format: MetricsFormat, reserved: RegExp):
   else for (const resource of message.resourceMetrics ?? []) readResource(resource, tally);
   const encode = () => (format === 'json' ? Buffer.from(JSON.stringify(message)) : type.encode(message).finish());
   return { body: tally.hasRenamed ? encode() : body, batches: [...tally.batches.values()], samples: tally.samples };
+}
+
+/** Returns a push in JSON that has only one sample for each sender, at the time of its last one. */
+export function arrivalsOf({ batches }: Push): Push {
+  const dataPoints = batches.map(({ job, instance, to }) => ({
+    asInt: 1,
+    timeUnixNano: `${to}000000`,
+    attributes: Object.entries({ job, instance }).map(([key, stringValue]) => ({ key, value: { stringValue } })),
+  }));
+  const metrics = [{ name: ARRIVALS.metric, gauge: { dataPoints } }];
+  const body = Buffer.from(JSON.stringify({ resourceMetrics: [{ scopeMetrics: [{ metrics }] }] }));
+  return { body, batches: [], samples: batches.length };
 }
 
 class Tally {

@@ -2,6 +2,7 @@
  * Receives what a system pushes by OTLP or remote write, so that a run needs no collector. Spans go to a file, metrics go
  * to Prometheus, and logs are dropped.
  */
+import { ARRIVALS } from '../../model/pushes.ts';
 import { Forwarder } from './forwarder.ts';
 import type { Batch, MetricsFormat } from './metrics.ts';
 import { SpanStore } from './span_store.ts';
@@ -71,9 +72,10 @@ export async function startReceiver(options: ReceiverOptions, report: (report: R
       spans.add(decoded(() => readExport(body, format === 'json' ? format : 'protobuf')));
     }
     if (signal !== 'metrics' || (forwarder === undefined && format !== 'write2')) return undefined;
-    const { readPush } = await import('./metrics.ts');
+    const { arrivalsOf, readPush } = await import('./metrics.ts');
     const push = decoded(() => readPush(body, format, options.reserved));
-    forwarder?.add(push, format);
+    if (ARRIVALS.header in sent.headers) forwarder?.add(arrivalsOf(push), 'json');
+    else forwarder?.add(push, format);
     // A sender of remote write 2.0 takes an answer without counts for a failure. It looks only at their sum.
     return {
       [`${WRITE}-samples-written`]: push.samples,
