@@ -85,9 +85,10 @@ export class Pushes {
 
   /** Returns the instances that pushed the metrics of the selectors to a collector, from which the run scraped them. */
   async behindCollector(selectors: readonly Selector[]): Promise<Pusher[]> {
+    const to = judgedPhases(this.#record, 0)?.loading.to;
+    if (to === undefined) return [];
     const arrivals = await this.#timesOf(ARRIVALS.metric);
     if (arrivals.length === 0) return [];
-    const { to } = judgedPhases(this.#record, 0)!.loading;
     const atEnd = { fromMs: to, toMs: to, stepMs: SCRAPE_MS };
     const jobsOf = (text: string) => this.#api.queryRange(`group by (job, exported_job) (${text})`, atEnd);
     const read = (await Promise.all(ofTargets(selectors).map(jobsOf))).flat();
