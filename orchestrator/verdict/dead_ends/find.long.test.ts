@@ -50,6 +50,9 @@ const SERIES: Readonly<Record<string, (second: number) => number | undefined>> =
   'queue_limit{name="mail"}': always(5),
   'queue_paused{queue="sms"}': always(1),
   maintenance: always(0),
+  'task_runner_state{status="failed"}': always(1),
+  'no_job{job=""}': always(0),
+  rare: (second) => (second % 6 < 3 ? 1 : Number.NaN),
   proxy_build_info: always(1),
   proxy_open_files: always(1),
   proxy_grpc_calls_total: rising,
@@ -271,8 +274,19 @@ test('`for` that starts again is a finding if the series or its label ends, and 
   const kills = pending.map(({ to }) => ({ from: to - 500, to: to + 2000 }));
   expect(await endedByGaps(probe, ruleOf('looping == 0'), pending, kills)).toBeUndefined();
   expect(await endedByGaps(probe, ruleOf('flapping == 0'), pending)).toBeUndefined();
+  expect(await endedByGaps(probe, ruleOf('rare > 0'), pending)).toMatchObject({ when: 'while events are rare' });
   expect(await renewedByValue(probe, ruleOf('mails_total > 1'))).toMatchObject({ part: '{{ $value }}' });
   expect(await renewedByValue(probe, ruleOf('up == 0'))).toBeUndefined();
+});
+
+test.each([
+  ['no_job{job="api"} == 0', 'the metric has no label `job`'],
+  ['task_state{status="failed"} > 0', 'the nearest name is `task_runner_state`'],
+  ['task_state{status="lost"} > 0', undefined],
+  ['task_runner_state * on (job) group_left (team) task_runner_labels > 0', 'no metric `task_runner_labels`'],
+  ['task_runner_state * on (job) group_left (team) kube_pod_labels > 0', undefined],
+])('what %s lacks is a mistake only if the program has its like', async (expr, cause) => {
+  expect((await find(expr))?.cause).toEqual(cause && expect.stringContaining(cause));
 });
 
 test('a rule that has a value before its threshold costs one query', async () => {

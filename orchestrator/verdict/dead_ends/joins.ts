@@ -87,7 +87,7 @@ export async function neverMatches(site: Site): Promise<Found | undefined> {
   const ofOutcomes = withExclusiveOutcomes(read, instead);
   const join = ofOutcomes ?? read;
   const { left, right, compared } = join;
-  if (left.series.length === 0 || right.series.length === 0) return undefined;
+  if (left.series.length === 0 || right.series.length === 0) return lacksInfo(join);
   const keyOf = (labels: Labels) => JSON.stringify(compared.map((label) => labels[label]));
   const keys = new Set(right.series.map(keyOf));
   if (left.series.some((labels) => keys.has(keyOf(labels)))) return instead.size > 0 ? undefined : matchesSeveral(join);
@@ -100,6 +100,22 @@ export async function neverMatches(site: Site): Promise<Found | undefined> {
     cause: `the two sides of \`${textOf(operatorOf(node), text)}\` never match: ${difference}`,
     sides: sidesOf(join),
     mend: await firstWorking(site, mendsOf(join), instead),
+  };
+}
+
+/** An info metric does not come with an event. If its siblings are there, the program has it turned off or renamed. */
+async function lacksInfo({ site, left, right }: Join): Promise<Found | undefined> {
+  const [empty, full] = left.series.length === 0 ? [left, right] : [right, left];
+  if (full.series.length === 0 || site.node.getChild('Mul') === null || site.alternatives.length > 0) return undefined;
+  const [selector, ...more] = selectorsIn({ node: empty.node, text: site.text });
+  const [name, family] = /^(\w+_\w+_)(?:info|labels)$/.exec(selector?.name ?? '') ?? [];
+  if (name === undefined || more.length > 0) return undefined;
+  const names = await site.probe.names();
+  if (names.includes(name) || !names.some((each) => each.startsWith(family!))) return undefined;
+  return {
+    at: empty.node,
+    cause: `there is no metric \`${name}\`, so the join drops all series of its other side`,
+    advice: 'let the program export it, or join on another metric',
   };
 }
 

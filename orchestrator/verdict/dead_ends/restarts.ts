@@ -53,12 +53,21 @@ export async function endedByGaps(
     const span = { from: last[0]!.from, to: last.at(-1)!.from };
     const isOwn = (labels: Interval['labels']) => labelsAgree(labels, last[0]!.labels);
     if (!(await probe.results(text, span)).some(isOwn) || (await probe.results(healthy, span)).some(isOwn)) continue;
+    const place = { before: '', part: asWritten(text), after: '' };
+    const cause = `it was pending ${spells.length} times, and \`for\` started again because`;
+    // Only NaN is unequal to itself.
+    const value = `(${opened({ node: root, text })}\n)`;
+    if ((await probe.results(`${value} != ${value}`, span)).some(isOwn))
+      return {
+        ...place,
+        when: 'while events are rare',
+        cause: `${cause} the range had no event, which gives 0/0`,
+        advice: 'make the range longer than the time between two events',
+      };
     return {
-      before: '',
-      part: asWritten(text),
-      after: '',
+      ...place,
       when: 'while its series come and go',
-      cause: `it was pending ${spells.length} times, and \`for\` started again because the series ended, not the condition`,
+      cause: `${cause} the series ended, not the condition`,
       advice: 'bridge the gaps with `last_over_time`',
     };
   }

@@ -10,7 +10,7 @@ import {
 import { meets } from '../../inputs/rules/matching.ts';
 import { isAboutErrors } from '../error_series.ts';
 import { matcherOf, type Unmet, whyUnmet } from './matchers.ts';
-import { differInUnit, nearestName, twinsOf, twinsWithoutWord } from './names.ts';
+import { differInUnit, nearestName, twinsOf, twinsWithoutWord, withMoreWords } from './names.ts';
 import { type Labels, labelNames, type Probe, valuesOf, valuesText } from './probe.ts';
 
 export interface NoSeries extends Unmet {
@@ -83,7 +83,9 @@ async function whyJobReplaced(
     chosen.some((target) => (instance ?? target.instance) === target.instance);
   if (!series.every(isReplaced)) return undefined;
   const jobs = valuesText(valuesOf('job', series));
-  const text = `no \`${name}\` has \`${matcher.text}\`: that target's series keep a \`job\` of their own, ${jobs}`;
+  const why =
+    jobs === '' ? 'the metric has no label `job`' : `that target's series keep a \`job\` of their own, ${jobs}`;
+  const text = `no \`${name}\` has \`${matcher.text}\`: ${why}`;
   return { kind: 'mistake', text, matcher, mended: withoutMatcher(selector, matcher) };
 }
 
@@ -136,6 +138,11 @@ async function whyNoMetric(probe: Probe, name: string, selector: string): Promis
     const mended = renamed(`x{${[moved, ...matchers.map(({ text }) => text)].join(', ')}}`, twin);
     return { kind: 'mistake', text: `${absent}, but \`${twin}\` has \`${moved}\``, mended };
   }
+  // More words alone may mean another thing, but hardly if the series also have the values that the selector asks for.
+  const longer = withMoreWords(name, names);
+  const asksForValue = matchers.some((matcher) => matcher.operator === '=' && !choosesTarget(matcher));
+  if (longer !== undefined && asksForValue && (await probe.series(renamed(selector, longer))).length > 0)
+    return { kind: 'mistake', text: `${absent}; the nearest name is \`${longer}\``, mended: renamed(selector, longer) };
   const near = nearestName(name, names);
   return {
     kind: isAboutErrors({ name, text: selector }) ? 'no errors' : 'lack',
