@@ -6,6 +6,7 @@ import { createServer as createTlsServer } from 'node:https';
 import { type AddressInfo, createServer } from 'node:net';
 import { expect, test } from '@jest/globals';
 import { describeWith } from '../../../basics/testing/needs.ts';
+import { until } from '../../../basics/until.ts';
 import { healthRequest } from '../../inputs/compose/services.ts';
 import { servesAt, succeeds } from './readiness.ts';
 
@@ -30,9 +31,13 @@ describeWith('openssl', spawnSync('openssl', ['version']).status === 0)('a port 
     await once(server.listen(0, '127.0.0.1'), 'listening');
     const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
     const ready = `${url}/ready`;
-    const answers = [await succeeds(ready)(), await servesAt(ready)(10_000), await succeeds(`${url}/other`)()];
+    // A probe waits only a second, and a run repeats it.
+    const untilAnswer = (path: string, wanted: RegExp) =>
+      until(async () => wanted.test(String(await succeeds(path)())), { withinMs: 20_000 });
+    await untilAnswer(ready, /^true$/);
+    await untilAnswer(`${url}/other`, /answered 503/);
+    expect(await servesAt(ready)(10_000)).toBe(true);
     server.close();
-    expect(answers).toEqual([true, true, expect.stringContaining('answered 503')]);
   });
 });
 
