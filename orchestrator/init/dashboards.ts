@@ -5,6 +5,7 @@ import { join, posix } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { parse } from 'yaml';
 import { orUndefined } from '../../basics/or_undefined.ts';
+import { copiedInto, mountedIn } from '../inputs/compose/container_files.ts';
 import type { ComposeProject, Service } from '../inputs/compose/project.ts';
 import { programOf } from '../inputs/compose/services.ts';
 import { isFields, mappings } from '../inputs/compose/yaml_file.ts';
@@ -36,10 +37,10 @@ function providerFolders(grafana: Service): string[] {
   });
 }
 
-/** Returns the files of this machine that a container sees at or below a path. The pattern applies within mounted folders. */
-function mountedBelow({ volumes = [] }: Service, path: string, pattern: string): string[] {
-  const sources = volumes.flatMap(({ type, source, target }) => {
-    if (type !== 'bind' || source === undefined) return [];
+/** Returns the files of this machine that a container sees at or below a path. The pattern applies within folders. */
+function mountedBelow(service: Service, path: string, pattern: string): string[] {
+  const sources = [...mountedIn(service), ...copiedInto(service)].flatMap(({ source, target }) => {
+    if (source === undefined) return [];
     const within = posix.relative(target, path);
     if (!within.startsWith('..')) return join(source, within);
     return posix.relative(path, target).startsWith('..') ? [] : source;

@@ -293,6 +293,15 @@ describe('the dashboards', () => {
       },
       PROVISIONED,
     ],
+    [
+      'those that the image copies',
+      {
+        'compose.yaml': composeFile(API, 'grafana: { build: g }'),
+        'g/Dockerfile': 'COPY all.yml /etc/grafana/provisioning/dashboards/\nCOPY boards /boards',
+        'g/all.yml': provider('/boards'),
+      },
+      PROVISIONED,
+    ],
     ['all, if no mount shows which', { 'compose.yaml': grafana([]) }, ['old/api.json', ...PROVISIONED]],
   ])('are %s', async (_, files, expected) => {
     const { stdout } = await init({ ...FILES, ...files });
