@@ -12,7 +12,7 @@ export interface ComposeProject {
 }
 
 /** A config or a secret. */
-interface GivenFile {
+export interface GivenFile {
   readonly file?: string;
   readonly content?: string;
   readonly environment?: string;
