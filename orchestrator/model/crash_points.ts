@@ -20,7 +20,16 @@ export interface CallCount {
   readonly file: string;
   /** Set if a node made the calls after a restart, before it was ready. */
   readonly during?: 'start';
+  /** Set if a process other than the node's main one made the calls. */
+  readonly isByChild?: true;
   readonly count: number;
+}
+
+/** The calls of one node in one window of a trial. */
+export interface NodeCallCount extends CallCount {
+  readonly node: number;
+  /** The start of the window, from the start of the load: 0, or the `atMs` or `healedAtMs` of an injection. */
+  readonly fromMs: number;
 }
 
 /** The parameters of a fault that say which call it waits for. */
@@ -35,6 +44,8 @@ export interface PointParameters {
   readonly nth?: number;
   /** Set if the node is killed and started first, and the crash point lies in that start. */
   readonly during?: 'start';
+  /** Set if only the process that makes the call is killed. */
+  readonly process?: 'caller';
 }
 
 /** Whether the fault strikes only when its target makes a call: a crash point, or `io_error`. */

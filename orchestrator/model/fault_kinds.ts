@@ -23,6 +23,7 @@ export const PARAMETER_NAMES = [
   'call',
   'nth',
   'during',
+  'process',
 ] as const;
 export type ParameterName = (typeof PARAMETER_NAMES)[number];
 
@@ -118,7 +119,7 @@ const TABLE = {
     ...PROCESS_FAULT,
     description:
       'SIGKILL, at once or at the call that `before_call` or `after_call` names. Healing starts the node on the same data.',
-    takes: POINT_PARAMETERS,
+    takes: [...POINT_PARAMETERS, 'process'],
     hooks: ['kill', 'start'],
     restartsNode: true,
   },

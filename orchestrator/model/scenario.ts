@@ -115,6 +115,8 @@ export interface LoadPlan {
   readonly mix?: Readonly<Record<string, number>>;
   /** Set if the load ends as soon as the clients are served again after the fault. */
   readonly endsAtRecovery?: true;
+  /** Set if the load ends once all faults are over and writes are acknowledged again. */
+  readonly endsEarly?: true;
   /** The times in which no client of a workload begins an operation. */
   readonly idle?: readonly { readonly atMs: number; readonly forMs: number }[];
   /**

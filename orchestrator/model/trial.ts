@@ -1,7 +1,7 @@
 /** A trial is a scenario that is run without Prometheus. Only the safety checkers judge it. */
 
 import type { ConnectionMethods } from './bridge.ts';
-import type { CallCount } from './crash_points.ts';
+import type { CallCount, NodeCallCount } from './crash_points.ts';
 import type { FaultKind } from './fault_kinds.ts';
 
 /** What one checker found wrong. */
@@ -37,6 +37,10 @@ export interface TrialInjection {
   readonly hasStruck: boolean;
   /** Absent if it was not injected. */
   readonly atMs?: number;
+  /** When its heal began. Absent if it was not healed. */
+  readonly healedAtMs?: number;
+  /** The writes that were acknowledged since the injection before it, or the start of the load. 0 if it was not injected. */
+  readonly writesBefore: number;
   /** The positions of its targets; for groups, of the first group. Empty if it found none. */
   readonly nodes: readonly number[];
   /** The role of each of `nodes` at that time, as in `RoleChange`. */
@@ -104,6 +108,8 @@ export interface TrialResult {
   readonly hasLeader?: boolean;
   /** With the option `recordsCalls`: the calls of all nodes on their data, under load and in their restarts. */
   readonly calls?: readonly CallCount[];
+  /** With the option `recordsCalls`: each node's calls on its data, in windows that begin with the load, each injection and each heal. */
+  readonly nodeCalls?: readonly NodeCallCount[];
   readonly seconds: number;
   /** The folder with its history and logs. The caller removes it. */
   readonly directory: string;

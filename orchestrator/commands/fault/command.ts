@@ -177,7 +177,7 @@ function availability({ manifest, faults }: Attached, kind: FaultPlan['kind']): 
 
 /** Whether the parameter belongs to a crash point of this kind, which cannot be injected by hand. */
 function isOfCrashPoint(kind: FaultPlan['kind'], name: ParameterName): boolean {
-  return FAULTS[kind].takes?.includes('before_call') === true && POINT_PARAMETERS.some((each) => each === name);
+  return FAULTS[kind].takes?.includes('before_call') === true && [...POINT_PARAMETERS, 'process'].includes(name);
 }
 
 function parseFault(

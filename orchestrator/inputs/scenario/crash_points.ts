@@ -7,13 +7,15 @@ import { isGlob } from '../../programs/call_watcher/file_patterns.ts';
 import type { CheckInput } from './check_input.ts';
 import type { FaultSource } from './document.ts';
 
-export function pointParameters({ before_call, after_call, call, nth, during }: FaultSource): FaultParameters {
+export function pointParameters(fault: FaultSource): FaultParameters {
+  const { before_call, after_call, call, nth, during } = fault;
   return {
     ...(after_call && { call: after_call, moment: 'after' }),
     ...(before_call && { call: before_call, moment: 'before' }),
     ...(call && { call }),
     ...(nth && { nth }),
     ...(during && { during }),
+    ...(fault.process && { process: fault.process }),
   };
 }
 
@@ -31,7 +33,7 @@ export function* pointProblems({ scenario, source, at }: CheckInput): Iterable<P
         ['faults', index, 'after_call'],
         'a fault has one crash point: keep either `before_call` or `after_call`',
       );
-    for (const name of ['file', 'nth', 'during'] as const) {
+    for (const name of ['file', 'nth', 'during', 'process'] as const) {
       if (parameters.call !== undefined || fault[name] === undefined) continue;
       yield at.problemOfName(
         ['faults', index, name],

@@ -75,6 +75,7 @@ export interface LoadSource {
   readonly own_core?: boolean;
   /** It may be absent only with the profile `count`. The load is then not paced. */
   readonly duration?: string;
+  readonly ends_early?: boolean;
   readonly segment?: string;
   readonly deadline: string;
   readonly count?: number;
@@ -120,6 +121,7 @@ export interface FaultSource extends Readonly<Partial<Record<Exclude<FaultKind, 
   readonly call?: Call;
   readonly nth?: number;
   readonly during?: 'start';
+  readonly process?: 'caller';
   readonly to?: ParameterValues | 'start';
   readonly one_at_a_time?: boolean;
   readonly objectives?: Readonly<Record<string, string>>;

@@ -34,6 +34,7 @@ export function loadPlan(
     ...(source.idle !== undefined && { idle: idleTimes(source.idle, timeScale) }),
     profile,
     durationMs,
+    ...(source.ends_early && { endsEarly: true as const }),
     deadlineMs: parsed(source.deadline, parseDuration),
     history: source.history,
     via: source.via,
