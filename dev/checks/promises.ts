@@ -33,7 +33,11 @@ export const PROMISES: readonly ReadmePromise[] = [
       'the reports are there',
     ),
   },
-  { quotes: ['The same bug gets the same verdict'], guards: long('tests/backends/local') },
+  {
+    quotes: ['The same bug gets the same verdict'],
+    // One defect for each way in which a run fails: no recovery, an exit, an alert, a threshold of k6 and a checker.
+    guards: long('tests/backends/local', 'half-fail:', 'crash:', 'dead-worker:', 'stale-alone:', 'lost-writes:'),
+  },
   { quotes: ['npm test'], guards: long('dev/checks/run') },
   {
     quotes: ['npm install -g .', 'You need Node 20.18.1 or later'],
@@ -43,7 +47,6 @@ export const PROMISES: readonly ReadmePromise[] = [
       'tests a cluster',
       'every example',
       'every link',
-      'drills an alert',
       'npm install -g',
     ),
   },
@@ -85,7 +88,12 @@ export const PROMISES: readonly ReadmePromise[] = [
   },
   {
     quotes: ['leads to a found loss and a pass'],
-    guards: long('docs/guides/tutorials', 'your-own-system.md'),
+    guards: long(
+      'docs/guides/tutorials',
+      'your-own-system.md says of each block',
+      'your-own-system.md shows no command',
+      'your-own-system.md does what it says from the start',
+    ),
   },
   {
     quotes: ['Your monitoring is under test, too'],
@@ -111,7 +119,10 @@ export const PROMISES: readonly ReadmePromise[] = [
   },
   {
     quotes: ['Ctrl-C judges the run so far'],
-    guards: [...long('tests/runs/soak_end'), ...long('tests/runs/interruption', 'SIGTERM while a link is cut')],
+    guards: [
+      ...long('tests/runs/soak_end', 'Ctrl-C on a red soak'),
+      ...long('tests/runs/interruption', 'SIGTERM while a link is cut'),
+    ],
   },
   {
     quotes: ['gameday report --bundle'],

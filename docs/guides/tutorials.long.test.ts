@@ -63,7 +63,7 @@ describe.each(['your-own-system.md', 'template.md'])('%s', (page) => {
   });
 
   const [plain = '', withConda] = guide.split(PART_WITH_CONDA);
-  test('does what it says', () => carryOut(reader, blocksOf(plain)), GUIDE_MS);
+  test('does what it says from the start', () => carryOut(reader, blocksOf(plain)), GUIDE_MS);
   if (withConda !== undefined)
     test('does what it says of a server', () => carryOut(reader, blocksOf(withConda)), GUIDE_MS);
 });
