@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { attempt } from './attempt.ts';
-import { type Failure, readOutput, type Searched } from './output.ts';
+import type { Failure, Searched } from './output.ts';
 import { planTasks } from './plan.ts';
 import { sampleBug } from './testing/samples.ts';
 
@@ -19,25 +19,15 @@ const at = (seconds: number, checker: string, text = '') => ({
   findings: [{ checker, text, secondsToFinding: seconds }],
 });
 
-async function attemptWith(answers: readonly (Partial<Searched> | Failure)[], mended = false) {
-  const calls: { seed: number; seconds: number }[] = [];
-  const result = await attempt(planTasks([BUG], { mended, minutes: 5 })[0]!, async ({ seed, seconds }) => ({
-    ...PLAIN,
-    ...answers[calls.push({ seed, seconds }) - 1]!,
-  }));
-  return { ...result, calls };
+function attemptWith(answer: Partial<Searched> | Failure, mended = false) {
+  return attempt(planTasks([BUG], { mended, minutes: 5 })[0]!, async () => ({ ...PLAIN, ...answer }));
 }
 
-test('another symptom neither counts nor ends the attempt', async () => {
-  const result = await attemptWith([
-    at(40, 'durability', 'G2-item'),
-    at(20, 'transactions', 'G0'),
-    at(30, 'transactions', '1 G2-item'),
-  ]);
-  expect(result).toMatchObject({ outcome: 'found', secondsToFinding: 90, seconds: 90, faults: 12, loadSeconds: 6 });
+test('another symptom does not count', async () => {
+  const all = [at(20, 'durability', 'G2-item'), at(40, 'transactions', 'G0'), at(90, 'transactions', '1 G2-item')];
+  const result = await attemptWith({ findings: all.flatMap(({ findings }) => findings) });
+  expect(result).toMatchObject({ outcome: 'found', secondsToFinding: 90, judgedTrials: 9, faults: 4, loadSeconds: 2 });
   expect(result.otherFindings).toHaveLength(2);
-  expect(result.calls.map(({ seconds }) => seconds)).toEqual([300, 260, 240]);
-  expect(new Set(result.calls.map(({ seed }) => seed)).size).toBe(3);
 });
 
 test.each([
@@ -58,33 +48,9 @@ test.each([
   ['a search that somebody ended', { isInterrupted: true, seconds: 9 }, { outcome: 'not run' }],
   ['an error', { problem: 'no k6' }, { outcome: 'not run', problem: 'no k6' }],
 ])('%s', async (_, answer, expected) => {
-  expect(await attemptWith([answer])).toMatchObject(expected);
+  expect(await attemptWith(answer)).toMatchObject(expected);
 });
 
 test('in a mended version every finding counts, even a late one', async () => {
-  expect(await attemptWith([at(320, 'bank')], true)).toMatchObject({ outcome: 'found' });
-});
-
-test('the progress of the older search gives its further objections and its load', () => {
-  const finding = { checker: 'durability', text: '2 writes are lost', secondsToFinding: 30 };
-  const document = { seconds: 30, judgedTrials: 2, faultsPerMinute: 6, finding, casualties: [] };
-  const output = [
-    ' 0:01  trial 1    3 nodes, log, 8 clients, 5s; no fault',
-    '                  the connection does not offer this workload',
-    ' 0:09  trial 1    3 nodes, set (write, read), 8 clients, 200/s, 5s; no fault',
-    '                  no objection to 900 operations under 0 faults',
-    ' 0:30  trial 2    3 nodes, set, 1 client, 12.5s; 3 × kill',
-    '                  durability: 2 writes are lost; states: 2 differ; see the logs; convergence: 1 key differs',
-    JSON.stringify(document, null, 2),
-  ];
-  expect(readOutput(output.join('\n'))).toMatchObject({
-    findings: [
-      finding,
-      { checker: 'states', text: '2 differ; see the logs' },
-      { checker: 'convergence', secondsToFinding: 30 },
-    ],
-    faults: 3,
-    loadSeconds: 17.5,
-  });
-  expect(readOutput(output[0]!)).toEqual({ problem: 'it ended without a result' });
+  expect(await attemptWith(at(320, 'bank'), true)).toMatchObject({ outcome: 'found' });
 });

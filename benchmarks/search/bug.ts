@@ -1,7 +1,7 @@
 /** A bug that `gameday bench search` looks for. Paths are relative to the root of the repository. */
 
-/** `tuning` may be run while the search is changed, `unseen` only afterwards. `known` are those of `docs/known-bugs.md`. */
-export const HALVES = ['tuning', 'unseen', 'known'] as const;
+/** `tuning` and `unseen` are the set `seen`. `known` are those of `docs/known-bugs.md`. `new` is run only when the search is finished. */
+export const HALVES = ['tuning', 'unseen', 'known', 'new'] as const;
 export type Half = (typeof HALVES)[number];
 
 /** The values of `--set`. */
@@ -21,9 +21,8 @@ export interface Bug {
   readonly title: string;
   /** The report of this bug or, if it is planted, of a real one of its kind. */
   readonly link: string;
+  /** The older search takes its own file at this path, if it has one. */
   readonly manifest: string;
-  /** The manifest for the older search. Without it, that takes its own file at the path `manifest`, or else this one. */
-  readonly olderManifest?: string;
   readonly affected: Parameters;
   readonly mended: Parameters;
   /** The value of `--nodes`. Without it, the search chooses. */

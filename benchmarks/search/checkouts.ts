@@ -10,8 +10,8 @@ import type { ProcessRegistry } from '../../orchestrator/programs/process/regist
 import { lockCache } from '../../tools/cache.mjs';
 import { cacheDirectory } from '../../tools/places.mjs';
 
-/** The commit of the search that was built with the known bugs. */
-const OLD_COMMIT = '2b70c500';
+/** The commit of the contender `old`. */
+export const OLD_COMMIT = '22576702';
 const CACHE_NAME = 'gameday';
 const STOP_MS = 500;
 const LOG_LINES = 10;

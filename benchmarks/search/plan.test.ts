@@ -3,17 +3,17 @@ import { planTasks } from './plan.ts';
 import { sampleBug } from './testing/samples.ts';
 
 const BUGS = [
-  sampleBug({ id: 'a' }),
-  sampleBug({ id: 'b', half: 'unseen' }),
+  sampleBug({ id: 'a', half: 'unseen' }),
+  sampleBug({ id: 'b', half: 'new' }),
   sampleBug({ id: 'c', half: 'known', nodes: 3 }),
   sampleBug({ id: 'd', half: 'known', mended: { defect: 'other' } }),
 ];
 const idsFor = (settings: object) => [...new Set(planTasks(BUGS, settings).map(({ subject }) => subject.id))];
 
-test('the unseen half runs only if it is named', () => {
+test('the new bugs run only if they are named', () => {
   expect(idsFor({})).toEqual(['a', 'c', 'd']);
-  expect(idsFor({ half: ['unseen'] })).toEqual(['b']);
-  expect(() => idsFor({ bugs: ['b'] })).toThrow('only if --half names unseen');
+  expect(idsFor({ half: ['new'] })).toEqual(['b']);
+  expect(() => idsFor({ bugs: ['b'] })).toThrow('only if --half names new');
 });
 
 test.each([

@@ -5,6 +5,7 @@ import { suggestion } from '../../basics/suggestion.ts';
 import type { BenchSettings } from '../../orchestrator/model/benchmark.ts';
 import { GamedayError } from '../../orchestrator/model/error.ts';
 import { type Bug, HALVES, type Half, type Parameters, type Symptom } from './bug.ts';
+import { OLD_COMMIT } from './checkouts.ts';
 
 /** This search; that of an older checkout; and this one with `--strategy random`. */
 export const CONTENDERS = ['current', 'old', 'random'] as const;
@@ -14,10 +15,10 @@ const DEFAULTS = {
   affected: { minutes: 5, seeds: 5, contenders: CONTENDERS },
   mended: { minutes: 30, seeds: 1, contenders: ['current'] },
 } as const;
-const DEFAULT_HALVES: readonly Half[] = ['tuning', 'known'];
+const DEFAULT_HALVES: readonly Half[] = ['tuning', 'unseen', 'known'];
 
 /** What is searched: the affected version of one bug, or the mended version of one or more. */
-export interface Subject extends Pick<Bug, 'id' | 'half' | 'title' | 'manifest' | 'olderManifest' | 'nodes'> {
+export interface Subject extends Pick<Bug, 'id' | 'half' | 'title' | 'manifest' | 'nodes'> {
   readonly parameters: Parameters;
   /** Absent for a mended version, where every finding counts. */
   readonly symptoms?: readonly Symptom[];
@@ -35,7 +36,7 @@ export interface Task {
 /**
  * Returns the searches in the order in which they begin. All bugs get a seed before any gets the next. The contenders of one bug and
  * seed follow each other, and take turns at being first, so that whatever slows the machine for a while slows them all.
- * @throws USAGE for an unknown name, and for an unseen bug without its half
+ * @throws USAGE for an unknown name, and for a new bug without its half
  */
 export function planTasks(all: readonly Bug[], settings: BenchSettings): Task[] {
   const defaults = DEFAULTS[settings.mended ? 'mended' : 'affected'];
@@ -85,21 +86,20 @@ function chosen<Name extends string>(flag: string, given: readonly string[], kno
   );
 }
 
-function affectedVersion({ id, half, title, manifest, olderManifest, nodes, affected, symptoms }: Bug): Subject {
-  return { id, half, title, manifest, olderManifest, nodes, parameters: affected, symptoms };
+function affectedVersion({ id, half, title, manifest, nodes, affected, symptoms }: Bug): Subject {
+  return { id, half, title, manifest, nodes, parameters: affected, symptoms };
 }
 
 /** A version that mends several bugs is searched once. If they differ in their number of nodes, the search chooses it. */
 function mendedVersions(bugs: readonly Bug[]): Subject[] {
   const groups = groupBy(bugs, ({ manifest, mended }) => JSON.stringify([manifest, sorted(mended)]));
   return [...groups.values()].map((group) => {
-    const { id, half, title, manifest, olderManifest, nodes, mended } = group[0]!;
+    const { id, half, title, manifest, nodes, mended } = group[0]!;
     return {
       id: group.length === 1 ? id : `${id}+${group.length - 1}`,
       half,
       title: group.length === 1 ? title : `${title}, and ${group.length - 1} more`,
       manifest,
-      olderManifest,
       nodes: group.every((bug) => bug.nodes === nodes) ? nodes : undefined,
       parameters: mended,
     };
@@ -107,11 +107,11 @@ function mendedVersions(bugs: readonly Bug[]): Subject[] {
 }
 
 function keyOf({ subject, contender, seed, minutes }: Omit<Task, 'key'>): string {
-  const { id, manifest, olderManifest, parameters, nodes, symptoms } = subject;
+  const { id, manifest, parameters, nodes, symptoms } = subject;
   const looksFor = symptoms && [id, symptoms];
   const facts = [
     manifest,
-    contender === 'old' && olderManifest,
+    contender === 'old' && OLD_COMMIT,
     sorted(parameters),
     nodes,
     looksFor,

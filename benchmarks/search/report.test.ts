@@ -14,13 +14,14 @@ const hit = (seconds: number): Attempt => ({
   ...MISS,
   outcome: 'found',
   secondsToFinding: seconds,
+  judgedTrials: 6,
   seconds,
   loadSeconds: seconds,
 });
 
 /** @param attempts for each bug, by seed */
 function reportOn(attempts: Readonly<Record<string, readonly Attempt[]>>, settings: BenchSettings = {}) {
-  const bugs = Object.keys(attempts).map((id) => sampleBug({ id }));
+  const bugs = Object.keys(attempts).map((id) => sampleBug({ id, half: id === 'c' ? 'unseen' : 'tuning' }));
   const seeds = Math.max(...Object.values(attempts).map(({ length }) => length));
   const tasks = planTasks(bugs, { contenders: ['current'], seeds, ...settings });
   const results = tasks.flatMap(({ subject: { id }, ...task }) => {
@@ -41,10 +42,11 @@ test('misses are in the median, and searches that could not run are in no figure
     { id: 'b', found_share: 0.5, median_seconds: null, crash_listed: 1, seeds: '10 miss 20 miss' },
     { id: 'c', found_share: 0, pending: 3 },
   ]);
-  expect(tables!.halves).toMatchObject([
-    { half: 'tuning', found_share: 0.5, bugs: 3, bugs_found_by_any: 2, bugs_found_by_most: 1 },
+  expect(tables!.halves).toMatchObject([{ half: 'tuning', bugs: 2 }, { half: 'unseen' }]);
+  expect(tables!.sets).toMatchObject([
+    { set: 'seen', found_share: 0.5, bugs: 3, bugs_found_by_any: 2, bugs_found_by_most: 1 },
   ]);
-  expect(text).toMatch(/^a +tuning +current +2 of 3 \(67 %\) +50 s +10 miss 50 \? +50.0 +58 % +1 could not run$/m);
+  expect(text).toMatch(/^a +seen +current +2 of 3 \(67 %\) +50 s +10 miss 50 \? +12.0 +1 could not run$/m);
   expect(notes).toContain('a, current, seed 4: could not run: no k6');
   expect(notes).toContain('this Gameday is def: to measure it alone, name a new file with --results');
 });

@@ -20,8 +20,15 @@ export interface ReportOptions extends Pick<BenchSettings, 'mended' | 'titles'> 
 type Row = Sums & { readonly contender: Contender; readonly pending: number };
 type BugRow = Row & Pick<Subject, 'id' | 'half'> & { readonly seeds: string; readonly title?: string };
 type HalfRow = Row & Pick<Subject, 'half'>;
+type SetRow = Row & { readonly set: string };
 
-const METRICS = { found_share: 'share', median_seconds: 's', faults_per_minute: '1/min', load_share: 'share' } as const;
+const METRICS = {
+  found_share: 'share',
+  median_seconds: 's',
+  verdicts_per_minute: '1/min',
+  faults_per_minute: '1/min',
+  load_share: 'share',
+} as const;
 
 export function report(
   tasks: readonly Task[],
@@ -54,8 +61,9 @@ export function report(
   const halves = byContender(tasks, ({ half }) => half).map(
     (some): HalfRow => ({ half: some[0]!.subject.half, ...rowOf(some) }),
   );
-  const text = `${bugTable(bugs)}\n\n${halfTable(halves)}`;
-  return { bench: 'search', metrics: metricsOf(halves), notes, tables: { bugs, halves }, text };
+  const sets = byContender(tasks, setOf).map((some): SetRow => ({ set: setOf(some[0]!.subject), ...rowOf(some) }));
+  const text = `${bugTable(bugs)}\n\n${setTable(sets)}`;
+  return { bench: 'search', metrics: metricsOf(halves), notes, tables: { bugs, halves, sets }, text };
 }
 
 /** The result of one search, for the progress. */
@@ -66,6 +74,10 @@ export function outcomeText(result: Result, { mended }: Pick<BenchSettings, 'men
     return mended ? `FINDING, kept in ${folder}` : `found after ${secondsText(secondsToFinding!)}`;
   if (problem !== undefined) return `${mended ? '' : 'missed, and '}inconclusive: ${beginningOf(problem)}`;
   return mended ? 'no finding' : `missed${listedCrash ? ', but it listed the crash' : ''}`;
+}
+
+function setOf({ half }: Pick<Subject, 'half'>): string {
+  return half === 'tuning' || half === 'unseen' ? 'seen' : half;
 }
 
 /** Groups the tasks by a field of their subject, and each group by contender. */
@@ -118,27 +130,22 @@ function notesOn(tasks: readonly Task[], results: readonly Result[], options: Re
 
 function bugTable(rows: readonly BugRow[]): string {
   return columns([
-    ['bug', 'half', 'contender', 'found', 'median', 'seconds by seed', 'faults/min', 'load', ''],
+    ['bug', 'set', 'contender', 'found', 'median', 'seconds by seed', 'verdicts/min', ''],
     ...rows.map((row) => [
-      row.id,
-      row.half,
-      row.contender,
-      foundText(row),
-      medianText(row),
-      row.seeds,
-      ...paceCells(row),
-      remarks(row),
+      ...[row.id, setOf(row), row.contender, foundText(row), medianText(row)],
+      ...[row.seeds, paceText(row), remarks(row)],
     ]),
   ]);
 }
 
-function halfTable(rows: readonly HalfRow[]): string {
+function setTable(rows: readonly SetRow[]): string {
   return columns([
-    ['half', 'contender', 'found', 'median', 'bugs by most seeds', 'by any', 'faults/min', 'load', ''],
+    ['set', 'contender', 'found', 'median', 'bugs by most seeds', 'by any', 'verdicts/min', ''],
     ...rows.map((row) => [
-      ...[row.half, row.contender, foundText(row), medianText(row)],
+      ...[row.set, row.contender, foundText(row), medianText(row)],
       ...[row.bugs_found_by_most, row.bugs_found_by_any].map((count) => `${count} of ${row.bugs}`),
-      ...[...paceCells(row), remarks(row)],
+      paceText(row),
+      remarks(row),
     ]),
   ]);
 }
@@ -146,10 +153,11 @@ function halfTable(rows: readonly HalfRow[]): string {
 function mendedTable(rows: readonly BugRow[]): string {
   const words: Partial<Record<ExitCode, string>> = { [EXIT.pass]: 'no finding', [EXIT.fail]: 'FINDING' };
   return columns([
-    ['mended version of', 'contender', 'result', 'minutes', 'faults/min', 'load', ''],
+    ['mended version of', 'contender', 'result', 'minutes', 'verdicts/min', ''],
     ...rows.map((row) => [
       ...[row.id, row.contender, words[verdictOn([row])] ?? 'unknown', row.minutes.toFixed(1)],
-      ...[...paceCells(row), remarks(row)],
+      paceText(row),
+      remarks(row),
     ]),
   ]);
 }
@@ -181,8 +189,8 @@ function medianText({ median_seconds, searches }: Sums): string {
   return median_seconds === null ? 'miss' : secondsText(median_seconds);
 }
 
-function paceCells({ faults_per_minute, load_share }: Sums): string[] {
-  return [faults_per_minute?.toFixed(1) ?? '–', load_share === null ? '–' : percent(load_share)];
+function paceText({ verdicts_per_minute }: Sums): string {
+  return verdicts_per_minute?.toFixed(1) ?? '–';
 }
 
 function percent(share: number): string {

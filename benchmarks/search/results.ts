@@ -27,6 +27,8 @@ export interface Attempt {
   readonly otherFindings: readonly Sighting[];
   /** The time of its trials. */
   readonly seconds: number;
+  /** Absent in the results of an earlier release. */
+  readonly judgedTrials?: number;
   readonly faults: number;
   readonly loadSeconds: number;
 }

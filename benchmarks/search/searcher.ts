@@ -32,15 +32,14 @@ export interface Setting extends Pick<BenchContext, 'root' | 'directory' | 'sign
 
 export function searcherFor(task: Task, setting: Setting): Searcher {
   const { directory, checkout, environment, folder, registry, signal } = setting;
-  return async ({ seed, seconds, isWanted }) => {
+  return async ({ seed, isWanted }) => {
     const data = mkdtempSync(join(directory, 's'));
     const logFile = join(folder, 'search.log');
-    const logStart = statSync(logFile, { throwIfNoEntry: false })?.size ?? 0;
     const child = await Child.start(
       {
         name: `the search of ${task.subject.id}`,
         command: process.execPath,
-        arguments: [join(checkout, 'bin/gameday.mjs'), ...searchWords(task, setting, seed, seconds)],
+        arguments: [join(checkout, 'bin/gameday.mjs'), ...searchWords(task, setting, seed)],
         // With the launcher, the search ends in order even if this process is killed.
         environment: {
           ...environment,
@@ -54,14 +53,14 @@ export function searcherFor(task: Task, setting: Setting): Searcher {
       registry,
     );
     try {
-      const giveUpAt = performance.now() + seconds * 1000 + OVERTIME_MINUTES * 60_000;
+      const giveUpAt = performance.now() + (task.minutes + OVERTIME_MINUTES) * 60_000;
       while (child.status === undefined && !findingsSoFar(data).some(isWanted)) {
         if (performance.now() > giveUpAt)
           return { problem: `it had not ended ${OVERTIME_MINUTES} minutes after its time` };
         await delay(POLL_MS, undefined, { signal });
       }
       await child.stop(STOP_MS);
-      const searched = readOutput(readFileSync(logFile).subarray(logStart).toString());
+      const searched = readOutput(readFileSync(logFile, 'utf8'));
       const hasOtherFinding = 'findings' in searched && !searched.findings.every(isWanted);
       if (hasOtherFinding) cpSync(join(data, 'searches'), folder, { recursive: true, filter: isCopyable });
       return searched;
@@ -72,30 +71,13 @@ export function searcherFor(task: Task, setting: Setting): Searcher {
   };
 }
 
-function searchWords(
-  { subject, contender }: Task,
-  { root, checkout }: Setting,
-  seed: number,
-  seconds: number,
-): string[] {
-  const { manifest, olderManifest, parameters, nodes } = subject;
-  const older = join(
-    olderManifest === undefined && existsSync(join(checkout, manifest)) ? checkout : root,
-    olderManifest ?? manifest,
-  );
+function searchWords({ subject, contender, minutes }: Task, { root, checkout }: Setting, seed: number): string[] {
+  const { manifest, parameters, nodes } = subject;
+  const system = join(existsSync(join(checkout, manifest)) ? checkout : root, manifest);
   return [
-    ...['search', '--system', contender === 'old' ? older : join(root, manifest), ...setWords(parameters)],
+    ...['search', '--system', system, ...setWords(parameters)],
     ...(nodes === undefined ? [] : ['--nodes', String(nodes)]),
-    ...[
-      '--seed',
-      String(seed),
-      '--minutes',
-      Math.max(seconds / 60, 0.001).toFixed(3),
-      '--shrink-minutes',
-      '0',
-      '--json',
-    ],
-    ...(contender === 'old' ? [] : ['--jobs', '1', '--keep-going']),
+    ...['--seed', String(seed), '--minutes', String(minutes), '--shrink-minutes', '0', '--keep-going', '--json'],
     ...(contender === 'random' ? ['--strategy', 'random'] : []),
   ];
 }

@@ -22,6 +22,7 @@ export type Sums = {
   /** The searches with a finding that did not count. */
   readonly other_findings: number;
   readonly minutes: number;
+  readonly verdicts_per_minute: number | null;
   readonly faults_per_minute: number | null;
   readonly load_share: number | null;
 };
@@ -46,6 +47,10 @@ export function sumsOf(results: readonly Result[]): Sums {
     inconclusive: ran.filter(({ problem }) => problem !== undefined).length,
     other_findings: ran.filter(({ otherFindings }) => otherFindings.length > 0).length,
     minutes: seconds / 60,
+    verdicts_per_minute: ratio(
+      total(({ judgedTrials = 0 }) => judgedTrials),
+      total((result) => (result.judgedTrials === undefined ? 0 : result.seconds / 60)),
+    ),
     faults_per_minute: ratio(
       total(({ faults }) => faults),
       seconds / 60,

@@ -17,7 +17,7 @@ export function declareBench(command: Command, cli: Cli): void {
     .option('--seeds <number>', 'Number of simulated or searched seeds', integerFrom(1))
     .option('--profile <directory>', 'Write CPU profiles of the nodes to this directory instead of measuring')
     .option('--against <directory>', 'For "commands" and "search": another checkout of Gameday to compare with')
-    .option('--half <names>', 'For "search": some of tuning, unseen, known (default: tuning,known)', commaSeparated)
+    .option('--half <names>', 'For "search": some of tuning, unseen, known, new (default: all but new)', commaSeparated)
     .option('--bugs <ids>', 'For "search": only these bugs', commaSeparated)
     .option('--contenders <names>', 'For "search": some of current, old, random (default: all)', commaSeparated)
     .option('--minutes <number>', 'For "search": time of each search (default: 5, or 30 with --mended)', minutes)

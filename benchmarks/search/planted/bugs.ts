@@ -1,4 +1,4 @@
-/** The bugs that are planted in `../store/`. Do not read this file if you tune the search: it describes the unseen half. */
+/** The bugs that are planted in `../store/`. */
 import type { Bug, Symptom } from '../bug.ts';
 
 /** Once a node has lost or changed an entry, any checker of keys may be the first to notice. */
@@ -131,7 +131,6 @@ const BUGS: readonly Planted[] = [
 export const PLANTED: readonly Bug[] = BUGS.map((bug) => ({
   ...bug,
   manifest: 'benchmarks/search/store/system.ts',
-  olderManifest: 'benchmarks/search/store/older_system.ts',
   affected: { bug: bug.id },
   mended: { bug: 'none' },
   scenario: `benchmarks/search/planted/${bug.id}.yaml`,

@@ -1,6 +1,6 @@
 // @needs quiet-machine
 
-/** Each scenario shows its bug, and passes without it. The titles have only ids, because half of the bugs are to stay unseen. */
+/** Each scenario shows its bug, and passes without it. The titles have only ids, because the new bugs are to stay unseen. */
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect } from '@jest/globals';
 import { testWithDisks } from '../../../orchestrator/programs/disk/testing/needs.ts';

@@ -3,7 +3,7 @@ import type { Bug } from '../bug.ts';
 
 const HOME = 'benchmarks/search/published';
 const ETCD = 'examples/etcd/system.ts';
-const ZOOKEEPER = { manifest: `${HOME}/zookeeper/system.ts`, olderManifest: `${HOME}/older/zookeeper.ts` };
+const ZOOKEEPER = `${HOME}/zookeeper/system.ts`;
 
 export const PUBLISHED: readonly Bug[] = [
   {
@@ -35,7 +35,7 @@ export const PUBLISHED: readonly Bug[] = [
     half: 'unseen',
     title: 'A leader of ZooKeeper passes on a gap in its cache of the log',
     link: 'https://issues.apache.org/jira/browse/ZOOKEEPER-4925',
-    ...ZOOKEEPER,
+    manifest: ZOOKEEPER,
     affected: { version: '3.9.3' },
     mended: { version: '3.9.4' },
     scenario: `${HOME}/r3.yaml`,
@@ -46,7 +46,7 @@ export const PUBLISHED: readonly Bug[] = [
     half: 'unseen',
     title: 'A server of ZooKeeper does not start with an empty log file',
     link: 'https://issues.apache.org/jira/browse/ZOOKEEPER-2332',
-    ...ZOOKEEPER,
+    manifest: ZOOKEEPER,
     affected: { version: '3.9.2' },
     mended: { version: '3.9.4' },
     scenario: `${HOME}/r4.yaml`,
@@ -58,7 +58,6 @@ export const PUBLISHED: readonly Bug[] = [
     title: 'A member of etcd does not start after it stored a commit index, and not yet its snapshot',
     link: 'https://github.com/etcd-io/etcd/pull/11888',
     manifest: `${HOME}/etcd_from_conda.ts`,
-    olderManifest: `${HOME}/older/etcd_from_conda.ts`,
     affected: { version: '3.4.7' },
     mended: { version: '3.4.9' },
     nodes: 3,
@@ -70,7 +69,7 @@ export const PUBLISHED: readonly Bug[] = [
     half: 'unseen',
     title: 'ZooKeeper loses writes when a follower stores the new epoch before them',
     link: 'https://issues.apache.org/jira/browse/ZOOKEEPER-4785',
-    ...ZOOKEEPER,
+    manifest: ZOOKEEPER,
     affected: { version: '3.9.1' },
     mended: { version: '3.9.4' },
     scenario: `${HOME}/r6.yaml`,
@@ -93,7 +92,7 @@ export const PUBLISHED: readonly Bug[] = [
     half: 'unseen',
     title: 'A server of ZooKeeper does not start after it stored a snapshot, and not yet its epoch',
     link: 'https://issues.apache.org/jira/browse/ZOOKEEPER-4269',
-    ...ZOOKEEPER,
+    manifest: ZOOKEEPER,
     affected: { version: '3.6.2' },
     mended: { version: '3.9.4' },
     scenario: `${HOME}/r8.yaml`,
