@@ -3,6 +3,7 @@ import { OBSERVERS } from '../../api/system.ts';
 import type { Prng } from '../../basics/prng.ts';
 import type { Clock } from '../context/clock.ts';
 import type { ClusterNode } from '../members/types.ts';
+import { armsAnyNode } from '../model/crash_points.ts';
 import { changesNode, whyUnstrikable } from '../model/overlap.ts';
 import { lostBy, lostNodes } from '../model/permanent_faults.ts';
 import type { FaultRecord } from '../model/record.ts';
@@ -62,7 +63,9 @@ export class Aiming {
     const silenced = OBSERVERS.find((name) => name === plan.target);
     if (plan.kind === 'silence') return silenced && atOnce({ nodes: [], silenced });
     if (plan.added !== undefined) return atOnce({ nodes: [nodes[plan.added[injection.round]!]!] });
-    const isFit = ({ index, state, disk }: ClusterNode) =>
+    const onlyArms = armsAnyNode(plan);
+    const isFit = ({ index, state, disk, isOutside }: ClusterNode) =>
+      (onlyArms && !lost.has(index) && !isOutside) ||
       whyUnstrikable(plan.kind, { state, diskFault: disk?.fault, isLost: lost.has(index) }) === undefined;
     const choose = () => {
       if (meansSame(plan)) return subjects();
@@ -74,7 +77,7 @@ export class Aiming {
       plan.sidecar === undefined ? node : node.sidecars.filter(({ group }) => group === plan.sidecar);
     const targets = injection.step?.nodes ?? (await choose()).flatMap(struckOf);
     const canStrike = targets.length > 0 && targets.every(isFit);
-    const release = canStrike ? this.#turns.tryTake(changesNode(plan.kind) ? targets : []) : undefined;
+    const release = canStrike ? this.#turns.tryTake(changesNode(plan.kind) && !onlyArms ? targets : []) : undefined;
     return release && { aim: { nodes: targets }, release };
   }
 }

@@ -16,10 +16,13 @@ import { excusedByFaults } from './membership.ts';
 import type { Silencers } from './monitoring.ts';
 import type { Schedule } from './schedule.ts';
 import { FaultScheduler } from './scheduler.ts';
+import type { LastWrite } from './writes.ts';
 
 export interface RunFaultsOptions {
   readonly loaded: LoadedScenario;
   readonly seed: number;
+  /** Follows the load's history. */
+  readonly lastWrite?: LastWrite;
   /** Undefined if the orchestrator and k6 cannot be silenced. */
   readonly silencers?: Silencers;
   /** Whether to watch roles and readiness even if no fault waits for them. */
@@ -66,13 +69,16 @@ export class RunFaults {
     const { manifest, scenario } = loaded;
     const nodes = cluster.all;
     const notPrepared = 'the cluster was started without support for it';
-    if (this.#options.isObserving || scenario.faults.some(({ when, calmMs }) => (when ?? calmMs) !== undefined)) {
+    const waits = scenario.faults.some(({ when, calmMs }) => (when ?? calmMs) !== undefined);
+    if (this.#options.isObserving || waits || scenario.load.endsEarly) {
       this.#watch = cluster.watch;
       this.#watch.observe(AbortSignal.any([signal, this.#watchEnd.signal]));
     }
     this.#scheduler = new FaultScheduler({
       watch: this.#watch,
       plans: scenario.faults,
+      load: scenario.load,
+      lastWrite: scenario.examinesMembers && scenario.load.history ? this.#options.lastWrite : undefined,
       earlier,
       nodes,
       faults: createFaults({
@@ -106,6 +112,11 @@ export class RunFaults {
     await this.#running;
     this.#hasFinished = true;
     this.#watchEnd.abort();
+  }
+
+  /** Resolves when a load with `ends_early` has shown enough. */
+  waitForEnd(schedule: Schedule, signal: AbortSignal): Promise<void> {
+    return this.#scheduler!.waitForEnd(schedule, signal);
   }
 
   /** Cancels the injections that are still planned. */

@@ -16,16 +16,16 @@ export interface Schedule {
 /** The least time to recover that a run gets when it is cut short, unless it would have ended sooner. */
 const RECOVERY_MS_MIN = 30_000;
 
-/** Returns the time limits of a run's faults. They follow the record, so they move up when the run is cut short. */
+/** Returns the time limits of a run's faults. They follow the record, so they move up when the load ends early. */
 export function faultSchedule(
   journal: { readonly record: RunRecord },
   loadStartedAt: number,
   cutShort?: AbortSignal,
 ): Schedule {
   const { load, settleMs, objectives } = journal.record.scenario;
-  const plannedEnd = loadStartedAt + load.durationMs;
+  const plannedEnd = () => journal.record.load?.endedEarlyAt ?? loadStartedAt + load.durationMs;
   const recoveryMs = Math.max(RECOVERY_MS_MIN, settleMs, 1000 * (objectives.recovery?.value ?? 0));
-  const loadEnd = () => Math.min(plannedEnd, journal.record.cutShort?.at ?? plannedEnd);
+  const loadEnd = () => Math.min(plannedEnd(), journal.record.cutShort?.at ?? plannedEnd());
   return {
     loadStartedAt,
     notBefore: journal.record.pauses?.at(-1)?.to,
@@ -34,7 +34,7 @@ export function faultSchedule(
       return loadEnd();
     },
     get giveUpAt() {
-      return Math.min(plannedEnd + settleMs, loadEnd() + recoveryMs);
+      return Math.min(plannedEnd() + settleMs, loadEnd() + recoveryMs);
     },
   };
 }

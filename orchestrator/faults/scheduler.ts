@@ -11,12 +11,13 @@
 import { deferred } from '../../basics/deferred.ts';
 import { messageOf } from '../../basics/message_of.ts';
 import { signalAt, untilOrSkipped } from '../context/clock.ts';
+import { cutCalls } from '../members/node_calls.ts';
 import type { ClusterNode } from '../members/types.ts';
 import { rivalsText } from '../model/bridge.ts';
-import { waitsForCall } from '../model/crash_points.ts';
+import { armsAnyNode, waitsForCall } from '../model/crash_points.ts';
 import { describeEvent, EVENT_WITHIN_MS } from '../model/fault_events.ts';
 import { FAULTS } from '../model/fault_kinds.ts';
-import { changesMembers, unfinishedChanges } from '../model/membership.ts';
+import { unfinishedChanges } from '../model/membership.ts';
 import { lostNodes, recoveryStart, remainingNodes } from '../model/permanent_faults.ts';
 import { type FaultRecord, injectionName } from '../model/record.ts';
 import type { FaultPlan } from '../model/scenario.ts';
@@ -24,7 +25,7 @@ import { meansSame } from '../model/targets.ts';
 import { durationLiteral } from '../model/units.ts';
 import { ROLL_REST_MS, rollsInOrder } from '../model/upgrades.ts';
 import { TARGET_TIMEOUT_MS } from './aiming.ts';
-import { CalmTurns } from './calm.ts';
+import { type CalmOptions, CalmTurns } from './calm.ts';
 import { nextEvent } from './events/next_event.ts';
 import { type Injection, Injections, type InjectionsOptions } from './injections.ts';
 import { RecoveryWatch, type Wait } from './recovery.ts';
@@ -32,7 +33,7 @@ import { Roll, type RollHost } from './roll.ts';
 import type { Schedule } from './schedule.ts';
 import { Striking, type StrikingOptions } from './striking.ts';
 
-export interface SchedulerOptions extends InjectionsOptions, StrikingOptions {
+export interface SchedulerOptions extends InjectionsOptions, StrikingOptions, CalmOptions {
   readonly hasShards?: boolean;
   /** How long an upgraded node may take to be ready. Without it, only the end of the run limits that. */
   readonly readyTimeoutMs?: number;
@@ -44,8 +45,6 @@ const LATE_MS_MIN = 250;
 const REST_MS_MAX = 500;
 /** A fault with `calm` is left out unless this much of the load follows its heal. */
 const CALM_TAIL_MS = 1000;
-/** A rapid fault waits no longer than this for a minority that is slow to return. */
-const STRAGGLER_MS = 1500;
 
 export class FaultScheduler {
   readonly #options: SchedulerOptions;
@@ -59,11 +58,11 @@ export class FaultScheduler {
     this.#injections = new Injections(options);
     this.#recovery = new RecoveryWatch(options.clock, () => this.#remaining());
     this.#striking = new Striking(options, this.#injections, this.#recovery);
-    const isCalm = (plan: FaultPlan, waitedMs: number) => {
-      const needed = plan.isRapid && waitedMs >= STRAGGLER_MS && !takesCopy(plan) ? 'most' : 'all';
-      return !this.#striking.isHealing && options.watch!.isServing(this.#remaining(), needed);
-    };
-    this.#calm = new CalmTurns(options.plans, options.clock, isCalm);
+    this.#calm = new CalmTurns(options, {
+      isHealing: () => this.#striking.isHealing,
+      members: () => this.#remaining(),
+      outcomes: () => this.outcomes,
+    });
   }
 
   get outcomes(): readonly FaultRecord[] {
@@ -76,6 +75,7 @@ export class FaultScheduler {
    * Permanent faults stay in force until `healAll`.
    */
   async run(schedule: Schedule, signal: AbortSignal): Promise<void> {
+    void cutCalls(this.#options.nodes, schedule.loadStartedAt);
     const planned = this.#options.plans.map(({ name }) => this.#injections.of(name));
     const running = planned.map((injections) =>
       this.#runPlan(injections, schedule, signal).finally(() => {
@@ -95,6 +95,11 @@ export class FaultScheduler {
     }
   }
 
+  /** Resolves when a load with `ends_early` has shown enough. */
+  waitForEnd(schedule: Schedule, signal: AbortSignal): Promise<void> {
+    return this.#calm.waitForEnd(schedule, signal);
+  }
+
   /** Heals all active faults, and undoes the permanent ones. Never rejects: a failed heal is recorded in the fault's outcome. */
   healAll(): Promise<void> {
     return this.#striking.healAll();
@@ -112,10 +117,13 @@ export class FaultScheduler {
       const { injectedAt, error } = this.#injections.outcome(name);
       if (injectedAt === undefined && error === undefined) {
         await this.#rest(injection, schedule, signal);
-        const dueAt = await this.#dueAt(injection, schedule);
+        let dueAt = await this.#dueAt(injection, schedule);
         signal.throwIfAborted();
         if (schedule.cutShort?.aborted) return;
-        if (plan.calmMs !== undefined && !(await this.#untilCalm(injection, dueAt!, schedule, signal))) return;
+        if (plan.calmMs !== undefined && dueAt !== undefined) {
+          if (!(await this.#untilCalm(injection, dueAt, schedule, signal))) return;
+          dueAt = this.#options.clock.now();
+        }
         if (dueAt !== undefined && plan.roll) await this.#roll(injection, dueAt, schedule, signal);
         else if (dueAt !== undefined)
           await this.#runOne(injection, Math.max(dueAt, schedule.notBefore ?? dueAt), schedule, signal);
@@ -242,7 +250,8 @@ export class FaultScheduler {
     await untilOrSkipped(clock, dueAt, signal, schedule.cutShort);
     const lastAt = schedule.loadEndsAt - (plan.isPermanent ? 0 : plan.healAfterMs) - CALM_TAIL_MS;
     const untilAt = schedule.loadStartedAt + (plan.untilMs ?? Number.POSITIVE_INFINITY);
-    if (await this.#calm.wait(plan, Math.min(lastAt, untilAt), signal, schedule.cutShort)) return true;
+    const turn = await this.#calm.wait(plan, Math.min(lastAt, untilAt), schedule, signal);
+    if (turn !== 'late') return turn === 'calm' || refuse('the cluster did not come back before its turn');
     const limit = untilAt < lastAt ? `by ${durationLiteral(plan.untilMs!)}` : 'while enough of the load was left';
     return !schedule.cutShort?.aborted && refuse(`its turn in a calm cluster did not come ${limit}`);
   }
@@ -288,20 +297,17 @@ export class FaultScheduler {
     const { name, plan } = injection;
     await untilOrSkipped(this.#options.clock, time, signal, skip);
     // The heal waits for followers that are planned to overlap on the same node, so that they also do on a slow machine.
+    const meets = (next: FaultPlan) =>
+      next.calmMs === undefined && (meansSame(next) || (armsAnyNode(next) && /^(any|all)$/.test(next.target)));
     const meeting = this.#injections
       .followers(injection)
-      .filter(({ plan: next }) => !plan.roll && !next.when && meansSame(next) && next.after!.waitMs < plan.healAfterMs);
+      .filter(({ plan: next }) => !plan.roll && !next.when && meets(next) && next.after!.waitMs < plan.healAfterMs);
     for (const { inForce, armed } of meeting) await Promise.race([inForce.promise, armed.promise]);
     await this.#striking.heal(injection);
     const { effect, noEffect, error } = this.#injections.outcome(name);
     if ((effect ?? noEffect ?? error) === undefined)
       this.#injections.update(name, { noEffect: 'its effect was not verified' });
   }
-}
-
-/** Whether the fault may take a node's copy of the data. While another node is behind, that may be the only one. */
-function takesCopy(plan: FaultPlan): boolean {
-  return changesMembers(plan) || FAULTS[plan.kind].damagesData === true;
 }
 
 /** Returns the last time at which a fault may start, so that the load covers half of it. */

@@ -2,6 +2,7 @@
 import { messageOf } from '../../basics/message_of.ts';
 import type { Prng } from '../../basics/prng.ts';
 import { type Clock, signalAt } from '../context/clock.ts';
+import { cutCalls } from '../members/node_calls.ts';
 import type { ClusterNode } from '../members/types.ts';
 import type { ClusterWatch } from '../members/watch/cluster_watch.ts';
 import { waitsForCall } from '../model/crash_points.ts';
@@ -120,6 +121,7 @@ export class Striking {
     const release = await this.#takeTurn(injection);
     const healedAt = this.#options.clock.now();
     try {
+      await cutCalls(this.#options.nodes, healedAt);
       await heal();
       this.#injections.update(name, plan.isPermanent ? { undoneAt: healedAt } : { healedAt });
     } catch (error) {
@@ -183,15 +185,17 @@ export class Striking {
   }
 
   async #strike(injection: Injection, strike: TargetedStrike, wait: Wait): Promise<Injected | undefined> {
-    const { clock, faults, probed } = this.#options;
+    const { clock, faults, nodes, probed } = this.#options;
     const { name, plan } = injection;
     const injections = this.#injections;
     // Take the time first, so that every effect of the fault lies inside its window.
     const beganAt = clock.now();
+    if (!strike.waiting) void cutCalls(nodes, beganAt);
     let injected: Injected | undefined;
     const struck = () => {
       if (injected !== undefined) return injected;
       const injectedAt = strike.waiting ? clock.now() : beganAt;
+      if (strike.waiting) void cutCalls(nodes, injectedAt);
       const aim = strike.waiting ? { nodes: injections.targets(name) } : strike;
       wait.note({ injectedAt, ...(plan.isPermanent && lossFields(plan, aim)) });
       injected = { injectedAt, service: probed ? this.#recovery.service(wait) : Promise.resolve(true) };

@@ -3,6 +3,7 @@
 import type { Prng } from '../../basics/prng.ts';
 import type { ClusterNode } from '../members/types.ts';
 import { parseServiceTarget } from '../model/containers.ts';
+import { armsAnyNode } from '../model/crash_points.ts';
 import { FAULTS } from '../model/fault_kinds.ts';
 import { fillGroups, isRolePick, picksOf, separatesAny } from '../model/group_picks.ts';
 import { NODE_GROUP } from '../model/groups.ts';
@@ -21,6 +22,8 @@ interface Choice<N> {
   readonly random: Prng;
   readonly lost: ReadonlySet<number>;
   isFit(node: N): boolean;
+  /** Whether `any` means a fit node if none runs. */
+  readonly takesStopped?: boolean;
 }
 
 const takesLoad = ({ service }: TargetNode) => service === undefined;
@@ -40,7 +43,10 @@ export async function chooseTargets<N extends TargetNode>(
   lost: ReadonlySet<number> = new Set(),
   isFit: (node: N) => boolean = isRunning,
 ): Promise<readonly N[]> {
-  const choice = { random, lost, isFit };
+  return chooseNamed(target, members, { random, lost, isFit });
+}
+
+function chooseNamed<N extends TargetNode>(target: string, members: readonly N[], choice: Choice<N>) {
   const { group, pick: which = 'all' } = parseGroupTarget(target);
   // A container is named through `FaultPlan.containers`, so that a service called `all` does not change what `all` means.
   const named = members.filter((member) => (member.service ?? member.place?.group) === group && !member.isAuxiliary);
@@ -75,7 +81,8 @@ async function chooseAmong<N extends TargetNode>(
   const remaining = nodes.filter(({ index }) => !lost.has(index));
   const inShard = await shardTargets(target, remaining, random);
   if (inShard !== undefined) return inShard;
-  if (target === 'any') return pick(remaining.filter(isRunning), random);
+  if (target === 'any')
+    return pick(remaining.filter(choice.takesStopped && !remaining.some(isRunning) ? choice.isFit : isRunning), random);
   // A leader that is cut off for good may still say that it leads, so the nodes that are not lost come first.
   const byPreference = [...remaining, ...nodes.filter(({ index }) => lost.has(index))].filter(isRunning);
   if (target !== 'follower' && target !== 'followers') return withRole(target, byPreference);
@@ -88,19 +95,19 @@ async function chooseAmong<N extends TargetNode>(
 
 /** As `chooseTargets`, for a fault: it may mean a `minority` or a `majority`, and its kind may widen `all` to the servers. */
 export async function targetsOf<N extends TargetNode>(
-  fault: Targeted & Pick<FaultPlan, 'kind' | 'containers' | 'candidates'>,
+  fault: Targeted & Pick<FaultPlan, 'kind' | 'containers' | 'candidates'> & Partial<Pick<FaultPlan, 'parameters'>>,
   members: readonly N[],
   random: Prng,
   lost: ReadonlySet<number> = new Set(),
   isFit: (node: N) => boolean = isRunning,
 ): Promise<readonly N[]> {
-  const choice = { random, lost, isFit };
+  const choice = { random, lost, isFit, takesStopped: armsAnyNode(fault) };
   const named = members.filter(({ index }) => (fault.containers ?? fault.candidates)?.includes(index));
   if (fault.containers !== undefined) return allFit(named, choice);
   if (fault.candidates !== undefined) return pickWithin(named, parseServiceTarget(fault.target).pick ?? 'all', choice);
   if (fault.target === 'all' && FAULTS[fault.kind].allIncludesServers) return allFit(remainingNodes(members), choice);
   const quorum = quorumOf(fault);
-  if (quorum === undefined) return chooseTargets(fault.target, members, random, lost, isFit);
+  if (quorum === undefined) return chooseNamed(fault.target, members, choice);
   return drawQuorum(members.filter(takesLoad), quorum, choice);
 }
 

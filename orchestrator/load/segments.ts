@@ -161,7 +161,7 @@ export class Segments {
     // A load with idle times has a second process only if it is resumed, and that makes all the rest.
     const idle = load.idle && idleFrom(load.idle, load.durationMs - durationMs);
     const scenario = { ...loaded.scenario, load: { ...load, durationMs, ratePerSecond, sendTo, idle } };
-    const mayBeStopped = cutShort !== undefined;
+    const mayBeStopped = cutShort !== undefined || load.endsEarly === true;
     const runId = journal.directory.id;
     return { runId, segment, seed, targets, membersUrl, scenario, prometheusUrl, traceShare, mayBeStopped };
   }

@@ -1,6 +1,7 @@
 /** The calls that a node makes on its data: the watcher that sees them, and their record for a search. */
 import { setTimeout as delay } from 'node:timers/promises';
-import type { CallCount } from '../model/crash_points.ts';
+import { groupBy } from '../../basics/group_by.ts';
+import type { CallCount, NodeCallCount } from '../model/crash_points.ts';
 import { mergeCounts } from '../programs/call_watcher/file_patterns.ts';
 import type { CallWatcher } from '../programs/call_watcher/watcher.ts';
 
@@ -12,11 +13,16 @@ interface Watched {
   isReady(): Promise<boolean>;
 }
 
+/** Calls in the window that began at `from`, in epoch milliseconds. */
+type DatedCalls = CallCount & { readonly from: number };
+
 export class NodeCalls {
   readonly watcher: CallWatcher;
   readonly #node: Watched;
   /** Undefined while nothing is recorded. */
-  #recorded: CallCount[] | undefined;
+  #recorded: DatedCalls[] | undefined;
+  /** When the present window began. Calls before the first are left out. */
+  #from: number | undefined;
   /** Stands for the start that is being recorded. */
   #start: object | undefined;
 
@@ -30,11 +36,20 @@ export class NodeCalls {
     this.#recorded = [];
   }
 
-  async endRecord(): Promise<readonly CallCount[]> {
+  async endRecord(): Promise<readonly DatedCalls[]> {
     await this.#turnTo(undefined);
     const recorded = this.#recorded ?? [];
     this.#recorded = undefined;
     return recorded;
+  }
+
+  /** Begins a new window of the record. */
+  async cut(at: number): Promise<void> {
+    if (this.#recorded === undefined) return;
+    const recorded = this.#turnTo(this.#start);
+    this.#from = at;
+    // A watcher that has ended is reported through its `failure`.
+    await recorded.catch(() => undefined);
   }
 
   /** Starts the node by `launch`, and records its calls until it is ready as those of a start. */
@@ -58,19 +73,35 @@ export class NodeCalls {
   /** Records the calls so far, and notes whether the next ones belong to a start. */
   async #turnTo(start: object | undefined): Promise<void> {
     const during = this.#start && { during: 'start' as const };
+    const from = this.#from;
     this.#start = start;
     const counts = await this.watcher.count();
-    this.#recorded?.push(...counts.map((row) => ({ ...row, ...during })));
+    if (from !== undefined) this.#recorded?.push(...counts.map((row) => ({ ...row, ...during, from })));
   }
 }
 
-type Members = readonly { readonly calls?: NodeCalls | undefined }[];
+type Members = readonly { readonly index: number; readonly calls?: NodeCalls | undefined }[];
 
-/** Begins to record the calls of all members. The result ends that, and returns their sum. */
-export async function recordCalls(members: Members): Promise<() => Promise<CallCount[]>> {
-  const watched = members.flatMap(({ calls }) => calls ?? []);
-  await Promise.all(watched.map((calls) => calls.beginRecord()));
-  return async () => mergeCounts((await Promise.all(watched.map((calls) => calls.endRecord()))).flat());
+/**
+ * Begins to record the calls of all members. The result ends that, and returns the calls by node and window. It takes the start of
+ * the load and the times at which windows may begin: one that began at another time, for a step that failed, joins the one before.
+ */
+export async function recordCalls(members: Members) {
+  await Promise.all(members.map(({ calls }) => calls?.beginRecord()));
+  return async (loadFrom: number, steps: readonly number[]): Promise<NodeCallCount[]> => {
+    const windowOf = ({ from }: DatedCalls) => Math.max(loadFrom, ...steps.filter((at) => at <= from)) - loadFrom;
+    const ofMembers = members.map(async ({ index: node, calls }) =>
+      [...groupBy((await calls?.endRecord()) ?? [], windowOf)].flatMap(([fromMs, rows]) =>
+        mergeCounts(rows.map(({ from, ...row }) => row)).map((row) => ({ ...row, node, fromMs })),
+      ),
+    );
+    return (await Promise.all(ofMembers)).flat();
+  };
+}
+
+/** Begins a new window in the record of each member, if calls are recorded. Never rejects. */
+export async function cutCalls(members: Members, at: number): Promise<void> {
+  await Promise.all(members.map(({ calls }) => calls?.cut(at)));
 }
 
 /** Throws if a watcher has ended. Its node's calls then fail, which must not count against the system. */

@@ -53,6 +53,16 @@ export function waitsForCall({ parameters }: { readonly parameters?: PointParame
   return parameters?.call !== undefined;
 }
 
+/** Whether the fault can also wait at a node that is down, paused or under a fault of its disk, for the calls that come later. */
+export function armsAnyNode(fault: { readonly parameters?: PointParameters }): boolean {
+  return waitsForCall(fault) && fault.parameters!.during === undefined;
+}
+
+/** Whether the fault kills one process of a node, and leaves the others running. */
+export function killsCaller({ parameters }: { readonly parameters?: PointParameters }): boolean {
+  return parameters?.process === 'caller';
+}
+
 /** Formats the call that a fault waits for: `before rename 3 of snap/* during the start`. */
 export function describePoint({ call, moment, nth = 1, file, during }: PointParameters): string {
   return [moment, call, nth > 1 && nth, file && `of ${file}`, during && 'during the start'].filter(Boolean).join(' ');

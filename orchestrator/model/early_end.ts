@@ -21,7 +21,7 @@ export function sendingEnd(record: RunRecord): number {
   const pausedMs = (record.pauses ?? []).reduce((sum, { from, to }) => sum + to - from, 0);
   // A load with a fixed number of operations lasts until they are done.
   const plannedEnd = closed || durationMs === 0 ? Number.POSITIVE_INFINITY : record.load!.from + durationMs + pausedMs;
-  return Math.min(plannedEnd, endedEarlyAt(record) ?? plannedEnd);
+  return Math.min(plannedEnd, record.load?.endedEarlyAt ?? endedEarlyAt(record) ?? plannedEnd);
 }
 
 /** Whether the load was stopped before a recovery. One from a permanent fault may need a step that then never came. */

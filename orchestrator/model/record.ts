@@ -459,6 +459,8 @@ export interface LoadRecord {
   readonly script: string;
   readonly from: EpochMs;
   readonly to?: EpochMs;
+  /** When a load with `ends_early` was told to end. */
+  readonly endedEarlyAt?: EpochMs;
   /** When each k6 process of a load with `segment` was started. They overlap, and their series have the label `segment`. */
   readonly segmentStarts?: readonly number[];
   /** When each k6 process ended; absent in the records of older versions. */

@@ -57,7 +57,7 @@ export function loadName({ script, workload, sendTo }: LoadPlan): string {
 /** Describes a load, such as `150/s for 60 s` or `500 operations, 50 at a time`. */
 export function formatLoad(load: LoadPlan): string {
   const { ratePerSecond, durationMs, closed, ofPeak, own, clients } = load;
-  const seconds = `${load.endsAtRecovery ? 'at most ' : ''}${formatSeconds(durationMs / 1000)}`;
+  const seconds = `${load.endsAtRecovery || load.endsEarly ? 'at most ' : ''}${formatSeconds(durationMs / 1000)}`;
   if (own !== undefined && ratePerSecond === 0)
     return `load as set in the script${durationMs === 0 ? '' : `, for ${seconds}`}`;
   if (clients !== undefined)

@@ -4,6 +4,7 @@
  */
 
 import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
 import { programFolders } from '../../tools/programs/obtain.ts';
 import type { CheckerMetrics } from '../checking/metrics.ts';
 import { runCheckers } from '../checking/stage.ts';
@@ -12,8 +13,9 @@ import { WARM_UP_MS, withPause } from '../context/pause.ts';
 import type { KilledRun, ResumeState } from '../context/resume_state.ts';
 import type { RunContext } from '../context/run_context.ts';
 import { RunFaults } from '../faults/run_faults.ts';
-import { faultSchedule } from '../faults/schedule.ts';
+import { faultSchedule, type Schedule } from '../faults/schedule.ts';
 import type { Heal } from '../faults/types.ts';
+import { followWrites } from '../faults/writes.ts';
 import { claimsOf } from '../inputs/manifest/claims.ts';
 import { ownCheckersOf } from '../inputs/manifest/own_checkers.ts';
 import { toolPaths } from '../inputs/manifest/systems.ts';
@@ -49,6 +51,8 @@ import type { ClusterDriver } from './backend.ts';
 import { ClockWatch } from './machine/clock_watch.ts';
 import type { Pushes } from './pushes.ts';
 import { workWatch } from './work_watch.ts';
+
+const END_AGAIN_MS = 500;
 
 /** The hooks by which a live run monitors an experiment. A trial leaves most of them out. */
 export interface Watcher {
@@ -97,6 +101,7 @@ export class Experiment {
     this.#faults = new RunFaults({
       loaded: options.loaded,
       seed: options.seed,
+      lastWrite: followWrites(context.journal.directory.path),
       isObserving: watcher.isObserving,
       silencers: { orchestrator: () => watcher.silence?.() ?? (async () => {}), load: () => this.#load!.pause() },
       onChange: (outcome) => this.#faultChanged(outcome),
@@ -161,7 +166,9 @@ export class Experiment {
     this.#load = chain;
     await (killedRun === undefined ? this.#beginLoad(chain) : this.#resumeLoad(chain, killedRun));
     this.#loadWatch = this.#watchLoad(chain);
-    this.#startFaults();
+    const schedule = this.#startFaults();
+    const over = new AbortController();
+    if (loaded.scenario.load.endsEarly) this.#endEarly(chain, schedule, over.signal).catch(() => undefined);
     this.#clock.start();
     const warnWhenBusy = watchProcessors();
     try {
@@ -172,6 +179,7 @@ export class Experiment {
       this.#faults.abort(error);
       throw error;
     } finally {
+      over.abort();
       chain.close();
       await this.#loadWatch.finish();
     }
@@ -202,7 +210,8 @@ export class Experiment {
     const { id, path } = journal.directory;
     const files = segmentFiles(journal.record.load!, loaded.scenario.load.history);
     const histories = files.historyFiles.map((file) => join(path, file));
-    const wasStopped = wasLoadStopped(journal.record) || loaded.scenario.load.endsAtRecovery === true;
+    const { endsAtRecovery, endsEarly } = loaded.scenario.load;
+    const wasStopped = wasLoadStopped(journal.record) || (endsAtRecovery ?? endsEarly) === true;
     const isClosed = wasStopped && (await closeHistories(histories, signal));
     const checkers = await runCheckers({
       checkers: loaded.manifest.checkers,
@@ -359,10 +368,21 @@ export class Experiment {
     };
   }
 
-  #startFaults(): void {
+  #startFaults(): Schedule {
     const { options, journal } = this.#context;
     const schedule = faultSchedule(journal, this.#loadStartedAt, options.cutShort);
     this.#faults.begin(this.cluster, schedule, options.signal, journal.record.faults);
+    return schedule;
+  }
+
+  /** Ends the load once it has shown enough. If this fails, the load runs for its `duration`. */
+  async #endEarly(chain: LoadChain, schedule: Schedule, over: AbortSignal): Promise<void> {
+    const { journal } = this.#context;
+    await this.#faults.waitForEnd(schedule, over);
+    if (over.aborted || Date.now() >= schedule.loadEndsAt) return;
+    journal.update({ load: { ...journal.record.load!, endedEarlyAt: Date.now() } });
+    // A busy k6 may miss a request.
+    for (; ; await delay(END_AGAIN_MS, undefined, { signal: over })) await chain.k6?.end();
   }
 
   #watchLoad(chain: LoadChain): LoadWatch {

@@ -162,7 +162,7 @@ export class RunProgress {
     this.#endTools();
     if (phase === 'loading') {
       this.#loadStartedAt = this.#now();
-      const time = `${this.#scenario?.load.endsAtRecovery ? 'at most ' : ''}${durationLiteral(expectedMs)}`;
+      const time = `${this.#scenario?.load.endsAtRecovery || this.#scenario?.load.endsEarly ? 'at most ' : ''}${durationLiteral(expectedMs)}`;
       const pace = expectedMs === 0 ? 'as fast as the system answers' : `running for ${time}`;
       this.#line('load', `${pace} ${this.#since()}`);
     }

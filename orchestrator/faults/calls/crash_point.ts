@@ -3,6 +3,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { READY_POLL_MS } from '../../members/node_calls.ts';
 import type { ClusterNode } from '../../members/types.ts';
 import { waitsForCall } from '../../model/crash_points.ts';
+import { whyUnstrikable } from '../../model/overlap.ts';
 import type { ArmedPoint, Hit } from '../../programs/call_watcher/watcher.ts';
 import { injectIntoEach, type RestartListener } from '../process.ts';
 import type { Effect, Fault, Heal, Strike, Waiting } from '../types.ts';
@@ -108,7 +109,8 @@ class CrashPoint {
     const endTurn = await this.#waiting.takeTurn(node);
     clearTimeout(timer);
     try {
-      return isHeld && node.pid === hit.pid && node.state !== 'stopped' ? await this.#end(node, hit) : undefined;
+      const isFit = whyUnstrikable(this.#fault.kind, { state: node.state, diskFault: node.disk?.fault }) === undefined;
+      return isHeld && node.pid === hit.pid && isFit ? await this.#end(node, hit) : undefined;
     } finally {
       await letGo();
       endTurn();

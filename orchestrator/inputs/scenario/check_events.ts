@@ -7,13 +7,13 @@ import type { Problem } from '../../model/problems.ts';
 import type { CheckInput } from './check_input.ts';
 
 export function* eventProblems({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
-  for (const [index, { when, withinMs, calmMs, untilMs, atMs, after, repeat }] of scenario.faults.entries()) {
+  for (const [index, { when, withinMs, calmMs, untilMs, atMs, repeat }] of scenario.faults.entries()) {
     const mistake = when && eventMistake(when.event, manifest);
     if (mistake !== undefined) yield at.problem(['faults', index, 'when'], mistake);
-    if (calmMs !== undefined && (after ?? repeat) !== undefined)
+    if (calmMs !== undefined && repeat !== undefined)
       yield at.problemOfName(
         ['faults', index, 'calm'],
-        '`calm` is for the first fault of a chain, and goes with neither `after` nor `every`',
+        '`calm` is for a fault that is injected once: it goes with no `every`, nor after a fault that has one',
       );
     if (untilMs !== undefined && calmMs === undefined)
       yield at.problemOfName(['faults', index, 'until'], '`until` is the last time for a turn, and needs `calm`');

@@ -1,6 +1,7 @@
 /** Checks faults that follow another one (`after`), and faults that are never healed. */
 
 import { suggestion } from '../../../basics/suggestion.ts';
+import { armsAnyNode } from '../../model/crash_points.ts';
 import { FAULTS, type FaultKind } from '../../model/fault_kinds.ts';
 import { picksOf } from '../../model/group_picks.ts';
 import { membersOf, positionsNamed, sizeOfScenario } from '../../model/groups.ts';
@@ -76,6 +77,7 @@ function* sameTargets({ scenario: { faults }, manifest, at }: CheckInput): Itera
     const word = isSame ? SAME : fault.target;
     const path = ['faults', index, kind];
     const before = faults.find(({ name }) => name === after?.fault);
+    const waitsForHeal = fault.calmMs !== undefined || armsAnyNode(fault);
     if (after === undefined)
       yield at.problem(
         path,
@@ -90,7 +92,7 @@ function* sameTargets({ scenario: { faults }, manifest, at }: CheckInput): Itera
     else if (!meansSame(fault)) {
       if (before.target === 'all')
         yield at.problem(path, `fault "${before.name}" strikes all nodes, so no other is left`);
-    } else if (before.isPermanent || after.waitMs < before.healAfterMs) {
+    } else if (before.isPermanent || (after.waitMs < before.healAfterMs && !waitsForHeal)) {
       const why = whyNotDuring(before.kind, kind, manifest, before.isPermanent);
       if (why === undefined) continue;
       yield at.problem(path, `the nodes of "${before.name}" ${why}: choose others, or \`wait\` until it is healed`);

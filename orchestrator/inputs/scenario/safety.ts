@@ -23,6 +23,15 @@ export function forSafety({ criteria, notJudged = [] }: Asked): Asked {
 }
 
 export function* safetyProblems({ source, scenario, manifest, at }: CheckInput): Iterable<Problem> {
+  const { endsEarly, segmentMs, closed } = scenario.load;
+  const path = ['load', 'ends_early'];
+  if (endsEarly && (scenario.judge !== 'safety' || scenario.faults.length === 0))
+    yield at.problemOfName(path, '`ends_early` ends the load after its faults: it needs `judge: safety` and a fault');
+  else if (endsEarly && (segmentMs || closed || scenario.simulator))
+    yield at.problemOfName(
+      path,
+      '`ends_early` needs one k6 that runs for a time: leave out `simulator`, `segment` and `count`',
+    );
   if (scenario.judge !== 'safety') return;
   if (source.version === 1) yield at.problemOfName(['judge'], '`judge` needs `version: 2`');
   if (manifest.checkers === undefined)

@@ -1,5 +1,7 @@
 /** What a trial has seen of the system, apart from its checkers. A search draws its next trials from that. */
 
+import { dirname } from 'node:path';
+import { readTimings } from '../../inputs/history/timings.ts';
 import type { ClusterNode } from '../../members/types.ts';
 import type { Observations } from '../../members/watch/cluster_watch.ts';
 import { DOWN } from '../../members/watch/member_view.ts';
@@ -26,7 +28,8 @@ export async function observedIn(
   const { faults, load } = record;
   const from = load?.from ?? 0;
   const roleChanges = (seen?.roles ?? []).map(({ at, node, role }) => ({ atMs: at - from, node, role }));
-  const injections = faults.map((fault) => injectionOf(fault, from, roleChanges));
+  const writes = await writesBefore(faults, from, dirname(logDirectory));
+  const injections = faults.map((fault) => injectionOf(fault, from, roleChanges, writes.get(fault) ?? 0));
   if (seen === undefined || load?.to === undefined) return { injections };
   const { to } = load;
   const away = new Map(members.map(({ index, name }) => [name, timesAway(index, faults, seen)]));
@@ -36,7 +39,25 @@ export async function observedIn(
   return { injections, loadSeconds: (to - from) / 1000, timings: seen.timings, logPatterns, roleChanges };
 }
 
-function injectionOf(fault: FaultRecord, loadFrom: number, changes: readonly RoleChange[]): TrialInjection {
+/** Counts for each injection the writes that were acknowledged since the one before it. */
+async function writesBefore(faults: readonly FaultRecord[], loadFrom: number, runDirectory: string) {
+  const injected = faults.filter(({ injectedAt }) => injectedAt).sort((a, b) => a.injectedAt! - b.injectedAt!);
+  const counts = new Map<FaultRecord, number>();
+  if (injected.length === 0) return counts;
+  await readTimings(runDirectory, ({ kind, outcome, start, ms }) => {
+    if (kind !== 'write' || outcome !== 'ok' || start + ms! < loadFrom) return;
+    const next = injected.find(({ injectedAt }) => start + ms! < injectedAt!);
+    if (next !== undefined) counts.set(next, (counts.get(next) ?? 0) + 1);
+  });
+  return counts;
+}
+
+function injectionOf(
+  fault: FaultRecord,
+  loadFrom: number,
+  changes: readonly RoleChange[],
+  writes: number,
+): TrialInjection {
   const { kind, injectedAt, groups, noEffect, error } = fault;
   const hasStruck = tookEffect(fault);
   const atMs = injectedAt === undefined ? undefined : injectedAt - loadFrom;
@@ -50,7 +71,7 @@ function injectionOf(fault: FaultRecord, loadFrom: number, changes: readonly Rol
     name: injectionName(fault),
     kind,
     hasStruck,
-    writesBefore: 0,
+    writesBefore: writes,
     ...(atMs !== undefined && { atMs }),
     ...(fault.healedAt !== undefined && { healedAtMs: fault.healedAt - loadFrom }),
     nodes,

@@ -25,6 +25,7 @@ import { tookEffect } from '../../model/safety.ts';
 import { withTerms } from '../../model/terms.ts';
 import type { TrialResult } from '../../model/trial.ts';
 import { askBridge } from '../../programs/bridge_api.ts';
+import { mergeCounts } from '../../programs/call_watcher/file_patterns.ts';
 import { findingsSoFar } from '../../verdict/index.ts';
 import { obtainRunTools, type PlannedRun } from '../conductor.ts';
 import type { Engine } from '../engine.ts';
@@ -37,13 +38,13 @@ import { objectionOf } from './objections.ts';
 import { observedIn } from './observed.ts';
 
 export interface TrialOptions extends Pick<RunOptions, 'seed' | 'signal'> {
-  /** Asks for `calls` in the result. Set it only if `whyNoCrashPoints` has no reason. */
+  /** Asks for `nodeCalls` in the result. Set it only if `whyNoCrashPoints` has no reason. */
   readonly recordsCalls?: boolean | undefined;
   /** Whether the nodes' data stay in the trial's folder if it has an objection. */
   readonly keepsData?: boolean | undefined;
 }
 
-type Capabilities = Pick<TrialResult, 'methods' | 'hasLeader' | 'calls'>;
+type Capabilities = Pick<TrialResult, 'methods' | 'hasLeader' | 'calls' | 'nodeCalls'>;
 
 const METHODS_MS = 10_000;
 const nothing = () => {};
@@ -117,7 +118,12 @@ export class Trial implements Procedure<void> {
     if (journal.record.scenario.load.sendTo === 'leader')
       this.#capabilities = { ...this.#capabilities, hasLeader: true };
     await experiment.recover();
-    if (endRecord !== undefined) this.#capabilities = { ...this.#capabilities, calls: await endRecord() };
+    const steps = journal.record.faults.flatMap(({ injectedAt = 0, healedAt = 0 }) => [injectedAt, healedAt]);
+    const nodeCalls = await endRecord?.(journal.record.load!.from, steps);
+    if (nodeCalls !== undefined) {
+      const calls = mergeCounts(nodeCalls.map(({ node, fromMs, isByChild, ...row }) => row));
+      this.#capabilities = { ...this.#capabilities, nodeCalls, calls };
+    }
     await experiment.check();
     await cluster.bridge?.verify();
   }

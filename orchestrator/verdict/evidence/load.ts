@@ -122,7 +122,8 @@ function disturbedTime(record: RunRecord): number {
 
 function difference({ summary }: Load, record: RunRecord): string[] {
   if (wasLoadStopped(record)) return [earlyEndText(record)!];
-  const { exitCode, from, to = from } = record.load!;
+  const { exitCode, from, to = from, endedEarlyAt } = record.load!;
+  if (endedEarlyAt !== undefined) return [];
   // k6 drops an iteration when all its clients are busy.
   const dropped = totalOf(summary, 'dropped_iterations');
   const isOwn = record.scenario.load.own !== undefined;

@@ -1,0 +1,25 @@
+/** Follows the history of a running load for the writes that are acknowledged. It reads only when it is asked. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { readNewLines } from '../files/growing_file.ts';
+import { parseTimedLine } from '../inputs/history/timings.ts';
+import { historyFile } from '../model/segment.ts';
+
+/** Resolves with the start of the latest write that was acknowledged, in epoch milliseconds. Undefined before the first. */
+export type LastWrite = () => Promise<number | undefined>;
+
+export function followWrites(runDirectory: string): LastWrite {
+  const file = (segment: number) => join(runDirectory, historyFile(segment));
+  const positions: number[] = [];
+  let last: number | undefined;
+  const take = (line: string) => {
+    const write = line.startsWith('{"timed":"write"') ? parseTimedLine(line) : undefined;
+    if (write?.outcome === 'ok') last = Math.max(last ?? 0, write.start);
+  };
+  return async () => {
+    // A segment's file exists before its turn, so the one before it may still grow.
+    for (let segment = Math.max(0, positions.length - 2); existsSync(file(segment)); segment += 1)
+      positions[segment] = await readNewLines(file(segment), positions[segment] ?? 0, take);
+    return last;
+  };
+}
