@@ -51,6 +51,8 @@ export interface LoadInput {
   readonly history: boolean;
   /** Whether the load may be stopped at any moment, so that the history has to announce each write. */
   readonly mayBeStopped?: boolean;
+  /** Whether no Prometheus gets k6's metrics, so that no series has to be kept alive. */
+  readonly isUnwatched?: boolean;
   /** Whether a node may be behind what another one has acknowledged, as in the model `replicated`; no when absent. */
   readonly readsMayLag?: boolean;
   /** Share of the operations that are traced, in [0, 1]; none when absent. */
@@ -201,6 +203,7 @@ export function readLoadInput(
     mix: document.mix === undefined ? undefined : weights(document.mix as Record<string, unknown>),
     history: document.history !== false,
     mayBeStopped: document.mayBeStopped === true ? true : undefined,
+    isUnwatched: document.isUnwatched === true ? true : undefined,
     readsMayLag: document.readsMayLag === true ? true : undefined,
     summaryByOutcome: document.summaryByOutcome === true,
     objectives: objectives(document),

@@ -55,11 +55,8 @@ export class VirtualUser {
         if (this.history !== null && outcome !== 'ok') console.log(this.history.failedAttempt(node, outcome, error));
       },
     };
-    this.metrics = new LoadMetrics(
-      plannedOperations(input),
-      listener,
-      input.clients === undefined ? 0 : TOUCH_EVERY_MS,
-    );
+    const touchEveryMs = input.clients === undefined ? 0 : TOUCH_EVERY_MS;
+    this.metrics = new LoadMetrics(plannedOperations(input), listener, input.isUnwatched ? Infinity : touchEveryMs);
     const monotonic = () => (number === 0 ? null : this.#instance().currentTestRunDuration);
     const clocks = { wall: () => Date.now(), monotonic };
     const write = (line: string) => {

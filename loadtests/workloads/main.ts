@@ -38,7 +38,8 @@ interface Start {
 }
 
 export function setup(): Start {
-  const found = leadersOf(askRoles(input.targets[0]!));
+  // The question makes the bridge poll all nodes for some seconds.
+  const found = input.sendTo === 'any' ? [] : leadersOf(askRoles(input.targets[0]!));
   const { sendTo = found.length > 0 ? 'leader' : 'any', mix = ownMix(workload, input.readShare) } = input;
   const leaders = sendTo === 'leader' ? found : null;
   const choices = choicesOf(workload, mix, askMethods(input.targets));

@@ -273,6 +273,8 @@ export class LoadChain {
   async #noteConnections(): Promise<void> {
     const { journal, registry } = this.#context;
     const { load, nodes } = journal.record;
+    // A workload speaks only to the bridge, and listing the sockets costs much CPU.
+    if (journal.record.scenario.load.workload !== undefined) return;
     const k6 = registry.processes.find(({ name }) => name === 'k6');
     if (k6 === undefined || load!.connectedNodes !== undefined || Date.now() > load!.from + CONNECTED_MS) return;
     const connected = await connectedNodes(k6.pid, nodes);

@@ -9,6 +9,8 @@ export const SEND_TO_HEADER = 'gameday-send-to';
 
 /** The answer to a call has this header in a system with shards: the node that got the call, or -1 if that is not known. */
 export const NODE_HEADER = 'gameday-node';
+/** The checkers' `NO_NODE`. The bridge starts sooner without them. */
+export const UNKNOWN_NODE = -1;
 
 /** With `shardOf`, the answer to a call has this header: the shard of its key, percent-encoded. */
 export const SHARD_HEADER = 'gameday-shard';

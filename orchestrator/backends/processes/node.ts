@@ -357,7 +357,7 @@ export class ProcessMember implements Member, LocalProcesses, MemberData {
     const { paths, ports } = this.#options.manifest;
     const port = this.address.place.ports[ports[0]!.name]!;
     // `portOwner` does not see into a node's network namespace.
-    if (listeningPorts(this.ids())?.includes(port)) return true;
+    if (listeningPorts(this.ids(), port)?.includes(port)) return true;
     if (readyPath({ paths }) !== undefined) return false;
     const owner = portOwner(port);
     return owner !== undefined && this.ids().includes(owner.pid);

@@ -11,7 +11,7 @@ export interface StrayPort {
 
 /** Says why the node does not hold the port of that name. Returns undefined if it does, or if its ports cannot be seen. */
 export function whyPortIsNotHeld(pids: readonly number[], { ports }: NodePlace, name: string): StrayPort | undefined {
-  const held = listeningPorts(pids);
+  const held = listeningPorts(pids, ports[name]);
   if (held === undefined || held.includes(ports[name]!)) return undefined;
   const others = held.filter((port) => !Object.values(ports).includes(port));
   if (others.length === 0) return { reason: `it does not listen on its port ${ports[name]}`, isElsewhere: false };

@@ -30,8 +30,8 @@ const TICK_MS = 20;
 const GLANCE_MS = 100;
 /** Hundreds of members are looked at less often, to leave the processor to them. */
 const MS_PER_MEMBER = 3;
-/** The ticks between two questions for which nobody waits. */
-const IDLE_TICKS = { roles: 5, ready: 25, unready: 2 };
+/** The ticks between two questions for which nobody waits. Each costs the node, the bridge and this process CPU. */
+const IDLE_TICKS = { leaderless: 5, led: 20, ready: 40, unready: 2 };
 /** Bounds the memory of a long run. */
 const ENTRIES_MAX = 10_000;
 
@@ -130,8 +130,10 @@ export class ClusterWatch {
     let askedAt = Number.NEGATIVE_INFINITY;
     for (let tick = 0; !signal.aborted; tick += 1) {
       const awaited = [...this.#waiters].map(({ event }) => event.type);
+      const roleTicks =
+        this.#views.filter((view) => view.has(LEADER)).length === 1 ? IDLE_TICKS.led : IDLE_TICKS.leaderless;
       const asksRoles = isClose
-        ? awaited.some((type) => type !== 'ready') || tick % IDLE_TICKS.roles === 0
+        ? awaited.some((type) => type !== 'ready') || tick % roleTicks === 0
         : clock.now() - askedAt >= this.#glance!.askMs();
       if (asksRoles) askedAt = clock.now();
       for (const view of this.#views) {

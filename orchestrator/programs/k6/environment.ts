@@ -58,8 +58,9 @@ function closedInput({ count, concurrency, burst }: ClosedLoad): NonNullable<Loa
 
 /** Returns the variables that k6 gets in addition to the orchestrator's own environment. */
 export function loadEnvironment(options: LoadEnvironmentOptions): Record<string, string> {
+  const isUnwatched = options.prometheusUrl === undefined || undefined;
   const own = {
-    GAMEDAY_LOAD: JSON.stringify(loadInput(options)),
+    GAMEDAY_LOAD: JSON.stringify({ ...loadInput(options), isUnwatched } satisfies LoadInput),
     K6_NO_USAGE_REPORT: 'true',
     ...savings(options.scenario),
   };
@@ -76,8 +77,8 @@ const ONE_THREAD_PER_SECOND_MAX = 500;
  */
 function savings({ load, ignores }: Scenario): Record<string, string> {
   if (load.workload === undefined) return {};
-  const isLight =
-    load.clients !== undefined && load.ratePerSecond > 0 && load.ratePerSecond <= ONE_THREAD_PER_SECOND_MAX;
+  const isSteady = load.clients !== undefined || load.profile === 'steady';
+  const isLight = isSteady && load.ratePerSecond > 0 && load.ratePerSecond <= ONE_THREAD_PER_SECOND_MAX;
   return {
     K6_AUTO_EXTENSION_RESOLUTION: 'false',
     ...(isLight && ignores?.includes('objective') && { GOMAXPROCS: '1' }),

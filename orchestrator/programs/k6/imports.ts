@@ -3,6 +3,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, parse, relative, resolve, sep } from 'node:path';
 import { globSync } from 'tinyglobby';
+import { PROJECT_ROOT } from '../../../basics/installation.ts';
 import { nearest } from '../../../basics/suggestion.ts';
 import { K6_LIBRARY, k6Library, writeHomeLibrary } from '../../files/home_library.ts';
 
@@ -30,6 +31,10 @@ const COMMENT = /"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|`(?:\\.|[^`\\])*`|\/\*[
 const IS_PATH = /^\.{0,2}\//;
 const K6_MODULE_OR_URL = /^(k6$|k6\/|\w+:\/\/)/;
 
+/** The script of the ready-made workloads does not change, and each trial asks for its many files several times. */
+const OF_WORKLOADS = join(PROJECT_ROOT, 'loadtests/workloads/main.ts');
+let sourcesOfWorkloads: readonly string[] | undefined;
+
 /**
  * Returns the unresolved imports of the script and of the files that it imports. It writes the home's k6 library if one of them
  * needs it.
@@ -51,8 +56,11 @@ export function filesOf(script: string): string[] {
 }
 
 /** Returns the text of the script and of each file that it imports, without comments. */
-export function sourcesOf(script: string): string[] {
-  return filesOf(script).map((file) => withoutComments(readFileSync(file, 'utf8')));
+export function sourcesOf(script: string): readonly string[] {
+  const read = () => filesOf(script).map((file) => withoutComments(readFileSync(file, 'utf8')));
+  if (script !== OF_WORKLOADS) return read();
+  sourcesOfWorkloads ??= read();
+  return sourcesOfWorkloads;
 }
 
 /** Returns the imports of the file and, recursively, of the files that it imports. */

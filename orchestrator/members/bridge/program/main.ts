@@ -1,7 +1,6 @@
 /** The bridge: serves the `connect` of a manifest over HTTP on loopback. It reads a `BridgeOrder` from its standard input. */
 import { once } from 'node:events';
 import { renameSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:http';
 import module from 'node:module';
 import type { AddressInfo } from 'node:net';
 import { json } from 'node:stream/consumers';
@@ -22,6 +21,9 @@ import { fitToShards, shardingOf } from './shards/sharding.ts';
 import { watchSockets } from './sockets.ts';
 import { StrainWatch } from './strain_watch.ts';
 import { OpeningTurns } from './turns.ts';
+
+// An `import` of this module would also load `fetch` and `WebSocket`, which is a fifth of the start.
+const { createServer } = process.getBuiltinModule('node:http');
 
 /** The backlog must hold the connections of all of k6's clients at once. */
 const BACKLOG = 4096;

@@ -1,9 +1,8 @@
 /** Chooses the node for each call of the load in a system with shards, and counts what the load asks of each shard. */
 
 import { randomBytes } from 'node:crypto';
-import { NO_NODE } from '../../../../../checkers/index.ts';
 import { type ConnectionMethods, LEADER, PROBE_PREFIX } from '../../../../model/bridge.ts';
-import { ROUTER, type ShardMap, shardNames, shardsText } from '../../../../model/shards.ts';
+import { ROUTER, type ShardMap, shardNames, shardsText, UNKNOWN_NODE } from '../../../../model/shards.ts';
 import type { Span } from '../../../../model/verdict.ts';
 import type { DrivenNode } from '../driven_node.ts';
 import type { MethodCall } from '../methods.ts';
@@ -69,7 +68,7 @@ export class ShardRouter<Node extends ShardNode = DrivenNode> {
     const { nodes, routes } = this.#options;
     await this.#polled();
     for (const shard of shards) this.#noteUse(shard);
-    if (routes) return { node: this.#offering(call.name, asked), index: NO_NODE };
+    if (routes) return { node: this.#offering(call.name, asked), index: UNKNOWN_NODE };
     const [shard] = shards;
     if (shard === undefined || shards.length > 1)
       this.refuse(

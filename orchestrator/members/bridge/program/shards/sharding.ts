@@ -2,9 +2,8 @@
 
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Plan, System } from '../../../../../api/system.ts';
-import { NO_NODE } from '../../../../../checkers/index.ts';
 import { LEADER, READER_HEADER } from '../../../../model/bridge.ts';
-import { NODE_HEADER, SEND_TO_HEADER, SHARD_HEADER } from '../../../../model/shards.ts';
+import { NODE_HEADER, SEND_TO_HEADER, SHARD_HEADER, UNKNOWN_NODE } from '../../../../model/shards.ts';
 import type { DrivenNode } from '../driven_node.ts';
 import type { MethodCall } from '../methods.ts';
 import { Mistake } from '../mistakes.ts';
@@ -51,7 +50,7 @@ export async function callInShard<T>(
   if (sharding === undefined) return perform(asked);
   const { router } = sharding;
   const { headers } = request;
-  response.setHeader(NODE_HEADER, NO_NODE);
+  response.setHeader(NODE_HEADER, UNKNOWN_NODE);
   const shards = [...new Set(router.shardsOf(call.keys))];
   if (shards.length === 1) response.setHeader(SHARD_HEADER, encodeURIComponent(shards[0]!));
   const { node, index } = await router.route(asked, call, shards, {
