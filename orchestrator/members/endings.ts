@@ -1,7 +1,7 @@
 /** Reads how a member has ended by itself, and says whether a sound system may end so. */
 import { isSerious } from '../inputs/logs/patterns.ts';
 import { readableLine } from '../inputs/logs/readable.ts';
-import { waitsForCall } from '../model/crash_points.ts';
+import { killsCaller, waitsForCall } from '../model/crash_points.ts';
 import { AFTER_HEAL_MS, type ExitRecord } from '../model/exits.ts';
 import { FAULTS } from '../model/fault_kinds.ts';
 import { changesMembers, unfinishedChanges } from '../model/membership.ts';
@@ -97,9 +97,9 @@ export class Excuses {
     if (FROM_OUTSIDE.test(ending.how)) return 'another program ended it';
     if (this.#lastChange(position, at)?.kind === 'remove') return 'it had been removed';
     const refusing = this.#around(at)
-      .filter((fault) => REFUSING.includes(fault.kind) && strikes(fault, position))
+      .filter((fault) => mayRefuseAfter(fault) && strikes(fault, position))
       .find(({ kind }) => kind !== 'disk_stall' || isAnswerToStall(ending));
-    if (refusing !== undefined) return `that is an answer to ${refusing.kind}`;
+    if (refusing !== undefined) return `that is an answer to ${nameOf(refusing)}`;
     if (isForPeers(ending) && this.#around(at).length > 0) return 'it gave up for lack of peers at the time of a fault';
     return this.#always(position, ending);
   }
@@ -119,10 +119,10 @@ export class Excuses {
       (fault) =>
         fault.isPermanent ||
         FAULTS[fault.kind].damagesData ||
-        (REFUSING.includes(fault.kind) && fault.kind !== 'disk_stall' && !this.#isStartedSince(fault)) ||
+        (mayRefuseAfter(fault) && fault.kind !== 'disk_stall' && !this.#isStartedSince(fault)) ||
         (changesMembers(fault) && fault.healedAt === undefined),
     );
-    if (lasting !== undefined) return `a sound node may stay so after ${lasting.kind}`;
+    if (lasting !== undefined) return `a sound node may stay so after ${nameOf(lasting)}`;
     const positions = this.#faults.flatMap(struckMembers);
     return this.#leftInForce() ?? positions.map((position) => this.#cutShort(position)).find(Boolean);
   }
@@ -186,6 +186,14 @@ export class Excuses {
 /** Whether the member ended in order, and either says that it lacks its peers or reports no failure. */
 function isForPeers({ how, cause = '', isCrash }: Ending): boolean {
   return !isCrash && (OF_PEERS.test(cause) || how === 'exited with code 0');
+}
+
+function mayRefuseAfter(fault: FaultRecord): boolean {
+  return REFUSING.includes(fault.kind) || killsCaller(fault);
+}
+
+function nameOf(fault: FaultRecord): string {
+  return killsCaller(fault) ? 'the loss of one process' : fault.kind;
 }
 
 function strikes(fault: FaultRecord, position: number): boolean {

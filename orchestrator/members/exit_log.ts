@@ -1,7 +1,7 @@
 /** Records the members of a cluster that end although no fault has ended them. The verdict reads them from `run.json`. */
 
 import type { RunContext } from '../context/run_context.ts';
-import { waitsForCall } from '../model/crash_points.ts';
+import { killsCaller, waitsForCall } from '../model/crash_points.ts';
 import { type Exiting, type ExitRecord, exitTargets, mayBeOnPurpose, mayExit } from '../model/exits.ts';
 import type { FaultKind } from '../model/fault_kinds.ts';
 import { processesOf } from '../model/hosting.ts';
@@ -120,5 +120,5 @@ function isEnding(fault: FaultRecord, position: number, nodeCount: number, at: n
   const hasBegun = (waitsForCall(fault) ? fault.injectedAt : healthBefore) !== undefined;
   const isInForce = hasBegun && (healedAt === undefined ? error === undefined : injectedAt <= at && at <= healedAt);
   const isTarget = nodes.length === 0 ? position >= nodeCount : nodes.includes(position);
-  return ENDING_FAULTS.includes(kind) && isInForce && isTarget;
+  return (ENDING_FAULTS.includes(kind) || killsCaller(fault)) && isInForce && isTarget;
 }

@@ -393,7 +393,7 @@ export interface FaultRecord {
   readonly error?: string;
   /** The effect that was seen: `its 7 processes stayed stopped`. Absent in the records of older versions. */
   readonly effect?: string;
-  /** For `disk_full` and `io_error`: the positions of the members that the heal had to start again. */
+  /** For `disk_full`, `io_error` and `process: caller`: the positions of the members that the heal had to start again. */
   readonly restarted?: readonly number[];
   /** For a step of an upgrade: its nodes, once they are back and were seen to run something else. */
   readonly upgraded?: readonly UpgradedNode[];

@@ -5,6 +5,7 @@ package main
 import (
 	"fmt"
 	"os"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall"
@@ -18,12 +19,39 @@ type node struct {
 	// stoppedAt is the point at which the node is stopped, and stopped has the processes of the last such stop.
 	stoppedAt *point
 	stopped   map[int]bool
+	// children has the answers of isChild.
+	children map[int]bool
+}
+
+// launchers start a server and wait for it. The node's main process is the first below them.
+var launchers = strings.Fields("sh bash dash ash su sudo runuser timeout tini dumb-init")
+
+// isChild says whether the thread belongs to a process other than the node's main one.
+func (n *node) isChild(thread int) bool {
+	found, isKnown := n.children[thread]
+	if isKnown {
+		return found
+	}
+	for pid := processOf(thread); pid != n.pid && !found; {
+		pid, _ = strconv.Atoi(statusOf(pid, "PPid"))
+		name, _ := os.ReadFile(fmt.Sprintf("/proc/%d/comm", pid))
+		found = !slices.Contains(launchers, strings.TrimSpace(string(name)))
+	}
+	if len(n.children) < tallyMax {
+		n.children[thread] = found
+	}
+	return found
+}
+
+func processOf(thread int) int {
+	process, _ := strconv.Atoi(statusOf(thread, "Tgid"))
+	return process
 }
 
 // stop ends all work of the node, first in the process of the calling thread. A thread with a pending SIGSTOP runs none
 // of its own code any more, so each thread gets one: the thread that the kernel would choose may be waiting for the disk.
 func (n *node) stop(caller int) {
-	process, _ := strconv.Atoi(statusOf(caller, "Tgid"))
+	process := processOf(caller)
 	syscall.Tgkill(process, caller, syscall.SIGSTOP)
 	for queue := []int{process, n.pid}; len(queue) > 0; queue = queue[1:] {
 		pid := queue[0]

@@ -48,20 +48,24 @@ type outcome struct {
 type hit struct {
 	Point      int      `json:"point"`
 	Pid        int      `json:"pid"`
+	Caller     int      `json:"caller"`
 	SystemCall string   `json:"systemCall"`
 	Files      []string `json:"files"`
 }
 
 type count struct {
-	Call  string `json:"call"`
-	File  string `json:"file"`
-	Count int    `json:"count"`
+	Call string `json:"call"`
+	File string `json:"file"`
+	// IsByChild says that a process other than the node's main one made the calls.
+	IsByChild bool `json:"isByChild,omitempty"`
+	Count     int  `json:"count"`
 }
 
-type tally map[[2]string]int
+// The keys of a tally have no Count.
+type tally map[count]int
 
-func (t tally) add(call, file string) {
-	if key := [2]string{call, file}; t != nil && (len(t) < tallyMax || t[key] > 0) {
+func (t tally) add(key count) {
+	if t != nil && (len(t) < tallyMax || t[key] > 0) {
 		t[key]++
 	}
 }
@@ -69,7 +73,8 @@ func (t tally) add(call, file string) {
 func (t tally) list() []count {
 	counts := []count{}
 	for key, times := range t {
-		counts = append(counts, count{key[0], key[1], times})
+		key.Count = times
+		counts = append(counts, key)
 	}
 	return counts
 }
@@ -135,7 +140,7 @@ func (w *watcher) finish() {
 
 // serve answers the calls of one start of the node, in the background.
 func (w *watcher) serve(pid, filter int) {
-	n := &node{pid: pid, filter: filter, stopped: map[int]bool{}}
+	n := &node{pid: pid, filter: filter, stopped: map[int]bool{}, children: map[int]bool{}}
 	wakeOnSameCore(filter)
 	w.Lock()
 	defer w.Unlock()
@@ -165,7 +170,7 @@ func (w *watcher) handle(n *node, call notification) {
 		respond(n.filter, call, 0)
 		return
 	}
-	names := w.note(call)
+	names := w.note(n, call)
 	known := systemCalls[call.number]
 	// isDue counts the call for a point that means it, and says whether it is the nth or a later one.
 	isDue := func(p *point) bool {
@@ -191,14 +196,14 @@ func (w *watcher) handle(n *node, call notification) {
 		}
 		errno = syscall.EIO
 		if p.outcome.Matched == p.Nth {
-			w.output.Encode(hit{p.ID, n.pid, known.name, names})
+			w.output.Encode(hit{p.ID, n.pid, processOf(int(call.thread)), known.name, names})
 		}
 	}
 	if reached == nil {
 		respond(n.filter, call, errno)
 		return
 	}
-	w.stopAt(reached, n, call, errno, hit{reached.ID, n.pid, known.name, names})
+	w.stopAt(reached, n, call, errno, hit{reached.ID, n.pid, processOf(int(call.thread)), known.name, names})
 }
 
 // stopAt stops the node, and reports the hit. The thread stops on its way back from the kernel, with or without the call.
@@ -233,7 +238,7 @@ func (w *watcher) stopAt(p *point, n *node, call notification, errno syscall.Err
 }
 
 // note counts the call, and returns the names of its files below the data directory.
-func (w *watcher) note(call notification) []string {
+func (w *watcher) note(n *node, call notification) []string {
 	paths, err := filesOf(call)
 	family := systemCalls[call.number].family
 	var names []string
@@ -246,12 +251,12 @@ func (w *watcher) note(call notification) []string {
 		}
 	}
 	// A rename or a link counts under its new name, since the old one is often random.
-	if len(names) > 0 {
-		w.counted.add(family, names[len(names)-1])
+	if len(names) > 0 && w.counted != nil {
+		w.counted.add(count{Call: family, File: names[len(names)-1], IsByChild: n.isChild(int(call.thread))})
 	}
 	for _, p := range w.points {
 		if len(names) > 0 {
-			p.seen.add(family, names[len(names)-1])
+			p.seen.add(count{Call: family, File: names[len(names)-1]})
 		} else if len(paths) > 0 {
 			p.outcome.Outside++
 		} else if errors.Is(err, fs.ErrPermission) {

@@ -2,11 +2,12 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { READY_POLL_MS } from '../../members/node_calls.ts';
 import type { ClusterNode } from '../../members/types.ts';
-import { waitsForCall } from '../../model/crash_points.ts';
+import { killsCaller, waitsForCall } from '../../model/crash_points.ts';
 import { whyUnstrikable } from '../../model/overlap.ts';
 import type { ArmedPoint, Hit } from '../../programs/call_watcher/watcher.ts';
 import { injectIntoEach, type RestartListener } from '../process.ts';
 import type { Effect, Fault, Heal, Strike, Waiting } from '../types.ts';
+import { bringingBack } from './bring_back.ts';
 import { arm, describeHit, describeMiss, describeSpared, hitOf } from './points.ts';
 
 /** A node stays stopped at its point for this long while another fault is changing it, since that may need it to answer. */
@@ -32,27 +33,34 @@ class CrashPoint {
   /** The targets that have reached the point, each with what the fault then did to it. */
   readonly #ended = new Map<ClusterNode, Effect>();
   readonly #misses = new Map<ClusterNode, string>();
+  readonly #bringBack: ReturnType<typeof bringingBack>;
 
   constructor(fault: Fault, strike: Strike, nodeState: RestartListener) {
     this.#fault = fault;
     this.#strike = strike;
     this.#waiting = strike.waiting!;
     this.#nodeState = nodeState;
+    this.#bringBack = bringingBack(strike, nodeState);
   }
 
   async run(): Promise<Heal> {
-    const { nodes, parameters, note } = this.#strike;
+    const { parameters } = this.#strike;
     const heal = await injectIntoEach(this.#strike, (node) =>
       parameters.during ? this.#inStart(node) : this.#await(node, this.#waiting.until),
     );
+    if (this.#ended.size > 0) this.#waiting.narrow(this.#strike.nodes.filter((node) => this.#ended.has(node)));
+    this.#report();
+    return heal;
+  }
+
+  #report(): void {
+    const { nodes, note } = this.#strike;
     const ended = nodes.filter((node) => this.#ended.has(node));
-    if (ended.length > 0) this.#waiting.narrow(ended);
     const findings = ended.map((node) => this.#ended.get(node)!);
     const texts = findings.map(({ effect, noEffect }) => noEffect ?? effect);
     if (ended.length === 0) note({ noEffect: nodes.map((node) => this.#misses.get(node)).join('. ') });
     else if (findings.every(({ noEffect }) => noEffect !== undefined)) note({ noEffect: texts.join('. ') });
     else note({ effect: [...texts, ...describeSpared(nodes.filter((node) => !ended.includes(node)))].join('. ') });
-    return heal;
   }
 
   /** Kills the node, and starts it with the point armed. */
@@ -110,14 +118,15 @@ class CrashPoint {
     clearTimeout(timer);
     try {
       const isFit = whyUnstrikable(this.#fault.kind, { state: node.state, diskFault: node.disk?.fault }) === undefined;
-      return isHeld && node.pid === hit.pid && isFit ? await this.#end(node, hit) : undefined;
+      // The caller is 0 if it has ended meanwhile, and a signal to 0 would go to Gameday itself.
+      return isHeld && node.pid === hit.pid && hit.caller > 0 && isFit ? await this.#end(node, hit) : undefined;
     } finally {
       await letGo();
       endTurn();
     }
   }
 
-  #end(node: ClusterNode, hit: Hit): Promise<Heal> {
+  async #end(node: ClusterNode, hit: Hit): Promise<Heal> {
     const { nodes, parameters, struck } = this.#strike;
     this.#ended.set(node, {});
     if (!parameters.during) this.#waiting.narrow(nodes.filter((each) => this.#ended.has(each)));
@@ -125,7 +134,15 @@ class CrashPoint {
     const place = `${node.name}, ${parameters.moment} ${describeHit(parameters, hit)}${parameters.during ? ' in its start' : ''}`;
     const note = ({ effect, noEffect }: Effect) =>
       this.#ended.set(node, noEffect ? { noEffect: `${place}: ${noEffect}` } : { effect: `${place}: ${effect}` });
-    return this.#fault.inject({ ...this.#strike, nodes: [node], note });
+    if (!killsCaller(this.#strike)) return this.#fault.inject({ ...this.#strike, nodes: [node], note });
+    process.kill(hit.caller, 'SIGKILL');
+    const killedAt = performance.now();
+    const effect = `${hit.caller === hit.pid ? 'its main process' : 'only the calling process'} ended by SIGKILL`;
+    note({ effect });
+    return async () => {
+      note({ effect: `${effect}${await this.#bringBack(node, performance.now() - killedAt)}` });
+      this.#report();
+    };
   }
 }
 

@@ -20,7 +20,7 @@ export function pointParameters(fault: FaultSource): FaultParameters {
 }
 
 export function* pointProblems({ scenario, source, at }: CheckInput): Iterable<Problem> {
-  for (const [index, { kind, parameters }] of scenario.faults.entries()) {
+  for (const [index, { kind, parameters, isPermanent }] of scenario.faults.entries()) {
     const fault = source.faults![index]!;
     if (parameters.call !== undefined && !isGlob(parameters.file))
       yield at.problem(
@@ -32,6 +32,11 @@ export function* pointProblems({ scenario, source, at }: CheckInput): Iterable<P
       yield at.problemOfName(
         ['faults', index, 'after_call'],
         'a fault has one crash point: keep either `before_call` or `after_call`',
+      );
+    if (parameters.process !== undefined && isPermanent)
+      yield at.problem(
+        ['faults', index, 'heal_after'],
+        'a node that loses one process may run on: give the fault a duration',
       );
     for (const name of ['file', 'nth', 'during', 'process'] as const) {
       if (parameters.call !== undefined || fault[name] === undefined) continue;

@@ -50,7 +50,7 @@ export function generalise(name: string): string {
 export function mergeCounts(counts: readonly CallCount[]): CallCount[] {
   const rows = new Map<string, CallCount>();
   for (const row of counts) {
-    const key = `${row.call} ${row.file} ${row.during ?? ''}`;
+    const key = `${row.call} ${row.file} ${row.during ?? ''} ${row.isByChild ?? ''}`;
     rows.set(key, { ...row, count: row.count + (rows.get(key)?.count ?? 0) });
   }
   return [...rows].sort(([a, one], [b, other]) => one.count - other.count || (a < b ? -1 : 1)).map(([, row]) => row);

@@ -19,6 +19,8 @@ export interface Point {
 export interface Hit {
   /** The process of the node's command. */
   readonly pid: number;
+  /** The process that makes the call. */
+  readonly caller: number;
   /** The member of the family, such as `fdatasync`. */
   readonly systemCall: string;
   /** The names below the data directory. A rename has the old and the new one. */
