@@ -122,6 +122,7 @@ export async function completeClone() {
 async function importEntry(entry) {
   // Programs need not be stripped of their types and compiled at each start: that is half of the time of a short command.
   module.enableCompileCache?.(join(root, 'node_modules/.cache/node'));
+  if (!isCompiled) resolveSourceDirectly();
   try {
     await import(pathToFileURL(join(root, entry)).href);
   } catch (error) {
@@ -131,6 +132,17 @@ async function importEntry(entry) {
     const remedy = isCompiled ? 'install Gameday again' : `run "npm ci" in ${root}`;
     refuse(`${error.message.split(' imported from')[0]}: dependencies are missing, ${remedy}.`);
   }
+}
+
+/** Node asks the file system several times for each import, which is a third of the start. The source needs none of that. */
+function resolveSourceDirectly() {
+  const source = pathToFileURL(join(root, 'orchestrator/')).href;
+  module.registerHooks?.({
+    resolve(specifier, context, next) {
+      if (!context.parentURL?.startsWith(source) || !/^\.\.?\/.*\.ts$/.test(specifier)) return next(specifier, context);
+      return { url: new URL(specifier, context.parentURL).href, format: 'module-typescript', shortCircuit: true };
+    },
+  });
 }
 
 const LOOPBACK = '127.0.0.1,localhost,::1';

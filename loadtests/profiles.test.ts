@@ -38,6 +38,11 @@ describe.each(Object.keys(PROFILES))('%s', (profile) => {
   });
 });
 
+test('a load without Prometheus begins with fewer users, and may have as many', () => {
+  const scenario = openModel({ ...input('steady', 40), isUnwatched: true });
+  expect(scenario).toMatchObject({ preAllocatedVUs: 30, maxVUs: 220 });
+});
+
 test.each([
   ['smoke', 2_000],
   ['steady', 20_000],

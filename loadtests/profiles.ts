@@ -63,6 +63,9 @@ const OVERRUN_SECONDS = 0.5;
 
 /** A virtual user takes two milliseconds to make, and about a megabyte. */
 const USERS_BEFOREHAND = 300;
+/** Nobody judges the rate of a load without Prometheus, so it begins with the users for so many seconds: they cost more CPU than a short load. */
+const UNWATCHED_SECONDS = 0.75;
+const UNWATCHED_USERS_MIN = 10;
 
 /** `segment` counts the k6 processes of a chain from 0, and `seconds` is the length of this one. */
 type Profile = (rate: number, seconds: number, segment: number) => Shape;
@@ -119,7 +122,7 @@ export const PROFILES: Readonly<Record<string, Profile>> = {
 export type LoadSize = Pick<LoadInput, 'profile' | 'ratePerSecond' | 'durationSeconds' | 'closed'> &
   Partial<Pick<LoadInput, 'segment' | 'clients'>>;
 
-type LoadShape = LoadSize & Pick<LoadInput, 'deadlineSeconds'>;
+type LoadShape = LoadSize & Pick<LoadInput, 'deadlineSeconds' | 'isUnwatched'>;
 
 function shape(input: LoadSize): Shape {
   const profile = PROFILES[input.profile];
@@ -214,6 +217,9 @@ export function openModel(input: LoadShape): OpenModelScenario {
   const { rateFrom, stages } = shape(input);
   const ratePeak = highestRate(input);
   const users = ratePeak * (input.deadlineSeconds + OVERRUN_SECONDS);
+  const beforehand = input.isUnwatched
+    ? Math.max(ratePeak * UNWATCHED_SECONDS, UNWATCHED_USERS_MIN)
+    : Math.max(ratePeak * Math.min(2, input.deadlineSeconds), USERS_BEFOREHAND);
   // k6 takes whole numbers only; a minute as the unit keeps rates below one a second exact.
   const perMinute = (rate: number) => Math.max(1, Math.round(rate * 60));
   return {
@@ -224,9 +230,7 @@ export function openModel(input: LoadShape): OpenModelScenario {
       target: perMinute(rateTo),
       duration: `${Math.max(1, Math.round(seconds * 1000))}ms`,
     })),
-    preAllocatedVUs: Math.ceil(
-      Math.min(users, Math.max(ratePeak * Math.min(2, input.deadlineSeconds), USERS_BEFOREHAND)),
-    ),
+    preAllocatedVUs: Math.ceil(Math.min(users, beforehand)),
     maxVUs: Math.ceil(users),
     gracefulStop: gracefulStop(input),
   };

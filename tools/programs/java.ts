@@ -2,7 +2,6 @@
 import { existsSync, openAsBlob } from 'node:fs';
 import { realpath } from 'node:fs/promises';
 import { delimiter, join } from 'node:path';
-import { BlobReader, Uint8ArrayWriter, ZipReader } from '@zip.js/zip.js';
 import { runClient } from '../client.ts';
 import { findOnPath } from '../locate.ts';
 import { type InstallContext, Unobtainable } from './types.ts';
@@ -63,6 +62,7 @@ export async function findJava(folders: readonly string[], { surroundings, signa
  * since a jar may hold optional classes for later releases.
  */
 export async function releaseNeededBy(jar: string): Promise<number> {
+  const { BlobReader, Uint8ArrayWriter, ZipReader } = await import('@zip.js/zip.js');
   const reader = new ZipReader(new BlobReader(await openAsBlob(jar)), { useWebWorkers: false });
   const releases: number[] = [];
   try {

@@ -4,6 +4,7 @@ import { isAbsolute, relative, sep } from 'node:path';
 import type { SystemManifest } from '../../../api/system.ts';
 import { problemsError } from '../../model/error.ts';
 import type { Problem } from '../../model/problems.ts';
+import { JOB_VARIABLE } from '../../programs/process/ports.ts';
 import { knownRuleFiles } from '../manifest/systems.ts';
 import type { AlertShape } from '../scenario/check_input.ts';
 import { alertShapes, EVALUATION_INTERVAL_MS } from './catalogue.ts';
@@ -92,10 +93,15 @@ export class HomeRules {
     ];
     const files = sources.map(readRuleFile);
     const rules = ruleSetOf(files, EVALUATION_INTERVAL_MS);
-    const program = await this.promtool();
-    // Without promtool, the run's Prometheus reports what this check misses.
-    const refused = program ? await refusedByPrometheus(program, files) : files.flatMap(unreadExpressions);
+    // The search that has started a job has checked the same rules.
+    const refused = process.env[JOB_VARIABLE] === undefined ? await this.#refused(files) : [];
     return { files, rules, alerts: alertShapes(rules), mistakes: [...files.flatMap(fileErrors), ...refused] };
+  }
+
+  /** Without promtool, the run's Prometheus reports what this check misses. */
+  async #refused(files: readonly RuleFile[]): Promise<readonly Problem[]> {
+    const program = await this.promtool();
+    return program ? refusedByPrometheus(program, files) : files.flatMap(unreadExpressions);
   }
 
   /** Returns the name of a file in messages: relative to the home if it is inside, as for scenario files. */

@@ -7,6 +7,7 @@
 import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import type { Server } from 'node:http';
+import module from 'node:module';
 import type { Socket } from 'node:net';
 import type { RunEvent } from '../../context/events.ts';
 import { GamedayError } from '../../model/error.ts';
@@ -36,6 +37,8 @@ export function startAgain(engine: Engine, namespaces: readonly Namespace[], opt
   const { words, environment } =
     namespaces.length === 0 ? { words: command, environment: process.env } : inOwn(namespaces, command);
   const env = { ...environment, ...childEnvironment, ...options.env };
+  // Node writes its compile cache at exit, which is too late for the child.
+  module.flushCompileCache?.();
   return spawn(words[0]!, words.slice(1), { ...options, serialization: 'advanced', env });
 }
 
