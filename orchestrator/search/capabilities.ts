@@ -10,15 +10,16 @@ import { type ConnectionMethods, LEADER } from '../model/bridge.ts';
 import { ANYWHERE, type Place, whyNot, whyNotInjected } from '../model/capabilities.ts';
 import { GamedayError } from '../model/error.ts';
 import { FAULTS, type FaultKind, familyOf, TRIAL_FAULTS } from '../model/fault_kinds.ts';
-import { groupsOf } from '../model/groups.ts';
+import { groupsOf, NODE_GROUP } from '../model/groups.ts';
 import { canBeIsolated } from '../model/isolation.ts';
 import { hasLinks } from '../model/links.ts';
+import { sidecarTargets } from '../model/named_targets.ts';
 import { parameterValues } from '../model/parameters.ts';
 import type { TrialResult } from '../model/trial.ts';
 import { isJudged, whyUnjudged } from './coverage.ts';
 import type { Design, Load } from './design.ts';
-import { fits } from './draw/targets.ts';
-import type { Choices, FaultChoice, Space, WorkloadChoice } from './space.ts';
+import { fits } from './list/moves.ts';
+import type { Choices, FaultChoice, GroupChoice, Space, WorkloadChoice } from './space.ts';
 
 /** A correct system may lose data under these, so they are tried only where they are named. */
 const ONLY_IF_NAMED: readonly FaultKind[] = [
@@ -233,7 +234,9 @@ export class Capabilities {
       hasCrashPoints: this.#whyNoCrashPoints === undefined,
       hasLeader: this.#hasLeader,
       roles: Object.keys(roles).filter((role) => role !== LEADER),
-      servers: groupsOf(this.#manifest).flatMap(({ name, takesLoad }) => (takesLoad ? [] : [name])),
+      groups: groupChoices(this.#manifest),
+      sidecars: sidecarTargets(this.#manifest),
+      manifest: this.#manifest,
     };
   }
 
@@ -316,6 +319,20 @@ export class Capabilities {
         workloadChoice(workload, calls, searchSpaceOf(this.#manifest, parameters).mix?.[workload.name]),
       );
   }
+}
+
+/** The only group of nodes needs no name: `leader` and `any` mean it. */
+function groupChoices(manifest: SystemManifest): GroupChoice[] {
+  const groups = groupsOf(manifest);
+  const hasSeveral = groups.filter(({ takesLoad }) => takesLoad).length > 1;
+  return groups
+    .filter(({ name, takesLoad }) => !takesLoad || (hasSeveral && name !== NODE_GROUP))
+    .map(({ name, takesLoad = false, connect, nodes }) => ({
+      name,
+      takesLoad,
+      hasRoles: !takesLoad && connect !== undefined && nodes.default > 1,
+      size: nodes.default,
+    }));
 }
 
 /** @param allowed the kinds of operation that the manifest lets a search use; all if it names none */

@@ -3,15 +3,28 @@ import type { TrialResult } from '../model/trial.ts';
 import type { Capabilities } from './capabilities.ts';
 import type { Design } from './design.ts';
 import type { SearchFolder } from './folder.ts';
-import type { Strategy } from './generator.ts';
+import type { SavedCoverage } from './saved_coverage.ts';
+
+/** `guided` goes through the list of experiments. `random` only kills and cuts off nodes, to compare with. */
+export type Strategy = 'guided' | 'random';
+
+/** The part of the list that a search takes. `index` counts from 1. */
+export interface Shard {
+  readonly index: number;
+  readonly count: number;
+}
 
 export interface SearchContext {
   readonly system: string;
   readonly seed: number;
-  /** The default is the generator's own. */
   readonly strategy?: Strategy | undefined;
-  /** Whether the trials of the exploration record the nodes' calls, from which crash points are drawn. */
+  /** Whether the trials of the exploration record the nodes' calls, which become crash points. */
   readonly recordsCalls?: boolean;
+  readonly shard?: Shard | undefined;
+  /** Names what is searched, in `coverage.json`. */
+  readonly subject: string;
+  /** What the search goes on from. */
+  readonly earlier?: SavedCoverage | undefined;
   readonly capabilities: Capabilities;
   readonly runner: TrialRunner;
   readonly folder: SearchFolder;
@@ -19,8 +32,10 @@ export interface SearchContext {
 }
 
 export interface TrialRunner {
-  /** How many trials may run at once. */
-  readonly jobs: number;
+  /** Whether a trial may begin now, beside so many others. It may if there are none. */
+  hasRoom(running: number): boolean;
+  /** Resolves when there may be room although no trial has ended. */
+  nextLook?(): Promise<void>;
   /** Returns the milliseconds of a monotonic clock. */
   now(): number;
   /** Runs the design as a trial. Rejects when the search is interrupted. */
@@ -55,6 +70,7 @@ export interface Progress {
   ended(text: string, isBad?: boolean, label?: string): void;
   /** A trial that began was refused, or is no longer needed. */
   dropped?(label: string): void;
+  note?(text: string): void;
   /** @param scenario the path of the finding's file */
   found(scenario: string): void;
   /** One of several findings is about to be repeated and shrunk. */

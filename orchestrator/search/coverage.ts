@@ -9,8 +9,6 @@ type Counts = Record<string, number>;
 
 /** A load or a kind of fault is a blind spot if so many trials with it had no result, and none had one. With fewer trials it is only listed as not covered. */
 const MISSES_MIN = 3;
-/** So is a kind of fault that never struck in so many trials, with at least this many injections. */
-const MISSED_INJECTIONS_MIN = 10;
 
 /** Whether the trial ran to its end, and a checker had a result. */
 export function isJudged({ problem, judged, objections, operations }: TrialResult): boolean {
@@ -21,6 +19,22 @@ export function isJudged({ problem, judged, objections, operations }: TrialResul
 export function whyUnjudged({ problem, undecided }: TrialResult): string {
   const whole = problem ?? Object.values(undecided)[0] ?? 'no checker had a result';
   return whole.split('\n').slice(0, 2).join(': ');
+}
+
+/** Says why the trial does not count for its experiment: each fault has to strike after a write, and each checker to decide. */
+export function whyNotCovered({ faults }: Design, result: TrialResult): string | undefined {
+  const { objections, undecided, injections = [] } = result;
+  if (objections.length > 0) return undefined;
+  if (!isJudged(result)) return whyUnjudged(result);
+  for (const { name, kind, calmMs } of faults) {
+    // An upgrade of all nodes has an injection for each.
+    const own = injections.filter((each) => each.name === name || each.name.replace(/-\d+$/, '') === name);
+    const missed = own.find(({ hasStruck }) => !hasStruck);
+    if (own.length === 0 || missed) return `${kind} did not strike: ${missed?.whyNot ?? 'it had no effect'}`;
+    if (calmMs !== undefined && own[0]!.writesBefore === 0) return `no write was acknowledged before the ${kind}`;
+  }
+  const [checker, reason] = Object.entries(undecided)[0] ?? [];
+  return checker && `the checker ${checker} had no result: ${reason}`;
 }
 
 /** Notes for each name whether the trials with it had a result. */
@@ -61,10 +75,6 @@ export class Coverage {
   readonly undecided: Record<string, { readonly trials: number; readonly reason: string }> = {};
   /** The time under load. It counts all trials. */
   loadSeconds = 0;
-  /** The calls that the nodes were seen to make. */
-  readonly knownPoints = new Set<string>();
-  /** The number of faults that struck, by crash point. */
-  readonly struckPoints: Counts = {};
   /** The planned injections that did not strike, by kind, and the last reason. */
   readonly missed: Record<string, { readonly injections: number; readonly trials: number; readonly reason: string }> =
     {};
@@ -86,14 +96,9 @@ export class Coverage {
       this.undecided[checker] = { trials: (this.undecided[checker]?.trials ?? 0) + 1, reason };
     this.#noteBlindSpots(design, result);
     this.loadSeconds += result.loadSeconds ?? 0;
-    for (const name of seenPoints(result)) this.knownPoints.add(name);
     if (result.isLeftBroken && !isJudged(result)) this.#leftBroken.push(whyUnjudged(result));
     if (!isJudged(result)) return;
     this.#noteMissed(result);
-    for (const { name } of struckPoints(design, result)) {
-      this.knownPoints.add(name);
-      increment(this.struckPoints, name);
-    }
     const { workload, script, mix = {} } = design.load;
     this.judgedTrials += 1;
     this.operations += result.operations;
@@ -167,11 +172,10 @@ export class Coverage {
     if (spoiler !== undefined) return spoiler;
     const [kind, missed] =
       Object.entries(this.missed).find(
-        ([name, { injections, trials }]) =>
+        ([name, { trials }]) =>
           (areNamed || FAULTS[name as FaultKind].family !== 'disk') &&
           this.faults[name] === undefined &&
-          trials >= MISSES_MIN &&
-          injections >= MISSED_INJECTIONS_MIN,
+          trials >= MISSES_MIN,
       ) ?? [];
     const next = 'if it cannot strike this system, leave it out of `search.faults` or --faults';
     return missed && `${kind} was planned ${missed.injections} times and never struck (${missed.reason}); ${next}`;
@@ -180,22 +184,4 @@ export class Coverage {
 
 function increment(counts: Counts, key: string, by = 1): void {
   counts[key] = (counts[key] ?? 0) + by;
-}
-
-/** Returns the names of the calls that the nodes made, such as `rename of snap/*.tmp during the start`. */
-function seenPoints({ calls = [] }: TrialResult): string[] {
-  return calls.map(({ call, file, during }) => pointName(call, file, during));
-}
-
-/** Returns an entry for each fault that has ended a node before or after a call. */
-export function struckPoints(design: Design, { injections = [] }: TrialResult): { kind: FaultKind; name: string }[] {
-  return design.faults.flatMap(({ name, kind, settings: { before_call, after_call, file, during } }) => {
-    const call = before_call ?? after_call;
-    const hasStruck = injections.some((each) => each.name === name && each.hasStruck);
-    return call !== undefined && hasStruck ? [{ kind, name: pointName(call, file, during) }] : [];
-  });
-}
-
-function pointName(call: unknown, file: unknown, during: unknown): string {
-  return `${call}${file ? ` of ${file}` : ''}${during ? ' during the start' : ''}`;
 }

@@ -1,5 +1,5 @@
 /**
- * A design describes a trial in the form in which the search draws and shrinks it. This file also writes it as a
+ * A design describes a trial in the form in which the search plans and shrinks it. This file also writes it as a
  * scenario.
  */
 import { Document, isMap, isScalar, isSeq, Scalar } from 'yaml';
@@ -13,6 +13,8 @@ export interface Design {
   readonly parameters: ParameterValues;
   readonly load: Load;
   readonly durationMs: number;
+  /** Set if the load ends once the system has recovered from the last fault. */
+  readonly endsEarly?: true | undefined;
   /** In the order of their chains. */
   readonly faults: readonly Fault[];
   /** What may end without a fault. */
@@ -29,16 +31,10 @@ export interface Load {
   readonly keys?: number;
   readonly valueBytes?: number;
   readonly mix?: Readonly<Record<string, number>>;
-  readonly readShare?: string;
   readonly sendTo?: 'leader' | 'any';
   readonly deadline?: string;
   readonly via?: readonly string[];
-  /** The times in which no client begins an operation. */
-  readonly idle?: readonly { readonly atMs: number; readonly forMs: number }[];
 }
-
-/** An event for which a fault waits, as a scenario writes it. */
-export type FaultTrigger = 'ready' | 'role_change' | { readonly role: string } | { readonly log: string };
 
 export interface Fault {
   /** It is unique in its design, and stays the same while the design is shrunk. */
@@ -48,21 +44,20 @@ export interface Fault {
   readonly target: string | readonly (readonly string[])[];
   /** The fault's parameters, as a scenario writes them. */
   readonly settings: Readonly<Record<string, unknown>>;
-  /** It is 0 for a fault that has nothing to heal. */
+  /** It is 0 for a fault that is not healed. */
   readonly lastsMs: number;
+  /** Set if its nodes stay away for good. */
+  readonly stays?: true | undefined;
   /** When it is due, from the start of the load. With `follows` or `calmMs`, this is a forecast. */
   readonly atMs: number;
-  /** Set if it follows the fault before it in the list. The two then belong to one chain. */
-  readonly follows?: true;
-  /** Set if it waits for its turn, and then until the cluster has been calm for this long. */
-  readonly calmMs?: number;
-  /** The last time for its turn. */
-  readonly untilMs?: number;
-  readonly when?: FaultTrigger;
-  /** The pause after the event, or else after the fault that it follows. */
-  readonly waitMs?: number;
-  /** How long it waits for its event, its target and its call. */
-  readonly withinMs?: number;
+  /** The name of an earlier fault that it follows. The two then belong to one chain. */
+  readonly follows?: string | undefined;
+  /** Set if it waits until the cluster has recovered, and has been calm for this long. */
+  readonly calmMs?: number | undefined;
+  /** The pause after the injection of the fault that it follows. */
+  readonly waitMs?: number | undefined;
+  /** How long it waits for its target and its call. */
+  readonly withinMs?: number | undefined;
 }
 
 /** The load goes on for this long after the last heal, so that clients meet what the faults have left. */
@@ -70,40 +65,13 @@ export const TAIL_MS = 2000;
 /** The longest wait for nodes that are not back when the load ends. */
 const SETTLE = '20s';
 
-/** Returns the time by which the faults are healed, even if they have to wait as long as they may. */
-export function endMs(faults: readonly Fault[]): number {
-  const ends = chainsOf(faults).flatMap((chain) => {
-    let waitedMs = 0;
-    return chain.map((fault) => {
-      if (fault.when !== undefined || callOf(fault) !== undefined) waitedMs += fault.withinMs ?? 0;
-      return fault.atMs + waitedMs + fault.lastsMs;
-    });
-  });
-  return Math.max(0, ...ends);
-}
-
 /** Returns the length of the shortest load that has all the faults, rounded up to seconds. */
 export function shortestMs(faults: readonly Fault[]): number {
-  return wholeSeconds(endMs(faults) + TAIL_MS);
+  return wholeSeconds(Math.max(0, ...faults.map(({ atMs, lastsMs }) => atMs + lastsMs)) + TAIL_MS);
 }
 
 export function wholeSeconds(milliseconds: number): number {
   return Math.ceil(milliseconds / 1000) * 1000;
-}
-
-/** Splits the faults into chains. Each begins with a fault that has a time of its own. */
-export function chainsOf(faults: readonly Fault[]): Fault[][] {
-  const chains: Fault[][] = [];
-  for (const fault of faults) {
-    if (fault.follows) chains.at(-1)!.push(fault);
-    else chains.push([fault]);
-  }
-  return chains;
-}
-
-/** Returns the system call for which the fault waits, if it has one. */
-export function callOf({ settings }: Pick<Fault, 'settings'>): string | undefined {
-  return (settings.before_call ?? settings.after_call ?? settings.call) as string | undefined;
 }
 
 export interface Heading {
@@ -144,8 +112,8 @@ export function scenarioText(design: Design, { comment = [], ...heading }: Headi
   return top + document.toString({ lineWidth: 0 });
 }
 
-function loadSource({ load, durationMs }: Design): object {
-  const { workload, script, clients, rate, keys, valueBytes, mix, readShare, sendTo, deadline, via, idle } = load;
+function loadSource({ load, durationMs, endsEarly }: Design): object {
+  const { workload, script, clients, rate, keys, valueBytes, mix, sendTo, deadline, via } = load;
   const isCounted = script !== undefined && clients !== undefined && rate !== undefined;
   const pace = isCounted
     ? { profile: 'count', count: Math.ceil((rate * durationMs) / 1000), concurrency: clients }
@@ -155,32 +123,27 @@ function loadSource({ load, durationMs }: Design): object {
     script,
     ...pace,
     duration: timeText(durationMs),
+    ends_early: endsEarly,
     keys,
     value_size: valueBytes && sizeText(valueBytes),
     mix,
-    read_share: readShare,
     send_to: sendTo,
     deadline,
     via,
-    idle: idle?.map(({ atMs, forMs }) => ({ at: timeText(atMs), for: timeText(forMs) })),
   };
 }
 
-function faultSource(fault: Fault, place: number, faults: readonly Fault[]): object {
-  const { name, kind, target, settings, lastsMs, atMs, follows, calmMs, untilMs, when, waitMs = 0, withinMs } = fault;
-  // The cluster sets the pace. A third of the forecast does not hold it up, and leaves some load before a fault that is shrunk to.
-  const dueMs = calmMs === undefined ? atMs : Math.max(1000, Math.round(atMs / 300) * 100);
+function faultSource(fault: Fault): object {
+  const { name, kind, target, settings, lastsMs, stays, atMs, follows, calmMs, waitMs = 0, withinMs } = fault;
   return {
     name,
-    ...(follows ? { after: faults[place - 1]!.name } : { at: timeText(dueMs) }),
+    ...(follows ? { after: follows } : { at: timeText(atMs) }),
     calm: calmMs && timeText(calmMs),
-    until: untilMs && timeText(untilMs),
-    when,
     wait: waitMs > 0 ? timeText(waitMs) : undefined,
     [kind]: target,
     ...settings,
     within: withinMs && timeText(withinMs),
-    heal_after: lastsMs > 0 ? timeText(lastsMs) : undefined,
+    heal_after: stays ? 'never' : lastsMs > 0 ? timeText(lastsMs) : undefined,
   };
 }
 
@@ -194,15 +157,16 @@ function sizeText(bytes: number): string | number {
 }
 
 /** Returns a summary such as `3 nodes, register, 8 clients, 12s`. It names no fault, since not all will strike. */
-export function designText({ nodes, load, durationMs, faults }: Design): string {
-  const { workload, script, clients, rate, keys, mix } = load;
+export function designText({ nodes, load, durationMs, endsEarly, faults }: Design): string {
+  const text = `${counted(nodes, 'node')}, ${loadText(load)}${endsEarly ? '' : `, ${timeText(durationMs)}`}`;
+  return faults.length === 0 ? `no fault; ${text}` : text;
+}
+
+export function loadText({ workload, script, clients, rate, valueBytes }: Load): string {
   const parts = [
-    counted(nodes, 'node'),
-    `${workload ?? script}${mix === undefined ? '' : ` (${Object.keys(mix).join(', ')})`}`,
+    `${workload ?? script}${rate === undefined ? '' : ` at ${rate}/s`}`,
     clients !== undefined && counted(clients, 'client'),
-    rate !== undefined && `${rate}/s`,
-    keys !== undefined && counted(keys, 'key'),
-    timeText(durationMs),
+    valueBytes !== undefined && `values of ${sizeText(valueBytes)}`,
   ];
-  return parts.filter(Boolean).join(', ') + (faults.length === 0 ? '; no fault' : '');
+  return parts.filter(Boolean).join(', ');
 }

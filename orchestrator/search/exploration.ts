@@ -1,13 +1,16 @@
-/** The first part of a search: random trials, until one has an objection or the time is over. */
+/** The first part of a search: trials side by side, until one has a finding or the time is over. */
 import { join } from 'node:path';
-import { Prng } from '../../basics/prng.ts';
+import { counted } from '../../basics/counted.ts';
+import { tidy } from '../files/housekeeping.ts';
 import { GamedayError } from '../model/error.ts';
+import type { Objection } from '../model/trial.ts';
+import { Agenda, type Task } from './agenda.ts';
 import type { Refusal, SearchContext } from './context.ts';
 import { Coverage, isJudged, whyUnjudged } from './coverage.ts';
-import { type Design, designText, scenarioText } from './design.ts';
-import type { FailedTrial, Findings } from './finding.ts';
-import { Generator } from './generator.ts';
+import { scenarioText } from './design.ts';
+import { type FailedTrial, type Findings, isAlike, type Reproduction } from './finding.ts';
 import { outcomeText } from './outcome.ts';
+import { COVERAGE_FILE, COVERAGE_VERSION } from './saved_coverage.ts';
 
 /** A trial that a user should look at. */
 export interface Incident {
@@ -20,34 +23,55 @@ export interface Incident {
   readonly directory?: string;
 }
 
+interface Ended extends FailedTrial {
+  readonly task: Task;
+  /** Whether another trial ran at some time beside it. */
+  readonly hadCompany: boolean;
+}
+
 /** The search gives up if this many trials without a fault cannot be judged. */
 const PLAIN_TRIALS_MAX = 3;
 const REFUSALS_IN_A_ROW_MAX = 50;
 /** For each kind of incident, this many trials keep their history and logs. */
 const FOLDERS_KEPT = 3;
+const REPEATS_ALONE = 2;
+/** If this many clusters in a row do not start beside others, half as many run at a time. */
+const FAILED_STARTS_MAX = 2;
+const SAVE_EVERY_MS = 10_000;
 
 export class Exploration {
+  readonly agenda: Agenda;
   readonly coverage = new Coverage();
   /** The trials in which a node ended by itself, or did not come back, whether that is a finding or not. */
   readonly nodeLosses: Incident[] = [];
   readonly unjudged: Incident[] = [];
+  /** A sentence for each objection that the other trials may have caused. */
+  readonly doubts: string[] = [];
   /** The time until the end of the last trial. */
   elapsedMs = 0;
   /** The sum of the trials' times. It exceeds `elapsedMs` if they ran side by side. */
   trialsMs = 0;
+  /** The most trials that ran at a time. */
+  jobs = 1;
   readonly #context: SearchContext;
   readonly #findings: Findings;
-  readonly #generator: Generator;
-  /** Ends the trials that are still under way. */
-  readonly #over = new AbortController();
+  readonly #running = new Set<Promise<void>>();
+  /** Ends the trials that are under way. */
+  #ending = new AbortController();
+  /** A trial whose objection has to be repeated alone. */
+  #suspect: Ended | undefined;
+  readonly #errors: unknown[] = [];
+  #jobsMax = Number.POSITIVE_INFINITY;
+  #failedStarts = 0;
   #startedAt = 0;
+  #savedAt = 0;
   #lastNumber = 0;
   #refusals = 0;
 
   constructor(context: SearchContext, findings: Findings) {
     this.#context = context;
     this.#findings = findings;
-    this.#generator = new Generator(context.seed, context.strategy);
+    this.agenda = new Agenda(context);
   }
 
   /**
@@ -55,89 +79,168 @@ export class Exploration {
    * @throws USAGE if the system allows no trial
    */
   async run(budgetMs: number): Promise<void> {
-    const { capabilities, runner } = this.#context;
-    const { coverage } = this;
+    const { runner } = this.#context;
+    const { coverage, agenda } = this;
+    const running = this.#running;
     this.#startedAt = runner.now();
     const goesOn = () =>
-      !this.#over.signal.aborted && (coverage.trials === 0 || runner.now() - this.#startedAt < budgetMs);
+      !this.#findings.isComplete && (coverage.trials === 0 || runner.now() - this.#startedAt < budgetMs);
     while (coverage.judgedTrials === 0) {
       if (!goesOn() || coverage.trials === PLAIN_TRIALS_MAX) return;
-      const refusal = await this.#try(this.#generator.plain(capabilities.space()));
+      const refusal = await this.#try(agenda.first());
       if (refusal !== undefined) throw this.#cannotRun(refusal);
     }
-    const errors: unknown[] = [];
-    const job = async () => {
-      try {
-        while (goesOn()) await this.#tryNext();
-      } catch (error) {
-        if (!this.#over.signal.aborted) errors.push(error);
-        this.#over.abort();
-      }
-    };
-    await Promise.all(Array.from({ length: runner.jobs }, job));
-    if (errors.length > 0) throw errors[0];
+    for (;;) {
+      if (this.#ending.signal.aborted) await this.#interlude();
+      const hasRoom = goesOn() && running.size < this.#jobsMax && runner.hasRoom(running.size);
+      const task = hasRoom ? agenda.next(this.#findings.toAvoid) : undefined;
+      if (task !== undefined) this.#begin(task);
+      else if (running.size === 0) return;
+      else await Promise.race([...running, ...(runner.nextLook ? [runner.nextLook()] : [])]);
+    }
   }
 
-  async #tryNext(): Promise<void> {
-    const space = this.#context.capabilities.space();
-    const refusal = await this.#try(this.#generator.next(space, { avoid: this.#findings.toAvoid }));
-    this.#refusals = refusal === undefined ? 0 : this.#refusals + 1;
-    if (this.#refusals >= REFUSALS_IN_A_ROW_MAX) throw this.#cannotRun(refusal!);
+  /** Writes what is covered. A search that judged nothing leaves the last one as the place to go on from. */
+  save(): void {
+    const { folder, subject, runner } = this.#context;
+    if (this.coverage.judgedTrials === 0) return;
+    this.#savedAt = runner.now();
+    const saved = { version: COVERAGE_VERSION, subject, ...this.agenda.toSave() };
+    tidy(`write ${COVERAGE_FILE}`, () => folder.write(COVERAGE_FILE, `${JSON.stringify(saved)}\n`));
+  }
+
+  #begin(task: Task): void {
+    const { signal } = this.#ending;
+    const trial = this.#try(task)
+      .then((refusal) => {
+        this.#refusals = refusal === undefined ? 0 : this.#refusals + 1;
+        if (this.#refusals >= REFUSALS_IN_A_ROW_MAX) throw this.#cannotRun(refusal!);
+      })
+      .catch((error: unknown) => {
+        if (!signal.aborted) this.#errors.push(error);
+        this.#ending.abort();
+      })
+      .finally(() => this.#running.delete(trial));
+    this.#running.add(trial);
+    this.jobs = Math.max(this.jobs, this.#running.size);
+  }
+
+  /** Waits until the trials have ended, and then deals with what ended them. */
+  async #interlude(): Promise<void> {
+    await Promise.all(this.#running);
+    const suspect = this.#suspect;
+    this.#suspect = undefined;
+    this.#ending = new AbortController();
+    if (suspect !== undefined) await this.#repeatAlone(suspect);
+    if (this.#errors.length > 0) throw this.#errors[0];
   }
 
   #cannotRun({ refused }: Refusal): GamedayError {
     return new GamedayError('USAGE', `no trial of ${this.#context.system} can run: ${refused}`);
   }
 
-  async #try(drawn: Design | undefined): Promise<Refusal | undefined> {
-    if (drawn === undefined) return { refused: 'the system offers no load' };
-    const { capabilities, runner, folder, progress } = this.#context;
-    const design = { ...drawn, mayExit: capabilities.mayExit(drawn.parameters) };
+  async #try(task: Task): Promise<Refusal | undefined> {
+    const { capabilities, runner, folder, progress, recordsCalls } = this.#context;
+    const { design, seed } = task;
+    const { signal } = this.#ending;
     const trial = ++this.#lastNumber;
     const label = `trial ${trial}`;
-    const seed = new Prng(this.#context.seed).fork(label).nextUint32();
-    const beganAt = runner.now();
-    const giveNumberBack = () => {
+    const [beganAt, others] = [runner.now(), this.#running.size];
+    const drop = (reason?: string) => {
+      progress.dropped?.(label);
+      this.agenda.dropped(task, reason);
       if (this.#lastNumber === trial) this.#lastNumber -= 1;
     };
-    progress.began(label, designText(design));
+    progress.began(label, task.text);
     const result = await runner
-      .trial(design, seed, { keepsData: true, recordsCalls: this.#context.recordsCalls, signal: this.#over.signal })
+      .trial(design, seed, { keepsData: true, recordsCalls, signal })
       .catch((error: unknown) => {
-        progress.dropped?.(label);
+        drop();
         throw error;
       });
     if ('refused' in result) {
-      progress.dropped?.(label);
-      giveNumberBack();
+      drop(result.refused);
       return result;
     }
+    const hadCompany = others > 0 || this.#lastNumber > trial;
+    const ended = { task, design, result, seed, trial, hadCompany, afterMs: runner.now() - this.#startedAt };
     try {
-      if (this.#over.signal.aborted) progress.dropped?.(label);
+      if (signal.aborted) drop();
+      else if (this.#isCrowdedOut(ended, others)) drop();
       else if (capabilities.learn(design, result)) {
         progress.ended('the connection does not offer this workload', false, label);
-        giveNumberBack();
+        drop();
       } else {
-        this.elapsedMs = runner.now() - this.#startedAt;
+        this.elapsedMs = ended.afterMs;
         this.trialsMs += runner.now() - beganAt;
-        this.#take({ design, result, seed, trial, afterMs: this.elapsedMs }, label);
+        progress.ended(outcomeText(result), result.objections.length > 0 || !isJudged(result), label);
+        if (hadCompany && result.objections.some((objection) => this.#findings.isNew(objection))) this.#suspect = ended;
+        else this.#take(ended);
       }
     } finally {
-      folder.discard(result);
+      if (this.#suspect === ended) this.#ending.abort();
+      else folder.discard(result);
     }
     return undefined;
   }
 
-  #take(ended: FailedTrial, label: string): void {
-    const { design, result } = ended;
+  /** Whether the cluster may have failed to start only because of the others, as with fixed ports. */
+  #isCrowdedOut({ result, design, hadCompany }: Ended, others: number): boolean {
+    const hasStarted = result.loadSeconds !== undefined || result.operations > 0;
+    if (hasStarted && hadCompany) this.#failedStarts = 0;
+    if (hasStarted || !hadCompany || this.coverage.nodes[design.nodes] === undefined) return false;
+    if (++this.#failedStarts < FAILED_STARTS_MAX) return true;
+    this.#failedStarts = 0;
+    this.#jobsMax = Math.max(1, Math.floor(Math.min(this.#jobsMax, others + 1) / 2));
+    const now = `at most ${counted(this.#jobsMax, 'trial')} at a time from now on`;
+    this.#context.progress.note?.(`a cluster did not start beside others (${whyUnjudged(result)}): ${now}`);
+    return true;
+  }
+
+  /**
+   * Other trials can make a sound cluster slow. So an objection that rests on a timeout is a finding only if it shows again
+   * without them. Any other is proved by its history or its log.
+   */
+  async #repeatAlone(suspect: Ended): Promise<void> {
+    const { runner, folder, progress } = this.#context;
+    const { design, result, seed, task } = suspect;
+    const repeats = { objected: 0, trials: 0 };
+    try {
+      while (repeats.objected === 0 && repeats.trials < REPEATS_ALONE) {
+        progress.began('alone', task.text);
+        const again = await runner.trial(design, seed + repeats.trials).finally(() => progress.dropped?.('alone'));
+        if ('refused' in again) break;
+        folder.discard(again);
+        progress.began('alone', task.text);
+        progress.ended(outcomeText(again), again.objections.length > 0, 'alone');
+        repeats.trials += 1;
+        if (again.objections.some((one) => result.objections.some((other) => isAlike(one, other))))
+          repeats.objected += 1;
+      }
+    } finally {
+      const isDoubtful = repeats.objected === 0 && result.objections.every(restsOnTimeout);
+      this.#take(isDoubtful ? this.#doubted(suspect) : suspect, repeats);
+      this.elapsedMs = runner.now() - this.#startedAt;
+      folder.discard(result);
+    }
+  }
+
+  #doubted(suspect: Ended): Ended {
+    const { result, trial } = suspect;
+    const problem = `${result.objections[0]!.text}, but only beside other trials`;
+    this.doubts.push(`in trial ${trial}, ${problem}: read its logs, or search with --jobs 1`);
+    return { ...suspect, result: { ...result, objections: [], casualties: [], problem } };
+  }
+
+  #take(ended: Ended, repeats?: Reproduction): void {
+    const { task, design, result } = ended;
     const { objections, casualties = [] } = result;
     this.coverage.add(design, result);
-    this.#generator.learn(design, result);
-    this.#context.progress.ended(outcomeText(result, design), objections.length > 0 || !isJudged(result), label);
-    const directory = objections.length > 0 ? this.#findings.add(ended) : undefined;
-    if (this.#findings.isComplete) this.#over.abort();
+    this.agenda.ended(task, result);
+    const directory = objections.length > 0 ? this.#findings.add(ended, repeats) : undefined;
     if (casualties.length > 0) this.#note(this.nodeLosses, casualties.join('; '), ended, directory);
     else if (!isJudged(result)) this.#note(this.unjudged, whyUnjudged(result), ended);
+    if (this.#context.runner.now() - this.#savedAt >= SAVE_EVERY_MS) this.save();
   }
 
   /** @param kept the folder that a finding has kept of the trial */
@@ -151,4 +254,8 @@ export class Exploration {
     const directory = kept ?? (list.length < FOLDERS_KEPT ? folder.keepLogs(name, result) : undefined);
     list.push({ trial, text, scenario, seed, ...(directory !== undefined && { directory }) });
   }
+}
+
+function restsOnTimeout({ checker, anomaly }: Objection): boolean {
+  return checker === 'convergence' || anomaly === 'not ready' || anomaly === 'no service';
 }

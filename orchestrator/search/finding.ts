@@ -105,6 +105,8 @@ export class Bug {
   reproduction: Reproduction = { objected: 0, trials: 0 };
   /** Whether the finding was seen a second time. It is undefined until that is settled. */
   hasRepeated: boolean | undefined;
+  /** Whether it is known which objection of the first trial repeats. */
+  isSettled = false;
   /** The names of the steps that made it smaller. */
   steps: readonly string[] = [];
   /** Whether no step is left to try. */
@@ -142,12 +144,12 @@ export class Bug {
   }
 
   /**
-   * Whether the objection shows this finding, and no other of the search. Until it has repeated, any objection of its
+   * Whether the objection shows this finding, and no other of the search. Until it is settled, any objection of its
    * first trial will do.
    */
   matches(objection: Objection): boolean {
     const { objections, all } = this.#origin;
-    const followed = this.hasRepeated ? [this.counterexample.objection] : objections;
+    const followed = this.isSettled ? [this.counterexample.objection] : objections;
     const isOther = all.some((other) => other !== this && isSameKind(other.first, objection));
     return !isOther && followed.some((each) => isAlike(each, objection));
   }
@@ -209,7 +211,7 @@ function titleOf({ design, objection }: Counterexample): string {
 // Says which objections are of one kind, so that a search that goes on lists each kind once.
 
 /** Whether two objections say the same, whatever the faults were. */
-function isAlike(a: Objection, b: Objection): boolean {
+export function isAlike(a: Objection, b: Objection): boolean {
   return a.checker === b.checker && a.anomaly === b.anomaly;
 }
 
@@ -252,8 +254,15 @@ export class Findings {
     return [...new Set(this.all.flatMap(({ count, faults }) => (count >= KNOWN_FROM ? faults : [])))];
   }
 
-  /** Keeps the trial's folder if it shows a new kind, and returns its path then. */
-  add(failed: FailedTrial): string | undefined {
+  isNew(objection: Objection): boolean {
+    return !this.all.some(({ first }) => isSameKind(first, objection));
+  }
+
+  /**
+   * Keeps the trial's folder if it shows a new kind, and returns its path then.
+   * @param repeats how it fared alone, if it had run beside other trials
+   */
+  add(failed: FailedTrial, repeats?: Reproduction): string | undefined {
     const { folder, progress } = this.#context;
     const { objections } = failed.result;
     const counted = new Set<Bug>();
@@ -267,6 +276,8 @@ export class Findings {
       directory ??= folder.keep(`original${suffix}`, failed.result);
       const origin = { objections: this.#keepsGoing ? [objection] : objections, suffix, directory, all: this.all };
       const finding = new Bug(failed, origin, this.#context);
+      if (repeats?.trials) finding.record(finding.counterexample, repeats);
+      if (repeats?.trials) finding.hasRepeated = repeats.objected > 0;
       this.all.push(finding);
       counted.add(finding);
       progress.found(finding.scenario);

@@ -36,8 +36,8 @@ export class Reduction {
   readonly #startedAt: number;
   /** The trials of the accepted designs. The lower their rate of objections, the more tries a step gets. */
   #seen = { objected: 0, trials: 0 };
-  /** The time that the last trial took besides its load. */
-  #overheadMs = 0;
+  /** The time of the last trial, and the duration of its load. A load that ends early takes less than that. */
+  #last = { trialMs: 1, durationMs: 1 };
   /** When the faults struck in the trial of each objection. */
   readonly #struckAtMs = new WeakMap<Objection, Evidence['struckAtMs']>();
 
@@ -52,8 +52,10 @@ export class Reduction {
   /** No trial begins after the budget. The runs for the report come after that. */
   async run(): Promise<void> {
     const finding = this.#finding;
-    finding.hasRepeated = await this.#repeat();
-    if (!finding.hasRepeated) return;
+    const hasRepeated = await this.#repeat();
+    finding.hasRepeated ||= hasRepeated;
+    if (!hasRepeated) return;
+    finding.isSettled = true;
     const original = { ...finding.counterexample, reproduction: finding.reproduction, steps: finding.steps };
     await this.#shrink();
     await this.#confirmBest(original);
@@ -116,7 +118,7 @@ export class Reduction {
   }
 
   #mayShrink(): boolean {
-    const confirmingMs = CONFIRMATIONS * (this.#finding.counterexample.design.durationMs + this.#overheadMs);
+    const confirmingMs = CONFIRMATIONS * this.#expectedMs(this.#finding.counterexample.design);
     return this.#leftMs > Math.min(confirmingMs, (1 - SHRINKING_SHARE) * this.#budgetMs);
   }
 
@@ -174,8 +176,12 @@ export class Reduction {
     return true;
   }
 
-  #hasTimeFor({ durationMs }: Design): boolean {
-    return this.#leftMs > EARLY_CHECK_TRIALS * (durationMs + this.#overheadMs);
+  #hasTimeFor(design: Design): boolean {
+    return this.#leftMs > EARLY_CHECK_TRIALS * this.#expectedMs(design);
+  }
+
+  #expectedMs({ durationMs }: Design): number {
+    return (this.#last.trialMs * durationMs) / this.#last.durationMs;
   }
 
   async #report(): Promise<void> {
@@ -209,8 +215,8 @@ export class Reduction {
       return null;
     }
     folder.discard(result);
-    this.#overheadMs = Math.max(0, result.seconds * 1000 - design.durationMs);
-    progress.ended(outcomeText(result, design), result.objections.length > 0);
+    this.#last = { trialMs: result.seconds * 1000, durationMs: design.durationMs };
+    progress.ended(outcomeText(result), result.objections.length > 0);
     const struck = result.injections?.filter(({ hasStruck }) => hasStruck);
     for (const objection of result.objections)
       this.#struckAtMs.set(objection, struck && new Map(struck.map(({ name, atMs = 0 }) => [name, atMs])));

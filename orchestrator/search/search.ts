@@ -2,11 +2,13 @@
 import { tidy } from '../files/housekeeping.ts';
 import { errorRecord, errorText, interruptedBy } from '../model/error.ts';
 import { EXIT, type ExitCode } from '../model/exit_code.ts';
+import type { Agenda, Tally } from './agenda.ts';
 import type { Capabilities } from './capabilities.ts';
 import type { SearchContext } from './context.ts';
 import type { Coverage } from './coverage.ts';
 import { Exploration, type Incident } from './exploration.ts';
 import { type Bug, type FindingResult, Findings, findingResult } from './finding.ts';
+import type { Stage } from './list/experiment.ts';
 import { Reduction } from './reduction.ts';
 import type { Space } from './space.ts';
 
@@ -27,13 +29,15 @@ export interface SearchResult {
   readonly interrupted?: string;
   readonly system: string;
   readonly seed: number;
-  /** How many trials ran side by side. */
+  /** The most trials that ran side by side. */
   readonly jobs: number;
-  /** This and the next five fields are about the trials before any shrinking. */
+  /** This and the next six fields are about the trials before any shrinking. */
   readonly seconds: number;
   readonly trials: number;
   readonly judgedTrials: number;
   readonly trialsPerMinute: number;
+  /** It counts the trials that were judged. */
+  readonly verdictsPerMinute: number;
   /** It counts the faults that struck in a trial that was judged. */
   readonly faultsPerMinute: number;
   /** The share of the trials' time in which the load ran, from 0 to 1. */
@@ -42,6 +46,15 @@ export interface SearchResult {
   readonly finding: FindingResult | null;
   /** One for each kind, in the order in which they were found. There are several only with `--keep-going`. */
   readonly findings: readonly FindingResult[];
+  /** With `--continue`, this and `crashPoints` include the earlier searches. With `--shard`, they are about its part. */
+  readonly experiments: {
+    /** An experiment is covered if all its faults struck, and all checkers decided. */
+    readonly stages: Readonly<Record<Stage, Tally>>;
+    /** How long the others would take at the pace of this search. Null if no trial was judged. */
+    readonly secondsLeft: number | null;
+    /** Those that were tried, and are not covered. */
+    readonly missed: ReturnType<Agenda['misses']>;
+  };
   readonly crashPoints: {
     /** The number of different calls that the nodes were seen to make on their data. */
     readonly known: number;
@@ -83,6 +96,7 @@ export async function search(context: SearchContext, budgets: Budgets, signal: A
     if (!signal.aborted) context.progress.ended(`the search ends here: ${errorText(errorRecord(error))}`, true);
   } finally {
     tidy('write findings.json', () => findings.save());
+    exploration.save();
     context.folder.close();
   }
   return summarize(context, exploration, findings.all.map(findingResult), signal);
@@ -103,20 +117,26 @@ async function reduceAll(findings: readonly Bug[], context: SearchContext, budge
 }
 
 function summarize(
-  { system, seed, capabilities, runner }: SearchContext,
-  { coverage, nodeLosses, unjudged, elapsedMs, trialsMs }: Exploration,
+  { system, seed, capabilities }: SearchContext,
+  { agenda, coverage, nodeLosses, unjudged, doubts, jobs, elapsedMs, trialsMs }: Exploration,
   findings: readonly FindingResult[],
   signal: AbortSignal,
 ): SearchResult {
   const [finding = null] = findings;
   const space = capabilities.space();
   const interrupted = interruptedBy(signal);
-  const reason = finding ? undefined : whyInconclusive(capabilities, coverage);
+  const reason = finding ? undefined : (doubts[0] ?? whyInconclusive(capabilities, coverage));
   const ownCode = finding ? EXIT.fail : reason === undefined ? EXIT.pass : EXIT.inconclusive;
   const perMinute = (count: number) => (elapsedMs === 0 ? 0 : Math.round((600_000 * count) / elapsedMs) / 10);
   const { operations, faults, loads, operationKinds, nodes, parameters, checkers, undecided, missed } = coverage;
-  const neverStruck = [...coverage.knownPoints].filter((name) => coverage.struckPoints[name] === undefined).sort();
-  const known = coverage.knownPoints.size;
+  const points = agenda.crashPoints();
+  const neverStruck = [...points].flatMap(([name, isStruck]) => (isStruck ? [] : name)).sort();
+  const stages = agenda.tallies();
+  const misses = agenda.misses();
+  const open = Object.values(stages).reduce((sum, { covered, total }) => sum + total - covered, 0);
+  const left = open - misses.filter(({ isGivenUp }) => isGivenUp).length;
+  const secondsLeft =
+    coverage.judgedTrials === 0 ? null : Math.round((left * elapsedMs) / 1000 / coverage.judgedTrials);
   return {
     exitCode: interrupted === undefined ? ownCode : EXIT[interrupted],
     result: finding ? 'finding' : reason === undefined ? 'no finding' : 'inconclusive',
@@ -124,16 +144,18 @@ function summarize(
     interrupted,
     system,
     seed,
-    jobs: runner.jobs,
+    jobs,
     seconds: Math.round(elapsedMs / 100) / 10,
     trials: coverage.trials,
     judgedTrials: coverage.judgedTrials,
     trialsPerMinute: perMinute(coverage.trials),
+    verdictsPerMinute: perMinute(coverage.judgedTrials),
     faultsPerMinute: perMinute(coverage.injections),
     loadShare: elapsedMs === 0 ? 0 : Math.round((100_000 * coverage.loadSeconds) / Math.max(elapsedMs, trialsMs)) / 100,
     finding,
     findings,
-    crashPoints: { known, struck: known - neverStruck.length, neverStruck },
+    experiments: { stages, secondsLeft, missed: misses },
+    crashPoints: { known: points.size, struck: points.size - neverStruck.length, neverStruck },
     covered: { operations, faults, loads, operationKinds, nodes, parameters, checkers },
     notCovered: { untried: untried(space, coverage), leftOut: capabilities.leftOut(), undecided, missed },
     casualties: nodeLosses,

@@ -3,6 +3,7 @@
 import { randomBytes, randomInt } from 'node:crypto';
 import { join } from 'node:path';
 import type { ParameterValues, SystemManifest } from '../../api/system.ts';
+import { counted } from '../../basics/counted.ts';
 import { mask } from '../../basics/secrets/mask.ts';
 import { runId } from '../context/directory.ts';
 import { checkPromises } from '../inputs/manifest/claims.ts';
@@ -17,10 +18,13 @@ import { THIS_MACHINE } from '../programs/namespaces/availability.ts';
 import { isInNamespaces } from '../programs/namespaces/own.ts';
 import { runInNamespaces, whyNoCrashPoints } from '../run/index.ts';
 import { Capabilities, type Restrictions } from './capabilities.ts';
+import type { Shard, Strategy } from './context.ts';
 import { SEARCHES, SearchFolder } from './folder.ts';
-import { Generator, type Strategy } from './generator.ts';
-import { defaultJobs, TrialPool } from './jobs/pool.ts';
+import { TrialPool } from './jobs/pool.ts';
 import { serveTrials, workerPlace } from './jobs/worker.ts';
+import { designOf, experimentOf, idOf } from './list/experiment.ts';
+import { firstSetup } from './list/setups.ts';
+import { lastCoverage, type SavedCoverage } from './saved_coverage.ts';
 import { scriptLoads } from './script_loads.ts';
 import { type SearchResult, search } from './search.ts';
 import type { Space } from './space.ts';
@@ -39,10 +43,13 @@ export interface SearchOptions extends Restrictions {
   readonly failFast?: boolean;
   readonly jobs?: number;
   readonly strategy?: Strategy;
+  readonly shard?: Shard;
+  /** Whether it goes on where the last search ended. */
+  readonly continue?: boolean;
 }
 
 /**
- * Runs random trials until a safety checker objects, and shrinks the finding.
+ * Runs trials until a safety checker objects, and shrinks the finding.
  * @throws USAGE if the system allows no trial
  */
 export async function searchSystem(host: SearchHost, system: string, options: SearchOptions): Promise<SearchResult> {
@@ -58,7 +65,8 @@ export async function searchSystem(host: SearchHost, system: string, options: Se
   const id = runId(system, new Date(), randomBytes(2).toString('hex'));
   const folder = new SearchFolder(join(directories.base, SEARCHES, id));
   const runner = new LiveTrialRunner(host, folder, system);
-  const plain = await runner.load(new Generator(seed).plain(capabilities.space())).finally(() => folder.close());
+  const first = designOf(experimentOf('plain', firstSetup(capabilities.space()), [], 0), 0);
+  const plain = await runner.load(first).finally(() => folder.close());
   if ('refused' in plain) throw new GamedayError('USAGE', plain.refused);
 
   // Nothing can be downloaded during the trials, which may have a network of their own.
@@ -70,12 +78,35 @@ export async function searchSystem(host: SearchHost, system: string, options: Se
   const { plan, unavailable } = await planTrials(host, plain, wanted);
   capabilities.exclude(unavailable);
 
-  const { minutes, shrinkMinutes, keepGoing: keepsGoing, strategy, jobs = defaultJobs(manifest) } = options;
+  const {
+    minutes,
+    shrinkMinutes,
+    keepGoing: keepsGoing,
+    strategy,
+    shard,
+    set = {},
+    nodes,
+    faults,
+    workloads,
+  } = options;
+  // Nothing says how large a Compose project is, and its containers are not measured.
+  const jobs = options.jobs ?? (manifest.start === undefined ? 1 : undefined);
+  const subject = idOf([
+    system,
+    Object.entries(set).sort(),
+    nodes,
+    faults?.toSorted(),
+    workloads?.toSorted(),
+    strategy,
+    shard,
+  ]);
   return runInNamespaces(host, plan, async () => {
     progress.started(openingText(system, capabilities, { ...options, jobs }, seed));
+    const earlier = options.continue ? earlierSearch(host, subject) : undefined;
     const budgets = { searchMs: minutes * 60_000, shrinkMs: options.failFast ? 0 : shrinkMinutes * 60_000, keepsGoing };
     const pool = jobs === 1 ? undefined : new TrialPool(jobs, runner, host, folder.path);
-    const context = { system, seed, strategy, recordsCalls, capabilities, runner: pool ?? runner, folder, progress };
+    const chosen = { system, seed, strategy, shard, subject, earlier, recordsCalls };
+    const context = { ...chosen, capabilities, runner: pool ?? runner, folder, progress };
     try {
       return mask(await search(context, budgets, host.signals.signal));
     } finally {
@@ -83,6 +114,16 @@ export async function searchSystem(host: SearchHost, system: string, options: Se
       folder.close();
     }
   });
+}
+
+function earlierSearch({ directories, progress }: SearchHost, subject: string): SavedCoverage | undefined {
+  const searches = join(directories.base, SEARCHES);
+  const last = lastCoverage(searches, subject);
+  if (last === undefined)
+    progress.note(`${searches} has no earlier search with these flags, so this one starts the list`);
+  else if (last.isComplete) progress.note('the last search has finished the list, so this one starts it again');
+  else progress.note(`going on from ${last.file}, with ${counted(last.covered.length, 'experiment')} covered`);
+  return last?.isComplete ? undefined : last;
 }
 
 /** Obtains what watches the nodes' calls, and returns whether trials should record them. */
@@ -116,10 +157,16 @@ function parametersByPrograms({ programs }: SystemManifest, space: Space): Param
 function openingText(
   system: string,
   capabilities: Capabilities,
-  { set, minutes, jobs }: SearchOptions,
+  { set, minutes, jobs, shard }: SearchOptions,
   seed: number,
 ): string {
   const given = describeValues(set);
   const loadOnly = capabilities.hasFaults() ? '' : '; no fault can be tried, so only the load varies';
-  return `${system}${given && ` with ${given}`} for ${minutes} min, seed ${seed}${jobs === 1 ? '' : `, ${jobs} trials at a time`}${loadOnly}`;
+  const parts = [
+    `${system}${given && ` with ${given}`} for ${minutes} min`,
+    `seed ${seed}`,
+    shard && `shard ${shard.index}/${shard.count}`,
+    jobs !== undefined && jobs > 1 && `${jobs} trials at a time`,
+  ];
+  return parts.filter(Boolean).join(', ') + loadOnly;
 }

@@ -1,5 +1,5 @@
 /** What a search may try. `capabilities.ts` reads it from the manifest and the connection. */
-import type { ParameterValues, SearchUpgrade } from '../../api/system.ts';
+import type { ParameterValues, SearchUpgrade, SystemManifest } from '../../api/system.ts';
 import type { FaultKind } from '../model/fault_kinds.ts';
 import type { Load } from './design.ts';
 
@@ -32,8 +32,19 @@ export interface Choices {
   readonly hasLeader: boolean;
   /** The manifest's roles other than `leader`. */
   readonly roles: readonly string[];
-  /** The names of the groups that take no load. */
-  readonly servers?: readonly string[];
+  /** The groups that a fault can name. Empty if all members are nodes of one kind. */
+  readonly groups: readonly GroupChoice[];
+  readonly sidecars: readonly string[];
+  /** It says which faults can meet on a node. */
+  readonly manifest: Pick<SystemManifest, 'nodeFaults'>;
+}
+
+export interface GroupChoice {
+  readonly name: string;
+  readonly takesLoad: boolean;
+  /** Whether its members say which of them leads. */
+  readonly hasRoles: boolean;
+  readonly size: number;
 }
 
 export interface WorkloadChoice {
@@ -51,7 +62,7 @@ export interface WorkloadChoice {
   readonly core?: string;
   /** It is set if the bugs that the workload finds are races, which need many operations and no fault. */
   readonly isRacy?: true;
-  /** What a trial with faults has in place of the drawn values. */
+  /** What a trial with faults has in place of the usual values. */
   readonly underFaults?: Pick<Load, 'keys' | 'clients' | 'mix'>;
   readonly hasValueSize: boolean;
 }

@@ -1,9 +1,8 @@
 /** The ways to make a trial smaller. Each try costs a whole trial, so large steps come first, and single faults last. */
 import { counted } from '../../basics/counted.ts';
-import { callOf, chainsOf, type Design, type Fault, type Load, shortestMs, timeText, wholeSeconds } from './design.ts';
-import { MEMBERS_MIN } from './draw/changes.ts';
-import { hasChange, isChange } from './draw/moves.ts';
-import { fits } from './draw/targets.ts';
+import { type Design, type Fault, type Load, shortestMs, timeText, wholeSeconds } from './design.ts';
+import { CALM_MS, PLAIN_MS } from './list/experiment.ts';
+import { fits, isChange, MEMBERS_MIN } from './list/moves.ts';
 import type { Space } from './space.ts';
 
 export interface Step {
@@ -23,9 +22,10 @@ export interface Evidence {
 }
 
 const DURATION_MS_MIN = 3000;
-/** The load before the first fault, and between two chains that were far apart. */
+/** The load before the first fault, and between two faults that were far apart. */
 const LEAD_MS = 3000;
 const FEW_KEYS = 3;
+const FEW_FAULTS = 3;
 
 export function stepsFrom(design: Design, space: Space, evidence: Evidence = {}): Step[] {
   const steps = [
@@ -43,13 +43,13 @@ export function stepsFrom(design: Design, space: Space, evidence: Evidence = {})
 
 /** Returns the design twice in a row, which gives a rare finding twice the chances. */
 export function doubled(design: Design): Design {
-  const { faults, durationMs } = design;
-  const later = keeping(design, ({ kind }) => !isChange(kind)).faults.map((fault) => ({
-    ...fault,
-    name: `${fault.name}-at-${Math.round((fault.atMs + durationMs) / 1000)}`,
-    atMs: fault.atMs + durationMs,
-    untilMs: fault.untilMs && fault.untilMs + durationMs,
-  }));
+  const { faults, durationMs, endsEarly } = design;
+  const renamed = (name: string) => `${name}-at-${Math.round(durationMs / 1000)}`;
+  const later = keeping(design, ({ kind, stays }) => !isChange(kind) && !stays).faults.map((fault): Fault => {
+    const copy = { ...fault, name: renamed(fault.name), atMs: fault.atMs + durationMs };
+    if (fault.follows !== undefined) return { ...copy, follows: renamed(fault.follows) };
+    return endsEarly ? { ...copy, follows: faults.at(-1)!.name, calmMs: CALM_MS } : copy;
+  });
   return { ...design, durationMs: 2 * durationMs, faults: [...faults, ...later] };
 }
 
@@ -70,87 +70,60 @@ function isAllowed(design: Design, space: Space): boolean {
   );
 }
 
-/** Without an `add`, a later change may name a node that never joined, or leave too few members. */
+/** Without an `add`, a later change may leave too few members. */
 function areChangesPossible({ nodes, faults }: Design): boolean {
-  let [members, places] = [nodes, nodes];
-  return faults.every(({ kind, target }) => {
-    const isKnown = Number(/^node:(\d+)$/.exec(String(target))?.[1] ?? 0) < places;
-    const areEnough = (kind !== 'remove' && kind !== 'replace') || members >= MEMBERS_MIN;
-    if (kind === 'add') places += 1;
-    members += kind === 'add' ? 1 : kind === 'remove' ? -1 : 0;
-    return isKnown && areEnough;
+  let members = nodes;
+  return faults.every(({ kind, stays }) => {
+    const areEnough = (kind !== 'remove' && kind !== 'replace' && !stays) || members >= MEMBERS_MIN;
+    members += kind === 'add' ? 1 : kind === 'remove' || stays ? -1 : 0;
+    return areEnough;
   });
 }
 
-/** Removes faults. One that followed a removed fault gets the time and, if it meant the same nodes, the target of that. */
+/** Removes faults. One that followed a removed fault takes its place and, if it meant the same nodes, its target. */
 function keeping(design: Design, isKept: (fault: Fault) => boolean): Design {
-  const faults = chainsOf(design.faults).flatMap((chain) =>
-    chain.flatMap((fault, place): Fault[] => {
-      if (!isKept(fault)) return [];
-      if (place === 0 || isKept(chain[place - 1]!)) return [fault];
-      const { follows: _, when, waitMs, ...alone } = fault;
-      const aimed = chain.slice(0, place).findLast((each) => each.target !== 'same' || each.when !== undefined)?.target;
-      const isNamed = when === undefined && typeof aimed === 'string' && !['node', 'same', 'other'].includes(aimed);
-      const same = isNamed ? aimed : 'any';
+  let { faults } = design;
+  for (const { name } of design.faults.filter((fault) => !isKept(fault))) {
+    const gone = faults.find((fault) => fault.name === name)!;
+    const inItsPlace = (fault: Fault): Fault => {
+      const isNamed = typeof gone.target === 'string' && gone.target !== 'node';
+      const same = isNamed ? gone.target : 'any';
       const target = fault.target === 'same' ? same : fault.target === 'other' ? 'any' : fault.target;
-      return [
-        {
-          ...alone,
-          target,
-          calmMs: chain[0]!.calmMs,
-          untilMs: chain[0]!.untilMs,
-          withinMs: callOf(fault) === undefined ? undefined : fault.withinMs,
-        },
-      ];
-    }),
-  );
-  return { ...design, faults };
+      return { ...fault, target, atMs: gone.atMs, follows: gone.follows, calmMs: CALM_MS, waitMs: undefined };
+    };
+    faults = faults.flatMap((fault) => (fault === gone ? [] : fault.follows === name ? inItsPlace(fault) : fault));
+  }
+  if (faults.length > 0 || !design.endsEarly) return { ...design, faults };
+  return { ...design, faults, durationMs: PLAIN_MS, endsEarly: undefined };
 }
 
 /** Ends the load soon after the last fault. */
 function trimmed(design: Design, leastMs = 0): Design {
+  if (design.endsEarly || (design.faults.length === 0 && leastMs === 0)) return design;
   const wantedMs = Math.max(DURATION_MS_MIN, wholeSeconds(leastMs), shortestMs(design.faults));
-  const durationMs =
-    design.faults.length === 0 && leastMs === 0 ? design.durationMs : Math.min(design.durationMs, wantedMs);
-  const idle = design.load.idle?.filter(({ atMs, forMs }) => atMs + forMs < durationMs);
-  return { ...design, durationMs, load: { ...design.load, idle: idle?.length ? idle : undefined } };
+  return { ...design, durationMs: Math.min(design.durationMs, wantedMs) };
 }
 
-/** Keeps some of the chains: those near the moment at which the finding showed, those of one half, or of all but one kind. */
+/** Keeps some faults of a random trial: those near the moment at which the finding showed, or those of one half. */
 function* fewerFaults(design: Design, { firstAtMs, struckAtMs }: Evidence): Iterable<Step> {
-  const hasStruck = ({ name }: Fault) => struckAtMs?.has(name) ?? true;
-  const chains = chainsOf(design.faults).filter((chain) => chain.some(hasStruck));
-  const only = (name: string, kept: readonly Fault[]): Step => ({
-    name,
-    design: trimmed(keeping(design, (fault) => kept.includes(fault) && hasStruck(fault))),
-  });
-  const named = (kept: readonly Fault[]) => {
-    const names = design.faults.filter((fault) => kept.includes(fault)).map(({ name }) => name);
-    return `only ${names.length > 2 ? `${names.length} faults from ${names[0]} to ${names.at(-1)}` : names.join(' and ')}`;
+  const struck = design.faults.filter(({ name }) => struckAtMs?.has(name) ?? true);
+  const only = (kept: readonly Fault[]): Step => {
+    const smaller = trimmed(keeping(design, (fault) => kept.includes(fault)));
+    const names = smaller.faults.map(({ name }) => name);
+    const text = names.length > 2 ? `${names.length} faults from ${names[0]} to ${names.at(-1)}` : names.join(' and ');
+    return { name: names.length === 0 ? 'no fault' : `only ${text}`, design: smaller };
   };
-  if (firstAtMs !== undefined) {
-    const distanceMs = (chain: readonly Fault[]) =>
-      Math.min(
-        ...chain.filter(hasStruck).map(({ name, atMs, lastsMs }) => {
-          const fromMs = struckAtMs?.get(name) ?? atMs;
-          return Math.max(0, fromMs - firstAtMs, firstAtMs - fromMs - lastsMs);
-        }),
-      );
-    const nearest = chains.toSorted((a, b) => distanceMs(a) - distanceMs(b));
-    for (const count of [3, 1].filter((each) => each < chains.length))
-      yield only(named(nearest.slice(0, count).flat()), nearest.slice(0, count).flat());
+  if (firstAtMs !== undefined && struck.length > FEW_FAULTS) {
+    const distanceMs = ({ name, atMs, lastsMs }: Fault) => {
+      const fromMs = struckAtMs?.get(name) ?? atMs;
+      return Math.max(0, fromMs - firstAtMs, firstAtMs - fromMs - lastsMs);
+    };
+    const nearest = struck.toSorted((a, b) => distanceMs(a) - distanceMs(b));
+    yield* [FEW_FAULTS, 1].map((count) => only(nearest.slice(0, count)));
   }
-  const middle = Math.ceil(chains.length / 2);
-  for (const half of chains.length > 1 ? [chains.slice(0, middle), chains.slice(middle)] : [])
-    yield only(named(half.flat()), half.flat());
-  if (design.faults.length > 0) yield { name: 'no fault', design: { ...design, faults: [] } };
-  if (!design.faults.every(hasStruck)) yield only('only the faults that struck', design.faults);
-  const kinds = new Set(design.faults.map(({ kind }) => kind));
-  for (const kind of kinds.size > 1 && design.faults.length > 3 ? kinds : [])
-    yield only(
-      `without ${kind}`,
-      design.faults.filter((fault) => fault.kind !== kind),
-    );
+  const middle = Math.ceil(struck.length / 2);
+  if (struck.length > FEW_FAULTS) yield* [struck.slice(0, middle), struck.slice(middle)].map(only);
+  if (design.faults.length > 0) yield only([]);
 }
 
 function* singleFaults(design: Design): Iterable<Step> {
@@ -177,35 +150,25 @@ function* shorter(design: Design, { firstAtMs }: Evidence): Iterable<Step> {
       .map(step);
     return;
   }
-  const chains = chainsOf(design.faults);
-  const savedBefore = new Map<readonly Fault[], number>();
-  let savedMs = 0;
-  let freeAtMs = 0;
-  for (const chain of chains.toSorted(([a], [b]) => a!.atMs - b!.atMs)) {
-    savedMs += Math.max(0, chain[0]!.atMs - freeAtMs - LEAD_MS);
-    freeAtMs = Math.max(freeAtMs, ...chain.map(({ atMs, lastsMs }) => atMs + lastsMs));
-    savedBefore.set(chain, savedMs);
-  }
-  const faults = chains.flatMap((chain) =>
-    chain.map((fault) => {
-      const atMs = fault.atMs - savedBefore.get(chain)!;
-      return { ...fault, atMs, untilMs: fault.untilMs && Math.max(atMs + LEAD_MS, fault.untilMs - savedMs) };
-    }),
-  );
-  const closer = trimmed({ ...design, faults, load: { ...design.load, idle: undefined } });
+  if (design.endsEarly) return;
+  let [savedMs, freeAtMs] = [0, 0];
+  const faults = design.faults.map((fault) => {
+    savedMs += Math.max(0, fault.atMs - freeAtMs - LEAD_MS);
+    freeAtMs = Math.max(freeAtMs, fault.atMs + fault.lastsMs);
+    return { ...fault, atMs: fault.atMs - savedMs };
+  });
+  const closer = trimmed({ ...design, faults });
   yield* [closer, trimmed(design)].filter(isWorthIt).map(step);
 }
 
-/** Most of what was drawn does not matter, so all defaults are tried at once before each is tried alone. */
+/** Most of a setup does not matter, so all defaults are tried at once before each is tried alone. */
 function* plainer(design: Design, space: Space): Iterable<Step> {
   const { load, parameters } = design;
   const changes: [name: string, load: Partial<Load>, parameters?: Design['parameters']][] = [];
   const isUpgraded = (name: string) =>
     design.faults.some(({ kind }) => kind === 'upgrade') && space.upgrades.some(({ from }) => name in from);
-  if (load.valueBytes !== undefined) changes.push(['small values', { valueBytes: undefined, rate: undefined }]);
-  if (load.idle !== undefined) changes.push(['no idle times', { idle: undefined }]);
+  if (load.valueBytes !== undefined) changes.push(['small values', { valueBytes: undefined }]);
   if ((load.keys ?? 0) > FEW_KEYS) changes.push(['the default keys', { keys: undefined }]);
-  if (load.readShare !== undefined) changes.push(['the default share of reads', { readShare: undefined }]);
   for (const [name, value] of Object.entries(space.parameters))
     if (parameters[name] !== value && !isUpgraded(name)) changes.push([`${name}=${value}`, {}, { [name]: value }]);
   const applied = (some: typeof changes): Design => ({
@@ -218,15 +181,12 @@ function* plainer(design: Design, space: Space): Iterable<Step> {
 }
 
 function* fewerNodes(design: Design, { sizes, hostNodes }: Space): Iterable<Step> {
-  // Changes were drawn for this number of nodes.
-  if (hasChange(design.faults)) return;
+  // Changes were planned for this number of nodes.
+  if (design.faults.some(({ kind }) => isChange(kind))) return;
   for (const nodes of sizes.filter((size) => size < design.nodes).sort((a, b) => a - b)) {
-    const aimed = (target: Fault['target']) => {
-      if (typeof target !== 'string') return target;
-      // In a cluster of one process, every target means that process.
-      if (nodes === hostNodes && /^(all|leader|follower|majority)$/.test(target)) return 'any';
-      return target.replace(/(?<=^node:)\d+$/, (place) => String(Math.min(Number(place), nodes - 1)));
-    };
+    // In a cluster of one process, every target means that process.
+    const aimed = (target: Fault['target']) =>
+      nodes === hostNodes && /^(all|leader|follower|majority)$/.test(String(target)) ? 'any' : target;
     const faults = design.faults.map((fault) => ({ ...fault, target: aimed(fault.target) }));
     yield { name: counted(nodes, 'node'), design: { ...design, nodes, faults } };
   }
@@ -245,7 +205,7 @@ function* fewerOperations(design: Design): Iterable<Step> {
 }
 
 function* milderFaults(design: Design): Iterable<Step> {
-  for (const [place, fault] of design.faults.entries()) {
+  for (const fault of design.faults) {
     const { name, target, lastsMs } = fault;
     if (target === 'all' || target === 'majority')
       yield {
@@ -254,7 +214,7 @@ function* milderFaults(design: Design): Iterable<Step> {
         isRisky: true,
       };
     // The next fault may be timed for the end of this one.
-    if (lastsMs < 2000 || design.faults[place + 1]?.follows) continue;
+    if (lastsMs < 2000 || design.faults.some(({ follows, waitMs }) => follows === name && waitMs)) continue;
     const milder = { ...fault, lastsMs: lastsMs - Math.floor(lastsMs / 2000) * 1000 };
     yield {
       name: `${name} for ${timeText(milder.lastsMs)}`,

@@ -21,7 +21,6 @@ export interface SearchHost extends Engine {
 }
 
 export class LiveTrialRunner implements TrialRunner {
-  readonly jobs = 1;
   readonly #host: SearchHost;
   readonly #folder: SearchFolder;
   readonly #system: string;
@@ -32,6 +31,10 @@ export class LiveTrialRunner implements TrialRunner {
     this.#folder = folder;
     this.#system = system;
     this.#loader = scenarioLoader(host.root, host.systems);
+  }
+
+  hasRoom(running: number): boolean {
+    return running === 0;
   }
 
   now(): number {

@@ -1,4 +1,4 @@
-/** `search`: random trials until a safety checker fails or a node breaks down. */
+/** `search`: short experiments until a safety checker fails or a node breaks down. */
 
 import { GamedayError } from '../../model/error.ts';
 import type { ExitCode } from '../../model/exit_code.ts';
@@ -46,8 +46,13 @@ function show(context: Context, result: SearchResult, flags: SearchFlags): void 
     manifestFile === undefined
       ? own('search', ` --system ${result.system}`)
       : commandOn(context, 'search', manifestFile);
-  const { nodes, minutes, faults, workloads, jobs, strategy, keepGoing } = flags;
-  const narrowed = { nodes, faults: faults && (faults.join() || 'none'), workloads: workloads?.join() };
+  const { nodes, minutes, faults, workloads, jobs, strategy, keepGoing, shard } = flags;
+  const narrowed = {
+    nodes,
+    faults: faults && (faults.join() || 'none'),
+    workloads: workloads?.join(),
+    shard: shard && `${shard.index}/${shard.count}`,
+  };
   const chosen = { minutes, jobs, strategy: strategy === 'random' ? strategy : undefined, seed: result.seed };
   const given = [
     ...setWords(flags.set),

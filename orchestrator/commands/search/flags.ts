@@ -17,7 +17,11 @@ export function declareSearch(command: Command, cli: Cli): void {
   const workloads = WORKLOADS.map(({ name }) => name);
   withSystem(command)
     .addOption(setOption())
-    .option('--nodes <count>', "Number of nodes (default: mostly the manifest's, sometimes 1, 3 or 5)", integerFrom(1))
+    .option(
+      '--nodes <count>',
+      "Number of nodes (default: the manifest's, and for single faults also 1, 3 and 5)",
+      integerFrom(1),
+    )
     .option('--minutes <number>', 'Time after which no further trial begins', minutes(false), 10)
     .option(
       '--shrink-minutes <number>',
@@ -32,7 +36,9 @@ export function declareSearch(command: Command, cli: Cli): void {
         'shrinkMinutes',
       ]),
     )
-    .option('--jobs <count>', 'Trials to run side by side (default: one for every three cores, at most 8)', jobs)
+    .option('--continue', 'Go on where the last search with these flags ended', false)
+    .option('--shard <index/count>', 'Take one part of the experiments, such as 2/8', shard)
+    .option('--jobs <count>', 'Trials to run side by side (default: as many as CPU and memory allow)', jobs)
     .option('--faults <kinds>', 'Kinds of fault to try, such as kill,partition, or none', (text) =>
       text === 'none' ? [] : parseNames(text, TRIAL_FAULTS),
     )
@@ -40,11 +46,11 @@ export function declareSearch(command: Command, cli: Cli): void {
       parseNames(text, workloads),
     )
     .addOption(
-      new Option('--strategy <name>', 'How trials are drawn; "random" is plain kills and partitions, to compare with')
+      new Option('--strategy <name>', '"random" runs only random kills and partitions, to compare with')
         .choices(['guided', 'random'] satisfies SearchFlags['strategy'][])
         .default('guided'),
     )
-    .option('--seed <number>', 'Draw the trials of an earlier search again', integerFrom(0))
+    .option('--seed <number>', 'Repeat the random choices of an earlier search', integerFrom(0))
     .option('--json', JSON_ONLY, false)
     .addHelpText(
       'after',
@@ -56,7 +62,7 @@ export function declareSearch(command: Command, cli: Cli): void {
         examples(
           'gameday search --system kv',
           'gameday search --system ./redis/system.ts --set wait=1 --minutes 60',
-          'gameday search --keep-going --jobs 4 --minutes 60',
+          'gameday search --continue --shard 2/8 --keep-going --minutes 60',
           'gameday search --faults kill,power_failure --shrink-minutes 0 --json',
         ),
       ].join('\n'),
@@ -76,6 +82,12 @@ function minutes(mayBeZero: boolean): (text: string) => number {
 function jobs(text: string): number {
   if (/^[1-9]\d*$/.test(text) && Number(text) <= JOBS_MAX) return Number(text);
   throw new InvalidArgumentError(`Expected a whole number from 1 to ${JOBS_MAX}.`);
+}
+
+function shard(text: string): SearchFlags['shard'] {
+  const [, index = 0, count = 0] = /^(\d{1,4})\/(\d{1,4})$/.exec(text)?.map(Number) ?? [];
+  if (index >= 1 && index <= count) return { index, count };
+  throw new InvalidArgumentError('Expected a part and the number of parts, from 1/8 to 8/8 for eight.');
 }
 
 function parseNames(text: string, known: readonly string[]): readonly string[] {

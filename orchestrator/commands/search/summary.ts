@@ -13,6 +13,7 @@ import { SYMBOL } from '../run/verdict_table.ts';
 const LABEL_WIDTH = 13;
 const INCIDENTS_SHOWN = 5;
 const POINTS_SHOWN = 6;
+const MISSES_SHOWN = 3;
 
 type Row = readonly [label: string, text: string | false | undefined];
 
@@ -31,12 +32,12 @@ export function summaryText(result: SearchResult, words: Words, page: Page): str
   const { findings, casualties, unjudged, trials } = result;
   // Users copy paths and commands, so they are not broken.
   const unbroken = { ...page, width: Number.POSITIVE_INFINITY };
-  const hasEndedEarly = findings.length === 1 && findings[0]!.trial > trials - result.jobs;
+  const hasEndedEarly = findings.length === 1 && findings[0]!.count === 1 && findings[0]!.trial > trials - result.jobs;
   const lost = casualties.filter(({ trial }) => !findings.some((finding) => finding.trial === trial));
   const files = findings.map((finding) => labelled(fileRows(finding, words), unbroken));
   const repeat = labelled([['repeat', words.repeat]], unbroken);
   const blocks = [
-    labelled([...searchRows(result), ...(hasEndedEarly ? [] : coverageRows(result))], page),
+    labelled([...searchRows(result), ...experimentRows(result), ...(hasEndedEarly ? [] : coverageRows(result))], page),
     labelled([...incidentRows('node lost', lost, words), ...incidentRows('not judged', unjudged, words)], page),
     findings.length === 0 ? [headline(result, page)] : [],
     ...findings.flatMap((finding, place) => [
@@ -52,14 +53,48 @@ export function summaryText(result: SearchResult, words: Words, page: Page): str
 }
 
 function searchRows(result: SearchResult): Row[] {
-  const { trials, seconds, seed, trialsPerMinute, faultsPerMinute, loadShare, covered, crashPoints } = result;
+  const { trials, seconds, seed, verdictsPerMinute, jobs, covered } = result;
   const faults = Object.values(covered.faults).reduce((sum, count) => sum + count, 0);
   const counts = `${counted(trials, 'trial')}, ${counted(faults, 'fault')} and ${counted(covered.operations, 'operation')}`;
   return [
     ['searched', `${counts} in ${durationLiteral(seconds * 1000)}, with seed ${seed}`],
-    ['a minute', `${trialsPerMinute.toFixed(1)} trials, ${faultsPerMinute.toFixed(1)} faults`],
-    ['under load', `${Math.round(100 * loadShare)} % of the time`],
-    ['crash points', crashPoints.known > 0 && `${crashPoints.struck} of ${crashPoints.known} struck`],
+    ['pace', `${verdictsPerMinute.toFixed(1)} verdicts a minute${jobs > 1 ? `, up to ${jobs} trials at a time` : ''}`],
+  ];
+}
+
+/** Returns a text such as `all 46 single faults, 120 of 410 pairs, 31 of 36 crash points`. */
+function coveredText({ experiments: { stages }, crashPoints }: SearchResult): string {
+  const tallies = [
+    ['single fault', stages.singles],
+    ['single fault under another load or setting', stages.variations, 'single faults under other loads and settings'],
+    ['pair', stages.pairs],
+    ['triple', stages.triples],
+    ['crash point', { covered: crashPoints.struck, total: crashPoints.known }],
+    ['way to fail there', stages.replays, 'ways to fail at them'],
+  ] as const;
+  return tallies
+    .filter(([, { total }]) => total > 0)
+    .map(([name, { covered, total }, plural = `${name}s`]) => {
+      const share = covered === total && total > 1 ? 'all' : `${grouped(covered)} of`;
+      return `${share} ${grouped(total)} ${total === 1 ? name : plural}`;
+    })
+    .join(', ');
+}
+
+function restText(seconds: number): string {
+  const [minutes, hours] = [Math.ceil(seconds / 60), Math.round(seconds / 3600)];
+  return `needs about ${hours < 2 ? `${minutes} min` : `${hours} h`}: go on with --continue`;
+}
+
+function experimentRows(result: SearchResult): Row[] {
+  const { secondsLeft, missed } = result.experiments;
+  const givenUp = missed.filter(({ isGivenUp }) => isGivenUp);
+  const more = givenUp.length - MISSES_SHOWN;
+  return [
+    ['covered', coveredText(result)],
+    ['the rest', !!secondsLeft && restText(secondsLeft)],
+    ...givenUp.slice(0, MISSES_SHOWN).map(({ experiment, reason }): Row => ['gave up', `${experiment}: ${reason}`]),
+    ['gave up', more > 0 && `${counted(more, 'more experiment')}, which --json lists`],
   ];
 }
 
@@ -88,7 +123,7 @@ function coverageRows({
     ...Object.entries(missed).map(
       ([kind, { reason }]): Row => ['never struck', !covered.faults[kind] && `${kind}: ${reason}`],
     ),
-    ['never struck', points.join(', ')],
+    ['points left', points.join(', ')],
     ['not covered', untried.join(', ')],
     ...leftOut.map((text): Row => ['left out', text]),
   ];

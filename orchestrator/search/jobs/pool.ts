@@ -6,9 +6,8 @@
 import type { ChildProcess } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 import { createInterface } from 'node:readline';
-import type { SystemManifest } from '../../../api/system.ts';
+import { setTimeout as delay } from 'node:timers/promises';
 import { type Deferred, deferred } from '../../../basics/deferred.ts';
-import { memoryLimitBytes } from '../../../basics/memory_limit.ts';
 import { GamedayError, recordedError } from '../../model/error.ts';
 import type { TrialResult } from '../../model/trial.ts';
 import { answerReading } from '../../programs/k6/reading.ts';
@@ -19,40 +18,42 @@ import type { Refusal, TrialRunner, TrialWishes } from '../context.ts';
 import type { Design } from '../design.ts';
 import type { SearchHost } from '../trial_runner.ts';
 import { FOLDER_VARIABLE, type ToPool, type ToWorker } from './messages.ts';
+import { jobsMax, READING_MS, Room } from './room.ts';
 
-/** What a trial of three nodes needs, with its load and its checkers. */
-const CORES_EACH = 3;
-const BYTES_EACH = 2 * 2 ** 30;
-const DEFAULT_JOBS_MAX = 8;
-
-/** A Compose project gets one job, because nothing says how large it is. */
-export function defaultJobs(
-  { start }: Pick<SystemManifest, 'start'>,
-  cores = availableParallelism(),
-  bytes = memoryLimitBytes(),
-): number {
-  if (start === undefined) return 1;
-  return Math.max(1, Math.floor(Math.min(cores / CORES_EACH, bytes / BYTES_EACH, DEFAULT_JOBS_MAX)));
-}
+/** So many workers for each core start during the first trial, which leaves the CPUs idle. */
+const EARLY_WORKERS_PER_CORE = 2;
+const EARLY_WORKERS_MAX = 8;
 
 export class TrialPool implements TrialRunner {
-  readonly jobs: number;
+  /** The most trials at a time. */
+  readonly #jobs: number;
+  /** Absent if the user has chosen the number. */
+  readonly #room: Room | undefined;
   readonly #own: TrialRunner;
-  readonly #signal: AbortSignal;
-  readonly #workers: readonly Worker[];
+  readonly #host: SearchHost;
+  readonly #folder: string;
+  readonly #workers: Worker[] = [];
+  #isClosed = false;
 
   /**
-   * Starts the workers. This process has no disk mounted now, so their namespaces hold none that is not theirs.
+   * This process mounts no disk while workers start, so their namespaces hold none that is not theirs.
+   * @param jobs undefined for as many as the machine has room for
    * @param own runs the scenarios for the reports
    */
-  constructor(jobs: number, own: TrialRunner, host: SearchHost, folder: string) {
-    this.jobs = jobs;
+  constructor(jobs: number | undefined, own: TrialRunner, host: SearchHost, folder: string) {
+    this.#jobs = jobs ?? jobsMax();
+    this.#room = jobs === undefined ? new Room() : undefined;
     this.#own = own;
-    this.#signal = host.signals.signal;
-    this.#workers = Array.from(
-      { length: jobs },
-      (_, place) => new Worker(host, { [FOLDER_VARIABLE]: folder, [JOB_VARIABLE]: `${place + 1}/${jobs}` }),
-    );
+    this.#host = host;
+    this.#folder = folder;
+  }
+
+  hasRoom(running: number): boolean {
+    return running < this.#jobs && (this.#room?.take(running) ?? true);
+  }
+
+  nextLook(): Promise<void> {
+    return delay(READING_MS / 2);
   }
 
   now(): number {
@@ -64,10 +65,26 @@ export class TrialPool implements TrialRunner {
     seed: number,
     { signal: own, ...wishes }: TrialWishes = {},
   ): Promise<TrialResult | Refusal> {
-    const worker = this.#workers.find(({ isBusy }) => !isBusy);
-    if (worker === undefined) throw new Error(`more than ${this.jobs} trials were started at once`);
-    const signal = AbortSignal.any([this.#signal, ...(own ? [own] : [])]);
-    return worker.run({ type: 'trial', design, seed, wishes }, signal);
+    const worker = this.#workers.find(({ isBusy }) => !isBusy) ?? this.#addWorker();
+    const signal = AbortSignal.any([this.#host.signals.signal, ...(own ? [own] : [])]);
+    const result = worker.run({ type: 'trial', design, seed, wishes }, signal);
+    if (this.#workers.length === 1) void this.#startEarly();
+    return result;
+  }
+
+  /** Starts workers one after the other, so that they do not slow the first trial down. */
+  async #startEarly(): Promise<void> {
+    const count = Math.min(this.#jobs, EARLY_WORKERS_MAX, EARLY_WORKERS_PER_CORE * availableParallelism());
+    while ((await this.#workers.at(-1)!.started) && !this.#isClosed && this.#workers.length < count) this.#addWorker();
+  }
+
+  #addWorker(): Worker {
+    const job = this.#workers.length + 1;
+    if (job > this.#jobs) throw new Error(`more than ${this.#jobs} trials were started at once`);
+    this.#workers.push(
+      new Worker(this.#host, { [FOLDER_VARIABLE]: this.#folder, [JOB_VARIABLE]: `${job}/${this.#jobs}` }),
+    );
+    return this.#workers.at(-1)!;
   }
 
   report(...given: Parameters<TrialRunner['report']>): Promise<string | undefined> {
@@ -76,6 +93,7 @@ export class TrialPool implements TrialRunner {
 
   /** Resolves when all workers have ended. */
   async close(): Promise<void> {
+    this.#isClosed = true;
     await Promise.all(this.#workers.map((worker) => worker.close()));
   }
 }
@@ -98,7 +116,7 @@ class Worker {
       this.#gone.resolve(
         new GamedayError(
           'ABORTED',
-          `a process of --jobs ${how}: stop what is still running with \`gameday down --all\``,
+          `a worker of the search ${how}: stop what is still running with \`gameday down --all\``,
         ),
       );
     this.#child.on('error', ({ message }) => lose(`failed (${message})`));
@@ -110,12 +128,17 @@ class Worker {
     });
   }
 
+  /** Resolves with false if the worker has ended before it was ready. */
+  get started(): Promise<boolean> {
+    return Promise.race([this.#ready.promise.then(() => true), this.#gone.promise.then(() => false)]);
+  }
+
   /** If the signal aborts, it rejects once the trial's nodes are gone. */
   async run(order: ToWorker, signal: AbortSignal): Promise<TrialResult | Refusal> {
     const cancel = () => this.#send({ type: 'cancel' });
     this.isBusy = true;
     try {
-      await Promise.race([this.#ready.promise, this.#gone.promise]);
+      await this.started;
       signal.throwIfAborted();
       this.#answer = deferred();
       this.#send(order);

@@ -1,0 +1,315 @@
+/** Decides which trial comes next, and keeps track of which experiments are covered. */
+import { counted } from '../../basics/counted.ts';
+import { groupBy } from '../../basics/group_by.ts';
+import { Prng } from '../../basics/prng.ts';
+import { LEADER } from '../model/bridge.ts';
+import type { FaultKind } from '../model/fault_kinds.ts';
+import type { TrialResult } from '../model/trial.ts';
+import type { SearchContext } from './context.ts';
+import { whyNotCovered } from './coverage.ts';
+import { type Design, designText, loadText } from './design.ts';
+import {
+  type CrashPoint,
+  isBetter,
+  pointName,
+  pointsIn,
+  type Replay,
+  replayDesign,
+  replaysOf,
+} from './list/crash_points.ts';
+import {
+  designOf,
+  type Experiment,
+  experimentOf,
+  holdMsFor,
+  needsHold,
+  PROBE_MS,
+  STAGES,
+  type Stage,
+  stepsText,
+} from './list/experiment.ts';
+import { listExperiments } from './list/experiments.ts';
+import { boardOf, CRASHES, CUTS } from './list/moves.ts';
+import { drawRace, hasRacyLoad } from './list/races.ts';
+import { firstSetup, setupsOf } from './list/setups.ts';
+import type { SavedCoverage } from './saved_coverage.ts';
+
+export interface Task {
+  readonly design: Design;
+  /** It depends only on the search's seed and on what the task does. */
+  readonly seed: number;
+  readonly text: string;
+  /** Absent for a random trial. */
+  readonly experiment?: Experiment | Replay;
+}
+
+export interface Tally {
+  readonly covered: number;
+  readonly total: number;
+}
+
+/** How many turns each stage gets while it has experiments left. */
+const SHARES = { plain: 6, singles: 6, variations: 6, replays: 8, pairs: 6, triples: 2, races: 1 };
+/** Races between transactions need no fault, and many tries. */
+const RACY_SHARE = 6;
+/** A stage begins when the plainest experiments of this one have. */
+const BEGINS_AFTER: Partial<Record<Stage, Stage>> = { pairs: 'singles', triples: 'pairs' };
+/** An experiment whose fault did not strike gets a second try. */
+const TRIES_MAX = 2;
+/** A pause is the failure that peers take longest to notice. */
+const PROBES: readonly FaultKind[] = ['pause', 'partition', 'kill'];
+
+export class Agenda {
+  readonly #context: SearchContext;
+  readonly #covered: Set<string>;
+  /** Those with a finding are covered in this search only. */
+  readonly #failed = new Set<string>();
+  readonly #running = new Set<string>();
+  readonly #misses = new Map<string, { readonly tries: number; readonly reason: string }>();
+  readonly #points: Map<string, CrashPoint>;
+  readonly #turns = new Map<string, number>();
+  /** The time that the system took to replace its leader; null if it did not, and undefined until that is known. */
+  #electionMs: number | null | undefined;
+  #listed: { readonly key: string; readonly byId: ReadonlyMap<string, Experiment> } | undefined;
+  #stages: ReadonlyMap<Stage, readonly Experiment[]> | undefined;
+  #races: number;
+  #picks = 0;
+  #turn = 0;
+
+  constructor(context: SearchContext) {
+    const { covered = [], points = [], electionMs, races = 0 } = context.earlier ?? {};
+    this.#context = context;
+    this.#covered = new Set(covered);
+    this.#points = new Map(points.map((point) => [pointName(point), point]));
+    this.#electionMs = electionMs;
+    this.#races = races;
+  }
+
+  /** Returns a trial without a fault. It shows that the system works, and what its connection offers. */
+  first(): Task {
+    return this.#taskOf(experimentOf('plain', firstSetup(this.#context.capabilities.space()), [], 0));
+  }
+
+  /**
+   * Returns undefined if all that is left waits for a trial that is under way.
+   * @param avoid kinds of fault that every other trial does without, since they bring about a known finding
+   */
+  next(avoid: readonly FaultKind[]): Task | undefined {
+    if (this.#context.strategy === 'random') return this.#race(['kill', 'partition']);
+    const probe = this.#probe();
+    if (probe !== undefined && this.#isOpen(probe)) return this.#taskOf(probe);
+    const avoided = this.#picks++ % 2 === 0 ? avoid : [];
+    const isReady = (experiment: Experiment | Replay) =>
+      this.#isOpen(experiment) &&
+      (probe === undefined || !needsHold(experiment)) &&
+      ![...experiment.steps, ...('strikes' in experiment ? experiment.strikes : [])].some(({ kind }) =>
+        avoided.includes(kind),
+      );
+    const heads = STAGES.flatMap((stage) => (this.#hasBegun(stage) && this.#first(stage, isReady)) || []);
+    const share = hasRacyLoad(this.#context.capabilities.space()) ? RACY_SHARE : SHARES.races;
+    const turns = heads.map((head) => ({ head, name: head.stage as string, share: SHARES[head.stage] }));
+    // Random trials take much CPU, which the trials that everything waits for need more.
+    const mayRace = probe === undefined && (heads.length > 0 || this.#running.size === 0 || avoided.length === 0);
+    const { head, name } =
+      this.#takeTurn([...turns, ...(mayRace ? [{ head: undefined, name: 'races', share }] : [])]) ?? {};
+    if (head !== undefined) return this.#taskOf(head);
+    if (name !== undefined) return this.#race([...CRASHES, ...CUTS].filter((kind) => !avoided.includes(kind)));
+    return avoided.length > 0 ? this.next([]) : undefined;
+  }
+
+  /** Notes what the trial of a task has shown. */
+  ended({ experiment, design }: Task, result: TrialResult): void {
+    if (experiment === undefined) return;
+    const { id, setup } = experiment;
+    const reason = whyNotCovered(design, result);
+    const isProbe = id === this.#probe()?.id;
+    this.#running.delete(id);
+    if (reason !== undefined) this.#misses.set(id, { tries: (this.#misses.get(id)?.tries ?? 0) + 1, reason });
+    else (result.objections.length > 0 ? this.#failed : this.#covered).add(id);
+    if (isProbe && (!this.#isOpen(experiment) || electionIn(result) !== null)) this.#electionMs = electionIn(result);
+    if (reason !== undefined || 'point' in experiment) return;
+    const board = boardOf(this.#context.capabilities.space(), setup, false);
+    for (const point of pointsIn(experiment, design, result, board)) {
+      if (!isBetter(point, this.#points.get(pointName(point)))) continue;
+      this.#points.set(pointName(point), point);
+      this.#stages = undefined;
+    }
+  }
+
+  /** Takes back a task whose trial was ended early, or which cannot run for the given reason. */
+  dropped({ experiment }: Task, reason?: string): void {
+    if (experiment === undefined) return;
+    if (reason !== undefined && experiment.id === this.#probe()?.id) this.#electionMs = null;
+    if (reason !== undefined) this.#misses.set(experiment.id, { tries: TRIES_MAX, reason });
+    this.#running.delete(experiment.id);
+  }
+
+  tallies(): Record<Stage, Tally> {
+    const tally = (all: readonly Experiment[]) => ({
+      covered: all.filter((each) => this.#isCovered(each)).length,
+      total: all.length,
+    });
+    return Object.fromEntries(STAGES.map((stage) => [stage, tally(this.#stage(stage))])) as Record<Stage, Tally>;
+  }
+
+  /** Returns the experiments that were tried in vain, with the last reason. */
+  misses(): { readonly experiment: string; readonly reason: string; readonly isGivenUp: boolean }[] {
+    return STAGES.flatMap((stage) => this.#stage(stage)).flatMap((experiment) => {
+      const { tries = 0, reason = '' } = this.#misses.get(experiment.id) ?? {};
+      if (tries === 0 || this.#isCovered(experiment)) return [];
+      return [{ experiment: textOf(experiment), reason, isGivenUp: tries >= TRIES_MAX }];
+    });
+  }
+
+  /** Says for the name of each crash point whether a node was ended there. */
+  crashPoints(): Map<string, boolean> {
+    const replays = this.#stage('replays') as readonly Replay[];
+    const hasStruck = (replay: Replay) => this.#isCovered(replay) && replay.strikes[0]!.kind !== 'io_error';
+    return new Map(
+      [...groupBy(replays, ({ point }) => pointName(point))].map(([name, all]) => [name, all.some(hasStruck)]),
+    );
+  }
+
+  toSave(): Omit<SavedCoverage, 'version' | 'subject'> {
+    const isComplete = STAGES.every((stage) => !this.#stage(stage).some((each) => this.#isWanted(each)));
+    const points = [...this.#points.values()];
+    return { isComplete, covered: [...this.#covered], points, electionMs: this.#electionMs, races: this.#races };
+  }
+
+  #isCovered({ id }: Experiment): boolean {
+    return this.#covered.has(id) || this.#failed.has(id);
+  }
+
+  #isWanted({ id }: Experiment): boolean {
+    return !this.#covered.has(id) && (this.#misses.get(id)?.tries ?? 0) < TRIES_MAX;
+  }
+
+  #isOpen(experiment: Experiment): boolean {
+    return this.#isWanted(experiment) && !this.#failed.has(experiment.id) && !this.#running.has(experiment.id);
+  }
+
+  #hasBegun(stage: Stage): boolean {
+    const before = BEGINS_AFTER[stage];
+    if (before === undefined) return true;
+    const isDue = (experiment: Experiment) =>
+      experiment.rank === 0 && this.#isOpen(experiment) && !this.#misses.has(experiment.id);
+    return this.#hasBegun(before) && !this.#stage(before).some(isDue);
+  }
+
+  /** A second try waits until the others of its rank have had their first. */
+  #first(stage: Stage, isReady: (experiment: Experiment) => boolean): Experiment | undefined {
+    const all = this.#stage(stage);
+    const first = all.find(isReady);
+    if (first === undefined || !this.#misses.has(first.id)) return first;
+    return all.find((each) => each.rank === first.rank && !this.#misses.has(each.id) && isReady(each)) ?? first;
+  }
+
+  /** Stride scheduling: a stage that has had nothing to offer does not make up for its turns later. */
+  #takeTurn<Entry extends { readonly name: string; readonly share: number }>(
+    entries: readonly Entry[],
+  ): Entry | undefined {
+    for (const { name, share } of entries)
+      if ((this.#turns.get(name) ?? -1) < this.#turn) this.#turns.set(name, this.#turn + 1 / share);
+    const [entry] = entries.toSorted((a, b) => this.#turns.get(a.name)! - this.#turns.get(b.name)!);
+    if (entry === undefined) return undefined;
+    this.#turn = this.#turns.get(entry.name)!;
+    this.#turns.set(entry.name, this.#turn + 1 / entry.share);
+    return entry;
+  }
+
+  /** Returns the experiment that shows how long faults have to last, until it has. Every shard runs it. */
+  #probe(): Experiment | undefined {
+    if (this.#electionMs !== undefined) return undefined;
+    const singles = [...this.#list().values()].filter(({ stage, rank }) => stage === 'singles' && rank === 0);
+    const probes = PROBES.flatMap((kind) =>
+      singles.filter(({ steps: [step] }) => step!.kind === kind && step!.target === LEADER),
+    );
+    return probes.find((probe) => !this.#covered.has(probe.id));
+  }
+
+  #list(): ReadonlyMap<string, Experiment> {
+    const space = this.#context.capabilities.space();
+    const failsOver = typeof this.#electionMs === 'number';
+    const key = JSON.stringify([setupsOf(space), failsOver]);
+    if (this.#listed?.key === key) return this.#listed.byId;
+    const all = this.#context.strategy === 'random' ? [] : listExperiments(space, failsOver);
+    // Of two experiments that do the same, the first counts.
+    const byId = new Map<string, Experiment>();
+    for (const experiment of all) if (!byId.has(experiment.id)) byId.set(experiment.id, experiment);
+    this.#listed = { key, byId };
+    this.#stages = undefined;
+    return byId;
+  }
+
+  #stage(stage: Stage): readonly Experiment[] {
+    const list = this.#list();
+    if (this.#stages === undefined) {
+      const own = [...list.values()].filter((experiment) => experiment.stage === 'plain' || this.#isOwn(experiment));
+      const sorted = [...own, ...this.#replays(list)].sort((a, b) => a.rank - b.rank);
+      this.#stages = groupBy(sorted, (experiment) => experiment.stage);
+    }
+    return this.#stages.get(stage) ?? [];
+  }
+
+  /**
+   * The rarest calls come first: faults at other times meet the frequent ones anyway. Another shard may not see the calls
+   * that this one has seen, so its replays are only put last.
+   */
+  #replays(list: ReadonlyMap<string, Experiment>): Replay[] {
+    const space = this.#context.capabilities.space();
+    return [...this.#points.values()]
+      .sort((a, b) => a.count - b.count)
+      .flatMap((point) => {
+        const source = list.get(point.source);
+        return source === undefined ? [] : replaysOf(point, source, boardOf(space, source.setup, false));
+      })
+      .map((replay) => (this.#isOwn(replay) ? replay : { ...replay, rank: Number.MAX_SAFE_INTEGER }));
+  }
+
+  /** A hash splits the list, so that shards agree even if their machines allow different faults. */
+  #isOwn({ id }: Experiment): boolean {
+    const { index, count } = this.#context.shard ?? { index: 1, count: 1 };
+    return Number.parseInt(id, 16) % count === index - 1;
+  }
+
+  #taskOf(experiment: Experiment | Replay): Task {
+    const tries = this.#misses.get(experiment.id)?.tries ?? 0;
+    const holdMs = experiment.id === this.#probe()?.id ? PROBE_MS : holdMsFor(this.#electionMs ?? 0);
+    const design = 'point' in experiment ? replayDesign(experiment, holdMs, tries > 0) : designOf(experiment, holdMs);
+    this.#running.add(experiment.id);
+    return { ...this.#task(design, `${experiment.id} ${tries}`), experiment, text: textOf(experiment) };
+  }
+
+  #race(kinds: readonly FaultKind[]): Task {
+    const { seed, shard, capabilities } = this.#context;
+    const label = `race ${this.#races} of shard ${shard?.index ?? 1}`;
+    const design = drawRace(capabilities.space(), kinds, this.#races++, new Prng(seed).fork(`${label}: design`));
+    return {
+      ...this.#task(design, label),
+      text: `${design.faults.length > 0 ? 'random faults; ' : ''}${designText(design)}`,
+    };
+  }
+
+  #task(design: Design, label: string): Pick<Task, 'design' | 'seed'> {
+    const { seed, capabilities } = this.#context;
+    const mayExit = capabilities.mayExit(design.parameters);
+    return { design: { ...design, mayExit }, seed: new Prng(seed).fork(label).nextUint32() };
+  }
+}
+
+/** Returns a text such as `partition leader, then kill all; 3 nodes, set at 20/s`. */
+function textOf(experiment: Experiment | Replay): string {
+  const { steps, setup } = experiment;
+  const faults = [...steps, ...('strikes' in experiment ? experiment.strikes : [])];
+  return `${stepsText(faults)}; ${counted(setup.nodes, 'node')}, ${loadText(setup.load)}`;
+}
+
+/** Returns the time until another node led in place of the one that the first fault struck, or null if none did. */
+function electionIn({ injections: [fault] = [], roleChanges = [] }: TrialResult): number | null {
+  if (fault?.atMs === undefined) return null;
+  const { atMs: from, healedAtMs: to = Number.POSITIVE_INFINITY, nodes } = fault;
+  const change = roleChanges.find(
+    ({ atMs, node, role }) => atMs > from && atMs < to && !nodes.includes(node) && role.split('+').includes(LEADER),
+  );
+  return change === undefined ? null : Math.round(change.atMs - from);
+}
