@@ -40,8 +40,6 @@ test.each([
   ['orchestrator/backends/processes/network/proxies', undefined],
   ['services/counter/node', undefined],
   ['services/kv/core/raft/random', undefined],
-  ['orchestrator/search/valid_trials', undefined],
-  ['orchestrator/search/generator', undefined],
   ['services/avalanche/model/modes', undefined],
   ['benchmarks/gate/resample', undefined],
   ['simulator/kv/seeds', undefined],

@@ -1,11 +1,10 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from '@jest/globals';
+import { describe, expect, test } from '@jest/globals';
 import { temporaryFolder } from '../../basics/testing/folders.ts';
 import type { FaultKind } from '../model/fault_kinds.ts';
 import type { Objection } from '../model/trial.ts';
 import type { Design } from './design.ts';
-import { defaultJobs } from './jobs/pool.ts';
 import { type Behaviour, fakeManifest, fakeSearch, LOST } from './testing/fake_search.ts';
 
 const parent = temporaryFolder();
@@ -43,6 +42,7 @@ test('a fault of the disk that never strikes is a blind spot only if it was name
       hasStruck: kind !== 'power_failure',
       nodes: [],
       roles: [],
+      writesBefore: 10,
     }));
     return {
       injections,
@@ -70,7 +70,7 @@ test('a known loss does not hide another, and each is shrunk to its own cause', 
   expect(readdirSync(join(base, 'runs'))).toEqual([]);
 });
 
-test('the fault of a known finding is drawn less often', async () => {
+test('the fault of a known finding is tried less often', async () => {
   const options = { restrictions, keepsGoing: true, searchMs: 3_000_000, shrinkMs: 0 };
   const share = async (behaviour: Behaviour) => {
     const { designs } = await fakeSearch(parent, behaviour, options);
@@ -89,19 +89,38 @@ test('each objection of a trial counts for its own kind', async () => {
   ]);
 });
 
-test('of trials side by side, the first that objects ends the others', async () => {
-  const behaviour: Behaviour = (_, __, number) => number > 1 && { objections: [LOST] };
-  const { result, designs, base } = await fakeSearch(parent, behaviour, { jobs: 3, shrinkMs: 0 });
-  expect(designs).toHaveLength(4);
-  expect(result).toMatchObject({ jobs: 3, trials: 2, findings: [{ trial: 2, count: 1 }] });
-  expect(readdirSync(join(base, 'runs'))).toEqual([]);
-});
+describe('of trials side by side', () => {
+  const options = { jobs: 3, shrinkMs: 0, searchMs: 100_000 };
+  const STUCK: Objection = { checker: 'convergence', alert: 'ReplicasDiverged', text: 'node 2 stays behind' };
+  const once =
+    (objection: Objection): Behaviour =>
+    (_, __, number) =>
+      number === 2 && { objections: [objection] };
 
-test.each([
-  [2, 64, 1],
-  [8, 64, 2],
-  [64, 6, 3],
-  [64, 64, 8],
-])('%d cores and %d GiB give %d jobs', (cores, gibibytes, jobs) => {
-  expect(defaultJobs(fakeManifest(), cores, gibibytes * 2 ** 30)).toBe(jobs);
+  test('the first that objects ends the others, and is repeated alone', async () => {
+    const behaviour: Behaviour = (_, __, number) => number > 1 && { objections: [LOST] };
+    const { result, designs, base } = await fakeSearch(parent, behaviour, options);
+    expect(designs.slice(4)).toEqual([designs[1]]);
+    expect(result).toMatchObject({ jobs: 3, trials: 2, findings: [{ trial: 2, count: 1, hasRepeated: true }] });
+    expect(readdirSync(join(base, 'runs'))).toEqual([]);
+  });
+
+  test('a timeout that does not repeat alone is neither a finding nor a pass', async () => {
+    const { result, base } = await fakeSearch(parent, once(STUCK), options);
+    expect(result).toMatchObject({ exitCode: 3, findings: [], reason: expect.stringContaining('only beside other') });
+    expect(result.trials).toBeGreaterThan(5);
+    expect(existsSync(join(result.unjudged[0]!.directory!, 'history'))).toBe(true);
+    expect(readdirSync(join(base, 'runs'))).toEqual([]);
+  });
+
+  test('a lost write is a finding even if it does not repeat', async () => {
+    const { result } = await fakeSearch(parent, once(LOST), options);
+    expect(result).toMatchObject({ exitCode: 1, finding: { hasRepeated: false, reproduces: { trials: 2 } } });
+  });
+
+  test('fewer run if clusters do not start beside each other', async () => {
+    const taken = { problem: 'the port is taken', operations: 0, judged: [] };
+    const { result } = await fakeSearch(parent, (_, __, number) => [3, 4].includes(number) && taken, options);
+    expect(result).toMatchObject({ exitCode: 0, unjudged: [], experiments: { missed: [] } });
+  });
 });

@@ -1,29 +1,30 @@
 import { expect, test } from '@jest/globals';
 import { temporaryFolder } from '../../basics/testing/folders.ts';
 import type { TrialResult } from '../model/trial.ts';
-import type { Design } from './design.ts';
 import { outcomeText } from './outcome.ts';
 import { type Behaviour, fakeSearch } from './testing/fake_search.ts';
 
 const parent = temporaryFolder();
 
 test('the end of a trial names only what struck', () => {
-  const faults = ['a', 'b', 'c', 'd'].map((name) => ({
-    name,
-    kind: 'kill',
-    settings: name < 'c' ? { before_call: 'rename' } : {},
-  }));
-  const injections = faults.map(({ name }) => ({ name, kind: 'kill', hasStruck: name !== 'a' }));
-  const result = { objections: [], judged: ['durability'], operations: 9, faults: { kill: 3 }, injections };
-  expect(outcomeText(result as unknown as TrialResult, { faults } as unknown as Design)).toBe(
-    'ok: 9 operations, 3 faults: 2 kill, 1 at a crash point; 1 did not strike',
+  const injections = [true, true, true, false].map((hasStruck) => ({ hasStruck }));
+  const result = { objections: [], judged: ['durability'], operations: 9, faults: { pause: 1, kill: 2 }, injections };
+  expect(outcomeText(result as unknown as TrialResult)).toBe(
+    'ok: 9 operations, 3 faults: 2 kill, 1 pause; 1 did not strike',
   );
 });
 
 test('a kind that is planned often and never strikes is a blind spot', async () => {
   const behaviour: Behaviour = ({ faults }) => ({
     faults: { kill: faults.filter(({ kind }) => kind === 'kill').length },
-    injections: faults.map(({ name, kind }) => ({ name, kind, hasStruck: kind === 'kill', nodes: [], roles: [] })),
+    injections: faults.map(({ name, kind }) => ({
+      name,
+      kind,
+      hasStruck: kind === 'kill',
+      nodes: [],
+      roles: [],
+      writesBefore: 1,
+    })),
     loadSeconds: 1,
   });
   const { result } = await fakeSearch(parent, behaviour, { restrictions: { faults: ['kill', 'pause'] } });

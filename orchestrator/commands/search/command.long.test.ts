@@ -1,16 +1,23 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
+import { Prng } from '../../../basics/prng.ts';
 import { temporaryFolder } from '../../../basics/testing/folders.ts';
 import { Systems } from '../../inputs/manifest/systems.ts';
 import { scenarioLoader } from '../../inputs/project.ts';
 import { ScenarioCatalogue } from '../../inputs/scenario/catalogue.ts';
 import { TRIAL_FAULTS } from '../../model/fault_kinds.ts';
 import { Capabilities } from '../../search/capabilities.ts';
-import { scenarioText } from '../../search/design.ts';
-import { Generator } from '../../search/generator.ts';
+import { type Design, scenarioText } from '../../search/design.ts';
+import { pointsIn, replayDesign, replaysOf } from '../../search/list/crash_points.ts';
+import { designOf } from '../../search/list/experiment.ts';
+import { listExperiments } from '../../search/list/experiments.ts';
+import { boardOf, CRASHES, CUTS } from '../../search/list/moves.ts';
+import { drawRace } from '../../search/list/races.ts';
 import { scriptLoads } from '../../search/script_loads.ts';
-import { learntCapabilities, METHODS } from '../../search/testing/fake_search.ts';
+import type { Space } from '../../search/space.ts';
+import { doubled, stepsFrom } from '../../search/steps.ts';
+import { cleanResult, learntCapabilities, METHODS } from '../../search/testing/fake_search.ts';
 import { commandLine, root } from '../testing/command_line.ts';
 
 const folder = temporaryFolder();
@@ -39,6 +46,8 @@ describe('a search is refused', () => {
     [['--system', 'kv', '--minutes', '0'], /Expected a number above 0/],
     [['--system', 'kv', '--minutes', 'ten'], /Expected a number above 0/],
     [['--system', 'kv', '--shrink-minutes', '-1'], /Expected a number from 0/],
+    [['--system', 'kv', '--shard', '0/8'], /from 1\/8 to 8\/8/],
+    [['--system', 'kv', '--shard', '3/2'], /Expected a part and the number of parts/],
     [['--system', 'kv', '--faults', 'kil'], /did you mean "kill"/],
     [['--system', 'kv', '--faults', 'silence'], /Expected some of kill/],
     [['--system', 'kv', '--workloads', 'set'], /--workloads needs `connect`/],
@@ -63,15 +72,47 @@ describe('a search is refused', () => {
   });
 });
 
-describe('what the generator draws passes the checks of scenarios', () => {
-  async function check(systems: Systems, system: string, capabilities: Capabilities, count: number): Promise<void> {
+describe('the trials of a search pass the checks of scenarios', () => {
+  /** Takes all single faults, and a sample of the rest with their replays, their repeats and their smaller forms. */
+  function designsOf(space: Space): Design[] {
+    const random = new Prng(1);
+    const list = listExperiments(space, true);
+    const some = Array.from({ length: 150 }, () => random.pick(list));
+    const replays = some.slice(0, 40).flatMap((experiment) => {
+      const board = boardOf(space, experiment.setup, true);
+      const design = designOf(experiment, 4000);
+      const result = cleanResult(design);
+      const times = [0, ...result.injections!.flatMap(({ atMs, healedAtMs }) => [atMs!, healedAtMs!])];
+      const nodeCalls = times.map(
+        (fromMs) => ({ call: 'fsync', file: `${fromMs}`, count: 1, node: random.integer(0, 3), fromMs }) as const,
+      );
+      return pointsIn(experiment, design, { ...result, nodeCalls }, board).flatMap((point) => {
+        const all = replaysOf(point, experiment, board);
+        return all.length === 0 ? [] : replayDesign(random.pick(all), 4000, false);
+      });
+    });
+    const listed = [...list.filter(({ stage }) => stage === 'singles'), ...some].map((each) => designOf(each, 4000));
+    const races = [0, 1, 2, 3].map((number) => drawRace(space, [...CRASHES, ...CUTS], number, random));
+    const found = [...listed.slice(-8), ...replays.slice(0, 4), races[3]!];
+    const smaller = found.flatMap((design) => stepsFrom(design, space, { firstAtMs: 9000 }).map((step) => step.design));
+    return [...listed, ...replays, ...races, ...found.map(doubled), ...smaller];
+  }
+
+  async function check(systems: Systems, system: string, capabilities: Capabilities): Promise<void> {
     const loader = scenarioLoader(root, systems);
-    const generator = new Generator(1);
-    const file = join(folder, 'drawn.yaml');
-    for (let drawn = 0; drawn < count; drawn += 1) {
-      writeFileSync(file, scenarioText(generator.next(capabilities.space())!, { id: 'drawn', title: 'Drawn', system }));
-      expect((await loader.load(file, { ci: false, timeScale: 1 })).warnings).toEqual([]);
+    const file = join(folder, 'trial.yaml');
+    const problems: string[] = [];
+    for (const design of designsOf(capabilities.space())) {
+      const text = scenarioText(design, { id: 'trial', title: 'A trial', system });
+      writeFileSync(file, text);
+      const loading = loader.load(file, { ci: false, timeScale: 1 });
+      const messages = await loading.then(
+        ({ warnings }) => warnings.map(String),
+        (error: Error) => [error.message],
+      );
+      problems.push(...messages.map((message) => `${message}\n${text}`));
     }
+    expect(problems).toEqual([]);
   }
 
   test.each(['kv', 'counter', 'graph', 'avalanche'])('for %s', async (system) => {
@@ -79,17 +120,18 @@ describe('what the generator draws passes the checks of scenarios', () => {
     const scripts = scriptLoads(new ScenarioCatalogue(root), root, system);
     expect(scripts[0]!.script).toMatch(/storm|steady|transactions/);
     expect(scripts.map(({ script }) => script).join()).not.toMatch(/careless/);
-    await check(systems, system, new Capabilities(await systems.manifest(system), {}, scripts), 20);
+    await check(systems, system, new Capabilities(await systems.manifest(system), {}, scripts));
   });
 
   test('for a system with every method, under every fault', async () => {
     const fields = `${CONNECTS} parameters: { sync: 'on', release: '1.10' }, claims: { isolation: 'serializable' },
-      search: { faults: ${JSON.stringify(TRIAL_FAULTS)} }`;
+      membership: { isMember: async () => true, join: async () => {}, leave: async () => {} },
+      search: { faults: ${JSON.stringify(TRIAL_FAULTS)}, upgrades: [{ from: { release: '1.9' }, reversible: true }] }`;
     const systems = await Systems.file(manifestWith('rich', fields), folder);
     const methods = {
       ...METHODS,
       calls: [...METHODS.calls, 'transaction', 'append', 'readLog', 'take', 'openAccount', 'transfer', 'readBalances'],
     };
-    await check(systems, 'rich', learntCapabilities(await systems.manifest('rich'), {}, methods), 80);
+    await check(systems, 'rich', learntCapabilities(await systems.manifest('rich'), {}, methods));
   });
 });

@@ -8,12 +8,12 @@ import { withConnection } from '../../inputs/manifest/connected.ts';
 import type { ConnectionMethods } from '../../model/bridge.ts';
 import type { Objection, TrialResult } from '../../model/trial.ts';
 import { Capabilities, type Restrictions } from '../capabilities.ts';
-import type { TrialRunner } from '../context.ts';
-import type { Design } from '../design.ts';
+import type { SearchContext, TrialRunner } from '../context.ts';
+import { type Design, shortestMs } from '../design.ts';
 import { SearchFolder } from '../folder.ts';
 import { type Budgets, search } from '../search.ts';
 
-const OVERHEAD_MS = 5000;
+const OVERHEAD_MS = 2000;
 
 export const METHODS: ConnectionMethods = {
   calls: ['write', 'read', 'readAll', 'compareAndSet', 'writes.batch', 'reads.scan'],
@@ -51,21 +51,31 @@ export function learntCapabilities(
   return capabilities;
 }
 
-function cleanResult(design: Design, directory: string): TrialResult {
+/** Node 0 leads, and node 1 takes over a second after it is struck. Each fault strikes. */
+export function cleanResult(design: Design, directory = ''): TrialResult {
+  const injections = design.faults.map(({ name, kind, target, atMs, lastsMs }) => ({
+    ...{ name, kind, atMs, healedAtMs: atMs + lastsMs, hasStruck: true, writesBefore: 10, roles: [] },
+    nodes: target === 'all' ? [0, 1, 2] : [target === 'leader' ? 0 : 2],
+  }));
+  const elections = injections
+    .filter(({ nodes }) => nodes[0] === 0)
+    .map(({ atMs }) => ({ atMs: atMs + 1000, node: 1 }));
   return {
     objections: [],
     judged: ['durability'],
     undecided: {},
     operations: 1000,
     faults: Object.fromEntries(design.faults.map(({ kind }) => [kind, 2])),
+    injections,
+    roleChanges: [{ atMs: 0, node: 0 }, ...elections].map((change) => ({ ...change, role: 'leader' })),
     methods: METHODS,
     hasLeader: true,
-    seconds: (design.durationMs + OVERHEAD_MS) / 1000,
+    seconds: ((design.endsEarly ? shortestMs(design.faults) : design.durationMs) + OVERHEAD_MS) / 1000,
     directory,
   };
 }
 
-export interface FakeOptions extends Partial<Budgets> {
+export interface FakeOptions extends Partial<Budgets>, Pick<SearchContext, 'shard' | 'earlier' | 'strategy'> {
   readonly seed?: number;
   readonly jobs?: number;
   readonly manifest?: SystemManifest;
@@ -81,11 +91,12 @@ export type Behaviour = (design: Design, random: Prng, number: number) => Partia
 /** @param parent the folder in which `runs/` and `search/` are made, in a new folder */
 export async function fakeSearch(parent: string, behaviour: Behaviour, options: FakeOptions = {}) {
   const { seed = 1, searchMs = 600_000, shrinkMs = 600_000, signal = new AbortController().signal } = options;
+  const { shard, earlier, strategy } = options;
   const base = mkdtempSync(join(parent, 'search-'));
   const designs: Design[] = [];
   let now = 0;
   const runner: TrialRunner = {
-    jobs: options.jobs ?? 1,
+    hasRoom: (running) => running < (options.jobs ?? 1),
     now: () => now,
     async trial(design, trialSeed) {
       const changes = behaviour(design, new Prng(trialSeed), designs.push(design));
@@ -93,14 +104,19 @@ export async function fakeSearch(parent: string, behaviour: Behaviour, options: 
       const directory = join(base, 'runs', String(designs.length));
       mkdirSync(directory, { recursive: true });
       writeFileSync(join(directory, 'history'), '');
-      now += design.durationMs + OVERHEAD_MS;
-      return { ...cleanResult(design, directory), ...changes };
+      const result = { ...cleanResult(design, directory), ...changes };
+      now += 1000 * result.seconds;
+      return result;
     },
     report: async () => ((options.shows?.() ?? true) ? join(base, 'report.html') : undefined),
   };
   const context = {
     system: 'fake',
+    subject: 'fake',
     seed,
+    shard,
+    earlier,
+    strategy,
     runner,
     capabilities: new Capabilities(options.manifest ?? fakeManifest(), options.restrictions ?? {}, []),
     folder: new SearchFolder(join(base, 'search')),

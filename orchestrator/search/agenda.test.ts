@@ -1,0 +1,130 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from '@jest/globals';
+import { temporaryFolder } from '../../basics/testing/folders.ts';
+import type { FaultKind } from '../model/fault_kinds.ts';
+import type { Design } from './design.ts';
+import { lastCoverage } from './saved_coverage.ts';
+import { type Behaviour, cleanResult, type FakeOptions, fakeSearch } from './testing/fake_search.ts';
+
+const parent = temporaryFolder();
+
+const narrowed = (...faults: FaultKind[]) => ({ faults, nodes: 3, workloads: ['set'] });
+const run = (behaviour: Behaviour = () => false, options: FakeOptions = {}) =>
+  fakeSearch(parent, behaviour, { restrictions: narrowed('kill', 'pause'), searchMs: 400_000, ...options });
+const listed = (designs: readonly Design[]) => designs.filter(({ endsEarly }) => endsEarly);
+const keyOf = ({ faults, load }: Design) => JSON.stringify([faults.map(({ lastsMs, ...fault }) => fault), load]);
+const atCalls = (designs: readonly Design[]) =>
+  designs.filter(({ faults }) => faults.some(({ name }) => name === 'at-the-call'));
+
+test('single faults come before pairs, and pairs before triples', async () => {
+  const counts = listed((await run()).designs).map(({ faults }) => faults.length);
+  expect(counts.slice(0, 5)).toEqual([1, 1, 1, 1, 1]);
+  expect(counts.indexOf(3)).toBeGreaterThan(counts.indexOf(2) + 5);
+});
+
+test('the first fault measures the election, and the others outlast it', async () => {
+  const slow: Behaviour = () => ({ roleChanges: [{ atMs: 6500, node: 1, role: 'leader' }] });
+  const pauses = listed((await run(slow)).designs).flatMap(({ faults }) => (faults.length === 1 ? faults : []));
+  const lengths = pauses.filter(({ kind, stays }) => kind === 'pause' && !stays).map(({ lastsMs }) => lastsMs);
+  expect([...new Set(lengths)]).toEqual([15_000, 11_000]);
+});
+
+test('a seed repeats a search', async () => {
+  const [first, again, other] = await Promise.all([1, 1, 2].map((seed) => run(undefined, { seed })));
+  expect(again!.designs).toEqual(first!.designs);
+  expect(other!.designs).not.toEqual(first!.designs);
+});
+
+test.each<[string, Behaviour, RegExp]>([
+  [
+    'its fault did not strike',
+    (design) => changed(design, { hasStruck: false, whyNot: 'no leader' }),
+    /did not strike: no leader/,
+  ],
+  ['no write came before its fault', (design) => changed(design, { writesBefore: 0 }), /no write was acknowledged/],
+  ['a checker did not decide', () => ({ undecided: { reads: 'too large' } }), /reads had no result: too large/],
+])('an experiment is not covered if %s', async (_, behaviour, reason) => {
+  const isHit = ({ faults }: Design) =>
+    faults.length === 1 && faults[0]!.target === 'all' && faults[0]!.kind === 'kill';
+  const { result } = await run((design, ...rest) => isHit(design) && behaviour(design, ...rest), { searchMs: 700_000 });
+  const { stages, missed } = result.experiments;
+  expect(stages.singles.total - stages.singles.covered).toBe(1);
+  expect(missed[0]).toMatchObject({ experiment: expect.stringMatching(/^kill all;/), isGivenUp: true });
+  expect(missed[0]!.reason).toMatch(reason);
+});
+
+function changed(design: Design, change: object) {
+  return { injections: cleanResult(design).injections!.map((injection) => ({ ...injection, ...change })) };
+}
+
+describe('a call', () => {
+  const RENAME = { call: 'rename', file: 'journal.next', count: 1, node: 2 } as const;
+  const options = { restrictions: narrowed('kill', 'power_failure', 'partition'), searchMs: 600_000 };
+
+  test('that was seen once is struck before and after, by both crashes, at one node and at all', async () => {
+    const { designs, result } = await run(
+      (_, __, number) => number === 2 + 1 && { nodeCalls: [{ ...RENAME, fromMs: 0 }] },
+      options,
+    );
+    const strikes = atCalls(designs).map(
+      ({ faults: [fault] }) => `${fault!.kind} ${fault!.target} ${Object.keys(fault!.settings)[0]}`,
+    );
+    expect(strikes.slice(0, 2)).toEqual(['power_failure follower before_call', 'kill follower after_call']);
+    expect(new Set(strikes).size).toBe(8);
+    expect(result.crashPoints).toEqual({ known: 1, struck: 1, neverStruck: [] });
+  });
+
+  test('of a catch-up is struck after the same fault and load, on the node that returns', async () => {
+    const catchesUp: Behaviour = ({ faults: [fault, ...others], load }) =>
+      fault?.kind === 'partition' &&
+      fault.target === 'follower' &&
+      others.length === 0 &&
+      load.rate === 200 && { nodeCalls: [{ ...RENAME, fromMs: fault.atMs + fault.lastsMs }] };
+    expect(atCalls((await run(catchesUp, options)).designs)[0]).toMatchObject({
+      load: { rate: 200 },
+      faults: [
+        { kind: 'partition', target: 'follower', lastsMs: 4000 },
+        { target: 'same', follows: 'partition-1', waitMs: 3900, settings: { before_call: 'rename' } },
+      ],
+    });
+  });
+});
+
+test('a search that continues repeats nothing, and adds up', async () => {
+  const first = await run();
+  const second = await run(undefined, { earlier: lastCoverage(first.base, 'fake') });
+  const before = new Set(listed(first.designs).map(keyOf));
+  expect(listed(second.designs).filter((design) => before.has(keyOf(design)))).toEqual([]);
+  expect(second.result.experiments.stages.pairs.covered).toBeGreaterThan(first.result.experiments.stages.pairs.covered);
+  expect(second.result.experiments.secondsLeft).toBeGreaterThan(0);
+  expect(lastCoverage(first.base, 'another system')).toBeUndefined();
+});
+
+test('an experiment with a finding is tried again by the next search', async () => {
+  const objections = [{ checker: 'durability', alert: 'Lost', text: 'lost' }];
+  const behaviour: Behaviour = ({ faults }) => faults[0]?.target === 'all' && { objections };
+  const first = await run(behaviour, { shrinkMs: 0 });
+  const second = await run(behaviour, { shrinkMs: 0, earlier: lastCoverage(first.base, 'fake') });
+  expect(keyOf(second.designs.at(-1)!)).toBe(keyOf(first.designs.at(-1)!));
+});
+
+test('shards split the list', async () => {
+  const pairsOf = async (index: number, count: number) => {
+    const { result, base } = await run(undefined, { shard: { index, count }, searchMs: 150_000 });
+    const { covered } = JSON.parse(readFileSync(join(base, 'search/coverage.json'), 'utf8'));
+    return { total: result.experiments.stages.pairs.total, covered: covered as string[] };
+  };
+  const [whole, one, two] = [await pairsOf(1, 1), await pairsOf(1, 2), await pairsOf(2, 2)];
+  expect(one.total + two.total).toBe(whole.total);
+  // Both run the trials without a fault, and the one that measures the election.
+  expect(one.covered.filter((id) => two.covered.includes(id)).length).toBeLessThanOrEqual(5);
+});
+
+test('the random strategy only kills and cuts off nodes', async () => {
+  const { designs } = await run(undefined, { restrictions: {}, strategy: 'random' });
+  expect(new Set(designs.flatMap(({ faults }) => faults.map(({ kind }) => kind)))).toEqual(
+    new Set(['kill', 'partition']),
+  );
+  expect(listed(designs)).toEqual([]);
+});
