@@ -127,7 +127,8 @@ export class Agenda {
     if (reason !== undefined) this.#misses.set(id, { tries: (this.#misses.get(id)?.tries ?? 0) + 1, reason });
     else (result.objections.length > 0 ? this.#failed : this.#covered).add(id);
     if (isProbe && (!this.#isOpen(experiment) || electionIn(result) !== null)) this.#electionMs = electionIn(result);
-    if (reason !== undefined || 'point' in experiment) return;
+    // The probe lasts longer than its replay would.
+    if (reason !== undefined || isProbe || 'point' in experiment) return;
     const board = boardOf(this.#context.capabilities.space(), setup, false);
     for (const point of pointsIn(experiment, design, result, board)) {
       if (!isBetter(point, this.#points.get(pointName(point)))) continue;
@@ -257,13 +258,18 @@ export class Agenda {
    */
   #replays(list: ReadonlyMap<string, Experiment>): Replay[] {
     const space = this.#context.capabilities.space();
-    return [...this.#points.values()]
-      .sort((a, b) => a.count - b.count)
-      .flatMap((point) => {
-        const source = list.get(point.source);
-        return source === undefined ? [] : replaysOf(point, source, boardOf(space, source.setup, false));
-      })
-      .map((replay) => (this.#isOwn(replay) ? replay : { ...replay, rank: Number.MAX_SAFE_INTEGER }));
+    const points = [...this.#points.values()].sort((a, b) => a.count - b.count);
+    // A recovery may sync a hundred files, one like the other.
+    const alike = groupBy(points, ({ call, file, situation }) => `${call} ${situation} ${file.split('/')[0]}`);
+    const delays = new Map([...alike.values()].flatMap((some) => some.map((point, place) => [point, place >> 2])));
+    return points.flatMap((point) => {
+      const source = list.get(point.source);
+      const replays = source === undefined ? [] : replaysOf(point, source, boardOf(space, source.setup, false));
+      return replays.map((replay) => ({
+        ...replay,
+        rank: this.#isOwn(replay) ? replay.rank + delays.get(point)! : Number.MAX_SAFE_INTEGER,
+      }));
+    });
   }
 
   /** A hash splits the list, so that shards agree even if their machines allow different faults. */

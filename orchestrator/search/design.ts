@@ -114,14 +114,11 @@ export function scenarioText(design: Design, { comment = [], ...heading }: Headi
 
 function loadSource({ load, durationMs, endsEarly }: Design): object {
   const { workload, script, clients, rate, keys, valueBytes, mix, sendTo, deadline, via } = load;
-  const isCounted = script !== undefined && clients !== undefined && rate !== undefined;
-  const pace = isCounted
-    ? { profile: 'count', count: Math.ceil((rate * durationMs) / 1000), concurrency: clients }
-    : { concurrency: clients, rate: rate && `${rate}/s` };
   return {
     workload,
     script,
-    ...pace,
+    concurrency: clients,
+    rate: rate && `${rate}/s`,
     duration: timeText(durationMs),
     ends_early: endsEarly,
     keys,

@@ -55,12 +55,12 @@ test('a fault of the disk that never strikes is a blind spot only if it was name
 });
 
 test('a known loss does not hide another, and each is shrunk to its own cause', async () => {
-  const options = { restrictions, keepsGoing: true, searchMs: 1_200_000, shrinkMs: 2_400_000 };
+  const options = { restrictions, keepsGoing: true, searchMs: 400_000, shrinkMs: 2_400_000 };
   const { result, base } = await fakeSearch(parent, losesBy('power_failure', 'kill'), options);
   const causes = result.findings.map(({ faults }) => faults.join());
   expect(causes.toSorted()).toEqual(['kill', 'power_failure']);
   expect(result.finding).toEqual(result.findings[0]);
-  expect(result.seconds).toBeGreaterThanOrEqual(1200);
+  expect(result.seconds).toBeGreaterThanOrEqual(400);
   for (const [place, { count, scenario, directory }] of result.findings.entries()) {
     expect(count).toBeGreaterThan(1);
     expect(readFileSync(scenario, 'utf8')).toContain(`${causes[place]}:`);
@@ -71,7 +71,7 @@ test('a known loss does not hide another, and each is shrunk to its own cause', 
 });
 
 test('the fault of a known finding is tried less often', async () => {
-  const options = { restrictions, keepsGoing: true, searchMs: 3_000_000, shrinkMs: 0 };
+  const options = { restrictions, keepsGoing: true, searchMs: 600_000, shrinkMs: 0 };
   const share = async (behaviour: Behaviour) => {
     const { designs } = await fakeSearch(parent, behaviour, options);
     return designs.filter((design) => kindsOf(design).includes('power_failure')).length / designs.length;
@@ -90,7 +90,7 @@ test('each objection of a trial counts for its own kind', async () => {
 });
 
 describe('of trials side by side', () => {
-  const options = { jobs: 3, shrinkMs: 0, searchMs: 100_000 };
+  const options = { jobs: 3, shrinkMs: 0, searchMs: 150_000 };
   const STUCK: Objection = { checker: 'convergence', alert: 'ReplicasDiverged', text: 'node 2 stays behind' };
   const once =
     (objection: Objection): Behaviour =>

@@ -30,11 +30,11 @@ function sourceIn(file: string): Partial<LoadSource> {
 }
 
 function toLoad(source: Partial<LoadSource>): Load | undefined {
-  const { script, history, of_peak, profile, rate, count, duration, concurrency = 10, deadline, via } = source;
+  const { script, history, of_peak, profile, rate, count, duration, deadline, via } = source;
   if (typeof script !== 'string' || history === false || of_peak !== undefined) return undefined;
   const shared = { script, deadline, via };
   if (profile !== 'count') return { ...shared, rate: rate === undefined ? undefined : parseRate(String(rate)) };
   const durationMs = parseDuration(String(duration));
   if (count === undefined || !durationMs) return undefined;
-  return { ...shared, rate: Math.ceil((1000 * count) / durationMs), clients: concurrency };
+  return { ...shared, rate: Math.ceil((1000 * count) / durationMs) };
 }

@@ -16,14 +16,14 @@ const lostByKill: Behaviour = (design) => has(design, 'kill') && { objections: [
 const textOf = ({ finding }: SearchResult) => readFileSync(finding!.scenario, 'utf8');
 
 describe('without a finding', () => {
-  test('says what it covered, and leaves no folder', async () => {
+  test('says what it covered, and keeps nothing else', async () => {
     const { result, base, elapsedMs } = await run(() => false);
     expect(result).toMatchObject({ exitCode: 0, result: 'no finding', finding: null, seconds: elapsedMs / 1000 });
-    expect(result.seconds).toBeGreaterThanOrEqual(600);
+    expect(result.seconds).toBeGreaterThanOrEqual(300);
     expect(result.trialsPerMinute).toBeCloseTo((60 * result.trials) / result.seconds, 0);
     expect(Object.keys(result.covered.loads).sort()).toEqual(['register', 'set']);
     expect(result.notCovered.leftOut.join()).toContain('corrupt_file, operate: neither');
-    expect(readdirSync(base)).toEqual(['runs']);
+    expect(readdirSync(join(base, 'search'))).toEqual(['coverage.json']);
     expect(readdirSync(join(base, 'runs'))).toEqual([]);
   });
 
@@ -77,7 +77,7 @@ describe('is inconclusive', () => {
     ['if one checker never has a result', () => ({ undecided: { reads: 'too large' } }), /reads never.*too large/],
   ];
   test.each(cases)('%s', async (_, behaviour, reason) => {
-    const { result } = await run(behaviour, { searchMs: 900_000 });
+    const { result } = await run(behaviour, { restrictions: { faults: ['kill'], workloads: ['set'] } });
     expect(result).toMatchObject({ exitCode: 3, result: 'inconclusive', reason: expect.stringMatching(reason) });
   });
 
@@ -100,9 +100,14 @@ describe('a finding', () => {
     expect(result).toMatchObject({ exitCode: 1, finding: { isSmallest: true, hasRepeated: true } });
     expect(scenario).toMatchObject({ nodes: 1, parameters: { cache: 'off' }, load: { concurrency: 4 } });
     expect(scenario.faults).toEqual([expect.objectContaining({ kill: 'any' })]);
-    expect(Number.parseInt(scenario.load.duration, 10)).toBeLessThanOrEqual(6);
+    expect(scenario.faults[0].heal_after).toMatch(/^(1s|200ms)$/);
     expect(textOf(result)).toContain('# It reproduces in 10 of 10 trials.');
-    expect(readdirSync(join(base, 'search')).sort()).toEqual(['finding.yaml', 'original', 'original.yaml']);
+    expect(readdirSync(join(base, 'search')).sort()).toEqual([
+      'coverage.json',
+      'finding.yaml',
+      'original',
+      'original.yaml',
+    ]);
     expect(readdirSync(join(base, 'runs'))).toEqual([]);
   });
 

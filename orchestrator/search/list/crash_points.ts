@@ -104,6 +104,7 @@ function placeOf({ node, fromMs }: NodeCallCount, { faults }: Design, result: Tr
   const recovery = own.every(isHealed) && own.toSorted((a, b) => a.healedAtMs! - b.healedAtMs!).at(-1);
   const cause = recovery || steps.at(-1)!;
   const { kind, target, lastsMs } = cause.fault;
+  if (own.some(({ fault }) => fault.stays)) return undefined;
   if (isChange(kind) || kind === 'io_error' || typeof target !== 'string') return undefined;
   const step = { place: cause.place, isHealed: lastsMs > 0 && isHealed(cause) };
   const isAlone = cause.nodes?.length === 1;

@@ -1,5 +1,5 @@
 /** An experiment is a few faults under one setup. This file names it, and gives it the times of a system. */
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { FAULTS } from '../../model/fault_kinds.ts';
 import { type Design, type Fault, wholeSeconds } from '../design.ts';
 import type { Move } from './moves.ts';
@@ -57,7 +57,7 @@ function valueText(value: unknown): string {
 }
 
 export function idOf(parts: readonly unknown[]): string {
-  return createHash('sha256').update(JSON.stringify(parts)).digest('hex').slice(0, 12);
+  return hash('sha256', JSON.stringify(parts)).slice(0, 12);
 }
 
 /** Returns how long a fault lasts, so that the others notice it, elect a leader and go on without the node. */

@@ -4,7 +4,18 @@ import { changesMembers } from '../../model/membership.ts';
 import { whyNotDuring } from '../../model/overlap.ts';
 import type { Space } from '../space.ts';
 import { type Experiment, experimentOf, type Step } from './experiment.ts';
-import { type Board, boardOf, CRASHES, CUTS, fits, MEMBERS_MIN, type Move, movesOf, staying } from './moves.ts';
+import {
+  type Board,
+  boardOf,
+  CRASHES,
+  CUTS,
+  fits,
+  isCommon,
+  MEMBERS_MIN,
+  type Move,
+  movesOf,
+  staying,
+} from './moves.ts';
 import { type Setup, setupsOf } from './setups.ts';
 
 /** A step that comes second or third, with what it adds to the rank of its experiment. */
@@ -19,7 +30,9 @@ export function listExperiments(space: Space, failsOver: boolean): Experiment[] 
     const board = boardOf(space, setup, failsOver);
     const moves = movesOf(board).filter((move) => move.from === undefined || hasLoad(space, setup, move));
     const singles = moves.map((move) =>
-      experimentOf(place === 0 ? 'singles' : 'variations', setup, [move], setup.rank + move.rank),
+      place === 0
+        ? experimentOf('singles', setup, [move], move.rank)
+        : experimentOf('variations', setup, [move], setup.rank + move.rank + Number(!isCommon(move.kind))),
     );
     const plain = experimentOf('plain', setup, [], setup.rank);
     // One node has few moves, and no peer that could repair what it has lost.
@@ -38,16 +51,21 @@ function combinations(moves: readonly Move[], setup: Setup, whole: Board, space:
   const rankOf = (steps: readonly Sequel[]) => {
     // Faults that overlap leave a node behind, which takes writes. Otherwise it matters what is left on the disks.
     const pace = steps.some(({ isDuring }) => isDuring) && whole.processes > 1 ? 'heavy' : 'light';
-    return steps.reduce((sum, { rank }) => sum + rank, pace === setup.pace ? 0 : OTHER_PACE_RANK);
+    const ofSetup = (pace === setup.pace ? 0 : OTHER_PACE_RANK) + Number(setup.nodes !== space.sizes[0]);
+    return steps.reduce((sum, step, place) => sum + step.rank + Number(addsLittle(step, steps[place + 1])), ofSetup);
   };
+  const usual = candidatesOf(whole);
   return moves.flatMap((first) => {
     // An earlier release may claim to survive less.
     const claimed = first.from && space.choices({ ...setup.parameters, ...first.from }).faults.map(({ kind }) => kind);
     const board = { ...whole, faults: whole.faults.filter(({ kind }) => claimed?.includes(kind) ?? true) };
+    const candidates = claimed ? candidatesOf(board) : usual;
+    const sequels = (before: readonly Step[]) =>
+      [...undoing(before.at(-1)!, board), ...candidates].filter((sequel) => mayFollow(before, sequel, board));
     const isBasic = first.rank === 0 && (first.kind === 'kill' || CUTS.includes(first.kind) || changesMembers(first));
-    return sequels([first], board).flatMap((second) => {
+    return sequels([first]).flatMap((second) => {
       const pair = [first, second];
-      const thirds = isBasic && second.rank <= 2 ? sequels(pair, board).filter(({ rank }) => rank <= 1) : [];
+      const thirds = isBasic && second.rank <= 2 ? sequels(pair).filter(({ rank }) => rank <= 1) : [];
       return [
         experimentOf('pairs', setup, pair, rankOf(pair)),
         ...thirds.map((third) => experimentOf('triples', setup, [...pair, third], rankOf([...pair, third]))),
@@ -56,11 +74,19 @@ function combinations(moves: readonly Move[], setup: Setup, whole: Board, space:
   });
 }
 
+/** A node that has just started has read its disk already, and a slow network leaves nothing there. */
+function addsLittle({ kind }: Step, next: Step | undefined): boolean {
+  const { family, restartsNode } = FAULTS[kind];
+  if (next === undefined) return false;
+  if (family === 'link' || family === 'network') return !CUTS.includes(kind);
+  return restartsNode === true && kind !== 'upgrade' && CRASHES.includes(next.kind) && !next.isDuring && !next.stays;
+}
+
 /**
  * Returns the steps that can follow. Most damage lies on a disk and shows only at the next start, so the first of them is a
  * crash of all nodes.
  */
-function sequels(before: readonly Step[], board: Board): Sequel[] {
+function candidatesOf(board: Board): Sequel[] {
   const { processes, hasLeader } = board;
   const has = (kind: FaultKind) => board.faults.some((choice) => choice.kind === kind);
   const step = (kind: FaultKind, target: string, rank: number): Sequel => ({ kind, target, settings: {}, rank });
@@ -79,11 +105,10 @@ function sequels(before: readonly Step[], board: Board): Sequel[] {
   );
   const timed = [...crashes, ...cuts, ...forGood];
   return [
-    ...undoing(before.at(-1)!, board),
     ...timed,
     ...timed.map((sequel): Sequel => ({ ...sequel, isDuring: true, rank: Math.max(1, sequel.rank) })),
     ...others,
-  ].filter((sequel) => mayFollow(before, sequel, board));
+  ];
 }
 
 /** Returns the step that takes back a change. */

@@ -48,16 +48,20 @@ export function boardOf(space: Space, { nodes, parameters }: Setup, failsOver: b
   return { ...space.choices(parameters), processes: nodes / hostNodes, nodesMax, upgrades, failsOver };
 }
 
+/** Every replicated system is built to survive these, and most bugs need one. */
+export function isCommon(kind: FaultKind): boolean {
+  return CRASHES.includes(kind) || CUTS.includes(kind);
+}
+
 export function isChange(kind: FaultKind): boolean {
   return kind === 'upgrade' || changesMembers({ kind });
 }
 
 /** Returns all moves by rank. Within a rank, crashes and cuts come first, and the leader before the others. */
 export function movesOf(board: Board): Move[] {
-  const isCommon = ({ kind }: FaultChoice) => Number([...CRASHES, ...CUTS].includes(kind));
   return board.faults
     .filter(({ kind }) => board.hasCrashPoints || kind !== 'io_error')
-    .toSorted((a, b) => isCommon(b) - isCommon(a))
+    .toSorted((a, b) => Number(isCommon(b.kind)) - Number(isCommon(a.kind)))
     .flatMap((choice) => movesOfKind(choice, board))
     .filter((move) => fits(move, board.processes, board))
     .sort((a, b) => a.rank - b.rank);
@@ -110,8 +114,8 @@ function manyTargets({ kind, takesServers }: FaultChoice, board: Board): Fault['
 }
 
 /** Returns the targets of which one node may stay away for good. */
-export function staying({ processes, failsOver }: Board): string[] {
-  return failsOver && processes >= MEMBERS_MIN ? ['leader', 'follower'] : [];
+export function staying({ processes, hasLeader, failsOver }: Board): string[] {
+  return hasLeader && failsOver && processes >= MEMBERS_MIN ? ['leader', 'follower'] : [];
 }
 
 function upgrades({ upgrades, processes, hasLeader }: Board): Move[] {

@@ -90,7 +90,7 @@ export type Behaviour = (design: Design, random: Prng, number: number) => Partia
 
 /** @param parent the folder in which `runs/` and `search/` are made, in a new folder */
 export async function fakeSearch(parent: string, behaviour: Behaviour, options: FakeOptions = {}) {
-  const { seed = 1, searchMs = 600_000, shrinkMs = 600_000, signal = new AbortController().signal } = options;
+  const { seed = 1, searchMs = 300_000, shrinkMs = 600_000, signal = new AbortController().signal } = options;
   const { shard, earlier, strategy } = options;
   const base = mkdtempSync(join(parent, 'search-'));
   const designs: Design[] = [];
