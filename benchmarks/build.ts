@@ -8,12 +8,8 @@ import { existsSync, readdirSync } from 'node:fs';
 import { copyFile, mkdir, readFile, rename, rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { promisify } from 'node:util';
-import { needOfModule } from '../tools/go_compiler.ts';
-import { findOnPath } from '../tools/locate.ts';
-import { obtainGo } from '../tools/obtain.ts';
 import { cacheDirectory } from '../tools/places.mjs';
 import { Unobtainable } from '../tools/programs/types.ts';
-import { thisMachine } from '../tools/surroundings.ts';
 
 interface Compiler {
   readonly path: string;
@@ -56,7 +52,11 @@ export function buildCargoProject(name: string, binary: string): Promise<string 
   });
 }
 
-function goFor(project: string): Promise<Compiler | undefined> {
+// The search for compilers is imported late: the bridge of each trial loads a manifest whose program is built already.
+
+async function goFor(project: string): Promise<Compiler | undefined> {
+  const { needOfModule } = await import('../tools/go_compiler.ts');
+  const { obtainGo } = await import('../tools/obtain.ts');
   return obtainGo(needOfModule(project)).catch((error: unknown) => {
     if (error instanceof Unobtainable) return undefined;
     throw error;
@@ -64,6 +64,8 @@ function goFor(project: string): Promise<Compiler | undefined> {
 }
 
 async function findCargo(): Promise<Compiler | undefined> {
+  const { findOnPath } = await import('../tools/locate.ts');
+  const { thisMachine } = await import('../tools/surroundings.ts');
   const path = await findOnPath('cargo', thisMachine());
   return path === undefined ? undefined : { path };
 }

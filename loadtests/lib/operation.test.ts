@@ -124,6 +124,23 @@ describe('Operations', () => {
   });
 });
 
+test('a patient client asks each node as soon as any other, and then less often', () => {
+  const timesOf = (isPatient: boolean) => {
+    const times: number[] = [];
+    const { operations, send } = harness(
+      (_, time) => {
+        times.push(time);
+        return UNAVAILABLE;
+      },
+      { nodes: 3, isPatient },
+    );
+    operations.run(send);
+    return times;
+  };
+  expect(timesOf(true).slice(0, 3)).toEqual(timesOf(false).slice(0, 3));
+  expect(timesOf(true).length).toBeLessThan(timesOf(false).length / 2);
+});
+
 test('the wait doubles from 25 ms to 400 ms, with jitter over its upper half', () => {
   const least = [1, 2, 3, 4, 5, 6].map((attempt) => backoffSeconds(attempt, { float: () => 0 }));
   expect(least).toEqual([0.0125, 0.025, 0.05, 0.1, 0.2, 0.2]);

@@ -100,6 +100,8 @@ export interface OperationOptions {
   readonly random: { float(): number; below(limit: number): number };
   /** Told of every attempt, for the metrics. */
   readonly onAttempt: (node: number, outcome: AttemptOutcome, error?: string) => void;
+  /** Whether the waits between attempts grow faster and longer, which saves CPU in an outage. */
+  readonly isPatient?: boolean | undefined;
   /** With it, `now` has to count from the epoch. */
   readonly tracer?: Tracer;
 }
@@ -107,6 +109,8 @@ export interface OperationOptions {
 /** First wait between two attempts; doubles up to the maximum, each with jitter over its upper half. */
 const BACKOFF_SECONDS_MIN = 0.025;
 const BACKOFF_SECONDS_MAX = 0.4;
+/** A patient client waits so many times longer once it has made an attempt for each node. */
+const PATIENT_FACTOR = 4;
 /** With less than this left an attempt cannot succeed, and would only be counted as a time-out of the node. */
 const ATTEMPT_SECONDS_MIN = 0.02;
 
@@ -144,6 +148,7 @@ export class Operations {
    */
   runAt<R extends Reply>(choose: (last?: number) => number, send: (attempt: Attempt) => R): OperationResult<R> {
     const { deadlineSeconds, attemptTimeoutSeconds, now, sleep, random, onAttempt, tracer } = this.#options;
+    const { isPatient, nodes } = this.#options;
     let node = this.#member(choose());
     const start = now();
     let uncertain = false;
@@ -159,7 +164,7 @@ export class Operations {
 
       const seconds = now() - start;
       const ok = outcome === 'ok' && seconds <= deadlineSeconds;
-      const wait = backoffSeconds(attempts, random);
+      const wait = backoffSeconds(attempts, random) * (isPatient && attempts >= nodes ? PATIENT_FACTOR : 1);
       const final =
         outcome === 'ok' || outcome === 'rejected' || seconds + wait + ATTEMPT_SECONDS_MIN > deadlineSeconds;
       if (!ok) uncertain ||= isUncertain(reply);

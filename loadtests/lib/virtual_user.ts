@@ -92,12 +92,14 @@ export class VirtualUser {
   protected newOperations(
     onAttempt: LoadListener['attempt'] = (node, outcome, error) => this.metrics.attempt(node, outcome, error),
   ): Operations {
-    const { targets, deadlineSeconds, attemptTimeoutSeconds, traceShare } = this.input;
+    const { targets, deadlineSeconds, attemptTimeoutSeconds, traceShare, isUnwatched, clients, closed } = this.input;
     const tracer = traceShare ? new Tracer(traceShare, (line) => console.log(line)) : undefined;
     const now = () => Date.now() / 1000;
     const times = { deadlineSeconds, attemptTimeoutSeconds, now, sleep };
     const { random, isMember } = this;
-    return new Operations({ ...times, nodes: targets.length, isMember, random, onAttempt, tracer });
+    // In an open model, new operations notice that the system is back. Those of setup() have nobody after them.
+    const isPatient = isUnwatched && clients === undefined && closed === undefined && __VU > 0;
+    return new Operations({ ...times, nodes: targets.length, isPatient, isMember, random, onAttempt, tracer });
   }
 
   /** An idempotency key that nobody has used. */

@@ -14,6 +14,9 @@ export interface Account {
 /** With these sets empty, a program that root does not run has no capabilities: see capabilities(7). */
 const NO_CAPABILITIES = ['--inh-caps=-all', '--ambient-caps=-all'];
 
+/** Each start of a node asks several times, and `getent` blocks this process. */
+const accounts = new Map<string, Account>();
+
 /**
  * Returns the account to change to. Undefined if the command runs as Gameday does: no user is named, it is root, or Gameday is not root.
  * @throws PROCESS_START
@@ -28,6 +31,11 @@ export function accountOf(user: string | undefined, ownUid = process.getuid?.())
         hint: 'install util-linux, or run Gameday as a user other than root',
       },
     );
+  if (!accounts.has(user)) accounts.set(user, lookUp(user));
+  return accounts.get(user);
+}
+
+function lookUp(user: string): Account {
   const { status, stdout } = spawnSync('getent', ['passwd', '--', user], { encoding: 'utf8' });
   if (status !== 0)
     throw new GamedayError('PROCESS_START', `the manifest's \`user\` "${user}" is not an account of this machine`, {

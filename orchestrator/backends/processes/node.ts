@@ -333,7 +333,9 @@ export class ProcessMember implements Member, LocalProcesses, MemberData {
     if (manifest.connect !== undefined && this.#listeningPid !== this.pid) {
       this.#portSearch ??= new PortSearch(() => client.listens());
       if (!needsReason && !(await this.#portSearch.isDue())) return 'it does not listen';
-      const stray = findStrayPort();
+      // Mostly the command itself listens, and the search for its descendants reads all processes of the machine.
+      const port = place.ports[manifest.ports[0]!.name]!;
+      const stray = listeningPorts([this.pid], port)?.includes(port) ? undefined : findStrayPort();
       if (stray !== undefined) return stray.reason;
       this.#listeningPid = this.pid;
     }
