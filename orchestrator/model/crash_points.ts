@@ -64,6 +64,7 @@ export function killsCaller({ parameters }: { readonly parameters?: PointParamet
 }
 
 /** Formats the call that a fault waits for: `before rename 3 of snap/* during the start`. */
-export function describePoint({ call, moment, nth = 1, file, during }: PointParameters): string {
-  return [moment, call, nth > 1 && nth, file && `of ${file}`, during && 'during the start'].filter(Boolean).join(' ');
+export function describePoint({ call, moment, nth = 1, file, during, process: only }: PointParameters): string {
+  const words = [moment, call, nth > 1 && nth, file && `of ${file}`, during && 'during the start'];
+  return [...words, only && '(only the caller)'].filter(Boolean).join(' ');
 }

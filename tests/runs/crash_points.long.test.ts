@@ -75,7 +75,7 @@ describeWith('linux', whyNoCallWatcher() === undefined)('crash points', () => {
     const [trial] = await trials('--calls', scenario('links', [fault]));
     expect(trial!.records[0]!.effect).toMatch(/^node 0, before link of snapshot-\d+\.tmp to snapshot: /);
     expect(trial!.objectors).toEqual(['durability']);
-    expect(trial!.calls).toContainEqual(expect.objectContaining({ call: 'link', file: 'snapshot' }));
+    expect(trial!.nodeCalls).toContainEqual(expect.objectContaining({ call: 'link', file: 'snapshot' }));
   });
 
   test('a kill during the start finds a recovery that deletes the old snapshot first', () =>
@@ -87,6 +87,22 @@ describeWith('linux', whyNoCallWatcher() === undefined)('crash points', () => {
       ],
       /^node 0, before rename of \S+ to snapshot in its start: /,
     ));
+
+  test('a point that is armed on a stopped node meets its start, and the load then ends early', async () => {
+    const faults = [
+      'name: away, at: 500ms, calm: 500ms, kill: any, heal_after: 1s',
+      'name: a, after: away, wait: 900ms, kill: same, process: caller, before_call: rename, heal_after: 200ms',
+    ];
+    const [trial] = await trials('--calls', scenario('none', faults, '200s, ends_early: true'));
+    const { injections, nodeCalls, loadSeconds, problem, records } = trial!;
+    expect({ problem, objectors: trial!.objectors }).toEqual({ problem: undefined, objectors: [] });
+    expect(records[1]!.armedAt).toBeLessThanOrEqual(records[0]!.healedAt!);
+    expect(records[1]!.effect).toMatch(/ ended by SIGKILL; the node /);
+    expect(injections![0]!.writesBefore).toBeGreaterThan(0);
+    const fromMs = injections![0]!.healedAtMs;
+    expect(nodeCalls).toContainEqual({ node: 0, fromMs, call: 'rename', file: 'snapshot', during: 'start', count: 1 });
+    expect(loadSeconds).toBeLessThan(60);
+  });
 
   describeWithDisks('with disks', () => {
     test('a power failure before an fsync loses the write that was answered first', () =>
@@ -133,7 +149,7 @@ describeWith('linux', whyNoCallWatcher() === undefined)('crash points', () => {
     const [trial] = await trials('--calls', scenario('none', faults, '20s'));
     expect(trial).toMatchObject({ objectors: [], faults: { kill: 2, pause: 1 } });
     expect(trial!.records[0]!.injectedAt).toBeGreaterThan(trial!.records[2]!.healedAt!);
-    const rows = trial!.calls!.map(({ call, file, during = 'load' }) => `${during}: ${call} ${file}`);
+    const rows = trial!.nodeCalls!.map(({ call, file, during = 'load' }) => `${during}: ${call} ${file}`);
     const ofSnapshot = ['fsync .', 'fsync snapshot-*.tmp', 'rename snapshot', 'truncate log'];
     const expected = ['load', 'start'].flatMap((during) => ofSnapshot.map((row) => `${during}: ${row}`));
     expect(rows).toEqual(expect.arrayContaining([...expected, 'load: fsync log']));

@@ -155,7 +155,10 @@ export const plan = (change: Partial<FaultPlan> = {}): FaultPlan => ({
 export function setUp(
   plans: readonly FaultPlan[],
   change: (faults: Faults, clock: Clock) => Partial<Faults> = () => ({}),
-  { isRapid, ...options }: Pick<SchedulerOptions, 'probed' | 'hasShards'> & Pick<FaultPlan, 'isRapid'> = {
+  {
+    isRapid,
+    ...options
+  }: Pick<SchedulerOptions, 'probed' | 'hasShards' | 'load' | 'lastWrite'> & Pick<FaultPlan, 'isRapid'> = {
     probed: true,
   },
 ) {

@@ -28,6 +28,8 @@ test.each([
   [{ kill: 'any', before_call: 'fsync', file: 'wal/[9-0]' }, 'has a range that runs backwards'],
   [{ kill: 'any', call: 'fsync' }, 'kill has no `call`: it has before_call, after_call'],
   [{ pause: 'any', before_call: 'fsync' }, 'pause has no `before_call`'],
+  [{ kill: 'any', process: 'caller' }, '`process` of kill needs `before_call` or `after_call`'],
+  [{ power_failure: 'any', before_call: 'fsync', process: 'caller' }, 'power_failure has no `process`'],
   [{ io_error: 'any' }, 'io_error needs `call`'],
 ])('%j is refused', (fault, mistake) => {
   expect(parse(fault)).toEqual({ ok: false, mistakes: [expect.stringContaining(mistake)] });

@@ -24,6 +24,7 @@ test.each([
   ['expected safety', SCENARIO.replace('safety', 'all')],
   ['needs `version: 2`', `${SCENARIO.replace('2', '1')}criteria: [{ alert: KvNoLeader, expect: silent }]`],
   ['give it `history: true`', SCENARIO.replace('true', 'false')],
+  ['needs `judge: safety` and a fault', SCENARIO.replace('true', 'true, ends_early: true')],
   ['judges no objectives', `${SCENARIO}objectives: { availability: 99% }`],
   ['leave this criterion out', `${SCENARIO}criteria: [{ alert: others, expect: silent }]`],
 ])('refuses: %s', async (message, text) => {

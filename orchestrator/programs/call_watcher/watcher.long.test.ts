@@ -110,6 +110,16 @@ describeWith('linux', whyNoCallWatcher() === undefined)('the call watcher', () =
     ]);
   });
 
+  test('tells the calls of a child from those of the main process, also below a shell', async () => {
+    await watcher.count();
+    const script = `require('node:fs').mkdirSync('main'); require('node:child_process').execSync('mkdir child')`;
+    await (await start('sh', '-c', '"$0" -e "$1"; exit', process.execPath, script)).code;
+    expect(await watcher.count()).toEqual([
+      { call: 'mkdir', file: 'child', isByChild: true, count: 1 },
+      { call: 'mkdir', file: 'main', count: 1 },
+    ]);
+  });
+
   test('lets the nth call and all later ones fail, until it is disarmed', async () => {
     const point = await watcher.arm({ call: 'unlink', action: 'fail', nth: 2 });
     await (await start('sh', '-c', 'touch a b c; LC_ALL=C rm a b c 2> ../errors')).code;
