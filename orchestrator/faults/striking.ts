@@ -119,9 +119,10 @@ export class Striking {
     if (heal === undefined) return;
     this.#heals.delete(injection);
     const release = await this.#takeTurn(injection);
-    const healedAt = this.#options.clock.now();
+    const { clock, nodes } = this.#options;
+    const healedAt = clock.now();
     try {
-      await cutCalls(this.#options.nodes, healedAt);
+      if (nodes.some(({ calls }) => calls)) await cutCalls(nodes, healedAt);
       await heal();
       this.#injections.update(name, plan.isPermanent ? { undoneAt: healedAt } : { healedAt });
     } catch (error) {

@@ -1,7 +1,7 @@
 /** A trial is a scenario that is run without Prometheus. Only the safety checkers judge it. */
 
 import type { ConnectionMethods } from './bridge.ts';
-import type { CallCount, NodeCallCount } from './crash_points.ts';
+import type { NodeCallCount } from './crash_points.ts';
 import type { FaultKind } from './fault_kinds.ts';
 
 /** What one checker found wrong. */
@@ -58,23 +58,6 @@ export interface RoleChange {
   readonly role: string;
 }
 
-/** What the system took, each time that it was seen from the start of the load on. */
-export interface Timings {
-  /** From the start of a node's process until it was ready. */
-  readonly startMs: readonly number[];
-  /** From the loss of the only leader until a node led again. */
-  readonly electionMs: readonly number[];
-}
-
-export interface LogPattern {
-  /** A regular expression for `when.log`. A pattern has the same one in each trial. */
-  readonly regex: string;
-  /** The number of its lines, in all nodes. */
-  readonly count: number;
-  /** Whether it appeared under load, at a node that was neither starting nor stopping. */
-  readonly isUnderLoad: boolean;
-}
-
 export interface TrialResult {
   readonly objections: readonly Objection[];
   /** The checkers that had a result. */
@@ -89,9 +72,6 @@ export interface TrialResult {
   readonly injections?: readonly TrialInjection[];
   /** How long the load ran. */
   readonly loadSeconds?: number;
-  readonly timings?: Timings;
-  /** The patterns of the nodes' logs, the rarest first. */
-  readonly logPatterns?: readonly LogPattern[];
   /** In the order of time. Empty if the manifest has no roles. */
   readonly roleChanges?: readonly RoleChange[];
   /** Why the trial broke off or is not valid, such as a node that did not start. */
@@ -106,8 +86,6 @@ export interface TrialResult {
   readonly methods?: ConnectionMethods;
   /** Whether a node was seen to lead. */
   readonly hasLeader?: boolean;
-  /** With the option `recordsCalls`: the calls of all nodes on their data, under load and in their restarts. */
-  readonly calls?: readonly CallCount[];
   /** With the option `recordsCalls`: each node's calls on its data, in windows that begin with the load, each injection and each heal. */
   readonly nodeCalls?: readonly NodeCallCount[];
   readonly seconds: number;

@@ -63,10 +63,6 @@ test('a trial is judged although a fault waits until the load ends, and says wha
   expect(result).toMatchObject({ objections: [], judged: expect.arrayContaining(['durability']) });
   expect(result!.injections!.map(({ hasStruck }) => hasStruck)).toEqual([true, true, true, true, false]);
   expect(result!.injections![0]).toMatchObject({ nodes: [0], roles: ['leader'] });
-  expect(result!.logPatterns).toContainEqual({ regex: 'opening the store as', count: 5, isUnderLoad: false });
-  expect(result!.timings!.electionMs).toHaveLength(1);
-  // On a slow machine the last pause interrupts a start, which is then not timed.
-  expect(result!.timings!.startMs.length).toBeGreaterThan(0);
   const ofLeader = result!.roleChanges!.filter(({ node }) => node === 0).map(({ role }) => role);
   expect([ofLeader[0], ofLeader[1], ofLeader.at(-1)]).toEqual(['leader', 'down', 'leader']);
 });

@@ -147,11 +147,10 @@ test('faults that wait for the service share their probes', async () => {
   expect(await probesWith(20)).toBeLessThan(2 * (await probesWith(0)));
 });
 
-test('the watch times starts and elections, and lists the roles', async () => {
+test('the watch lists the roles', async () => {
   const { clock, watch, run } = setUp([plan({ atMs: 5010 })]);
   await clock.drive(run({ isWatched: true }).then(() => clock.until(11_000)));
-  const { roles, timings } = watch.observations;
-  expect(timings).toEqual({ startMs: [900], electionMs: [680] });
+  const { roles } = watch.observations;
   expect(roles.slice(3).map(({ node, role }) => `${node} ${role}`)).toEqual(['1 down', '2 leader', '1 follower']);
 });
 

@@ -6,7 +6,6 @@
 import type { Clock } from '../../context/clock.ts';
 import { LEADER } from '../../model/bridge.ts';
 import type { FaultEvent } from '../../model/fault_events.ts';
-import type { Timings } from '../../model/trial.ts';
 import { type Change, MemberView, type WatchedNode } from './member_view.ts';
 
 export type ClusterEvent = Exclude<FaultEvent, { readonly type: 'log' }>;
@@ -20,9 +19,6 @@ export interface DatedRole {
 
 export interface Observations {
   readonly roles: readonly DatedRole[];
-  /** Each time that a member was ready again. */
-  readonly readyAgain: readonly Omit<DatedRole, 'role'>[];
-  readonly timings: Timings;
 }
 
 /** A member's state costs nothing to read, so it is read this often. So are the answers that a fault waits for. */
@@ -60,10 +56,6 @@ export class ClusterWatch {
   #polling = new AbortController();
   readonly #waiters = new Set<Waiter>();
   readonly #roles: DatedRole[] = [];
-  readonly #readyAgain: Omit<DatedRole, 'role'>[] = [];
-  readonly #startMs: number[] = [];
-  readonly #electionMs: number[] = [];
-  #leaderlessSince: number | undefined;
   #hadLeader = false;
 
   /** @param roles the names of the manifest's roles */
@@ -74,11 +66,7 @@ export class ClusterWatch {
   }
 
   get observations(): Observations {
-    return {
-      roles: [...this.#roles],
-      readyAgain: [...this.#readyAgain],
-      timings: { startMs: [...this.#startMs], electionMs: [...this.#electionMs] },
-    };
+    return { roles: [...this.#roles] };
   }
 
   /** Whether the member was ready when it was last asked. */
@@ -153,18 +141,10 @@ export class ClusterWatch {
   }
 
   #changed(node: WatchedNode, change: Change): void {
-    const at = this.#clock.now();
-    const keep = <Entry>(list: Entry[], entry: Entry) => list.length < ENTRIES_MAX && list.push(entry);
-    if (change.type === 'ready') keep(this.#readyAgain, { at, node: node.index });
-    if (change.type === 'ready' && change.startMs !== undefined) keep(this.#startMs, change.startMs);
-    if (change.type === 'took' && change.role === LEADER && this.#leaderlessSince !== undefined)
-      keep(this.#electionMs, at - this.#leaderlessSince);
     if (change.type === 'is') {
-      if (this.#roleNames.length > 0 && node.service === undefined)
-        keep(this.#roles, { at, node: node.index, role: change.role });
-      const hasLeader = this.#views.some((view) => view.has(LEADER));
-      this.#hadLeader ||= hasLeader;
-      this.#leaderlessSince = hasLeader || !this.#hadLeader ? undefined : (this.#leaderlessSince ?? at);
+      if (this.#roleNames.length > 0 && node.service === undefined && this.#roles.length < ENTRIES_MAX)
+        this.#roles.push({ at: this.#clock.now(), node: node.index, role: change.role });
+      this.#hadLeader ||= this.#views.some((view) => view.has(LEADER));
       return;
     }
     for (const { event, see } of this.#waiters) if (matches(event, change)) see(node, describe(node, change));

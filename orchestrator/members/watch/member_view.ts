@@ -9,8 +9,7 @@ export type WatchedNode = Pick<
 >;
 
 export type Change =
-  /** `startMs` is the time since the start of its process, if it is ready for the first time since then. */
-  | { readonly type: 'ready'; readonly startMs: number | undefined }
+  | { readonly type: 'ready' }
   | { readonly type: 'took' | 'gave up'; readonly role: string }
   /** Its role, as `RoleChange` words it. This follows the changes that explain it. */
   | { readonly type: 'is'; readonly role: string };
@@ -35,7 +34,6 @@ export class MemberView {
   #life: string;
   #wasStopped = false;
   #pid: number | undefined;
-  #startedAt: number | undefined;
   readonly #asking = new Map<'roles' | 'ready', string>();
 
   constructor(node: WatchedNode, roleNames: readonly string[], clock: Clock, onChange: (change: Change) => void) {
@@ -74,8 +72,6 @@ export class MemberView {
     this.#life = `${state} ${pid}`;
     const isNew = state !== 'stopped' && (this.#wasStopped || pid !== this.#pid);
     if (isNew || state === 'stopped') this.#roles = [];
-    // The time of a start says nothing if a pause has interrupted it.
-    this.#startedAt = isNew && state === 'running' ? this.#clock.now() : undefined;
     this.#wasStopped = state === 'stopped';
     this.#pid = pid;
     this.#isReady = false;
@@ -116,10 +112,8 @@ export class MemberView {
       const isAgain = isReady && !this.#isReady;
       this.#isReady = isReady;
       if (!isAgain) return;
-      const startMs = this.#startedAt === undefined ? undefined : this.#clock.now() - this.#startedAt;
       this.#isUp = true;
-      this.#startedAt = undefined;
-      this.#onChange({ type: 'ready', startMs });
+      this.#onChange({ type: 'ready' });
     };
   }
 

@@ -14,7 +14,6 @@ import type { RunContext } from '../../context/run_context.ts';
 import { tidyAway } from '../../files/housekeeping.ts';
 import { CHECKER_NAMES } from '../../inputs/checkers/list.ts';
 import { recordLateBreakdowns } from '../../members/examination.ts';
-import { LogClock } from '../../members/log_clock.ts';
 import { recordCalls } from '../../members/node_calls.ts';
 import type { Cluster } from '../../members/types.ts';
 import { type ConnectionMethods, LEADER } from '../../model/bridge.ts';
@@ -25,7 +24,6 @@ import { tookEffect } from '../../model/safety.ts';
 import { withTerms } from '../../model/terms.ts';
 import type { TrialResult } from '../../model/trial.ts';
 import { askBridge } from '../../programs/bridge_api.ts';
-import { mergeCounts } from '../../programs/call_watcher/file_patterns.ts';
 import { findingsSoFar } from '../../verdict/index.ts';
 import { obtainRunTools, type PlannedRun } from '../conductor.ts';
 import type { Engine } from '../engine.ts';
@@ -44,7 +42,7 @@ export interface TrialOptions extends Pick<RunOptions, 'seed' | 'signal'> {
   readonly keepsData?: boolean | undefined;
 }
 
-type Capabilities = Pick<TrialResult, 'methods' | 'hasLeader' | 'calls' | 'nodeCalls'>;
+type Capabilities = Pick<TrialResult, 'methods' | 'hasLeader' | 'nodeCalls'>;
 
 const METHODS_MS = 10_000;
 const nothing = () => {};
@@ -93,8 +91,6 @@ export class Trial implements Procedure<void> {
   readonly #keepsData: boolean;
   /** The checkers that have nothing to judge, or that need a function which the manifest lacks. */
   readonly #notAsked: Set<string>;
-  readonly #logDirectory: string;
-  readonly #logClock: LogClock;
   #experiment: Experiment | undefined;
   #capabilities: Capabilities = {};
 
@@ -103,15 +99,12 @@ export class Trial implements Procedure<void> {
     this.#run = run;
     this.#keepsData = keepsData;
     this.#notAsked = new Set(CHECKER_NAMES.filter((name) => !expected.includes(name)));
-    this.#logDirectory = join(run.journal.directory.path, RUN_FILES.logs);
-    this.#logClock = new LogClock(this.#logDirectory);
   }
 
   async steps(experiment: Experiment): Promise<void> {
     const { options, journal } = this.#run;
     const { cluster } = experiment;
     this.#experiment = experiment;
-    this.#logClock.start();
     this.#capabilities = await askCapabilities(cluster, options);
     const endRecord = options.recordsCalls ? await recordCalls(cluster.all) : undefined;
     await experiment.load();
@@ -120,10 +113,7 @@ export class Trial implements Procedure<void> {
     await experiment.recover();
     const steps = journal.record.faults.flatMap(({ injectedAt = 0, healedAt = 0 }) => [injectedAt, healedAt]);
     const nodeCalls = await endRecord?.(journal.record.load!.from, steps);
-    if (nodeCalls !== undefined) {
-      const calls = mergeCounts(nodeCalls.map(({ node, fromMs, isByChild, ...row }) => row));
-      this.#capabilities = { ...this.#capabilities, nodeCalls, calls };
-    }
+    if (nodeCalls !== undefined) this.#capabilities = { ...this.#capabilities, nodeCalls };
     await experiment.check();
     await cluster.bridge?.verify();
   }
@@ -135,7 +125,7 @@ export class Trial implements Procedure<void> {
   cleanUp() {
     // A crash counts even if the trial has broken off. It may be the very cause.
     const recordCrashes = () => this.#run.journal.record.error && recordLateBreakdowns(this.#members, this.#run);
-    return { beforeHeal: [() => this.#logClock.stop()], afterHeal: [recordCrashes, () => this.#keepData()] };
+    return { afterHeal: [recordCrashes, () => this.#keepData()] };
   }
 
   async result(): Promise<Omit<TrialResult, 'seconds' | 'directory'>> {
@@ -143,7 +133,7 @@ export class Trial implements Procedure<void> {
     return {
       ...trialResult(mask(record), this.#notAsked),
       ...this.#capabilities,
-      ...(await observedIn(record, this.#experiment?.observations, this.#members, this.#logDirectory)),
+      ...(await observedIn(record, this.#experiment?.observations, this.#run.journal.directory.path)),
       ...(this.kept && { data: this.kept.data }),
     };
   }
