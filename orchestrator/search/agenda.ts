@@ -58,6 +58,7 @@ const BEGINS_AFTER: Partial<Record<Stage, Stage>> = { pairs: 'singles', triples:
 const TRIES_MAX = 2;
 /** A pause is the failure that peers take longest to notice. */
 const PROBES: readonly FaultKind[] = ['pause', 'partition', 'kill'];
+const PROBE = 'probe';
 
 export class Agenda {
   readonly #context: SearchContext;
@@ -97,7 +98,7 @@ export class Agenda {
   next(avoid: readonly FaultKind[]): Task | undefined {
     if (this.#context.strategy === 'random') return this.#race(['kill', 'partition']);
     const probe = this.#probe();
-    if (probe !== undefined && this.#isOpen(probe)) return this.#taskOf(probe);
+    if (probe !== undefined && this.#isOpen(probe)) return { ...this.#taskOf(probe), text: `time the election: ${textOf(probe)}` };
     const avoided = this.#picks++ % 2 === 0 ? avoid : [];
     const isReady = (experiment: Experiment | Replay) =>
       this.#isOpen(experiment) &&
@@ -122,7 +123,7 @@ export class Agenda {
     if (experiment === undefined) return;
     const { id, setup } = experiment;
     const reason = whyNotCovered(design, result);
-    const isProbe = id === this.#probe()?.id;
+    const isProbe = id === PROBE;
     this.#running.delete(id);
     if (reason !== undefined) this.#misses.set(id, { tries: (this.#misses.get(id)?.tries ?? 0) + 1, reason });
     else (result.objections.length > 0 ? this.#failed : this.#covered).add(id);
@@ -140,7 +141,7 @@ export class Agenda {
   /** Takes back a task whose trial was ended early, or which cannot run for the given reason. */
   dropped({ experiment }: Task, reason?: string): void {
     if (experiment === undefined) return;
-    if (reason !== undefined && experiment.id === this.#probe()?.id) this.#electionMs = null;
+    if (reason !== undefined && experiment.id === PROBE) this.#electionMs = null;
     if (reason !== undefined) this.#misses.set(experiment.id, { tries: TRIES_MAX, reason });
     this.#running.delete(experiment.id);
   }
@@ -174,7 +175,7 @@ export class Agenda {
   toSave(): Omit<SavedCoverage, 'version' | 'subject'> {
     const isComplete = STAGES.every((stage) => !this.#stage(stage).some((each) => this.#isWanted(each)));
     const points = [...this.#points.values()];
-    return { isComplete, covered: [...this.#covered], points, electionMs: this.#electionMs, races: this.#races };
+    return { isComplete, covered: [...this.#covered].filter((id) => id !== PROBE), points, electionMs: this.#electionMs, races: this.#races };
   }
 
   #isCovered({ id }: Experiment): boolean {
@@ -222,10 +223,10 @@ export class Agenda {
   #probe(): Experiment | undefined {
     if (this.#electionMs !== undefined) return undefined;
     const singles = [...this.#list().values()].filter(({ stage, rank }) => stage === 'singles' && rank === 0);
-    const probes = PROBES.flatMap((kind) =>
+    const [probe] = PROBES.flatMap((kind) =>
       singles.filter(({ steps: [step] }) => step!.kind === kind && step!.target === LEADER),
     );
-    return probes.find((probe) => !this.#covered.has(probe.id));
+    return probe && { ...probe, id: PROBE };
   }
 
   #list(): ReadonlyMap<string, Experiment> {
@@ -280,7 +281,7 @@ export class Agenda {
 
   #taskOf(experiment: Experiment | Replay): Task {
     const tries = this.#misses.get(experiment.id)?.tries ?? 0;
-    const holdMs = experiment.id === this.#probe()?.id ? PROBE_MS : holdMsFor(this.#electionMs ?? 0);
+    const holdMs = experiment.id === PROBE ? PROBE_MS : holdMsFor(this.#electionMs ?? 0);
     const design = 'point' in experiment ? replayDesign(experiment, holdMs, tries > 0) : designOf(experiment, holdMs);
     this.#running.add(experiment.id);
     return { ...this.#task(design, `${experiment.id} ${tries}`), experiment, text: textOf(experiment) };
