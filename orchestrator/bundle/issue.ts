@@ -7,7 +7,7 @@ import { describeFaultRecord, type RunRecord } from '../model/record.ts';
 import { backendOf } from '../model/repetition.ts';
 import { shellWord } from '../model/shell_word.ts';
 import type { StartedCommand } from '../programs/process/started_commands.ts';
-import { environmentFacts, formatLoad, loadName, loadStart, setupFacts } from '../report/index.ts';
+import { environmentFacts, formatLoad, loadName, loadStart, setupFacts, similarText } from '../report/index.ts';
 import { type Failure, titleOf } from './failure.ts';
 import { repetitionOf } from './repeat.ts';
 import type { Setup } from './setup.ts';
@@ -45,6 +45,7 @@ export function issueText({ record, failures, setup, omissions, files }: IssueIn
   const sections = {
     'What happened': [list(seen), 'Times count from the start of the load.'],
     Expected: [list([...new Set(failures.map(({ expected }) => prose(expected)))])],
+    'Notes of the scenario': notes(setup),
     Steps: [
       steps(record)
         .map((step, index) => `${index + 1}. ${prose(step)}`)
@@ -86,6 +87,13 @@ function timeText(record: RunRecord, at: number): string {
   return `${seconds < 0 ? '' : '+'}${seconds.toFixed(1)} s`;
 }
 
+/** The comment at the top of the scenario, where its author says what is known of the cause. */
+function notes(setup: Setup | undefined): string[] {
+  const comment = /^(#.*\n)+/.exec(setup?.files[setup.scenario ?? '']?.text ?? '')?.[0] ?? '';
+  const text = comment.replaceAll(/^#( yaml-language-server:.*| *)/gm, '');
+  return text.split(/\n\s*\n/).flatMap((paragraph) => prose(paragraph.trim().replaceAll('\n', ' ')) || []);
+}
+
 function steps(record: RunRecord): string[] {
   const { scenario, system, faults, checkers } = record;
   if (record.observed !== undefined) return ['Evaluate the alert rules on the stored metrics of the running system.'];
@@ -95,8 +103,14 @@ function steps(record: RunRecord): string[] {
   if (record.load === null) return [start];
   const events = faults
     .flatMap((fault) => [
-      { at: fault.injectedAt, text: `inject the fault "${fault.name}": ${describeFaultRecord(fault)}` },
-      { at: FAULTS[fault.kind].needsNoHeal ? undefined : fault.healedAt, text: `end the fault "${fault.name}"` },
+      {
+        at: fault.injectedAt,
+        text: `inject the fault "${fault.name}": ${describeFaultRecord(fault)}${fault.effect ? `. Effect: ${fault.effect}` : ''}`,
+      },
+      {
+        at: FAULTS[fault.kind].needsNoHeal ? undefined : fault.healedAt,
+        text: `end the fault "${fault.name}"${FAULTS[fault.kind].restartsNode ? ', which starts its targets again' : ''}`,
+      },
     ])
     .filter(({ at }) => at !== undefined)
     .sort((a, b) => a.at! - b.at!);
@@ -118,7 +132,8 @@ function logLines(record: RunRecord): string[] {
   const clues = (record.clues ?? []).slice(0, ITEMS_MAX).toSorted((a, b) => a.at - b.at);
   if (clues.length === 0) return [];
   const lines = clues.map(
-    ({ at, file, line, text }) => `${timeText(record, at)}  run/${file}:${line}  ${text.slice(0, LINE_LENGTH_MAX)}`,
+    (clue) =>
+      `${timeText(record, clue.at)}  run/${clue.file}:${clue.line}  ${clue.text.slice(0, LINE_LENGTH_MAX)}${similarText(clue)}`,
   );
   return ['These lines are new around the failure:', code(lines)];
 }
@@ -126,9 +141,10 @@ function logLines(record: RunRecord): string[] {
 function repetition(record: RunRecord, setup: Setup | undefined): string[] {
   const commands = repetitionOf(record, setup);
   if (commands === undefined) return [];
+  const needsRoot = record.faults.some(({ kind }) => FAULTS[kind].needsOwnDisk);
   return [
     prose(
-      `Install Gameday ${record.gamedayVersion} or later, the tool that made this test. Then, in the attached folder:`,
+      `Install Gameday ${record.gamedayVersion} or later, the tool that made this test. Then, in the attached folder${needsRoot ? ', as root on Linux for the faults of disks' : ''}:`,
     ),
     code(['sh repeat.sh']),
     'That runs the following in `project/`. Timing differs from run to run, so a rare failure may take several tries.',
@@ -164,8 +180,9 @@ function attachments(files: readonly string[]): string[] {
     'run/marked-operations.ndjson': 'the operations behind the findings',
     'run/history/': 'what each client sent and saw',
     'run/logs/': 'the output of all processes',
+    'run/nodes/': "the nodes' data directories at the end of the run",
     'run/run.json': 'all results, as JSON',
-    'project/': 'the scenario, and the files that it needs',
+    'project/': 'the scenario, and the files that it needs, such as the code of the clients',
   };
   return Object.entries(described)
     .filter(([path]) => files.some((file) => file.startsWith(path)))

@@ -16,10 +16,11 @@ interface Contents {
   readonly isKept: boolean;
   /** Whether the run kept the digests of its secrets. */
   readonly hasDigests: boolean;
+  readonly withData: boolean;
   readonly secrets: Secrets;
 }
 
-export function omissionsOf({ record, setup, isKept, hasDigests, secrets }: Contents): string[] {
+export function omissionsOf({ record, setup, isKept, hasDigests, withData, secrets }: Contents): string[] {
   const { leftOut = {}, variables = [], files = {}, commands = [], ofMachine = [], root } = setup ?? {};
   const masked = [...(setup?.masked ?? []), ...secrets.masked];
   const common = setup?.common ?? [];
@@ -53,7 +54,10 @@ export function omissionsOf({ record, setup, isKept, hasDigests, secrets }: Cont
     masked.length > 0 &&
       `Masked: ${names(masked)}. A mask works as a password between these files; an outside service needs the real value.`,
     common.length > 0 && `Masked only where it is set, because the value is short or a common word: ${names(common)}.`,
-    "Never included: the cluster's password (each run makes a new one), the sender's environment, the nodes' data, and Prometheus' database.",
+    withData
+      ? "Not masked: the nodes' data in `run/nodes/`, which may hold passwords."
+      : "The nodes' data are left out. The sender can add them with `--with-data`.",
+    "Never included: the cluster's password (each run makes a new one), the sender's environment, and Prometheus' database.",
   ];
   return sentences.filter((sentence) => sentence !== false);
 }

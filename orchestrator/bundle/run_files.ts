@@ -1,13 +1,15 @@
 /** Lists, reads and copies the files of a run that go into a bundle or an artifact of CI. */
 import { createReadStream, createWriteStream } from 'node:fs';
-import { mkdir, writeFile } from 'node:fs/promises';
+import { copyFile, mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { globSync } from 'tinyglobby';
 import { jsonOrUndefined } from '../../basics/or_undefined.ts';
 import { type MaskKind, mask } from '../../basics/secrets/mask.ts';
 import { OWN_FILES_FOLDER } from '../inputs/system_files.ts';
+import { GamedayError } from '../model/error.ts';
 import { RUN_FILES } from '../model/record.ts';
+import type { StartedCommand } from '../programs/process/started_commands.ts';
 
 const PIECE_BYTES = 2 ** 20;
 /** A longer line is split, since a string cannot have any length. */
@@ -25,6 +27,30 @@ export function bundledFiles(runDirectory: string): string[] {
     `${RUN_FILES.prometheus}/targets/**`,
   ];
   return filesIn(runDirectory, patterns, ignore);
+}
+
+/**
+ * Copies the nodes' data as they are: a mask would break their checksums. The cluster's secret, which lies beside their
+ * folders, and the commands' configuration files stay out.
+ * @throws USAGE if the run has no data
+ */
+export async function copyData(
+  from: string,
+  to: string,
+  commands: readonly StartedCommand[],
+  signal: AbortSignal,
+): Promise<void> {
+  const configurations = commands.flatMap(({ files = {} }) => Object.keys(files));
+  const data = filesIn(from, [`${RUN_FILES.nodes}/*/**`]).filter(
+    (file) => file.split('/').length > 2 && !configurations.some((name) => file.endsWith(`/${name}`)),
+  );
+  if (data.length === 0)
+    throw new GamedayError('USAGE', '--with-data: the run has kept no data of its nodes, so leave the flag out');
+  for (const file of data) {
+    signal.throwIfAborted();
+    await mkdir(dirname(join(to, file)), { recursive: true });
+    await copyFile(join(from, file), join(to, file));
+  }
 }
 
 /** Lists regular files. It follows no link. */

@@ -76,6 +76,36 @@ test('has the needed files as they were, and no secret, even one that has change
     expect(read('issue.md')).toContain(text);
 });
 
+test("has the nodes' data only if asked, and then byte for byte, without configuration and secret", async () => {
+  await expect(bundle({ withData: true })).rejects.toThrow('no data of its nodes');
+  const nodes = '.gameday/runs/one/nodes';
+  write({ ...FILES, [`${nodes}/.gameday-secret`]: 'a', [`${nodes}/node_0/app.conf`]: 'b' });
+  write({ [`${nodes}/node_0/wal/1`]: '\0schlüssel-1' });
+  new SetupRecorder(record, home).keep(run, [
+    { name: 'node 0', words: [], environment: {}, files: { 'app.conf': 'b' } },
+  ]);
+  await bundle({ path: `${path}-plain` });
+  expect(existsSync(`${path}-plain/run/nodes`)).toBe(false);
+  expect((await bundle({ withData: true })).omissions.join()).toContain('Not masked');
+  expect(filesIn(join(path, 'run/nodes'))).toEqual(['node_0/wal/1']);
+  expect(read('run/nodes/node_0/wal/1')).toBe('\0schlüssel-1');
+});
+
+test("the issue has the scenario's comment, what each fault did, and that it needs root", async () => {
+  const comment = '# yaml-language-server: $schema=x\n# Cause: no\n# sync.\n#\n# Expected: one.\n';
+  write({ ...FILES, 'crash.yaml': `${comment}id: crash\n# Other.\n` });
+  const faults = [
+    { name: 'dark', kind: 'power_failure', target: 'all', injectedAt: START, effect: 'a file is lost' },
+  ] as const;
+  await bundle({ record: { ...record, faults } });
+  for (const text of [
+    'scenario\n\nCause: no sync.\n\nExpected: one.\n\n## Steps',
+    'Effect: a file is lost.',
+    'as root',
+  ])
+    expect(read('issue.md')).toContain(text);
+});
+
 test('a Compose project brings its build contexts and mounts', async () => {
   const compose = 'services:\n  api:\n    build: api\n    volumes: ["./conf:/etc/app"]';
   write({ ...FILES, 'system.ts': "'compose.yaml'", 'compose.yaml': compose, 'api/Dockerfile': '', 'conf/a': '' });

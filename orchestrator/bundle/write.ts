@@ -12,12 +12,14 @@ import { failuresOf, titleOf } from './failure.ts';
 import { issueText } from './issue.ts';
 import { omissionsOf } from './omissions.ts';
 import { repeatScript, repetitionOf } from './repeat.ts';
-import { bundledFiles, copyMasked, filesIn } from './run_files.ts';
+import { bundledFiles, copyData, copyMasked, filesIn } from './run_files.ts';
 import { type LocatedRun, presentFiles, readSetup, type Setup } from './setup.ts';
 
 export interface BundleOptions extends LocatedRun {
   /** The folder or archive to write, absolute. */
   readonly path: string;
+  /** Adds the nodes' data, which cannot be masked. */
+  readonly withData?: boolean | undefined;
   readonly signal: AbortSignal;
   /** Writes the reports of the masked copy. */
   report(copy: MaskedCopy): Promise<Pick<RunRecord, 'clues'>>;
@@ -32,7 +34,7 @@ export interface Bundle {
 
 /** @throws USAGE, RUN_FOREIGN, RUN_DISK_FULL, DATA_NOT_WRITABLE */
 export async function writeBundle(options: BundleOptions): Promise<Bundle> {
-  const { record: original, directory, path, signal } = options;
+  const { record: original, directory, path, withData = false, signal } = options;
   refuseWithoutFailure(original);
   checkDestination(path);
   if (isBelow(directory.path, path))
@@ -48,6 +50,7 @@ export async function writeBundle(options: BundleOptions): Promise<Bundle> {
   return writeWhole(path, signal, async (folder) => {
     const run = join(folder, 'run');
     await mkdir(run);
+    if (withData) await copyData(directory.path, run, found?.commands ?? [], signal);
     for (const file of bundledFiles(directory.path)) await copyMasked(file, directory.path, run, signal);
     // The clues are found again, because a stored one may be cut off in the middle of a secret.
     const { clues } = await options.report({ record: copy, path: run });
@@ -57,7 +60,14 @@ export async function writeBundle(options: BundleOptions): Promise<Bundle> {
       await put(join(folder, 'project'), file, text, isExecutable);
     if (repetition !== undefined) await put(folder, 'repeat.sh', repeatScript(repetition), true);
     if (setup?.commands.length) await put(folder, 'commands.json', jsonText(setup.commands));
-    const omissions = omissionsOf({ record, setup, isKept: kept !== undefined, hasDigests, secrets: knownSecrets() });
+    const omissions = omissionsOf({
+      record,
+      setup,
+      isKept: kept !== undefined,
+      hasDigests,
+      withData,
+      secrets: knownSecrets(),
+    });
     const failures = failuresOf(record, await readWorst(run));
     await put(folder, 'issue.md', issueText({ record, failures, setup, omissions, files: filesIn(folder) }));
     return {

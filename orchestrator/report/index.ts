@@ -30,7 +30,7 @@ export {
   trafficOfLoad,
   trafficOfNodes,
 } from './live/traffic.ts';
-export { CLUES_TITLE, clueLines } from './logs/clue_text.ts';
+export { CLUES_TITLE, clueLines, similarText } from './logs/clue_text.ts';
 export { serveReport } from './open.ts';
 export { loadAssets, renderFrame } from './page/frame.ts';
 export { renderTable } from './page/table.ts';

@@ -39,6 +39,7 @@ export function declareReport(command: Command, cli: Cli): void {
         "Write the finding for the system's maintainers, without secrets: a folder, .zip or .tar.gz",
       ).conflicts(['against', 'json']),
     )
+    .option('--with-data', "With --bundle: add the nodes' data, in which no secret is masked")
     .option('--json', 'With --against: print JSON', false)
     .addHelpText(
       'after',

@@ -23,16 +23,18 @@ export interface ReportFlags {
   readonly against?: string;
   /** The folder or archive to write. */
   readonly bundle?: string;
+  readonly withData?: boolean;
   readonly json: boolean;
 }
 
 export async function reportCommand(
   context: Context,
   word: string | undefined,
-  { against, bundle, json }: ReportFlags,
+  { against, bundle, withData = false, json }: ReportFlags,
 ): Promise<ExitCode> {
+  if (withData && bundle === undefined) throw new GamedayError('USAGE', '--with-data needs --bundle');
   return withRun(context, word, async (input) => {
-    if (bundle !== undefined) return bundleRun(context, input, bundle);
+    if (bundle !== undefined) return bundleRun(context, input, bundle, withData);
     if (against !== undefined) return compare(context, input, against, json);
     if (json) throw new GamedayError('USAGE', '--json needs --against: the report of one run as JSON is its run.json');
     const page = { width: widthOf(context.terminal.stdout), colors: context.terminal.outColors };
@@ -62,13 +64,14 @@ async function compare(context: Context, a: StageInput, against: string, json: b
 }
 
 /** `report --bundle`: writes a finding for the system's maintainers, and says what is in it. */
-async function bundleRun(context: Context, input: StageInput, word: string): Promise<ExitCode> {
+async function bundleRun(context: Context, input: StageInput, word: string, withData: boolean): Promise<ExitCode> {
   if (word.trim() === '' || word.startsWith('-'))
     throw new GamedayError('USAGE', '--bundle needs a path, such as finding.zip');
   const path = resolve(context.workingDirectory, word);
   const { title, projectFiles, omissions } = await writeBundle({
     ...input,
     path,
+    withData,
     report: (copy) => reportMaskedCopy(input, copy),
   });
   const more = projectFiles.length - FILES_SHOWN;
