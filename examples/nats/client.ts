@@ -10,7 +10,8 @@ export async function connectClient(
   { nodes, secret }: ClusterPlan,
 ): Promise<Connection> {
   const client = await connect({ servers: `${host}:${ports.client}`, user: 'gameday', pass: secret, reconnect: false });
-  const { streams, consumers } = await jetstreamManager(client, { timeout: 1000 });
+  // A server that is cut off would fail the check of the API, and so get no more writes.
+  const { streams, consumers } = await jetstreamManager(client, { timeout: 1000, checkAPI: false });
   const messages = jetstream(client);
   const stream = { name: 'data', subjects: ['data.>', 'log.>'], num_replicas: nodes.length };
   const info = () => streams.info('data').catch(() => streams.add(stream));
