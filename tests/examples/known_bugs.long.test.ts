@@ -1,6 +1,6 @@
 // @needs quiet-machine
 
-/** The scenarios that `gameday search` has shrunk for `docs/known-bugs.md`: each shows its bug, and passes on what mends it. */
+/** The scenarios of `docs/known-bugs.md`: each shows its bug, and passes on what mends it, if anything does. */
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect } from '@jest/globals';
 import { testWithDisks } from '../../orchestrator/programs/disk/testing/needs.ts';
@@ -16,27 +16,36 @@ beforeEach(() => {
 });
 afterEach(() => playground.remove());
 
+const ETCD = 'examples/etcd';
+const NATS = 'examples/nats';
+const LOST = 'AcknowledgedWriteLost: ';
+
 describe.each([
-  ['etcd-skipped-write', 'etcd', 'NotConverged', 'version=3.5.5'],
-  ['etcd-lost-write', 'etcd', 'AcknowledgedWriteLost', 'version=3.5.5'],
-  ['nats-power-failure', 'nats', 'AcknowledgedWriteLost', 'sync_interval=always'],
-  ['postgres-g2-item', 'postgres', 'IsolationViolated', 'version=13.2'],
-  ['redis-failover', 'redis', 'AcknowledgedWriteLost', 'wait=2'],
-])('%s', (name, example, alert, mend) => {
+  ['etcd-skipped-write', ETCD, 'NotConverged: ', 'version=3.5.5'],
+  ['etcd-lost-write', ETCD, LOST, 'version=3.5.5'],
+  ['nats-power-failure', NATS, LOST, 'sync_interval=always'],
+  ['postgres-g2-item', 'examples/postgres', 'IsolationViolated: ', 'version=13.2'],
+  ['redis-failover', 'examples/redis', LOST, 'wait=2'],
+  ['etcd-lost-rename', ETCD, 'node 0 differs from the majority at index', undefined],
+  ['nats-no-leader', NATS, 'catchup aborted, no leader for stream', 'sync_interval=always'],
+  ['nats-slow-catch-up', NATS, 'no node has changed for', undefined],
+  ['zookeeper-log-gap', 'benchmarks/search/published/zookeeper', 'Committed proposal cached out of order', undefined],
+])('%s', (name, home, symptom, mend) => {
   const scenario = join(import.meta.dirname, 'known_bugs', `${name}.yaml`);
-  const manifest = join(import.meta.dirname, '../../examples', example, 'system.ts');
+  const manifest = join(import.meta.dirname, '../..', home, 'system.ts');
   const run = (...flags: string[]) => playground.run('run', scenario, '--system', manifest, ...flags);
 
   testWithDisks(
-    `fails by ${alert}`,
+    `fails with "${symptom}"`,
     async () => {
       let ended = await run();
       for (let runs = 1; runs < RUNS_MAX && ended.code === 0; runs++) ended = await run();
-      expect(ended).toMatchObject({ code: 1, stdout: expect.stringContaining(`${alert}: `) });
+      expect(ended).toMatchObject({ code: 1, stdout: expect.stringContaining(symptom) });
     },
     TEST_MS,
   );
 
+  if (mend === undefined) return;
   testWithDisks(
     `passes with --set ${mend}`,
     async () => {
