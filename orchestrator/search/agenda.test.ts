@@ -12,7 +12,8 @@ const parent = temporaryFolder();
 const narrowed = (...faults: FaultKind[]) => ({ faults, nodes: 3, workloads: ['set'] });
 const run = (behaviour: Behaviour = () => false, options: FakeOptions = {}) =>
   fakeSearch(parent, behaviour, { restrictions: narrowed('kill', 'pause'), searchMs: 400_000, ...options });
-const listed = (designs: readonly Design[]) => designs.filter(({ endsEarly }) => endsEarly);
+const listed = (designs: readonly Design[]) =>
+  designs.filter(({ endsEarly, faults }) => endsEarly && faults.length < 6);
 const keyOf = ({ faults, load }: Design) => JSON.stringify([faults.map(({ lastsMs, ...fault }) => fault), load]);
 const atCalls = (designs: readonly Design[]) =>
   designs.filter(({ faults }) => faults.some(({ name }) => name === 'at-the-call'));

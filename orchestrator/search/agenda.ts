@@ -7,7 +7,7 @@ import type { FaultKind } from '../model/fault_kinds.ts';
 import type { TrialResult } from '../model/trial.ts';
 import type { SearchContext } from './context.ts';
 import { whyNotCovered } from './coverage.ts';
-import { type Design, designText, loadText } from './design.ts';
+import { type Design, loadText } from './design.ts';
 import {
   type CrashPoint,
   isBetter,
@@ -26,11 +26,12 @@ import {
   PROBE_MS,
   STAGES,
   type Stage,
+  type Step,
   stepsText,
 } from './list/experiment.ts';
 import { listExperiments } from './list/experiments.ts';
-import { boardOf, CRASHES, CUTS } from './list/moves.ts';
-import { drawRace, hasRacyLoad } from './list/races.ts';
+import { boardOf } from './list/moves.ts';
+import { drawRace, drawRandom, hasRacyLoad } from './list/races.ts';
 import { firstSetup, setupsOf } from './list/setups.ts';
 import type { SavedCoverage } from './saved_coverage.ts';
 
@@ -49,7 +50,7 @@ export interface Tally {
 }
 
 /** How many turns each stage gets while it has experiments left. */
-const SHARES = { plain: 6, singles: 6, variations: 6, replays: 8, pairs: 6, triples: 2, races: 1 };
+const SHARES = { plain: 3, singles: 6, variations: 6, replays: 8, pairs: 6, triples: 2, races: 3 };
 /** Races between transactions need no fault, and many tries. */
 const RACY_SHARE = 6;
 /** A stage begins when the plainest experiments of this one have. */
@@ -96,26 +97,23 @@ export class Agenda {
    * @param avoid kinds of fault that every other trial does without, since they bring about a known finding
    */
   next(avoid: readonly FaultKind[]): Task | undefined {
-    if (this.#context.strategy === 'random') return this.#race(['kill', 'partition']);
+    if (this.#context.strategy === 'random') return this.#race();
     const probe = this.#probe();
-    if (probe !== undefined && this.#isOpen(probe)) return { ...this.#taskOf(probe), text: `time the election: ${textOf(probe)}` };
+    if (probe !== undefined && this.#isOpen(probe))
+      return { ...this.#taskOf(probe), text: `time the election: ${textOf(probe)}` };
     const avoided = this.#picks++ % 2 === 0 ? avoid : [];
     const isReady = (experiment: Experiment | Replay) =>
       this.#isOpen(experiment) &&
       (probe === undefined || !needsHold(experiment)) &&
-      ![...experiment.steps, ...('strikes' in experiment ? experiment.strikes : [])].some(({ kind }) =>
-        avoided.includes(kind),
-      );
+      !faultsOf(experiment).some(({ kind }) => avoided.includes(kind));
     const heads = STAGES.flatMap((stage) => (this.#hasBegun(stage) && this.#first(stage, isReady)) || []);
     const share = hasRacyLoad(this.#context.capabilities.space()) ? RACY_SHARE : SHARES.races;
     const turns = heads.map((head) => ({ head, name: head.stage as string, share: SHARES[head.stage] }));
-    // Random trials take much CPU, which the trials that everything waits for need more.
-    const mayRace = probe === undefined && (heads.length > 0 || this.#running.size === 0 || avoided.length === 0);
+    const mayRace = probe === undefined;
     const { head, name } =
       this.#takeTurn([...turns, ...(mayRace ? [{ head: undefined, name: 'races', share }] : [])]) ?? {};
     if (head !== undefined) return this.#taskOf(head);
-    if (name !== undefined) return this.#race([...CRASHES, ...CUTS].filter((kind) => !avoided.includes(kind)));
-    return avoided.length > 0 ? this.next([]) : undefined;
+    return name === undefined ? undefined : this.#race();
   }
 
   /** Notes what the trial of a task has shown. */
@@ -175,7 +173,13 @@ export class Agenda {
   toSave(): Omit<SavedCoverage, 'version' | 'subject'> {
     const isComplete = STAGES.every((stage) => !this.#stage(stage).some((each) => this.#isWanted(each)));
     const points = [...this.#points.values()];
-    return { isComplete, covered: [...this.#covered].filter((id) => id !== PROBE), points, electionMs: this.#electionMs, races: this.#races };
+    return {
+      isComplete,
+      covered: [...this.#covered].filter((id) => id !== PROBE),
+      points,
+      electionMs: this.#electionMs,
+      races: this.#races,
+    };
   }
 
   #isCovered({ id }: Experiment): boolean {
@@ -287,14 +291,14 @@ export class Agenda {
     return { ...this.#task(design, `${experiment.id} ${tries}`), experiment, text: textOf(experiment) };
   }
 
-  #race(kinds: readonly FaultKind[]): Task {
-    const { seed, shard, capabilities } = this.#context;
-    const label = `race ${this.#races} of shard ${shard?.index ?? 1}`;
-    const design = drawRace(capabilities.space(), kinds, this.#races++, new Prng(seed).fork(`${label}: design`));
-    return {
-      ...this.#task(design, label),
-      text: `${design.faults.length > 0 ? 'random faults; ' : ''}${designText(design)}`,
-    };
+  #race(): Task {
+    const { seed, shard = { index: 1, count: 1 }, strategy, capabilities } = this.#context;
+    const number = this.#races++ * shard.count + shard.index - 1;
+    const random = new Prng(seed).fork(`design of race ${number}`);
+    const space = capabilities.space();
+    const { design, text } =
+      strategy === 'random' ? drawRandom(space, random) : drawRace(space, number, this.#electionMs ?? 0, random);
+    return { ...this.#task(design, `race ${number}`), text: `${text}; ${placeText(design)}` };
   }
 
   #task(design: Design, label: string): Pick<Task, 'design' | 'seed'> {
@@ -306,9 +310,15 @@ export class Agenda {
 
 /** Returns a text such as `partition leader, then kill all; 3 nodes, set at 20/s`. */
 function textOf(experiment: Experiment | Replay): string {
-  const { steps, setup } = experiment;
-  const faults = [...steps, ...('strikes' in experiment ? experiment.strikes : [])];
-  return `${stepsText(faults)}; ${counted(setup.nodes, 'node')}, ${loadText(setup.load)}`;
+  return `${stepsText(faultsOf(experiment))}; ${placeText(experiment.setup)}`;
+}
+
+function faultsOf(experiment: Experiment | Replay): readonly Step[] {
+  return 'strikes' in experiment ? [...experiment.steps, ...experiment.strikes] : experiment.steps;
+}
+
+function placeText({ nodes, load }: Pick<Design, 'nodes' | 'load'>): string {
+  return `${counted(nodes, 'node')}, ${loadText(load)}`;
 }
 
 /** Returns the time until another node led in place of the one that the first fault struck, or null if none did. */

@@ -22,7 +22,7 @@ import type { Shard, Strategy } from './context.ts';
 import { SEARCHES, SearchFolder } from './folder.ts';
 import { TrialPool } from './jobs/pool.ts';
 import { serveTrials, workerPlace } from './jobs/worker.ts';
-import { designOf, experimentOf, idOf } from './list/experiment.ts';
+import { designOf, idOf } from './list/experiment.ts';
 import { firstSetup } from './list/setups.ts';
 import { lastCoverage, type SavedCoverage } from './saved_coverage.ts';
 import { scriptLoads } from './script_loads.ts';
@@ -65,7 +65,7 @@ export async function searchSystem(host: SearchHost, system: string, options: Se
   const id = runId(system, new Date(), randomBytes(2).toString('hex'));
   const folder = new SearchFolder(join(directories.base, SEARCHES, id));
   const runner = new LiveTrialRunner(host, folder, system);
-  const first = designOf(experimentOf('plain', firstSetup(capabilities.space()), [], 0), 0);
+  const first = designOf({ setup: firstSetup(capabilities.space()), steps: [] }, 0);
   const plain = await runner.load(first).finally(() => folder.close());
   if ('refused' in plain) throw new GamedayError('USAGE', plain.refused);
 

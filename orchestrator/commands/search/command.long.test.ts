@@ -12,8 +12,8 @@ import { type Design, scenarioText } from '../../search/design.ts';
 import { pointsIn, replayDesign, replaysOf } from '../../search/list/crash_points.ts';
 import { designOf } from '../../search/list/experiment.ts';
 import { listExperiments } from '../../search/list/experiments.ts';
-import { boardOf, CRASHES, CUTS } from '../../search/list/moves.ts';
-import { drawRace } from '../../search/list/races.ts';
+import { boardOf } from '../../search/list/moves.ts';
+import { drawRace, drawRandom } from '../../search/list/races.ts';
 import { scriptLoads } from '../../search/script_loads.ts';
 import type { Space } from '../../search/space.ts';
 import { doubled, stepsFrom } from '../../search/steps.ts';
@@ -92,8 +92,10 @@ describe('the trials of a search pass the checks of scenarios', () => {
       });
     });
     const listed = [...list.filter(({ stage }) => stage === 'singles'), ...some].map((each) => designOf(each, 4000));
-    const races = [0, 1, 2, 3].map((number) => drawRace(space, [...CRASHES, ...CUTS], number, random));
-    const found = [...listed.slice(-8), ...replays.slice(0, 4), races[3]!];
+    const races = [0, 1, 21]
+      .map((number) => drawRace(space, number, 1000, random).design)
+      .concat(drawRandom(space, random).design);
+    const found = [...listed.slice(-8), ...replays.slice(0, 4), ...races.slice(2)];
     const smaller = found.flatMap((design) => stepsFrom(design, space, { firstAtMs: 9000 }).map((step) => step.design));
     return [...listed, ...replays, ...races, ...found.map(doubled), ...smaller];
   }

@@ -79,7 +79,10 @@ function lengthOf(steps: readonly Step[], place: number, holdMs: number): number
   return restartsNode && (place > 0 || target === 'all') ? BRIEF_MS : holdMs;
 }
 
-export function designOf({ setup: { nodes, parameters, load }, steps }: Experiment, holdMs: number): Design {
+export function designOf(
+  { setup: { nodes, parameters, load }, steps }: Pick<Experiment, 'setup' | 'steps'>,
+  holdMs: number,
+): Design {
   if (steps.length === 0) return { nodes, parameters, load, durationMs: PLAIN_MS, faults: [] };
   const faults: Fault[] = [];
   let endMs = CALM_MS;

@@ -111,7 +111,7 @@ describe('transactions', () => {
   });
 
   test('race without a fault and without a limit', () => {
-    const { load, faults } = drawRace(claimed, ['kill'], 0, new Prng(1));
+    const { load, faults } = drawRace(claimed, 0, 1000, new Prng(1)).design;
     expect([load.workload, load.rate, faults]).toEqual(['list-append', undefined, []]);
   });
 });

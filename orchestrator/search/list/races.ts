@@ -1,14 +1,23 @@
-/** Draws long trials with a heavy load and many faults at random times. A race needs many tries, and no call marks it. */
+/** Draws long trials with many faults of random lengths. A race needs many tries, and no call marks its moment. */
 import type { Prng } from '../../../basics/prng.ts';
-import type { FaultKind } from '../../model/fault_kinds.ts';
 import { type Design, type Fault, TAIL_MS } from '../design.ts';
 import type { Space } from '../space.ts';
-import { fits } from './moves.ts';
+import { designOf, holdMsFor, stepsText } from './experiment.ts';
+import { boardOf, CUTS, fits, isCommon, movesOf } from './moves.ts';
 import { loadsOf, setupsOf } from './setups.ts';
 
+export interface Race {
+  readonly design: Design;
+  /** Says what faults it has. */
+  readonly text: string;
+}
+
 const DURATION_MS = 20_000;
-const GAP_MS = { least: 500, most: 3000 };
-const LASTS_MS = { least: 100, most: 2000 };
+const TRIES = 6;
+/** A cut lasts an election and this long at least, so that the others have written something. */
+const AFTER_ELECTION_MS = 700;
+const CRASH_MS = { least: 100, most: 1000 };
+const RANDOM = { gapMs: { least: 200, most: 2800 }, lastsMs: { least: 100, most: 3000 } };
 
 /** Whether the system has a workload whose races need no fault, such as transactions. */
 export function hasRacyLoad({ choices, parameters }: Space): boolean {
@@ -16,39 +25,61 @@ export function hasRacyLoad({ choices, parameters }: Space): boolean {
 }
 
 /**
- * @param kinds the kinds of fault to draw from, as far as the system has them
- * @param number counts the races, from 0. The workloads take turns, and racy ones have no fault in every other turn.
+ * Repeats one pause, partition or crash. The faults take turns, the cuts first: crash points cover the crashes better.
+ * @param number counts the races, from 0
  */
-export function drawRace(space: Space, kinds: readonly FaultKind[], number: number, random: Prng): Design {
-  const { nodes, parameters } = random.pick(setupsOf(space));
+export function drawRace(space: Space, number: number, electionMs: number, random: Prng): Race {
+  const isRacy = hasRacyLoad(space);
+  const turn = isRacy ? Math.floor(number / 2) : number;
+  const setups = setupsOf(space);
+  const board = boardOf(space, setups[0]!, false);
+  const moves = movesOf(board)
+    .filter(({ kind, rank }) => isCommon(kind) && rank <= 1)
+    .sort((a, b) => Number(CUTS.includes(b.kind)) - Number(CUTS.includes(a.kind)));
+  if (moves.length === 0 || (isRacy && number % 2 === 0)) return withoutFault(space, turn);
+  const move = moves[turn % moves.length]!;
+  const isCut = CUTS.includes(move.kind);
+  // A node that returns from a cut may give an old answer, which shows best on shared keys. A crash has to meet a write.
+  const suits = setups.find(({ load, pace }) => (isCut ? load.keys !== undefined : pace === 'heavy'));
+  const usual = setups.filter(({ nodes }) => nodes === setups[0]!.nodes);
+  const setup = (turn < moves.length && suits) || random.pick(usual);
+  const holdMs = holdMsFor(electionMs);
+  const design = designOf({ setup, steps: Array.from({ length: TRIES }, () => move) }, holdMs);
+  const lengths = isCut ? { least: electionMs + AFTER_ELECTION_MS, most: 0.75 * holdMs } : CRASH_MS;
+  const faults = design.faults.map((fault) => ({ ...fault, lastsMs: between(lengths, random) }));
+  return { design: { ...design, faults }, text: `${stepsText([move])}, ${TRIES} times` };
+}
+
+/** Runs one workload as fast as the system allows. Racy ones go first. */
+function withoutFault(space: Space, turn: number): Race {
+  const { nodes, parameters } = setupsOf(space)[0]!;
   const choices = space.choices(parameters);
-  const loads = loadsOf(choices, 'heavy');
-  const load = loads[number % loads.length]!;
-  const workload = choices.workloads.find(({ name }) => name === load.workload);
-  const design = { nodes, parameters, load, durationMs: DURATION_MS, faults: [] };
-  if (workload?.isRacy && Math.floor(number / loads.length) % 2 === 0) {
-    const { clients, deadline, sendTo } = loadsOf(
-      { ...choices, workloads: [{ ...workload, underFaults: {} }] },
-      'heavy',
-    )[0]!;
-    return { ...design, load: { workload: workload.name, clients, deadline, sendTo, mix: load.mix } };
-  }
-  const moves = kinds
-    .filter((kind) => choices.faults.some((choice) => choice.kind === kind))
-    .flatMap((kind) => ['any', 'all'].map((target) => ({ kind, target })))
-    .filter((move) => fits(move, nodes / space.hostNodes, choices));
-  const between = ({ least, most }: typeof GAP_MS) => 100 * random.integer(least / 100, most / 100 + 1);
+  const racy = choices.workloads.filter(({ isRacy }) => isRacy);
+  const workloads = (racy.length > 0 ? racy : choices.workloads).map((workload) => ({ ...workload, underFaults: {} }));
+  const loads = loadsOf({ ...choices, workloads }, 'heavy');
+  const load = loads[turn % loads.length]!;
+  const unlimited = load.script === undefined ? { ...load, rate: undefined } : load;
+  return { design: { nodes, parameters, load: unlimited, durationMs: DURATION_MS, faults: [] }, text: 'no fault' };
+}
+
+/** Draws the trial of `--strategy random`: kills and partitions of any node, at random times. */
+export function drawRandom(space: Space, random: Prng): Race {
+  const { nodes, parameters, load } = random.pick(setupsOf(space));
+  const choices = space.choices(parameters);
+  const kinds = choices.faults
+    .map(({ kind }) => kind)
+    .filter((kind) => kind === 'kill' || kind === 'partition')
+    .filter((kind) => fits({ kind, target: 'any' }, nodes / space.hostNodes, choices));
   const faults: Fault[] = [];
-  for (let atMs = 1000; moves.length > 0 && atMs + LASTS_MS.most + TAIL_MS <= DURATION_MS; atMs += between(GAP_MS)) {
-    const move = random.pick(moves);
-    const name = `${move.kind.replaceAll('_', '-')}-${faults.length + 1}`;
-    faults.push({
-      ...move,
-      name,
-      settings: {},
-      lastsMs: move.target === 'all' ? LASTS_MS.least : between(LASTS_MS),
-      atMs,
-    });
+  const lastAtMs = kinds.length === 0 ? 0 : DURATION_MS - TAIL_MS - RANDOM.lastsMs.most;
+  for (let atMs = 1000; atMs <= lastAtMs; atMs += between(RANDOM.gapMs, random)) {
+    const kind = random.pick(kinds);
+    const lastsMs = between(RANDOM.lastsMs, random);
+    faults.push({ name: `${kind}-${faults.length + 1}`, kind, target: 'any', settings: {}, lastsMs, atMs });
   }
-  return { ...design, faults };
+  return { design: { nodes, parameters, load, durationMs: DURATION_MS, faults }, text: 'random faults' };
+}
+
+function between({ least, most }: typeof CRASH_MS, random: Prng): number {
+  return 100 * Math.round((least + random.float() * Math.max(0, most - least)) / 100);
 }
