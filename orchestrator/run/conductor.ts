@@ -150,12 +150,29 @@ export async function obtainFor(plan: PlannedRun, more: readonly ToolName[], obt
   return { versions, tools: await obtain([...new Set([...plan.source.tools, ...more])], obtaining) };
 }
 
-/** Obtains what a run needs, and records the versions. */
-export async function obtainRunTools({ options, journal }: RunContext, plan: PlannedRun, more: ToolName[] = []) {
-  const { versions, tools } = await obtainFor(plan, more, {
-    signal: options.signal,
-    onProgress: (progress) => options.emit({ type: 'tool', progress }),
-  });
+/** What earlier runs have obtained, by what they asked for. */
+export type KeptTools = Map<string, Awaited<ReturnType<typeof obtainFor>>>;
+
+/**
+ * Obtains what a run needs, and records the versions.
+ * @param kept saves a series of runs from starting each program again for its version
+ */
+export async function obtainRunTools(
+  { options, journal }: RunContext,
+  plan: PlannedRun,
+  more: ToolName[] = [],
+  kept?: KeptTools,
+) {
+  const { scenario } = plan.loaded;
+  const key = JSON.stringify([scenario.system, scenario.parameters, upgradedValues(scenario), plan.source.tools, more]);
+  const obtained =
+    kept?.get(key) ??
+    (await obtainFor(plan, more, {
+      signal: options.signal,
+      onProgress: (progress) => options.emit({ type: 'tool', progress }),
+    }));
+  kept?.set(key, obtained);
+  const { versions, tools } = obtained;
   if (versions[0]?.programs.length) journal.update({ programs: versions[0].programs });
   if (versions.length > 1) journal.update({ upgrades: versions.slice(1) });
   journal.update({ tools: Object.fromEntries([...tools.values()].map(({ name, version }) => [name, version])) });

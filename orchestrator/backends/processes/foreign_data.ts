@@ -29,13 +29,16 @@ interface OwnFolders {
 export function refuseForeignData(name: string, command: NodeCommand, { home, dataDirectory }: OwnFolders): void {
   if (process.platform !== 'linux') return;
   const folders = pathsIn(command, dataDirectory).filter((path) => isFolder(path) && !isWithin(realPath(home), path));
+  if (folders.length === 0) return;
   const pidsByFolder = new Map(folders.map((folder) => [folder, pidsInFiles(folder)]));
   for (const pid of readdirSync('/proc').map(Number).filter(Number.isInteger)) {
     const program = textOrEmpty(`/proc/${pid}/comm`).trim();
     const isSame = isSameProgram(program, command);
     const isNamedIn = (folder: string) => pidsByFolder.get(folder)!.includes(pid);
-    const folder = folders.find((each) => (isSame || isNamedIn(each)) && worksIn(pid, each));
-    if (folder === undefined || markOf(pid) !== undefined) continue;
+    const suspects = folders.filter((each) => isSame || isNamedIn(each));
+    if (suspects.length === 0 || markOf(pid) !== undefined) continue;
+    const folder = suspects.find((each) => worksIn(pid, each));
+    if (folder === undefined) continue;
     if (!isNamedIn(folder) && (listeningPorts([pid]) ?? []).length === 0) continue;
     throw new GamedayError(
       'PROCESS_START',

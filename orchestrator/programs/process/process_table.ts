@@ -30,8 +30,9 @@ const LISTINGS_MAX = 5;
 const PS_COLUMNS = 'pid=,ppid=,pgid=,stat=,lstart=';
 const PS_OUTPUT_BYTES_MAX = 256 * 1024 * 1024;
 
-export function readProcessTable(): ProcessTable {
-  return process.platform === 'linux' ? tableFromProc() : tableFromPs();
+/** @param unwanted processes that may be left out, which saves the CPU for reading them */
+export function readProcessTable(unwanted: readonly number[] = []): ProcessTable {
+  return process.platform === 'linux' ? tableFromProc(unwanted) : tableFromPs();
 }
 
 /** Reads one process; undefined if it is not alive. */
@@ -44,9 +45,9 @@ export function isStopped({ state }: ProcessRow): boolean {
   return state === 'T' || state === 't';
 }
 
-function tableFromProc(): ProcessTable {
+function tableFromProc(unwanted: readonly number[]): ProcessTable {
   const boot = bootId();
-  const listed = new Map<number, ProcessRow | undefined>();
+  const listed = new Map<number, ProcessRow | undefined>(unwanted.map((pid) => [pid, undefined]));
   // A process may fork and end between being listed and being read. The next listing then has its child.
   for (let listing = 0; listing < LISTINGS_MAX; listing += 1) {
     const pids = readdirSync('/proc').map(Number).filter(Number.isInteger);

@@ -1,6 +1,7 @@
 /** Which processes belong to a node, and that signals reach all of them and nobody else. */
 
 import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -63,6 +64,30 @@ const pidsOf = (tree: ProcessTree) => tree.members().map(({ pid }) => pid);
 // The scripts need `setsid`.
 describeOnLinux('by /proc', () => testMembers(readProcessTable));
 (isOnPath('ps') ? describeOnLinux : describeWith('ps', false))('by ps', () => testMembers(tableFromPs));
+
+describeOnLinux('a scan soon after another', () => {
+  test('skips the strangers, and finds a new member', async () => {
+    const unwanted: (readonly number[] | undefined)[] = [];
+    const shell = spawn('sh', ['-c', 'read _; sleep 60 & echo $!; wait'], { detached: true });
+    const tree = new ProcessTree([identify(shell.pid!)!], (pids) => {
+      unwanted.push(pids);
+      return readProcessTable(pids);
+    });
+    const clock = jest.spyOn(performance, 'now').mockReturnValue(0);
+    try {
+      expect(pidsOf(tree)).toEqual([shell.pid]);
+      shell.stdin.end('\n');
+      const [said] = await once(shell.stdout, 'data');
+      expect(pidsOf(tree)).toEqual([shell.pid, Number(String(said))]);
+      clock.mockReturnValue(1000);
+      tree.members();
+      expect(unwanted).toEqual([undefined, expect.arrayContaining([process.pid]), undefined]);
+    } finally {
+      clock.mockRestore();
+      await tree.kill();
+    }
+  });
+});
 
 function testMembers(readTable: typeof readProcessTable): void {
   test('a child in a session of its own, an orphan without environment, and a daemon belong to the node', async () => {

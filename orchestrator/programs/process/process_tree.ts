@@ -33,12 +33,16 @@ const INTERRUPTED_GRACE_MS = 1000;
 const POLL_MS = { min: 5, max: 200 };
 /** Stopped processes cannot fork, so a few rounds find them all. */
 const FREEZE_ROUNDS_MAX = 20;
+/** A process never joins a tree, and its pid is not reused within this time. So the scans of one kill read all processes only once. */
+const STRANGERS_MS = 500;
 
 export class ProcessTree {
   readonly #roots: readonly TreeRoot[];
-  readonly #readTable: () => ProcessTable;
+  readonly #readTable: typeof readProcessTable;
   /** The members at the last scan. */
   #known: readonly ProcessIdentity[];
+  /** The other processes at the last full scan. */
+  #strangers = { pids: [] as readonly number[], at: Number.NEGATIVE_INFINITY };
 
   constructor(roots: readonly TreeRoot[], readTable = readProcessTable) {
     this.#roots = roots;
@@ -47,8 +51,8 @@ export class ProcessTree {
   }
 
   /** Returns the live members, parents before their children. */
-  members(table = this.#readTable()): readonly ProcessRow[] {
-    return this.#scan(table, []);
+  members(table?: ProcessTable): readonly ProcessRow[] {
+    return table === undefined ? this.#scanNow([]) : this.#scan(table, []);
   }
 
   /**
@@ -56,10 +60,7 @@ export class ProcessTree {
    * @returns the live members
    */
   noteOrphans(): readonly ProcessRow[] {
-    return this.#scan(
-      this.#readTable(),
-      this.#roots.map(({ pid }) => pid),
-    );
+    return this.#scanNow(this.#roots.map(({ pid }) => pid));
   }
 
   /**
@@ -147,6 +148,18 @@ export class ProcessTree {
       await pollAfter(started);
     }
     return 'in order';
+  }
+
+  #scanNow(ownSessions: readonly number[]): ProcessRow[] {
+    const at = performance.now();
+    if (at - this.#strangers.at < STRANGERS_MS) return this.#scan(this.#readTable(this.#strangers.pids), ownSessions);
+    const table = this.#readTable();
+    const members = this.#scan(table, ownSessions);
+    // `noteOrphans` may yet claim what is in the session of a root.
+    const isStranger = (row: ProcessRow) =>
+      !members.includes(row) && !this.#roots.some(({ pid }) => pid === row.session);
+    this.#strangers = { pids: table.rows.filter(isStranger).map(({ pid }) => pid), at };
+    return members;
   }
 
   #scan(table: ProcessTable, ownSessions: readonly number[]): ProcessRow[] {

@@ -25,7 +25,7 @@ import { withTerms } from '../../model/terms.ts';
 import type { TrialResult } from '../../model/trial.ts';
 import { askBridge } from '../../programs/bridge_api.ts';
 import { findingsSoFar } from '../../verdict/index.ts';
-import { obtainRunTools, type PlannedRun } from '../conductor.ts';
+import { type KeptTools, obtainRunTools, type PlannedRun } from '../conductor.ts';
 import type { Engine } from '../engine.ts';
 import type { Experiment } from '../experiment.ts';
 import { learnProjectFiles } from '../kept_setup.ts';
@@ -45,6 +45,7 @@ export interface TrialOptions extends Pick<RunOptions, 'seed' | 'signal'> {
 type Capabilities = Pick<TrialResult, 'methods' | 'hasLeader' | 'nodeCalls'>;
 
 const METHODS_MS = 10_000;
+const keptTools = new WeakMap<Engine, KeptTools>();
 const nothing = () => {};
 
 /**
@@ -65,7 +66,8 @@ export async function runTrial(engine: Engine, plan: PlannedRun, given: TrialOpt
   const directory = directories.create(loaded.scenario.id, new Date(), false);
   engine.signals.watch(directory.path);
   using run = openRun(options, directory, newRecord(directory, options));
-  const tools = await obtainRunTools(run, plan).catch((error: unknown) => {
+  if (!keptTools.has(engine)) keptTools.set(engine, new Map());
+  const tools = await obtainRunTools(run, plan, [], keptTools.get(engine)).catch((error: unknown) => {
     tidyAway(directory.path);
     throw error;
   });
