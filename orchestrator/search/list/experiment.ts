@@ -1,7 +1,7 @@
 /** An experiment is a few faults under one setup. This file names it, and gives it the times of a system. */
 import { hash } from 'node:crypto';
 import { FAULTS } from '../../model/fault_kinds.ts';
-import { type Design, type Fault, wholeSeconds } from '../design.ts';
+import { type Design, type Fault, timeText, wholeSeconds } from '../design.ts';
 import type { Move } from './moves.ts';
 import type { Setup } from './setups.ts';
 
@@ -32,6 +32,9 @@ export const BRIEF_MS = 200;
 /** The first experiment on the leader lasts this long, and shows how long the system takes to replace it. */
 export const PROBE_MS = 15_000;
 const HOLD_MS_MIN = 4000;
+/** A call is awaited for 40 % of the deadline. It has to outlast the fault, to hear what the node answers on its return. */
+const DEADLINE_PER_HOLD = 3;
+const DEADLINE_MS_MAX = 30_000;
 /** The most that a load waits for the recovery from each step. It ends as soon as the last is over. */
 export const RECOVERY_MS = 20_000;
 
@@ -97,5 +100,7 @@ export function designOf(
   }
   const rolls = steps.filter(({ kind, target }) => kind === 'upgrade' && target === 'all').length;
   const durationMs = wholeSeconds(endMs + (steps.length + rolls * nodes) * Math.max(RECOVERY_MS, 3 * holdMs));
-  return { nodes, parameters, load, durationMs, endsEarly: true, faults };
+  const isOpenLoop = load.workload !== undefined && load.clients === undefined;
+  const patient = { ...load, deadline: timeText(Math.min(DEADLINE_MS_MAX, DEADLINE_PER_HOLD * holdMs)) };
+  return { nodes, parameters, load: isOpenLoop ? patient : load, durationMs, endsEarly: true, faults };
 }

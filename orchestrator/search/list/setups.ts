@@ -15,7 +15,7 @@ export interface Setup {
 
 const LIGHT_RATE = 20;
 /** Reads and writes of the same keys have to meet. */
-const SHARED_KEYS = { keys: 3, rate: 60 };
+const SHARED_KEYS = { keys: 4, rate: 60 };
 const HEAVY = { clients: 16, rate: 200 };
 const LARGE_VALUES = { valueBytes: 16_000, rate: 100 };
 const SCRIPT_RATE = { light: 50, heavy: 300 };
@@ -79,14 +79,14 @@ function workloadAt(workload: WorkloadChoice, pace: Setup['pace'], hasLeader: bo
   return { ...shared, rate: LIGHT_RATE, ...(hasSharedKeys && SHARED_KEYS), sendTo: hasLeader ? 'any' : undefined };
 }
 
-/** Has every kind of operation, with as many reads as writes, and few deletes. */
+/** Has every kind of operation, with few deletes. Reads are twice as frequent as writes, so that most values are seen. */
 function mixOf({ writes, reads, core }: WorkloadChoice): Load['mix'] {
   const kinds = [...writes, ...reads];
   if (kinds.length < 2) return undefined;
   const weightOf = (kind: string) => {
     if (kind === core) return 8;
     if (kind === 'delete') return 1;
-    return reads.includes(kind) ? Math.ceil((3 * writes.length) / reads.length) : 3;
+    return reads.includes(kind) ? Math.ceil((6 * writes.length) / reads.length) : 3;
   };
   return Object.fromEntries(kinds.map((kind) => [kind, weightOf(kind)]));
 }
