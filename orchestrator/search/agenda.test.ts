@@ -81,9 +81,9 @@ describe('a call', () => {
       fault?.kind === 'partition' &&
       fault.target === 'follower' &&
       others.length === 0 &&
-      load.rate === 200 && { nodeCalls: [{ ...RENAME, fromMs: fault.atMs + fault.lastsMs }] };
+      load.rate === 150 && { nodeCalls: [{ ...RENAME, fromMs: fault.atMs + fault.lastsMs }] };
     expect(atCalls((await run(catchesUp, options)).designs)[0]).toMatchObject({
-      load: { rate: 200 },
+      load: { rate: 150 },
       faults: [
         { kind: 'partition', target: 'follower', lastsMs: 4000 },
         { target: 'same', follows: 'partition-1', waitMs: 3900, settings: { before_call: 'rename' } },

@@ -49,10 +49,17 @@ export interface Tally {
   readonly total: number;
 }
 
-/** How many turns each stage gets while it has experiments left. */
-const SHARES = { plain: 3, singles: 6, variations: 6, replays: 8, pairs: 6, triples: 2, races: 3 };
+/** How many turns a stage gets: `first` while it is at its plainest experiments, up to `rank`, and `later` after that. */
+const SHARES: Readonly<Record<Stage, { readonly rank: number; readonly first: number; readonly later: number }>> = {
+  plain: { rank: 1, first: 8, later: 1 },
+  singles: { rank: 0, first: 16, later: 3 },
+  variations: { rank: 1, first: 5, later: 3 },
+  replays: { rank: 1, first: 13, later: 6 },
+  pairs: { rank: 0, first: 9, later: 5 },
+  triples: { rank: 0, first: 4, later: 2 },
+};
 /** Races between transactions need no fault, and many tries. */
-const RACY_SHARE = 6;
+const RACE_SHARES = { usual: 2, racy: 6 };
 /** A stage begins when the plainest experiments of this one have. */
 const BEGINS_AFTER: Partial<Record<Stage, Stage>> = { pairs: 'singles', triples: 'pairs' };
 /** An experiment whose fault did not strike gets a second try. */
@@ -107,8 +114,11 @@ export class Agenda {
       (probe === undefined || !needsHold(experiment)) &&
       !faultsOf(experiment).some(({ kind }) => avoided.includes(kind));
     const heads = STAGES.flatMap((stage) => (this.#hasBegun(stage) && this.#first(stage, isReady)) || []);
-    const share = hasRacyLoad(this.#context.capabilities.space()) ? RACY_SHARE : SHARES.races;
-    const turns = heads.map((head) => ({ head, name: head.stage as string, share: SHARES[head.stage] }));
+    const share = RACE_SHARES[hasRacyLoad(this.#context.capabilities.space()) ? 'racy' : 'usual'];
+    const turns = heads.map((head) => {
+      const { rank, first, later } = SHARES[head.stage];
+      return { head, name: head.stage as string, share: head.rank <= rank ? first : later };
+    });
     const mayRace = probe === undefined;
     const { head, name } =
       this.#takeTurn([...turns, ...(mayRace ? [{ head: undefined, name: 'races', share }] : [])]) ?? {};

@@ -16,7 +16,7 @@ export interface Setup {
 const LIGHT_RATE = 20;
 /** Reads and writes of the same keys have to meet. */
 const SHARED_KEYS = { keys: 4, rate: 60 };
-const HEAVY = { clients: 16, rate: 200 };
+const HEAVY = { clients: 16, rate: 150 };
 const LARGE_VALUES = { valueBytes: 16_000, rate: 100 };
 const SCRIPT_RATE = { light: 50, heavy: 300 };
 /** A client that waits for a node that is cut off adds nothing to the history. */
