@@ -71,7 +71,7 @@ describe('a call', () => {
     const strikes = atCalls(designs).map(
       ({ faults: [fault] }) => `${fault!.kind} ${fault!.target} ${Object.keys(fault!.settings)[0]}`,
     );
-    expect(strikes.slice(0, 2)).toEqual(['power_failure follower before_call', 'kill follower after_call']);
+    expect(strikes.slice(0, 2)).toEqual(['kill follower after_call', 'power_failure follower before_call']);
     expect(new Set(strikes).size).toBe(8);
     expect(result.crashPoints).toEqual({ known: 1, struck: 1, neverStruck: [] });
   });
@@ -86,7 +86,7 @@ describe('a call', () => {
       load: { rate: 150 },
       faults: [
         { kind: 'partition', target: 'follower', lastsMs: 4000 },
-        { target: 'same', follows: 'partition-1', waitMs: 3900, settings: { before_call: 'rename' } },
+        { target: 'same', follows: 'partition-1', waitMs: 3900, settings: { after_call: 'rename' } },
       ],
     });
   });

@@ -117,8 +117,8 @@ function placeOf({ node, fromMs }: NodeCallCount, { faults }: Design, result: Tr
 }
 
 /**
- * Returns the replays of a point. The first two leave the least and the most on the disk: a power failure before the call, and
- * a kill after it.
+ * Returns the replays of a point. The first two leave the most and the least on the disk: a kill after the call, and a power
+ * failure before it.
  */
 export function replaysOf(point: CrashPoint, source: Experiment, board: Board): Replay[] {
   const { call, file, situation, step, targets, isByChild } = point;
@@ -127,8 +127,8 @@ export function replaysOf(point: CrashPoint, source: Experiment, board: Board): 
   const [one, ...others] = targets;
   const isOfAll = board.processes > 1 && !one!.includes(':') && situation === 'running';
   const crashesAt = (target: string, rank: number) =>
-    crashes.flatMap((kind, place) =>
-      ['before_call', 'after_call'].map((moment, side) => ({
+    crashes.toReversed().flatMap((kind, place) =>
+      ['after_call', 'before_call'].map((moment, side) => ({
         strikes: [{ kind, target, settings: { [moment]: call, file } }],
         rank: rank + (crashes.length === 1 || place === side ? side : 2),
       })),

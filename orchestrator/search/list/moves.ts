@@ -35,7 +35,7 @@ export const MEMBERS_MIN = 3;
 const SETTINGS: Readonly<Partial<Record<FaultKind, readonly Fault['settings'][]>>> = {
   partition: [{}, { direction: 'in' }, { direction: 'out' }],
   latency: [{ delay: '100ms' }, { delay: '500ms', jitter: '200ms' }],
-  bandwidth: [{ rate: '20KB/s' }],
+  bandwidth: [{ rate: '1KB/s' }],
   slow_fsync: [{ delay: '200ms' }],
   clock_skew: [{ offset: '30s' }, { offset: '-30s' }, { rate: 2 }, { rate: 0.5 }],
   corrupt_file: [{ file: '**/*' }],
@@ -57,14 +57,20 @@ export function isChange(kind: FaultKind): boolean {
   return kind === 'upgrade' || changesMembers({ kind });
 }
 
-/** Returns all moves by rank. Within a rank, crashes and cuts come first, and the leader before the others. */
+/** Returns all moves by rank. Within a rank, the leader comes before the others. */
 export function movesOf(board: Board): Move[] {
   return board.faults
     .filter(({ kind }) => board.hasCrashPoints || kind !== 'io_error')
-    .toSorted((a, b) => Number(isCommon(b.kind)) - Number(isCommon(a.kind)))
+    .toSorted((a, b) => orderOf(a.kind) - orderOf(b.kind))
     .flatMap((choice) => movesOfKind(choice, board))
     .filter((move) => fits(move, board.processes, board))
     .sort((a, b) => a.rank - b.rank);
+}
+
+/** Crashes and cuts come first, and then the faults that change what is on a disk. */
+function orderOf(kind: FaultKind): number {
+  if (isCommon(kind)) return 0;
+  return FAULTS[kind].family === 'disk' || isChange(kind) ? 1 : 2;
 }
 
 function movesOfKind(choice: FaultChoice, board: Board): Move[] {
