@@ -112,7 +112,11 @@ function placeOf({ node, fromMs }: NodeCallCount, { faults }: Design, result: Tr
     const other = usual === 'follower' && isAlone ? 'other' : usual;
     return { situation: 'running' as const, step, target: own.includes(cause) && isAlone ? 'same' : other };
   }
-  const situation = FAULTS[kind].restartsNode ? ('restart' as const) : ('return' as const);
+  // A node may also have exited under a fault of its disk.
+  const hasStarted = result.nodeCalls!.some(
+    (row) => row.node === node && row.during && row.fromMs >= cause.healedAtMs!,
+  );
+  const situation = hasStarted || FAULTS[kind].restartsNode ? ('restart' as const) : ('return' as const);
   return { situation, step, target: isAlone ? 'same' : member === undefined ? 'any' : usual };
 }
 
