@@ -2,7 +2,7 @@
 import type { Bug, Symptom } from '../bug.ts';
 
 /** Once a node has lost or changed an entry, any checker of keys may be the first to notice. */
-const WRONG_DATA: readonly Symptom[] = ['durability', 'linearizability', 'reads', 'states', 'convergence'].map(
+export const WRONG_DATA: readonly Symptom[] = ['durability', 'linearizability', 'reads', 'states', 'convergence'].map(
   (checker) => ({ checker }),
 );
 const STUCK_REPLICA: readonly Symptom[] = [{ checker: 'convergence' }];

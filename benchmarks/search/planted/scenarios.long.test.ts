@@ -6,6 +6,7 @@ import { afterEach, beforeEach, describe, expect } from '@jest/globals';
 import { testWithDisks } from '../../../orchestrator/programs/disk/testing/needs.ts';
 import { Playground } from '../../../orchestrator/testing/cli.ts';
 import type { Parameters } from '../bug.ts';
+import { NEW } from '../second_store/bugs.ts';
 import { PLANTED } from './bugs.ts';
 
 /** Some of the bugs are races. One that shows in half of the runs is missed by all of these once in a thousand times. */
@@ -27,7 +28,7 @@ beforeEach(() => {
 });
 afterEach(() => playground.remove());
 
-describe.each(PLANTED)('$id', ({ scenario, manifest, affected, mended, symptoms }) => {
+describe.each([...PLANTED, ...NEW])('$id', ({ scenario, manifest, affected, mended, symptoms }) => {
   const words = (parameters: Parameters) => [
     join(ROOT, scenario),
     ...['--system', join(ROOT, manifest)],

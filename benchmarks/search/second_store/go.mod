@@ -1,0 +1,3 @@
+module gameday/benchmarks/search/second_store
+
+go 1.26
