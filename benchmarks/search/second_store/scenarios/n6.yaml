@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../../../scenarios/scenario.schema.json
-# The backups lose power, and go on without the primary.
+# The power fails, and the backups go on without the primary.
 version: 2
 id: second-store-n6
 title: The planted bug n6 shows
@@ -8,8 +8,8 @@ parameters: { bug: n6 }
 judge: safety
 settle: 2s
 
-load: { workload: set, rate: 30/s, duration: 8s }
+load: { workload: set, rate: 30/s, duration: 10s }
 
 faults:
-  - { name: blackout, at: 2s, power_failure: followers, heal_after: 1s }
-  - { name: dies, after: blackout, kill: leader, heal_after: 4s }
+  - { name: cut, at: 2s, partition: leader, heal_after: 6s }
+  - { name: blackout, after: cut, power_failure: all, heal_after: 200ms }
