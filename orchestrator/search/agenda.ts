@@ -10,6 +10,7 @@ import { whyNotCovered } from './coverage.ts';
 import { type Design, loadText } from './design.ts';
 import {
   type CrashPoint,
+  inOrder,
   isBetter,
   pointName,
   pointsIn,
@@ -267,22 +268,15 @@ export class Agenda {
     return this.#stages.get(stage) ?? [];
   }
 
-  /**
-   * The rarest calls come first: faults at other times meet the frequent ones anyway. Another shard may not see the calls
-   * that this one has seen, so its replays are only put last.
-   */
+  /** Another shard may not see the calls that this one has seen, so its replays are only put last. */
   #replays(list: ReadonlyMap<string, Experiment>): Replay[] {
     const space = this.#context.capabilities.space();
-    const points = [...this.#points.values()].sort((a, b) => a.count - b.count);
-    // A recovery may sync a hundred files, one like the other.
-    const alike = groupBy(points, ({ call, file, situation }) => `${call} ${situation} ${file.split('/')[0]}`);
-    const delays = new Map([...alike.values()].flatMap((some) => some.map((point, place) => [point, place >> 2])));
-    return points.flatMap((point) => {
+    return inOrder([...this.#points.values()]).flatMap(({ point, rank }) => {
       const source = list.get(point.source);
       const replays = source === undefined ? [] : replaysOf(point, source, boardOf(space, source.setup, false));
       return replays.map((replay) => ({
         ...replay,
-        rank: this.#isOwn(replay) ? replay.rank + delays.get(point)! : Number.MAX_SAFE_INTEGER,
+        rank: this.#isOwn(replay) ? replay.rank + rank : Number.MAX_SAFE_INTEGER,
       }));
     });
   }

@@ -48,6 +48,10 @@ export interface Replay extends Experiment {
 const ARMED_BEFORE_HEAL_MS = 100;
 /** Two recoveries of the same kind may differ by a call. With more, one of them takes another path. */
 const MERIT_STEP = 2;
+/** When all nodes start anew, none remembers what another has promised. So the recovery of a single node is worth more. */
+const MANY_MERIT = 1000;
+/** What a point loses in rank if another is much like it. */
+const ALIKE_RANK = 2;
 
 export function pointName({ call, file, situation }: Pick<CrashPoint, 'call' | 'file' | 'situation'>): string {
   return `${call} of ${file}${SITUATIONS[situation]}`;
@@ -55,6 +59,25 @@ export function pointName({ call, file, situation }: Pick<CrashPoint, 'call' | '
 
 export function isBetter(point: CrashPoint, known: CrashPoint | undefined): boolean {
   return known === undefined || point.merit >= known.merit + MERIT_STEP;
+}
+
+/**
+ * Returns the points with what each adds to the rank of its replays. The rarest calls come first: faults at other times meet the
+ * frequent ones anyway.
+ */
+export function inOrder(points: readonly CrashPoint[]): { readonly point: CrashPoint; readonly rank: number }[] {
+  const names = new Set(points.map(pointName));
+  const sorted = points.toSorted((a, b) => a.count - b.count);
+  const kindOf = ({ call, file, situation }: CrashPoint) => `${call} ${situation} ${file.split('/')[0]}`;
+  const alike = groupBy(sorted, kindOf);
+  return sorted.map((point) => {
+    const { situation, targets } = point;
+    const isOfMany = situation !== 'running' && targets[0] !== 'same';
+    const hasTwin = situation === 'return' && names.has(pointName({ ...point, situation: 'restart' }));
+    // A recovery may sync a hundred files, one like the other.
+    const crowding = Math.floor(alike.get(kindOf(point))!.indexOf(point) / 4);
+    return { point, rank: crowding + (isOfMany || hasTwin ? ALIKE_RANK : 0) };
+  });
 }
 
 /** Returns the points that the trial of an experiment has shown. */
@@ -68,13 +91,15 @@ export function pointsIn(experiment: Experiment, design: Design, result: TrialRe
   return [...groupBy(rows, pointName).values()].map((alike) => {
     const first = alike.reduce((earliest, row) => (row.fromMs < earliest.fromMs ? row : earliest));
     const { call, file, situation, step, isByChild } = first;
+    const isOfMany = situation !== 'running' && first.target !== 'same';
     const targets = new Set(alike.filter(({ fromMs }) => fromMs === first.fromMs).map(({ target }) => target));
     return {
       ...{ call, file, situation, step, isByChild },
       source: experiment.id,
       targets: [...targets].sort(),
       count: alike.reduce((sum, row) => sum + (row.node === first.node ? row.count : 0), 0),
-      merit: situation === 'running' ? -MERIT_STEP * experiment.steps.length : variety(first),
+      merit:
+        situation === 'running' ? -MERIT_STEP * experiment.steps.length : variety(first) - (isOfMany ? MANY_MERIT : 0),
     };
   });
 }
