@@ -12,6 +12,7 @@ import {
   type CrashPoint,
   inOrder,
   isBetter,
+  keyOf,
   pointName,
   pointsIn,
   type Replay,
@@ -90,7 +91,7 @@ export class Agenda {
     const { covered = [], points = [], electionMs, races = 0 } = context.earlier ?? {};
     this.#context = context;
     this.#covered = new Set(covered);
-    this.#points = new Map(points.map((point) => [pointName(point), point]));
+    this.#points = new Map(points.map((point) => [keyOf(point), point]));
     this.#electionMs = electionMs;
     this.#races = races;
   }
@@ -141,8 +142,8 @@ export class Agenda {
     if (reason !== undefined || isProbe || 'point' in experiment) return;
     const board = boardOf(this.#context.capabilities.space(), setup, false);
     for (const point of pointsIn(experiment, design, result, board)) {
-      if (!isBetter(point, this.#points.get(pointName(point)))) continue;
-      this.#points.set(pointName(point), point);
+      if (!isBetter(point, this.#points.get(keyOf(point)))) continue;
+      this.#points.set(keyOf(point), point);
       this.#stages = undefined;
     }
   }

@@ -35,6 +35,7 @@ export interface CrashPoint {
   readonly count: number;
   /** Of two experiments that show the point, the one with the greater merit is repeated. */
   readonly merit: number;
+  readonly isHeavy: boolean;
   readonly isByChild?: true | undefined;
 }
 
@@ -48,13 +49,17 @@ export interface Replay extends Experiment {
 const ARMED_BEFORE_HEAL_MS = 100;
 /** Two recoveries of the same kind may differ by a call. With more, one of them takes another path. */
 const MERIT_STEP = 2;
-/** When all nodes start anew, none remembers what another has promised. So the recovery of a single node is worth more. */
 const MANY_MERIT = 1000;
 /** What a point loses in rank if another is much like it. */
 const ALIKE_RANK = 2;
 
 export function pointName({ call, file, situation }: Pick<CrashPoint, 'call' | 'file' | 'situation'>): string {
   return `${call} of ${file}${SITUATIONS[situation]}`;
+}
+
+/** A recovery is replayed under both paces: a light load leaves the damage alone, and a heavy one takes other paths. */
+export function keyOf(point: CrashPoint): string {
+  return `${pointName(point)} ${point.situation !== 'running' && point.isHeavy}`;
 }
 
 export function isBetter(point: CrashPoint, known: CrashPoint | undefined): boolean {
@@ -66,17 +71,19 @@ export function isBetter(point: CrashPoint, known: CrashPoint | undefined): bool
  * frequent ones anyway.
  */
 export function inOrder(points: readonly CrashPoint[]): { readonly point: CrashPoint; readonly rank: number }[] {
-  const names = new Set(points.map(pointName));
+  const keys = new Set(points.map(keyOf));
   const sorted = points.toSorted((a, b) => a.count - b.count);
-  const kindOf = ({ call, file, situation }: CrashPoint) => `${call} ${situation} ${file.split('/')[0]}`;
+  const kindOf = ({ call, file, situation, isHeavy }: CrashPoint) =>
+    `${call} ${situation} ${isHeavy} ${file.split('/')[0]}`;
   const alike = groupBy(sorted, kindOf);
   return sorted.map((point) => {
     const { situation, targets } = point;
     const isOfMany = situation !== 'running' && targets[0] !== 'same';
-    const hasTwin = situation === 'return' && names.has(pointName({ ...point, situation: 'restart' }));
+    const hasTwin = situation === 'return' && keys.has(keyOf({ ...point, situation: 'restart' }));
+    const isAlsoLight = situation !== 'running' && point.isHeavy && keys.has(keyOf({ ...point, isHeavy: false }));
     // A recovery may sync a hundred files, one like the other.
     const crowding = Math.floor(alike.get(kindOf(point))!.indexOf(point) / 4);
-    return { point, rank: crowding + (isOfMany || hasTwin ? ALIKE_RANK : 0) };
+    return { point, rank: crowding + Number(isAlsoLight) + (isOfMany || hasTwin ? ALIKE_RANK : 0) };
   });
 }
 
@@ -88,18 +95,25 @@ export function pointsIn(experiment: Experiment, design: Design, result: TrialRe
   });
   const variety = ({ node, situation }: (typeof rows)[number]) =>
     new Set(rows.filter((row) => row.node === node && row.situation === situation).map(pointName)).size;
+  const meritOf = (row: (typeof rows)[number]) => {
+    if (row.situation === 'running') return -MERIT_STEP * experiment.steps.length;
+    // When all nodes start anew, none remembers what another has promised.
+    if (row.target !== 'same') return -MANY_MERIT;
+    if (experiment.setup.pace === 'heavy') return variety(row);
+    // A leader remembers what its follower has acknowledged, so a loss shows there.
+    return experiment.steps[row.step!.place]!.target === 'follower' ? MERIT_STEP : 0;
+  };
   return [...groupBy(rows, pointName).values()].map((alike) => {
     const first = alike.reduce((earliest, row) => (row.fromMs < earliest.fromMs ? row : earliest));
     const { call, file, situation, step, isByChild } = first;
-    const isOfMany = situation !== 'running' && first.target !== 'same';
     const targets = new Set(alike.filter(({ fromMs }) => fromMs === first.fromMs).map(({ target }) => target));
     return {
       ...{ call, file, situation, step, isByChild },
       source: experiment.id,
       targets: [...targets].sort(),
       count: alike.reduce((sum, row) => sum + (row.node === first.node ? row.count : 0), 0),
-      merit:
-        situation === 'running' ? -MERIT_STEP * experiment.steps.length : variety(first) - (isOfMany ? MANY_MERIT : 0),
+      isHeavy: experiment.setup.pace === 'heavy',
+      merit: meritOf(first),
     };
   });
 }
