@@ -67,12 +67,13 @@ export function isBetter(point: CrashPoint, known: CrashPoint | undefined): bool
 }
 
 /**
- * Returns the points with what each adds to the rank of its replays. The rarest calls come first: faults at other times meet the
- * frequent ones anyway.
+ * Returns the points with what each adds to the rank of its replays. Those that need no other fault come first, and then those
+ * of a recovery. Among them the rarest lead: faults at other times meet the frequent ones anyway.
  */
 export function inOrder(points: readonly CrashPoint[]): { readonly point: CrashPoint; readonly rank: number }[] {
+  const orderOf = ({ step, situation }: CrashPoint) => (step === undefined ? 0 : situation === 'running' ? 2 : 1);
   const keys = new Set(points.map(keyOf));
-  const sorted = points.toSorted((a, b) => a.count - b.count);
+  const sorted = points.toSorted((a, b) => orderOf(a) - orderOf(b) || a.count - b.count);
   const kindOf = ({ call, file, situation, isHeavy }: CrashPoint) =>
     `${call} ${situation} ${isHeavy} ${file.split('/')[0]}`;
   const alike = groupBy(sorted, kindOf);

@@ -67,7 +67,8 @@ function combinations(moves: readonly Move[], setup: Setup, whole: Board, space:
       const pair = [first, second];
       const thirds = isBasic && second.rank <= 2 ? sequels(pair).filter(({ rank }) => rank <= 1) : [];
       return [
-        experimentOf('pairs', setup, pair, rankOf(pair)),
+        // Each kind of fault gets a pair before any gets a second.
+        experimentOf('pairs', setup, pair, rankOf(pair) + (first.target === 'follower' ? 0.5 : 0)),
         ...thirds.map((third) => experimentOf('triples', setup, [...pair, third], rankOf([...pair, third]))),
       ];
     });
