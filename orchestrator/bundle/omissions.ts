@@ -55,9 +55,9 @@ export function omissionsOf({ record, setup, isKept, hasDigests, withData, secre
       `Masked: ${names(masked)}. A mask works as a password between these files; an outside service needs the real value.`,
     common.length > 0 && `Masked only where it is set, because the value is short or a common word: ${names(common)}.`,
     withData
-      ? "Not masked: the nodes' data in `run/nodes/`, which may hold passwords."
+      ? `Not masked: the nodes' data${commands.length === 0 ? ' and configuration files' : ''} in \`run/nodes/\`, which may hold passwords.`
       : "The nodes' data are left out. The sender can add them with `--with-data`.",
-    "Never included: the cluster's password (each run makes a new one), the sender's environment, and Prometheus' database.",
+    `Never included: ${withData ? '' : "the cluster's password (each run makes a new one), "}the sender's environment, and Prometheus' database.`,
   ];
   return sentences.filter((sentence) => sentence !== false);
 }

@@ -30,8 +30,8 @@ export function bundledFiles(runDirectory: string): string[] {
 }
 
 /**
- * Copies the nodes' data as they are: a mask would break their checksums. The cluster's secret, which lies beside their
- * folders, and the commands' configuration files stay out.
+ * Copies the nodes' data as they are: a mask would break their checksums. What lies beside their folders stays out: the
+ * cluster's secret, and the files of set-up and membership commands, such as keys. So do the commands' configuration files.
  * @throws USAGE if the run has no data
  */
 export async function copyData(
@@ -41,7 +41,7 @@ export async function copyData(
   signal: AbortSignal,
 ): Promise<void> {
   const configurations = commands.flatMap(({ files = {} }) => Object.keys(files));
-  const data = filesIn(from, [`${RUN_FILES.nodes}/*/**`]).filter(
+  const data = filesIn(from, [`${RUN_FILES.nodes}/*/**`], [`${RUN_FILES.nodes}/{set-up,membership}/**`]).filter(
     (file) => file.split('/').length > 2 && !configurations.some((name) => file.endsWith(`/${name}`)),
   );
   if (data.length === 0)

@@ -80,13 +80,15 @@ test("has the nodes' data only if asked, and then byte for byte, without configu
   await expect(bundle({ withData: true })).rejects.toThrow('no data of its nodes');
   const nodes = '.gameday/runs/one/nodes';
   write({ ...FILES, [`${nodes}/.gameday-secret`]: 'a', [`${nodes}/node_0/app.conf`]: 'b' });
-  write({ [`${nodes}/node_0/wal/1`]: '\0schlüssel-1' });
+  write({ [`${nodes}/node_0/wal/1`]: '\0schlüssel-1', [`${nodes}/set-up/ca.key`]: 'c' });
   new SetupRecorder(record, home).keep(run, [
     { name: 'node 0', words: [], environment: {}, files: { 'app.conf': 'b' } },
   ]);
   await bundle({ path: `${path}-plain` });
   expect(existsSync(`${path}-plain/run/nodes`)).toBe(false);
-  expect((await bundle({ withData: true })).omissions.join()).toContain('Not masked');
+  const said = (await bundle({ withData: true })).omissions.join();
+  expect(said).toContain("Not masked: the nodes' data in");
+  expect(said).not.toContain("the cluster's password");
   expect(filesIn(join(path, 'run/nodes'))).toEqual(['node_0/wal/1']);
   expect(read('run/nodes/node_0/wal/1')).toBe('\0schlüssel-1');
 });
