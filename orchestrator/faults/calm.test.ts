@@ -48,6 +48,7 @@ test.each<[string, number, (now: number) => number | undefined, SchedulerOptions
   ['for a write that began after the heal', 7000, (now) => (now < 7000 ? 2999 : now), {}],
   ['no more than 10 s for a write', 13_900, () => 2999, {}],
   ['for no write in a load without any', 4200, () => undefined, {}],
+  ['for a slow first write with `ends_early`', 8000, (now) => (now < 8000 ? undefined : now), { endsEarly: true }],
   ['for no write while the load is idle', 4200, () => 1500, { idle: [{ atMs: 500, forMs: 20_000 }] }],
 ])('a fault with `after` and `calm` waits %s', async (_, at, lastWrite, load) => {
   const { clock, scheduler, run } = start([FIRST, NEXT], lastWrite, load);

@@ -18,7 +18,7 @@ const POLL_MS = 20;
 const STRAGGLER_MS = 1500;
 /** How long a calm cluster may take to acknowledge a write. */
 const WRITE_MS_MAX = 10_000;
-/** A load that has had no write by then may never have one. */
+/** A load that has had no write by then may never have one. One with `ends_early` has time, and waits as for any write. */
 const FIRST_WRITE_MS_MAX = 3000;
 /** A fault stops waiting for a write this long before its last chance. */
 const LAST_CHANCE_MS = 250;
@@ -135,7 +135,8 @@ export class CalmTurns {
     const isIdle = load?.idle?.some(({ atMs, forMs }) => atMs <= loadedMs && loadedMs < atMs + forMs);
     if (lastWrite === undefined || isIdle) return true;
     const last = await lastWrite();
-    return last === undefined ? loadedMs >= FIRST_WRITE_MS_MAX : last >= since;
+    if (last !== undefined) return last >= since;
+    return loadedMs >= (load?.endsEarly ? WRITE_MS_MAX : FIRST_WRITE_MS_MAX);
   }
 
   #chain(first: FaultPlan): FaultPlan[] {
