@@ -43,9 +43,6 @@ export interface TrialInjection {
   readonly writesBefore: number;
   /** The positions of its targets; for groups, of the first group. Empty if it found none. */
   readonly nodes: readonly number[];
-  /** The role of each of `nodes` at that time, as in `RoleChange`. */
-  readonly roles: readonly string[];
-  readonly groups?: readonly (readonly number[])[];
   /** Why it did not strike. */
   readonly whyNot?: string;
 }

@@ -62,7 +62,7 @@ test('a trial is judged although a fault waits until the load ends, and says wha
   const [result] = await resultsOf(startTrials(playground, home(CHAIN + MISSED)));
   expect(result).toMatchObject({ objections: [], judged: expect.arrayContaining(['durability']) });
   expect(result!.injections!.map(({ hasStruck }) => hasStruck)).toEqual([true, true, true, true, false]);
-  expect(result!.injections![0]).toMatchObject({ nodes: [0], roles: ['leader'] });
+  expect(result!.injections![0]).toMatchObject({ nodes: [0] });
   const ofLeader = result!.roleChanges!.filter(({ node }) => node === 0).map(({ role }) => role);
   expect([ofLeader[0], ofLeader[1], ofLeader.at(-1)]).toEqual(['leader', 'down', 'leader']);
 });

@@ -14,7 +14,7 @@ export type Change =
   /** Its role, as `RoleChange` words it. This follows the changes that explain it. */
   | { readonly type: 'is'; readonly role: string };
 
-export const DOWN = 'down';
+const DOWN = 'down';
 /** A node that dies denies its roles a moment before its exit is known. That is no change of role. */
 const EXIT_NOTICED_MS = 10;
 

@@ -19,13 +19,7 @@ const faults: FaultRecord[] = [
   { ...kill, name: 'next', injectedAt: 5000, healedAt: 5200, effect: 'ended' },
   { ...kill, name: 'missed', noEffect: 'no call' },
 ];
-const seen = {
-  roles: [
-    { at: 1010, node: 0, role: 'leader' },
-    { at: 2995, node: 0, role: 'down' },
-    { at: 4000, node: 0, role: 'follower' },
-  ],
-};
+const seen = { roles: [] };
 
 function observe() {
   const history = join(directory, historyFile(0));
@@ -37,11 +31,11 @@ function observe() {
   return observedIn({ faults, load }, seen, directory);
 }
 
-test('an injection has the writes since the last one, and the role from before its node went down, or the reason why it missed', async () => {
+test('an injection has the writes since the last one, or the reason why it missed', async () => {
   expect(await observe()).toMatchObject({
     loadSeconds: 8,
     injections: [
-      { name: 'hit', hasStruck: true, atMs: 2000, healedAtMs: 2200, writesBefore: 2, nodes: [0], roles: ['leader'] },
+      { name: 'hit', hasStruck: true, atMs: 2000, healedAtMs: 2200, writesBefore: 2, nodes: [0] },
       { name: 'next', writesBefore: 2 },
       { name: 'missed', hasStruck: false, nodes: [], whyNot: 'no call' },
     ],

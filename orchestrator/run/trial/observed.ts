@@ -1,18 +1,14 @@
-/** What a trial has seen of the system, apart from its checkers. A search draws its next trials from that. */
+/** What a trial has seen of the system, apart from its checkers. A search learns its timing and its crash points from that. */
 
 import { readTimings } from '../../inputs/history/timings.ts';
 import type { Observations } from '../../members/watch/cluster_watch.ts';
-import { DOWN } from '../../members/watch/member_view.ts';
 import { type FaultRecord, injectionName, type RunRecord, struckMembers } from '../../model/record.ts';
 import { tookEffect } from '../../model/safety.ts';
-import type { RoleChange, TrialInjection, TrialResult } from '../../model/trial.ts';
+import type { TrialInjection, TrialResult } from '../../model/trial.ts';
 
 export type Observed = Pick<TrialResult, 'injections' | 'loadSeconds' | 'roleChanges'>;
 
 type Recorded = Pick<RunRecord, 'faults' | 'load'>;
-
-/** A node that dies at a call may be seen down so long before its fault is dated. */
-const DATED_WITHIN_MS = 100;
 
 /** @param seen undefined if the load did not begin */
 export async function observedIn(
@@ -24,7 +20,7 @@ export async function observedIn(
   const from = load?.from ?? 0;
   const roleChanges = (seen?.roles ?? []).map(({ at, node, role }) => ({ atMs: at - from, node, role }));
   const writes = await writesBefore(faults, from, runDirectory);
-  const injections = faults.map((fault) => injectionOf(fault, from, roleChanges, writes.get(fault) ?? 0));
+  const injections = faults.map((fault) => injectionOf(fault, from, writes.get(fault) ?? 0));
   if (seen === undefined || load?.to === undefined) return { injections };
   return { injections, loadSeconds: (load.to - from) / 1000, roleChanges };
 }
@@ -42,21 +38,11 @@ async function writesBefore(faults: readonly FaultRecord[], loadFrom: number, ru
   return counts;
 }
 
-function injectionOf(
-  fault: FaultRecord,
-  loadFrom: number,
-  changes: readonly RoleChange[],
-  writes: number,
-): TrialInjection {
+function injectionOf(fault: FaultRecord, loadFrom: number, writes: number): TrialInjection {
   const { kind, injectedAt, groups, noEffect, error } = fault;
   const hasStruck = tookEffect(fault);
   const atMs = injectedAt === undefined ? undefined : injectedAt - loadFrom;
   const nodes = atMs === undefined ? [] : (groups?.[0] ?? struckMembers(fault));
-  const counts = ({ role, atMs: since }: RoleChange) => since <= atMs! - (role === DOWN ? DATED_WITHIN_MS : 0);
-  const roleOf = (node: number) => {
-    const own = changes.filter((change) => change.node === node);
-    return (own.findLast(counts) ?? own[0])?.role ?? 'follower';
-  };
   return {
     name: injectionName(fault),
     kind,
@@ -65,8 +51,6 @@ function injectionOf(
     ...(atMs !== undefined && { atMs }),
     ...(fault.healedAt !== undefined && { healedAtMs: fault.healedAt - loadFrom }),
     nodes,
-    roles: nodes.map(roleOf),
-    ...(groups && atMs !== undefined && { groups }),
     ...(!hasStruck && { whyNot: noEffect ?? error ?? 'it could not start in time' }),
   };
 }
