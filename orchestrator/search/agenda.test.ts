@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
 import { temporaryFolder } from '../../basics/testing/folders.ts';
@@ -28,7 +28,28 @@ test('the first fault measures the election, and the others outlast it', async (
   const slow: Behaviour = () => ({ roleChanges: [{ atMs: 6500, node: 1, role: 'leader' }] });
   const pauses = listed((await run(slow)).designs).flatMap(({ faults }) => (faults.length === 1 ? faults : []));
   const lengths = pauses.filter(({ kind, stays }) => kind === 'pause' && !stays).map(({ lastsMs }) => lastsMs);
-  expect([...new Set(lengths)]).toEqual([15_000, 11_000]);
+  expect([...new Set(lengths)]).toEqual([4000, 15_000, 11_000]);
+});
+
+test('a system that elects no leader loses no node for good, and the search says so', async () => {
+  const { result, designs } = await run(() => ({ roleChanges: [] }));
+  expect(designs.flatMap(({ faults }) => faults).filter(({ stays }) => stays)).toEqual([]);
+  expect(result.notCovered.leftOut.at(-1)).toMatch(/no node replaced the leader within 15 s/);
+});
+
+test.each([
+  ['any node', /./, 0, /no client is served while a follower is down/],
+  ['the leader', /leader/, 3, /the others did not carry on after .*leader for good/],
+])('a cluster that serves nobody once %s stays away', async (_, lost, exitCode, text) => {
+  const isOut = ({ faults }: Design) => faults.some(({ stays, target }) => stays && lost.test(String(target)));
+  const { result } = await run((design) => isOut(design) && { problem: 'no service' }, { searchMs: 900_000 });
+  expect(result.exitCode).toBe(exitCode);
+  expect(result.reason ?? result.notCovered.leftOut.at(-1)).toMatch(text);
+});
+
+test('a search in which no fault follows a write is inconclusive', async () => {
+  const { result } = await run((design) => changed(design, { writesBefore: 0 }));
+  expect(result.reason).toMatch(/^no single fault is covered: no write/);
 });
 
 test('a seed repeats a search', async () => {
@@ -100,6 +121,8 @@ test('a search that continues repeats nothing, and adds up', async () => {
   expect(second.result.experiments.stages.pairs.covered).toBeGreaterThan(first.result.experiments.stages.pairs.covered);
   expect(second.result.experiments.secondsLeft).toBeGreaterThan(0);
   expect(lastCoverage(first.base, 'another system')).toBeUndefined();
+  writeFileSync(join(first.base, 'search/coverage.json'), '{"version":');
+  expect(() => lastCoverage(first.base, 'fake')).toThrow(/cannot read .*coverage.json/);
 });
 
 test('an experiment with a finding is tried again by the next search', async () => {

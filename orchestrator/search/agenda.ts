@@ -6,7 +6,7 @@ import { LEADER } from '../model/bridge.ts';
 import type { FaultKind } from '../model/fault_kinds.ts';
 import type { TrialResult } from '../model/trial.ts';
 import type { SearchContext } from './context.ts';
-import { whyNotCovered } from './coverage.ts';
+import { isJudged, whyNotCovered } from './coverage.ts';
 import { type Design, loadText } from './design.ts';
 import {
   type CrashPoint,
@@ -19,22 +19,12 @@ import {
   replayDesign,
   replaysOf,
 } from './list/crash_points.ts';
-import {
-  designOf,
-  type Experiment,
-  experimentOf,
-  holdMsFor,
-  needsHold,
-  PROBE_MS,
-  STAGES,
-  type Stage,
-  type Step,
-  stepsText,
-} from './list/experiment.ts';
+import { designOf, type Experiment, needsHold, STAGES, type Stage, type Step, stepsText } from './list/experiment.ts';
 import { listExperiments } from './list/experiments.ts';
 import { boardOf } from './list/moves.ts';
 import { drawRace, drawRandom, hasRacyLoad } from './list/races.ts';
 import { firstSetup, setupsOf } from './list/setups.ts';
+import { Reactions } from './reactions.ts';
 import type { SavedCoverage } from './saved_coverage.ts';
 
 export interface Task {
@@ -42,7 +32,7 @@ export interface Task {
   /** It depends only on the search's seed and on what the task does. */
   readonly seed: number;
   readonly text: string;
-  /** Absent for a random trial. */
+  /** Absent for the first trial, and for a race. */
   readonly experiment?: Experiment | Replay;
 }
 
@@ -69,36 +59,45 @@ const TRIES_MAX = 2;
 /** A pause is the failure that peers take longest to notice. */
 const PROBES: readonly FaultKind[] = ['pause', 'partition', 'kill'];
 const PROBE = 'probe';
+const GIVEN_UP_MIN = 2;
 
 export class Agenda {
   readonly #context: SearchContext;
   readonly #covered: Set<string>;
-  /** Those with a finding are covered in this search only. */
-  readonly #failed = new Set<string>();
+  /** Says for those with a finding whether they are covered. They are so in this search only. */
+  readonly #failed = new Map<string, boolean>();
   readonly #running = new Set<string>();
-  readonly #misses = new Map<string, { readonly tries: number; readonly reason: string }>();
+  readonly #misses: Map<string, { readonly tries: number; readonly reason: string }>;
   readonly #points: Map<string, CrashPoint>;
   readonly #turns = new Map<string, number>();
-  /** The time that the system took to replace its leader; null if it did not, and undefined until that is known. */
-  #electionMs: number | null | undefined;
+  readonly reactions: Reactions;
   #listed: { readonly key: string; readonly byId: ReadonlyMap<string, Experiment> } | undefined;
   #stages: ReadonlyMap<Stage, readonly Experiment[]> | undefined;
+  /** The replays of other shards. */
+  #ofOthers: readonly Experiment[] = [];
+  #outage: string | undefined;
   #races: number;
   #picks = 0;
   #turn = 0;
 
   constructor(context: SearchContext) {
-    const { covered = [], points = [], electionMs, races = 0 } = context.earlier ?? {};
+    const { covered = [], givenUp = {}, points = [], races = 0 } = context.earlier ?? {};
     this.#context = context;
     this.#covered = new Set(covered);
+    this.#misses = new Map(Object.entries(givenUp).map(([id, reason]) => [id, { tries: TRIES_MAX, reason }]));
     this.#points = new Map(points.map((point) => [keyOf(point), point]));
-    this.#electionMs = electionMs;
     this.#races = races;
+    this.reactions = new Reactions(context.earlier);
   }
 
-  /** Returns a trial without a fault. It shows that the system works, and what its connection offers. */
-  first(): Task {
-    return this.#taskOf(experimentOf('plain', firstSetup(this.#context.capabilities.space()), [], 0));
+  /**
+   * Returns a trial without a fault. It shows that the system works, and what its connection offers.
+   * @param failures the number of those that could not be judged. Each doubles the load, as the first write may be slow.
+   */
+  first(failures: number): Task {
+    const design = designOf({ setup: firstSetup(this.#context.capabilities.space()), steps: [] }, 0);
+    const longer = { ...design, durationMs: design.durationMs * 2 ** failures };
+    return { ...this.#task(longer, `first ${failures}`), text: `no fault; ${placeText(design)}` };
   }
 
   /**
@@ -108,7 +107,7 @@ export class Agenda {
   next(avoid: readonly FaultKind[]): Task | undefined {
     if (this.#context.strategy === 'random') return this.#race();
     const probe = this.#probe();
-    if (probe !== undefined && this.#isOpen(probe))
+    if (probe !== undefined && !this.#running.has(PROBE))
       return { ...this.#taskOf(probe), text: `time the election: ${textOf(probe)}` };
     const avoided = this.#picks++ % 2 === 0 ? avoid : [];
     const isReady = (experiment: Experiment | Replay) =>
@@ -116,6 +115,8 @@ export class Agenda {
       (probe === undefined || !needsHold(experiment)) &&
       !faultsOf(experiment).some(({ kind }) => avoided.includes(kind));
     const heads = STAGES.flatMap((stage) => (this.#hasBegun(stage) && this.#first(stage, isReady)) || []);
+    // Another shard may not see the calls that this one has seen, so its replays are not left out altogether.
+    if (heads.length === 0) heads.push(...this.#ofOthers.filter(isReady).slice(0, 1));
     const share = RACE_SHARES[hasRacyLoad(this.#context.capabilities.space()) ? 'racy' : 'usual'];
     const turns = heads.map((head) => {
       const { rank, first, later } = SHARES[head.stage];
@@ -132,14 +133,16 @@ export class Agenda {
   ended({ experiment, design }: Task, result: TrialResult): void {
     if (experiment === undefined) return;
     const { id, setup } = experiment;
-    const reason = whyNotCovered(design, result);
-    const isProbe = id === PROBE;
     this.#running.delete(id);
-    if (reason !== undefined) this.#misses.set(id, { tries: (this.#misses.get(id)?.tries ?? 0) + 1, reason });
-    else (result.objections.length > 0 ? this.#failed : this.#covered).add(id);
-    if (isProbe && (!this.#isOpen(experiment) || electionIn(result) !== null)) this.#electionMs = electionIn(result);
-    // The probe lasts longer than its replay would.
-    if (reason !== undefined || isProbe || 'point' in experiment) return;
+    if (id === PROBE) {
+      this.reactions.probed(result);
+      return;
+    }
+    const reason = whyNotCovered(design, result);
+    if (result.objections.length > 0) this.#failed.set(id, reason === undefined);
+    else if (reason === undefined) this.#covered.add(id);
+    else this.#missed(experiment, reason, result);
+    if (reason !== undefined || 'point' in experiment) return;
     const board = boardOf(this.#context.capabilities.space(), setup, false);
     for (const point of pointsIn(experiment, design, result, board)) {
       if (!isBetter(point, this.#points.get(keyOf(point)))) continue;
@@ -151,8 +154,8 @@ export class Agenda {
   /** Takes back a task whose trial was ended early, or which cannot run for the given reason. */
   dropped({ experiment }: Task, reason?: string): void {
     if (experiment === undefined) return;
-    if (reason !== undefined && experiment.id === PROBE) this.#electionMs = null;
-    if (reason !== undefined) this.#misses.set(experiment.id, { tries: TRIES_MAX, reason });
+    if (reason !== undefined && experiment.id === PROBE) this.reactions.probed({});
+    else if (reason !== undefined) this.#misses.set(experiment.id, { tries: TRIES_MAX, reason });
     this.#running.delete(experiment.id);
   }
 
@@ -182,20 +185,43 @@ export class Agenda {
     );
   }
 
+  /** Says why what is covered proves nothing. */
+  whyInconclusive(): string | undefined {
+    const singles = this.#stage('singles');
+    const givenUp = singles.filter((single) => !this.#isWanted(single) && !this.#isCovered(single));
+    if (givenUp.length >= GIVEN_UP_MIN && !singles.some((single) => this.#isCovered(single)))
+      return `no single fault is covered: ${this.#misses.get(givenUp[0]!.id)!.reason}`;
+    return this.reactions.mayLoseNode ? this.#outage : undefined;
+  }
+
   toSave(): Omit<SavedCoverage, 'version' | 'subject'> {
-    const isComplete = STAGES.every((stage) => !this.#stage(stage).some((each) => this.#isWanted(each)));
-    const points = [...this.#points.values()];
+    const isLeft = (experiment: Experiment) => this.#isWanted(experiment) && !this.#failed.has(experiment.id);
+    const givenUp = [...this.#misses].filter(([, { tries }]) => tries >= TRIES_MAX);
+    const { electionMs, needsAllNodes } = this.reactions;
     return {
-      isComplete,
-      covered: [...this.#covered].filter((id) => id !== PROBE),
-      points,
-      electionMs: this.#electionMs,
+      isComplete: !STAGES.some((stage) => this.#stage(stage).some(isLeft)),
+      covered: [...this.#covered],
+      givenUp: Object.fromEntries(givenUp.map(([id, { reason }]) => [id, reason])),
+      points: [...this.#points.values()],
       races: this.#races,
+      electionMs,
+      needsAllNodes,
     };
   }
 
+  #missed(experiment: Experiment, reason: string, result: TrialResult): void {
+    const { id, stage, steps } = experiment;
+    const tries = (this.#misses.get(id)?.tries ?? 0) + 1;
+    this.#misses.set(id, { tries, reason });
+    const lost = steps.find(({ stays }) => stays);
+    if (lost === undefined || tries < TRIES_MAX || isJudged(result)) return;
+    // A node that is down excuses any outage. That is right only for a system that needs all its nodes.
+    if (stage === 'singles' && lost.kind === 'kill' && lost.target === 'follower') this.reactions.needsAllNodes = true;
+    else this.#outage ??= `the others did not carry on after ${stepsText(steps)}: ${reason}`;
+  }
+
   #isCovered({ id }: Experiment): boolean {
-    return this.#covered.has(id) || this.#failed.has(id);
+    return this.#covered.has(id) || this.#failed.get(id) === true;
   }
 
   #isWanted({ id }: Experiment): boolean {
@@ -237,7 +263,7 @@ export class Agenda {
 
   /** Returns the experiment that shows how long faults have to last, until it has. Every shard runs it. */
   #probe(): Experiment | undefined {
-    if (this.#electionMs !== undefined) return undefined;
+    if (this.reactions.probeMs === undefined) return undefined;
     const singles = [...this.#list().values()].filter(({ stage, rank }) => stage === 'singles' && rank === 0);
     const [probe] = PROBES.flatMap((kind) =>
       singles.filter(({ steps: [step] }) => step!.kind === kind && step!.target === LEADER),
@@ -247,10 +273,10 @@ export class Agenda {
 
   #list(): ReadonlyMap<string, Experiment> {
     const space = this.#context.capabilities.space();
-    const failsOver = typeof this.#electionMs === 'number';
-    const key = JSON.stringify([setupsOf(space), failsOver]);
+    const { mayLoseNode } = this.reactions;
+    const key = JSON.stringify([setupsOf(space), mayLoseNode]);
     if (this.#listed?.key === key) return this.#listed.byId;
-    const all = this.#context.strategy === 'random' ? [] : listExperiments(space, failsOver);
+    const all = this.#context.strategy === 'random' ? [] : listExperiments(space, mayLoseNode);
     // Of two experiments that do the same, the first counts.
     const byId = new Map<string, Experiment>();
     for (const experiment of all) if (!byId.has(experiment.id)) byId.set(experiment.id, experiment);
@@ -262,23 +288,20 @@ export class Agenda {
   #stage(stage: Stage): readonly Experiment[] {
     const list = this.#list();
     if (this.#stages === undefined) {
-      const own = [...list.values()].filter((experiment) => experiment.stage === 'plain' || this.#isOwn(experiment));
-      const sorted = [...own, ...this.#replays(list)].sort((a, b) => a.rank - b.rank);
+      const all = [...list.values(), ...this.#replays(list)].sort((a, b) => a.rank - b.rank);
+      const sorted = all.filter((experiment) => experiment.stage === 'plain' || this.#isOwn(experiment));
+      this.#ofOthers = all.filter((experiment) => experiment.stage === 'replays' && !this.#isOwn(experiment));
       this.#stages = groupBy(sorted, (experiment) => experiment.stage);
     }
     return this.#stages.get(stage) ?? [];
   }
 
-  /** Another shard may not see the calls that this one has seen, so its replays are only put last. */
   #replays(list: ReadonlyMap<string, Experiment>): Replay[] {
     const space = this.#context.capabilities.space();
     return inOrder([...this.#points.values()]).flatMap(({ point, rank }) => {
       const source = list.get(point.source);
       const replays = source === undefined ? [] : replaysOf(point, source, boardOf(space, source.setup, false));
-      return replays.map((replay) => ({
-        ...replay,
-        rank: this.#isOwn(replay) ? replay.rank + rank : Number.MAX_SAFE_INTEGER,
-      }));
+      return replays.map((replay) => ({ ...replay, rank: replay.rank + rank }));
     });
   }
 
@@ -290,7 +313,7 @@ export class Agenda {
 
   #taskOf(experiment: Experiment | Replay): Task {
     const tries = this.#misses.get(experiment.id)?.tries ?? 0;
-    const holdMs = experiment.id === PROBE ? PROBE_MS : holdMsFor(this.#electionMs ?? 0);
+    const holdMs = experiment.id === PROBE ? this.reactions.probeMs! : this.reactions.holdMs;
     const design = 'point' in experiment ? replayDesign(experiment, holdMs, tries > 0) : designOf(experiment, holdMs);
     this.#running.add(experiment.id);
     return { ...this.#task(design, `${experiment.id} ${tries}`), experiment, text: textOf(experiment) };
@@ -302,7 +325,9 @@ export class Agenda {
     const random = new Prng(seed).fork(`design of race ${number}`);
     const space = capabilities.space();
     const { design, text } =
-      strategy === 'random' ? drawRandom(space, random) : drawRace(space, number, this.#electionMs ?? 0, random);
+      strategy === 'random'
+        ? drawRandom(space, random)
+        : drawRace(space, number, this.reactions.electionMs ?? 0, random);
     return { ...this.#task(design, `race ${number}`), text: `${text}; ${placeText(design)}` };
   }
 
@@ -324,14 +349,4 @@ function faultsOf(experiment: Experiment | Replay): readonly Step[] {
 
 function placeText({ nodes, load }: Pick<Design, 'nodes' | 'load'>): string {
   return `${counted(nodes, 'node')}, ${loadText(load)}`;
-}
-
-/** Returns the time until another node led in place of the one that the first fault struck, or null if none did. */
-function electionIn({ injections: [fault] = [], roleChanges = [] }: TrialResult): number | null {
-  if (fault?.atMs === undefined) return null;
-  const { atMs: from, healedAtMs: to = Number.POSITIVE_INFINITY, nodes } = fault;
-  const change = roleChanges.find(
-    ({ atMs, node, role }) => atMs > from && atMs < to && !nodes.includes(node) && role.split('+').includes(LEADER),
-  );
-  return change === undefined ? null : Math.round(change.atMs - from);
 }

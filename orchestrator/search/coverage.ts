@@ -24,7 +24,6 @@ export function whyUnjudged({ problem, undecided }: TrialResult): string {
 /** Says why the trial does not count for its experiment: each fault has to strike after a write, and each checker to decide. */
 export function whyNotCovered({ faults }: Design, result: TrialResult): string | undefined {
   const { objections, undecided, injections = [] } = result;
-  if (objections.length > 0) return undefined;
   if (!isJudged(result)) return whyUnjudged(result);
   for (const { name, kind, calmMs } of faults) {
     // An upgrade of all nodes has an injection for each.
@@ -33,6 +32,7 @@ export function whyNotCovered({ faults }: Design, result: TrialResult): string |
     if (own.length === 0 || missed) return `${kind} did not strike: ${missed?.whyNot ?? 'it had no effect'}`;
     if (calmMs !== undefined && own[0]!.writesBefore === 0) return `no write was acknowledged before the ${kind}`;
   }
+  if (objections.length > 0) return undefined;
   const [checker, reason] = Object.entries(undecided)[0] ?? [];
   return checker && `the checker ${checker} had no result: ${reason}`;
 }

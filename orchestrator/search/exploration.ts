@@ -58,8 +58,10 @@ export class Exploration {
   readonly #running = new Set<Promise<void>>();
   /** Ends the trials that are under way. */
   #ending = new AbortController();
-  /** A trial whose objection has to be repeated alone. */
-  #suspect: Ended | undefined;
+  /** The trials whose objections have to be repeated alone. */
+  readonly #suspects: Ended[] = [];
+  /** The numbers of nodes and the parameters with which a cluster has started. */
+  readonly #started = new Set<string>();
   readonly #errors: unknown[] = [];
   #jobsMax = Number.POSITIVE_INFINITY;
   #failedStarts = 0;
@@ -87,7 +89,7 @@ export class Exploration {
       !this.#findings.isComplete && (coverage.trials === 0 || runner.now() - this.#startedAt < budgetMs);
     while (coverage.judgedTrials === 0) {
       if (!goesOn() || coverage.trials === PLAIN_TRIALS_MAX) return;
-      const refusal = await this.#try(agenda.first());
+      const refusal = await this.#try(agenda.first(coverage.trials));
       if (refusal !== undefined) throw this.#cannotRun(refusal);
     }
     for (;;) {
@@ -128,11 +130,17 @@ export class Exploration {
   /** Waits until the trials have ended, and then deals with what ended them. */
   async #interlude(): Promise<void> {
     await Promise.all(this.#running);
-    const suspect = this.#suspect;
-    this.#suspect = undefined;
     this.#ending = new AbortController();
-    if (suspect !== undefined) await this.#repeatAlone(suspect);
+    for (const suspect of this.#suspects.splice(0)) {
+      const take = async () => (this.#isNew(suspect) ? this.#repeatAlone(suspect) : this.#take(suspect));
+      await take().catch((error: unknown) => this.#errors.push(error));
+      this.#context.folder.discard(suspect.result);
+    }
     if (this.#errors.length > 0) throw this.#errors[0];
+  }
+
+  #isNew({ result }: Ended): boolean {
+    return !this.#findings.isComplete && result.objections.some((objection) => this.#findings.isNew(objection));
   }
 
   #cannotRun({ refused }: Refusal): GamedayError {
@@ -165,7 +173,7 @@ export class Exploration {
     const hadCompany = others > 0 || this.#lastNumber > trial;
     const ended = { task, design, result, seed, trial, hadCompany, afterMs: runner.now() - this.#startedAt };
     try {
-      if (signal.aborted) drop();
+      if (signal.aborted && result.objections.length === 0) drop();
       else if (this.#isCrowdedOut(ended, others)) drop();
       else if (capabilities.learn(design, result)) {
         progress.ended('the connection does not offer this workload', false, label);
@@ -174,11 +182,11 @@ export class Exploration {
         this.elapsedMs = ended.afterMs;
         this.trialsMs += runner.now() - beganAt;
         progress.ended(outcomeText(result), result.objections.length > 0 || !isJudged(result), label);
-        if (hadCompany && result.objections.some((objection) => this.#findings.isNew(objection))) this.#suspect = ended;
+        if (hadCompany && this.#isNew(ended)) this.#suspects.push(ended);
         else this.#take(ended);
       }
     } finally {
-      if (this.#suspect === ended) this.#ending.abort();
+      if (this.#suspects.includes(ended)) this.#ending.abort();
       else folder.discard(result);
     }
     return undefined;
@@ -187,8 +195,10 @@ export class Exploration {
   /** Whether the cluster may have failed to start only because of the others, as with fixed ports. */
   #isCrowdedOut({ result, design, hadCompany }: Ended, others: number): boolean {
     const hasStarted = result.loadSeconds !== undefined || result.operations > 0;
+    const cluster = JSON.stringify([design.nodes, design.parameters]);
+    if (hasStarted) this.#started.add(cluster);
     if (hasStarted && hadCompany) this.#failedStarts = 0;
-    if (hasStarted || !hadCompany || this.coverage.nodes[design.nodes] === undefined) return false;
+    if (hasStarted || !hadCompany || !this.#started.has(cluster) || result.objections.length > 0) return false;
     if (++this.#failedStarts < FAILED_STARTS_MAX) return true;
     this.#failedStarts = 0;
     this.#jobsMax = Math.max(1, Math.floor(Math.min(this.#jobsMax, others + 1) / 2));
@@ -205,29 +215,34 @@ export class Exploration {
     const { runner, folder, progress } = this.#context;
     const { design, result, seed, task } = suspect;
     const repeats = { objected: 0, trials: 0 };
+    const isRepeat = (one: Objection) => result.objections.some((other) => isAlike(one, other));
+    const others: Ended[] = [];
     try {
       while (repeats.objected === 0 && repeats.trials < REPEATS_ALONE) {
         progress.began('alone', task.text);
-        const again = await runner.trial(design, seed + repeats.trials).finally(() => progress.dropped?.('alone'));
+        const own = seed + repeats.trials;
+        const again = await runner.trial(design, own, { keepsData: true });
         if ('refused' in again) break;
-        folder.discard(again);
-        progress.began('alone', task.text);
         progress.ended(outcomeText(again), again.objections.length > 0, 'alone');
         repeats.trials += 1;
-        if (again.objections.some((one) => result.objections.some((other) => isAlike(one, other))))
-          repeats.objected += 1;
+        if (again.objections.some(isRepeat)) repeats.objected += 1;
+        if (again.objections.length === 0 || repeats.objected > 0) folder.discard(again);
+        else others.push({ ...suspect, result: again, seed: own, trial: ++this.#lastNumber });
       }
     } finally {
+      progress.dropped?.('alone');
       const isDoubtful = repeats.objected === 0 && result.objections.every(restsOnTimeout);
       this.#take(isDoubtful ? this.#doubted(suspect) : suspect, repeats);
+      // An objection of another kind has come alone, and so needs no repeat.
+      for (const other of others) this.#take(other);
+      for (const other of others) folder.discard(other.result);
       this.elapsedMs = runner.now() - this.#startedAt;
-      folder.discard(result);
     }
   }
 
   #doubted(suspect: Ended): Ended {
     const { result, trial } = suspect;
-    const problem = `${result.objections[0]!.text}, but only beside other trials`;
+    const problem = `${result.objections[0]!.text}; it ran beside other trials, and was not seen alone`;
     this.doubts.push(`in trial ${trial}, ${problem}: read its logs, or search with --jobs 1`);
     return { ...suspect, result: { ...result, objections: [], casualties: [], problem } };
   }

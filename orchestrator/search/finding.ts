@@ -215,7 +215,7 @@ export function isAlike(a: Objection, b: Objection): boolean {
   return a.checker === b.checker && a.anomaly === b.anomaly;
 }
 
-export function isSameKind(a: Objection, b: Objection): boolean {
+function isSameKind(a: Objection, b: Objection): boolean {
   return isAlike(a, b) && blamedFor(a) === blamedFor(b);
 }
 

@@ -41,7 +41,6 @@ test('a fault of the disk that never strikes is a blind spot only if it was name
       kind,
       hasStruck: kind !== 'power_failure',
       nodes: [],
-      roles: [],
       writesBefore: 10,
     }));
     return {
@@ -101,13 +100,13 @@ describe('of trials side by side', () => {
     const behaviour: Behaviour = (_, __, number) => number > 1 && { objections: [LOST] };
     const { result, designs, base } = await fakeSearch(parent, behaviour, options);
     expect(designs.slice(4)).toEqual([designs[1]]);
-    expect(result).toMatchObject({ jobs: 3, trials: 2, findings: [{ trial: 2, count: 1, hasRepeated: true }] });
+    expect(result).toMatchObject({ jobs: 3, findings: [{ trial: 2, count: 3, hasRepeated: true }] });
     expect(readdirSync(join(base, 'runs'))).toEqual([]);
   });
 
   test('a timeout that does not repeat alone is neither a finding nor a pass', async () => {
     const { result, base } = await fakeSearch(parent, once(STUCK), options);
-    expect(result).toMatchObject({ exitCode: 3, findings: [], reason: expect.stringContaining('only beside other') });
+    expect(result).toMatchObject({ exitCode: 3, findings: [], reason: expect.stringContaining('not seen alone') });
     expect(result.trials).toBeGreaterThan(5);
     expect(existsSync(join(result.unjudged[0]!.directory!, 'history'))).toBe(true);
     expect(readdirSync(join(base, 'runs'))).toEqual([]);

@@ -22,7 +22,6 @@ test('a kind that is planned often and never strikes is a blind spot', async () 
       kind,
       hasStruck: kind === 'kill',
       nodes: [],
-      roles: [],
       writesBefore: 1,
     })),
     loadSeconds: 1,

@@ -1,14 +1,15 @@
 /** `coverage.json` says what a search and those that it continued have covered. `--continue` goes on from there. */
-import { readdirSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { jsonOrUndefined, orUndefined } from '../../basics/or_undefined.ts';
 import { GamedayError } from '../model/error.ts';
 import type { CrashPoint } from './list/crash_points.ts';
+import type { SavedReactions } from './reactions.ts';
 
 export const COVERAGE_FILE = 'coverage.json';
 export const COVERAGE_VERSION = 1;
 
-export interface SavedCoverage {
+export interface SavedCoverage extends SavedReactions {
   readonly version: number;
   /** A hash of the system and of the flags that decide the list. Only a search of the same subject continues this one. */
   readonly subject: string;
@@ -16,15 +17,16 @@ export interface SavedCoverage {
   readonly isComplete: boolean;
   /** The ids of the experiments. */
   readonly covered: readonly string[];
+  /** The experiments that were tried in vain, each with the reason. */
+  readonly givenUp: Readonly<Record<string, string>>;
   readonly points: readonly CrashPoint[];
-  readonly electionMs?: number | null | undefined;
-  /** The number of random trials, so that a later search with the same seed draws others. */
+  /** The number of races, so that a later search goes on with others. */
   readonly races: number;
 }
 
 /**
  * Returns what the last search of the subject has covered.
- * @throws USAGE if a later Gameday wrote it
+ * @throws USAGE if a later Gameday wrote it, or a file is damaged
  */
 export function lastCoverage(
   searches: string,
@@ -34,11 +36,17 @@ export function lastCoverage(
   const names = orUndefined(() => readdirSync(searches)) ?? [];
   for (const name of names.sort().reverse()) {
     const file = join(searches, name, COVERAGE_FILE);
+    if (!existsSync(file)) continue;
     const saved = jsonOrUndefined<SavedCoverage>(file);
-    if (saved?.subject !== subject) continue;
-    if (saved.version !== COVERAGE_VERSION || !Array.isArray(saved.covered) || !Array.isArray(saved.points))
+    if (typeof saved?.subject === 'string' && saved.subject !== subject) continue;
+    if (saved === undefined || !isReadable(saved))
       throw new GamedayError('USAGE', `this Gameday cannot read ${file}: delete it, or leave out --continue`);
     return { ...saved, file };
   }
   return undefined;
+}
+
+function isReadable({ version, covered, points }: SavedCoverage): boolean {
+  const isPoint = (point: CrashPoint | null) => typeof point?.file === 'string' && Array.isArray(point.targets);
+  return version === COVERAGE_VERSION && Array.isArray(covered) && Array.isArray(points) && points.every(isPoint);
 }

@@ -125,7 +125,9 @@ function summarize(
   const [finding = null] = findings;
   const space = capabilities.space();
   const interrupted = interruptedBy(signal);
-  const reason = finding ? undefined : (doubts[0] ?? whyInconclusive(capabilities, coverage));
+  const reason = finding
+    ? undefined
+    : (doubts[0] ?? whyInconclusive(capabilities, coverage) ?? agenda.whyInconclusive());
   const ownCode = finding ? EXIT.fail : reason === undefined ? EXIT.pass : EXIT.inconclusive;
   const perMinute = (count: number) => (elapsedMs === 0 ? 0 : Math.round((600_000 * count) / elapsedMs) / 10);
   const { operations, faults, loads, operationKinds, nodes, parameters, checkers, undecided, missed } = coverage;
@@ -157,7 +159,12 @@ function summarize(
     experiments: { stages, secondsLeft, missed: misses },
     crashPoints: { known: points.size, struck: points.size - neverStruck.length, neverStruck },
     covered: { operations, faults, loads, operationKinds, nodes, parameters, checkers },
-    notCovered: { untried: untried(space, coverage), leftOut: capabilities.leftOut(), undecided, missed },
+    notCovered: {
+      untried: untried(space, coverage),
+      leftOut: [...capabilities.leftOut(), ...agenda.reactions.leftOut()],
+      undecided,
+      missed,
+    },
     casualties: nodeLosses,
     unjudged,
   };

@@ -29,8 +29,6 @@ export const PLAIN_MS = 8000;
 export const CALM_MS = 500;
 /** A crash that only makes a node read its disk again. */
 export const BRIEF_MS = 200;
-/** The first experiment on the leader lasts this long, and shows how long the system takes to replace it. */
-export const PROBE_MS = 15_000;
 const HOLD_MS_MIN = 4000;
 /** A call is awaited for 40 % of the deadline. It has to outlast the fault, to hear what the node answers on its return. */
 const DEADLINE_PER_HOLD = 3;

@@ -96,6 +96,18 @@ test('an experiment that begins with an earlier release has only the faults that
   expect(kindsOf(earlier)).toEqual(['kill', 'upgrade']);
 });
 
+test('a race has no fault that the system does not claim to survive with its parameters', () => {
+  const space = spaceOf({
+    parameters: { sync: 'on' },
+    search: ({ sync }) => ({
+      parameters: { sync: ['on', 'off'] },
+      faults: sync === 'on' ? ['power_failure'] : ['kill'],
+    }),
+  });
+  const races = Array.from({ length: 12 }, (_, number) => drawRace(space, number, 1000, new Prng(number)).design);
+  expect(races.filter(({ parameters }) => parameters.sync === 'off')).toEqual([]);
+});
+
 describe('transactions', () => {
   const calls = [...METHODS.calls, 'transaction', 'openAccount', 'transfer', 'readBalances'];
   const claimed = spaceOf({ claims: { isolation: 'serializable' } }, {}, { ...METHODS, calls });

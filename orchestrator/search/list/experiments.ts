@@ -24,10 +24,10 @@ type Sequel = Step & Pick<Move, 'rank'>;
 /** The rank that an experiment loses under the pace that suits it less. */
 const OTHER_PACE_RANK = 2;
 
-export function listExperiments(space: Space, failsOver: boolean): Experiment[] {
+export function listExperiments(space: Space, mayLoseNode: boolean): Experiment[] {
   const setups = setupsOf(space);
   return setups.flatMap((setup, place) => {
-    const board = boardOf(space, setup, failsOver);
+    const board = boardOf(space, setup, mayLoseNode);
     const moves = movesOf(board).filter((move) => move.from === undefined || hasLoad(space, setup, move));
     const singles = moves.map((move) =>
       place === 0
@@ -99,7 +99,7 @@ function candidatesOf(board: Board): Sequel[] {
   ]);
   const cuts = CUTS.filter(has).flatMap((kind, place) => singles.map((target) => step(kind, target, place + 2)));
   const others = movesOf(board)
-    .filter(({ kind, rank, from }) => rank === 0 && !from && !CRASHES.includes(kind) && !CUTS.includes(kind))
+    .filter(({ kind, rank, from }) => rank < 1 && !from && !CRASHES.includes(kind) && !CUTS.includes(kind))
     .map((move) => ({ ...move, rank: changesMembers(move) ? 3 : 4 }));
   const forGood = (has('kill') ? staying(board) : []).map(
     (target): Sequel => ({ ...step('kill', target, target === 'leader' ? 1 : 2), stays: true }),

@@ -21,8 +21,8 @@ export interface Board extends Choices {
   readonly processes: number;
   readonly nodesMax: number;
   readonly upgrades: Space['upgrades'];
-  /** Whether the system was seen to replace a leader by itself. Otherwise it may need all its nodes back. */
-  readonly failsOver: boolean;
+  /** Whether a node may stay away for good. */
+  readonly mayLoseNode: boolean;
 }
 
 /** After these, a node has nothing but its disk. The first takes more. */
@@ -43,9 +43,9 @@ const SETTINGS: Readonly<Partial<Record<FaultKind, readonly Fault['settings'][]>
 };
 const PROBABILITY = '30%';
 
-export function boardOf(space: Space, { nodes, parameters }: Setup, failsOver: boolean): Board {
+export function boardOf(space: Space, { nodes, parameters }: Setup, mayLoseNode: boolean): Board {
   const { hostNodes, nodesMax, upgrades } = space;
-  return { ...space.choices(parameters), processes: nodes / hostNodes, nodesMax, upgrades, failsOver };
+  return { ...space.choices(parameters), processes: nodes / hostNodes, nodesMax, upgrades, mayLoseNode };
 }
 
 /** Every replicated system is built to survive these, and most bugs need one. */
@@ -82,7 +82,8 @@ function movesOfKind(choice: FaultChoice, board: Board): Move[] {
   const move = (rank: number, target: Fault['target'], settings = plain!): Move => ({ kind, target, settings, rank });
   const mayStay = losesNodes(kind) && (kind === 'kill' || CUTS.includes(kind));
   return [
-    ...singles.map((target) => move(0, target)),
+    // A slow or lossy network rarely breaks a promise by itself, so the pairs do not wait for it.
+    ...singles.map((target) => move(FAULTS[kind].unhealed === 'serving' && !isCommon(kind) ? 0.5 : 0, target)),
     ...variants.flatMap((settings) => singles.map((target) => move(1, target, settings))),
     ...manyTargets(choice, board).map((target) => move(target === 'all' && CRASHES.includes(kind) ? 0 : 2, target)),
     ...(mayStay
@@ -120,8 +121,8 @@ function manyTargets({ kind, takesServers }: FaultChoice, board: Board): Fault['
 }
 
 /** Returns the targets of which one node may stay away for good. */
-export function staying({ processes, hasLeader, failsOver }: Board): string[] {
-  return hasLeader && failsOver && processes >= MEMBERS_MIN ? ['leader', 'follower'] : [];
+export function staying({ processes, hasLeader, mayLoseNode }: Board): string[] {
+  return hasLeader && mayLoseNode && processes >= MEMBERS_MIN ? ['follower', 'leader'] : [];
 }
 
 function upgrades({ upgrades, processes, hasLeader }: Board): Move[] {

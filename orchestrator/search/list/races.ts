@@ -39,9 +39,13 @@ export function drawRace(space: Space, number: number, electionMs: number, rando
   if (moves.length === 0 || (isRacy && number % 2 === 0)) return withoutFault(space, turn);
   const move = moves[turn % moves.length]!;
   const isCut = CUTS.includes(move.kind);
+  // With other parameters the system may not claim to survive the fault.
+  const usual = setups.filter(
+    ({ nodes, parameters }) =>
+      nodes === setups[0]!.nodes && space.choices(parameters).faults.some(({ kind }) => kind === move.kind),
+  );
   // A node that returns from a cut may give an old answer, which shows best on shared keys. A crash has to meet a write.
-  const suits = setups.find(({ load, pace }) => (isCut ? load.keys !== undefined : pace === 'heavy'));
-  const usual = setups.filter(({ nodes }) => nodes === setups[0]!.nodes);
+  const suits = usual.find(({ load, pace }) => (isCut ? load.keys !== undefined : pace === 'heavy'));
   const setup = (turn < moves.length && suits) || random.pick(usual);
   const holdMs = holdMsFor(electionMs);
   const design = designOf({ setup, steps: Array.from({ length: TRIES }, () => move) }, holdMs);

@@ -54,7 +54,7 @@ export function learntCapabilities(
 /** Node 0 leads, and node 1 takes over a second after it is struck. Each fault strikes. */
 export function cleanResult(design: Design, directory = ''): TrialResult {
   const injections = design.faults.map(({ name, kind, target, atMs, lastsMs }) => ({
-    ...{ name, kind, atMs, healedAtMs: atMs + lastsMs, hasStruck: true, writesBefore: 10, roles: [] },
+    ...{ name, kind, atMs, healedAtMs: atMs + lastsMs, hasStruck: true, writesBefore: 10 },
     nodes: target === 'all' ? [0, 1, 2] : [target === 'leader' ? 0 : 2],
   }));
   const elections = injections
