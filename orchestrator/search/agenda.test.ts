@@ -86,7 +86,7 @@ describe('a call', () => {
 
   test('that was seen once is struck before and after, by both crashes, at one node and at all', async () => {
     const { designs, result } = await run(
-      (_, __, number) => number === 2 + 1 && { nodeCalls: [{ ...RENAME, fromMs: 0 }] },
+      (_, __, number) => number === 1 && { nodeCalls: [{ ...RENAME, fromMs: 0 }] },
       options,
     );
     const strikes = atCalls(designs).map(

@@ -32,6 +32,7 @@ export interface Task {
   /** It depends only on the search's seed and on what the task does. */
   readonly seed: number;
   readonly text: string;
+  readonly isFirst?: true;
   /** Absent for the first trial, and for a race. */
   readonly experiment?: Experiment | Replay;
 }
@@ -97,7 +98,7 @@ export class Agenda {
   first(failures: number): Task {
     const design = designOf({ setup: firstSetup(this.#context.capabilities.space()), steps: [] }, 0);
     const longer = { ...design, durationMs: design.durationMs * 2 ** failures };
-    return { ...this.#task(longer, `first ${failures}`), text: `no fault; ${placeText(design)}` };
+    return { ...this.#task(longer, `first ${failures}`), isFirst: true, text: `no fault; ${placeText(design)}` };
   }
 
   /**
@@ -130,7 +131,9 @@ export class Agenda {
   }
 
   /** Notes what the trial of a task has shown. */
-  ended({ experiment, design }: Task, result: TrialResult): void {
+  ended({ design, isFirst, ...task }: Task, result: TrialResult): void {
+    // The list is known only after the first trial, and begins with it.
+    const experiment = isFirst && isJudged(result) ? this.#stage('plain')[0] : task.experiment;
     if (experiment === undefined) return;
     const { id, setup } = experiment;
     this.#running.delete(id);
