@@ -23,8 +23,12 @@ const NEXT = plan({
 });
 
 /** @param lastWrite takes the time, and returns the start of the last acknowledged write */
-function start(plans: FaultPlan[], lastWrite: (now: number) => number | undefined, load?: SchedulerOptions['load']) {
-  const ask = async (): Promise<number | undefined> => lastWrite(made.clock.now());
+function start(
+  plans: FaultPlan[],
+  lastWrite: (now: number, countMin: number) => number | undefined,
+  load?: SchedulerOptions['load'],
+) {
+  const ask = async (countMin = 0): Promise<number | undefined> => lastWrite(made.clock.now(), countMin);
   const made = setUp(plans, undefined, { probed: true, isRapid: true, load, lastWrite: ask });
   const { clock, scheduler, abort, run } = made;
   const endOfLoad = async () => {
@@ -69,6 +73,13 @@ test('a load ends when writes after the last heal have gone on for a second', as
   expectSoonAfter(await endOfLoad(), 7000);
 });
 
+test('a load goes on until the checkers have enough writes', async () => {
+  const { endOfLoad } = start([FIRST], (now, countMin) => (now < 8000 && countMin >= 20 ? 0 : now), {
+    endsEarly: true,
+  });
+  expectSoonAfter(await endOfLoad(), 8000);
+});
+
 test.each([
   ['stay unready', { readyAt: 99_000 }, 13_000],
   ['have ended', { state: 'stopped', exitStatus: { code: 2 } }, 6000],
@@ -92,7 +103,7 @@ test('only acknowledged writes count, in all segments of a history', async () =>
     add(0, timedLine('write', 5, 0, 'ok'), timedLine('write', 3, 1, 'ok'));
     expect(await lastWrite()).toBe(5);
     add(1, timedLine('write', 7, 0, 'ok'));
-    expect(await lastWrite()).toBe(7);
+    expect([await lastWrite(3), await lastWrite(4)]).toEqual([7, 0]);
   } finally {
     rmSync(directory, { recursive: true });
   }

@@ -24,6 +24,8 @@ const FIRST_WRITE_MS_MAX = 3000;
 const LAST_CHANCE_MS = 250;
 /** With `ends_early`: how long writes go on after the last fault, and how long a cluster is waited for that does not come back. */
 const LAST_WRITES_MS = 1000;
+/** The checkers pass no history with fewer than 20. */
+const WRITES_MIN = 25;
 const PATIENCE_MS = { ended: 3000, unready: 10_000 };
 
 export interface CalmOptions {
@@ -85,7 +87,8 @@ export class CalmTurns {
       if (calmMs === undefined) continue;
       const since = firstAt === undefined ? this.#lastStepAt(schedule) : firstAt + LAST_WRITES_MS;
       if (calmMs >= WRITE_MS_MAX + LAST_WRITES_MS) return;
-      if (clock.now() < since || !(await this.#hasWritten(since, schedule))) continue;
+      const countMin = firstAt === undefined ? 0 : WRITES_MIN;
+      if (clock.now() < since || !(await this.#hasWritten(since, schedule, countMin))) continue;
       if (firstAt !== undefined) return;
       firstAt = clock.now();
     }
@@ -129,12 +132,12 @@ export class CalmTurns {
   }
 
   /** Whether a write that began since that time was acknowledged, or none is to be expected. */
-  async #hasWritten(since: number, { loadStartedAt }: Schedule): Promise<boolean> {
+  async #hasWritten(since: number, { loadStartedAt }: Schedule, countMin = 0): Promise<boolean> {
     const { clock, load, lastWrite } = this.#options;
     const loadedMs = clock.now() - loadStartedAt;
     const isIdle = load?.idle?.some(({ atMs, forMs }) => atMs <= loadedMs && loadedMs < atMs + forMs);
     if (lastWrite === undefined || isIdle) return true;
-    const last = await lastWrite();
+    const last = await lastWrite(countMin);
     if (last !== undefined) return last >= since;
     return loadedMs >= (load?.endsEarly ? WRITE_MS_MAX : FIRST_WRITE_MS_MAX);
   }

@@ -48,8 +48,8 @@ const SHARES: Readonly<Record<Stage, { readonly rank: number; readonly first: nu
   singles: { rank: 0, first: 16, later: 3 },
   variations: { rank: 1, first: 5, later: 3 },
   replays: { rank: 1, first: 13, later: 6 },
-  pairs: { rank: 0.5, first: 9, later: 5 },
-  triples: { rank: 0, first: 4, later: 2 },
+  pairs: { rank: 0.5, first: 16, later: 5 },
+  triples: { rank: 0, first: 16, later: 2 },
 };
 /** Races between transactions need no fault, and many tries. */
 const RACE_SHARES = { usual: 2, racy: 6 };

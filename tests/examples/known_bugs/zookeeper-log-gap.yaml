@@ -15,4 +15,14 @@ load: { workload: set, concurrency: 2, rate: 10/s, duration: 25s, deadline: 2s }
 
 faults:
   - { name: dies, at: 2s, kill: follower, before_call: fsync, file: "version-2/log.*", heal_after: 200ms }
-  - { name: dark, after: dies, wait: 500ms, power_failure: same, after_call: fsync, file: "version-2/log.*", nth: 10, within: 20s, heal_after: 200ms }
+  - {
+      name: dark,
+      after: dies,
+      wait: 500ms,
+      power_failure: same,
+      after_call: fsync,
+      file: "version-2/log.*",
+      nth: 10,
+      within: 20s,
+      heal_after: 200ms,
+    }
