@@ -44,7 +44,7 @@ const STEPS: readonly (readonly FaultPlan[])[] = [
 
 let directory: string;
 /** What the next step is. */
-let scenario: { faults: readonly FaultPlan[]; nodes: number };
+let scenario: { faults: readonly FaultPlan[]; nodes: number; load: object };
 let cluster: ProcessCluster;
 const driver = onLoopback({ start: (options) => ProcessCluster.start(options) }, true);
 let faults: RunFaults;
@@ -61,7 +61,7 @@ beforeAll(async () => {
     runId: 'f',
     runDirectory: directory,
   });
-  scenario = { faults: STEPS.flat(), nodes: 3 };
+  scenario = { faults: STEPS.flat(), nodes: 3, load: {} };
   const loaded = { manifest, scenario } as unknown as LoadedScenario;
   const tools = await obtain(['toxiproxy-server']);
   faults = new RunFaults({
