@@ -1,5 +1,4 @@
 /** Decides which trial comes next, and keeps track of which experiments are covered. */
-import { counted } from '../../basics/counted.ts';
 import { groupBy } from '../../basics/group_by.ts';
 import { Prng } from '../../basics/prng.ts';
 import { LEADER } from '../model/bridge.ts';
@@ -7,7 +6,7 @@ import type { FaultKind } from '../model/fault_kinds.ts';
 import type { TrialResult } from '../model/trial.ts';
 import type { SearchContext } from './context.ts';
 import { isJudged, whyNotCovered } from './coverage.ts';
-import { type Design, loadText } from './design.ts';
+import { type Design, setupText } from './design.ts';
 import {
   type CrashPoint,
   inOrder,
@@ -19,11 +18,20 @@ import {
   replayDesign,
   replaysOf,
 } from './list/crash_points.ts';
-import { designOf, type Experiment, needsHold, STAGES, type Stage, type Step, stepsText } from './list/experiment.ts';
+import {
+  designOf,
+  type Experiment,
+  firstDesign,
+  needsHold,
+  STAGES,
+  type Stage,
+  type Step,
+  stepsText,
+} from './list/experiment.ts';
 import { listExperiments } from './list/experiments.ts';
 import { boardOf } from './list/moves.ts';
 import { drawRace, drawRandom, hasRacyLoad } from './list/races.ts';
-import { firstSetup, setupsOf } from './list/setups.ts';
+import { setupsOf } from './list/setups.ts';
 import { Reactions } from './reactions.ts';
 import type { SavedCoverage } from './saved_coverage.ts';
 
@@ -96,9 +104,9 @@ export class Agenda {
    * @param failures the number of those that could not be judged. Each doubles the load, as the first write may be slow.
    */
   first(failures: number): Task {
-    const design = designOf({ setup: firstSetup(this.#context.capabilities.space()), steps: [] }, 0);
+    const design = firstDesign(this.#context.capabilities.space());
     const longer = { ...design, durationMs: design.durationMs * 2 ** failures };
-    return { ...this.#task(longer, `first ${failures}`), isFirst: true, text: `no fault; ${placeText(design)}` };
+    return { ...this.#task(longer, `first ${failures}`), isFirst: true, text: `no fault; ${setupText(design)}` };
   }
 
   /**
@@ -331,7 +339,7 @@ export class Agenda {
       strategy === 'random'
         ? drawRandom(space, random)
         : drawRace(space, number, this.reactions.electionMs ?? 0, random);
-    return { ...this.#task(design, `race ${number}`), text: `${text}; ${placeText(design)}` };
+    return { ...this.#task(design, `race ${number}`), text: `${text}; ${setupText(design)}` };
   }
 
   #task(design: Design, label: string): Pick<Task, 'design' | 'seed'> {
@@ -343,13 +351,9 @@ export class Agenda {
 
 /** Returns a text such as `partition leader, then kill all; 3 nodes, set at 20/s`. */
 function textOf(experiment: Experiment | Replay): string {
-  return `${stepsText(faultsOf(experiment))}; ${placeText(experiment.setup)}`;
+  return `${stepsText(faultsOf(experiment))}; ${setupText(experiment.setup)}`;
 }
 
 function faultsOf(experiment: Experiment | Replay): readonly Step[] {
   return 'strikes' in experiment ? [...experiment.steps, ...experiment.strikes] : experiment.steps;
-}
-
-function placeText({ nodes, load }: Pick<Design, 'nodes' | 'load'>): string {
-  return `${counted(nodes, 'node')}, ${loadText(load)}`;
 }

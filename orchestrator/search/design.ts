@@ -154,12 +154,16 @@ function sizeText(bytes: number): string | number {
 }
 
 /** Returns a summary such as `3 nodes, register, 8 clients, 12s`. It names no fault, since not all will strike. */
-export function designText({ nodes, load, durationMs, endsEarly, faults }: Design): string {
-  const text = `${counted(nodes, 'node')}, ${loadText(load)}${endsEarly ? '' : `, ${timeText(durationMs)}`}`;
-  return faults.length === 0 ? `no fault; ${text}` : text;
+export function designText(design: Design): string {
+  const text = `${setupText(design)}${design.endsEarly ? '' : `, ${timeText(design.durationMs)}`}`;
+  return design.faults.length === 0 ? `no fault; ${text}` : text;
 }
 
-export function loadText({ workload, script, clients, rate, valueBytes }: Load): string {
+export function setupText({ nodes, load }: Pick<Design, 'nodes' | 'load'>): string {
+  return `${counted(nodes, 'node')}, ${loadText(load)}`;
+}
+
+function loadText({ workload, script, clients, rate, valueBytes }: Load): string {
   const parts = [
     `${workload ?? script}${rate === undefined ? '' : ` at ${rate}/s`}`,
     clients !== undefined && counted(clients, 'client'),

@@ -22,8 +22,7 @@ import type { Shard, Strategy } from './context.ts';
 import { SEARCHES, SearchFolder } from './folder.ts';
 import { TrialPool } from './jobs/pool.ts';
 import { serveTrials, workerPlace } from './jobs/worker.ts';
-import { designOf, idOf } from './list/experiment.ts';
-import { firstSetup } from './list/setups.ts';
+import { firstDesign, idOf } from './list/experiment.ts';
 import { lastCoverage, type SavedCoverage } from './saved_coverage.ts';
 import { scriptLoads } from './script_loads.ts';
 import { type SearchResult, search } from './search.ts';
@@ -65,8 +64,7 @@ export async function searchSystem(host: SearchHost, system: string, options: Se
   const id = runId(system, new Date(), randomBytes(2).toString('hex'));
   const folder = new SearchFolder(join(directories.base, SEARCHES, id));
   const runner = new LiveTrialRunner(host, folder, system);
-  const first = designOf({ setup: firstSetup(capabilities.space()), steps: [] }, 0);
-  const plain = await runner.load(first).finally(() => folder.close());
+  const plain = await runner.load(firstDesign(capabilities.space())).finally(() => folder.close());
   if ('refused' in plain) throw new GamedayError('USAGE', plain.refused);
 
   // Nothing can be downloaded during the trials, which may have a network of their own.

@@ -63,7 +63,7 @@ function show(context: Context, result: SearchResult, flags: SearchFlags): void 
     path: (path: string) => pathWord(context, path),
     run: (file: string) => `${runCommand} ${pathWord(context, file)}`,
     bundle: (directory: string) => own('report', ` ${pathWord(context, directory)} --bundle finding.zip`),
-    repeat: [again, ...given.map(shellWord)].join(' '),
+    repeat: flags.continue ? undefined : [again, ...given.map(shellWord)].join(' '),
   };
   const { stream, ...page } = outputPage(context, flags);
   stream.write(`\n${summaryText(result, words, page)}\n`);

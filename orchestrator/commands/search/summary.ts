@@ -24,8 +24,8 @@ export interface Words {
   run(file: string): string;
   /** Returns the command that bundles the run in a folder. */
   bundle(directory: string): string;
-  /** The command that repeats the search. */
-  readonly repeat: string;
+  /** The command that repeats the search. There is none for a search that went on from an earlier one. */
+  readonly repeat: string | undefined;
 }
 
 export function summaryText(result: SearchResult, words: Words, page: Page): string {

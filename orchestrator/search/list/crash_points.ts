@@ -2,7 +2,7 @@
 import { groupBy } from '../../../basics/group_by.ts';
 import { LEADER } from '../../model/bridge.ts';
 import type { Call, NodeCallCount } from '../../model/crash_points.ts';
-import { FAULTS, type FaultKind } from '../../model/fault_kinds.ts';
+import { FAULTS } from '../../model/fault_kinds.ts';
 import type { TrialResult } from '../../model/trial.ts';
 import { type Design, type Fault, wholeSeconds } from '../design.ts';
 import {
@@ -16,7 +16,7 @@ import {
   type Step,
   stepsText,
 } from './experiment.ts';
-import { type Board, CRASHES, isChange } from './moves.ts';
+import { allows, type Board, CRASHES, isChange } from './moves.ts';
 
 /** The same call is another point in a recovery, since other work surrounds it there. */
 const SITUATIONS = { running: '', restart: ' after a restart', return: ' after a fault' } as const;
@@ -119,20 +119,25 @@ export function pointsIn(experiment: Experiment, design: Design, result: TrialRe
   });
 }
 
-/** Says when and where a replay has to wait for the call. Undefined if no point can be armed there. */
-function placeOf({ node, fromMs }: NodeCallCount, { faults }: Design, result: TrialResult, board: Board) {
-  const { injections = [], roleChanges = [] } = result;
+/** Returns the target that names a node like the one that made the call, if there is any. */
+function usualTarget({ node, fromMs }: NodeCallCount, { roleChanges = [] }: TrialResult, board: Board) {
   // Servers come after the nodes.
-  const servers = board.groups.flatMap((group) =>
-    Array.from({ length: group.takesLoad ? 0 : group.size }, () => group),
-  );
-  const member = servers[node - board.processes];
-  if (member === undefined && node >= board.processes) return undefined;
-  const isLeader = roleChanges.findLast(
-    (change) => change.node === node && change.atMs <= Math.max(fromMs, 1000),
-  )?.role;
-  const ofNodes = !board.hasLeader || board.processes === 1 ? 'any' : isLeader?.includes(LEADER) ? LEADER : 'follower';
-  const usual = member === undefined ? ofNodes : `${member.name}:any`;
+  const servers = board.groups.flatMap(({ name, size, takesLoad }) => Array<string>(takesLoad ? 0 : size).fill(name));
+  if (node >= board.processes) {
+    const group = servers[node - board.processes];
+    return group && `${group}:any`;
+  }
+  if (!board.hasLeader || board.processes === 1) return 'any';
+  const last = roleChanges.findLast((change) => change.node === node && change.atMs <= Math.max(fromMs, 1000));
+  return last?.role?.includes(LEADER) ? LEADER : 'follower';
+}
+
+/** Says when and where a replay has to wait for the call. Undefined if no point can be armed there. */
+function placeOf(row: NodeCallCount, { faults }: Design, result: TrialResult, board: Board) {
+  const { node, fromMs } = row;
+  const { injections = [] } = result;
+  const usual = usualTarget(row, result, board);
+  if (usual === undefined) return undefined;
   if (faults.length === 0) return { situation: 'running' as const, step: undefined, target: usual };
   const steps = faults
     .map((fault, place) => ({ ...injections.find(({ name }) => name === fault.name), fault, place }))
@@ -154,10 +159,10 @@ function placeOf({ node, fromMs }: NodeCallCount, { faults }: Design, result: Tr
   }
   // A node may also have exited under a fault of its disk.
   const hasStarted = result.nodeCalls!.some(
-    (row) => row.node === node && row.during && row.fromMs >= cause.healedAtMs!,
+    (other) => other.node === node && other.during && other.fromMs >= cause.healedAtMs!,
   );
   const situation = hasStarted || FAULTS[kind].restartsNode ? ('restart' as const) : ('return' as const);
-  return { situation, step, target: isAlone ? 'same' : member === undefined ? 'any' : usual };
+  return { situation, step, target: isAlone ? 'same' : node < board.processes ? 'any' : usual };
 }
 
 /**
@@ -166,8 +171,7 @@ function placeOf({ node, fromMs }: NodeCallCount, { faults }: Design, result: Tr
  */
 export function replaysOf(point: CrashPoint, source: Experiment, board: Board): Replay[] {
   const { call, file, situation, step, targets, isByChild } = point;
-  const has = (kind: FaultKind) => board.faults.some((choice) => choice.kind === kind);
-  const crashes = CRASHES.filter(has);
+  const crashes = CRASHES.filter((kind) => allows(board, kind));
   const [one, ...others] = targets;
   const isOfAll = board.processes > 1 && !one!.includes(':') && situation === 'running';
   const crashesAt = (target: string, rank: number) =>
@@ -185,8 +189,8 @@ export function replaysOf(point: CrashPoint, source: Experiment, board: Board): 
   }));
   const forms = [
     ...crashesAt(one!, 0),
-    ...(has('io_error') ? [{ strikes: [error, ...crashAfter], rank: situation === 'running' ? 1 : 3 }] : []),
-    ...(isByChild && has('kill') ? ofProcess : []),
+    ...(allows(board, 'io_error') ? [{ strikes: [error, ...crashAfter], rank: situation === 'running' ? 1 : 3 }] : []),
+    ...(isByChild && allows(board, 'kill') ? ofProcess : []),
     ...(isOfAll ? crashesAt('all', 2) : []),
     ...others.flatMap((target) => crashesAt(target, 3)),
   ];

@@ -2,8 +2,9 @@
 import { hash } from 'node:crypto';
 import { FAULTS } from '../../model/fault_kinds.ts';
 import { type Design, type Fault, timeText, wholeSeconds } from '../design.ts';
+import type { Space } from '../space.ts';
 import type { Move } from './moves.ts';
-import type { Setup } from './setups.ts';
+import { type Setup, setupsOf } from './setups.ts';
 
 /** `plain` has no fault, and `variations` are the single faults under the other setups. */
 export const STAGES = ['plain', 'singles', 'variations', 'replays', 'pairs', 'triples'] as const;
@@ -78,6 +79,11 @@ function lengthOf(steps: readonly Step[], place: number, holdMs: number): number
   if (steps[place + 1]?.isDuring) return 1.5 * holdMs;
   // Nothing happens while all nodes are down.
   return restartsNode && (place > 0 || target === 'all') ? BRIEF_MS : holdMs;
+}
+
+/** Returns the first trial, which has to work before anything is known about the connection. */
+export function firstDesign(space: Space): Design {
+  return designOf({ setup: setupsOf(space)[0]!, steps: [] }, 0);
 }
 
 export function designOf(

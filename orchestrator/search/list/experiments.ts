@@ -5,6 +5,7 @@ import { whyNotDuring } from '../../model/overlap.ts';
 import type { Space } from '../space.ts';
 import { type Experiment, experimentOf, type Step } from './experiment.ts';
 import {
+  allows,
   type Board,
   boardOf,
   CRASHES,
@@ -89,19 +90,20 @@ function addsLittle({ kind }: Step, next: Step | undefined): boolean {
  */
 function candidatesOf(board: Board): Sequel[] {
   const { processes, hasLeader } = board;
-  const has = (kind: FaultKind) => board.faults.some((choice) => choice.kind === kind);
   const step = (kind: FaultKind, target: string, rank: number): Sequel => ({ kind, target, settings: {}, rank });
   const all = processes === 1 ? 'any' : 'all';
   const singles = processes === 1 ? ['same'] : ['same', 'other', ...(hasLeader ? ['leader'] : [])];
-  const crashes = CRASHES.filter(has).flatMap((kind, place) => [
+  const crashes = CRASHES.filter((kind) => allows(board, kind)).flatMap((kind, place) => [
     step(kind, all, place),
     ...singles.map((target) => step(kind, target, place + (target === 'same' ? 1 : 2))),
   ]);
-  const cuts = CUTS.filter(has).flatMap((kind, place) => singles.map((target) => step(kind, target, place + 2)));
+  const cuts = CUTS.filter((kind) => allows(board, kind)).flatMap((kind, place) =>
+    singles.map((target) => step(kind, target, place + 2)),
+  );
   const others = movesOf(board)
     .filter(({ kind, rank, from }) => rank < 1 && !from && !CRASHES.includes(kind) && !CUTS.includes(kind))
     .map((move) => ({ ...move, rank: changesMembers(move) ? 3 : 4 }));
-  const forGood = (has('kill') ? staying(board) : []).map(
+  const forGood = (allows(board, 'kill') ? staying(board) : []).map(
     (target): Sequel => ({ ...step('kill', target, target === 'leader' ? 1 : 2), stays: true }),
   );
   const timed = [...crashes, ...cuts, ...forGood];
@@ -113,10 +115,9 @@ function candidatesOf(board: Board): Sequel[] {
 }
 
 /** Returns the step that takes back a change. */
-function undoing({ kind, target, from }: Step, { faults, upgrades }: Board): Sequel[] {
-  if (kind === 'add' && faults.some((choice) => choice.kind === 'remove'))
-    return [{ kind: 'remove', target: 'same', settings: {}, rank: 0 }];
-  const isReversible = upgrades.some((upgrade) => upgrade.from === from && upgrade.reversible);
+function undoing({ kind, target, from }: Step, board: Board): Sequel[] {
+  if (kind === 'add' && allows(board, 'remove')) return [{ kind: 'remove', target: 'same', settings: {}, rank: 0 }];
+  const isReversible = board.upgrades.some((upgrade) => upgrade.from === from && upgrade.reversible);
   if (kind !== 'upgrade' || !isReversible) return [];
   return [{ kind, target: target === 'all' ? 'all' : 'same', settings: { to: 'start' }, rank: 0 }];
 }

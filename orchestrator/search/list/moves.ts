@@ -48,6 +48,10 @@ export function boardOf(space: Space, { nodes, parameters }: Setup, mayLoseNode:
   return { ...space.choices(parameters), processes: nodes / hostNodes, nodesMax, upgrades, mayLoseNode };
 }
 
+export function allows({ faults }: Choices, kind: FaultKind): boolean {
+  return faults.some((choice) => choice.kind === kind);
+}
+
 /** Every replicated system is built to survive these, and most bugs need one. */
 export function isCommon(kind: FaultKind): boolean {
   return CRASHES.includes(kind) || CUTS.includes(kind);

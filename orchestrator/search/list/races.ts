@@ -3,7 +3,7 @@ import type { Prng } from '../../../basics/prng.ts';
 import { type Design, type Fault, TAIL_MS } from '../design.ts';
 import type { Space } from '../space.ts';
 import { designOf, holdMsFor, stepsText } from './experiment.ts';
-import { boardOf, CUTS, fits, isCommon, movesOf } from './moves.ts';
+import { allows, boardOf, CUTS, fits, isCommon, movesOf } from './moves.ts';
 import { loadsOf, setupsOf } from './setups.ts';
 
 export interface Race {
@@ -41,8 +41,7 @@ export function drawRace(space: Space, number: number, electionMs: number, rando
   const isCut = CUTS.includes(move.kind);
   // With other parameters the system may not claim to survive the fault.
   const usual = setups.filter(
-    ({ nodes, parameters }) =>
-      nodes === setups[0]!.nodes && space.choices(parameters).faults.some(({ kind }) => kind === move.kind),
+    ({ nodes, parameters }) => nodes === setups[0]!.nodes && allows(space.choices(parameters), move.kind),
   );
   // A node that returns from a cut may give an old answer, which shows best on shared keys. A crash has to meet a write.
   const suits = usual.find(({ load, pace }) => (isCut ? load.keys !== undefined : pace === 'heavy'));

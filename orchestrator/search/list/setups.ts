@@ -22,11 +22,6 @@ const SCRIPT_RATE = { light: 50, heavy: 300 };
 /** A client that waits for a node that is cut off adds nothing to the history. */
 const DEADLINE = '2s';
 
-/** Returns the load of the first trial, which has to work before anything is known about the connection. */
-export function firstSetup(space: Space): Setup {
-  return setupsOf(space)[0]!;
-}
-
 /** Returns the setups by rank. The first is light and the second heavy, both with the usual number of nodes. */
 export function setupsOf({ sizes, parameters: usual, varied, choices }: Space): Setup[] {
   const others = otherParameters(usual, varied);
