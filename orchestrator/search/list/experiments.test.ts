@@ -39,6 +39,12 @@ test('a node stays away only in a system that replaces its leader, and never two
   expect(listExperiments(spaceOf(), false).some(({ steps }) => steps.some(({ stays }) => stays))).toBe(false);
 });
 
+test('after a fault on a follower, that node crashes alone before all do', () => {
+  const rankOf = (text: string) => USUAL.find(({ steps }) => stepsText(steps) === text)!.rank;
+  expect(rankOf('pause follower, then kill same')).toBeLessThan(rankOf('pause follower, then kill all'));
+  expect(rankOf('pause leader, then kill all')).toBeLessThan(rankOf('pause leader, then kill same'));
+});
+
 test('a fault outlasts an election, and the next waits for the recovery', () => {
   const pair = USUAL.find(({ steps }) => stepsText(steps) === 'partition leader, then kill all')!;
   expect([holdMsFor(500), holdMsFor(6000)]).toEqual([4000, 11_000]);

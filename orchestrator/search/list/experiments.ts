@@ -68,12 +68,22 @@ function combinations(moves: readonly Move[], setup: Setup, whole: Board, space:
       const pair = [first, second];
       const thirds = isBasic && second.rank <= 2 ? sequels(pair).filter(({ rank }) => rank <= 1) : [];
       return [
-        // Each kind of fault gets a pair before any gets a second.
-        experimentOf('pairs', setup, pair, rankOf(pair) + (first.target === 'follower' ? 0.5 : 0)),
+        experimentOf('pairs', setup, pair, rankOf(pair) + followerRank(first, second)),
         ...thirds.map((third) => experimentOf('triples', setup, [...pair, third], rankOf([...pair, third]))),
       ];
     });
   });
+}
+
+/**
+ * Each kind of fault gets a pair on the leader before any gets one on a follower. That follower then crashes alone first: the
+ * leader remembers what it has acknowledged, whereas after a crash of all nodes a loss is repaired unseen.
+ */
+function followerRank(first: Step, { kind, target, isDuring }: Step): number {
+  if (first.target !== 'follower') return 0;
+  if (!CRASHES.includes(kind) || isDuring || first.stays || changesMembers(first)) return 0.5;
+  if (target === 'same') return -0.5;
+  return target === 'all' ? 1.5 : 0.5;
 }
 
 /** A node that has just started has read its disk already, and a slow network leaves nothing there. */
