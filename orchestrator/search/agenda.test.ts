@@ -4,6 +4,7 @@ import { describe, expect, test } from '@jest/globals';
 import { temporaryFolder } from '../../basics/testing/folders.ts';
 import type { FaultKind } from '../model/fault_kinds.ts';
 import type { Design } from './design.ts';
+import { type CrashPoint, inOrder } from './list/crash_points.ts';
 import { lastCoverage } from './saved_coverage.ts';
 import { type Behaviour, cleanResult, type FakeOptions, fakeSearch } from './testing/fake_search.ts';
 
@@ -95,6 +96,12 @@ describe('a call', () => {
     expect(strikes.slice(0, 2)).toEqual(['kill follower after_call', 'power_failure follower before_call']);
     expect(new Set(strikes).size).toBe(8);
     expect(result.crashPoints).toEqual({ known: 1, struck: 1, neverStruck: [] });
+  });
+
+  test('that deletes a file without data comes after more frequent ones', () => {
+    const point = (call: string, file: string, count: number) => ({ call, file, count, situation: 'running' });
+    const points = [point('unlink', 'lock', 1), point('unlink', 'journal', 5), point('fsync', 'journal', 50)];
+    expect(inOrder(points as CrashPoint[]).map(({ rank }) => rank)).toEqual([2, 0, 0]);
   });
 
   test('of a catch-up is struck after the same fault and load, on the node that returns', async () => {

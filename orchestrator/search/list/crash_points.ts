@@ -50,8 +50,8 @@ const ARMED_BEFORE_HEAL_MS = 100;
 /** Two recoveries of the same kind may differ by a call. With more, one of them takes another path. */
 const MERIT_STEP = 2;
 const MANY_MERIT = 1000;
-/** What a point loses in rank if another is much like it. */
-const ALIKE_RANK = 2;
+/** What a point loses in rank if another is much like it, or its file holds no data. */
+const MINOR_RANK = 2;
 
 export function pointName({ call, file, situation }: Pick<CrashPoint, 'call' | 'file' | 'situation'>): string {
   return `${call} of ${file}${SITUATIONS[situation]}`;
@@ -77,6 +77,7 @@ export function inOrder(points: readonly CrashPoint[]): { readonly point: CrashP
   const kindOf = ({ call, file, situation, isHeavy }: CrashPoint) =>
     `${call} ${situation} ${isHeavy} ${file.split('/')[0]}`;
   const alike = groupBy(sorted, kindOf);
+  const written = new Set(points.filter(({ call }) => call !== 'unlink').map(({ file }) => file));
   return sorted.map((point) => {
     const { situation, targets } = point;
     const isOfMany = situation !== 'running' && targets[0] !== 'same';
@@ -84,7 +85,9 @@ export function inOrder(points: readonly CrashPoint[]): { readonly point: CrashP
     const isAlsoLight = situation !== 'running' && point.isHeavy && keys.has(keyOf({ ...point, isHeavy: false }));
     // A recovery may sync a hundred files, one like the other.
     const crowding = Math.floor(alike.get(kindOf(point))!.indexOf(point) / 4);
-    return { point, rank: crowding + Number(isAlsoLight) + (isOfMany || hasTwin ? ALIKE_RANK : 0) };
+    // A file that is only ever deleted is a lock or a probe.
+    const isMinor = isOfMany || hasTwin || !written.has(point.file);
+    return { point, rank: crowding + Number(isAlsoLight) + (isMinor ? MINOR_RANK : 0) };
   });
 }
 

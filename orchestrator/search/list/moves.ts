@@ -77,6 +77,11 @@ function orderOf(kind: FaultKind): number {
   return FAULTS[kind].family === 'disk' || isChange(kind) ? 1 : 2;
 }
 
+/** An orderly restart and a bad network rarely break a promise by themselves, so the pairs do not wait for them. */
+function isMild(kind: FaultKind): boolean {
+  return kind === 'restart' || kind === 'reset' || (FAULTS[kind].unhealed === 'serving' && !isCommon(kind));
+}
+
 function movesOfKind(choice: FaultChoice, board: Board): Move[] {
   const { kind } = choice;
   if (kind === 'upgrade') return upgrades(board);
@@ -86,8 +91,7 @@ function movesOfKind(choice: FaultChoice, board: Board): Move[] {
   const move = (rank: number, target: Fault['target'], settings = plain!): Move => ({ kind, target, settings, rank });
   const mayStay = losesNodes(kind) && (kind === 'kill' || CUTS.includes(kind));
   return [
-    // A slow or lossy network rarely breaks a promise by itself, so the pairs do not wait for it.
-    ...singles.map((target) => move(FAULTS[kind].unhealed === 'serving' && !isCommon(kind) ? 0.5 : 0, target)),
+    ...singles.map((target) => move(isMild(kind) ? 0.5 : 0, target)),
     ...variants.flatMap((settings) => singles.map((target) => move(1, target, settings))),
     ...manyTargets(choice, board).map((target) => move(target === 'all' && CRASHES.includes(kind) ? 0 : 2, target)),
     ...(mayStay
