@@ -74,6 +74,8 @@ export interface DifferingWrites {
 /** Whether the replicas came to hold the same after the load. */
 export interface ConvergenceResult {
   readonly converged: boolean;
+  /** Set if the nodes differ at the same applied index, so that waiting longer would not have helped. */
+  readonly hasDiverged?: true;
   /** The nodes that were compared. */
   readonly nodes: readonly number[];
   /** The nodes that differ from the leader, or else from the largest group; all of them if there is neither. */

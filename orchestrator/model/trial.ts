@@ -4,6 +4,9 @@ import type { ConnectionMethods } from './bridge.ts';
 import type { NodeCallCount } from './crash_points.ts';
 import type { FaultKind } from './fault_kinds.ts';
 
+/** The anomaly of replicas that differ at the same applied index. */
+export const DIVERGED = 'diverged';
+
 /** What one checker found wrong. */
 export interface Objection {
   /** The checker's name, such as `durability`, or `crash` for a member that broke down. */

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { counted } from '../../basics/counted.ts';
 import { tidy } from '../files/housekeeping.ts';
 import { GamedayError } from '../model/error.ts';
-import type { Objection } from '../model/trial.ts';
+import { DIVERGED, type Objection } from '../model/trial.ts';
 import { Agenda, type Task } from './agenda.ts';
 import type { Refusal, SearchContext } from './context.ts';
 import { Coverage, isJudged, whyUnjudged } from './coverage.ts';
@@ -272,5 +272,6 @@ export class Exploration {
 }
 
 function restsOnTimeout({ checker, anomaly }: Objection): boolean {
-  return checker === 'convergence' || anomaly === 'not ready' || anomaly === 'no service';
+  if (checker === 'convergence') return anomaly !== DIVERGED;
+  return anomaly === 'not ready' || anomaly === 'no service';
 }

@@ -112,8 +112,11 @@ describe('of trials side by side', () => {
     expect(readdirSync(join(base, 'runs'))).toEqual([]);
   });
 
-  test('a lost write is a finding even if it does not repeat', async () => {
-    const { result } = await fakeSearch(parent, once(LOST), options);
+  test.each([
+    ['a lost write', LOST],
+    ['a difference at the same index', { ...STUCK, anomaly: 'diverged' }],
+  ])('%s is a finding even if it does not repeat', async (_, objection) => {
+    const { result } = await fakeSearch(parent, once(objection), options);
     expect(result).toMatchObject({ exitCode: 1, finding: { hasRepeated: false, reproduces: { trials: 2 } } });
   });
 

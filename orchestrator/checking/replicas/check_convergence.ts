@@ -47,7 +47,8 @@ export async function checkConvergence(input: NodesInput): Promise<Outcome> {
   if (ofStates !== undefined && 'result' in ofStates && !ofStates.result.converged) return ofStates;
   const byEntries = await input.byEntries();
   const ofEntries = byEntries && ('problem' in byEntries ? byEntries : judgeSettled(byEntries, input));
-  if (ofEntries !== undefined && 'result' in ofEntries && !ofEntries.result.converged) return ofEntries;
+  if (ofEntries !== undefined && 'result' in ofEntries && !ofEntries.result.converged)
+    return byState?.outcome === 'met' ? { result: { ...ofEntries.result, hasDiverged: true } } : ofEntries;
   const outcome = ofStates ?? ofEntries ?? NO_VIEW;
   return 'result' in outcome && input.hasNothingSucceeded() ? NOTHING_SUCCEEDED : outcome;
 }
@@ -60,7 +61,8 @@ function differentHashes({ outcome, replicas }: Settled<NodeState>, { hooks }: N
   if (outcome !== 'met' || (hooks.state !== undefined && states.models!.includes(hooks.model))) return undefined;
   const { result, odd, reason } = compareStates(replicas);
   if (result !== 'different') return undefined;
-  return { result: { converged: false, nodes: replicas.map(({ node }) => node), odd, reason, ...NO_DIFFERENCES } };
+  const nodes = replicas.map(({ node }) => node);
+  return { result: { converged: false, hasDiverged: true, nodes, odd, reason, ...NO_DIFFERENCES } };
 }
 
 function judgeSettled(settled: Settled, { nodes: all, exemption }: NodesInput): Outcome {

@@ -53,6 +53,7 @@ export async function checkShardConvergence(
   return {
     result: {
       converged: stuck.length === 0,
+      ...(stuck.some(({ result }) => result.hasDiverged) && { hasDiverged: true }),
       nodes: distinct(results.flatMap(({ result }) => result.nodes)),
       odd: distinct(stuck.flatMap(({ result }) => result.odd)),
       reason:

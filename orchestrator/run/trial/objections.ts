@@ -4,11 +4,11 @@ import type { TransactionsResult } from '../../../checkers/index.ts';
 import { CHECKERS, recordedFinding, recordedResult } from '../../inputs/checkers/list.ts';
 import { type Breakdown, CRASH } from '../../model/breakdowns.ts';
 import { errorPattern } from '../../model/bridge.ts';
-import type { OwnCheckersResult } from '../../model/checkers.ts';
+import type { ConvergenceResult, OwnCheckersResult } from '../../model/checkers.ts';
 import type { FaultKind } from '../../model/fault_kinds.ts';
 import type { Finding } from '../../model/findings.ts';
 import type { FaultRecord, RunRecord } from '../../model/record.ts';
-import type { Objection } from '../../model/trial.ts';
+import { DIVERGED, type Objection } from '../../model/trial.ts';
 
 /** A fault is a suspect if it was in force this shortly before what went wrong. */
 const BEFORE_MS = 2000;
@@ -38,6 +38,7 @@ export function objectionOf({ kind, subject, text }: Finding, record: RunRecord)
 /** Names the kind of finding, for the checkers that have several. */
 function anomalyOf(checker: string, result: unknown): string | undefined {
   if (checker === 'own') return (result as OwnCheckersResult).checks.find(({ count }) => count > 0)?.name;
+  if (checker === 'convergence') return (result as ConvergenceResult).hasDiverged && DIVERGED;
   if (checker !== 'transactions') return undefined;
   return (result as TransactionsResult).anomalies.find(({ isForbidden }) => isForbidden)?.type;
 }
