@@ -220,6 +220,7 @@ describe('what is wrong is found', () => {
       options: { equalWithinMs: 1 },
     });
     expect(result.convergence).toMatchObject({ converged: false, odd: [1] });
+    expect(result.convergence?.hasDiverged).toBeUndefined();
     expect(result.convergence?.reason).toMatch(/^node 1 stays at index 6, while node 0 is at 7; no node has changed/);
     expect(series.gameday_replicas_not_converged).toBe('1');
     expect(Object.keys(series).filter((name) => /pending|distinct/.test(name))).toEqual([]);

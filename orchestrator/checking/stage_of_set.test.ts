@@ -144,7 +144,7 @@ describe('the follower', () => {
 
   test('has the same entries, and another hash at the same index', async () => {
     const { convergence } = await play({ leader: first(50), follower: { state: { appliedIndex: 9, hash: 'y' } } });
-    expect(convergence?.converged).toBe(false);
+    expect(convergence).toMatchObject({ converged: false, hasDiverged: true });
     expect(convergence?.reason).toContain('at index 9 (node 0 y, node 1 x)');
   });
 
