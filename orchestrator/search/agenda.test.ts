@@ -25,6 +25,18 @@ test('single faults come before pairs, and pairs before triples', async () => {
   expect(counts.indexOf(3)).toBeGreaterThan(counts.indexOf(2) + 5);
 });
 
+test('faults overlap early, at random times, and either may end first', async () => {
+  const trials = (await run()).designs.filter(({ faults }) => faults.length === 8);
+  const outlasts = trials.slice(0, 3).flatMap(({ faults }) =>
+    [0, 2, 4, 6].map((place) => {
+      const [first, second] = faults.slice(place);
+      expect(second!.waitMs).toBeLessThan(first!.lastsMs);
+      return second!.waitMs! + second!.lastsMs > first!.lastsMs;
+    }),
+  );
+  expect(new Set(outlasts)).toEqual(new Set([true, false]));
+});
+
 test('the first fault measures the election, and the others outlast it', async () => {
   const slow: Behaviour = () => ({ roleChanges: [{ atMs: 6500, node: 1, role: 'leader' }] });
   const pauses = listed((await run(slow)).designs).flatMap(({ faults }) => (faults.length === 1 ? faults : []));

@@ -30,7 +30,7 @@ import {
 } from './list/experiment.ts';
 import { listExperiments } from './list/experiments.ts';
 import { boardOf } from './list/moves.ts';
-import { drawRace, drawRandom, hasRacyLoad } from './list/races.ts';
+import { drawOverlaps, drawRace, drawRandom, hasRacyLoad } from './list/races.ts';
 import { setupsOf } from './list/setups.ts';
 import { Reactions } from './reactions.ts';
 import type { SavedCoverage } from './saved_coverage.ts';
@@ -61,6 +61,8 @@ const SHARES: Readonly<Record<Stage, { readonly rank: number; readonly first: nu
 };
 /** Races between transactions need no fault, and many tries. */
 const RACE_SHARES = { usual: 2, racy: 6 };
+/** The list reaches its overlapping pairs late, and gives them fixed times. */
+const OVERLAP_SHARE = 3;
 /** A stage begins when the plainest experiments of this one have. */
 const BEGINS_AFTER: Partial<Record<Stage, Stage>> = { pairs: 'singles', triples: 'pairs' };
 /** An experiment whose fault did not strike gets a second try. */
@@ -86,6 +88,7 @@ export class Agenda {
   #ofOthers: readonly Experiment[] = [];
   #outage: string | undefined;
   #races: number;
+  #overlaps = 0;
   #picks = 0;
   #turn = 0;
 
@@ -131,10 +134,13 @@ export class Agenda {
       const { rank, first, later } = SHARES[head.stage];
       return { head, name: head.stage as string, share: head.rank <= rank ? first : later };
     });
-    const mayRace = probe === undefined;
-    const { head, name } =
-      this.#takeTurn([...turns, ...(mayRace ? [{ head: undefined, name: 'races', share }] : [])]) ?? {};
+    const drawn = [
+      { head: undefined, name: 'races', share },
+      { head: undefined, name: 'overlaps', share: OVERLAP_SHARE },
+    ];
+    const { head, name } = this.#takeTurn([...turns, ...(probe === undefined ? drawn : [])]) ?? {};
     if (head !== undefined) return this.#taskOf(head);
+    if (name === 'overlaps') return this.#overlap(avoid) ?? this.next(avoid);
     return name === undefined ? undefined : this.#race();
   }
 
@@ -340,6 +346,15 @@ export class Agenda {
         ? drawRandom(space, random)
         : drawRace(space, number, this.reactions.electionMs ?? 0, random);
     return { ...this.#task(design, `race ${number}`), text: `${text}; ${setupText(design)}` };
+  }
+
+  /** Returns undefined for a system in which no faults can overlap. */
+  #overlap(avoid: readonly FaultKind[]): Task | undefined {
+    const { seed, shard, capabilities } = this.#context;
+    const label = `overlaps ${shard?.index} ${this.#races} ${this.#overlaps++}`;
+    const random = new Prng(seed).fork(`design of ${label}`);
+    const race = drawOverlaps(capabilities.space(), this.reactions.electionMs ?? 0, avoid, random);
+    return race && { ...this.#task(race.design, label), text: `${race.text}; ${setupText(race.design)}` };
   }
 
   #task(design: Design, label: string): Pick<Task, 'design' | 'seed'> {

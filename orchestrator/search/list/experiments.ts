@@ -42,6 +42,17 @@ export function listExperiments(space: Space, mayLoseNode: boolean): Experiment[
   });
 }
 
+/** Returns the pairs in which a node crashes or is cut off while another is away, or slow. */
+export function overlapsOf(board: Board): (readonly [Step, Step])[] {
+  const firsts = movesOf(board).filter(({ kind, rank }) => rank < 1 && (isCommon(kind) || kind === 'latency'));
+  const seconds = candidatesOf(board).filter(
+    ({ target, isDuring, stays }) => isDuring && !stays && (target === 'leader' || target === 'other'),
+  );
+  return firsts.flatMap((first) =>
+    seconds.filter((second) => mayFollow([first], second, board)).map((second) => [first, second] as const),
+  );
+}
+
 /** An earlier release may offer less. */
 function hasLoad({ choices }: Space, { parameters, load }: Setup, { from }: Move): boolean {
   const { workloads } = choices({ ...parameters, ...from });

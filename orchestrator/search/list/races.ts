@@ -1,8 +1,10 @@
 /** Draws long trials with many faults of random lengths. A race needs many tries, and no call marks its moment. */
 import type { Prng } from '../../../basics/prng.ts';
+import type { FaultKind } from '../../model/fault_kinds.ts';
 import { type Design, type Fault, TAIL_MS } from '../design.ts';
 import type { Space } from '../space.ts';
 import { designOf, holdMsFor, stepsText } from './experiment.ts';
+import { overlapsOf } from './experiments.ts';
 import { allows, boardOf, CUTS, fits, isCommon, movesOf } from './moves.ts';
 import { loadsOf, setupsOf } from './setups.ts';
 
@@ -14,6 +16,7 @@ export interface Race {
 
 const DURATION_MS = 20_000;
 const TRIES = 6;
+const OVERLAPS = 4;
 /** A cut lasts an election and this long at least, so that the others have written something. */
 const AFTER_ELECTION_MS = 700;
 const CRASH_MS = { least: 100, most: 1000 };
@@ -51,6 +54,34 @@ export function drawRace(space: Space, number: number, electionMs: number, rando
   const lengths = isCut ? { least: electionMs + AFTER_ELECTION_MS, most: 0.75 * holdMs } : CRASH_MS;
   const faults = design.faults.map((fault) => ({ ...fault, lastsMs: between(lengths, random) }));
   return { design: { ...design, faults }, text: `${stepsText([move])}, ${TRIES} times` };
+}
+
+/** Draws pairs of faults that overlap. The second comes during or after an election, and either may end first. */
+export function drawOverlaps(
+  space: Space,
+  electionMs: number,
+  avoid: readonly FaultKind[],
+  random: Prng,
+): Race | undefined {
+  const light = setupsOf(space).filter(({ pace, nodes }) => pace === 'light' && nodes > 1);
+  if (light.length === 0) return undefined;
+  const setup = random.pick(light);
+  const pairs = overlapsOf(boardOf(space, setup, false)).filter(
+    (pair) => !pair.some(({ kind }) => avoid.includes(kind)),
+  );
+  if (pairs.length === 0) return undefined;
+  const holdMs = holdMsFor(electionMs);
+  const steps = Array.from({ length: OVERLAPS }, () => random.pick(pairs)).flat();
+  const design = designOf({ setup, steps }, holdMs);
+  const faults = Array.from({ length: OVERLAPS }, (_, pair) => {
+    const [first, second] = design.faults.slice(2 * pair);
+    const waitMs = between({ least: electionMs / 2, most: 0.75 * holdMs }, random);
+    return [
+      { ...first!, lastsMs: waitMs + between(CRASH_MS, random) },
+      { ...second!, waitMs, lastsMs: between({ least: CRASH_MS.least, most: holdMs }, random) },
+    ];
+  }).flat();
+  return { design: { ...design, faults }, text: `${OVERLAPS} pairs of faults that overlap` };
 }
 
 /** Runs one workload as fast as the system allows. Racy ones go first. */
