@@ -45,8 +45,9 @@ export function stepsFrom(design: Design, space: Space, evidence: Evidence = {})
 export function doubled(design: Design): Design {
   const { faults, durationMs, endsEarly } = design;
   const renamed = (name: string) => `${name}-at-${Math.round(durationMs / 1000)}`;
+  const laterByMs = endsEarly ? shortestMs(faults) : durationMs;
   const later = keeping(design, ({ kind, stays }) => !isChange(kind) && !stays).faults.map((fault): Fault => {
-    const copy = { ...fault, name: renamed(fault.name), atMs: fault.atMs + durationMs };
+    const copy = { ...fault, name: renamed(fault.name), atMs: fault.atMs + laterByMs };
     if (fault.follows !== undefined) return { ...copy, follows: renamed(fault.follows) };
     return endsEarly ? { ...copy, follows: faults.at(-1)!.name, calmMs: CALM_MS } : copy;
   });
