@@ -142,6 +142,12 @@ describe('the follower', () => {
     expect(convergence?.reason).toMatch(/^node 0 differs from node 1 \(the leader\) in 2 entries; /);
   });
 
+  test('has other entries at the same index', async () => {
+    const follower = { entries: first(48), state: { appliedIndex: 9, hash: 'x' } };
+    const { convergence } = await play({ ...waiting, follower });
+    expect(convergence).toMatchObject({ converged: false, hasDiverged: true, differentEntries: 2 });
+  });
+
   test('has the same entries, and another hash at the same index', async () => {
     const { convergence } = await play({ leader: first(50), follower: { state: { appliedIndex: 9, hash: 'y' } } });
     expect(convergence).toMatchObject({ converged: false, hasDiverged: true });

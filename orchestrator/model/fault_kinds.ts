@@ -81,6 +81,8 @@ export interface FaultSpec {
   readonly singleNodeBecause?: string;
   /** The node is down while the fault lasts, and a new process starts when it is healed. */
   readonly restartsNode?: true;
+  /** The fault takes a node or its connections away in an orderly way, with no timeout to wait for. */
+  readonly isOrderly?: true;
   /** The node may lose data that it has synced, so a sound one may refuse them for good. */
   readonly damagesData?: true;
   /**
@@ -135,6 +137,7 @@ const TABLE = {
     takes: ['one_at_a_time'],
     hooks: ['stop', 'start'],
     restartsNode: true,
+    isOrderly: true,
   },
   upgrade: {
     family: 'process',
@@ -179,6 +182,7 @@ const TABLE = {
     ...LINK_FAULT,
     description: "Closes the target's connections, and resets new ones at their first byte.",
     unhealed: 'useless',
+    isOrderly: true,
   },
   stall: {
     ...LINK_FAULT,

@@ -65,6 +65,12 @@ test('a search in which no fault follows a write is inconclusive', async () => {
   expect(result.reason).toMatch(/^no single fault is covered: no write/);
 });
 
+test('a search that has time only to measure the election is inconclusive', async () => {
+  const { result, designs } = await run(undefined, { searchMs: 15_000 });
+  expect(designs.map(({ faults }) => faults.length)).toEqual([0, 1]);
+  expect(result).toMatchObject({ exitCode: 3, reason: expect.stringMatching(/^no single fault.*raise --minutes/) });
+});
+
 test('a seed repeats a search', async () => {
   const [first, again, other] = await Promise.all([1, 1, 2].map((seed) => run(undefined, { seed })));
   expect(again!.designs).toEqual(first!.designs);

@@ -30,7 +30,7 @@ import {
 } from './list/experiment.ts';
 import { listExperiments } from './list/experiments.ts';
 import { boardOf } from './list/moves.ts';
-import { drawOverlaps, drawRace, drawRandom, hasRacyLoad } from './list/races.ts';
+import { drawOverlaps, drawRace, drawRandom, hasRacyLoad, type Race } from './list/races.ts';
 import { setupsOf } from './list/setups.ts';
 import { Reactions } from './reactions.ts';
 import type { SavedCoverage } from './saved_coverage.ts';
@@ -70,7 +70,6 @@ const TRIES_MAX = 2;
 /** A pause is the failure that peers take longest to notice. */
 const PROBES: readonly FaultKind[] = ['pause', 'partition', 'kill'];
 const PROBE = 'probe';
-const GIVEN_UP_MIN = 2;
 
 export class Agenda {
   readonly #context: SearchContext;
@@ -205,9 +204,10 @@ export class Agenda {
   /** Says why what is covered proves nothing. */
   whyInconclusive(): string | undefined {
     const singles = this.#stage('singles');
-    const givenUp = singles.filter((single) => !this.#isWanted(single) && !this.#isCovered(single));
-    if (givenUp.length >= GIVEN_UP_MIN && !singles.some((single) => this.#isCovered(single)))
-      return `no single fault is covered: ${this.#misses.get(givenUp[0]!.id)!.reason}`;
+    if (singles.length > 0 && !singles.some((single) => this.#isCovered(single))) {
+      const [miss] = singles.flatMap(({ id }) => this.#misses.get(id) ?? []);
+      return `no single fault is covered: ${miss?.reason ?? 'the time was over before the first one; raise --minutes'}`;
+    }
     return this.reactions.mayLoseNode ? this.#outage : undefined;
   }
 
@@ -341,11 +341,11 @@ export class Agenda {
     const number = this.#races++ * shard.count + shard.index - 1;
     const random = new Prng(seed).fork(`design of race ${number}`);
     const space = capabilities.space();
-    const { design, text } =
+    const race =
       strategy === 'random'
         ? drawRandom(space, random)
         : drawRace(space, number, this.reactions.electionMs ?? 0, random);
-    return { ...this.#task(design, `race ${number}`), text: `${text}; ${setupText(design)}` };
+    return this.#taskOfRace(race, `race ${number}`);
   }
 
   /** Returns undefined for a system in which no faults can overlap. */
@@ -354,7 +354,11 @@ export class Agenda {
     const label = `overlaps ${shard?.index} ${this.#races} ${this.#overlaps++}`;
     const random = new Prng(seed).fork(`design of ${label}`);
     const race = drawOverlaps(capabilities.space(), this.reactions.electionMs ?? 0, avoid, random);
-    return race && { ...this.#task(race.design, label), text: `${race.text}; ${setupText(race.design)}` };
+    return race && this.#taskOfRace(race, label);
+  }
+
+  #taskOfRace({ design, text }: Race, label: string): Task {
+    return { ...this.#task(design, label), text: `${text}; ${setupText(design)}` };
   }
 
   #task(design: Design, label: string): Pick<Task, 'design' | 'seed'> {

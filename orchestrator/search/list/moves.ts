@@ -79,7 +79,8 @@ function orderOf(kind: FaultKind): number {
 
 /** An orderly restart and a bad network rarely break a promise by themselves, so the pairs do not wait for them. */
 function isMild(kind: FaultKind): boolean {
-  return kind === 'restart' || kind === 'reset' || (FAULTS[kind].unhealed === 'serving' && !isCommon(kind));
+  const { isOrderly, unhealed } = FAULTS[kind];
+  return isOrderly ?? unhealed === 'serving';
 }
 
 function movesOfKind(choice: FaultChoice, board: Board): Move[] {
