@@ -184,7 +184,8 @@ export class Excuses {
 }
 
 /** Whether the member ended in order, and either says that it lacks its peers or reports no failure. */
-function isForPeers({ how, cause = '', isCrash }: Ending): boolean {
+/** Whether a member gave up, in order, because it could not reach the others. */
+export function isForPeers({ how, cause = '', isCrash }: Ending): boolean {
   return !isCrash && (OF_PEERS.test(cause) || how === 'exited with code 0');
 }
 

@@ -19,6 +19,8 @@ export interface Objection {
   readonly firstAtMs?: number;
   /** What tells it from other objections of its checker: a type of anomaly, or the pattern of a crash's line. */
   readonly anomaly?: string;
+  /** Set for a member that ended in order because it could not reach its peers in time. */
+  readonly lacksPeers?: true;
   /** The kinds of fault that struck at about the time when it went wrong. */
   readonly suspects?: readonly FaultKind[];
 }

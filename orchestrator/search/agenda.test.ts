@@ -6,7 +6,7 @@ import type { FaultKind } from '../model/fault_kinds.ts';
 import type { Design } from './design.ts';
 import { type CrashPoint, inOrder } from './list/crash_points.ts';
 import { lastCoverage } from './saved_coverage.ts';
-import { type Behaviour, cleanResult, type FakeOptions, fakeSearch } from './testing/fake_search.ts';
+import { type Behaviour, cleanResult, type FakeOptions, fakeManifest, fakeSearch } from './testing/fake_search.ts';
 
 const parent = temporaryFolder();
 
@@ -60,6 +60,21 @@ test.each([
   expect(result.reason ?? result.notCovered.leftOut.at(-1)).toMatch(text);
 });
 
+test('an outage after a node is lost is inconclusive, even if the second try passes', async () => {
+  let outages = 0;
+  const isOut = ({ faults }: Design) => faults.some(({ stays, target }) => stays && target === 'leader');
+  const outage = { problem: 'no service', casualties: ['no service'] };
+  const { result } = await run((design) => isOut(design) && outages++ === 0 && outage, { searchMs: 900_000 });
+  expect(result).toMatchObject({ exitCode: 3, reason: expect.stringContaining('the others did not carry on') });
+});
+
+test.each([1, 2])('shard %d of 2 learns that a system needs all its nodes', async (index) => {
+  const behaviour: Behaviour = ({ faults }) => faults.some(({ stays }) => stays) && { problem: 'no service' };
+  const { result } = await run(behaviour, { shard: { index, count: 2 }, searchMs: 600_000 });
+  expect(result.exitCode).toBe(0);
+  expect(result.notCovered.leftOut.at(-1)).toContain('while a follower is down');
+});
+
 test('a search in which no fault follows a write is inconclusive', async () => {
   const { result } = await run((design) => changed(design, { writesBefore: 0 }));
   expect(result.reason).toMatch(/^no single fault is covered: no write/);
@@ -69,6 +84,14 @@ test('a search that has time only to measure the election is inconclusive', asyn
   const { result, designs } = await run(undefined, { searchMs: 15_000 });
   expect(designs.map(({ faults }) => faults.length)).toEqual([0, 1]);
   expect(result).toMatchObject({ exitCode: 3, reason: expect.stringMatching(/^no single fault.*raise --minutes/) });
+});
+
+test('experiments that differ only in a parameter have different names', async () => {
+  const manifest = fakeManifest({ parameters: { cache: 'off' }, search: { parameters: { cache: ['off', 'on'] } } });
+  const { result } = await run((design) => changed(design, { writesBefore: 0 }), { manifest });
+  const names = result.experiments.missed.map(({ experiment }) => experiment);
+  expect(names).toContain('kill leader; 3 nodes, set at 20/s');
+  expect(names).toContain('kill leader; 3 nodes, set at 150/s, 16 clients, cache=on');
 });
 
 test('a seed repeats a search', async () => {

@@ -1,6 +1,7 @@
 /** Decides which trial comes next, and keeps track of which experiments are covered. */
 import { groupBy } from '../../basics/group_by.ts';
 import { Prng } from '../../basics/prng.ts';
+import { mask } from '../../basics/secrets/mask.ts';
 import { LEADER } from '../model/bridge.ts';
 import type { FaultKind } from '../model/fault_kinds.ts';
 import type { TrialResult } from '../model/trial.ts';
@@ -108,7 +109,7 @@ export class Agenda {
   first(failures: number): Task {
     const design = firstDesign(this.#context.capabilities.space());
     const longer = { ...design, durationMs: design.durationMs * 2 ** failures };
-    return { ...this.#task(longer, `first ${failures}`), isFirst: true, text: `no fault; ${setupText(design)}` };
+    return { ...this.#task(longer, `first ${failures}`), isFirst: true, text: this.#describe('no fault', design) };
   }
 
   /**
@@ -119,7 +120,7 @@ export class Agenda {
     if (this.#context.strategy === 'random') return this.#race();
     const probe = this.#probe();
     if (probe !== undefined && !this.#running.has(PROBE))
-      return { ...this.#taskOf(probe), text: `time the election: ${textOf(probe)}` };
+      return { ...this.#taskOf(probe), text: `time the election: ${this.#textOf(probe)}` };
     const avoided = this.#picks++ % 2 === 0 ? avoid : [];
     const isReady = (experiment: Experiment | Replay) =>
       this.#isOpen(experiment) &&
@@ -188,7 +189,7 @@ export class Agenda {
     return STAGES.flatMap((stage) => this.#stage(stage)).flatMap((experiment) => {
       const { tries = 0, reason = '' } = this.#misses.get(experiment.id) ?? {};
       if (tries === 0 || this.#isCovered(experiment)) return [];
-      return [{ experiment: textOf(experiment), reason, isGivenUp: tries >= TRIES_MAX }];
+      return [{ experiment: this.#textOf(experiment), reason, isGivenUp: tries >= TRIES_MAX }];
     });
   }
 
@@ -218,7 +219,7 @@ export class Agenda {
     return {
       isComplete: !STAGES.some((stage) => this.#stage(stage).some(isLeft)),
       covered: [...this.#covered],
-      givenUp: Object.fromEntries(givenUp.map(([id, { reason }]) => [id, reason])),
+      givenUp: Object.fromEntries(givenUp.map(([id, { reason }]) => [id, mask(reason)])),
       points: [...this.#points.values()],
       races: this.#races,
       electionMs,
@@ -227,14 +228,14 @@ export class Agenda {
   }
 
   #missed(experiment: Experiment, reason: string, result: TrialResult): void {
-    const { id, stage, steps } = experiment;
+    const { id, steps } = experiment;
     const tries = (this.#misses.get(id)?.tries ?? 0) + 1;
     this.#misses.set(id, { tries, reason });
-    const lost = steps.find(({ stays }) => stays);
-    if (lost === undefined || tries < TRIES_MAX || isJudged(result)) return;
+    if (!losesNode(experiment) || isJudged(result)) return;
     // A node that is down excuses any outage. That is right only for a system that needs all its nodes.
-    if (stage === 'singles' && lost.kind === 'kill' && lost.target === 'follower') this.reactions.needsAllNodes = true;
-    else this.#outage ??= `the others did not carry on after ${stepsText(steps)}: ${reason}`;
+    if (tries >= TRIES_MAX && losesOnlyFollower(experiment)) this.reactions.needsAllNodes = true;
+    else if (tries >= TRIES_MAX || result.casualties?.length)
+      this.#outage ??= `the others did not carry on after ${stepsText(steps)}: ${reason}`;
   }
 
   #isCovered({ id }: Experiment): boolean {
@@ -257,11 +258,11 @@ export class Agenda {
     return this.#hasBegun(before) && !this.#stage(before).some(isDue);
   }
 
-  /** A second try waits until the others of its rank have had their first. */
+  /** A second try waits until the others of its rank have had their first, unless it may confirm an outage. */
   #first(stage: Stage, isReady: (experiment: Experiment) => boolean): Experiment | undefined {
     const all = this.#stage(stage);
     const first = all.find(isReady);
-    if (first === undefined || !this.#misses.has(first.id)) return first;
+    if (first === undefined || !this.#misses.has(first.id) || losesNode(first)) return first;
     return all.find((each) => each.rank === first.rank && !this.#misses.has(each.id) && isReady(each)) ?? first;
   }
 
@@ -306,7 +307,7 @@ export class Agenda {
     const list = this.#list();
     if (this.#stages === undefined) {
       const all = [...list.values(), ...this.#replays(list)].sort((a, b) => a.rank - b.rank);
-      const sorted = all.filter((experiment) => experiment.stage === 'plain' || this.#isOwn(experiment));
+      const sorted = all.filter((each) => each.stage === 'plain' || losesOnlyFollower(each) || this.#isOwn(each));
       this.#ofOthers = all.filter((experiment) => experiment.stage === 'replays' && !this.#isOwn(experiment));
       this.#stages = groupBy(sorted, (experiment) => experiment.stage);
     }
@@ -333,7 +334,7 @@ export class Agenda {
     const holdMs = experiment.id === PROBE ? this.reactions.probeMs! : this.reactions.holdMs;
     const design = 'point' in experiment ? replayDesign(experiment, holdMs, tries > 0) : designOf(experiment, holdMs);
     this.#running.add(experiment.id);
-    return { ...this.#task(design, `${experiment.id} ${tries}`), experiment, text: textOf(experiment) };
+    return { ...this.#task(design, `${experiment.id} ${tries}`), experiment, text: this.#textOf(experiment) };
   }
 
   #race(): Task {
@@ -358,7 +359,7 @@ export class Agenda {
   }
 
   #taskOfRace({ design, text }: Race, label: string): Task {
-    return { ...this.#task(design, label), text: `${text}; ${setupText(design)}` };
+    return { ...this.#task(design, label), text: this.#describe(text, design) };
   }
 
   #task(design: Design, label: string): Pick<Task, 'design' | 'seed'> {
@@ -366,11 +367,26 @@ export class Agenda {
     const mayExit = capabilities.mayExit(design.parameters);
     return { design: { ...design, mayExit }, seed: new Prng(seed).fork(label).nextUint32() };
   }
+
+  #textOf(experiment: Experiment | Replay): string {
+    return this.#describe(stepsText(faultsOf(experiment)), experiment.setup);
+  }
+
+  /** Returns a text such as `kill all; 3 nodes, set at 20/s, cache=on`. It names the parameters that the search has changed. */
+  #describe(faults: string, setup: Pick<Design, 'nodes' | 'load' | 'parameters'>): string {
+    const usual = this.#context.capabilities.space().parameters;
+    const changed = Object.entries(setup.parameters).filter(([name, value]) => value !== usual[name]);
+    return [`${faults}; ${setupText(setup)}`, ...changed.map(([name, value]) => `${name}=${value}`)].join(', ');
+  }
 }
 
-/** Returns a text such as `partition leader, then kill all; 3 nodes, set at 20/s`. */
-function textOf(experiment: Experiment | Replay): string {
-  return `${stepsText(faultsOf(experiment))}; ${setupText(experiment.setup)}`;
+function losesNode({ steps }: Experiment): boolean {
+  return steps.some(({ stays }) => stays);
+}
+
+/** This experiment shows whether the system needs all its nodes. Every shard runs it. */
+function losesOnlyFollower({ stage, steps: [step] }: Experiment): boolean {
+  return stage === 'singles' && step!.stays === true && step!.kind === 'kill' && step!.target === 'follower';
 }
 
 function faultsOf(experiment: Experiment | Replay): readonly Step[] {

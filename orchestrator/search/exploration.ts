@@ -62,6 +62,9 @@ export class Exploration {
   readonly #suspects: Ended[] = [];
   /** The numbers of nodes and the parameters with which a cluster has started. */
   readonly #started = new Set<string>();
+  /** Those with which a cluster did not start beside others, and which get one try alone. */
+  readonly #unproven = new Set<string>();
+  readonly #toStartAlone: Task[] = [];
   readonly #errors: unknown[] = [];
   #jobsMax = Number.POSITIVE_INFINITY;
   #failedStarts = 0;
@@ -119,7 +122,7 @@ export class Exploration {
         if (this.#refusals >= REFUSALS_IN_A_ROW_MAX) throw this.#cannotRun(refusal!);
       })
       .catch((error: unknown) => {
-        if (!signal.aborted) this.#errors.push(error);
+        if (error !== signal.reason) this.#errors.push(error);
         this.#ending.abort();
       })
       .finally(() => this.#running.delete(trial));
@@ -137,6 +140,7 @@ export class Exploration {
       this.#context.folder.discard(suspect.result);
     }
     if (this.#errors.length > 0) throw this.#errors[0];
+    for (const task of this.#toStartAlone.splice(0)) if (!this.#findings.isComplete) await this.#try(task);
   }
 
   #isNew({ result }: Ended): boolean {
@@ -186,19 +190,25 @@ export class Exploration {
         else this.#take(ended);
       }
     } finally {
-      if (this.#suspects.includes(ended)) this.#ending.abort();
-      else folder.discard(result);
+      if (!this.#suspects.includes(ended)) folder.discard(result);
+      if (this.#suspects.length + this.#toStartAlone.length > 0) this.#ending.abort();
     }
     return undefined;
   }
 
   /** Whether the cluster may have failed to start only because of the others, as with fixed ports. */
-  #isCrowdedOut({ result, design, hadCompany }: Ended, others: number): boolean {
+  #isCrowdedOut({ task, result, design, hadCompany }: Ended, others: number): boolean {
     const hasStarted = result.loadSeconds !== undefined || result.operations > 0;
     const cluster = JSON.stringify([design.nodes, design.parameters]);
     if (hasStarted) this.#started.add(cluster);
     if (hasStarted && hadCompany) this.#failedStarts = 0;
-    if (hasStarted || !hadCompany || !this.#started.has(cluster) || result.objections.length > 0) return false;
+    if (hasStarted || !hadCompany || result.objections.length > 0) return false;
+    if (!this.#started.has(cluster)) {
+      if (this.#unproven.has(cluster)) return false;
+      this.#unproven.add(cluster);
+      this.#toStartAlone.push(task);
+      return true;
+    }
     if (++this.#failedStarts < FAILED_STARTS_MAX) return true;
     this.#failedStarts = 0;
     this.#jobsMax = Math.max(1, Math.floor(Math.min(this.#jobsMax, others + 1) / 2));
@@ -215,7 +225,8 @@ export class Exploration {
     const { runner, folder, progress } = this.#context;
     const { design, result, seed, task } = suspect;
     const repeats = { objected: 0, trials: 0 };
-    const isRepeat = (one: Objection) => result.objections.some((other) => isAlike(one, other));
+    const fresh = result.objections.filter((objection) => this.#findings.isNew(objection));
+    let unseen = fresh;
     const others: Ended[] = [];
     try {
       while (repeats.objected === 0 && repeats.trials < REPEATS_ALONE) {
@@ -225,14 +236,14 @@ export class Exploration {
         if ('refused' in again) break;
         progress.ended(outcomeText(again), again.objections.length > 0, 'alone');
         repeats.trials += 1;
-        if (again.objections.some(isRepeat)) repeats.objected += 1;
+        unseen = fresh.filter((one) => !again.objections.some((other) => isAlike(one, other)));
+        if (unseen.length < fresh.length) repeats.objected += 1;
         if (again.objections.length === 0 || repeats.objected > 0) folder.discard(again);
         else others.push({ ...suspect, result: again, seed: own, trial: ++this.#lastNumber });
       }
     } finally {
       progress.dropped?.('alone');
-      const isDoubtful = repeats.objected === 0 && result.objections.every(restsOnTimeout);
-      this.#take(isDoubtful ? this.#doubted(suspect) : suspect, repeats);
+      this.#take(this.#without(unseen.filter(restsOnTimeout), suspect), repeats);
       // An objection of another kind has come alone, and so needs no repeat.
       for (const other of others) this.#take(other);
       for (const other of others) folder.discard(other.result);
@@ -240,11 +251,17 @@ export class Exploration {
     }
   }
 
-  #doubted(suspect: Ended): Ended {
+  /** Turns objections into a doubt. */
+  #without(doubtful: readonly Objection[], suspect: Ended): Ended {
+    if (doubtful.length === 0) return suspect;
     const { result, trial } = suspect;
-    const problem = `${result.objections[0]!.text}; it ran beside other trials, and was not seen alone`;
+    const objections = result.objections.filter((objection) => !doubtful.includes(objection));
+    const problem = `${doubtful[0]!.text}; it ran beside other trials, and was not seen alone`;
     this.doubts.push(`in trial ${trial}, ${problem}: read its logs, or search with --jobs 1`);
-    return { ...suspect, result: { ...result, objections: [], casualties: [], problem } };
+    return {
+      ...suspect,
+      result: { ...result, objections, ...(objections.length === 0 && { casualties: [], problem }) },
+    };
   }
 
   #take(ended: Ended, repeats?: Reproduction): void {
@@ -271,7 +288,7 @@ export class Exploration {
   }
 }
 
-function restsOnTimeout({ checker, anomaly }: Objection): boolean {
+function restsOnTimeout({ checker, anomaly, lacksPeers = false }: Objection): boolean {
   if (checker === 'convergence') return anomaly !== DIVERGED;
-  return anomaly === 'not ready' || anomaly === 'no service';
+  return lacksPeers || anomaly === 'not ready' || anomaly === 'no service';
 }

@@ -120,6 +120,33 @@ describe('of trials side by side', () => {
     expect(result).toMatchObject({ exitCode: 1, finding: { hasRepeated: false, reproduces: { trials: 2 } } });
   });
 
+  test('nor is a node that gives up for lack of peers', async () => {
+    const objection = { checker: 'crash', alert: '', text: 'session expired', lacksPeers: true } as const;
+    const { result } = await fakeSearch(parent, once(objection), options);
+    expect(result).toMatchObject({ exitCode: 3, findings: [] });
+  });
+
+  test('a known finding that repeats does not confirm a timeout', async () => {
+    const behaviour: Behaviour = (_, __, number) => ({ objections: number === 2 ? [LOST, STUCK] : [LOST] });
+    const { result } = await fakeSearch(parent, behaviour, { ...options, keepsGoing: true });
+    expect(result.findings.map(({ checker }) => checker)).toEqual(['durability']);
+  });
+
+  test.each([
+    [1, []],
+    [Number.POSITIVE_INFINITY, ['5 nodes: too slow']],
+  ])('a size is left out only if it does not start alone either: %d failures', async (failures, leftOut) => {
+    let starts = 0;
+    const slow = { problem: 'too slow', operations: 0, judged: [] };
+    const { result } = await fakeSearch(parent, ({ nodes }) => nodes === 5 && starts++ < failures && slow, {
+      ...options,
+      searchMs: 900_000,
+      restrictions: { faults: ['kill'], workloads: ['set'] },
+    });
+    expect(starts).toBeGreaterThan(1);
+    expect(result.notCovered.leftOut.filter((text) => text.startsWith('5 nodes'))).toEqual(leftOut);
+  });
+
   test('fewer run if clusters do not start beside each other', async () => {
     const taken = { problem: 'the port is taken', operations: 0, judged: [] };
     const { result } = await fakeSearch(parent, (_, __, number) => [3, 4].includes(number) && taken, options);

@@ -32,3 +32,10 @@ test('crashes are of one kind if their lines differ only in numbers, ids and pat
   expect(second).toBe(first);
   expect(third).not.toBe(first);
 });
+
+test('an orderly end for lack of peers is marked, and a panic about them is not', () => {
+  const causes = ['error: the session has expired', 'panic: unknown peer'];
+  const breakdowns = causes.map((cause) => ({ kind: 'crash', cause, text: cause }));
+  const objections = objectionsIn({ faults: [], breakdowns, casualties: causes });
+  expect(objections.map(({ lacksPeers }) => lacksPeers)).toEqual([true, undefined]);
+});

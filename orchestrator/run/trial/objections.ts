@@ -2,6 +2,7 @@
 
 import type { TransactionsResult } from '../../../checkers/index.ts';
 import { CHECKERS, recordedFinding, recordedResult } from '../../inputs/checkers/list.ts';
+import { endingOfExit, isForPeers } from '../../members/endings.ts';
 import { type Breakdown, CRASH } from '../../model/breakdowns.ts';
 import { errorPattern } from '../../model/bridge.ts';
 import type { ConvergenceResult, OwnCheckersResult } from '../../model/checkers.ts';
@@ -23,9 +24,11 @@ export function objectionOf({ kind, subject, text }: Finding, record: RunRecord)
   const since = (at: number | undefined) => (at === undefined || !load ? {} : { firstAtMs: at - load.from });
   if (kind !== 'checker') {
     const breakdown = breakdowns!.find((each) => each.text === text)!;
-    const { at } = breakdown;
+    const { at, cause } = breakdown;
     const suspects = suspectsOf(struck, at === undefined ? undefined : { from: at - BEFORE_MS, to: at });
-    return { checker: CRASH, alert: '', text, ...since(at), anomaly: patternOf(breakdown), suspects };
+    const lacksPeers = breakdown.kind === 'crash' && isForPeers(endingOfExit({ how: '', cause }));
+    const anomaly = patternOf(breakdown);
+    return { checker: CRASH, alert: '', text, ...since(at), anomaly, suspects, ...(lacksPeers && { lacksPeers }) };
   }
   const checker = CHECKERS.find(({ name }) => name === subject)!;
   const { name, alert } = checker;

@@ -3,6 +3,7 @@
  * after the other.
  */
 
+import { addAbortListener } from 'node:events';
 import { join } from 'node:path';
 import { groupBy } from '../../../basics/group_by.ts';
 import { mask } from '../../../basics/secrets/mask.ts';
@@ -51,7 +52,7 @@ const nothing = () => {};
 /**
  * Runs one trial, as if its scenario had `judge: safety`.
  * Its folder is a run directory, so `gameday down --all` finds what a killed trial has left. Rejects
- * with the signal's reason, or if a tool cannot be had or the nodes cannot be removed.
+ * if a tool cannot be had or the nodes cannot be removed, and with the signal's reason unless the trial had an objection by then.
  * Any other failure is the result's `problem`.
  */
 export async function runTrial(engine: Engine, plan: PlannedRun, given: TrialOptions): Promise<TrialResult> {
@@ -69,15 +70,25 @@ export async function runTrial(engine: Engine, plan: PlannedRun, given: TrialOpt
   if (!keptTools.has(engine)) keptTools.set(engine, new Map());
   const tools = await obtainRunTools(run, plan, [], keptTools.get(engine)).catch((error: unknown) => {
     tidyAway(directory.path);
+    signal.throwIfAborted();
     throw error;
   });
   const trial = new Trial(run, given.keepsData);
+  // What goes wrong after the abort may be its effect.
+  let beforeAbort: TrialResult['objections'] | undefined;
+  using _ = addAbortListener(signal, () => {
+    beforeAbort = trial.objections();
+  });
   await runExperiment({ ...run, tools }, plan.source.driver!, trial);
-  const result = signal.aborted ? undefined : await trial.result();
+  const result = beforeAbort?.length === 0 ? undefined : await trial.result();
   run.journal.enter('done');
-  tidyAway(...(signal.aborted ? [directory.path] : (trial.kept?.surplus ?? [join(directory.path, RUN_FILES.nodes)])));
-  signal.throwIfAborted();
-  return { ...result!, seconds: (performance.now() - began) / 1000, directory: directory.path };
+  if (result === undefined) {
+    tidyAway(directory.path);
+    throw signal.reason;
+  }
+  tidyAway(...(trial.kept?.surplus ?? [join(directory.path, RUN_FILES.nodes)]));
+  const objections = beforeAbort ?? result.objections;
+  return { ...result, objections, seconds: (performance.now() - began) / 1000, directory: directory.path };
 }
 
 export class Trial implements Procedure<void> {
@@ -130,6 +141,10 @@ export class Trial implements Procedure<void> {
     return { afterHeal: [recordCrashes, () => this.#keepData()] };
   }
 
+  objections(): TrialResult['objections'] {
+    return trialResult(mask(this.#run.journal.record), this.#notAsked).objections;
+  }
+
   async result(): Promise<Omit<TrialResult, 'seconds' | 'directory'>> {
     const { record } = this.#run.journal;
     return {
@@ -145,11 +160,9 @@ export class Trial implements Procedure<void> {
   }
 
   async #keepData(): Promise<void> {
-    const { options, journal } = this.#run;
-    if (!this.#keepsData || options.signal.aborted) return;
+    if (!this.#keepsData || this.#run.options.signal.aborted) return;
     // A finding counts even if its data cannot be kept.
-    if (trialResult(journal.record, this.#notAsked).objections.length > 0)
-      this.kept = await keepData(this.#members).catch(() => undefined);
+    if (this.objections().length > 0) this.kept = await keepData(this.#members).catch(() => undefined);
   }
 }
 

@@ -144,9 +144,11 @@ class Worker {
       this.#send(order);
       signal.addEventListener('abort', cancel);
       const answer = await Promise.race([this.#answer.promise, this.#gone.promise]);
-      if (!(answer instanceof GamedayError) && answer.type === 'ended') return answer.result;
-      signal.throwIfAborted();
-      throw answer instanceof GamedayError ? answer : recordedError(answer.error);
+      if (answer instanceof GamedayError) throw answer;
+      if (answer.type === 'ended') return answer.result;
+      // Any other error may say that nodes are left.
+      if (answer.error.code === 'INTERRUPTED') signal.throwIfAborted();
+      throw recordedError(answer.error);
     } finally {
       signal.removeEventListener('abort', cancel);
       this.isBusy = false;

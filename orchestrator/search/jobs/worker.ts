@@ -1,7 +1,7 @@
 /** A worker of `search --jobs`: the same command, started again, which runs the trials that it is sent. */
 import { once } from 'node:events';
 import { mask } from '../../../basics/secrets/mask.ts';
-import { errorRecord } from '../../model/error.ts';
+import { errorRecord, GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { JOB_VARIABLE } from '../../programs/process/ports.ts';
 import { SearchFolder } from '../folder.ts';
@@ -28,7 +28,7 @@ export async function serveTrials(host: SearchHost, system: string, place: Worke
   let cancel = new AbortController();
   let running: Promise<unknown> = Promise.resolve();
   const receive = (message: ToWorker) => {
-    if (message.type === 'cancel') cancel.abort();
+    if (message.type === 'cancel') cancel.abort(new GamedayError('INTERRUPTED', 'the search has ended the trial'));
     if (message.type !== 'trial') return;
     cancel = new AbortController();
     running = runner.trial(message.design, message.seed, { ...message.wishes, signal: cancel.signal }).then(

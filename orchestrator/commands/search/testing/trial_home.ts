@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { TrialResult } from '../../../model/trial.ts';
 import { Gameday, type Playground, root } from '../../../testing/cli.ts';
 
-/** With `fragile`, a node that has data refuses to start. */
+/** With `fragile`, a node that has data refuses to start. While the file `hold` exists, the final reads wait. */
 const MANIFEST = `import { existsSync } from 'node:fs';
 import base from ${JSON.stringify(join(root, 'orchestrator/testing/lines/system.ts'))};
 export default {
@@ -14,6 +14,14 @@ export default {
     plan.parameters.fragile === 'yes' && existsSync(node.dataDirectory + '/entries')
       ? ['sh', '-c', 'echo "panic: the log is torn" >&2; exit 2']
       : base.start(node, plan),
+  async connect(...given) {
+    const connection = await base.connect(...given);
+    async function readAll() {
+      while (existsSync(new URL('hold', import.meta.url))) await new Promise((resolve) => setTimeout(resolve, 100));
+      return connection.readAll();
+    }
+    return { ...connection, readAll };
+  },
 };
 `;
 
