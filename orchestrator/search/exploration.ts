@@ -288,7 +288,7 @@ export class Exploration {
   }
 }
 
-function restsOnTimeout({ checker, anomaly, lacksPeers = false }: Objection): boolean {
+function restsOnTimeout({ checker, anomaly, lacksPeers }: Objection): boolean {
   if (checker === 'convergence') return anomaly !== DIVERGED;
-  return lacksPeers || anomaly === 'not ready' || anomaly === 'no service';
+  return lacksPeers === true || anomaly === 'not ready' || anomaly === 'no service';
 }
