@@ -67,8 +67,11 @@ export class TrialPool implements TrialRunner {
   ): Promise<TrialResult | Refusal> {
     const worker = this.#workers.find(({ isBusy }) => !isBusy) ?? this.#addWorker();
     const signal = AbortSignal.any([this.#host.signals.signal, ...(own ? [own] : [])]);
-    const result = worker.run({ type: 'trial', design, seed, wishes }, signal);
+    const startedAt = performance.now();
+    const running = worker.run({ type: 'trial', design, seed, wishes }, signal);
     if (this.#workers.length === 1) void this.#startEarly();
+    const result = await running;
+    if (!('refused' in result)) this.#room?.trialTook(performance.now() - startedAt);
     return result;
   }
 
