@@ -42,10 +42,16 @@ export class Reactions implements SavedReactions {
     this.#probes += 1;
     if (fault?.atMs === undefined) return;
     const { atMs: from, healedAtMs: to = Number.POSITIVE_INFINITY, nodes } = fault;
-    const change = roleChanges.find(
-      ({ atMs, node, role }) => atMs > from && atMs < to && !nodes.includes(node) && role.split('+').includes(LEADER),
+    const leads = (role: string) => role.split('+').includes(LEADER);
+    const others = roleChanges.filter(({ node, role }) => !nodes.includes(node) && leads(role));
+    const change = others.find(({ atMs }) => atMs > from && atMs < to);
+    // A node that already leads a shard keeps its role when it takes over another. Then the old leader shows the
+    // election, by coming back as a follower, and the length of the fault is the best estimate.
+    const follows = roleChanges.some(
+      ({ atMs, node, role }) => atMs > to && nodes.includes(node) && role !== 'down' && !leads(role),
     );
     if (change !== undefined) this.electionMs = Math.round(change.atMs - from);
+    else if (follows && others.some(({ atMs }) => atMs <= from)) this.electionMs = Math.round(to - from);
   }
 
   /** Says why no node stays away, if the probes or the trials have shown a reason. */
