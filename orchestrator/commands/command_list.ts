@@ -59,7 +59,7 @@ const OWN_COMMANDS: Readonly<Record<string, CommandGroup>> = {
       load: async () => (await import('./explain/flags.ts')).declareExplain,
     },
     search: {
-      summary: 'Try random loads and faults, and shrink what breaks safety',
+      summary: 'Try faults, simplest first, and shrink what breaks safety',
       load: async () => (await import('./search/flags.ts')).declareSearch,
     },
     gate: {

@@ -207,7 +207,7 @@ export class Agenda {
     const singles = this.#stage('singles');
     if (singles.length > 0 && !singles.some((single) => this.#isCovered(single))) {
       const [miss] = singles.flatMap(({ id }) => this.#misses.get(id) ?? []);
-      return `no single fault is covered: ${miss?.reason ?? 'the time was over before the first one; raise --minutes'}`;
+      return `no single fault is covered: ${miss?.reason ?? 'the search ended before the first one; let it run longer (--minutes)'}`;
     }
     return this.reactions.mayLoseNode ? this.#outage : undefined;
   }

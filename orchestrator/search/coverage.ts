@@ -123,7 +123,7 @@ export class Coverage {
     if (hasFaults && this.injections === 0)
       return this.#hasPlannedFaults
         ? 'no fault took effect in a trial that was judged'
-        : 'the time was over before the first fault: raise --minutes';
+        : 'the search ended before the first fault: let it run longer (--minutes)';
     return this.#outage() ?? this.#blindSpot(areNamed);
   }
 

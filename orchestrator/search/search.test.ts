@@ -87,7 +87,7 @@ describe('is inconclusive', () => {
   });
 
   test('if the time is over before the first fault', async () => {
-    expect((await run(() => false, { searchMs: 1 })).result.reason).toContain('raise --minutes');
+    expect((await run(() => false, { searchMs: 1 })).result.reason).toContain('run longer (--minutes)');
   });
 });
 
