@@ -18,10 +18,12 @@ export default {
     return { command: ['redis-server', 'redis.conf', ...flags], files: { 'redis.conf': settings } };
   },
   sidecars: {
-    sentinel: ({ host, ports }, { nodes: [first], secret }) => ({
+    // A Sentinel takes up to 10 s to discover a replica, and a fail-over in that time would leave the replica behind.
+    sentinel: ({ host, ports }, { nodes: [first, ...replicas], secret }) => ({
       command: ['redis-server', 'sentinel.conf', '--sentinel', '--bind', host, '--port', ports.sentinel],
       files: {
         'sentinel.conf': `sentinel monitor main ${first.host} ${first.ports.redis} 2
+          ${replicas.map((each) => `sentinel known-replica main ${each.host} ${each.ports.redis}`).join('\n')}
           sentinel down-after-milliseconds main 2000
           sentinel failover-timeout main 5000
           sentinel auth-pass main ${secret}
