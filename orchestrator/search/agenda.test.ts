@@ -83,7 +83,10 @@ test('a search in which no fault follows a write is inconclusive', async () => {
 test('a search that has time only to measure the election is inconclusive', async () => {
   const { result, designs } = await run(undefined, { searchMs: 15_000 });
   expect(designs.map(({ faults }) => faults.length)).toEqual([0, 1]);
-  expect(result).toMatchObject({ exitCode: 3, reason: expect.stringMatching(/^no single fault.*run longer/) });
+  expect(result).toMatchObject({
+    exitCode: 3,
+    reason: expect.stringMatching(/^no single fault.*run longer \(--minutes\)/),
+  });
 });
 
 test('experiments that differ only in a parameter have different names', async () => {
