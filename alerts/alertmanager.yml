@@ -1,4 +1,4 @@
-# Who is notified of which alert. docs/guides/on-call.md explains it; `gameday drill --page` rehearses it.
+# Who is notified of which alert. docs/reference/alerts.md explains it; `gameday drill --page` rehearses it.
 route:
   receiver: ticket
   group_by: [run_id, cluster, system]

@@ -1,4 +1,4 @@
-/** The hooks by which the faults `add`, `remove` and `replace` change a running cluster. See `docs/guides/membership.md`. */
+/** The hooks by which the faults `add`, `remove` and `replace` change a running cluster. See `docs/reference/clusters.md`. */
 
 /** `others` are the running members of the node's group, without the node. A hook talks to one of them. */
 type Hook<Place, Plan, Answer> = (node: Place, plan: Plan, others: readonly [Place, ...Place[]]) => Answer;

@@ -29,6 +29,6 @@ test('a part is replaced between its marks, and nothing else', () => {
 });
 
 test.each(['kv', 'counter', 'graph', 'avalanche', 'cometbft'])('the page has a table for %s', (name) => {
-  const guide = readFileSync(join(import.meta.dirname, '../docs/guides/performance.md'), 'utf8');
+  const guide = readFileSync(join(import.meta.dirname, '../docs/reference/performance.md'), 'utf8');
   expect(replacePart(guide, name, 'new')).not.toBe(guide);
 });

@@ -6,7 +6,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { BenchResult } from '../orchestrator/model/benchmark.ts';
 
-const PAGE = join(import.meta.dirname, '../docs/guides/performance.md');
+const PAGE = join(import.meta.dirname, '../docs/reference/performance.md');
 
 /** @throws when the guide has no such marks */
 export function replacePart(guide: string, name: string, content: string): string {

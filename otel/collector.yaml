@@ -1,4 +1,4 @@
-# The OpenTelemetry collector (contrib) between the nodes and a trace store. docs/guides/traces.md explains it.
+# The OpenTelemetry collector (contrib) between the nodes and a trace store. docs/reference/metrics.md explains it.
 receivers:
   otlp:
     protocols:

@@ -8,8 +8,8 @@ const root = join(import.meta.dirname, '../..');
 const read = (page: string) => readFileSync(join(root, page), 'utf8');
 const readme = read('README.md');
 const OTHER_PAGES = [
-  'docs/guides/install.md',
-  'docs/guides/template.md',
+  'docs/reference/install.md',
+  'docs/reference/systems.md',
   'docs/reference/commands.md',
   'docs/compatibility.md',
 ];

@@ -1,6 +1,6 @@
 // @needs quiet-machine
 
-/** What somebody gets who follows docs/guides/install.md in a fresh clone, on the oldest Node that Gameday supports. */
+/** What somebody gets who follows docs/reference/install.md in a fresh clone, on the oldest Node that Gameday supports. */
 import { execFile } from 'node:child_process';
 import {
   cpSync,
@@ -130,7 +130,7 @@ test('it has all files of every example', () => {
 test('every link, image and anchor of its pages leads somewhere', () => {
   const installed = join(project, 'node_modules/gameday');
   const pages = globSync('**/*.md', { cwd: installed, ignore: ['node_modules', `dist/${TEMPLATES}`] });
-  expect(pages).toEqual(expect.arrayContaining(['README.md', 'dist/README.md', 'dist/docs/guides/install.md']));
+  expect(pages).toEqual(expect.arrayContaining(['README.md', 'dist/README.md', 'dist/docs/reference/install.md']));
   expect(deadLinks(installed, pages)).toEqual([]);
   expect(linksIn(installed, 'dist/README.md')).toEqual(linksIn(root, 'README.md'));
 });

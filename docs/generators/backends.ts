@@ -58,7 +58,7 @@ const MANIFEST_NEEDS: Readonly<Record<FaultFamily, string>> = {
   node: 'the kind in `nodeFaults.kinds`',
   disk: 'nothing',
   operator: '`operations`',
-  membership: '[`membership`](../guides/membership.md)',
+  membership: '[`membership`](clusters.md)',
   gameday: 'nothing',
 };
 
@@ -66,7 +66,7 @@ export function faultsPage(): string {
   const needs = [...new Set(FAULT_KINDS.map(manifestNeeds))];
   const kinds = (has: (kind: FaultKind) => boolean) => listText(FAULT_KINDS.filter(has).map(code));
   return page('Kinds of faults', 'orchestrator/model/fault_kinds.ts', [
-    '[Write a scenario](../../scenarios/README.md#faults) has the syntax, and [Backends](backends.md#faults) says where each kind can be injected. Parameters in brackets are optional. Network faults between processes need [Linux, or `links`](../guides/network.md).',
+    '[Write a scenario](../../scenarios/README.md#faults) has the syntax, and [Backends](backends.md#faults) says where each kind can be injected. Parameters in brackets are optional. Network faults between processes need [Linux, or `links`](network-faults.md).',
     ...needs.flatMap((need) => [
       `## The manifest needs ${need}`,
       table(
@@ -92,7 +92,7 @@ function faultRow(kind: FaultKind): string[] {
     code(kind),
     alsoNeeds === undefined ? description : `${description} The manifest also needs ${code(alsoNeeds)}.`,
     takesGroups
-      ? `${parameters}; the target may be groups, or with \`compose\` [two services](../guides/network.md#between-containers)`
+      ? `${parameters}; the target may be groups, or with \`compose\` [two services](network-faults.md#between-containers)`
       : parameters,
   ];
 }

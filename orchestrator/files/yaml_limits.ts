@@ -1,6 +1,6 @@
 /**
  * The limits on users' YAML files, and a parser that enforces them. They are far above the size of real files, and low
- * enough that a file is read in seconds and in less than 2 GB. `docs/guides/inputs.md` lists them.
+ * enough that a file is read in seconds and in less than 2 GB. `docs/reference/inputs.md` lists them.
  */
 
 import {

@@ -224,7 +224,7 @@ export const VARIABLES: readonly Variable[] = [
   {
     names: ['OTEL_*'],
     group: 'nodes',
-    meaning: "OpenTelemetry's [other variables for traces](../guides/traces.md#your-own-collector).",
+    meaning: "OpenTelemetry's [other variables for traces](metrics.md#your-own-collector).",
   },
   {
     names: ['NATS_URL', 'NATS_USER', 'NATS_PASSWORD'],

@@ -1,6 +1,6 @@
 import type { Micros } from '../types.ts';
 
-/** The simulated hardware of the processes. `docs/guides/simulation.md` says how the costs were fitted. */
+/** The simulated hardware of the processes. `docs/reference/simulation.md` says how the costs were fitted. */
 export interface Hardware {
   /** The number of cores of each machine. */
   readonly cores: number;

@@ -1,6 +1,6 @@
 // @needs quiet-machine
 
-/** A request's trace is handed on explicitly, so each system has to pass it to all the work that docs/guides/traces.md names. */
+/** A request's trace is handed on explicitly, so each system has to pass it to all the work that docs/reference/metrics.md names. */
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';

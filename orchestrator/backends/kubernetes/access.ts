@@ -25,7 +25,7 @@ export async function requireContext(kubectl: Kubectl, signal: AbortSignal): Pro
   if (names.length === 0)
     throw new GamedayError(
       'USAGE',
-      'kubectl knows no cluster: set KUBECONFIG to the file of one, and name its context with --context. docs/guides/kubernetes.md shows how to get a cluster',
+      'kubectl knows no cluster: set KUBECONFIG to the file of one, and name its context with --context. docs/reference/kubernetes.md shows how to get a cluster',
     );
   throw new GamedayError(
     'USAGE',
@@ -63,7 +63,7 @@ export async function requireChaosMesh(kubectl: Kubectl, signal: AbortSignal): P
   if (!(await kubectl.run(['api-versions'], { signal })).split('\n').includes(`${CHAOS_MESH}/v1alpha1`))
     throw new GamedayError(
       'KUBERNETES',
-      'the scenario disturbs the network, and the cluster has no Chaos Mesh: install it as docs/guides/kubernetes.md shows',
+      'the scenario disturbs the network, and the cluster has no Chaos Mesh: install it as docs/reference/kubernetes.md shows',
     );
 }
 

@@ -1,6 +1,6 @@
 /**
  * Finds the commands and queries of a runbook. Only a code block whose author marked it with `drill` is run: other blocks
- * may be meant for production. docs/guides/on-call.md describes the format.
+ * may be meant for production. docs/reference/alerts.md describes the format.
  */
 import { marked, type Tokens } from 'marked';
 import { parseExpectations, type ValueExpectation } from './expectations.ts';

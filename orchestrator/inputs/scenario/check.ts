@@ -141,7 +141,7 @@ function* loadSize({ scenario, source, at }: CheckInput): Iterable<Problem> {
     yield at.problem(['load'], 'the load needs a `duration`, since it has to last as long as the faults');
 }
 
-/** The most operations that the checkers can hold within Node's heap of 4 GB. docs/guides/soaks.md has the figures. */
+/** The most operations that the checkers can hold within Node's heap of 4 GB. docs/reference/soaks.md has the figures. */
 const HISTORY_MAX = {
   register: 5e6,
   replicated: 5e6,

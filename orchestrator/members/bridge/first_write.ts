@@ -40,7 +40,7 @@ export async function untilWritable(
     if (failures === undefined && isSettled) return;
     if (performance.now() > deadline && rivals !== undefined)
       throw new GamedayError('CLUSTER_START', `after ${readyTimeoutMs / 1000} s, ${rivalsText(rivals, shard)}`, {
-        hint: 'start the others as followers; if all nodes take writes by design, leave `role` out of the connection; if each leads a shard, the manifest needs `shardOf` or `routes`: see docs/guides/shards.md',
+        hint: 'start the others as followers; if all nodes take writes by design, leave `role` out of the connection; if each leads a shard, the manifest needs `shardOf` or `routes`: see docs/reference/clusters.md',
       });
     if (performance.now() > deadline) {
       const what = `the nodes answer, but none has served a client after ${readyTimeoutMs / 1000} s`;

@@ -1,6 +1,6 @@
 /**
  * Judges criteria with `stretch: auto`: what the run measured goes on for as long as a rule needs, and the rule is evaluated
- * on that as it is written. docs/guides/stretch.md says what that proves.
+ * on that as it is written. docs/reference/stretch.md says what that proves.
  */
 
 import { groupBy } from '../../../basics/group_by.ts';

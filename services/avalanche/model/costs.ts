@@ -1,4 +1,4 @@
-/** The CPU costs of a process's work, in both modes. `docs/guides/simulation.md` says how they were measured. */
+/** The CPU costs of a process's work, in both modes. `docs/reference/simulation.md` says how they were measured. */
 
 import type { Prng } from '../../../basics/prng.ts';
 import type { Hardware } from '../../../simulator/cluster/hardware.ts';

@@ -1,4 +1,4 @@
-/** The memory of a process. `docs/guides/simulation.md` says how each figure was measured on real ones. */
+/** The memory of a process. `docs/reference/simulation.md` says how each figure was measured on real ones. */
 import { defaultMeshMax, Grid } from '../transport/tls/grid.ts';
 import { BYTES } from './costs.ts';
 

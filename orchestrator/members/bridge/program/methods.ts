@@ -159,7 +159,7 @@ function methodNamed(name: string): Method {
   const [, group] = WAY.exec(name) ?? [];
   const known = group === undefined ? name : WAYS[group as keyof typeof WAYS];
   if (Object.hasOwn(METHODS, known)) return METHODS[known]!;
-  throw new BadCall(`there is no method "${name}": see docs/guides/connect.md`);
+  throw new BadCall(`there is no method "${name}": see docs/reference/systems.md`);
 }
 
 function isArgument(parameter: Parameter, given: unknown): boolean {

@@ -80,7 +80,7 @@ export function checkedConnection(answer: unknown): Connection {
   if (missing.length > 0) {
     const names = missing.map((name) => `\`${name}\``).join(' and ');
     const others = hasEntries && given.write === undefined ? ', and has no `transaction`, `append` or `transfer`' : '';
-    throw new Mistake(`the connection that \`connect\` returns lacks ${names}${others}: see docs/guides/connect.md`);
+    throw new Mistake(`the connection that \`connect\` returns lacks ${names}${others}: see docs/reference/systems.md`);
   }
   const methods = FUNCTIONS.map((name) => [name, given[name]] as const);
   for (const [name, method] of [...methods, ...GROUPS.flatMap((group) => groupMembers(group, given[group]))])

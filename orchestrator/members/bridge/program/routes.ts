@@ -1,4 +1,4 @@
-/** The bridge's HTTP interface. `docs/guides/connect.md` lists it. */
+/** The bridge's HTTP interface. `docs/reference/systems.md` lists it. */
 import { once } from 'node:events';
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 import { messageOf } from '../../../../basics/message_of.ts';
@@ -143,7 +143,7 @@ async function route(
       return answer(response, '');
     default:
       // The status is not 404, because a load would take that for an absent entry.
-      throw new Refusal(400, `the bridge has no ${method} ${path}: see docs/guides/connect.md`);
+      throw new Refusal(400, `the bridge has no ${method} ${path}: see docs/reference/systems.md`);
   }
 }
 

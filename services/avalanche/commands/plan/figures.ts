@@ -1,7 +1,7 @@
 /**
  * The resource use of one process of QR-Avalanche, by the size of the network and the load.
  *
- * The figures are the simulator's, not those of real nodes; `docs/guides/simulation.md` says which of its costs were measured on real ones.
+ * The figures are the simulator's, not those of real nodes; `docs/reference/simulation.md` says which of its costs were measured on real ones.
  * They are from the files `simulation.json` of `gameday scale` with seed 1, the network `region` and 20 nodes in a process: LT-003 at 100
  * transactions a second, the scenarios `target-*` at their rates, and the best ten seconds of ST-001 for the peaks. Threads are means over the load.
  */

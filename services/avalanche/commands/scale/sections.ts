@@ -33,7 +33,7 @@ const PUBLISHED = [
   ['HotStuff over Narwhal', 'up to 50, over a WAN', '170,000/s', '2.5 s', 'the same'],
 ];
 
-/** Peak and p95 as docs/guides/performance.md has them. */
+/** Peak and p95 as docs/reference/performance.md has them. */
 const BESIDE_COMETBFT = [
   ['QR-Avalanche, confirmed', '337/s', '81 ms'],
   ['QR-Avalanche, final', '257/s', '734 ms'],

@@ -1,4 +1,4 @@
-/** Prints the delays that `latency` gives between namespaces, beside those that were asked for. `docs/guides/network.md` has the table. */
+/** Prints the delays that `latency` gives between namespaces, beside those that were asked for. `docs/reference/network-faults.md` has the table. */
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { LINK_FILTER, obtainOwnProgram } from '../../../../../tools/programs/obtain.ts';

@@ -35,7 +35,7 @@ export function shardingOf(
 export function fitToShards<Opened>({ shardOf, routes }: ShardFields, opened: Opened): Opened {
   if (shardOf !== undefined || routes || (opened as { shards?: unknown } | null)?.shards === undefined) return opened;
   throw new Mistake(
-    'the connection has `shards`, so the manifest needs `shardOf`, or `routes: true` if the driver finds the node itself: see docs/guides/shards.md',
+    'the connection has `shards`, so the manifest needs `shardOf`, or `routes: true` if the driver finds the node itself: see docs/reference/clusters.md',
   );
 }
 
