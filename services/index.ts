@@ -13,22 +13,22 @@ export const systems: Bundle['systems'] = {
 export const commands: Bundle['commands'] = {
   simulate: {
     summary: 'Run a system in simulated time under random faults',
-    after: 'search',
+    after: 'start',
     load: () => import('../simulator/command/flags.ts'),
   },
   scale: {
     summary: 'Simulate QR-Avalanche with up to 10,000 nodes',
-    after: 'search',
+    after: 'start',
     load: fromManifest('avalanche'),
   },
   plan: {
-    summary: 'Estimate machines and cost of QR-Avalanche in a cloud',
-    after: 'search',
+    summary: 'Estimate the machines and cloud cost for QR-Avalanche',
+    after: 'start',
     load: fromManifest('avalanche'),
   },
   bombarder: {
     summary: 'Start a key-value cluster and put it under load',
-    after: 'completion',
+    after: 'start',
     isProgram: true,
     load: fromManifest('kv'),
   },

@@ -20,28 +20,36 @@ type CommandGroup = Readonly<Record<string, CommandEntry>>;
 
 const OWN_COMMANDS: Readonly<Record<string, CommandGroup>> = {
   'Start here:': {
-    start: {
-      summary: 'Run a first scenario: start a cluster, break it, get a verdict',
-      load: async () => (await import('./run/flags.ts')).declareStart,
-    },
     init: {
-      summary: 'Set up your own system from what you have; overwrites nothing',
+      summary: 'Set up Gameday for your system; never overwrites a file',
       load: async () => (await import('./init/flags.ts')).declareInit,
+    },
+    run: {
+      summary: 'Run scenarios under load and faults, and get a verdict',
+      load: async () => (await import('./run/flags.ts')).declareRun,
+    },
+    open: {
+      summary: "Open a run's report, with its metrics and Grafana",
+      load: async () => (await import('./runs/flags.ts')).declareOpen,
+    },
+    gate: {
+      summary: 'Fail if a change makes your system at least 10% slower',
+      load: async () => (await import('./gate/flags.ts')).declareGate,
+    },
+    drill: {
+      summary: 'Prove that alerts fire when they must, and run their runbooks',
+      load: async () => (await import('./drill/flags.ts')).declareDrill,
+    },
+    search: {
+      summary: 'Search for bugs with faults, and shrink each failure',
+      load: async () => (await import('./search/flags.ts')).declareSearch,
     },
     doctor: {
       summary: 'Check tools, ports, disk space, and which faults work here',
       load: async () => (await import('./doctor_flags.ts')).declareDoctor,
     },
   },
-  'Scenarios:': {
-    run: {
-      summary: 'Run scenarios, judge them and write reports',
-      load: async () => (await import('./run/flags.ts')).declareRun,
-    },
-    resume: {
-      summary: 'Continue a run after Gameday was killed',
-      load: async () => (await import('./run/resume_flags.ts')).declareResume,
-    },
+  'Scenarios and runs:': {
     list: {
       summary: 'List scenarios, or past runs with --runs',
       load: async () => (await import('./list_flags.ts')).declareList,
@@ -50,24 +58,32 @@ const OWN_COMMANDS: Readonly<Record<string, CommandGroup>> = {
       summary: 'Find mistakes in scenarios and manifests without running them',
       load: async () => (await import('./check_flags.ts')).declareCheck,
     },
-    drill: {
-      summary: 'Prove that alerts fire when they must, and run their runbooks',
-      load: async () => (await import('./drill/flags.ts')).declareDrill,
+    watch: {
+      summary: 'Show a run or a running cluster live, until q or Ctrl-C',
+      load: async () => (await import('./watch/flags.ts')).declareWatch,
     },
     explain: {
       summary: "Show an alert's rule, runbook, last drill and current state",
       load: async () => (await import('./explain/flags.ts')).declareExplain,
     },
-    search: {
-      summary: 'Try faults, simplest first, and shrink what breaks safety',
-      load: async () => (await import('./search/flags.ts')).declareSearch,
+    recheck: {
+      summary: 'Judge a run again from its stored data',
+      load: async () => (await import('./runs/flags.ts')).declareRecheck,
     },
-    gate: {
-      summary: 'Fail when a change makes a system at least 10% slower',
-      load: async () => (await import('./gate/flags.ts')).declareGate,
+    report: {
+      summary: "Write a run's reports again, or compare it with another run",
+      load: async () => (await import('./runs/flags.ts')).declareReport,
+    },
+    resume: {
+      summary: 'Continue a run after Gameday was killed',
+      load: async () => (await import('./run/resume_flags.ts')).declareResume,
+    },
+    history: {
+      summary: "Check a Jepsen history, or export a run's history",
+      load: async () => (await import('./history/flags.ts')).declareHistory,
     },
   },
-  'Clusters:': {
+  'Long-running clusters:': {
     up: {
       summary: 'Start a cluster and leave it running',
       load: async () => (await import('./cluster/flags.ts')).declareUp,
@@ -80,9 +96,9 @@ const OWN_COMMANDS: Readonly<Record<string, CommandGroup>> = {
       summary: 'List clusters and their nodes',
       load: async () => (await import('./cluster/flags.ts')).declareStatus,
     },
-    watch: {
-      summary: 'Show a run or a running cluster live, until q or Ctrl-C',
-      load: async () => (await import('./watch/flags.ts')).declareWatch,
+    fault: {
+      summary: 'Inject faults into a running cluster',
+      load: async () => (await import('./fault/flags.ts')).declareFault,
     },
     verify: {
       summary: 'Check that all nodes of a running cluster have the same state',
@@ -92,47 +108,33 @@ const OWN_COMMANDS: Readonly<Record<string, CommandGroup>> = {
       summary: 'Run your own TypeScript test against a running cluster',
       load: async () => (await import('./script_flags.ts')).declareScript,
     },
-    fault: {
-      summary: 'Inject faults into a running cluster',
-      load: async () => (await import('./fault/flags.ts')).declareFault,
-    },
   },
-  'Reports:': {
-    open: {
-      summary: "Serve a run's report, its metrics and Grafana until Ctrl-C",
-      load: async () => (await import('./runs/flags.ts')).declareOpen,
-    },
-    recheck: {
-      summary: 'Judge a run again from its stored data',
-      load: async () => (await import('./runs/flags.ts')).declareRecheck,
-    },
-    report: {
-      summary: "Write a run's reports again, or compare it with another run",
-      load: async () => (await import('./runs/flags.ts')).declareReport,
-    },
-  },
-  'More:': {
-    history: {
-      summary: "Check Jepsen's histories, or export a run's in that form",
-      load: async () => (await import('./history/flags.ts')).declareHistory,
-    },
+  'Export:': {
     rules: {
       summary: 'Export alert rules for a production Prometheus',
       load: async () => (await import('./rules/flags.ts')).declareRules,
     },
     dashboards: {
-      summary: 'Export dashboards for a Grafana of your own',
+      summary: 'Export dashboards for your own Grafana',
       load: async () => (await import('./dashboards/flags.ts')).declareDashboards,
     },
     kubernetes: {
       summary: 'Export a scenario for k6-operator and Chaos Mesh',
       load: async () => (await import('./kubernetes/flags.ts')).declareKubernetes,
     },
+  },
+  'The bundled systems:': {
+    start: {
+      summary: 'Run a demo: start a cluster, kill its leader, get a verdict',
+      load: async () => (await import('./run/flags.ts')).declareStart,
+    },
     bench: {
       summary: 'Run benchmarks',
       load: async () => (await import('./bench_flags.ts')).declareBench,
       isHidden: !IS_CLONE,
     },
+  },
+  'More:': {
     completion: {
       summary: COMPLETION_SUMMARY,
       load: async () => (await import('./completion.ts')).declareCompletion,

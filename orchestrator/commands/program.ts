@@ -25,7 +25,7 @@ export async function createProgram(cli: Cli, words?: readonly string[]): Promis
       [
         ENVIRONMENT,
         EXIT_CODES,
-        examples('gameday start', 'gameday run kv/leader-kill', 'gameday run kv --ci', 'gameday open'),
+        examples('gameday start', 'gameday init', 'gameday run', 'gameday open', 'gameday gate --base main'),
         `\nManual: ${pathWord(cli, join(cli.root, 'README.md'))}`,
       ].join('\n'),
     );

@@ -53,8 +53,15 @@ export async function initFromExample(
   const ofTeam = repositoryFiles(example);
   if (ofTeam !== undefined) {
     const { paths } = writeFiles(destination, name, ofTeam);
-    const adopted = await initFromRepository(destination, { name }, new Repository(directory));
-    return { ...adopted, paths: [...paths, ...adopted.paths], commands: ['run', 'run --dependencies'] };
+    const command = startCommand(example);
+    // The example's command runs in its own folder.
+    const inside = {
+      ...destination,
+      workingDirectory: command === undefined ? destination.workingDirectory : directory,
+    };
+    const adopted = await initFromRepository(inside, { name, command }, new Repository(directory));
+    const commands = command === undefined ? ['run', 'run --dependencies'] : ['run'];
+    return { ...adopted, paths: [...paths, ...adopted.paths], commands };
   }
   const hasPackageFile = existsSync(join(directory, PACKAGE_FILE));
   const files = exampleFiles(example, name).filter(({ path }) => !(hasPackageFile && path === PACKAGE_FILE));
@@ -79,10 +86,18 @@ export function exampleNames(): string[] {
   return globSync(`*/{${PACKAGE_FILE},${COMPOSE_FILE}}`, { cwd: EXAMPLES }).map(dirname).sort();
 }
 
+/** Returns the `start` script of an example that is a service without a Compose file. */
+function startCommand(example: string): string | undefined {
+  const file = join(EXAMPLES, example, PACKAGE_FILE);
+  if (!existsSync(file)) return undefined;
+  const { scripts } = JSON.parse(readFileSync(file, 'utf8')) as { readonly scripts?: { readonly start?: string } };
+  return scripts?.start;
+}
+
 /** Returns all files of an example that is a team's repository, and so has no manifest. Undefined for the others. */
 function repositoryFiles(example: string): HomeFile[] | undefined {
   const folder = join(EXAMPLES, example);
-  if (!existsSync(join(folder, COMPOSE_FILE))) return undefined;
+  if (!existsSync(join(folder, COMPOSE_FILE)) && startCommand(example) === undefined) return undefined;
   const paths = globSync('**/*', { cwd: folder, ignore: ['**/node_modules/**', 'system.ts', 'scenarios/**'] });
   return paths.sort().map((path) => ({ path, text: readFileSync(join(folder, path), 'utf8') }));
 }

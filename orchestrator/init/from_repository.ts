@@ -17,8 +17,8 @@ import { type CreatedHome, writeFiles } from './writing.ts';
 type Search = { readonly repository: Repository } | { readonly note?: string };
 
 /**
- * Chooses the repository around the files that the flags name, or else the destination if it has a Compose file and a
- * script.
+ * Chooses the repository around the files that the flags name, or else the destination if it has a script, and a Compose
+ * file or a flag says where the nodes come from.
  */
 export function searchRepository(destination: Destination, flags: InitOptions): Search {
   const { word, directory } = destination;
@@ -26,8 +26,9 @@ export function searchRepository(destination: Destination, flags: InitOptions): 
   const named = [...compose, ...(script === undefined ? [] : [script]), ...rules];
   if (named.length > 0 || service !== undefined)
     return { repository: new Repository(folderAround(destination.workingDirectory, named)) };
-  if ((command ?? targets) !== undefined || !existsSync(directory)) return {};
+  if (!existsSync(directory)) return {};
   const repository = new Repository(directory);
+  if ((command ?? targets) !== undefined) return repository.scripts().length > 0 ? { repository } : {};
   const [foundFile] = [...repository.listedComposeFiles(), ...repository.composeFiles()].map((file) =>
     pathWord(destination, file),
   );

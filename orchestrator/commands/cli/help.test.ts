@@ -77,8 +77,10 @@ test('gameday --help has groups, the variables that matter, and the way to the m
   const text = help(commands[0]!);
   const headings = text.split('\n').filter((line) => /^\S.*:$/.test(line));
   expect(headings).toEqual([
-    ...['Options:', 'Start here:', 'Scenarios:', 'Clusters:', 'Reports:', 'More:'],
-    ...['Environment variables:', 'Exit codes:', 'Examples:'],
+    ...['Options:', 'Start here:', 'Scenarios and runs:', 'Long-running clusters:', 'Export:'],
+    ...['The bundled systems:', 'More:', 'Environment variables:', 'Exit codes:', 'Examples:'],
   ]);
+  const first = /^Start here:\n(.*?)\n\n/ms.exec(text)![1]!.match(/(?<=^ {2})\w+/gm);
+  expect(first).toEqual(['init', 'run', 'open', 'gate', 'drill', 'search', 'doctor']);
   for (const part of ['GAMEDAY_DIRECTORY', 'GAMEDAY_MIRROR', 'Manual: README.md']) expect(text).toContain(part);
 });

@@ -13,7 +13,7 @@ export function declareInit(command: Command, cli: Cli): void {
     .addOption(
       new Option(
         '--from <example>',
-        'Copy an example: etcd, kafka, nats, postgres, redis, shop or valkey-cluster',
+        'Copy an example: api, etcd, kafka, nats, postgres, redis, register, shop or valkey-cluster',
       ).conflicts(['compose', 'script', 'rules', 'service', 'command', 'targets']),
     )
     .addOption(

@@ -13,7 +13,7 @@ const init = (...words: string[]) => commandLine(['init', ...words], { workingDi
 const read = (path: string) => readFileSync(join(folder, path), 'utf8');
 
 const textsIn = (pattern: string) => globSync(pattern, { cwd: folder }).map((path) => [path, read(path)] as const);
-const homes = exampleNames().filter((example) => existsSync(join(root, 'examples', example, 'package.json')));
+const homes = exampleNames().filter((example) => existsSync(join(root, 'examples', example, 'system.ts')));
 
 test('the help names every example', async () => {
   const [, list = ''] =

@@ -254,8 +254,18 @@ test.each([
   expect(entries()).toContain('scenarios/smoke.yaml');
 });
 
-test("a template leaves the project's README alone", async () => {
+test.each([
+  ['--command', 'node server.mjs'],
+  ['--targets', 'http://127.0.0.1:1'],
+])('with %s alone it finds the script', async (...flag) => {
   writeRepository(shop);
+  expect((await gameday('init', ...flag)).code).toBe(0);
+  expect(read('scenarios/load.yaml')).toContain('script: k6/load.js');
+  expect(entries()).not.toContain('scenarios/smoke.yaml');
+});
+
+test("a template leaves the project's README alone", async () => {
+  writeRepository(shop, { 'k6/load.js': undefined });
   expect((await gameday('init', '--name', 'shop', '--command', 'node server.mjs')).code).toBe(0);
   expect(read('README.md')).toBe('# Shop\n');
   expect(entries()).toContain('scenarios/smoke.yaml');
