@@ -68,7 +68,7 @@ test.each(['pass', 'fail'] as const)('a row that fails on a kept stack is decide
   expect(steps).toBe('new 8, kept 8, removed, new 8, removed');
   expect(rows[1]).toMatchObject({ result, run: '2', runOnKeptStack: '1' });
   expect(rows[1]!.isOnKeptStack).toBeUndefined();
-  expect(rows[1]!.findings.join().includes('failed after earlier rows in 1')).toBe(result === 'pass');
+  expect(rows[1]!.findings.join().includes('failed on the reused stack in 1')).toBe(result === 'pass');
 });
 
 test('a load that cannot run twice on the same data is not blamed, and not tried so again', async () => {

@@ -67,7 +67,9 @@ export class RowRuns {
     const faultMs = isOver || faultFor !== undefined ? undefined : longerFault(shorter.row);
     if (faultMs === undefined) return shorter;
     const was = formatDuration(shorter.variant.faultMs);
-    note(`\n${was} do not show whether an alert would fire: running again with a fault of ${formatDuration(faultMs)}`);
+    note(
+      `\n${was} is too short to show whether an alert would fire: running again with a fault of ${formatDuration(faultMs)}`,
+    );
     const longer = await this.#withResultDecided({ ...shorter.variant, faultMs });
     if (isLongerCounted(shorter.row, longer.row)) return this.#withAlertsDecided(longer);
     note(`\nthe result of ${longer.run.record.id} is ${longer.row.result}, so the run with the fault of ${was} counts`);
@@ -79,7 +81,9 @@ export class RowRuns {
     if (outcome.row.isOnKeptStack && outcome.row.result !== 'pass' && !this.#wasEnded(outcome))
       outcome = await this.#onNewStack(outcome);
     if (this.#wasEnded(outcome) || outcome.run.record.cutShort || !hasFailedEarly(outcome.run.record)) return outcome;
-    this.#options.note('\nthe last seconds of the load leave the result open: running again with more time to recover');
+    this.#options.note(
+      '\nthe result was still unclear at the end of the load: running again with more time to recover',
+    );
     return this.#run({ ...outcome.variant, isPatient: true });
   }
 
@@ -87,17 +91,17 @@ export class RowRuns {
   async #onNewStack({ variant, row, run: { record } }: Outcome): Promise<Outcome> {
     const { note } = this.#options;
     const what = isUnusable(record) ? 'the load was not served' : 'the row did not pass';
-    note(`\n${what} on the stack that earlier rows have used: deciding it on a new one`);
+    note(`\n${what} on the stack that earlier rows used: running it again on a new stack`);
     const outcome = await this.#run({ ...variant, attempt: { ...variant.attempt, runOnKeptStack: record.id } });
     if (isUnusable(record) && !isUnusable(outcome.run.record)) {
-      note('\nthe load needs a new stack, so each further run gets one');
+      note('\nthe load needs a new stack, so every remaining run gets its own');
       this.#keepsStack = false;
       await this.#removeStack();
     }
     if (row.result !== 'fail' || outcome.row.result !== 'pass') return outcome;
     const { service, fault } = row;
     const reason = row.findings[0]?.replace(`${service} ${fault}: `, '');
-    const failed = `${service} ${fault}: it passed on a new stack, and failed after earlier rows in ${record.id}: ${reason}`;
+    const failed = `${service} ${fault}: it passed on a new stack, but failed on the reused stack in ${record.id}: ${reason}`;
     return { ...outcome, row: { ...outcome.row, findings: [...outcome.row.findings, failed] } };
   }
 

@@ -105,7 +105,7 @@ test('no alert is missed for a fault that the clients did not notice', () => {
 test('no alert is missed while requests only wait, since a timeout may raise one', () => {
   const { lacksAlert, findings } = row({ Errors: 'silent' }, { clients: { hasHung: true } });
   expect(lacksAlert).toBe(false);
-  expect(findings).toEqual([expect.stringContaining('too short to reach their timeout')]);
+  expect(findings).toEqual([expect.stringContaining('too short for them to time out')]);
 });
 
 const failing = (kind: string, text: string, subject?: string) => ({ kind, result: 'fail', text, subject });
@@ -118,7 +118,7 @@ test('a row says what was seen, and its best clue', () => {
   ];
   const changes = { fault: { notBack }, result: 'fail', findings, clue: 'ERROR NOSCRIPT in 12 ms' } as const;
   expect(row({ Errors: 'fires' }, changes).findings).toEqual([
-    'redis kill: not back after the heal: 30 s later, 61 % of the requests failed',
+    'redis kill: did not recover after the heal: 30 s later, 61 % of the requests failed',
     'redis kill: api logs: ERROR NOSCRIPT in 12 ms',
   ]);
   const differences = ['api: logs "ERROR NOSCRIPT in 3 ms" 15 times a second'];

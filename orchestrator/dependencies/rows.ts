@@ -89,7 +89,7 @@ function observations({ verdict, clues = [], faults }: RunRecord): string[] {
   const direct = all.filter(({ kind, result }) => result === 'fail' && kind !== 'alert');
   const reasons = (direct.length > 0 ? direct.slice(0, SHOWN_MAX) : all.slice(0, 1)).map(({ text }) =>
     notBack?.result === 'fail' && text.includes(notBack.text)
-      ? `not back after the heal: ${notBack.text}`
+      ? `did not recover after the heal: ${notBack.text}`
       : withSettleHint(text),
   );
   const remarks = findingsOf(verdict!).flatMap(({ isRemark, text }) => (isRemark ? text : []));
@@ -130,7 +130,7 @@ export function hasFailedEarly({ verdict, scenario, faults, load }: RunRecord): 
 /** The load of a row ends by itself, so another `duration` would not make it longer. */
 function withSettleHint(reason: string): string {
   return /\ba load of\b|\blonger\b(?! `settle`)/.test(reason)
-    ? `${reason} (\`settle\` in your scenario says how long the load goes on after the recovery)`
+    ? `${reason} (\`settle\` in your scenario sets how long the load continues after the recovery)`
     : reason;
 }
 
@@ -160,7 +160,7 @@ function alertSentence(
   if (nearing !== undefined) return `${start}, and ${nearing.alert} would fire only later: ${nearing.reason}`;
   const unknown = alerts.filter(({ outcome }) => outcome === 'unknown');
   if (unknown.length === 0 && clients.hasHung)
-    return `${start}; no alert would fire while they wait, and the fault was too short to reach their timeout`;
+    return `${start}; no alert would fire while requests hang, and the fault was too short for them to time out`;
   if (unknown.length === 0) return `${start}, and no alert would fire`;
   const names = unknown.slice(0, NAMED_MAX).map(({ alert }) => alert);
   const listed = listText(unknown.length > NAMED_MAX ? [...names, `${unknown.length - NAMED_MAX} more`] : names);

@@ -72,9 +72,9 @@ export async function sweepDependencies(engine: Engine, options: SweepOptions): 
     .filter(({ service, fault }) => fault !== 'failover' || !unmoved.has(service));
   const minutes = Math.ceil((attempts.length * (ROW_MS + (options.faultFor ?? FAULT_LENGTHS_MS[0]))) / 60_000);
   engine.note(`breaking ${listText(services)}: ${attempts.length} runs, about ${minutes} min`);
-  for (const { name, reason } of only === undefined ? found.others : []) engine.note(`  not ${name}: ${reason}`);
+  for (const { name, reason } of only === undefined ? found.others : []) engine.note(`  skipping ${name}: ${reason}`);
   for (const [reason, same] of groupBy(unmoved, ([, why]) => why))
-    engine.note(`  no failover of ${listText(same.map(([service]) => service))}: ${reason}`);
+    engine.note(`  no failover for ${listText(same.map(([service]) => service))}: ${reason}`);
   const results = await runRows(sweep, attempts);
   return attempts.map((attempt, index) => results[index] ?? { row: unrunRow(attempt) });
 }
@@ -88,10 +88,10 @@ function chosenServices({ tested, names, others, targetOf }: Dependencies, only?
     );
   const unknown = only?.find((service) => !all.includes(service));
   if (unknown !== undefined)
-    throw usage(`--only ${unknown}: a fault can strike ${listText(all)}${suggestion(unknown, all)}`);
+    throw usage(`--only ${unknown}: faults can target ${listText(all)}${suggestion(unknown, all)}`);
   const services = [...new Set(only ?? names.filter(targetOf))];
   if (services.length > 0) return services;
-  const reasons = others.map(({ name, reason }) => `\n  not ${name}: ${reason}`).join('');
+  const reasons = others.map(({ name, reason }) => `\n  skipping ${name}: ${reason}`).join('');
   throw usage(`${none}: name one with --only${reasons}`);
 }
 

@@ -184,7 +184,7 @@ async function refuseAlertOfCommand(root: string, name: string): Promise<void> {
     if (!(await readRules(root, [file])).alerts.has(name)) continue;
     throw new GamedayError(
       'USAGE',
-      `${name} judges the figures of \`gameday ${command}\`, so no scenario can make it fire: \`gameday explain ${name}\` shows its rule and runbook`,
+      `${name} judges the results of \`gameday ${command}\`, so no scenario can make it fire: \`gameday explain ${name}\` shows its rule and runbook`,
     );
   }
 }

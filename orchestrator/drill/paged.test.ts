@@ -36,7 +36,7 @@ test.each<[string, RoutedAlert[], string, string]>([
   ],
   ['a circle', [inhibited('A1', 'B1'), inhibited('B1', 'A1')], 'fail', 'inhibited, too'],
   ['muted', [muted('A1')], 'inconclusive', '"nights" mutes it now'],
-  ['inhibited by a muted alert', [inhibited('A1', 'B1'), muted('B1')], 'inconclusive', '"nights" mutes that now'],
+  ['inhibited by a muted alert', [inhibited('A1', 'B1'), muted('B1')], 'inconclusive', '"nights" mutes that alert now'],
   ['one muted and one dropped', [muted('A1'), dropped('A2')], 'fail', 'ends at "void"'],
   ['never sent', [told('B1')], 'inconclusive', 'did not reach Alertmanager'],
 ])('%s', (_, alerts, result, reason) => {

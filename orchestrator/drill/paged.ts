@@ -58,9 +58,12 @@ function whyNotDelivered(alert: RoutedAlert, all: readonly RoutedAlert[]): PageO
   const intervals = [alert, ...sources].flatMap(({ mutedBy }) => mutedBy);
   const cause = source && `it is inhibited by ${source.labels.alertname}${labelsText(source.labels)}`;
   if (intervals.length > 0) {
-    const muted = `the time interval "${intervals[0]}" mutes ${alert.mutedBy.length > 0 ? 'it' : 'that'} now`;
+    const muted = `the time interval "${intervals[0]}" mutes ${alert.mutedBy.length > 0 ? 'it' : 'that alert'} now`;
     const why = alert.mutedBy.length > 0 ? muted : `${cause}, and ${muted}`;
-    return { result: 'inconclusive', reason: `${start}: ${why}. Drill at another time, or add a route for this one` };
+    return {
+      result: 'inconclusive',
+      reason: `${start}: ${why}. Run the drill at another time, or add a route that is active now`,
+    };
   }
   if (source === undefined) return { result: 'fail', reason: `${start}: its route ends at ${receiversText(alert)}` };
   const fate =

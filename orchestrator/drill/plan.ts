@@ -25,7 +25,7 @@ export function planDrills(rules: Alerts, chosen: readonly string[]): Drill[] {
     if (drills.size === 0)
       throw new GamedayError(
         'USAGE',
-        `${name} has no drill: add the annotation \`drill\` with the name of a scenario to its rule`,
+        `${name} has no drill: add a \`drill\` annotation with a scenario name to its rule`,
       );
     const test = [...drills].find(isTestDrill);
     if (test !== undefined)

@@ -150,7 +150,7 @@ async function chooseMethod(runner: TrialRunner, comparison: Comparison, context
   if (stored !== undefined && stored.workload !== workload)
     throw new GamedayError(
       'GATE_FAILED',
-      `the base ran ${stored.workload}, and this would be ${workload}: give the same --scenario`,
+      `the base ran ${stored.workload}, and this would be ${workload}: use the same --scenario`,
     );
   await runner.start(checkouts);
   const fitting = await runner.calibrate();
@@ -158,13 +158,13 @@ async function chooseMethod(runner: TrialRunner, comparison: Comparison, context
   if (!isComparable(load, fitting))
     throw new GamedayError(
       'GATE_FAILED',
-      'the stored gate did not time the same scenarios of the script, or it timed their think time: give a commit as --base',
+      'the stored gate did not time the same scenarios of the script, or it timed their think time: pass a commit as --base',
     );
   const atFullSpeed = onlyPauses(load) ? '' : `${load.operations} operations at full speed, then `;
   const seconds = fixed(load).size.durationMs / 1000;
   context.say(
     loaded.scenario.system,
-    `each trial: ${atFullSpeed}${load.ratePerSecond} operations a second for ${seconds} s, in turns`,
+    `each trial: ${atFullSpeed}${load.ratePerSecond} operations a second for ${seconds} s, alternating between the sides`,
   );
   return { workload, load, measure: (sides, hasTwin) => runner.measure(sides, hasTwin, load) };
 }

@@ -75,7 +75,7 @@ export async function planValues(
       'compare two commits or two values, as in --base version=16 --head version=17; --set gives two commits the same value',
     );
   if (options.build !== undefined)
-    throw usage('two values run your files as they are: build them first, and leave --build out');
+    throw usage('comparing two parameter values uses your files as they are: build them first, and omit --build');
   const [system, file] = [...files][0]!;
   const { manifest, scenario } = await loadScenario(file, host);
   const names = Object.keys({ ...base, ...head });
@@ -86,7 +86,8 @@ export async function planValues(
     return { name: describeValues(values), values };
   };
   const sides = { base: sideOf(base), head: sideOf(head) };
-  if (sides.base.name === sides.head.name) throw usage(`both sides have ${sides.base.name}: give --head another value`);
+  if (sides.base.name === sides.head.name)
+    throw usage(`both sides have ${sides.base.name}: pass a different value as --head`);
   return {
     ...sides,
     reached: [system],
@@ -122,8 +123,8 @@ export async function planVersions(
   if ('systems' in base) {
     const known = names.filter((name) => base.systems.has(name));
     if (known.length === 0)
-      throw new GamedayError('USAGE', `${base.name} has no conclusive figures of ${names.join(', ')}`);
-    return { ...choose(known, 'the base has no conclusive figures of it'), expected: flag };
+      throw new GamedayError('USAGE', `${base.name} has no conclusive measurements of ${names.join(', ')}`);
+    return { ...choose(known, 'the base has no conclusive measurements of it'), expected: flag };
   }
   const changed = await repository.changed(base, head);
   const common = await repository.commonCommit(base.commit!, head.commit);
@@ -132,7 +133,7 @@ export async function planVersions(
   const waiver =
     flag === undefined ? await findWaiver(repository, base.commit!, head.commit ?? 'HEAD', options.base) : {};
   return {
-    ...choose(names.filter(isReached), 'no changed file reaches it; --all measures it anyway'),
+    ...choose(names.filter(isReached), 'no changed file affects it; --all measures it anyway'),
     branchPoint: common === base.commit ? undefined : common?.slice(0, 7),
     expected: flag ?? waiver.by,
     waiverWarning: waiver.warning,
@@ -153,7 +154,10 @@ export function announcePlan(
   if (expected !== undefined) say('expected', `a regression was announced by ${expected}`);
   if (waiverWarning !== undefined) say('warning', waiverWarning);
   if (branchPoint)
-    say('warning', `the base has commits that the head lacks: to judge only your change, use --base ${branchPoint}`);
+    say(
+      'warning',
+      `the base has commits that are not in the head: to judge only your change, use --base ${branchPoint}`,
+    );
   const counts = pairs === undefined ? [PAIRS_MIN, PAIRS_MAX] : [pairs];
   for (const loaded of scenarios) {
     const { system } = loaded.scenario;
@@ -163,7 +167,7 @@ export function announcePlan(
     const minutes = counts.map((count) => Math.ceil((count * eachMs) / 60_000)).join(' to ');
     say(
       'plan',
-      `${system}: ${counts.join(' to ')} ${unit} of ${describeWorkload(run ?? loaded)}, about ${minutes} min; again if it looks worse${pairs === undefined ? ' or is unclear' : ''}`,
+      `${system}: ${counts.join(' to ')} ${unit} of ${describeWorkload(run ?? loaded)}, about ${minutes} min; repeated if the result looks worse${pairs === undefined ? ' or is unclear' : ''}`,
     );
     for (const text of droppedFaults(loaded)) say('warning', text);
   }

@@ -25,7 +25,7 @@ export async function findScenarios(
   if (systems.manifestFile === undefined && !IS_CLONE)
     throw new GamedayError(
       'USAGE',
-      'there is no system.ts here: run the gate in the folder of your manifest, or give --system',
+      'there is no system.ts here: run the gate in the folder of your manifest, or pass --system',
     );
   if (options.scenario !== undefined) {
     const entries = catalogue.find([options.scenario], workingDirectory);
@@ -68,7 +68,7 @@ export function droppedFaults({ scenario: { id, faults } }: LoadedScenario): str
   const names = listText([...new Set(faults.map(({ name }) => name))]);
   return faults.length === 0
     ? []
-    : [`the gate injects no faults, so it leaves out those of ${id} (${names}): \`gameday run\` judges them`];
+    : [`the gate injects no faults, so it skips the faults of ${id} (${names}): \`gameday run\` judges them`];
 }
 
 /**

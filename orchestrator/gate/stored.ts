@@ -47,7 +47,7 @@ export function readTrial({ path }: RunDirectory, { load }: RunRecord): Trial {
 function readStoredGate(file: string): Stored {
   const record = jsonOrUndefined<GateRecord>(file);
   if (record?.version !== 1 || !Array.isArray(record.systems))
-    throw new GamedayError('USAGE', `${file} is not the record of a gate in version 1`);
+    throw new GamedayError('USAGE', `${file} is not a version 1 gate record`);
   requireSameMachine(record.id, record.machine);
   const measured = (record as GateRecord).systems.flatMap(({ system, load, workload, rounds, result, doubts }) =>
     load && workload && result !== 'inconclusive' && doubts === undefined
@@ -82,6 +82,6 @@ function requireSameMachine(id: string, machine: string): void {
   if (machine !== machineText())
     throw new GamedayError(
       'USAGE',
-      `${id} was measured on another machine (${machine}; here ${machineText()}): give a commit as --base`,
+      `${id} was measured on another machine (${machine}; here ${machineText()}): pass a commit as --base`,
     );
 }

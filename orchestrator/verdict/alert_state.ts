@@ -72,7 +72,7 @@ export function alertValues(series: readonly Series[], rule: AlertTimes): AlertV
       if (set.values.has(time)) {
         throw new GamedayError(
           'RESULT_UNSUPPORTED',
-          `two series of the result would be the same alert ${key}, which Prometheus refuses: keep the label that distinguishes them`,
+          `two series in the result would produce the same alert ${key}, which Prometheus rejects: keep the label that distinguishes them`,
         );
       }
       set.values.set(time, value);

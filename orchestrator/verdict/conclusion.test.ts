@@ -84,7 +84,7 @@ test('a missed objective fails the run', () => {
   expect(concludeRun(inputOf({ scenario, requests: [{ all: 72 }, { all: 48, outcome: 'error' }] }))).toMatchObject({
     result: 'fail',
     failures: 1,
-    reasons: ['the availability was 60%, and the objective is 99.9%: 48 of 120 requests failed'],
+    reasons: ['the availability was 60%, but the objective is 99.9%: 48 of 120 requests failed'],
   });
 });
 

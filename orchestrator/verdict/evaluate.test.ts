@@ -108,7 +108,7 @@ describe('silent', () => {
       SILENT,
       { rule: { spanMs: s(66) } },
       'inconclusive',
-      'it needs 71 s (range 66 s, `for` 3 s, two evaluations) and had 70 s',
+      'it needs 71 s (range 66 s, `for` 3 s, two evaluations) but had only 70 s',
     ],
     ['the window is just long enough', SILENT, { rule: { spanMs: s(65) } }, 'pass', 'silent'],
     [
@@ -310,7 +310,7 @@ describe('firing during a fault, silent elsewhere', () => {
       FIRING_DURING,
       { run: { faults: [{ name: 'kill', ...gap(20, 21) }] }, rule: { spanMs: 0 } },
       'inconclusive',
-      'its condition can hold for 1 s and must hold for 5 s',
+      'its condition can hold for only 1 s but must hold for 5 s',
     ],
     [
       'pending at the end',

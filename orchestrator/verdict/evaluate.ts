@@ -305,7 +305,7 @@ class Judgement {
     const who = found.by === 'judge' ? 'the stored metrics show' : "Prometheus' own ALERTS shows";
     const other = found.by === 'judge' ? "Prometheus' own ALERTS does not" : 'the stored metrics do not';
     return inconclusive(
-      `${who} it firing at ${at(found.at, this.#run.loading)} and ${other}: samples came later than the rule's evaluation, or the stored data changed (raise rule_query_offset, then run again)`,
+      `${who} it firing at ${at(found.at, this.#run.loading)} and ${other}: samples arrived after the rule was evaluated, or the stored data changed (raise rule_query_offset, then run again)`,
     );
   }
 
@@ -339,7 +339,7 @@ class Judgement {
     const length = lengthOf(longest(judged));
     if (length >= this.#scope.reactionMs) return null;
     return couldNotFire(
-      `could not have fired${this.#scopeText()}: it needs ${formatDuration(this.#scope.reactionMs)} (range ${formatDuration(this.#rule.spanMs)}, \`for\` ${formatDuration(this.#rule.forMs)}, two evaluations) and had ${formatDuration(length)}`,
+      `could not have fired${this.#scopeText()}: it needs ${formatDuration(this.#scope.reactionMs)} (range ${formatDuration(this.#rule.spanMs)}, \`for\` ${formatDuration(this.#rule.forMs)}, two evaluations) but had only ${formatDuration(length)}`,
     );
   }
 
@@ -350,7 +350,7 @@ class Judgement {
     return had >= need
       ? null
       : couldNotFire(
-          `could not have fired${this.#scopeText()}: its condition can hold for ${formatDuration(had)} and must hold for ${formatDuration(need)}`,
+          `could not have fired${this.#scopeText()}: its condition can hold for only ${formatDuration(had)} but must hold for ${formatDuration(need)}`,
         );
   }
 
@@ -377,7 +377,7 @@ class Judgement {
     const gap = longest(this.data.evidence.flatMap((spans) => subtract(watched, union(spans))));
     if (lengthOf(gap) <= this.#scope.reactionMs + BLINDNESS_MS_MAX) return null;
     return inconclusive(
-      `its expression had no value from ${at(gap.from, this.#run.loading)} to ${at(gap.to, this.#run.loading)}: a firing in these ${formatDuration(lengthOf(gap))} would have been missed`,
+      `its expression had no value from ${at(gap.from, this.#run.loading)} to ${at(gap.to, this.#run.loading)}: an alert in those ${formatDuration(lengthOf(gap))} would have been missed`,
     );
   }
 

@@ -31,7 +31,7 @@ const EXCUSES: readonly (readonly [Excuse, Cause])[] = [
   ['bridge', slowBridge],
   ['unattended', unattendedFault],
   ['busy machine', busyMachine],
-  ['cut short', (failure, input) => isPremature(failure, input) && 'only a part of the load ran'],
+  ['cut short', (failure, input) => isPremature(failure, input) && 'only part of the load ran'],
   ['too few cores', (failure, { record }) => lackOfCores(record) !== undefined && dependsOnSpeed(failure)],
 ];
 
@@ -87,7 +87,7 @@ function unattendedFault({ criterion, measure }: Failure, { record }: EvidenceIn
     ? ['ErrorBudgetSpent', 'LoadIterationsDropped'].includes(criterion.alert) &&
       (criterion.firing[0]?.from ?? 0) > since
     : /^(operations\{|dropped_iterations)/.test(measure?.metric ?? '');
-  return isAffected && 'a fault stayed in force from the kill of Gameday until the run was resumed';
+  return isAffected && 'a fault stayed active from when Gameday was killed until the run was resumed';
 }
 
 /** The range of the alerts on k6's totals. */

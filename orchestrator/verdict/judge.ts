@@ -150,7 +150,7 @@ async function checkRunDirectory(record: RunRecord, runDirectory: string): Promi
     });
   }
   if (id !== record.id)
-    throw new GamedayError('RUN_DIRECTORY_FOREIGN', `${runDirectory} holds the run ${String(id)}, not ${record.id}`);
+    throw new GamedayError('RUN_DIRECTORY_FOREIGN', `${runDirectory} contains the run ${String(id)}, not ${record.id}`);
 }
 
 /** Runs `work` with the stored series open. An error caused by an interruption is reported as ABORTED. */
@@ -163,14 +163,16 @@ async function onStoredSeries<T>(options: JudgeOptions, work: (api: PromApi) => 
     return result;
   } catch (error) {
     if (options.signal?.aborted !== true) throw error;
-    throw new GamedayError('ABORTED', 'judging was interrupted: `gameday recheck` does it again', { cause: error });
+    throw new GamedayError('ABORTED', 'judging was interrupted: run `gameday recheck` to judge the run again', {
+      cause: error,
+    });
   }
 }
 
 function prometheusPath(tools: JudgeOptions['tools']): string {
   const tool = tools.get('prometheus');
   if (tool === undefined)
-    throw new GamedayError('PROMETHEUS_NOT_STARTED', 'no Prometheus was obtained: `gameday doctor` shows the tools');
+    throw new GamedayError('PROMETHEUS_NOT_STARTED', 'Prometheus is not available: `gameday doctor` shows the tools');
   return tool.path;
 }
 

@@ -202,7 +202,7 @@ class LackFinder {
     return {
       effect: 'it was not tested',
       what: `there is no sign of load on ${listText([...new Set(services)])}`,
-      remedy: 'let the script send requests that get there',
+      remedy: 'make the script send requests that reach it',
       mayBeFault: true,
     };
   }
@@ -236,14 +236,14 @@ class LackFinder {
     if (this.#scraped.pushing.some((labels) => fits(labels)))
       return {
         detail: 'a service that pushes has no `up`',
-        remedy: 'let the rule ask for one of its metrics with `absent`',
+        remedy: 'use `absent` on one of its metrics in the rule',
       };
     const sources = this.#sourcesOf(selector);
     const isFound = sources.some((labels) => fits(labels, ofJob));
     const known = isFound ? undefined : this.#record.unscraped?.find(({ job }) => fits({ job }, ofJob));
     if (known !== undefined)
       return { detail: `${known.address}: ${known.reason}`, remedy: 'add that target to the run' };
-    if (dead !== undefined) return { detail: `${dead.instance} never answered`, remedy: 'make that target answer' };
+    if (dead !== undefined) return { detail: `${dead.instance} never answered`, remedy: 'make that target reachable' };
     const jobs = [...new Set(sources.map(({ job }) => JSON.stringify(job)))];
     const detail = isFound || jobs.length === 0 ? undefined : `its jobs are ${jobs.join(', ')}`;
     if (this.#mayPush() && selector.name !== 'up')
@@ -253,7 +253,7 @@ class LackFinder {
       };
     if (this.#record.teamIntervals !== undefined) return { detail, remedy: 'scrape such a target in prometheus.yml' };
     const ofCompose = 'name your prometheus.yml in `compose.prometheus` or the job in `compose.jobs`';
-    const otherwise = isFound ? 'take the label out of the rule' : "name the job in the manifest's `metrics.job`";
+    const otherwise = isFound ? 'remove the label from the rule' : "name the job in the manifest's `metrics.job`";
     return { detail, remedy: this.#record.backend === 'compose' ? ofCompose : otherwise };
   }
 
@@ -286,7 +286,7 @@ class LackFinder {
     return {
       what: `no target of the run exports ${name}`,
       detail: dead[0] && `${dead[0].instance} never answered`,
-      remedy: `scrape the service that has it, or let the load cause it${this.#mayPush() ? `; ${IF_PUSHED}` : ''}`,
+      remedy: `scrape the service that has it, or make the load produce it${this.#mayPush() ? `; ${IF_PUSHED}` : ''}`,
       mayBeFault: true,
     };
   }
@@ -316,7 +316,7 @@ function lackingLabel(selector: Selector, series: readonly Labels[]): Lack | und
     return {
       what: `the run has no ${selector.name} with ${matcher.text}`,
       detail: text,
-      remedy: 'correct the rule, or let the run have such a series',
+      remedy: 'correct the rule, or make the run produce such a series',
       isMistake: kind === 'mistake',
       ...(!DEPLOYMENT.test(matcher.label) && { mayBeFault: true }),
     };

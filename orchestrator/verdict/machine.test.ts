@@ -21,16 +21,16 @@ const BUSY = series({ waiting: points(0.43), others: points(0.5) });
 
 test('what the machine did explains a latency', () => {
   expect(reason(BUSY)).toBe(
-    "other programs used 50 % of the processors, and the run's processes waited 43 % of the time for one",
+    "other programs used 50 % of the CPU, and the run's processes waited 43 % of the time for a CPU",
   );
   expect(reason({ fsync: points(0.18) })).toBe('the disk was slow: an fsync of 4 KB took 180 ms');
   expect(reason({ timerDelay: points(0.2) })).toBe('the machine was busy: a timer was 200 ms late');
 });
 
 test('time that a hypervisor steals is not called other programs, and explains as much as they do', () => {
-  expect(reason({ ...BUSY, hypervisor: points(0.5) })).toMatch(/^the hypervisor withheld 50 % of the processors, and/);
+  expect(reason({ ...BUSY, hypervisor: points(0.5) })).toMatch(/^the hypervisor stole 50 % of the CPU, and/);
   expect(reason({ ...BUSY, hypervisor: points(0.3) })).toMatch(
-    /^other programs used 20 % of the processors, the hypervisor withheld 30 %, and/,
+    /^other programs used 20 % of the CPU, the hypervisor stole 30 %, and/,
   );
 });
 
@@ -101,7 +101,7 @@ test('a gap names a stall of the disk or of the whole machine, and stays inconcl
     expect(result).toBe('inconclusive');
     return reason;
   };
-  expect(reasonOf(evaluations, { timerDelay: [[48_000, 2]] })).toMatch(/the machine stalled: .* 2 s late, too: repeat/);
+  expect(reasonOf(evaluations, { timerDelay: [[48_000, 2]] })).toMatch(/the machine stalled: .* also 2 s late: repeat/);
   expect(reasonOf(scrapes, { fsync: [[50_000, 3]] })).toMatch(/the disk stalled: an fsync of 4 KB took 3 s: repeat/);
   expect(reasonOf(evaluations, { timerDelay: [[48_000, 0.6]] })).not.toContain('quiet machine');
   expect(reasonOf(evaluations, { timerDelay: [[20_000, 2]] })).not.toContain('quiet machine');

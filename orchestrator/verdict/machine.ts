@@ -116,7 +116,7 @@ export function gapCause(machine: MachineSeries, gap: Span, faults: readonly Fau
 /** Describes a stall of the orchestrator during a gap of Prometheus. If both stood still, the machine did. */
 export function commonStall(machine: MachineSeries, gap: Span): string | null {
   const delay = stall(machine.timerDelay, gap);
-  return delay === null ? null : `the machine stalled: a timer of the orchestrator was ${delay} late, too`;
+  return delay === null ? null : `the machine stalled: Gameday's own timer was also ${delay} late`;
 }
 
 /** The longest delay around the gap, if it is long enough to explain it. */
@@ -134,17 +134,17 @@ function busy(machine: MachineSeries, span: Span, from: { readonly waiting: numb
   const others = median(machine.others, span);
   if (waiting < from.waiting || others < from.others) return null;
   const taken = takenText(others, Math.min(others, median(machine.hypervisor ?? [], span)));
-  return `${taken}, and the run's processes waited ${percent(waiting)} of the time for one`;
+  return `${taken}, and the run's processes waited ${percent(waiting)} of the time for a CPU`;
 }
 
 /**
  * Says who used a share of the processors. Time that a hypervisor steals is named apart from that of other programs.
  */
 function takenText(share: number, stolen: number): string {
-  const programs = `other programs used ${percent(share - stolen)} of the processors`;
+  const programs = `other programs used ${percent(share - stolen)} of the CPU`;
   if (stolen < NAMED_SHARE_MIN) return programs;
-  if (share - stolen < NAMED_SHARE_MIN) return `the hypervisor withheld ${percent(stolen)} of the processors`;
-  return `${programs}, the hypervisor withheld ${percent(stolen)}`;
+  if (share - stolen < NAMED_SHARE_MIN) return `the hypervisor stole ${percent(stolen)} of the CPU`;
+  return `${programs}, the hypervisor stole ${percent(stolen)}`;
 }
 
 /** Describes a delay of the machine that explains a duration measured in the span; null if there was none. */

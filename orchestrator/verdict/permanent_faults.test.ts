@@ -43,7 +43,7 @@ test.each<Row>([
   ['a firing during the recovery', OUTSIDE, { firing: [during(23, 30)] }, 'pass', 'outside the faults'],
   ['a later one', OUTSIDE, { firing: [during(50, 55)] }, 'fail', 'during the fault "kill"'],
   ['the way to allow it', OUTSIDE, { firing: [during(50, 55)] }, 'fail', 'and `outside: kill` to the end'],
-  ['the lost node', OUTSIDE, { firing: about({ node: '1' }) }, 'pass', 'may fire for the nodes that "kill" lost'],
+  ['the lost node', OUTSIDE, { firing: about({ node: '1' }) }, 'pass', 'may fire for the nodes lost to "kill"'],
   ['its address', OUTSIDE, { pending: about({ instance: '127.0.0.1:8001' }) }, 'pass', 'outside the faults'],
   ['another node', OUTSIDE, { firing: about({ node: '0' }) }, 'fail', 'fired'],
   ['the lost node before the fault', OUTSIDE, { firing: about({ node: '1' }, 10) }, 'fail', 'fired'],

@@ -77,7 +77,7 @@ export function permanenceNote(
   const { firing } = data.life;
   if (result === 'pass') {
     const [fault] = firing.flatMap(({ labels }) => losingFault(criterion, false, permanent, labels) ?? []);
-    return fault === undefined ? '' : `; it may fire for the nodes that "${fault.name}" lost`;
+    return fault === undefined ? '' : `; it may fire for the nodes lost to "${fault.name}"`;
   }
   const outlasted = permanent
     .toSorted((one, other) => one.from - other.from)

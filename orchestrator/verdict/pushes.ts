@@ -148,7 +148,7 @@ export function endOf({ phases, startedAt }: RunRecord): number {
 
 /** Says how a run gets enough samples of a service that pushes at this interval. */
 export function moreSamplesAdvice(intervalMs = SDK_INTERVAL_MS): string {
-  return `let it push every second (an SDK obeys OTEL_METRIC_EXPORT_INTERVAL unless the code sets the interval), or make the load last ${formatDuration(INTERVALS_MIN * intervalMs)}`;
+  return `make it push every second (SDKs use OTEL_METRIC_EXPORT_INTERVAL unless the code sets the interval), or make the load last ${formatDuration(INTERVALS_MIN * intervalMs)}`;
 }
 
 /** Explains why the silence of a rule on these pushes proves nothing; undefined if they cover the load. */
@@ -168,7 +168,7 @@ export function pushObjection(pushers: readonly Pusher[], record: RunRecord): st
     if (gap !== undefined) {
       const until = gap.to < loading.to ? at(gap.to, loading) : 'the end of the load';
       const who = gap.instance === undefined ? name : `the instance ${shown(gap.instance)} of ${name}`;
-      return `${who} pushed no metrics from ${at(gap.from, loading)} to ${until}, and no fault explains that, so what happened then is unknown: see its log and that of its collector`;
+      return `${who} pushed no metrics from ${at(gap.from, loading)} to ${until}, and no fault explains that, so what happened then is unknown: see its log and the collector's log`;
     }
   }
   return undefined;

@@ -164,7 +164,7 @@ export class RuleQuerier {
     if (possible.firing.length === 0) return possible;
     throw new GamedayError(
       'EXPRESSION_UNSUPPORTED',
-      `it has a label with \`$value\`, so each value begins another \`for\`, which only the run's own Prometheus can tell: put the value in an annotation`,
+      `it has a label with \`$value\`, so each new value restarts \`for\`, which only the run's own Prometheus can evaluate: put the value in an annotation`,
     );
   }
 

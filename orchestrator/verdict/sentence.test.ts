@@ -26,5 +26,5 @@ test('a run without faults does not claim that there were none', () => {
 
 test('a run that is too short for the growth of memory says so, in place of a selector', () => {
   const missing = ['gameday_member_time_to_limit_seconds{resource="memory"}'];
-  expect(describeMissing(missing, RUN)).toMatch(/^the memory of no member was measured for 2 min of load/);
+  expect(describeMissing(missing, RUN)).toMatch(/^no member ran under load for 2 min without a restart/);
 });

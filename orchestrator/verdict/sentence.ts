@@ -64,7 +64,7 @@ export function describeMissing([first, ...more]: readonly string[], { objective
       ? `this run has no series for the objective \`${objective}\``
       : `the scenario has no objective \`${objective}\``;
   if (first!.startsWith('gameday_member_time_to_limit_seconds'))
-    return 'the memory of no member was measured for 2 min of load without a restart, so its growth is unknown';
+    return 'no member ran under load for 2 min without a restart while its memory was measured, so memory growth is unknown';
   const others = more.length === 0 ? '' : ` (nor ${more.map((selector) => `\`${selector}\``).join(', ')})`;
   return `no series matched \`${first}\`${others}, so the alert could not have fired`;
 }

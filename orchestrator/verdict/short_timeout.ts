@@ -23,7 +23,7 @@ export async function findTimeouts(api: Pick<PromApi, 'query'>, record: RunRecor
   for (const fault of record.faults) {
     const late = await lateTargets(api, record, fault);
     if (late.length === 0) continue;
-    const text = `in the fault "${fault.name}", ${listText(late)} seemed down only because a scrape of the run timed out, and yours may wait for ${formatDuration(AT_HOME_MS)}`;
+    const text = `in the fault "${fault.name}", ${listText(late)} seemed down only because a scrape timed out in the run, while your own Prometheus may wait for ${formatDuration(AT_HOME_MS)}`;
     reasons.set(fault.name, `${text}: raise \`metrics.timeoutSeconds\`, and let the fault last for five such timeouts`);
   }
   return reasons;

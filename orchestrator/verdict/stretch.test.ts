@@ -54,6 +54,6 @@ test('a rule needs the raw series behind its recording rules', () => {
 
 test('a raw series that is read at a moment cannot be stretched: between two samples nobody knows whether it was there', () => {
   expect(() => stretchableSelectors(rules.alerts.get('Moment')![0]!, rules)).toThrow(
-    'Moment reads `objective` at a moment: with a factor raw series can be read by ranges only',
+    'Moment reads `objective` as an instant vector, but a stretch factor supports only range selectors on raw series',
   );
 });

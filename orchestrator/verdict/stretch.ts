@@ -88,7 +88,7 @@ function rawSelectors(rule: Rule, rules: RuleSet): string[] {
   if (instant !== undefined)
     throw new GamedayError(
       'EXPRESSION_UNSUPPORTED',
-      `${rule.place}: ${rule.name} reads \`${instant.text}\` at a moment: with a factor raw series can be read by ranges only, use \`stretch: auto\``,
+      `${rule.place}: ${rule.name} reads \`${instant.text}\` as an instant vector, but a stretch factor supports only range selectors on raw series: use \`stretch: auto\``,
     );
   return raw.map(({ text }) => text);
 }

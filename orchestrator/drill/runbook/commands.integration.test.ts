@@ -41,8 +41,8 @@ test('a pipeline hides a failure as it does in a terminal', async () => {
 });
 
 test('but it hides neither a missing program nor an unset variable', async () => {
-  expect(await run('stress_node_of_nobody | cat', ['...'])).toMatch(/^fail: ran only in part: .*command not found/);
-  expect(await run('echo "$NODE_ULR" | cat')).toMatch(/^fail: ran only in part: .*NODE_ULR: unbound variable/);
+  expect(await run('stress_node_of_nobody | cat', ['...'])).toMatch(/^fail: ran only partly: .*command not found/);
+  expect(await run('echo "$NODE_ULR" | cat')).toMatch(/^fail: ran only partly: .*NODE_ULR: unbound variable/);
 });
 
 test('a command that has ended no longer listens for the interruption', async () => {
@@ -70,7 +70,7 @@ test('a mistake after the end of the fault proves nothing', async () => {
 });
 
 test('a command is ended when its time is over, or the drill is interrupted', async () => {
-  expect(await run('sleep 600', [], { timeoutMs: 100 })).toBe('fail: did not end within 0.1 s, and printed nothing');
+  expect(await run('sleep 600', [], { timeoutMs: 100 })).toBe('fail: timed out after 0.1 s, and printed nothing');
   expect(await run('sleep 600', [], { signal: AbortSignal.timeout(100) })).toBe('not run: the drill was interrupted');
   expect(registry.processes).toEqual([]);
 });

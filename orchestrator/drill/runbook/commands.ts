@@ -69,7 +69,7 @@ async function tryCommand(
 function findMismatch({ shows }: Command, { output, failure }: ShellResult, variables: Variables): string | undefined {
   if (failure !== undefined) return `${failure}, and printed ${quoted(output)}`;
   const [complaint] = NOT_RUN.exec(output) ?? [];
-  if (complaint !== undefined) return `ran only in part: ${quoted(complaint)}`;
+  if (complaint !== undefined) return `ran only partly: ${quoted(complaint)}`;
   const expected = shows.map((line) => expanded(line, variables));
   const [missing] = missingLines(expected, output);
   if (missing === undefined) return undefined;

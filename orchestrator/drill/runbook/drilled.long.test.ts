@@ -73,7 +73,7 @@ test('so does a query with other values, without a result, or with a mistake', (
   expect(ended.stdout).toMatch(/^WrongQuery .* 0 of 3 true +✘ fail$/m);
   expect(ended.stdout).toMatch(/should show only 0, but showed 1 .*0 \(node 1\)/);
   expect(ended.stdout).toContain('`no_such_metric` should show a result, but showed no result');
-  expect(ended.stdout).toContain('`sum(` is refused by Prometheus');
+  expect(ended.stdout).toContain('`sum(` was rejected by Prometheus');
 });
 
 test('a block without the mark is named and not run, and the drill passes as before', () => {

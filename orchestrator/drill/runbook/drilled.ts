@@ -71,7 +71,7 @@ export class DrilledRunbooks {
 
   #notSeen(text: string, hasFired: boolean): StepResult {
     if (this.#reachesNodes()) return missed(text, hasFired);
-    return { text, result: 'not run', reason: `commands do not reach the nodes on ${this.#plan.backend.name}` };
+    return { text, result: 'not run', reason: `commands cannot reach the nodes on ${this.#plan.backend.name}` };
   }
 
   /** Returns the results by alert. Call it when the run is over. */
@@ -108,7 +108,7 @@ export class DrilledRunbooks {
         await series.stop();
       }
     } catch (error) {
-      const reason = `could not be asked: ${messageOf(error)}`;
+      const reason = `could not be queried: ${messageOf(error)}`;
       for (const { alert, queries } of due.filter((runbook) => !results.has(runbook.alert)))
         results.set(
           alert,
@@ -133,6 +133,6 @@ function firedCriterion({ verdict }: RunRecord, alert: string): CriterionResult 
 function missed(text: string, hasFired: boolean): StepResult {
   if (!hasFired) return { text, result: 'not run', reason: 'the alert did not fire' };
   const reason =
-    'was not run, because the alert was not seen firing while the nodes ran: make its fault or `settle` longer. An alert that needs `stretch` can have only queries';
+    'was not run, because the alert was not seen firing while the nodes ran: make its fault or `settle` longer. An alert that needs `stretch` can have only queries, not commands';
   return { text, result: 'inconclusive', reason };
 }

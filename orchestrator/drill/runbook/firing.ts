@@ -105,11 +105,11 @@ export class FiringWatch {
   }
 
   #whyTooLate({ alert, stays }: WatchedAlert): string | undefined {
-    if (this.#isOver) return 'the nodes were stopped before it ended: make `settle` longer';
+    if (this.#isOver) return 'the nodes were stopped before the command finished: make `settle` longer';
     const during = this.#criterion(alert)?.during;
     const last = this.#run.journal.record.faults.findLast(({ name }) => name === during);
     if (stays || last?.healedAt === undefined) return undefined;
-    return `the fault ${during} was healed before it ended: make \`heal_after\` longer`;
+    return `the fault ${during} was healed before the command finished: make \`heal_after\` longer`;
   }
 
   #cluster(): KnownCluster {

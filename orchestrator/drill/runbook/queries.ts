@@ -35,7 +35,7 @@ export async function checkQuery(
     return {
       text,
       result: 'fail',
-      reason: `is refused by Prometheus: ${error.message.replace(`${expand(text)}: `, '')}`,
+      reason: `was rejected by Prometheus: ${error.message.replace(`${expand(text)}: `, '')}`,
     };
   }
   if (results.some((result) => meets(result, shows, expand))) return { text, result: 'pass' };

@@ -63,7 +63,7 @@ export async function runInShell(command: string, options: ShellOptions): Promis
   const output = await text(createReadStream(outputFile, { end: OUTPUT_BYTES_MAX - 1 }));
   await rm(outputFile);
   if (status === undefined)
-    return { output, failure: signal.aborted ? 'was interrupted' : `did not end within ${timeoutMs / 1000} s` };
+    return { output, failure: signal.aborted ? 'was interrupted' : `timed out after ${timeoutMs / 1000} s` };
   if (status.code === 0) return { output };
   return { output, failure: status.signal ? `was ended by ${status.signal}` : `exited with ${status.code}` };
 }

@@ -44,7 +44,7 @@ export function parseSteps(markdown: string): Steps {
     // Without its closing fence, a block takes in what follows it, which may be meant for production.
     const isOpen = FENCE.test(text) || !FENCE.test(raw.trimEnd().split('\n').at(-1)!);
     if (mark !== MARK) steps.unmarked.push(...unmarkedIn(language, text));
-    else if (isOpen) steps.mistakes.push({ text: lang, reason: 'the block lacks its closing fence' });
+    else if (isOpen) steps.mistakes.push({ text: lang, reason: 'the block has no closing fence' });
     else if (language === 'console') addCommands(steps, text);
     else if (language === 'promql') addQueries(steps, text);
     else steps.mistakes.push({ text: lang, reason: 'only `console drill` and `promql drill` can be run' });

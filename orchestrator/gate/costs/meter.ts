@@ -53,7 +53,7 @@ export async function watchCounters(
       const sums = services.get(service)!;
       for (const [series, value] of counters) {
         const increase = value - (first[index]?.get(series) ?? 0);
-        if (increase < 0) problems.set(service, 'they went down, as they do if each worker has its own');
+        if (increase < 0) problems.set(service, 'they decreased, which happens if each worker has its own counters');
         sums.set(series, increase + (sums.get(series) ?? 0));
       }
     }

@@ -17,7 +17,7 @@ const WRONG_LOADS_MAX = 3;
 const UNSERVED_MIN = 3;
 const NAMED_MAX = 3;
 const NEWER_SCRIPT =
-  "\nBoth sides get the worktree's load script, several times on the same data. If the base cannot serve it, give another --scenario.";
+  "\nBoth sides get the worktree's load script, several times on the same data. If the base cannot serve it, use a different --scenario.";
 
 type Counts = Pick<RouteSamples, 'all' | 'failed' | 'status'> & { readonly loadsWithErrors: number };
 
@@ -107,7 +107,7 @@ export class Answers {
 
   #sporadic(side: Side): string[] {
     const why = this.whyUnfit(side, 1);
-    return why === undefined ? [] : [`in a load of the ${side}, ${why}`];
+    return why === undefined ? [] : [`in one load on the ${side}, ${why}`];
   }
 
   /** Lists all routes, each with a status if its answers decide that. */

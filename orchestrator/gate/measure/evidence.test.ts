@@ -78,9 +78,13 @@ test('a WebSocket is timed from each message to its answer', () => {
 });
 
 test.each<[string, Event[], string]>([
-  ['messages that answer nothing', socket([2], [100, 200, 300]), 'one answer to each WebSocket message'],
-  ['a handler that sleeps', [...socket([2], [302]), [302, 'gate_handler_blocked', 300]], 'sleeps while one is due'],
-  ['no call that succeeds', call('5'), 'no good answer'],
+  ['messages that answer nothing', socket([2], [100, 200, 300]), 'one reply to each WebSocket message'],
+  [
+    'a handler that sleeps',
+    [...socket([2], [302]), [302, 'gate_handler_blocked', 300]],
+    'sleeps while waiting for a reply',
+  ],
+  ['no call that succeeds', call('5'), 'no successful gRPC or WebSocket response'],
   ['requests that mostly miss', [1, 2, 3].flatMap((at) => get(at, 1, 'shop:80')).concat(get(9, 1)), 'to shop:80'],
 ])('%s: no pass', (_, events, text) => {
   expect(doubtsOf(only(events))).toMatch(text);
@@ -88,7 +92,7 @@ test.each<[string, Event[], string]>([
 
 test('a script that never asks the nodes cannot be measured, unless it times its own protocol', () => {
   expect(whyUnusable(only(get(5, 5, '127.0.0.1:3000')))).toMatch('they went to 127.0.0.1:3000');
-  expect(whyUnusable(only([]))).toMatch('no request by HTTP, gRPC or WebSocket');
+  expect(whyUnusable(only([]))).toMatch('no HTTP, gRPC or WebSocket requests');
   expect(whyUnusable(only([[9, 'operation_duration', 5]]))).toBeUndefined();
 });
 
@@ -120,12 +124,12 @@ test('each kind of threshold is judged where the load of the gate lets it hold',
   const orders = (count: number) => crossing('orders', { count }, 'count>1000');
   expect([wrongAnswers(orders(95)), fewerAnswers(orders(100), orders(85))]).toEqual([undefined, undefined]);
   expect(fewerAnswers(orders(100), orders(20))).toMatch('where the base has 100');
-  expect(doubtsOf(orders(0))).toMatch('never counted');
+  expect(doubtsOf(orders(0))).toMatch('stayed at 0');
 });
 
 test('a head with fewer good answers than the base is wrong, whatever their status', () => {
-  expect(fewerAnswers(only(call('0')), only(call('5')))).toMatch('0 good answers');
-  expect(fewerAnswers(only(socket([2], [9])), only(socket([2], [])))).toMatch('0 good answers');
+  expect(fewerAnswers(only(call('0')), only(call('5')))).toMatch('0 successful');
+  expect(fewerAnswers(only(socket([2], [9])), only(socket([2], [])))).toMatch('0 successful');
 });
 
 test('a head with which the script leaves out a check is wrong', () => {

@@ -8,7 +8,7 @@ const FAILED_SHARE_MAX = 0.01;
 const UNCLEAR_SHARE_MAX = 0.05;
 /** A count of the head is too low if it is below this share of the base's count, and lower by this many standard deviations. */
 const FEWER = { share: 0.9, deviations: 4 };
-const TIMING_ADVICE = 'add the time of each operation to a Trend `operation_duration`';
+const TIMING_ADVICE = 'add the time of each operation to a Trend named `operation_duration`';
 
 /** Returns why a load is unusable even as a warm-up, or undefined if it is usable. */
 export function whyUnusable({ summary, samples }: LoadResult): string | undefined {
@@ -21,7 +21,7 @@ export function whyUnusable({ summary, samples }: LoadResult): string | undefine
   if (scenarios.some(({ others }) => others.all > 0))
     return `no request reached the nodes; they went to ${listOtherAddresses(scenarios)}: take the addresses from \`targets\` in GAMEDAY_LOAD`;
   if (scenarios.some(isTimed) || scenarios.some(({ exceptions }) => exceptions > 0)) return undefined;
-  return `the script sent the nodes no request by HTTP, gRPC or WebSocket; for another protocol, ${TIMING_ADVICE}`;
+  return `the script sent no HTTP, gRPC or WebSocket requests to the nodes; for another protocol, ${TIMING_ADVICE}`;
 }
 
 /** Returns why the answers of a measured load were wrong, if they were. Errors may be quick, so they must not count as work. */
@@ -45,7 +45,7 @@ function failures({ summary, samples, errors }: LoadResult): [number, string?][]
     if (!summary.usesLibrary) found.push([Math.max(shareOf(requests), shareOf(others)), `requests${where}`]);
     const own = errors.filter(({ scenario }) => isAlone || scenario === name);
     const thrown = Math.max(exceptions, own.length) / Math.max(1, iterations.length);
-    found.push([Math.min(1, thrown), `exceptions${where}: ${own[0]?.message ?? 'see the log of k6'}`]);
+    found.push([Math.min(1, thrown), `exceptions${where}: ${own[0]?.message ?? "see k6's log"}`]);
   }
   for (const [name, tally] of samples?.checks ?? []) found.push([shareOf(tally), `the check "${name}"`]);
   // The summary counts the requests of setup() and teardown(), too.
@@ -64,7 +64,7 @@ export function fewerAnswers(base: LoadResult, head: LoadResult): string | undef
   for (const [name, { answers }] of head.samples?.scenarios ?? []) {
     const before = base.samples?.scenarios.get(name)?.answers.good ?? 0;
     if (isFewer(answers.good, before))
-      return `it gave ${answers.good} good answers by gRPC or WebSocket, where the base gave ${before}`;
+      return `it returned ${answers.good} successful gRPC or WebSocket responses, while the base returned ${before}`;
   }
   return base.samples && head.samples && skippedCheck(base.samples.checks, head.samples.checks);
 }
@@ -76,7 +76,7 @@ export function fewerAnswers(base: LoadResult, head: LoadResult): string | undef
 function skippedCheck(base: ReadonlyMap<string, Tally>, head: ReadonlyMap<string, Tally>): string | undefined {
   if ([...head.keys()].some((name) => !base.has(name))) return undefined;
   const [name, tally] = [...base].find(([each, { all }]) => !head.has(each) && isFewer(0, all)) ?? [];
-  return tally && `the script never reached the check "${name}", which it made ${tally.all} times with the base`;
+  return tally && `the script never reached the check "${name}", which ran ${tally.all} times with the base`;
 }
 
 /** Whether a count is lower than chance explains. The standard deviation of a count of random events is its square root. */
@@ -104,7 +104,9 @@ export class Evidence {
 
   get doubts(): string[] {
     const never = [...this.#amounts].filter(([, count]) => count === 0);
-    const texts = never.map(([text]) => `the head never counted towards the threshold "${text}": check its answers`);
+    const texts = never.map(
+      ([text]) => `the count for the threshold "${text}" stayed at 0 with the head: check its responses`,
+    );
     return [...this.#doubts, ...texts];
   }
 
@@ -118,7 +120,7 @@ export class Evidence {
     for (const { kind, text, count } of summary.thresholds) {
       if (kind === 'amount') this.#amounts.set(text, count + (this.#amounts.get(text) ?? 0));
       if (kind === 'amount') this.note(`the threshold "${text}" depends on the load, so its count is only compared`);
-      if (kind === 'size') this.note(`the threshold "${text}" is left out: the gate sets the load`);
+      if (kind === 'size') this.note(`the threshold "${text}" is ignored: the gate sets the load`);
     }
     if (samples === undefined || isWarmUp) return;
     for (const [name, scenario] of samples.scenarios)
@@ -137,10 +139,10 @@ export class Evidence {
       this.doubt(`${subject} sends the nodes nothing that the gate can time: ${TIMING_ADVICE}`);
     if (iterations.filter(({ isUnclear }) => isUnclear).length > UNCLEAR_SHARE_MAX * iterations.length)
       this.doubt(
-        `${subject} does not get one answer to each WebSocket message, or sleeps while one is due: ${TIMING_ADVICE}`,
+        `${subject} does not get exactly one reply to each WebSocket message, or sleeps while waiting for a reply: ${TIMING_ADVICE}`,
       );
     else if (answers.calls > 0 && answers.good === 0)
-      this.doubt(`${subject} got no good answer by gRPC or WebSocket: check what it asks for`);
+      this.doubt(`${subject} got no successful gRPC or WebSocket response: check its requests`);
   }
 
   note(text: string): void {

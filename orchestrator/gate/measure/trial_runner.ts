@@ -180,16 +180,16 @@ export class TrialRunner {
     const refused = this.answers.refusedByBase;
     if (refused.length > 0)
       this.#evidence.note(
-        `the base does not serve ${listText(refused)}, so only the other routes are compared, and no totals`,
+        `the base does not serve ${listText(refused)}, so only the other routes are compared, not the totals`,
       );
     const slowdown = geometricMean(this.#slowdowns.filter(Number.isFinite));
     if (refused.length > 0 && slowdown > SLOWDOWN_BESIDE_NEW_MAX)
       this.#evidence.doubt(
-        `at full speed the other routes took ${slowdown.toFixed(1)} times as long: to see whether the new route is the cause, give a --scenario without it`,
+        `at full speed the other routes took ${slowdown.toFixed(1)} times as long: to see whether the new route is the cause, use a --scenario without it`,
       );
     const limits = this.#limits.filter((limit) => limit !== undefined);
     if (2 * limits.length <= this.#limits.length) return;
-    const text = `${limits.at(-1)} was the limit at full speed, so a loss of capacity may not show`;
+    const text = `${limits.at(-1)} was the bottleneck at full speed, so a drop in throughput may go unnoticed`;
     // Without a bridge, the latencies at the fixed rate are the system's own.
     if (this.#hasBridge) this.#evidence.doubt(`${text}: use more cores, a heavier workload, or a lighter driver`);
     else this.#evidence.note(text);
@@ -246,7 +246,7 @@ export class TrialRunner {
     if (side === 'base' || idle.length === 0) return;
     const text = `hardly any load reached ${listText(idle)}`;
     if (idle.length < tested.length) this.#evidence.note(text);
-    else this.#evidence.doubt(`${text}: let the script ask for something that no proxy or cache can answer`);
+    else this.#evidence.doubt(`${text}: make the script send requests that no proxy or cache can answer`);
   }
 
   #prepare(shape: Shape): Promise<unknown> {

@@ -12,7 +12,7 @@ export function observation(trials: Trials, measures: readonly Measure[]): strin
     .map((measure) => ({ ...measure, ratios: costRatios(trials, measure) }));
   const shown = worse.find(({ ratios }) => ratios.every((ratio) => ratio > 1)) ?? worse[0];
   const all = `${shown?.ratios.length ?? trials.head.length} ${trials.isPaired ? 'pairs' : 'trials'}`;
-  if (shown === undefined) return `averaged over ${all}, no judged figure was ${100 * CHANGE_MIN}% worse`;
+  if (shown === undefined) return `averaged over ${all}, no judged metric was ${100 * CHANGE_MIN}% worse`;
 
   const { name, change, ratios } = shown;
   const count = ratios.filter((ratio) => ratio > 1).length;

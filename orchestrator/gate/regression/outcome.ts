@@ -38,17 +38,17 @@ export function disturbance(trials: Trials): string | undefined {
 /** Says how the machine was busy or unsteady, or returns undefined if it was quiet. */
 function unrest(trials: Trials): string | undefined {
   const others = Math.max(...[trials.base, trials.head].map((side) => mean(side.map((trial) => trial.others ?? 0))));
-  if (others > OTHERS_MAX) return `other programs used ${percent(others)} of the processors`;
+  if (others > OTHERS_MAX) return `other programs used ${percent(others)} of the CPU`;
   // Without control figures the results below are NaN.
   const times = trials.head.map(({ control }) => control!);
   const halves = [times.slice(0, times.length >> 1), times.slice(times.length >> 1)].map((half) => Math.min(...half));
   const factor = Math.max(...halves) / Math.min(...halves);
   if (factor > CONTROL_FACTOR_MAX)
-    return `the time for a fixed computation changed by ${percent(factor - 1)} during the gate`;
+    return `the duration of a fixed CPU benchmark changed by ${percent(factor - 1)} during the gate`;
   const { change = 0, lower = 0, upper = 0 } = compareCost(trials, ({ control }) => control) ?? {};
   const hasMoved = Math.abs(change) > CONTROL_CHANGE_MAX && (lower > 0 || upper < 0);
   return hasMoved
-    ? `a fixed computation took ${percent(Math.abs(change))} ${change > 0 ? 'more' : 'less'} time for the head`
+    ? `a fixed CPU benchmark took ${percent(Math.abs(change))} ${change > 0 ? 'more' : 'less'} time for the head`
     : undefined;
 }
 
@@ -109,7 +109,7 @@ function whyOpen(all: Trials, judged: readonly Measure[]): string | undefined {
   if (unfinished) return `the ${unfinished} did not finish a load: it is very slow, or leaves requests unanswered`;
   const saturated = saturation(all);
   if (saturated) return `${saturated}: repeat it`;
-  if (judged.length === 0) return 'the two sides have no figure in common';
+  if (judged.length === 0) return 'the two sides have no metric in common';
   const advice = all.isPaired ? 'measure longer with --pairs' : 'a commit as the base gives narrower bounds';
   const [crossed] = crossedByHead(all, CROSSED_SHARE_MAX);
   if (crossed !== undefined) return `${crossingText(all, crossed)}: ${advice}`;
@@ -125,7 +125,7 @@ function whyVanished(routes: readonly RouteResult[]): string | undefined {
   const gone = routes.find(({ status, answers }) => status === 'gone' && answers.head === undefined);
   const hasSuccessor = routes.some(({ status, answers }) => status === 'new' && answers.base === undefined);
   if (gone === undefined || hasSuccessor) return undefined;
-  return `${gone.name} is gone, and no route takes its place: check the head's answers that should lead there`;
+  return `${gone.name} is never requested with the head, and no new route replaces it: check the responses that should lead the script to it`;
 }
 
 /** A busy neighbour may saturate a side now and then. The bounds then allow for that pair. */
@@ -149,7 +149,7 @@ function passText(judged: readonly Measure[], routes: readonly RouteResult[]): s
   const bounds = [
     ...most(
       judged.filter((each) => !isRoute(each)),
-      'judged figure',
+      'judged metric',
       'worse',
     ),
     ...most(judged.filter(isRoute), 'judged route', 'slower'),

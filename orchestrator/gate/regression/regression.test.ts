@@ -85,9 +85,9 @@ describe('the sequence', () => {
 });
 
 test.each([
-  [{ others: 0.5, p50: 2 }, 'other programs used 50.0% of the processors'],
-  [{ control: 1.3, p50: 1.3 }, 'a fixed computation took 30.0% more time for the head'],
-  [{ control: 0.7 }, 'a fixed computation took 30.0% less time for the head'],
+  [{ others: 0.5, p50: 2 }, 'other programs used 50.0% of the CPU'],
+  [{ control: 1.3, p50: 1.3 }, 'a fixed CPU benchmark took 30.0% more time for the head'],
+  [{ control: 0.7 }, 'a fixed CPU benchmark took 30.0% less time for the head'],
   [{ isSaturated: true, p50: undefined }, 'the fixed rate saturated the head'],
   [{ isCutShort: true }, 'the head did not finish a load'],
 ])('against a stored base, a head with %j is inconclusive', async (trial, reason) => {
@@ -103,7 +103,7 @@ test('on a busy machine the pairs decide, and the machine explains wide bounds',
   const { rounds } = await gate(() => ({ others: 0.5, p50: 1.3 }));
   expect(decideOutcome(rounds, ['p50']).result).toBe('fail');
   const { reason } = await gate((pair) => ({ others: 0.5, p50: pair % 2 === 0 ? 2 : 0.5 }));
-  expect(reason).toContain('(other programs used 50.0% of the processors, which widens the bounds)');
+  expect(reason).toContain('(other programs used 50.0% of the CPU, which widens the bounds)');
 });
 
 describe('routes and thresholds', () => {
@@ -146,7 +146,7 @@ describe('routes and thresholds', () => {
 
   test('a route that vanishes does not pass, nor does a rare one that is often many times slower', async () => {
     expect((await decide((isHead) => ({ routes: { a: route(1), ...(!isHead && { b: route(1) }) } }))).reason).toContain(
-      'but b is gone',
+      'but b is never requested with the head',
     );
     const uneven = await decide((isHead, pair) => ({ routes: { a: route(isHead && pair % 2 === 1 ? 9 : 1, 4) } }), 4);
     expect(uneven.result).toBe('inconclusive');
@@ -172,7 +172,7 @@ describe('routes and thresholds', () => {
 });
 
 describe('without pairs, a gate on a busy machine says what it measured', () => {
-  const BUSY = '; but other programs used 50.0% of the processors: repeat it on a quiet machine';
+  const BUSY = '; but other programs used 50.0% of the CPU: repeat it on a quiet machine';
 
   test.each([
     [
@@ -180,7 +180,7 @@ describe('without pairs, a gate on a busy machine says what it measured', () => 
       'the head was slower in all 4 trials: throughput was 3.5 times worse on average, and 3.0 times worse at best',
     ],
     [[4, 1, 1, 1], 'the head was slower in 1 of 4 trials: throughput was 41.4% worse on average'],
-    [[1.2, 0.8, 1, 1], 'averaged over 4 trials, no judged figure was 10% worse'],
+    [[1.2, 0.8, 1, 1], 'averaged over 4 trials, no judged metric was 10% worse'],
   ])('with a head that takes %j times as long', async (factors, seen) => {
     const outcome = await gate((pair) => ({ others: 0.5, throughput: 1000 / factors[pair]! }), {
       pairs: 4,

@@ -49,7 +49,7 @@ export function withCause(found: SystemResult): SystemResult {
   const [cost] = [...grown('counter').filter(isOfWorst), ...grown('cpu').sort((a, b) => growth(b) - growth(a))];
   if (result !== 'fail' || cost === undefined) return found;
   const subject = cost.series ?? `the CPU time of ${cost.service}`;
-  const unit = cost.route === undefined ? 'a request' : `for each ${cost.route}`;
+  const unit = cost.route === undefined ? 'per request' : `for each ${cost.route}`;
   const over = cost.route === undefined && routes.length > 1 ? ` over all routes${shareOfSlower(found, cost)}` : '';
   const values = `from ${costText(cost, cost.base)} to ${costText(cost, cost.head)}`;
   return { ...found, reason: `${reason}; ${subject} went ${values} ${unit}${over}` };

@@ -57,7 +57,7 @@ export async function build(
     const missing = await checkOut(repository.root, version, tree, context.signal);
     linkSiblings(repository, manifest, tree);
     const settings = lend(await ignoredSettings(repository, manifest), repository.root, tree);
-    if (settings.length > 0) context.say('build', `${side}: it gets your ${listText(settings)}, which git ignores`);
+    if (settings.length > 0) context.say('build', `${side}: using your ${listText(settings)}, which git ignores`);
     const command = options.build ?? installCommand(tree, repository, systems, manifest);
     context.say('build', `${side}: ${command ?? 'checked out'}`);
     if (command !== undefined) await run(command, tree, side, context);
@@ -71,7 +71,7 @@ export async function build(
     const file = basename(systems.manifestFile);
     const lacking = existsSync(join(home, file)) ? [] : await filesOfHome(repository, systems, manifest);
     if (lacking.length > 0)
-      context.say('build', `${side}: it has no ${file}, so it gets that of the worktree, with the files that it needs`);
+      context.say('build', `${side}: it has no ${file}, so it uses the worktree's copy and the files that it needs`);
     const borrowed = lend(lacking, repository.root, tree).map((path) => join(tree, path));
     const absent = lacking.length > 0 && composeFiles(manifest, home).find((path) => !existsSync(path));
     if (absent) throw new Error(`it has no ${relative(tree, absent)}`);
@@ -156,5 +156,5 @@ async function run(
   using _ = addAbortListener(signal, () => child.stop(1000));
   const status = await child.exited;
   if (status.code !== 0)
-    throw new Error(`\`${command}\` ended with ${status.code ?? status.signal}\n${child.logTail(10)}`);
+    throw new Error(`\`${command}\` exited with ${status.code ?? status.signal}\n${child.logTail(10)}`);
 }

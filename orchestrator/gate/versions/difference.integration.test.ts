@@ -46,7 +46,7 @@ test.each([
   ['node @/worktree/server.cjs settings.json', 'both sides ran .*worktree/server.cjs'],
   ['cat settings.json', 'both sides ran /'],
   ['python3 -m http.server', 'both sides ran'],
-  ['node server.cjs --config=@/worktree/settings.json', 'both sides use .*settings.json of your worktree'],
+  ['node server.cjs --config=@/worktree/settings.json', 'both sides use .*settings.json from your worktree'],
 ])('`%s` is no comparison', (line, text) => {
   expect(doubtOf(line, ['server.cjs', 'settings.json'])).toMatch(new RegExp(text));
 });
@@ -68,7 +68,7 @@ test('links are followed: as the program, into the worktree, and to what both bu
   }
   expect(doubtOf('node link.cjs')).toMatch('both sides ran');
   expect(doubtOf('node server.cjs')).toBeUndefined();
-  expect(doubtOf('node server.cjs', ['lib/engine.cjs'])).toMatch('of your worktree');
+  expect(doubtOf('node server.cjs', ['lib/engine.cjs'])).toMatch('from your worktree');
   expect(doubtOf('node server.cjs', ['server.cjs'], { building: { from: 0, to: Date.now() + 1000 } })).toMatch(
     'their builds wrote',
   );

@@ -4,7 +4,7 @@ import { basename, join, relative, sep } from 'node:path';
 import type { Side } from '../record.ts';
 import type { Program } from './program.ts';
 
-const ADVICE = 'build inside the checkout, and name its files by relative paths';
+const ADVICE = 'build inside the checkout, and use relative paths for its files';
 /** Matches places to which other programs write. */
 const SYSTEM_PATHS = /^\/(?:dev|proc|sys|run|var\/log)(?:\/|$)|^(?:\/private)?(?:\/var)?\/tmp$/;
 
@@ -49,11 +49,11 @@ export function whySameProgram(
   const stray = reached.find((path) => holdsChange(checkouts, path));
   if (isShared && (stray !== undefined || !differsInSettings(checkouts, head)))
     return `both sides ran ${head.path}, which is outside their checkouts: ${ADVICE}`;
-  if (stray !== undefined) return `both sides use ${stray} of your worktree, in place of their own: ${ADVICE}`;
+  if (stray !== undefined) return `both sides use ${stray} from your worktree instead of their own: ${ADVICE}`;
   if (base === undefined) return undefined;
-  if (holdsChange(checkouts, base.path)) return `the base ran ${base.path} of your worktree: give a newer --base`;
+  if (holdsChange(checkouts, base.path)) return `the base ran ${base.path} from your worktree: use a newer --base`;
   if (checkouts.borrowed.includes(base.path))
-    return `the base has no ${basename(base.path)}, so it ran that of your worktree: give a newer --base`;
+    return `the base has no ${basename(base.path)}, so it ran the one from your worktree: use a newer --base`;
   const ofBase = new Set([base.path, ...base.named, ...linkTargets(checkouts.trees.base)]);
   const output = reached.find((path) => ofBase.has(path) && wasBuilt(checkouts, path));
   return output && `both sides use ${output}, which their builds wrote outside the checkouts: ${ADVICE}`;

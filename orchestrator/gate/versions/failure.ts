@@ -10,11 +10,12 @@ const DISK_FULL = /ENOSPC|no space left|quota exceeded|error: unable to write fi
 const NO_IMAGE = /pull access denied|no such image|manifest unknown|manifest for .* not found|\/v2\/.*(dial|lookup)/i;
 const NO_PACKAGE = /needs a package that is not installed/;
 const SAME_ADDRESSES = /pool overlaps|needs the same addresses|port is already allocated/i;
-const MAKE_ROOM = `A disk is full. The gate writes to ${tmpdir()} (TMPDIR), to .gameday (GAMEDAY_DIRECTORY), and to Docker's storage if it has containers: make room there.`;
+const MAKE_ROOM = `A disk is full. The gate writes to ${tmpdir()} (TMPDIR), to .gameday (GAMEDAY_DIRECTORY), and to Docker's storage if it has containers: free up space there.`;
 
 /** @param name of the version */
 export function failureOfBuild(side: Side, why: string, name?: string): GamedayError {
-  const ofBase = side === 'base' ? '\nGive a newer commit or a stored run as --base, or another --build command.' : '';
+  const ofBase =
+    side === 'base' ? '\nPass a newer commit or a stored run as --base, or use a different --build command.' : '';
   const advice = DISK_FULL.test(why) || NO_PACKAGE.test(why) ? `\n${adviceFor(why)}` : ofBase;
   return new GamedayError('GATE_FAILED', `the ${side}${name ? `, ${name},` : ''} does not build: ${why}${advice}`);
 }
@@ -23,7 +24,7 @@ export function failureOfStart(side: Side, error: unknown, logs: string, hasChec
   const why = messageOf(error);
   if (why.startsWith('`docker compose build`')) return failureOfBuild(side, why);
   const ofFiles = hasCheckout
-    ? 'A checkout lacks the files that git ignores: if it needs them, make them with --build.'
+    ? 'A checkout does not contain files that git ignores: if it needs them, create them with --build.'
     : undefined;
   const advice = adviceFor(why) ?? errorRecord(error).hint ?? ofFiles;
   const lines = [`the ${side} does not start: ${why}`, advice ?? [], `Its logs are in ${logs}`];
@@ -33,9 +34,9 @@ export function failureOfStart(side: Side, error: unknown, logs: string, hasChec
 function adviceFor(why: string): string | undefined {
   if (DISK_FULL.test(why)) return MAKE_ROOM;
   if (NO_PACKAGE.test(why))
-    return "Each checkout needs its own packages: give a command such as --build 'pnpm install'.";
+    return "Each checkout needs its own packages: pass a command such as --build 'pnpm install'.";
   if (NO_IMAGE.test(why))
-    return 'Docker lacks an image that this version does not build: give its service `build`, or pull it first.';
+    return 'An image is missing, and this version does not build it: add `build` to its service, or pull the image first.';
   if (SAME_ADDRESSES.test(why))
     return 'Both versions run at once, so they cannot have fixed addresses: let the services call each other by name.';
   return undefined;

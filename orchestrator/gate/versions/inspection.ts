@@ -61,7 +61,7 @@ function compareValues(base: Running, head: Running, { systems }: GateContext): 
   const { parameters = {} } = base.run.options.loaded.scenario;
   const affected = head.cluster.all.filter(({ upgrades }) => upgrades?.isAffectedBy(parameters));
   if (head.cluster.plan !== undefined && affected.length > 0)
-    return { differences: [`${listText(affected.map(({ label }) => label))}: another command or other files`] };
+    return { differences: [`${listText(affected.map(({ label }) => label))}: a different command or different files`] };
   const names = Object.keys(changedParameters({ name: manifest.name, parameters }, scenario.parameters));
   const text = `both values of ${listText(names)} start the same programs in the same way`;
   // What a driver or a set-up does with a value cannot be seen. The manifest must at least name it again after its default.

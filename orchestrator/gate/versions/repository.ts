@@ -43,7 +43,7 @@ export class Repository {
 
   static async of(home: string): Promise<Repository> {
     const found = await git(home, ['rev-parse', '--show-toplevel', '--show-prefix']).catch(({ message }) => {
-      throw new GamedayError('USAGE', `the gate needs git, and ${home} in a git repository: ${message}`);
+      throw new GamedayError('USAGE', `the gate needs git, and ${home} must be in a git repository: ${message}`);
     });
     const [root, prefix = ''] = found.split('\n');
     return new Repository(root!, prefix);

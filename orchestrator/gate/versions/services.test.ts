@@ -58,12 +58,12 @@ test('a changed tag or setting is a difference, and the path of a checkout is no
 test('a change of code does not reach a ready image that only mounts its settings', () => {
   const own = (tree: string) => ({ mounted: [`${tree}/api.toml`] });
   expect(inspect(['api.toml', 'README.md'], own)).toEqual({ differences: ['api: mounts api.toml'] });
-  expect(inspect(['api.toml', 'main.go'], own).doubt).toContain('the change of main.go was not measured');
+  expect(inspect(['api.toml', 'main.go'], own).doubt).toContain('the change to main.go was not measured');
 });
 
 test('sources that both sides take from the worktree are no comparison', () => {
   expect(inspect(['api/main.go'], () => ({ image: undefined, builtFrom: ['/mine/api'] })).doubt).toContain(
-    '/mine/api of your worktree',
+    '/mine/api from your worktree',
   );
 });
 
@@ -74,7 +74,7 @@ test('uploads are no program, so a changed migration does not hide that changed 
     (tree) => ({ mounted: [`${tree}/uploads`] }),
     (tree) => ({ mounted: [`${tree}/db`] }),
   );
-  expect(doubt).toContain('the change of src/orders.js was not measured');
+  expect(doubt).toContain('the change to src/orders.js was not measured');
 });
 
 test('changed code that only another service is built from has not run in the tested one', () => {
@@ -85,8 +85,8 @@ test('changed code that only another service is built from has not run in the te
     builtFrom: [`${tree}/api`],
   });
   const beside = (file: string, isJob: boolean) => inspect([file], () => ({}), builtFromApi(isJob));
-  expect(beside('api/orders.js', true).doubt).toContain('the change of api/orders.js was not measured');
-  expect(beside('api/2.sql', true)).toEqual({ differences: ['other: another image, after the change of api/2.sql'] });
+  expect(beside('api/orders.js', true).doubt).toContain('the change to api/orders.js was not measured');
+  expect(beside('api/2.sql', true)).toEqual({ differences: ['other: a different image, after changes to api/2.sql'] });
   expect(beside('api/orders.js', false).note).toContain('api did not run the changed code');
 });
 

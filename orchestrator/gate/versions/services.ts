@@ -39,7 +39,7 @@ export function compareServices(
   if (stray !== undefined)
     return {
       differences,
-      doubt: `both sides use ${stray} of your worktree, in place of their own: name it by a relative path`,
+      doubt: `both sides use ${stray} from your worktree instead of their own: use a relative path for it`,
     };
   const shared = head.find(
     (each) =>
@@ -53,10 +53,10 @@ export function compareServices(
   if (shared !== undefined && unproven.length > 0)
     return {
       differences,
-      doubt: `${same}, so the change of ${some(unproven)} was not measured: give ${shared.service} a \`build\``,
+      doubt: `${same}, so the change to ${some(unproven)} was not measured: add \`build\` to ${shared.service}`,
     };
   const unused = changesOutside(sourcesOf(all), checkouts);
-  if (unused.length > 0) return { differences, note: `no container is built from ${some(unused)}, or mounts that` };
+  if (unused.length > 0) return { differences, note: `no container mounts or is built from ${some(unused)}` };
   if (shared !== undefined && changedIn(sourcesOf(all), checkouts).some(isCode))
     return { differences, note: `${same}, so ${shared.service} did not run the changed code` };
   return {
@@ -94,8 +94,8 @@ function changesOf(base: Ingredients, head: Ingredients, checkouts: Checkouts | 
   if (base.imageContent !== head.imageContent) {
     const sources = changedIn(head.builtFrom, checkouts);
     if (base.image !== head.image) changes.push(`image ${base.image ?? 'built'} → ${head.image ?? 'built'}`);
-    else changes.push(`another image${sources.length === 0 ? '' : `, after the change of ${some(sources)}`}`);
-  } else if (base.image !== head.image) changes.push('the same image under another name');
+    else changes.push(`a different image${sources.length === 0 ? '' : `, after changes to ${some(sources)}`}`);
+  } else if (base.image !== head.image) changes.push('the same image under a different name');
   const files = changedIn([...base.mounted, ...head.mounted], checkouts);
   if (checkouts !== undefined) files.push(...rebuiltCode(head, checkouts));
   if (files.length > 0) changes.push(`mounts ${some(files)}`);

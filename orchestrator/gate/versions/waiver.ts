@@ -44,7 +44,7 @@ export async function findWaiver(repository: Repository, base: string, head: str
     if (!commit.message.toLowerCase().includes(EXPECTED)) continue;
     const by = `commit ${commit.id.slice(0, 7)}`;
     if (!announces(commit.message))
-      warning ??= `${by} only mentions ${EXPECTED}: to announce a regression, give it a paragraph of its own`;
+      warning ??= `${by} only mentions ${EXPECTED}: to announce a regression, put it in its own paragraph`;
     else if (await isSurelyNew(repository, commit, base, commits)) return { by };
     else
       warning = `${by} announces a regression, but in this shallow history it may be an old commit of the base, so it does not count: run \`git fetch --unshallow\``;

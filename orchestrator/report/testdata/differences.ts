@@ -9,7 +9,7 @@ export function syntheticDifference(change: Partial<Difference> = {}): Differenc
   return {
     kind: 'growth',
     subject: 'api',
-    text: 'api: memory grows by 120 MB a minute, 200 KB a request; its limit of 1 GB is reached in 6 min',
+    text: 'api: memory grows by 120 MB a minute, 200 KB a request; it will reach its limit of 1 GB in 6 min',
     span: { from: START + 45_000, to: START + 60_000 },
     chart: { title: 'memory', unit: 'bytes', points },
     ...change,

@@ -73,9 +73,9 @@ export async function countOfNothing(site: Site): Promise<Found | undefined> {
   const zero = isGrouped ? ofGroups : 'vector(0)';
   const found = {
     at: node,
-    cause: 'a count of no series is no result, and not 0',
+    cause: 'counting no series returns an empty result, not 0',
     mend: zero === undefined ? undefined : [replacing(value, `(${written} or ${zero})`)],
-    advice: zero === undefined ? 'ask with `absent` or `absent_over_time`' : undefined,
+    advice: zero === undefined ? 'use `absent` or `absent_over_time`' : undefined,
   };
   if (![1, Math.floor(limit) + 1].some(holdsFor)) return (await probe.hasValue(opened(count))) ? found : undefined;
   if (site.hasFired) return undefined;
@@ -83,7 +83,8 @@ export async function countOfNothing(site: Site): Promise<Found | undefined> {
   const ended = `last_over_time(${counted}[${2 * probe.stepMs}ms:${probe.stepMs}ms]) unless ${counted}`;
   // A condition such as `rate(x[1m]) > 0` also ends with the load.
   for (const span of isFiltered ? faults : [undefined])
-    if ((await probe.results(ended, span)).length > 0) return { ...found, when: 'when none is left, as in this run' };
+    if ((await probe.results(ended, span)).length > 0)
+      return { ...found, when: 'when no series is left, as in this run' };
   return undefined;
 }
 
@@ -110,7 +111,7 @@ export async function shareAboveOne(site: Site): Promise<Found | undefined> {
   if (!isShare(resolved({ node: value, text }, site))) return undefined;
   const share = `(${textOf(value, text)})`;
   if (!(await probe.hasValue(`${share} > 0.999`)) || (await probe.hasValue(textOf(node, text)))) return undefined;
-  const cause = 'its value is a share of one counter, so at most 1, and it was 1 in this run';
+  const cause = 'its value is a fraction of one counter, so it cannot exceed 1, and it was 1 in this run';
   return { at: node, cause, mend: [replacing(value, `100 * ${share}`)] };
 }
 
@@ -131,7 +132,7 @@ export async function neverAbsent(site: Site): Promise<Found | undefined> {
   if (!isDefault && !isUnfiltered(argument.node, argument.text)) return undefined;
   return {
     at: operands(node)[0]!,
-    cause: 'what `absent` looks at has a value even without any series',
+    cause: 'the argument of `absent` has a value even when there are no series',
     mend: isDefault ? [replacing(argument.node, textOf(operands(argument.node)[0]!, text))] : undefined,
   };
 }
@@ -145,7 +146,7 @@ export async function defaultFirst({ node, text, probe }: Site): Promise<Found |
   if (series.length === 0 || series.some((labels) => Object.keys(labels).length > 0)) return undefined;
   return {
     at: operatorOf(node),
-    cause: 'the left side of `or` always has a value, which hides that of the right side',
+    cause: 'the left side of `or` always has a value, which hides the right side',
     mend: [replacing(left, textOf(right, text)), replacing(right, textOf(left, text))],
   };
 }
@@ -200,7 +201,7 @@ export async function missesFirstFailure(site: Site): Promise<Found | undefined>
   return {
     at: call,
     when: 'on a first failure, and has missed one in this run',
-    cause: `the series of \`${selector.name}\` begins with that failure, so \`${name}\` sees no rise`,
+    cause: `the series of \`${selector.name}\` first appears with that failure, so \`${name}\` sees no increase`,
     mend: [replacing(call, `(${isNew} or ${textOf(call, text)})`)],
   };
 }

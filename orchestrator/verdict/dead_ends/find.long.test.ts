@@ -201,7 +201,7 @@ test.each([
   ['queue_length > 1 unless queue_length', { part: 'unless queue_length' }],
   ['(queue_length > 100) * on (job) group_left (version) build_info', { cause: expect.stringContaining('refuses') }],
   ['count(up{job!="gameday"} == 0) == 0', { part: 'count(up == 0) == 0' }],
-  ['count(up{job="api"} == 1) < 2', { when: 'when none is left, as in this run' }],
+  ['count(up{job="api"} == 1) < 2', { when: 'when no series is left, as in this run' }],
 ])('%s is found', async (expr, found) => {
   expect(await find(expr)).toMatchObject(found);
 });

@@ -266,7 +266,11 @@ function besideRecordings({ node, text, recordings }: Site, name: string): Found
   const withoutNumbers = (each: string) => each.replaceAll(/\d+[smhdw]?/g, '');
   const sibling = names.find((each) => withoutNumbers(each) === withoutNumbers(name));
   if (sibling !== undefined)
-    return { at: node, cause: `no rule records \`${name}\``, advice: `add one like that for \`${sibling}\`` };
+    return {
+      at: node,
+      cause: `no rule records \`${name}\``,
+      advice: `add a recording rule like the one for \`${sibling}\``,
+    };
   const [twin] = twinsOf(name, names);
   if (twin === undefined) return undefined;
   const mend = [replacing(node, renamed(textOf(node, text), twin))];

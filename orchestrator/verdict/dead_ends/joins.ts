@@ -115,7 +115,7 @@ async function lacksInfo({ site, left, right }: Join): Promise<Found | undefined
   return {
     at: empty.node,
     cause: `there is no metric \`${name}\`, so the join drops all series of its other side`,
-    advice: 'let the program export it, or join on another metric',
+    advice: 'export that metric, or join on another metric',
   };
 }
 
@@ -236,7 +236,7 @@ async function matchesSeveral(join: Join): Promise<Found | undefined> {
   const one = `topk by ${labelList(join.compared)} (1, ${textOf(join[side].node, text)})`;
   return {
     at: join.at,
-    cause: `Prometheus refuses \`${textOf(operatorOf(node), text)}\`, since several series on the ${side} match the same one on the other side (${error.includes('many-to-many') ? 'many-to-many' : 'many-to-one'})`,
+    cause: `Prometheus rejects \`${textOf(operatorOf(node), text)}\`, since several series on the ${side} match the same one on the other side (${error.includes('many-to-many') ? 'many-to-many' : 'many-to-one'})`,
     sides: sidesOf(join),
     mend: await firstWorking(site, [...mends, [replacing(join[side].node, one)]]),
   };

@@ -26,7 +26,7 @@ export async function renewedByValue(probe: Probe, rule: AlertingRule): Promise<
     part: template,
     after: '',
     when: 'while its value changes',
-    cause: `the label \`${label}\` has the value, so each value is a new alert whose \`for\` starts again`,
+    cause: `the label \`${label}\` contains the value, so each new value creates a new alert and restarts \`for\``,
     advice: 'put the value in an annotation',
   };
 }
@@ -54,7 +54,7 @@ export async function endedByGaps(
     const isOwn = (labels: Interval['labels']) => labelsAgree(labels, last[0]!.labels);
     if (!(await probe.results(text, span)).some(isOwn) || (await probe.results(healthy, span)).some(isOwn)) continue;
     const place = { before: '', part: asWritten(text), after: '' };
-    const cause = `it was pending ${spells.length} times, and \`for\` started again because`;
+    const cause = `it was pending ${spells.length} times, and \`for\` restarted because`;
     // Only NaN is unequal to itself.
     const value = `(${opened({ node: root, text })}\n)`;
     if ((await probe.results(`${value} != ${value}`, span)).some(isOwn))
@@ -67,7 +67,7 @@ export async function endedByGaps(
     return {
       ...place,
       when: 'while its series come and go',
-      cause: `${cause} the series ended, not the condition`,
+      cause: `${cause} the series disappeared, not because the condition cleared`,
       advice: 'bridge the gaps with `last_over_time`',
     };
   }

@@ -98,8 +98,11 @@ function whyNotTogether(name: string, selector: string, matchers: readonly Label
   const equal = matchers.filter(({ operator }) => operator === '=');
   const twice = equal.find((one) => equal.some(({ label, value }) => label === one.label && value !== one.value));
   if (twice !== undefined)
-    return { kind: 'mistake', text: `\`${selector}\` asks for two values of \`${twice.label}\` at once` };
-  return { kind: 'no errors', text: `each matcher of \`${selector}\` fits some \`${name}\`, but none has them all` };
+    return { kind: 'mistake', text: `\`${selector}\` requires two values of \`${twice.label}\` at once` };
+  return {
+    kind: 'no errors',
+    text: `each matcher of \`${selector}\` matches some \`${name}\` series, but no series matches all of them`,
+  };
 }
 
 async function whyNoMetric(probe: Probe, name: string, selector: string): Promise<NoSeries> {
@@ -127,7 +130,7 @@ async function whyNoMetric(probe: Probe, name: string, selector: string): Promis
   for (const twin of twinsOf(name, names)) {
     if (!(await isExported(twin))) continue;
     const mended = renamed(selector, twin);
-    const unit = differInUnit(name, twin) ? ', which has another unit' : '';
+    const unit = differInUnit(name, twin) ? ', which has a different unit' : '';
     return { kind: 'mistake', text: `${absent}; the nearest name is \`${twin}\`${unit}`, mended };
   }
   for (const { word, twin } of twinsWithoutWord(name, names)) {

@@ -58,7 +58,7 @@ export async function quantileWithoutBuckets(site: Site): Promise<Found | undefi
   const advice = mend ? undefined : 'give it the `_bucket` series of a histogram, and keep `le` in each aggregation';
   return {
     at,
-    cause: '`histogram_quantile` needs the label `le`, and none of the series that it gets has it',
+    cause: '`histogram_quantile` needs the label `le`, and none of its input series has that label',
     mend,
     advice,
   };
@@ -85,7 +85,7 @@ export async function sumOfNaN({ node, text, probe, isAlive }: Site): Promise<Fo
   if (await probe.hasValue(numbersOf(whole))) return undefined;
   return {
     at: node,
-    cause: `\`${aggregation}\` is always NaN, since some of its series are, as 0/0 is, although others have numbers`,
+    cause: `\`${aggregation}\` is always NaN, since some of its input series are NaN (for example from 0/0), although others have values`,
     mend: [replacing(argument, `(${inner}) >= 0`)],
   };
 }
@@ -112,7 +112,7 @@ export async function meetsItself(site: Site): Promise<Found | undefined> {
   );
   return {
     at,
-    cause: `its two sides match on ${listText(labels.map((label) => `\`${label}\``))}, so each series meets only itself, and ${isRatio ? 'their ratio is always 1' : 'their difference is always 0'}`,
+    cause: `its two sides match on ${listText(labels.map((label) => `\`${label}\``))}, so each series matches only itself, and ${isRatio ? 'their ratio is always 1' : 'their difference is always 0'}`,
     mend: await firstWorking(site, [summed]),
   };
 }
@@ -186,7 +186,7 @@ export async function rangeTooShort(site: Site): Promise<Found | undefined> {
   const often = rangeMs > intervalMs ? ' reliably' : '';
   return {
     at: argument,
-    when: `${often}${step ? '' : ' at home'}`.trim(),
+    when: `${often}${step ? '' : ' in production'}`.trim(),
     cause: `\`${call}\` needs two samples in its range of ${formatDuration(rangeMs)}, and there is one every ${formatDuration(intervalMs)}`,
     mend: [replacing(range, durationLiteral(SAMPLES_IN_RANGE_MIN * intervalMs))],
   };

@@ -66,7 +66,7 @@ describe('work that stands still fails the recovery', () => {
           'gameday_link_connections{member="worker",peer="store"}': (second) => Number(second <= 8),
         },
       },
-      'CPU time fell from 100 % to 0; it has no connection with store any more',
+      'CPU time fell from 100 % to 0; it is not connected to store any more',
     ],
     [
       'a counter whose target was not scraped for a while before the fault',
@@ -102,15 +102,15 @@ describe('work that stands still fails the recovery', () => {
       },
     });
     expect(lines).toEqual([
-      'worker: work has stopped since +0:08: lines "job done" fell from 5/s to 0 and traffic with store fell from 500 B/s to 0; it has no connection with store any more',
-      'worker: errors go on after the heal: lines "ERROR the connection is closed" rose from 0 to 5/s',
+      'worker: work has stopped since +0:08: lines "job done" fell from 5/s to 0 and traffic with store fell from 500 B/s to 0; it is not connected to store any more',
+      'worker: errors continue after the heal: lines "ERROR the connection is closed" rose from 0 to 5/s',
     ]);
   });
 
   test('so do errors that are new and go on, once their time is over', async () => {
     const logs = { 'worker: cannot read: NOGROUP': phases(0, 9, 9) };
     const { result, lines } = await judged({ logs });
-    expect([result, lines[0]]).toEqual(['fail', expect.stringMatching(/^worker: errors go on .*NOGROUP/)]);
+    expect([result, lines[0]]).toEqual(['fail', expect.stringMatching(/^worker: errors continue .*NOGROUP/)]);
     expect((await judged({ logs, seconds: 29 })).result).toBe('pass');
     expect((await judged({ logs: { 'worker: WARN cannot read': phases(0, 9, 9) } })).result).toBe('pass');
   });
@@ -143,7 +143,7 @@ describe('work that stands still fails the recovery', () => {
     const { result, lines } = await judged({ series: { [QUEUE]: (second) => Math.max(1, 3 * (second - 8)) } });
     expect([result, lines[0]]).toEqual([
       'fail',
-      'store: work piles up: queue_length rose from 1 to 126, and keeps rising',
+      'store: work is piling up: queue_length rose from 1 to 126, and keeps rising',
     ]);
   });
 
@@ -231,7 +231,7 @@ test.each<[string, Partial<InventedRun>, string]>([
   [
     'errors',
     { logs: { 'api: event dropped': phases(0, 9, 9) } },
-    'api: errors go on after the heal: lines "event dropped" rose from 0 to 9/s',
+    'api: errors continue after the heal: lines "event dropped" rose from 0 to 9/s',
   ],
   [
     'connections',
@@ -241,25 +241,25 @@ test.each<[string, Partial<InventedRun>, string]>([
         k6_vus_max: () => 30,
       },
     },
-    'api: not as before after the heal: connections rose from 20 to 300',
+    'api: not back to normal after the heal: connections rose from 20 to 300',
   ],
   [
     'a loop',
     { series: { 'gameday_member_cpu_seconds_total{member="api"}': phases(0, 1) } },
-    'api: not as before after the heal: CPU time rose from 0 to 100 %',
+    'api: not back to normal after the heal: CPU time rose from 0 to 100 %',
   ],
   [
     'a slow route',
     { latency: phases(0.01, 0.9) },
-    'GET /items: not as before after the heal: latency rose from 10 ms to 900 ms',
+    'GET /items: not back to normal after the heal: latency rose from 10 ms to 900 ms',
   ],
 ])('a run passes, and shows %s', async (_, run, line) => {
   expect(await judged(run)).toMatchObject({ result: 'pass', lines: [line] });
 });
 
 test.each<[(second: number) => number, string]>([
-  [(second) => (second <= 8 ? 0 : 40 + Number(second > 45)), 'from 0 to 41, and does not fall'],
-  [(second) => (second <= 8 ? 0 : 500 - second), 'from 0 to 450, and needs 7 min 30 s more to be worked off'],
+  [(second) => (second <= 8 ? 0 : 40 + Number(second > 45)), 'from 0 to 41, and is not shrinking'],
+  [(second) => (second <= 8 ? 0 : 500 - second), 'from 0 to 450, and needs 7 min 30 s more to drain'],
 ])('a backlog that stays is shown, and passes', async (length, seen) => {
   const lines = [`store: work has piled up: queue_length rose ${seen}`];
   expect(await judged({ series: { [QUEUE]: length } })).toMatchObject({ result: 'pass', lines });

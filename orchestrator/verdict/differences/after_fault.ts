@@ -189,7 +189,7 @@ function stopDifference(group: string, stops: readonly Stop[], seen: Seen): Rank
     changeText(signal, meanIn(signal, before, cells), meanIn(signal, late, cells), group, groups),
   );
   const state =
-    peer === undefined ? silenceText(chosen, seen) : `; it has no connection with ${groups.nameOf(peer)} any more`;
+    peer === undefined ? silenceText(chosen, seen) : `; it is not connected to ${groups.nameOf(peer)} any more`;
   const span = cells.spanOf({ from: chosen[0]!.since, to: late.to });
   const subject = groups.nameOf(group);
   return {
@@ -220,7 +220,7 @@ function backlogDifference(backlogs: readonly Backlog[], seen: Seen): Ranked {
   const subject = groups.nameOf(signal.owner);
   const change = changeText(signal, meanIn(signal, before, cells), length, signal.owner, groups);
   const left = formatDuration(1000 * Math.ceil(secondsLeft));
-  const sequel = Number.isFinite(secondsLeft) ? `needs ${left} more to be worked off` : 'does not fall';
+  const sequel = Number.isFinite(secondsLeft) ? `needs ${left} more to drain` : 'is not shrinking';
   const [usual, now] = [before, late].map((range) =>
     routes.reduce((sum, { served }) => sum + meanIn(served, range, cells), 0),
   );
@@ -229,7 +229,7 @@ function backlogDifference(backlogs: readonly Backlog[], seen: Seen): Ranked {
   return {
     kind: 'backlog',
     subject,
-    text: `${subject}: work ${isRising ? 'piles' : 'has piled'} up: ${change}, and ${isRising ? 'keeps rising' : sequel}`,
+    text: `${subject}: work ${isRising ? 'is piling' : 'has piled'} up: ${change}, and ${isRising ? 'keeps rising' : sequel}`,
     span: cells.spanOf({ from: before.to, to: late.to }),
     chart: chartOf(signal, cells),
     weight: isUsual && isRising ? 'decides' : isGrave ? 'grave' : 'explains',
@@ -283,7 +283,7 @@ function shiftDifference(shifts: readonly Shift[], seen: Seen): Ranked {
   return {
     kind,
     subject,
-    text: `${subject}: ${kind === 'errors' ? 'errors go on' : 'not as before'} after the heal: ${listText(clauses)}`,
+    text: `${subject}: ${kind === 'errors' ? 'errors continue' : 'not back to normal'} after the heal: ${listText(clauses)}`,
     span: cells.spanOf(after),
     chart: chartOf(signal, cells),
     weight: weight === 'grave' && fails ? 'decides' : weight,

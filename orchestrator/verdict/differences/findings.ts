@@ -48,7 +48,7 @@ export function workFindings({ record, differences }: EvidenceInput): RawFinding
       const lacking = formatDuration(1000 * Math.ceil((dueAt - end + CALM_MS) / 1000));
       return { result: 'inconclusive', subject, text: `${text}; the load ended ${when}: make it ${lacking} longer` };
     }
-    const advice = `if that is expected, write \`may_idle: [${subject.replace(' ', ':')}]\` in the scenario`;
+    const advice = `if that is expected, set \`may_idle: [${subject.replace(' ', ':')}]\` in the scenario`;
     return { result: 'fail', subject, text: `${text} (${when}; ${advice})` };
   });
 }

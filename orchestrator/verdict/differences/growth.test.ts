@@ -21,17 +21,17 @@ test.each<[string, Partial<InventedRun>, unknown[]]>([
   [
     'a leak',
     { series: LEAK },
-    ['growth | api: memory grows by 120 MiB a minute, 205 KiB a request; its limit of 1 GiB is reached in 4 min'],
+    ['growth | api: memory grows by 120 MiB a minute, 205 KiB a request; it will reach its limit of 1 GiB in 4 min'],
   ],
   [
     'a short run',
     { series: LEAK, seconds: 60 },
-    ['too short, folded | api: memory grows by 120 MiB a minute; 60 s are too short to tell that from a warm-up'],
+    ['too short, folded | api: memory grows by 120 MiB a minute; 60 s is too short to tell growth from a warm-up'],
   ],
   [
     'a rising load',
     { series: LEAK, requests: { 'GET /a': (second) => second } },
-    ['too short, folded | api: memory grows by 120 MiB a minute; the load rises, too'],
+    ['too short, folded | api: memory grows by 120 MiB a minute; the load is rising too'],
   ],
   [
     'stored data near their limit',
@@ -48,7 +48,11 @@ test.each<[string, Partial<InventedRun>, unknown[]]>([
   [
     'stored data',
     { series: { ...LEAK, [of('memory_limit_bytes')]: () => 2 ** 34, k6_data_sent_total: () => MIB }, ...WRITES },
-    [expect.stringMatching(/^stored, folded \| api: memory .*, which fits the data that the load stores; its limit/)],
+    [
+      expect.stringMatching(
+        /^stored, folded \| api: memory .*, which matches the amount of data that the load stores; it will reach its limit/,
+      ),
+    ],
   ],
   [
     'a leak under small writes',
@@ -66,7 +70,7 @@ test.each<[string, Partial<InventedRun>, unknown[]]>([
       },
     },
     [
-      'growth | api: connections with db grow by 60 a minute, 0.1 a request; its limit of 1,040 descriptors is reached in 13 min',
+      'growth | api: connections with db grow by 60 a minute, 0.1 a request; it will reach its limit of 1,040 descriptors in 13 min',
     ],
   ],
   [

@@ -115,7 +115,8 @@ function doubtOf({ level, range, perSecond }: Rising, rising: readonly Rising[],
   const { cells, routes, users } = watched;
   const seconds = cells.secondsOf(range);
   const [middle, last] = halves({ from: Math.floor((2 * range.from + range.to) / 3), to: range.to });
-  if (requestRate(routes, last, cells) > RISING_LOAD * requestRate(routes, middle, cells)) return 'the load rises, too';
+  if (requestRate(routes, last, cells) > RISING_LOAD * requestRate(routes, middle, cells))
+    return 'the load is rising too';
   const isYoungHeap =
     level.resource === 'memory' && seconds < YOUNG_HEAP.seconds && perSecond * seconds < YOUNG_HEAP.bytes;
   const values = valuesIn(level, range);
@@ -124,7 +125,7 @@ function doubtOf({ level, range, perSecond }: Rising, rising: readonly Rising[],
     values.at(-1)! - values[0]! <= 1.2 * users &&
     mayUsersConnect(rising, watched);
   if (Math.round(seconds) < secondsNeeded(level) || isYoungHeap || mayBeUsers)
-    return `${formatDuration(1000 * Math.round(seconds))} are too short to tell that from a warm-up`;
+    return `${formatDuration(1000 * Math.round(seconds))} is too short to tell growth from a warm-up`;
   return undefined;
 }
 
@@ -192,7 +193,7 @@ function growthText(growth: Growth, others: number, found: readonly Growth[], wa
   const isTelling = Number.isFinite(perRequest) && perRequest >= (level.unit === 'bytes' ? 1 : 0.01);
   const each = isTelling && level.unit !== 'seconds' ? `, ${valueText(perRequest, level.unit)} a request` : '';
   const limited = found.find((other) => explains(growth, other)) ?? growth;
-  return `${start}${each}${alike}${kind === 'stored' ? ', which fits the data that the load stores' : ''}${limitText(limited, growth)}`;
+  return `${start}${each}${alike}${kind === 'stored' ? ', which matches the amount of data that the load stores' : ''}${limitText(limited, growth)}`;
 }
 
 /** Names the member to which most of the new connections lead. */
@@ -213,5 +214,5 @@ function limitText({ level, secondsToLimit }: Growth, told: Growth): string {
   const when = days > 2 ? `${days} days` : formatDuration(roundedMs);
   const noun = level === told.level ? '' : ' descriptors';
   const limit = `its limit of ${valueText(level.limit!, level.unit)}${noun}`;
-  return secondsToLimit === 0 ? `; it has reached ${limit}` : `; ${limit} is reached in ${when}`;
+  return secondsToLimit === 0 ? `; it has reached ${limit}` : `; it will reach ${limit} in ${when}`;
 }

@@ -51,8 +51,8 @@ function unreadText(
   const rate = scenario.load.readersPerSecond;
   const next =
     rate !== undefined && rate < 1
-      ? 'leave `readers` out, or raise it'
-      : "see in logs/bridge.log why the node's reader had no connection";
+      ? 'remove `readers`, or raise it'
+      : "check logs/bridge.log for why the node's reader had no connection";
   const seen = `${askedClauses(asked).join('; ')}${more}`;
-  return `during fault "${name}", reads reached the struck node in ${time}, so a stale read would not show: ${seen}. Next, ${next}`;
+  return `during fault "${name}", reads reached the targeted node for ${time}, so a stale read could go unnoticed: ${seen}. Next, ${next}`;
 }

@@ -16,11 +16,11 @@ export function changeFindings({ record, results, load }: EvidenceInput): RawFin
   const texts = [
     ...record.faults.flatMap((fault) => (fault.deviation ? [`${injectionName(fault)}: ${fault.deviation}`] : [])),
     ...(record.observed?.renamed ?? []),
-    ...(record.observed?.notJudged ?? []).map((criterion) => `${criterion} was left out: no fault was injected`),
+    ...(record.observed?.notJudged ?? []).map((criterion) => `${criterion} was skipped: no fault was injected`),
     ...byFactor.map(({ alert, stretch }) => `${alert} was judged with time stretched ${stretch} times`),
     ...results.flatMap(({ alert, caveat }) => (caveat === undefined ? [] : `${alert}: ${caveat}`)),
     ...lengthenedData(results, record.teamIntervals !== undefined),
-    ...(load?.traffic.isTagged ? [`HTTP requests of the script got the tag \`${ADDRESS_TAG}\``] : []),
+    ...(load?.traffic.isTagged ? [`the script's HTTP requests were tagged with \`${ADDRESS_TAG}\``] : []),
   ];
   const findings = [
     ...(record.changes ?? []).map(({ text, alerts = [] }) => (alerts.some(isAsked) ? missing(text) : shown(text))),

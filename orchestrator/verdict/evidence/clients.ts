@@ -15,7 +15,7 @@ export function clientFindings({ record, differences }: EvidenceInput): RawFindi
   if (scenario.mayGoUnnoticed) return [shown('the clients did not notice the fault')];
   if (differences?.use) return [shown(`the clients did not notice the fault, although ${differences.use}`)];
   const doubt = `the clients did not notice the fault, so the load may not use ${target}`;
-  return [missing(`${doubt}: if it does, write \`may_go_unnoticed: true\``)];
+  return [missing(`${doubt}: if it does, set \`may_go_unnoticed: true\``)];
 }
 
 /** Whether the load still failed at its end, although the nodes were ready, and no probe succeeded after that. */
@@ -36,18 +36,18 @@ function objections(fault: FaultRecord, record: RunRecord): RawFinding[] {
   if (record.clients?.noBaseline !== undefined) return [];
   if (notBack === undefined) {
     if (objectives.recovery && fault.clientsServedAt === undefined && isLeftUnserved(fault))
-      return [missing(`the load ended before the clients were served again after ${subject}`)];
+      return [missing(`the load ended before the service recovered from ${subject}`)];
     // In other scenarios the alert RecoveryTooSlow judges this, as their criteria say.
     const limitMs = load.endsAtRecovery ? objectives.recovery!.value * 1000 : Number.POSITIVE_INFINITY;
     if (clientsServedAt - healedAt <= limitMs) return [];
     const took = `the service came back ${formatDuration(clientsServedAt - healedAt)} after ${subject} was healed`;
-    return [failed(`${took}, and the objective is ${formatDuration(limitMs)}`)];
+    return [failed(`${took}, but the objective is ${formatDuration(limitMs)}`)];
   }
   if (notBack.result !== 'fail')
-    return [missing(`it is open whether the service came back after ${subject}: ${notBack.text}`)];
+    return [missing(`it is unclear whether the service recovered from ${subject}: ${notBack.text}`)];
   const advice = objectives.recovery
     ? ''
-    : ' (if it may take longer, state the objective `recovery` and make the load longer)';
+    : ' (if it may take longer, set the `recovery` objective and make the load longer)';
   const text = `the service did not come back after ${subject}: ${notBack.text}${advice}`;
   return [failed(text, notBack.isSlow && { span: { from: healedAt, to: record.load!.to! } })];
 }

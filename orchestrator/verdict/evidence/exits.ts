@@ -23,7 +23,7 @@ export function exitFindings({ record }: EvidenceInput): RawFinding[] {
     const who = exit.member === undefined ? exit.name : `${exit.member} (${exit.name})`;
     const what = `${who} ${exit.how} ${whenText(exit, record)}${sequelText(exit)}`;
     if (exit.isAllowed) return { ...shown(`${what}; \`may_exit\` allows that`), ...about };
-    const cause = exit.cause === undefined ? 'its log gives no cause' : `its log says: ${exit.cause}`;
+    const cause = exit.cause === undefined ? 'its log shows no cause' : `its log says: ${exit.cause}`;
     const sequel = sequelOfRestarts(exit, record);
     if (sequel === 'runs')
       return { ...shown(`${what}${isSerious(exit.cause ?? '') ? `; ${cause}` : ''}`), ...about, isRemark: true };
@@ -32,8 +32,8 @@ export function exitFindings({ record }: EvidenceInput): RawFinding[] {
         ...missing(`${what}; ${cause}; the run ended too soon to show that it stays up: make the load longer`),
         ...about,
       };
-    const last = isSerious(exit.lastCause ?? '') ? `; at its last end: ${exit.lastCause}` : '';
-    const text = `${what}; ${cause}${last} (if that is expected, write \`may_exit: [${exit.target}]\` in the scenario)`;
+    const last = isSerious(exit.lastCause ?? '') ? `; at its last exit: ${exit.lastCause}` : '';
+    const text = `${what}; ${cause}${last} (if that is expected, set \`may_exit: [${exit.target}]\` in the scenario)`;
     return { result: scenario.examinesMembers ? 'inconclusive' : 'fail', text, ...about };
   });
 }
@@ -78,8 +78,9 @@ export function damageFindings({ record }: EvidenceInput): RawFinding[] {
   if (casualties) return casualties.filter((text) => !breakdowns.some((each) => each.text === text)).map(missing);
   if (excusedOutage !== undefined) return [missing(excusedOutage)];
   const fault = faults.find((each) => recoveryStart(each) !== undefined && each.recoveredAt === undefined);
-  if (fault === undefined && servesNobody) return [missing('no node served a client when the run ended')];
-  if (fault === undefined) return isLeftBroken ? [missing('several nodes said that they lead when the run ended')] : [];
+  if (fault === undefined && servesNobody) return [missing('no node was serving clients when the run ended')];
+  if (fault === undefined)
+    return isLeftBroken ? [missing('several nodes claimed to be the leader when the run ended')] : [];
   const why = fault.rivalLeaders === undefined ? '' : `: ${rivalsText(fault.rivalLeaders, fault.rivalShard)}`;
   return [missing(`the system had not recovered from "${injectionName(fault)}" when the run ended${why}`)];
 }
@@ -94,5 +95,5 @@ function whenText({ at }: ExitRecord, record: RunRecord): string {
 }
 
 function sequelText({ wasRestarted, count }: ExitRecord): string {
-  return `${wasRestarted ? ', and its supervisor started it again' : ''}${count > 1 ? `; it ended ${count} times in all` : ''}`;
+  return `${wasRestarted ? ', and its supervisor restarted it' : ''}${count > 1 ? `; it exited ${count} times in total` : ''}`;
 }

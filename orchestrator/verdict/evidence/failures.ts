@@ -67,7 +67,7 @@ export function loopFindings(load: Load): RawFinding[] {
   const { summary, redirectLoops } = load;
   if (redirectLoops <= FAILED_FEW || !isTooMany(redirectLoops, totalOf(summary, 'iterations'), load, FAILED_MAX))
     return [];
-  return [missing(`k6 gave up ${redirectLoops} requests after too many redirects: see its log`)];
+  return [missing(`k6 abandoned ${redirectLoops} requests after too many redirects: see its log`)];
 }
 
 export function failureFindings(input: EvidenceInput, load: Load): RawFinding[] {
@@ -81,7 +81,9 @@ export function failureFindings(input: EvidenceInput, load: Load): RawFinding[] 
   const isOwnJudge = ({ isOwn, name }: AlertFacts) => isOwn && wasJudged(input, name);
   if (availability !== undefined && !alertsOnObjective(input, 'availability').some(isOwnJudge)) return checks;
   const next =
-    availability === undefined ? 'state the objective `availability`' : 'let the alert on `availability` see them';
+    availability === undefined
+      ? 'set the `availability` objective'
+      : 'make the alert on `availability` count these failures';
   if (usesLibrary(load.summary))
     return [
       ...(isRead(input, /\bk6_operations_total\b.*\boutcome\b/) ? [] : failedOperations(load, most, next)),

@@ -88,8 +88,8 @@ function servedText({ healedAt, clientsServedAt }: FaultRecord): string {
   if (healedAt === undefined || clientsServedAt === undefined) return '';
   const afterMs = clientsServedAt - healedAt;
   return afterMs <= 0
-    ? '; clients were served after the heal'
-    : `; clients were served again ${durationLiteral(afterMs)} after the heal`;
+    ? '; requests succeeded after the heal'
+    : `; requests succeeded again ${durationLiteral(afterMs)} after the heal`;
 }
 
 /** Says what a fault that is never healed leaves out of the verdict. */
@@ -167,9 +167,7 @@ function afterLoad(done: readonly FaultRecord[], { load }: RunRecord): RawFindin
   const firsts = done.filter((fault) => done.find(({ name }) => name === fault.name) === fault);
   return firsts
     .filter(({ healedAt }) => healedAt! > (load?.to ?? healedAt!))
-    .map(({ name }) =>
-      missing(`the change "${name}" was complete only after the load had ended: make the load longer`),
-    );
+    .map(({ name }) => missing(`the change "${name}" finished only after the load had ended: make the load longer`));
 }
 
 function comparison(node: number, record: RunRecord): RawFinding[] {
@@ -177,24 +175,24 @@ function comparison(node: number, record: RunRecord): RawFinding[] {
   // The final reads of logs ask every node for its copy, and say which could not be read.
   if (checkers?.model === 'log' && checkers.finalReads?.includes(`node ${node} could not be read`) !== true) return [];
   const subject = `the data of the new node ${node}`;
-  if (checkers === undefined) return [shown(`${subject} were not read, like those of all nodes`)];
+  if (checkers === undefined) return [shown(`${subject} was not read, nor was that of any other node`)];
   const { convergence, states, problems, finalReads } = checkers;
   const compared = [...(convergence?.nodes ?? []), ...(states?.states.map((state) => state.node) ?? [])];
-  if (compared.includes(node)) return [shown(`${subject} were compared with those of the others`)];
+  if (compared.includes(node)) return [shown(`${subject} was compared with the other nodes`)];
   const exemption = whyNoReplica(node, record);
   const why = exemption ?? problems.convergence ?? convergence?.reason ?? finalReads ?? 'no checker compares the nodes';
-  return [(exemption === undefined ? missing : shown)(`${subject} were not compared with those of the others: ${why}`)];
+  return [(exemption === undefined ? missing : shown)(`${subject} was not compared with the other nodes: ${why}`)];
 }
 
 /** Says why no node like this one is ever compared with others. */
 function whyNoReplica(node: number, { checkers, shards }: RunRecord): string | undefined {
   const { claims, model, convergence } = checkers!;
   if (claims?.convergesWithinSeconds === 'never') return 'the manifest does not claim that they converge';
-  if (model === 'queue' && !convergence) return 'a queue shows no copy of a node without `state()`';
+  if (model === 'queue' && !convergence) return "a node's copy of a queue cannot be read without `state()`";
   if (shards === undefined) return undefined;
   if (!knowsHolders(shards)) return 'without `shardOf` and `shards()` it is not known which nodes are replicas';
   const used = Object.keys(shards.nodes[node]?.shards ?? {}).filter((shard) => Object.hasOwn(shards.used, shard));
   return used.some((shard) => holdersOf(shards, shard).length > 1)
     ? undefined
-    : 'it shares no shard of the load with another node';
+    : "it shares none of the load's shards with another node";
 }

@@ -95,7 +95,7 @@ function ownAlerts(input: EvidenceInput): RawFinding[] {
   if (shared.length === 0 && own.length === 0 && isJudgedByK6(input))
     return [shown('the system has no alerts, so k6 alone judged the load')];
   const canK6Judge = own.length === 0 && input.record.scenario.load.own !== undefined;
-  const remedy = canK6Judge ? ': give the script a threshold, or state the objective `availability`' : '';
+  const remedy = canK6Judge ? ': give the script a threshold, or set the `availability` objective' : '';
   if (shared.length === 0) return results.length === 0 ? [] : [missing(`none of the alerts could have fired${remedy}`)];
   const why = own.length === 0 ? 'the system has none of its own' : "the scenario excludes the system's alerts";
   return [shown(`only Gameday's shared alerts: ${why}`)];

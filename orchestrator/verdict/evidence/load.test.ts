@@ -42,7 +42,7 @@ test.each<[string, Given, string]>([
 
 test.each<[object | null, string]>([
   [null, 'the load never started'],
-  [{}, 'the load did not end by itself'],
+  [{}, 'the load did not run to completion'],
   [{ exitCode: 107, logPath: 'logs/k6.log' }, 'k6 could not run the load (exit code 107): see logs/k6.log'],
 ])('a load of %j is no evidence', (load, text) =>
   expect(objections(loadFindings({ ...inputOf({ record: { load } }), load: null }))).toEqual([text]),
@@ -144,7 +144,7 @@ describe('failures that nothing judges', () => {
 
   test('a loop of redirects is no answer', () =>
     expect(reasons({ requests: [{ all: 1320, outcome: 'redirect' }], redirectLoops: 120 })).toEqual(
-      one(/^k6 gave up 120/),
+      one(/^k6 abandoned 120/),
     ));
 
   test('a threshold speaks only for what it selects', () => {
@@ -237,10 +237,10 @@ describe('failures that nothing judges', () => {
 
 test('another load than the planned one proves nothing about the scenario', () => {
   expect(reasons(operations(5414))).toEqual([
-    "the load had 5414 iterations, and the scenario plans 120: take the script's options from `loadOptions`, or leave `rate` out to keep its own",
+    "the load had 5414 iterations, but the scenario plans 120: take the script's options from `loadOptions`, or remove `rate` to keep the script's own options",
   ]);
   expect(reasons({ ...operations(30), load: { exitCode: 99 } })).toEqual([
-    'the load had 30 iterations, and the scenario plans 120: a threshold with `abortOnFail` ended it early',
+    'the load had 30 iterations, but the scenario plans 120: a threshold with `abortOnFail` ended it early',
   ]);
 });
 
@@ -248,16 +248,16 @@ test("a script's own load may have any size, but k6 must not drop much of it", (
   const own = { scenario: { load: { durationMs: 6000, own: {} } }, load: { planned: 0 } };
   expect(reasons(own)).toEqual([]);
   expect(reasons({ ...own, metrics: { dropped_iterations: { count: 80 } } })).toEqual([
-    'the load had 120 iterations, and the script plans 200: k6 did not start 80, since all its clients were waiting for answers',
+    'the load had 120 iterations, but the script plans 200: k6 dropped 80, since all its virtual users were waiting for responses',
   ]);
 });
 
 test('as many operations in another time are another load', () => {
   expect(reasons({ load: { to: 1900 } })).toEqual([
-    "the load lasted 900 ms, and the scenario plans 6 s: take the script's options from `loadOptions`, or leave `rate` out to keep its own",
+    "the load lasted 900 ms, but the scenario plans 6 s: take the script's options from `loadOptions`, or remove `rate` to keep the script's own options",
   ]);
   expect(reasons({ ...operations(110), load: { exitCode: 99, to: 5000 } })).toEqual([
-    'the load lasted 4 s, and the scenario plans 6 s: a threshold with `abortOnFail` ended it early',
+    'the load lasted 4 s, but the scenario plans 6 s: a threshold with `abortOnFail` ended it early',
   ]);
   // The last of two operations is due after half of the time.
   const scenario = { load: { durationMs: 6000, closed: { count: 2, concurrency: 1 } } };
@@ -269,7 +269,7 @@ test('operations that k6 did not start are missing, unless a threshold and its a
     operations(120 - count, 120 - count, { dropped_iterations: { count, ...more } });
   expect(reasons(dropping(20))).toEqual([]);
   expect(reasons(dropping(60))).toEqual([
-    'the load had 60 iterations, and the scenario plans 120: k6 did not start 60, since all its clients were waiting for answers',
+    'the load had 60 iterations, but the scenario plans 120: k6 dropped 60, since all its virtual users were waiting for responses',
   ]);
   expect(reasons(dropping(60, { thresholds: { 'count<=1': true } }))).toEqual([]);
   // While nodes do not answer, clients are busy.

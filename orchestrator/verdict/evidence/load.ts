@@ -63,7 +63,7 @@ function wholeLoadFindings(input: EvidenceInput, load: Load): RawFinding[] {
 function whyUnknown(record: RunRecord): string {
   const { load, interrupted } = record;
   if (load === null) return 'the load never started';
-  if (load.exitCode === undefined) return 'the load did not end by itself';
+  if (load.exitCode === undefined) return 'the load did not run to completion';
   if (!hasLoaded(record)) return `k6 could not run the load (exit code ${load.exitCode}): see ${load.logPath}`;
   if (interrupted !== undefined) return 'the load was not counted, since the run was interrupted';
   return 'k6 left no summary, so the load cannot be verified';
@@ -109,7 +109,7 @@ function otherProtocolFinding(record: RunRecord, { summary }: Load, checksPassed
   const iterations = counted(totalOf(summary, 'iterations'), 'iteration');
   const none = `the ${iterations} made no HTTP request, gRPC call or WebSocket connection`;
   if (nodes.length === 0) return missing(`${none}, and k6 was not seen connected to a node, so nothing was tested`);
-  if (checksPassed === 0) return missing(`${none}, and no check passed: only checks can show that they were served`);
+  if (checksPassed === 0) return missing(`${none}, and no check passed: only checks can show that the nodes responded`);
   return shown(`${iterations} in a protocol that k6 does not count, connected to ${listText(nodes)}`);
 }
 
@@ -140,16 +140,16 @@ function difference({ summary }: Load, record: RunRecord): string[] {
   const wantedMs = shortestMs(record.scenario.load);
   const texts: string[] = [];
   if (Math.abs(begun - planned) > planned * DIFFERENCE_MAX + 1)
-    texts.push(`the load had ${begun} iterations, and ${planner} plans ${planned}`);
+    texts.push(`the load had ${begun} iterations, but ${planner} plans ${planned}`);
   else if (to - from < wantedMs * (1 - SHORTER_MAX) - SHORTER_MS_MAX)
-    texts.push(`the load lasted ${formatDuration(to - from)}, and ${planner} plans ${formatDuration(wantedMs)}`);
+    texts.push(`the load lasted ${formatDuration(to - from)}, but ${planner} plans ${formatDuration(wantedMs)}`);
   let why = isOwn
     ? "see k6's log"
-    : "take the script's options from `loadOptions`, or leave `rate` out to keep its own";
+    : "take the script's options from `loadOptions`, or remove `rate` to keep the script's own options";
   if (exitCode === EXIT_CODE_THRESHOLDS && begun <= planned) why = 'a threshold with `abortOnFail` ended it early';
-  else if (dropped > explained) why = `k6 did not start ${dropped}, since all its clients were waiting for answers`;
+  else if (dropped > explained) why = `k6 dropped ${dropped}, since all its virtual users were waiting for responses`;
   else if (begun === 0)
-    why = 'k6 cut all of them off at the end, so let them end within the duration and `gracefulStop`';
+    why = 'k6 interrupted all iterations at the end, so make them finish within the duration and `gracefulStop`';
   return texts.map((text) => `${text}: ${why}`);
 }
 
@@ -175,7 +175,7 @@ function streamFindings(load: Load): RawFinding[] {
     if (isOneWay || (received > 0 && received >= due)) return [shown(counts)];
     return [
       missing(
-        `${counts}; let the script wait for answers or, if none are to come, give it a threshold on \`${sentMetric}\``,
+        `${counts}; make the script wait for replies or, if none are expected, give it a threshold on \`${sentMetric}\``,
       ),
     ];
   });

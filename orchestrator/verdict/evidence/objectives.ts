@@ -46,7 +46,8 @@ function judged(name: string, objective: Objective, input: EvidenceInput): RawFi
   // The alert may have fired, and its own reason already says why that is unknown.
   if (input.results.some(({ alert, couldFire }) => names.includes(alert) && couldFire !== false)) return [];
   const waived = names.filter((alert) => isWaived(input, alert));
-  if (waived.length > 0) return shown(`${name} is left out: the scenario marks ${listText(waived)} as \`not_judged\``);
+  if (waived.length > 0)
+    return shown(`${name} is not judged: the scenario marks ${listText(waived)} as \`not_judged\``);
   return byCounts(name, objective, input) ?? missing(`the objective "${name}" was not judged: ${why(names, input)}`);
 }
 
@@ -87,7 +88,7 @@ function recovery(limitMs: number, { record }: EvidenceInput): RawFinding | unde
   if (slowest === undefined || (!slowest.isOver && slowest.judgedMs <= limitMs)) return undefined;
   const took = `the recovery from "${injectionName(slowest.fault)}" took ${formatDuration(slowest.judgedMs)}`;
   if (slowest.judgedMs <= limitMs) return shown(`${took}, within the objective`);
-  return missed(`${took}, and the objective is ${formatDuration(limitMs)}`, { metric: 'gameday_recovering_seconds' });
+  return missed(`${took}, but the objective is ${formatDuration(limitMs)}`, { metric: 'gameday_recovering_seconds' });
 }
 
 /** Judges `availability` over the whole load, faults included. */
@@ -99,13 +100,13 @@ function availability(wanted: number, input: EvidenceInput, load: Load): RawFind
   const share = servedShare(all, failed);
   const counts = `${grouped(failed)} of ${counted(all, hasLibrary ? 'operation' : 'request')} failed`;
   if (failed > budget) {
-    const text = `the availability was ${share}, and the objective is ${percent(wanted)}: ${counts}`;
+    const text = `the availability was ${share}, but the objective is ${percent(wanted)}: ${counts}`;
     return { ...missed(text, { metric: 'operations{outcome:failed}' }), count: failed };
   }
   const dropped = totalOf(load.summary, 'dropped_iterations');
   if (failed + dropped > budget + (1 - wanted) * dropped)
     return missing(
-      `the objective "availability" was not judged: k6 did not start ${counted(dropped, 'iteration')}, more than may fail; give the script more virtual users`,
+      `the objective "availability" was not judged: k6 dropped ${counted(dropped, 'iteration')}, more than the objective allows to fail; give the script more virtual users`,
     );
   return shown(`availability measured by k6: ${share} (${counts})`);
 }
@@ -116,15 +117,15 @@ function servedShare(all: number, failed: number): string {
 }
 
 function availabilityIn({ fault, span, wanted, all, failed }: Period): RawFinding {
-  const when = fault === undefined ? 'outside the faults that state it' : `during "${fault}"`;
+  const when = fault === undefined ? 'outside the faults that have their own objective' : `during "${fault}"`;
   if (all === 0)
     return missing(
-      `the objective "availability" was not judged ${when}: Gameday's k6 library counted no operation then`,
+      `the objective "availability" was not judged ${when}: Gameday's k6 library counted no operations in that time`,
     );
   const share = servedShare(all, failed);
   const counts = `${grouped(failed)} of ${counted(all, 'operation')} failed`;
   if (failed <= (1 - wanted) * all + 1e-9) return shown(`availability ${when} measured by k6: ${share} (${counts})`);
-  const text = `the availability ${when} was ${share}, and the objective is ${percent(wanted)}: ${counts}`;
+  const text = `the availability ${when} was ${share}, but the objective is ${percent(wanted)}: ${counts}`;
   return { ...missed(text, { metric: 'operations', span }), count: failed };
 }
 

@@ -105,7 +105,7 @@ test('the evidence says what counts and what is suspended', () => {
   ];
   expect(findings({ sampled }).flatMap(({ result, text }) => (result === 'not judged' ? [] : text))).toEqual([
     'k6 crossed the threshold `count==0` on lost: it was 20 in teardown()',
-    "the script's thresholds on lost count",
+    "the script's thresholds on lost apply",
     "the script's thresholds on http_req_failed and wait are suspended during the fault",
   ]);
 });

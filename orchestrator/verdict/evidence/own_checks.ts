@@ -23,7 +23,7 @@ const UNSERVED =
   /err|fail|succe|\bok\b|avail|time|slow|\blat(e|ency)\b|duration|retr(y|ie)|reject|refus|status|\b[2-5](xx|\d\d)\b|http|request|connect|degrad|fallback|\bmiss(es)?\b|\bsl[ao]\b/i;
 /** Matches the words for wrong data. They outweigh the others, as in `duplicate_errors`. */
 const WRONG = /\blos[st]|duplic|twice|mismatch|wrong|corrupt|consisten|integrity|correct|violat|stale/i;
-const LONGER = 'a longer `settle` decides that';
+const LONGER = 'use a longer `settle` to find out';
 
 /** The parts of a run, as a sentence names them. Only the last half of the time after the recovery is `end`. */
 const PARTS = {
@@ -45,7 +45,7 @@ export function ownCheckFindings(input: EvidenceInput): RawFinding[] {
   ];
   const [counting, suspended] = [names(false), names(true)];
   const texts = [
-    counting.length > 0 && `the script's thresholds on ${listText(counting)} count`,
+    counting.length > 0 && `the script's thresholds on ${listText(counting)} apply`,
     suspended.length > 0 && `the script's thresholds on ${listText(suspended)} are suspended during the fault`,
   ].filter((text) => text !== false);
   const findings = judged.flatMap(({ findings }) => findings);
@@ -190,7 +190,7 @@ function teardownFindings({ summary }: Load, found: readonly RawFinding[]): RawF
   if (totalOf(summary, IN_TEARDOWN, 'value') === 1)
     return [
       {
-        ...missing('teardown() did not run to its end: it reached `teardownTimeout`, or called `exec.test.abort()`'),
+        ...missing('teardown() did not finish: it reached `teardownTimeout`, or called `exec.test.abort()`'),
         kind: 'script',
       },
     ];

@@ -25,23 +25,23 @@ export function peakFindings({ scenario, peak, capacity, load }: RunRecord, { su
   if (wrong !== undefined && totalOf(summary, 'stale_reads') + totalOf(summary, 'duplicate_writes') === 0)
     return [
       missing(
-        `there were stale reads or duplicate writes at ${rate(wrong.ratePerSecond)} before the load, where no rule judges; run a load at that rate`,
+        `there were stale reads or duplicate writes at ${rate(wrong.ratePerSecond)} before the load, when no rule is evaluated; run a load at that rate`,
       ),
     ];
   if (capacity !== undefined) return [shown(capacityText(capacity, scenario.load.ratePerSecond))];
   if (ofPeak === undefined) return [];
   if (peak === undefined)
     return [
-      missing('no peak was measured, so the load had its `rate` as written: `of_peak` needs real processes and k6'),
+      missing('no peak was measured, so the load ran at its configured `rate`: `of_peak` needs real processes and k6'),
     ];
   const offered = ofPeak * fastestPeak(peak);
   const started = totalOf(summary, 'iterations');
   const planned = load!.planned ?? 0;
-  const advice = hasOwnCore ? 'it needs a faster machine' : 'give it a core of its own with `own_core`';
+  const advice = hasOwnCore ? 'it needs a faster machine' : 'give it a dedicated core with `own_core`';
   if (started < STARTED_MIN * planned)
     return [
       missing(
-        `k6 could not offer ${rate(offered)}: it started ${started.toLocaleString('en')} of ${counted(planned, 'operation')}; ${advice}`,
+        `k6 could not generate ${rate(offered)}: it started ${started.toLocaleString('en')} of ${counted(planned, 'operation')}; ${advice}`,
       ),
     ];
   const speed = speedRatio(peak.loadSpeed, peak.speed);
@@ -58,10 +58,10 @@ export function peakFindings({ scenario, peak, capacity, load }: RunRecord, { su
   const ofWhat =
     served > expected
       ? `the ${rate(served)} that were served`
-      : `the peak of ${rate(expected)} at the speed that the machine had then`;
+      : `the peak of ${rate(expected)} at the machine's speed during the load`;
   const what = `the load went up to ${rate(offered)}, ${Math.round(100 * reached)}% of ${ofWhat}`;
   if (reached >= REACHED_MIN * ofPeak) return [shown(what)];
-  return [missing(`${what}, and not ${percent(ofPeak)}; repeat the run on a quiet machine`)];
+  return [missing(`${what}, instead of ${percent(ofPeak)}; repeat the run on a quiet machine`)];
 }
 
 function rate(perSecond: number): string {

@@ -58,7 +58,7 @@ export function receivedFindings(record: RunRecord, traffic: Traffic): RawFindin
     return [
       missing(
         `the requests went to ${proxies}, and nothing shows whether they reached ${listText(awaited)}: name the service that ` +
-          'the script tests in `compose.tested`, leave some seconds of load and of `settle` without a fault, or let the service count its requests',
+          'the script tests in `compose.tested`, keep a few seconds of the load and of `settle` free of faults, or export a request counter from the service',
       ),
     ];
   const calm =

@@ -138,7 +138,7 @@ function protocolFinding(
   const parts = Object.entries({ served: count, redirected, rejected: having('rejected'), failed: having('error') });
   const outcomes = parts.flatMap(([word, some]) => (some > 0 ? `${some.toLocaleString('en')} ${word}` : [])).join(', ');
   if (count > 0) return shown(`${what}: ${outcomes}`);
-  let next = "see the nodes' logs, and k6's";
+  let next = 'see the logs of the nodes and of k6';
   if (redirected > 0 && having('error') + having('rejected') === 0)
     next = 'if the redirect is the expected response, set `maxRedirects: 0`';
   else if (protocol === 'HTTP' && having('error') === 0)
@@ -151,6 +151,6 @@ export function unpushed({ summary, traffic }: Load): RawFinding[] {
   const made = totalOf(summary, 'http_reqs');
   const stored = sum(traffic.requests.filter(({ protocol }) => protocol === 'HTTP')) + sum(traffic.outsideLoad);
   if (made - stored <= made * UNPUSHED_MAX + UNPUSHED_FEW) return [];
-  const next = "see k6's log; if the URLs hold ids, give the requests a tag `name`";
+  const next = "see k6's log; if the URLs contain ids, give the requests a `name` tag";
   return [missing(`Prometheus has only ${stored} of k6's ${made} HTTP requests, so the rest is unknown: ${next}`)];
 }

@@ -39,7 +39,7 @@ test.each<[string, Parameters<typeof verdict>]>([
   ['could not be healed', [[STRUCK, { ...KILL, injectedAt: 3000, error: 'could not be healed: full' }]]],
   ['node 1 stopped by itself', [[STRUCK], { record: { casualties: ['node 1 stopped by itself'] } }]],
   ['had not recovered from "dies"', [[{ ...STRUCK, recoveredAt: undefined }]]],
-  ['no node served a client', [[STRUCK], { record: { servesNobody: true } }]],
+  ['no node was serving clients', [[STRUCK], { record: { servesNobody: true } }]],
   ['no checker has a result', [[STRUCK], { record: { checkers: { durability: null, problems: {} } } }]],
   ['only 19 acknowledged operations', [[STRUCK], {}, 19]],
 ])('no pass: %s', (reason, given) => {

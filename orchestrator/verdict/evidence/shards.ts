@@ -43,14 +43,14 @@ function meetingOf(
   if (fault.kind === 'silence' || struck.length === 0 || struck.length === map.nodes.length) return undefined;
   if (knowsHolders(map)) return byHoldings(fault, struck, map);
   const counts = struck.map((index) => ownKeys?.[index]);
-  if (counts.some(Boolean)) return { hasMet: true, text: `${names(struck)} had keys of the load` };
+  if (counts.some(Boolean)) return { hasMet: true, text: `${names(struck)} held some of the load's keys` };
   if (counts.every((count) => count === 0))
-    return { hasMet: false, text: `met none of the load's data: ${names(struck)} had none of its keys in the end` };
+    return { hasMet: false, text: `hit none of the load's data: ${names(struck)} held none of its keys at the end` };
   const { from, to } = spanOf(fault);
   if (map.troubles.some((trouble) => trouble.from <= to + AFTER_HEAL_MS && trouble.to >= from))
-    return { hasMet: true, text: 'calls of the load failed or hung meanwhile' };
-  const remedy = 'add `shardOf` and `shards()`, which tell what a node holds';
-  return { hasMet: false, text: `may have met none of the load's data: no call failed or hung; ${remedy}` };
+    return { hasMet: true, text: "the load's calls failed or hung during the fault" };
+  const remedy = 'add `shardOf` and `shards()`, which report what each node holds';
+  return { hasMet: false, text: `may have hit none of the load's data: no call failed or hung; ${remedy}` };
 }
 
 function byHoldings(fault: FaultRecord, struck: readonly number[], { nodes, used }: ShardMap): Meeting | undefined {
@@ -66,7 +66,7 @@ function byHoldings(fault: FaultRecord, struck: readonly number[], { nodes, used
   const what = `${names(struck)} held ${shardsText([...new Set(held)])}, and the load used ${shardsText(inUse)}`;
   return {
     hasMet: false,
-    text: `met none of the load's data: ${what}; target \`leader\`, or give the load more \`keys\``,
+    text: `hit none of the load's data: ${what}; target \`leader\`, or give the load more \`keys\``,
   };
 }
 

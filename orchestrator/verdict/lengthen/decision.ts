@@ -203,7 +203,7 @@ function inability(cases: readonly Case[]): Decision | undefined {
 
 function tooShort({ fault, played }: Situation, scrapeMs: number): string {
   const what = fault === undefined ? 'the load without a fault' : `the fault "${fault}"`;
-  return `${what} lasted ${formatDuration(lengthOf(played))}, and it takes ${formatDuration(SCRAPES_MIN * scrapeMs)} to extrapolate from it`;
+  return `${what} lasted ${formatDuration(lengthOf(played))}, but Gameday needs ${formatDuration(SCRAPES_MIN * scrapeMs)} to extrapolate from it`;
 }
 
 /** Returns a failure, or inconclusive if the machine, not the system, explains the slowness that would go on. */
@@ -227,7 +227,7 @@ function fired(fires: Case<Fires>, result: Result, run: RunFacts): Decision {
   const firing = onRunClock(fires);
   const when =
     afterMs > lastedMs
-      ? `${formatDuration(afterMs - lastedMs)} after its end`
+      ? `${formatDuration(afterMs - lastedMs)} after it ended`
       : afterMs <= 0
         ? 'from the start'
         : `after ${formatDuration(afterMs)}`;
@@ -268,7 +268,7 @@ function basis({ situation: { measured, played }, answer }: Case, { loading }: R
   );
   const scraped =
     answer.scrapeMs === 0 ? '' : `, ${answer.isPushed ? 'pushed' : 'scraped'} every ${formatDuration(answer.scrapeMs)}`;
-  return `${from} to ${to} of the run ${measured ? 'continued' : 'played once'}${scraped}`;
+  return `${from} to ${to} of the run ${measured ? 'extrapolated' : 'replayed once'}${scraped}`;
 }
 
 /** For each rule that was continued, how many times longer than measured its situation was made to last. */

@@ -174,11 +174,11 @@ export class Forecast {
       .flatMap(({ node, text }) => selectorsOf({ root: node, text }).map((selector) => selector.text));
     for (const selector of absent)
       if ((await this.#around.measured.labelSets(selector)).length === 0)
-        return `it would fire, because no series ever matched \`${selector}\`: check the labels, let the nodes export it, ${WAIVE}`;
+        return `it would fire, because no series ever matched \`${selector}\`: check the labels, export the metric from the nodes, ${WAIVE}`;
     const waits = traits.readsEvents && !traits.isRising && firing.every(({ peak }) => peak === 0);
     const isStill = ({ values, bornAt }: Track) => values.subarray(bornAt).every((value) => value === values[bornAt]);
     return waits && tracks.every(isStill)
-      ? `it would fire, because what it waits for did not happen in the run, but that may only be rare: let the load cause it, ${WAIVE}`
+      ? `it would fire, because the event that it expects never happened in the run, but the event may just be rare: make the load trigger it, ${WAIVE}`
       : undefined;
   }
 
@@ -220,10 +220,10 @@ function ageObstacle({ traits: { age }, tracks }: Subject): string | undefined {
   if (age.isOfProcess)
     return age.limitMs <= GROWTH_MS
       ? undefined
-      : `it compares the age ${age.quoted}${limit}, and the processes of a run are new`;
+      : `it compares the age ${age.quoted}${limit}, and a run's processes have only just started`;
   return tracks.length === 0 || tracks.some(({ kind }) => kind === 'clock')
     ? undefined
-    : `it compares the age ${age.quoted}${limit}, and nothing renewed it in the run: a periodic job may not have run yet`;
+    : `it compares the age ${age.quoted}${limit}, and nothing reset it during the run: a periodic job may not have run yet`;
 }
 
 async function absentErrors(errors: readonly ErrorsAbsent[], measured: Measured): Promise<string[]> {
@@ -232,5 +232,5 @@ async function absentErrors(errors: readonly ErrorsAbsent[], measured: Measured)
   if (absent.length === 0) return [];
   const selectors = listText(absent.map(({ selector }) => `\`${selector}\``));
   const unproven = absent.some(({ isPresumed }) => isPresumed) ? [WORD_UNPROVEN] : [];
-  return [`no errors: ${selectors} had no series, and other outcomes had`, ...unproven];
+  return [`no errors: ${selectors} had no series, while other outcomes did`, ...unproven];
 }

@@ -27,7 +27,8 @@ import { heldAsProcessWasNew, judgeCertainFirings, lateCondition, type Written }
 /** A rule that fits into a load this long is judged by the run alone. */
 const AMPLE_LOAD_MS = 600_000;
 
-const NEW_PROCESS = 'it cannot be stretched: it compares an age, and holds because the processes of a run are new';
+const NEW_PROCESS =
+  "it cannot be stretched: it compares an age, and is true only because a run's processes have just started";
 
 /** One rule of an alert, as it ran in real time, and with its continuations if it can have any. */
 interface Prepared {

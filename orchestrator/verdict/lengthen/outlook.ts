@@ -98,7 +98,7 @@ async function compareReadings(question: Question): Promise<Outlook> {
 }
 
 const OWN_SCRAPES =
-  "it depends on whether what it counted in each second before the load were the run's own scrapes: send more load, or keep scrapes and probes out of the metric";
+  'the service may count Prometheus scrapes as requests, which would change the result: send more load, or keep scrapes and probes out of the metric';
 
 function firesInTime(fires: Fires | undefined): boolean {
   return fires !== undefined && fires.afterMs <= fires.lastedMs;
@@ -161,18 +161,18 @@ function disagreement(reading: Reading, doesFire: boolean, { afterMs }: Fires, s
     case 'trend':
       return `${fires} if ${metric} ${doesFire ? 'kept its trend' : 'stayed as it is'}, and not otherwise: ${run} would show whether it levels off`;
     case 'warm-up':
-      return `${metric} grew in jumps, which was taken for a warm-up; at that pace ${fires}, and ${run} would tell`;
+      return `${metric} grew in steps, which was treated as a warm-up; at that pace ${fires}, and ${run} would show whether the growth continues`;
     case 'once':
-      return `${fires} ${doesFire ? 'unless' : 'if'} what ${metric} did once kept recurring: ${run} would show whether it does`;
+      return `${fires} ${doesFire ? 'unless' : 'if'} a one-off change in ${metric} kept recurring: ${run} would show whether it does`;
     case 'last':
-      return `${fires} ${doesFire ? 'if' : 'unless'} ${metric} stayed as it was at the end: ${run} would show whether it does`;
+      return `${fires} ${doesFire ? 'if' : 'unless'} ${metric} stayed at its final level: ${run} would show whether it does`;
     case 'peak':
-      return `${fires} ${doesFire ? 'if' : 'unless'} ${metric} stayed as it was in the middle: ${run} without ramps would tell`;
+      return `${fires} ${doesFire ? 'if' : 'unless'} ${metric} stayed at its mid-run level: ${run} without ramps would show whether it does`;
     case 'streak':
-      return `${fires} ${doesFire ? 'if' : 'unless'} ${metric}, which goes up and down, stayed on one side of the limit by chance: let the rule read a range, or mark it \`not_judged\``;
+      return `${fires} ${doesFire ? 'if' : 'unless'} ${metric}, which fluctuates, stayed on one side of the limit by chance: use a range in the rule, or mark it \`not_judged\``;
     case 'phase':
-      return `${fires} or never, depending on the moments at which ${metric} is scraped, and no longer run can tell: let the rule read a range, or mark it \`not_judged\``;
+      return `${fires} or never, depending on exactly when ${metric} is scraped, and a longer run would not help: use a range in the rule, or mark it \`not_judged\``;
     default:
-      return `${fires} or never, since the run saw too little of ${metric} to estimate its rate: ${run} would narrow it down`;
+      return `${fires} or never, since the run had too little data on ${metric} to estimate its rate: ${run} would narrow it down`;
   }
 }

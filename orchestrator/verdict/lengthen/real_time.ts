@@ -52,7 +52,7 @@ export function lateCondition(criterion: Criterion, written: Written): string | 
   );
   return (
     pending &&
-    `its condition began at ${at(pending.from, run.loading)}, as the load ended, and held to the end: make the run longer, or mark it \`not_judged\``
+    `its condition became true at ${at(pending.from, run.loading)}, as the load ended, and stayed true until the end: make the run longer, or mark it \`not_judged\``
   );
 }
 

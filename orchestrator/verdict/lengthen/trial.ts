@@ -65,7 +65,7 @@ export class Trial {
     if (samples > SAMPLES_MAX)
       throw new GamedayError(
         'EXPRESSION_UNSUPPORTED',
-        `its series would need ${Math.ceil(samples / 1e6)} million samples to last as long as it looks back, and the limit is ${SAMPLES_MAX / 1e6} million: mark it \`not_judged\``,
+        `its series would need ${Math.ceil(samples / 1e6)} million samples to cover the rule's time range, but the limit is ${SAMPLES_MAX / 1e6} million: mark it \`not_judged\``,
       );
     await store(continuedSeries(subject.tracks, layout, `${options.name}:`, intervalOf), options.api);
     return new Trial(subject, layout, options);
