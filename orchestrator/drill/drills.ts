@@ -123,21 +123,37 @@ export class Drills {
       (plan) => this.#runOne(all[plans.indexOf(plan)]!, plan, options, routes),
       ({ record }, soFar) =>
         options.failFast &&
-        ((record.error ?? record.cutShort) !== undefined || this.#judge(soFar).some(({ result }) => result === 'fail')),
+        ((record.error ?? record.cutShort) !== undefined ||
+          this.#judge(soFar, options).some(({ result }) => result === 'fail')),
     );
-    const outcomes = this.#judge(finished);
+    const outcomes = this.#judge(finished, options);
     new DrillLedger(engine.directories.data.own).record(outcomes);
     return { outcomes, runs: finished.map(({ record }) => record), skipped: all.length - finished.length };
   }
 
-  #judge(finished: readonly FinishedRun[]): DrillOutcome[] {
+  #judge(finished: readonly FinishedRun[], { healthy: runsHealthy }: DrillOptions): DrillOutcome[] {
     const byName = new Map(finished.map((run) => [run.name, run]));
-    return this.#drills.flatMap((drill) => judgeDrill(drill, byName));
+    return this.#drills.flatMap((drill) => {
+      const healthy = runsHealthy ? byName.get(this.#homes.healthyFor(drill)) : undefined;
+      return judgeDrill(drill, byName.get(drill.name), healthy?.record);
+    });
   }
 
-  #healthyRuns(): Promise<Drill[]> {
-    const names = [...new Set(this.#drills.map(({ name }) => healthyBeside(name)))];
-    return Promise.all(names.map(async (name) => ({ ...(await this.#homes.load(name)), alerts: [] })));
+  async #healthyRuns(): Promise<Drill[]> {
+    const runs = new Map<string, Drill>();
+    for (const drill of this.#drills) {
+      const name = this.#homes.healthyFor(drill);
+      if (runs.has(name)) continue;
+      const run = await this.#homes.load(name);
+      const isFaulty = run.loaded.scenario.faults.length > 0 || this.#drills.some((each) => each.name === name);
+      if (name !== healthyBeside(drill.name) && isFaulty)
+        throw new GamedayError(
+          'USAGE',
+          `the drill ${drill.name} needs a run without a fault to compare with: write the scenario ${healthyBeside(drill.name)}, or skip that run with --no-healthy`,
+        );
+      runs.set(name, { ...run, alerts: [] });
+    }
+    return [...runs.values()];
   }
 
   async #plan(drills: readonly Drill[]): Promise<PlannedRun[]> {
@@ -158,7 +174,7 @@ export class Drills {
   ): Promise<FinishedRun> {
     const runbooks = new DrilledRunbooks(plan, runbook ? alerts : [], this.#alerts);
     // Other alerts do not count in a drill, so only the chosen ones end a healthy run early.
-    const silent = this.#drills.flatMap((drill) => (healthyBeside(drill.name) === name ? drill.alerts : []));
+    const silent = this.#drills.flatMap((drill) => (this.#homes.healthyFor(drill) === name ? drill.alerts : []));
     const stored = await this.#engine.run(runbooks.plan(), { home, routes, failFast: failFast && silent });
     const { record } = stored;
     // All other runs would end the same way.
@@ -196,9 +212,7 @@ function expectedRun({ name, alerts, loaded: { scenario } }: Drill): ExpectedRun
 }
 
 /** Returns the outcome of each alert of the drill. Before its run, only an alert that has fired without a fault has one. */
-function judgeDrill({ name, alerts }: Drill, finished: ReadonlyMap<string, FinishedRun>): DrillOutcome[] {
-  const run = finished.get(name);
-  const healthy = finished.get(healthyBeside(name))?.record;
+function judgeDrill({ name, alerts }: Drill, run?: FinishedRun, healthy?: RunRecord): DrillOutcome[] {
   if (run === undefined) return alerts.flatMap((alert) => (healthy && falseAlarm(alert, name, healthy)) ?? []);
   const { record, runbooks } = run;
   return alerts.map((alert) => {

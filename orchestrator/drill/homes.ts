@@ -10,6 +10,7 @@ import { ScenarioCatalogue } from '../inputs/scenario/catalogue.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
 import { LINES_HOME } from '../model/drill.ts';
 import type { Engine, Home } from '../run/index.ts';
+import { healthyBeside } from './plan.ts';
 
 /** A scenario, with the home in which it runs. */
 export interface HomeScenario {
@@ -45,6 +46,15 @@ export class DrillHomes {
     if (!isIn(this.#linesCatalogue) || isIn(this.#engine.catalogue)) return this.#loadChosen(name);
     this.#loadLines ??= this.#linesLoader();
     return (await this.#loadLines)(name);
+  }
+
+  /**
+   * Names the run without a fault that a drill is compared with: `healthy` in its folder, or else the system's default
+   * scenario.
+   */
+  healthyFor({ name, home, loaded }: HomeScenario): string {
+    const beside = healthyBeside(name);
+    return home.catalogue.has(beside) ? beside : loaded.manifest.defaultScenario;
   }
 
   async #linesLoader(): Promise<Load> {

@@ -41,6 +41,7 @@ test('an alert without a drill cannot be drilled', () => {
 
 test('the healthy run stands beside the drill, and the time of all is known before', () => {
   expect(healthyBeside('kv/drills/disk')).toBe('kv/drills/healthy');
+  expect(healthyBeside('disk')).toBe('healthy');
   const load = {
     script: 'x.ts',
     profile: 'steady',

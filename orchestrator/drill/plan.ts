@@ -37,5 +37,5 @@ export function planDrills(rules: Alerts, chosen: readonly string[]): Drill[] {
 
 /** Names the scenario in the same folder as a drill in which nothing happens, and every alert must stay silent. */
 export function healthyBeside(drill: string): string {
-  return `${posix.dirname(drill)}/healthy`;
+  return posix.join(posix.dirname(drill), 'healthy');
 }
