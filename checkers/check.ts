@@ -65,7 +65,7 @@ export async function check(operations: Iterable<Operation> | History, options: 
   const { model, claims = {}, signal } = options;
   const history = Symbol.iterator in operations ? historyOf(operations) : operations;
   validate(history, model, claims);
-  const obstacle = history.length === 0 ? 'the history has no operation' : clockReason(history);
+  const obstacle = history.length === 0 ? 'the history has no operations' : clockReason(history);
   if (obstacle !== null) return { valid: 'unknown', reason: obstacle, findings: [], notes: [], results: {} };
   const hasEntries = ENTRY_MODELS.some((each) => each === model);
   const unread = hasEntries ? nodesWithUnansweredFinalReads(history) : [];

@@ -11,7 +11,7 @@ const TEMPORARY = '.tmp-';
 export async function fillCache(entry, environment, signal, onWait) {
   let lock;
   try {
-    lock = await lockCache(entry, environment, signal, () => onWait('for another run, which is obtaining it'));
+    lock = await lockCache(entry, environment, signal, () => onWait('for another run, which is installing it'));
     const meanwhile = await entry.find();
     if (meanwhile !== undefined) return meanwhile;
     // If no program can run from the cache, none is downloaded or built in vain.

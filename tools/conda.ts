@@ -38,7 +38,7 @@ export async function installFromConda(wanted: string, prefix: string, context: 
   const client = users ?? (await context.micromamba());
   const environment = { ...surroundings.environment, ...(users === undefined && ownRoot(surroundings)) };
   const limit = surroundings.limits.download;
-  using deadline = new Deadline(signal, limit, `${client} did not end within ${limit / 60_000} minutes`);
+  using deadline = new Deadline(signal, limit, `${client} did not finish within ${limit / 60_000} minutes`);
   const startedAt = Date.now();
   const seconds = () => Math.round((Date.now() - startedAt) / 1000);
   const show = () => onStep('installing', `from conda-forge with ${basename(client)}, once (${seconds()} s)`);
@@ -78,7 +78,7 @@ async function installed(name: string, prefix: string): Promise<Program> {
   const folder = join(prefix, 'bin');
   const binaries = await readdir(folder).catch((): string[] => []);
   if (file === undefined || binaries.length === 0)
-    throw new Unobtainable(`the package ${name} brought no program`, 'name the package that has the binaries');
+    throw new Unobtainable(`the package ${name} contains no program`, 'name the package that has the binaries');
   const { version } = JSON.parse(await readFile(join(records, file), 'utf8')) as { readonly version: string };
   return { name, version, source: 'conda-forge', folder };
 }

@@ -34,7 +34,7 @@ test.each([
   ['broken', 'echo toolchain not available >&2; exit 1', 'does not run (toolchain not available)'],
 ])("a Go that is %s gives way to conda-forge's", async (_, script, reason) => {
   if (script !== undefined) putOnPath(script);
-  await expect(goFor('1.26.0')).rejects.toThrow(`${reason}, and none came from conda-forge`);
+  await expect(goFor('1.26.0')).rejects.toThrow(`${reason}, and installing it from conda-forge failed`);
   offerOnCondaForge('1.26.3');
   expect(await goFor('1.26.0')).toContain('/go-nocgo+1-');
 });

@@ -23,7 +23,7 @@ export interface GoNeed {
 /** Reads the `go` line of the module in `folder`. */
 export function needOfModule(folder: string): GoNeed {
   const version = /^go (\S+)/m.exec(readFileSync(join(folder, 'go.mod'), 'utf8'))?.[1];
-  if (version === undefined) throw new Error(`${folder}/go.mod names no version of Go`);
+  if (version === undefined) throw new Error(`${folder}/go.mod does not name a Go version`);
   return { version, folder };
 }
 
@@ -53,7 +53,7 @@ export async function chooseGo(need: GoNeed, context: InstallContext): Promise<G
   if (typeof installed !== 'string') return installed;
   const refusal = (cause: string) =>
     new Unobtainable(
-      `${installed}, and none came from conda-forge: ${cause}`,
+      `${installed}, and installing it from conda-forge failed: ${cause}`,
       `install Go ${need.version} or later (https://go.dev/dl)`,
     );
   const onStep: InstallContext['onStep'] = (step, detail) =>

@@ -73,7 +73,7 @@ test('no other test can download Grafana', () => {
 });
 
 test('CI downloads nothing, and uses what is there', async () => {
-  await expect(obtained({ CI: 'true' })).rejects.toThrow(/not downloaded where the variable CI is set\n.*unset CI/);
+  await expect(obtained({ CI: 'true' })).rejects.toThrow(/not downloaded when the CI variable is set\n.*unset CI/);
   const row = (await survey(machine({ CI: 'true' }))).find(({ name }) => name === 'grafana');
   expect(row?.next).toEqual([expect.stringMatching(/^install it/)]);
   expect(mirror.requests).toEqual([]);

@@ -152,7 +152,7 @@ async function runNpm(cwd, { environment, signal, onStep }) {
   const errors = [];
   createInterface({ input: child.stderr }).on('line', (line) => {
     const text = line.replace(/^npm (error|ERR!|http fetch) ?/, '');
-    if (/ attempt \d+ failed with /.test(text)) onStep(`npm tries again: ${text}`);
+    if (/ attempt \d+ failed with /.test(text)) onStep(`npm is retrying: ${text}`);
     else if (/^npm (error|ERR!)/.test(line)) errors.push(text.trim());
   });
   try {

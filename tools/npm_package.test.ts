@@ -170,7 +170,7 @@ test('an abort ends npm', async () => {
   const running = obtain(['node'], {
     surroundings: machine(),
     signal: controller.signal,
-    onProgress: ({ detail }) => detail.startsWith('npm tries again') && controller.abort(new Error('interrupted')),
+    onProgress: ({ detail }) => detail.startsWith('npm is retrying') && controller.abort(new Error('interrupted')),
   });
   await expect(running).rejects.toThrow('interrupted');
   expect(cachedFiles(home)).toEqual([]);

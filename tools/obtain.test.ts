@@ -271,19 +271,19 @@ describe('from a release', () => {
     expect(error.code).toBe('TOOL_UNAVAILABLE');
     expect(error.message).toBe(
       [
-        'cannot obtain k6:',
+        'cannot install k6:',
         '  GAMEDAY_K6   not set',
         '  PATH         no k6 on it',
         `  cache        ${home}/.cache/gameday/tools/k6/1.2.3/k6 does not exist`,
         '  release      no release of k6 for freebsd-x64 (there are: linux-x64, linux-arm64, darwin-x64, darwin-arm64)',
-        '  conda-forge  micromamba cannot be had: no release of micromamba for freebsd-x64 (there are: linux-x64, linux-arm64, darwin-x64, darwin-arm64)',
+        '  conda-forge  cannot install micromamba: no release of micromamba for freebsd-x64 (there are: linux-x64, linux-arm64, darwin-x64, darwin-arm64)',
         'What to do: install k6 (https://grafana.com/docs/k6/latest/set-up/install-k6/), or give access to github.com (HTTPS_PROXY, or GAMEDAY_MIRROR=<base URL that mirrors https://github.com>), or put micromamba, mamba or conda on the PATH, or set GAMEDAY_K6 to a binary of version >=1.2.0 <3.',
-        'cannot obtain promtool:',
+        'cannot install promtool:',
         '  GAMEDAY_PROMTOOL  not set',
         '  PATH              no promtool on it',
         `  cache             ${home}/.cache/gameday/tools/prometheus/3.15.0/promtool does not exist`,
         '  release           no release of prometheus for freebsd-x64 (there are: linux-x64, linux-arm64, darwin-x64, darwin-arm64)',
-        '  go build          there is no go on the PATH, and none came from conda-forge: micromamba cannot be had: no release of micromamba for freebsd-x64 (there are: linux-x64, linux-arm64, darwin-x64, darwin-arm64)',
+        '  go build          there is no go on the PATH, and installing it from conda-forge failed: cannot install micromamba: no release of micromamba for freebsd-x64 (there are: linux-x64, linux-arm64, darwin-x64, darwin-arm64)',
         'What to do: give access to github.com (HTTPS_PROXY, or GAMEDAY_MIRROR=<base URL that mirrors https://github.com>), or install Go (https://go.dev/dl) or micromamba, or set GAMEDAY_PROMTOOL to a binary of version >=3.15.0 <4.',
       ].join('\n'),
     );

@@ -104,7 +104,7 @@ export function installContext(label: string, options: ObtainOptions): InstallCo
     const { tools, failures } = await obtainAvailable(['micromamba'], options);
     const [failure] = failures;
     if (failure === undefined) return tools.get('micromamba')!.path;
-    throw new Unobtainable(`micromamba cannot be had: ${failure.attempts.at(-1)?.reason}`, failure.remedy);
+    throw new Unobtainable(`cannot install micromamba: ${failure.attempts.at(-1)?.reason}`, failure.remedy);
   };
   return {
     surroundings,
@@ -144,7 +144,7 @@ async function obtainDistribution(
   const { surroundings, signal, onStep } = context;
   const locations = await Promise.all(wanted.map((name) => locate(name, surroundings, signal)));
   for (const { reason, hasFailedSelfTest } of locations.flatMap(({ final, attempts }) => (final ? [] : attempts)))
-    if (hasFailedSelfTest) onStep('explaining', `${reason}. Gameday takes the tested version ${distribution.version}.`);
+    if (hasFailedSelfTest) onStep('explaining', `${reason}. Gameday uses the tested version ${distribution.version}.`);
   const tools = locations.flatMap(({ tool }) => (tool ? [withoutRange(tool)] : []));
   const names = wanted.filter((_, index) => !locations[index]?.tool);
   const tried = locations.flatMap(({ tool, attempts }) => (tool ? [] : attempts));
@@ -212,7 +212,7 @@ async function copyOut({ conda }: CondaDistribution, order: Order, directory: st
 
 async function fromNpm({ name }: Distribution, order: Order, directory: string): Promise<void> {
   const { environment, platform, limits } = order.surroundings;
-  const complaint = `npm did not end within ${limits.download / 60_000} minutes`;
+  const complaint = `npm did not finish within ${limits.download / 60_000} minutes`;
   using deadline = new Deadline(order.signal, limits.download, complaint);
   const onStep = (detail: string) => order.onStep('installing', detail);
   await installPackage(name, directory, { environment, platform, signal: deadline.signal, onStep });
@@ -221,7 +221,7 @@ async function fromNpm({ name }: Distribution, order: Order, directory: string):
 async function download(distribution: ReleasedDistribution, order: Order, directory: string): Promise<void> {
   const { names, surroundings, signal, onStep } = order;
   if (isOptional(distribution))
-    onStep('explaining', `downloading some hundred MB, once. To do without it, set ${variableOf(names[0]!)}=off.`);
+    onStep('explaining', `downloading a few hundred MB, once. To skip it, set ${variableOf(names[0]!)}=off.`);
   // Its libraries take a tenth of a second to load, and most commands find every tool in the cache.
   const { fetchRelease } = await import('./release.ts');
   await fetchRelease(distribution, directory, {
@@ -265,7 +265,7 @@ function flawOf(error: Error): Flaw {
   return { reason: error.message, ...(error instanceof StartFailure && { remedy: error.remedy }) };
 }
 
-const NOT_IN_CI = 'it is not downloaded where the variable CI is set';
+const NOT_IN_CI = 'it is not downloaded when the CI variable is set';
 
 function fail(distribution: Distribution, tools: readonly ToolName[], attempts: readonly Attempt[]): ToolFailure {
   const variables = tools.map(variableOf).join(', ');
@@ -277,7 +277,7 @@ function fail(distribution: Distribution, tools: readonly ToolName[], attempts: 
   if (toStart !== undefined) remedy = `${toStart}, or ${own} that runs here`;
   else if (attempts.some(({ reason }) => reason === NOT_IN_CI)) remedy = `install it, or unset CI, or ${own}`;
   else if (!wasTried && attempts.some(({ hasFailedSelfTest }) => hasFailedSelfTest))
-    remedy = `unset ${variables}, and Gameday takes the tested version ${distribution.version}`;
+    remedy = `unset ${variables}, and Gameday uses the tested version ${distribution.version}`;
   else if (!wasTried && attempts.some(({ way }) => way.startsWith('GAMEDAY_')))
     remedy = `correct or unset ${variables}`;
   return { tools, attempts, remedy };
@@ -300,5 +300,5 @@ function accessTo(distribution: Distribution): string {
 function describe({ tools, attempts, remedy }: ToolFailure): string {
   const width = Math.max(...attempts.map(({ way }) => way.length));
   const lines = attempts.map(({ way, reason }) => `  ${way.padEnd(width)}  ${reason}`);
-  return [`cannot obtain ${tools.join(' and ')}:`, ...lines, `What to do: ${remedy}.`].join('\n');
+  return [`cannot install ${tools.join(' and ')}:`, ...lines, `What to do: ${remedy}.`].join('\n');
 }

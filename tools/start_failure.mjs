@@ -49,7 +49,7 @@ export function explainStartFailure(path, { code, signal, stderr, message }, roo
     );
   if (loader)
     return new StartFailure(
-      `${path} needs the loader ${loader}, which this system lacks`,
+      `${path} needs the loader ${loader}, which this system does not have`,
       `use a system with glibc in its usual place, ${NEWER_SYSTEM}`,
     );
 
@@ -62,7 +62,7 @@ export function explainStartFailure(path, { code, signal, stderr, message }, roo
     );
   if (signal === 'SIGILL')
     return new StartFailure(
-      `${path} uses an instruction that this CPU lacks`,
+      `${path} uses an instruction that this CPU does not support`,
       "use a newer machine, or give the virtual machine its host's CPU model",
     );
   return explainOldSystem(path, text);
@@ -75,7 +75,7 @@ function explainOldSystem(path, text) {
     const glibc = versions.findLast((name) => name.startsWith('GLIBC_'));
     const needed = glibc?.replace('GLIBC_', 'glibc ') ?? `a libstdc++ with ${versions.at(-1)}`;
     return new StartFailure(
-      `${path} needs ${needed}, and that of this system is older`,
+      `${path} needs ${needed}, but this system has an older version`,
       'use a newer release of your Linux distribution, or a container of one',
     );
   }

@@ -28,7 +28,7 @@ test.each<[string, string, Symptoms, RegExp]>([
   ['Alpine with gcompat', MUSL, { stderr: 'Error relocating node: fcntl64: symbol not found' }, /has musl/],
   ['a missing loader', 'other', { code: 'ENOENT' }, /needs the loader \/lib64\/ld-linux-x86-64.so.2,/],
   ['noexec', 'other', { message: 'a.node: failed to map segment from shared object' }, /noexec: set XDG_CACHE_HOME/],
-  ['an old CPU', 'other', { signal: 'SIGILL' }, /this CPU lacks/],
+  ['an old CPU', 'other', { signal: 'SIGILL' }, /this CPU does not support/],
 ])('%s gets its cause and its remedy', (_, fileOfSystem, symptoms, text) => {
   writeExecutable(root, fileOfSystem, '');
   const program = writeExecutable(root, 'gameday/tools/node', '\x7fELF\0/lib64/ld-linux-x86-64.so.2\0');

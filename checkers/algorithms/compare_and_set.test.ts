@@ -60,7 +60,7 @@ describe('the window', () => {
     [['update b 4-5', 'swap a c 6-7'], ['read c 8-9'], 'replaced "a" with "c" after process 0 wrote "b": these 2'],
     [['swap z b 4-5'], [], 'replaced "z" with "b", but nobody wrote "z"'],
     [['swap z b 4-5'], ['update z 6-7'], 'replaced "z" with "b" before the write of "z" began'],
-    [['read b 6-7'], ['refused z b 4-5'], 'read "b", but the compare-and-set that was to write "b" was refused'],
+    [['read b 6-7'], ['refused z b 4-5'], 'read "b", but the compare-and-set that would have written "b" was refused'],
     [
       ['update b 4-5', 'refused b c 6-7'],
       ['swap a x 2-?', 'update d 8-9'],

@@ -5,7 +5,7 @@ import { searchOnThreads } from './search_threads.ts';
 import { operation } from './testing/operation.ts';
 
 test.each([
-  ['ends without a word', 'process.exit(0)', 'ended with code 0'],
+  ['ends without a word', 'process.exit(0)', 'exited with code 0'],
   ['fails', 'throw new Error("out of luck")', 'out of luck'],
 ])('a thread that %s is no answer, and is not waited for', async (_, program, reason) => {
   const history = historyOf([operation('create a 0-1')]);

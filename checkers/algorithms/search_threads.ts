@@ -56,7 +56,7 @@ export async function searchOnThreads(
 async function awaitAnswers(thread: Worker, signal: AbortSignal | undefined): Promise<SearchAnswers> {
   const said = once(thread, 'message', { signal }).then(([answers]) => answers as SearchAnswers);
   const ended = once(thread, 'exit', { signal }).then(([code]) => {
-    throw new Error(`a thread of the search ended with code ${code} and without an answer`);
+    throw new Error(`a search thread exited with code ${code} without a result`);
   });
   return Promise.race([said, ended]);
 }

@@ -41,7 +41,7 @@ test('nothing is concluded if one of several nodes has everything, and another h
   expect(checkSet(history, [holding(0, 'a'), holding(1, 'abc')])).toMatchObject({
     durable: 'unknown',
     reason:
-      'of the acknowledged writes node 1 lacks none and node 0 lacks 2, and it is unknown whose data will survive',
+      'node 1 is missing none and node 0 is missing 2 of the acknowledged writes, and it is unknown whose data will survive',
   });
 });
 

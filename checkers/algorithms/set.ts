@@ -85,9 +85,10 @@ function isStored({ keys, keyNames }: History, row: number, { entries }: NodeEnt
 
 function disagreement(losses: readonly Loss[]): string {
   const lacks = losses.map(
-    ({ state, rows }) => `${isNode(state.node) ? `node ${state.node}` : 'one copy'} lacks ${rows.length || 'none'}`,
+    ({ state, rows }) =>
+      `${isNode(state.node) ? `node ${state.node}` : 'one copy'} is missing ${rows.length || 'none'}`,
   );
-  return `of the acknowledged writes ${listText(lacks)}, and it is unknown whose data will survive`;
+  return `${listText(lacks)} of the acknowledged writes, and it is unknown whose data will survive`;
 }
 
 function describe(history: History, row: number, state: NodeEntries): LostWrite {
@@ -97,7 +98,7 @@ function describe(history: History, row: number, state: NodeEntries): LostWrite 
     const reason = `${nodeName(operation.node)} acknowledged the delete of ${operation.key}, but ${where} after the load`;
     return { operation, found: state.entries.get(operation.key!)!, reason };
   }
-  const reason = `${nodeName(operation.node)} acknowledged ${operation.key}, but ${isNode(state.node) ? `node ${state.node} lacks it` : 'it is missing'} after the load`;
+  const reason = `${nodeName(operation.node)} acknowledged ${operation.key}, but ${isNode(state.node) ? `it is missing from node ${state.node}` : 'it is missing'} after the load`;
   return { operation, found: null, reason };
 }
 

@@ -68,7 +68,7 @@ function unwrittenText(history: History, all: Int32Array, row: number): string |
   const attempts = all.filter((other) => other !== row && kinds[other] !== READ && values[other] === found);
   const writes = attempts.filter((other) => mayHaveWritten(history, other));
   if (attempts.length === 0) return isRead ? ', which nobody wrote' : `, but nobody wrote ${name}`;
-  if (writes.length === 0) return `, but the compare-and-set that was to write ${name} was refused`;
+  if (writes.length === 0) return `, but the compare-and-set that would have written ${name} was refused`;
   if (writes.some((write) => starts[write]! <= ends[row]!)) return undefined;
   return isRead ? ' before its write began' : ` before the write of ${name} began`;
 }

@@ -46,7 +46,7 @@ test('one lost transfer is found among 25 unknown ones, and too many unknown one
     const unknown = transfers(count);
     return wrongFinalBalances(after([...made, ...unknown.filter((_, at) => at % 2)]), { opening, committed, unknown });
   };
-  expect(wrong(25, committed.slice(1))).toEqual([expect.stringContaining('no choice among 25 unknown transfers')]);
+  expect(wrong(25, committed.slice(1))).toEqual([expect.stringContaining('no combination of 25 unknown transfers')]);
   expect([25, 150, 20_000].flatMap((count) => wrong(count, committed))).toEqual([]);
 });
 

@@ -50,7 +50,7 @@ export function wrongFinalBalances(final: Balances, { opening, committed, unknow
   // A missing account and a wrong total are findings of their own.
   const isWhole = [...accounts.values()].every(({ final }) => !Number.isNaN(final));
   if (!isWhole || totalOf(final) !== totalOf(opening) || open.length > UNKNOWN_MAX || mayFit(open)) return [];
-  const choice = `no choice among ${counted(open.length, 'unknown transfer')} explains that`;
+  const choice = `no combination of ${counted(open.length, 'unknown transfer')} explains that`;
   return [`after the load, the accounts hold ${balancesText(final)}, and ${choice}`];
 }
 

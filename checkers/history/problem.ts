@@ -37,7 +37,7 @@ function whyInvalidTimes({ start, end, outcome }: Operation): string | undefined
 function whyInvalidKey({ operation: kind, key, outcome }: Operation): string | undefined {
   if (kind === 'transaction') return key === null ? undefined : `key ${key} of a transaction: requires null`;
   if (key === null ? kind === 'create' && outcome === 'unknown' : typeof key === 'string') return undefined;
-  return `key ${key}: requires a text; only a create whose outcome is unknown may have none`;
+  return `key ${key}: requires a string; only a create whose outcome is unknown may have none`;
 }
 
 function whyInvalidValue(operation: Operation): string | undefined {
@@ -57,7 +57,7 @@ function hasValue({ operation: kind, value, outcome }: Operation): boolean {
 function whyInvalidExpected({ operation: kind, expected }: Operation): string | undefined {
   if (kind !== 'compare_and_set') return expected === undefined ? undefined : 'only a compare_and_set has `expected`';
   if (expected === null || typeof expected === 'string') return undefined;
-  return `expected ${expected} of a compare_and_set: requires a text, or null for no entry`;
+  return `expected ${expected} of a compare_and_set: requires a string, or null for no entry`;
 }
 
 function whyInvalidSteps({ operation: kind, steps }: Operation): string | undefined {

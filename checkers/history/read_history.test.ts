@@ -97,7 +97,7 @@ describe('readHistory', () => {
     [`${HEADER}\n${line({ ...op('create a 5-8'), end: 4 })}\n`, 'file:2: start 5, end 4: requires start ≤ end'],
     [`${HEADER}\n${line({ ...op('create a 5-8'), end: null })}\n`, 'file:2: start 5, end null: requires start ≤ end'],
     [`${HEADER}\n${line({ ...op('create a 5-?'), end: 8 })}\n`, 'file:2: end 8 with outcome unknown: requires null'],
-    [`${HEADER}\n${line({ ...op('create a 5-8'), key: null })}\n`, 'file:2: key null: requires a text'],
+    [`${HEADER}\n${line({ ...op('create a 5-8'), key: null })}\n`, 'file:2: key null: requires a string'],
     [`${HEADER}\n${line({ ...op('read a 5-8'), value: null })}\n`, 'file:2: value null of a read with outcome ok'],
     [`${HEADER}\n${line(op('create absent 5-8'))}\n`, 'file:2: a create cannot find its entry absent'],
     [`${HEADER}\n${line({ ...op('read a 5-8'), outcome: 'refused' })}\n`, 'file:2: a read cannot be refused'],

@@ -118,7 +118,7 @@ class FileReader {
     if (version === HISTORY_VERSION) return;
     throw new HistoryError(
       'HISTORY_VERSION',
-      `${this.#file}:1: history of version ${version}, and this Gameday reads version ${HISTORY_VERSION}: check it with the Gameday that recorded it`,
+      `${this.#file}:1: history of version ${version}, and this Gameday reads version ${HISTORY_VERSION}: check it with the Gameday version that recorded it`,
     );
   }
 

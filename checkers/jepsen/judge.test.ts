@@ -56,11 +56,11 @@ describe('the forms of a history', () => {
       },
     ]);
     expect(findings[0]!.details).toEqual([
-      'whatever the operations before these have left (1 was written in lines 1–2):',
+      'whatever value the earlier operations left (1 was written in lines 1–2):',
       'lines 4–5  process 1 wrote 2',
       'lines 6–7  process 2 read 1  <- not possible',
     ]);
-    expect(notes).toContain('1 entry of the nemesis is left out');
+    expect(notes).toContain('1 nemesis entry is left out');
   });
 
   it('reads entries whose names differ from those of the entry before', async () => {
@@ -112,7 +112,7 @@ describe('bad input', () => {
     ['', 'no operation: expected maps'],
     ['[]', 'no operation: the history is empty'],
     ['INFO starting\nINFO done\n', 'no operation: expected maps'],
-    [edn(':nemesis info start'), 'no operation of a client, only 1 entry of the nemesis'],
+    [edn(':nemesis info start'), 'no client operations, only 1 nemesis entry'],
     [edn(write, done('swap', '2'), done('read', 'nil', '2')), 'has no :swap (1 operation, first in lines 3–4)'],
     [edn('1 ok write 2', done('read', 'nil', '2')), '1 completion has no invocation, first in line 1'],
     [edn('0 ok write 2', '1 ok read 2'), 'the history has no invocations'],
@@ -131,7 +131,9 @@ describe('bad input', () => {
   it('says that a register shows nothing if it was never read', async () => {
     const unread = edn(write, done('read', 'nil', 'nil', 'fail'));
     expect((await judged(unread)).notes).toContainEqual(expect.stringContaining('shows nothing'));
-    expect((await judged(edn(write, done('cas', '[1 2]')))).notes).toEqual(['the model is taken from the operations']);
+    expect((await judged(edn(write, done('cas', '[1 2]')))).notes).toEqual([
+      'the model was inferred from the operations',
+    ]);
   });
 
   it('says that nothing but failures show nothing', async () => {
@@ -149,13 +151,13 @@ describe('bad input', () => {
     ['set', edn(done('add', '1'), done('read', 'nil', '1')), 'this model needs a set or a vector'],
     ['list-append', edn(done('txn', '[[:push 1 2]]')), 'this model needs steps such as [:append key element]'],
     ['cas-register', edn(done('cas', '3')), 'line 1: the value of :cas is 3, and this model needs [expected new]'],
-    [undefined, edn(done('rotate', '1')), 'its operations (:rotate) do not show the model: give --model'],
+    [undefined, edn(done('rotate', '1')), 'its operations (:rotate) do not identify the model: pass --model'],
     ['register', edn(write, '0 okay write 1'), 'line 3: the type is :okay'],
     ['register', '0\t:okay\t:write\t1\n', 'line 1: the type is :okay'],
     ['register', '0\t:invoke\t:cas\t[1\n', 'line 1: the line ends inside a value'],
-    ['register', `${edn(write)}oops\n${edn(write)}`, 'line 3: oops stands where an operation is expected'],
+    ['register', `${edn(write)}oops\n${edn(write)}`, 'line 3: oops appears where an operation is expected'],
     ['register', edn('0 invoke write 1', '0 ok read 1'), 'line 2: process 0 completes :read, but invoked :write'],
-    ['register', '{"header":{"version":1}}\n', 'this is a file of a run'],
+    ['register', '{"header":{"version":1}}\n', 'this file is from a Gameday run'],
   ] as const)('refuses what is no history of the model %s (%#)', async (model, text, reason) => {
     expect(await judged(text, { model })).toMatchObject({ valid: null, reason: expect.stringContaining(reason) });
   });

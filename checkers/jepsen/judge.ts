@@ -80,7 +80,7 @@ async function judgeRecording(
       ? await judgeReadings({ model, calls: known, recording, isWhole: cut === undefined, settings, limits })
       : { findings: [], doubt: obstacle, notes: [] };
   const notes = [
-    ...(settings.model === undefined ? ['the model is taken from the operations'] : []),
+    ...(settings.model === undefined ? ['the model was inferred from the operations'] : []),
     ...answer.notes,
     ...notesOn(recording, calls, obstacle === undefined ? foreign : []),
   ];
@@ -112,8 +112,8 @@ function inferredModel(calls: readonly Call[], settings: Settings): ModelName | 
 }
 
 function whyNoModel(calls: readonly Call[]): string {
-  const unclear = `its operations (${functionsText(calls)}) do not show the model`;
-  return lackingText(calls) ?? `${unclear}: give --model, one of ${MODEL_NAMES.join(', ')}`;
+  const unclear = `its operations (${functionsText(calls)}) do not identify the model`;
+  return lackingText(calls) ?? `${unclear}: pass --model, one of ${MODEL_NAMES.join(', ')}`;
 }
 
 /** Looks for a lacking model only where this one does not fit, or may not. */
@@ -135,7 +135,7 @@ function withoutOperations({ calls, nemesisEntries, format }: Recording, cut: st
   if (calls.length > 0) return 'no operation is left: --ignore names them all';
   if (cut !== undefined) return `no operation: ${cut}`;
   if (nemesisEntries > 0)
-    return `no operation of a client, only ${counted(nemesisEntries, 'entry', 'entries')} of the nemesis`;
+    return `no client operations, only ${counted(nemesisEntries, 'nemesis entry', 'nemesis entries')}`;
   if (format !== 'log') return 'no operation: the history is empty';
   return 'no operation: expected maps in EDN or JSON with nothing before them, or lines such as "0 :invoke :read nil"';
 }
@@ -167,14 +167,14 @@ function whyNotJudged(
   if (effective.length > 0) {
     const which = `${counted(effective.length, 'operation')}, first in ${placeOf(effective[0]!, unit)}`;
     const names = [...new Set(effective.map(({ f }) => f))].slice(0, NAMES_MAX).join(',');
-    return `the model ${model} has no ${functionsText(effective)} (${which}): if that changes nothing, give --ignore ${names}`;
+    return `the model ${model} has no ${functionsText(effective)} (${which}): if that changes nothing, pass --ignore ${names}`;
   }
   if (uninvoked.count > 0 && invocations > 0) {
     const which = counted(uninvoked.count, 'completion has', 'completions have');
     return `${which} no invocation, first in line ${uninvoked.line}: a part of the history is missing`;
   }
   if (disordered.count === 0 || order !== undefined) return undefined;
-  return `the :index in line ${disordered.line} is not above the one before: the file must be one history in its order, unless you give --order`;
+  return `the :index in line ${disordered.line} is not above the one before: the file must be one history in its order, unless you pass --order`;
 }
 
 function notesOn(recording: Recording, calls: readonly Call[], foreign: readonly Call[]): string[] {
@@ -188,10 +188,10 @@ function notesOn(recording: Recording, calls: readonly Call[], foreign: readonly
       'operation has no completion, and may have happened',
       'operations have no completion, and may have happened',
     ),
-    ...noteOn(nemesisEntries, 'entry of the nemesis is left out', 'entries of the nemesis are left out'),
+    ...noteOn(nemesisEntries, 'nemesis entry is left out', 'nemesis entries are left out'),
     ...noteOn(ignored, 'operation is left out by --ignore', 'operations are left out by --ignore'),
     ...(foreign.length > 0 ? [`${functionsText(foreign)} always failed, and is left out`] : []),
-    ...(mayBeCut ? ['the last line has no line end, and is taken as whole'] : []),
+    ...(mayBeCut ? ['the last line has no newline, and is assumed to be complete'] : []),
   ];
 }
 

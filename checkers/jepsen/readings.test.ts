@@ -67,13 +67,13 @@ describe('a first value that is not given', () => {
     const history = edn('1 invoke write 3', read('3'), write('1'), read('1'), read('3'));
     const notesOf = async (text: string) => (await judged(text, { model: 'register' })).notes.join();
     expect(await validity(history, { model: 'register', initial: '3' })).toBe(true);
-    expect(await notesOf(history)).toContain('give --initial 3 if it did');
+    expect(await notesOf(history)).toContain('pass --initial 3 if it did');
     expect(await notesOf(history + edn(read('1')))).not.toContain('--initial');
   });
 
   it('is named beside the finding if every read of a counter is too high by it', async () => {
     const history = edn(done('add', '1'), read('11'), done('add', '2'));
-    expect((await judged(history + edn(read('13')))).notes.join()).toContain('give --initial 10');
+    expect((await judged(history + edn(read('13')))).notes.join()).toContain('pass --initial 10');
     expect((await judged(history + edn(read('11')))).notes.join()).not.toContain('--initial');
   });
 

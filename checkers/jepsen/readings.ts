@@ -28,7 +28,7 @@ export async function judgeReadings(question: Question): Promise<Answer> {
     const answer = await check({ calls, unit: recording.unit, isWhole, settings, limits: left });
     const sign = settings.model === undefined && isWrong(answer) ? whyUnsure(model, calls, recording) : undefined;
     if (sign === undefined) return answer;
-    return doubted(`the operations may not be those of a ${model}: ${sign}. If they are, give --model ${model}`);
+    return doubted(`the operations may not be those of a ${model}: ${sign}. If they are, pass --model ${model}`);
   };
   return inEitherOrder(question, (calls) => withEitherKeys(calls, settings, byModel));
 }
@@ -50,7 +50,7 @@ async function inEitherOrder(
   if (settings.order === 'file' || clock.backAt === 0 || MODELS[model].ignoresRealTime?.(settings)) return judge(calls);
   const back = `the :time goes back in line ${clock.backAt}`;
   const remedy =
-    'give --order time if all times are of one clock, or --order file if the entries are in their true order';
+    'pass --order time if all times come from one clock, or --order file if the entries are in their true order';
   if (clock.contradictedAt !== 0) return doubted(`${back}, as when files are joined: ${remedy}`);
   const byTime = await unlessImpossible(() => judge(clock.sorted(calls)));
   const byFile = await judge(calls);
@@ -70,7 +70,7 @@ async function withEitherKeys(calls: readonly Call[], settings: Settings, judge:
   if (keys === 'none' && verdictOf(answer) === 'valid') return answer;
   const other = await unlessImpossible(() => judge(copiedWith(otherKeys, calls)));
   if (other === undefined ? keys === 'independent' : verdictOf(other) === verdictOf(answer)) return answer;
-  const remedy = 'give --keys independent if they are [key value], or else --keys none';
+  const remedy = 'pass --keys independent if they are [key value], or else --keys none';
   return doubted(
     [answer.doubt, `the values are pairs, and the answer depends on what they mean: ${remedy}`]
       .filter(Boolean)

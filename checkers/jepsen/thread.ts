@@ -48,7 +48,7 @@ export async function judgeOnThread(
       thread.on('error', (error: NodeJS.ErrnoException) =>
         error.code === 'ERR_WORKER_OUT_OF_MEMORY' ? resolve(outOfMemory) : reject(error),
       );
-      thread.on('exit', (code) => reject(new Error(`the checker's thread ended with code ${code} and no answer`)));
+      thread.on('exit', (code) => reject(new Error(`the checker's thread exited with code ${code} without a result`)));
       watch = setInterval(() => {
         if (process.memoryUsage.rss() > residentMax) resolve(outOfMemory);
         else if (performance.now() > deadline) resolve(outOfTime);

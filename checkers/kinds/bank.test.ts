@@ -9,7 +9,7 @@ import { bank } from './bank.ts';
 
 const sound = [...OPENED, ...rounds()];
 const UNKNOWN = { outcome: 'unknown' } as const;
-const WHOLE = 'every total is right, so whole transfers are lost, repeated, or made though refused';
+const WHOLE = 'every total is right, so whole transfers are lost, repeated, or applied despite being refused';
 
 /** Each history with its finding, or null if it is valid. */
 const HISTORIES: readonly (readonly [string, Operation[], string | null])[] = [
@@ -27,29 +27,29 @@ const HISTORIES: readonly (readonly [string, Operation[], string | null])[] = [
   [
     'an update is lost',
     [...sound, finalRead([41, 130, 130])],
-    '1 of 31 reads shows a wrong total (off by +1); 1 final balance does not fit the transfers',
+    '1 of 31 reads shows a wrong total (off by +1); 1 final balance does not match the transfers',
   ],
   [
     'a whole transfer is lost',
     [...sound, transfer('b', 'c', 9, 5000), finalRead(LEFT)],
-    `2 final balances do not fit the transfers; ${WHOLE}`,
+    `2 final balances do not match the transfers; ${WHOLE}`,
   ],
   [
     'a refused transfer has committed',
     [...sound, transfer('b', 'c', 9, 5000, { outcome: 'refused' }), finalRead([40, 121, 139])],
-    `2 final balances do not fit the transfers; ${WHOLE}`,
+    `2 final balances do not match the transfers; ${WHOLE}`,
   ],
   [
     'a part of an unknown transfer is there',
     [...sound, transfer('b', 'c', 9, 5000, UNKNOWN), finalRead([40, 126, 134])],
-    `1 final balance does not fit the transfers; ${WHOLE}`,
+    `1 final balance does not match the transfers; ${WHOLE}`,
   ],
   ['an unknown transfer is missing', [...sound, transfer('b', 'c', 9, 5000, UNKNOWN), finalRead(LEFT)], null],
   ['an unknown transfer is there', [...sound, transfer('b', 'c', 9, 5000, UNKNOWN), finalRead([40, 121, 139])], null],
   [
     'an unknown transfer is made twice',
     [...sound, transfer('b', 'c', 9, 5000, UNKNOWN), finalRead([40, 112, 148])],
-    `2 final balances do not fit the transfers; ${WHOLE}`,
+    `2 final balances do not match the transfers; ${WHOLE}`,
   ],
   [
     'a replica has not heard of an account yet',
@@ -79,7 +79,7 @@ const HISTORIES: readonly (readonly [string, Operation[], string | null])[] = [
       finalRead(LEFT),
       { ...finalRead([41, 129, 130]), key: 'l' },
     ],
-    `2 final balances do not fit the transfers; ${WHOLE}`,
+    `2 final balances do not match the transfers; ${WHOLE}`,
   ],
 ];
 
@@ -104,7 +104,7 @@ const refused = sound.map(
 test.each([
   ['0 transfers committed', [...refused.filter(({ operation }) => operation !== 'read'), finalRead([100, 100, 100])]],
   ['1 read showed the accounts', [...sound.filter(({ operation }) => operation !== 'read'), finalRead(LEFT)]],
-  ['0 reads ran beside a transfer that committed', [...OPENED, ...rounds([1, 5]), finalRead(LEFT)]],
+  ['0 reads overlapped with a committed transfer', [...OPENED, ...rounds([1, 5]), finalRead(LEFT)]],
   ['0 transfers overlapped with another', [...OPENED, ...rounds([4, 2]), finalRead(LEFT)]],
   ['1 state of the accounts was read', [...frozen, finalRead(LEFT)]],
   ['the balances were not read after the load', sound],

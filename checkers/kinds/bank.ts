@@ -65,13 +65,13 @@ function mistakesIn(result: BankResult): BankMistake[] {
 }
 
 function cleanText({ reads }: BankResult): string {
-  return `all ${counted(reads, 'read')} have the right total, and the final balances fit the transfers`;
+  return `all ${counted(reads, 'read')} have the right total, and the final balances match the transfers`;
 }
 
 function violationText(result: BankResult): string {
   const [first, ...others] = mistakesIn(result).map((mistake) => mistakeText(mistake, result));
   if (result.wrongFinalBalance.count === countCases(result))
-    return `${first}; every total is right, so whole transfers are lost, repeated, or made though refused`;
+    return `${first}; every total is right, so whole transfers are lost, repeated, or applied despite being refused`;
   const { weakIsolation } = result;
   const hint = weakIsolation && `a bank needs snapshot isolation or locks, and the claim is only ${weakIsolation}`;
   return [first, listText(others), hint].filter(Boolean).join('; ');
@@ -86,7 +86,7 @@ function mistakeText(mistake: BankMistake, result: BankResult): string {
     missingBalance: `${readsShow} an account without a balance`,
     wrongTotal: `${readsShow} a wrong total (off by ${offs.join(' to ')})`,
     negativeBalance: `${readsShow} a negative balance`,
-    wrongFinalBalance: `${counted(count, 'final balance does', 'final balances do')} not fit the transfers`,
+    wrongFinalBalance: `${counted(count, 'final balance does', 'final balances do')} not match the transfers`,
   }[mistake];
 }
 
@@ -107,7 +107,7 @@ function whyVacuous({ history, finalProblem }: HistoryInput): NoResult | undefin
     creates.length > 0 && !reads.some(({ process }) => process === FINAL_READER);
   const unread = { problem: 'the balances were not read after the load, so a lost transfer would not show' };
   const committed = ({ transfers }: Bank) => transfers.filter(({ operation }) => operation.outcome === 'ok').length;
-  const beside = 'ran beside a transfer that committed';
+  const beside = 'overlapped with a committed transfer';
   const met = 'overlapped with another on the same account';
   return (
     lack(committed, 'transfer committed', 'transfers committed', 'writes') ??

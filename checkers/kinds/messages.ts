@@ -109,7 +109,7 @@ function whyLossIsHidden(input: HistoryInput): NoResult | undefined {
   const { excused, acknowledged } = inspectRecorded(input).counts;
   if (excused <= EXCUSED_SHARE_MAX * acknowledged) return undefined;
   return {
-    problem: `${excusedText(excused)}, or be lost, and a pass allows that for ${EXCUSED_SHARE_MAX * 100} % of the ${grouped(acknowledged)} acknowledged ones`,
+    problem: `${excusedText(excused)}, or be lost; a pass allows that for at most ${EXCUSED_SHARE_MAX * 100} % of the ${grouped(acknowledged)} acknowledged ones`,
     lacks: 'answered takes',
   };
 }
@@ -136,7 +136,7 @@ function whyNothingCompared({ history, claims }: HistoryInput): NoResult | undef
 export const messageDelivery = messageChecker({
   name: 'message_delivery',
   models: ['log', 'queue'],
-  title: 'Delivery of messages',
+  title: 'Message delivery',
   mistakes: ['lost'],
   noun: 'lost messages',
   cleanText: (result) => [lossText(result), excusedText(result.excused)].filter(Boolean).join('; '),
@@ -147,7 +147,7 @@ export const messageDelivery = messageChecker({
 export const messageIntegrity = messageChecker({
   name: 'message_integrity',
   models: ['log', 'queue'],
-  title: 'Integrity of messages',
+  title: 'Message integrity',
   mistakes: ['duplicated', 'neverSent'],
   noun: 'unexpected messages',
   cleanText: ({ repeated }) =>
@@ -159,7 +159,7 @@ export const messageIntegrity = messageChecker({
 export const messageOrder = messageChecker({
   name: 'message_order',
   models: ['log', 'queue'],
-  title: 'Order of messages',
+  title: 'Message order',
   mistakes: ['reordered'],
   noun: 'messages out of order',
   cleanText: () => 'no message is out of order',
@@ -170,7 +170,7 @@ export const messageOrder = messageChecker({
 export const logAgreement = messageChecker({
   name: 'log_agreement',
   models: ['log'],
-  title: 'Agreement of logs',
+  title: 'Log agreement',
   mistakes: ['disagreeing'],
   noun: 'logs that differ',
   cleanText: ({ names }) => `the nodes agree on ${counted(names, 'log')}`,

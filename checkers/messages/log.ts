@@ -157,5 +157,5 @@ function lackText(lacking: LogCopy, having: LogCopy): string | undefined {
   const lacked = new Set(having.messages.filter((message) => !held.has(message)));
   const [first] = lacked;
   if (first === undefined) return undefined;
-  return `node ${lacking.node} lacks ${counted(lacked.size, 'message')} that node ${having.node} has, such as ${quoted(first)}`;
+  return `node ${lacking.node} is missing ${counted(lacked.size, 'message')} that node ${having.node} has, such as ${quoted(first)}`;
 }

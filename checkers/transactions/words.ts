@@ -80,7 +80,7 @@ export class Words {
 
   ambiguous(append: number): string {
     const [, key, element] = this.#steps.at(append);
-    return `${element} is appended to list ${key} more than once, so reads do not tell who wrote it: give each append to a list an element of its own`;
+    return `${element} is appended to list ${key} more than once, so reads do not tell who wrote it: give each append to a list a unique element`;
   }
 
   cycle(hops: readonly Hop[]): AnomalyExample {

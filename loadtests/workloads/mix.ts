@@ -57,7 +57,7 @@ export function choicesOf(workload: Workload, mix: Mix, calls: readonly string[]
   return Object.entries(mix).flatMap(([name, weight]) => {
     if (weight === 0) return [];
     const chosen = kindNamed(workload, name, calls);
-    if (chosen === undefined) throw new Error(`the workload ${workload.name} has no kind of operation "${name}"`);
+    if (chosen === undefined) throw new Error(`the workload ${workload.name} has no operation "${name}"`);
     return { ...chosen, weight };
   });
 }

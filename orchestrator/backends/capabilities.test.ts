@@ -16,8 +16,12 @@ function check(backend: string, fault: string, fields: Partial<SystemManifest> =
 }
 
 test.each([
-  ['elsewhere', 'power_failure: any', "is of the kind power_failure: the nodes' disks are somebody else's"],
-  ['elsewhere', 'latency: any, delay: 5ms', 'hooks only cut it'],
+  [
+    'elsewhere',
+    'power_failure: any',
+    'is of the kind power_failure: Gameday does not control the disks of these nodes',
+  ],
+  ['elsewhere', 'latency: any, delay: 5ms', 'hooks can only cut it'],
   ['elsewhere', 'kill: any, when: { log: elected }', 'waits for a log line, but the logs stay'],
   ['compose', 'corrupt_file: any, file: wal', 'Docker owns the volumes'],
   ['kubernetes', 'kill: any, before_call: rename', 'waits for a call, but Kubernetes starts'],

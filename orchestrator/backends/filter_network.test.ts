@@ -37,5 +37,5 @@ test('the other end of a link keeps a partition in force during a start', async 
 });
 
 test('a partition that a starting member has escaped is no evidence', async () => {
-  await expect(cutAcrossRestart(CLIENTS)).rejects.toThrow('node 0 started again, and was not cut off at first');
+  await expect(cutAcrossRestart(CLIENTS)).rejects.toThrow('node 0 restarted and was briefly not cut off');
 });

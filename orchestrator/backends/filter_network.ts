@@ -94,7 +94,7 @@ export class FilterNetwork implements Network {
       if (rule.signal.aborted) return undefined;
       await this.update();
       if (own.lapse !== undefined)
-        throw new GamedayError('FAULT_NOT_IN_FORCE', `it did not hold all the time: ${own.lapse}`);
+        throw new GamedayError('FAULT_NOT_IN_FORCE', `it was not in force for the whole time: ${own.lapse}`);
       return { packets: this.#everStarted.reduce((sum, { met }) => sum + (met[own.name] ?? 0), 0), gaps: own.gaps };
     };
   }
@@ -140,7 +140,7 @@ export class FilterNetwork implements Network {
     }
     const ms = performance.now() - (this.#unfiltered.get(member) ?? begunAt);
     for (const rule of [...this.#inForce].filter((each) => isNew && this.#hasEscaped(member, each))) {
-      if (rule.kind === 'partition') rule.lapse ??= `${name} started again, and was not cut off at first`;
+      if (rule.kind === 'partition') rule.lapse ??= `${name} restarted and was briefly not cut off`;
       else rule.gaps.push({ name, ms });
     }
     this.#unfiltered.delete(member);

@@ -36,6 +36,6 @@ test('the final reads find transfers that were acknowledged and not made, and so
   writeFileSync(file, (await playground.run('history', 'export', playground.runDirectory)).stdout);
   expect(await playground.run('history', 'check', file)).toMatchObject({
     code: 1,
-    stdout: expect.stringContaining('not fit the transfers'),
+    stdout: expect.stringContaining('not match the transfers'),
   });
 });

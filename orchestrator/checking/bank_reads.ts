@@ -28,7 +28,7 @@ export async function readBanks(input: FinalReaderInput): Promise<FinalReads> {
   const least = Math.min(...wrong);
   if (least === 0 && wrong.some((count) => count > 0))
     throw new Error(
-      `the balances fit the transfers at one node and not at another, and it is unknown whose data will survive (${text})`,
+      `the balances match the transfers at one node but not at another, and it is unknown whose data will survive (${text})`,
     );
   const state = states[wrong.indexOf(least)]!;
   return { operations: banks.map((bank) => bank.toRead(state)), text, watch: banks.length > 0 ? watch : undefined };

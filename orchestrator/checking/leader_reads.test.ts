@@ -88,7 +88,7 @@ test('when the time is over, all leaders decide, or else all nodes', async () =>
   });
   expect(await play(['down replica:a'], TIME_OVER)).toMatchObject({
     keys: ['a'],
-    text: 'read at node 1; no node leads; node 0 is down',
+    text: 'read at node 1; no node is the leader; node 0 is down',
   });
 });
 

@@ -161,7 +161,7 @@ function whyUnread({ index, role, problem }: Seen): string {
 function describe({ seen, leaders, deciding, states }: Poll, nodes: readonly ReadNode[]): string {
   const read = deciding.filter(({ state }) => state !== undefined);
   const names = `${read.length === 1 ? 'node' : 'nodes'} ${listText(read.map(({ index }) => String(index)))}`;
-  const notes = [leaders.length === 0 && 'no node leads', states.length > 1 && 'they differ'];
+  const notes = [leaders.length === 0 && 'no node is the leader', states.length > 1 && 'they differ'];
   const others = nodes.map(({ index, state }) => {
     const node = seen.find((each) => each.index === index);
     if (node === undefined) return `node ${index} is ${state === 'paused' ? 'paused' : 'down'}`;

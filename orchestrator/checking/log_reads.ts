@@ -130,9 +130,9 @@ class WatchedLog {
     const excuse = differs ? terms.excuse(read, leaders) : undefined;
     if (excuse !== undefined) throw new Error(`${log} differs between the nodes, but ${excuse}`);
     if (marker !== undefined || !(isLossOpen || differs)) return true;
-    const wrong = isLossOpen ? 'lacks messages' : 'differs between the nodes';
+    const wrong = isLossOpen ? 'is missing messages' : 'differs between the nodes';
     throw new Error(
-      `${log} ${wrong}, but takes no new message, so the system has not recovered (${this.#markerProblem})`,
+      `${log} ${wrong}, but accepts no new messages, so the system has not recovered (${this.#markerProblem})`,
     );
   }
 

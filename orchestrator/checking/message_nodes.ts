@@ -44,7 +44,7 @@ export function nodesAtBridge({ nodes, signal }: Pick<FinalReaderInput, 'nodes' 
         for await (const message of logAtBridge(urls.get(node)!, name, limited)) messages.push(message);
       } catch (error) {
         const isLate = limited.aborted && !signal.aborted;
-        throw isLate ? new Error(`\`readLog\` did not end within ${timeoutMs / 1000} s`) : error;
+        throw isLate ? new Error(`\`readLog\` did not finish within ${timeoutMs / 1000} s`) : error;
       }
       return messages;
     },

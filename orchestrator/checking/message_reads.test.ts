@@ -121,7 +121,7 @@ test.each([true, false])('with ordered = %s, the marker ends the wait for a lost
 test('a log that takes no marker is not judged', async () => {
   const nodes = { ...logs(() => [...'a']), append: () => Promise.reject(new Error('no leader')) };
   await expect(judge('log', nodes)).rejects.toThrow(
-    'the log "q" lacks messages, but takes no new message, so the system has not recovered (node 0: no leader)',
+    'the log "q" is missing messages, but accepts no new messages, so the system has not recovered (node 0: no leader)',
   );
 });
 
@@ -197,6 +197,6 @@ test('takes with an unknown outcome may explain a few messages, but not many', a
   const load = [take(null, 0), take(null, 1), ...messages.map((message, index) => append(message, 10 * index + 5))];
   expect(await judge('queue', holding(messages.slice(1)), load)).toEqual({});
   expect((await judge('queue', holding(messages.slice(2)), load)).MessageLost).toMatch(
-    /^2 missing messages may have gone to takes with an unknown outcome, or be lost, and a pass allows that for 5 %/,
+    /^2 missing messages may have gone to takes with an unknown outcome, or be lost; a pass allows that for at most 5 %/,
   );
 });

@@ -38,7 +38,7 @@ export async function drainQueuesAt(nodes: MessageNodes, input: Input, pollMs = 
   const taken = operations.filter(({ outcome }) => outcome === 'ok').length;
   const problem = drains.find((drain) => drain.problem !== undefined)?.problem;
   const text = `draining the queues after the load returned ${counted(taken, 'message')}`;
-  return { operations, text: problem === undefined ? text : `${text}, and did not end (${problem})` };
+  return { operations, text: problem === undefined ? text : `${text}, and did not finish (${problem})` };
 }
 
 class Drain {
@@ -111,6 +111,6 @@ class Drain {
       if (problem !== undefined) return problem;
       this.#waited.change();
     }
-    return `${nodeName(node)} gives far more messages than were sent`;
+    return `${nodeName(node)} returns far more messages than were sent`;
   }
 }

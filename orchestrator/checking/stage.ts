@@ -102,8 +102,8 @@ interface Recorded extends OwnInput {
 /** The next step for a load whose history has too little of something. */
 const REMEDIES: Readonly<Record<NonNullable<NoResult['lacks']>, string>> = {
   writes: 'make the load longer, or the faults shorter',
-  reads: 'give reads a share of the `mix`, and see that the connection finds the accounts',
-  'current reads': 'see that the connection reads from no cache or old snapshot',
+  reads: 'give reads a share of the `mix`, and check that the connection finds the accounts',
+  'current reads': 'check that the connection does not read from a cache or an old snapshot',
   contention: 'give the load `concurrency: 10` and no `rate`, or fewer `keys`',
   'answered takes': 'make the load longer, or raise its `deadline`',
   'answered transfers': 'give the load more `keys`, or a low `concurrency` and no `rate`, or make the faults shorter',

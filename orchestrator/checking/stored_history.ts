@@ -56,7 +56,7 @@ export async function recheckHistory(
     if (checker.input === 'final reads' && !hasFinalReads) continue;
     if (checker.field !== undefined && own === undefined) {
       results.push({
-        text: `the manifest's \`${checker.field}\` were not run again: name it with --system`,
+        text: `the manifest's \`${checker.field}\` were not run again: name the manifest with --system`,
         same: false,
       });
       continue;
@@ -67,7 +67,7 @@ export async function recheckHistory(
     const compared = compare(checker.tally(again), checker.tally(recorded));
     const masked = Object.entries(own?.parameters ?? {}).find(([name, value]) => hasMask(name, value));
     if (checker.field !== undefined && masked !== undefined && !compared.same) {
-      const text = `the recorded result of \`${checker.field}\` stays, because the parameter ${masked[0]} is masked: with the mask they find ${found}`;
+      const text = `the recorded result of \`${checker.field}\` is kept, because the parameter ${masked[0]} is masked: with the masked value, the checks find ${found}`;
       results.push({ text, same: false });
       continue;
     }

@@ -87,7 +87,7 @@ test.each([
   const { cluster, scheduler, endOfLoad } = start([{ ...FIRST, target: 'all' }, NEXT], () => 1500, { endsEarly: true });
   for (const node of cluster.nodes) node.start = async () => void Object.assign(node, { state: 'running' }, change);
   expectSoonAfter(await endOfLoad(), at);
-  expect(errorsOf(scheduler)).toContain('not injected: the cluster did not come back before its turn');
+  expect(errorsOf(scheduler)).toContain('not injected: the cluster did not recover before this fault was due');
 });
 
 test('only acknowledged writes count, in all segments of a history', async () => {

@@ -55,8 +55,8 @@ async function corrupt(
     const exit = await ended;
     // Without a status, another fault has ended the node, and starts it.
     if (exit === undefined || node.exitStatus === undefined)
-      return report(`${damage.description}, and the node ran on these data`);
-    const file = (await damage.undo()) ? 'was put back' : 'had changed again, and stayed';
+      return report(`${damage.description}, and the node kept running on the damaged data`);
+    const file = (await damage.undo()) ? 'was restored' : 'had changed again, so it was not restored';
     report(`${damage.description}; the node stopped (${exit}), and the file ${file}`);
     await startAgain(node, nodeState);
   };

@@ -33,7 +33,7 @@ test('one bit of the written part is flipped, where the description says', async
 test('a cut takes some of the written part, and leaves some', async () => {
   const { description, undo } = await damageFile(data, 'state', 'truncate', new Prng(1));
   const { length } = read('state');
-  expect(description).toBe(`state (200,100 bytes) was cut to ${length} bytes`);
+  expect(description).toBe(`state (200,100 bytes) was truncated to ${length} bytes`);
   expect(length >= 50 && length < 100).toBe(true);
   await undo();
   expect(read('state').equals(LOG)).toBe(true);

@@ -95,11 +95,11 @@ async function corrupt(file: FileHandle, name: string, how: FileDamage, random: 
   if (isFlip) await file.write(Buffer.of(original[0]! ^ (1 << bit)), 0, 1, position);
   else await file.truncate(position);
   if ((await readAt(file, position, original.length)).equals(original))
-    throw new Error(`${name} reads as before, although it was damaged`);
+    throw new Error(`${name} is unchanged, although Gameday tried to damage it`);
   const what = `${name} (${counted(size, 'byte')})`;
   const description = isFlip
     ? `bit ${bit} of byte ${position.toLocaleString('en')} of ${what} was flipped`
-    : `${what} was cut to ${counted(position, 'byte')}`;
+    : `${what} was truncated to ${counted(position, 'byte')}`;
   return { description, revert };
 }
 

@@ -84,7 +84,7 @@ test('a node that has exited on its full disk is started when there is space aga
   const { strike, steps, findings } = strikeOn({}, { exitsWhenFull: true });
   await (await faults.disk_full.inject(strike))();
   expect(steps).toEqual(['free 0', 'free 1', 'start 1']);
-  expect(findings[0]!.effect).toContain('node 1 exited and had to be started again');
+  expect(findings[0]!.effect).toContain('node 1 exited and had to be restarted');
   expect(findings[0]!.restarted).toEqual([1]);
 });
 

@@ -16,7 +16,7 @@ type DiskFaultKind = 'power_failure' | 'disk_stall' | 'disk_full';
 
 /** How often a stall looks for threads that wait for the disk. */
 const LOOK_MS = 500;
-const WHERE_DATA_BELONG = "a node's data must lie in `node.dataDirectory`";
+const WHERE_DATA_BELONG = "a node's data must be in `node.dataDirectory`";
 
 export function diskFaults(nodeState: RestartListener, hasOwnDisks: boolean): Readonly<Record<DiskFaultKind, Fault>> {
   const start = (node: ClusterNode) => startAgain(node, nodeState);
@@ -162,7 +162,7 @@ async function stall(strike: Strike): Promise<Heal> {
       met.length > 0
         ? { effect: `${counted(strike.nodes.length, 'disk')} stayed frozen, and writes of ${listNames(met)} waited` }
         : {
-            noEffect: `no write of ${listNames(strike.nodes)} was blocked by the stall: let it last longer, and ${WHERE_DATA_BELONG}`,
+            noEffect: `no write of ${listNames(strike.nodes)} was blocked by the stall: make it last longer, and ${WHERE_DATA_BELONG}`,
           },
     );
   };
@@ -186,7 +186,7 @@ async function fill(strike: Strike, start: Start): Promise<Heal> {
     const written = await forAll(nodes, (node) => requireDisk(node).wasWritten());
     const exited = nodes.filter(({ exitStatus }) => exitStatus !== undefined);
     await forAll(exited, start);
-    const restarts = exited.length === 0 ? '' : `; ${listNames(exited)} exited and had to be started again`;
+    const restarts = exited.length === 0 ? '' : `; ${listNames(exited)} exited and had to be restarted`;
     const effect = `${counted(nodes.length, 'disk')} had no free block and refused a write with ENOSPC${restarts}`;
     if (exited.length === 0) strike.note(unusedDisks(nodes, written) ?? { effect });
     else strike.note({ effect, restarted: exited.map(({ index }) => index) });

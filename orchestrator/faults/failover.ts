@@ -29,7 +29,7 @@ export function failover(moves: Moves | undefined, nodeState: RestartListener): 
         if (signal.aborted) return;
         const { from, to, packets } = await move.verify();
         const moved = `${nodes.length === 1 ? 'it' : 'they'} moved from ${listText(from)} to ${listText(to)}`;
-        note({ effect: `${moved}, and ${counted(packets, 'packet')} to the old place got no answer` });
+        note({ effect: `${moved}, and ${counted(packets, 'packet')} to the old address got no answer` });
       };
     },
   };

@@ -42,14 +42,14 @@ export function membershipFaults(options: MembershipOptions = {}): Readonly<Reco
     strike.struck();
     const release = await turns.take(['members']);
     try {
-      if (unfinished !== undefined) throw new Error(`the change "${unfinished}" before it has failed`);
+      if (unfinished !== undefined) throw new Error(`the earlier change "${unfinished}" failed`);
       await change.verifyStart(kind !== 'add');
       unfinished = strike.name;
       strike.note({ effect: await change[kind](strike.parameters.as === 'dead') });
       unfinished = undefined;
       return async () => {};
     } catch (error) {
-      throw signal.aborted ? new Error('the run was ended before the change was complete') : error;
+      throw signal.aborted ? new Error('the run was stopped before the change was complete') : error;
     } finally {
       release();
     }

@@ -231,7 +231,7 @@ export function nodeFaults({ nodeState, available }: NodeFaultsOptions): Readonl
     lying_fsync: lasting('lying_fsync'),
     clock_skew: lasting('clock_skew'),
     misbehave: lasting('misbehave'),
-    torn_write: fault('torn_write', 'each target died of its torn write', tearWrite),
+    torn_write: fault('torn_write', 'each target crashed on its torn write', tearWrite),
     flipped_bit: fault('flipped_bit', 'each target refused to start on its damaged data', flipBit),
   };
 }

@@ -31,7 +31,7 @@ export function processFaults(
       await node.kill();
       return () => startAgain(node, nodeState);
     });
-    strike.note({ effect: effectOn(strike, 'ended by SIGKILL') });
+    strike.note({ effect: effectOn(strike, 'killed by SIGKILL') });
     return heal;
   };
   /** The last pause of each node. */
@@ -64,7 +64,7 @@ export function processFaults(
       await whileDown?.(node);
       return () => startAgain(node, nodeState);
     });
-    strike.note({ effect: effectOn(strike, killed.length === 0 ? 'ended after SIGTERM' : 'ended') });
+    strike.note({ effect: effectOn(strike, killed.length === 0 ? 'exited after SIGTERM' : 'stopped') });
     return heal;
   };
   const upgrade = (strike: Strike) => restart(strike, (node) => node.upgrades!.moveTo(strike.parameters.to));
@@ -98,11 +98,12 @@ function effectOn({ nodes }: Strike, what: string): string {
 function describeKills(nodes: readonly ClusterNode[], waitedMs: number | undefined): string {
   const names = listNames(nodes);
   const killed = nodes.length === 1 ? 'was killed' : 'were killed';
-  if (waitedMs === undefined) return `${names} had not ended after SIGTERM when Gameday was interrupted, and ${killed}`;
+  if (waitedMs === undefined)
+    return `${names} had not exited after SIGTERM when Gameday was interrupted, and ${killed}`;
   const own = nodes.map(({ member }) => member.supervisor?.stopTimeout);
   const times = new Set(own.map((timeout) => `${(timeout?.ms ?? waitedMs) / 1000} s`));
   const setting = own[0]?.setting ?? '`stopWithinSeconds` in the manifest';
-  return `${names} did not end within ${listText([...times])} of SIGTERM and ${killed}: ${setting} sets that time`;
+  return `${names} did not exit within ${listText([...times])} of SIGTERM and ${killed}: ${setting} sets this timeout`;
 }
 
 /** Applies the fault to each node, and verifies that each stops answering. */

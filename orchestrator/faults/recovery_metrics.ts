@@ -44,9 +44,9 @@ export function createRecoveryMetrics(
       },
     });
   };
-  add('gameday_recovery_service_seconds', 'outageMs', 'For how long the clients were not served because of a fault.');
-  add('gameday_recovery_seconds', 'recoveredMs', 'From the heal until clients are served and every node is ready.');
-  add('gameday_recovering_seconds', 'recoveringMs', 'Length so far of an outage or a recovery that goes on, or 0.');
+  add('gameday_recovery_service_seconds', 'outageMs', 'How long requests failed because of a fault.');
+  add('gameday_recovery_seconds', 'recoveredMs', 'Time from the heal until requests succeed and every node is ready.');
+  add('gameday_recovering_seconds', 'recoveringMs', 'Duration so far of an ongoing outage or recovery, or 0.');
 }
 
 function timer({ scenario, probed, now }: RecoveryMetricsOptions) {

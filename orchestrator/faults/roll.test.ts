@@ -145,7 +145,9 @@ test('other settings do not hide that no node of `all` uses the new programs', a
     upgrades.running = async () => ({ ...(await running()), namedFolders: [`/cache/${upgrades.parameters.version}`] });
   }
   await clock.drive(run());
-  expect(scheduler.outcomes[0]!.effect).toBe('node 0 has another command line, but uses no program that has changed');
+  expect(scheduler.outcomes[0]!.effect).toBe(
+    'node 0 has a different command line, but uses no program that has changed',
+  );
   expect(errorsOf(scheduler)).toEqual([expect.stringContaining('no node uses a program that has changed')]);
 });
 

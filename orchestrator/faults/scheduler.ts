@@ -251,9 +251,9 @@ export class FaultScheduler {
     const lastAt = schedule.loadEndsAt - (plan.isPermanent ? 0 : plan.healAfterMs) - CALM_TAIL_MS;
     const untilAt = schedule.loadStartedAt + (plan.untilMs ?? Number.POSITIVE_INFINITY);
     const turn = await this.#calm.wait(plan, Math.min(lastAt, untilAt), schedule, signal);
-    if (turn !== 'late') return turn === 'calm' || refuse('the cluster did not come back before its turn');
+    if (turn !== 'late') return turn === 'calm' || refuse('the cluster did not recover before this fault was due');
     const limit = untilAt < lastAt ? `by ${durationLiteral(plan.untilMs!)}` : 'while enough of the load was left';
-    return !schedule.cutShort?.aborted && refuse(`its turn in a calm cluster did not come ${limit}`);
+    return !schedule.cutShort?.aborted && refuse(`the cluster was not calm and free for this fault ${limit}`);
   }
 
   /** Waits for the fault's event, and then for its `wait`. Returns false if it is not to be injected. */
@@ -281,7 +281,7 @@ export class FaultScheduler {
     signal.throwIfAborted();
     if (schedule.cutShort?.aborted) return false;
     const limit = leftMs < withinMs ? 'while enough of the load was left' : `within ${durationLiteral(withinMs)}`;
-    return seen !== undefined || refuse(`its event (${describeEvent(event)}) did not come ${limit}`);
+    return seen !== undefined || refuse(`its event (${describeEvent(event)}) did not occur ${limit}`);
   }
 
   #givesUp({ loadEndsAt, giveUpAt }: Schedule): boolean {

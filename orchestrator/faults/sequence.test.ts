@@ -114,7 +114,7 @@ describe('a fault with `after`', () => {
   test('is not injected into a cluster in which a node has died by itself', async () => {
     const { clock, cluster, scheduler, run } = setUp(failover.slice(0, 2), () => ({ partition: partition() }));
     await clock.drive(run(), { 8000: () => Object.assign(cluster.nodes[2]!, { name: 'node 2', state: 'stopped' }) });
-    expect(errorsOf(scheduler)).toEqual(['node 2 was stopped, and no fault had struck it']);
+    expect(errorsOf(scheduler)).toEqual(['node 2 was stopped, and no fault had targeted it']);
   });
 
   test('stops waiting when the run is aborted', async () => {

@@ -93,7 +93,8 @@ export class Striking {
     const available = this.#options.faults[plan.kind].available();
     if (available !== true) return injections.fail(name, `not available: ${available}`);
     const down = plan.after === undefined ? undefined : injections.downByItself();
-    if (down !== undefined) return injections.fail(name, `${down.name} was ${down.state}, and no fault had struck it`);
+    if (down !== undefined)
+      return injections.fail(name, `${down.name} was ${down.state}, and no fault had targeted it`);
     const random = this.#options.random.fork(name);
     const aimed = await this.#aiming.aim(injection, random, limits.forTarget, signal);
     if (aimed === undefined) return injections.fail(name, `no running node matched the target "${plan.target}"`);

@@ -8,7 +8,7 @@ const AT = 50_000;
 const PANIC = 'panic: tocommit(7) is out of range';
 const NO_PEERS = 'error: lost the quorum, giving up';
 const CUT = { kind: 'partition', node: 0, injectedAt: AT - 1000, healedAt: AT + 1000 };
-const UNHEALED = { ...CUT, healedAt: undefined, error: 'could not be healed: it has ended' };
+const UNHEALED = { ...CUT, healedAt: undefined, error: 'could not be healed: it has exited' };
 const STALL = { ...CUT, kind: 'disk_stall', healedAt: AT - 10 };
 const JOINS = { kind: 'add', node: 0, injectedAt: AT - 2000 };
 const NIL = 'panic: runtime error: invalid memory address or nil pointer dereference';
@@ -97,15 +97,15 @@ describe('a node that has ended', () => {
     expect(await look([{ log: PANIC }, always(PANIC)])).toMatchObject([
       {
         kind: 'crash',
-        text: `node 0 stopped by itself (it exited with code 1) and ran when it was started again: ${PANIC}`,
+        text: `node 0 stopped unexpectedly (it exited with code 1) and ran again after a restart: ${PANIC}`,
       },
-      { kind: 'no start', text: `node 1 stopped by itself (it exited with code 1) and does not start again: ${PANIC}` },
+      { kind: 'no start', text: `node 1 stopped unexpectedly (it exited with code 1) and fails to restart: ${PANIC}` },
     ]);
   });
 
   test('is not said to run while it is still starting', async () => {
     const [diagnosis] = await look([{ log: PANIC, readyAfter: 1000 }]);
-    expect(diagnosis!.text).toContain('and was started again, but was not ready yet');
+    expect(diagnosis!.text).toContain('and was restarted, but was not ready yet');
   });
 
   const earlier = (kind: string, position = 0) => [{ kind, node: position, injectedAt: 1000, healedAt: 2000 }];
@@ -292,7 +292,7 @@ describe('a container', () => {
     const exits = () => [{ ...exit, laterCrashes: [{ at: AT + 1, how: exit.how, cause: PANIC }] }];
     const given = { members: [node(0, container)], exits, faults: [CUT as FaultRecord], mayExit: () => false };
     expect(breakdownsAmongExits(given)).toMatchObject([
-      { name: 'node 0', text: `node 0 (store) stopped by itself (it exited with code 1): ${PANIC}` },
+      { name: 'node 0', text: `node 0 (store) stopped unexpectedly (it exited with code 1): ${PANIC}` },
     ]);
   });
 

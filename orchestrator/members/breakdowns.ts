@@ -195,8 +195,8 @@ function judgeEnded(ended: Ended, excuses: Excuses, { arePeersAway = false, isUn
   const { name, member, position, at, first, last, isAllowed, starts, obstacle } = ended;
   const who = (member?.label ?? name) === name ? name : `${name} (${member!.label})`;
   const describe = (ending: Ending, sequel: string, kind: Breakdown['kind'], excuse: string | undefined): Diagnosis => {
-    const remark = excuse === undefined ? '' : `, which is no finding, as ${excuse}`;
-    const text = `${who} stopped by itself (it ${ending.how})${sequel}${remark}${ending.cause ? `: ${ending.cause}` : ''}`;
+    const remark = excuse === undefined ? '' : `, which does not count as a finding because ${excuse}`;
+    const text = `${who} stopped unexpectedly (it ${ending.how})${sequel}${remark}${ending.cause ? `: ${ending.cause}` : ''}`;
     return { name, text, at, ...(ending.isTelling && { cause: ending.cause }), ...(excuse === undefined && { kind }) };
   };
   const forEnd = isAllowed ? '`may_exit` names it' : excuses.forEnd(position, first, at);
@@ -204,10 +204,10 @@ function judgeEnded(ended: Ended, excuses: Excuses, { arePeersAway = false, isUn
   if (last === undefined) {
     if (isAllowed) return [];
     const runs = member?.state === 'running' && (starts > 0 || member.isSupervised);
-    const sequel = isUnready ? ' and was started again, but was not ready yet' : ' and ran when it was started again';
+    const sequel = isUnready ? ' and was restarted, but was not ready yet' : ' and ran again after a restart';
     return describe(first, runs ? sequel : '', 'crash', forEnd);
   }
-  const sequel = ' and does not start again';
+  const sequel = ' and fails to restart';
   if (forEnd === undefined) return describe(first, sequel, 'no start', undefined);
   if (isAllowed && last.how === 'exited with code 0') return describe(last, sequel, 'no start', forEnd);
   return describe(last, sequel, 'no start', excuses.forNoStart(position, last, arePeersAway));
@@ -218,7 +218,14 @@ function judgeUnready(member: Examined, answer: string, excuse: string | undefin
   const { cause, isTelling } = endingOfNode(member);
   const log = isTelling ? `: ${cause}` : '';
   if (excuse !== undefined)
-    return { name, text: `${name} was not ready again (${answer}), which is no finding, as ${excuse}${log}` };
+    return {
+      name,
+      text: `${name} did not become ready again (${answer}), which does not count as a finding because ${excuse}${log}`,
+    };
   const waited = `${Math.round(given.patienceMs / 1000)} s more`;
-  return { name, kind: 'not ready', text: `${name} was not ready again, even after ${waited} (${answer})${log}` };
+  return {
+    name,
+    kind: 'not ready',
+    text: `${name} did not become ready again, even after ${waited} (${answer})${log}`,
+  };
 }

@@ -30,7 +30,7 @@ export function setUpOrder(
   { setUpWithinSeconds = WITHIN_SECONDS }: SystemManifest,
   given: Pick<ShellOrder, 'name' | 'logFile' | 'signal'>,
 ): ShellOrder {
-  const hint = `a command of \`${field}\` must end by itself; if it needs more time, raise \`setUpWithinSeconds\``;
+  const hint = `a command of \`${field}\` must exit by itself; if it needs more time, raise \`setUpWithinSeconds\``;
   const failure = (why: string, isLate: boolean) => {
     const message = `the set-up of ${given.name} failed: ${why}\n  log: ${given.logFile}`;
     return new GamedayError('CLUSTER_START', message, isLate ? { hint } : { reason: STEP_FAILED });
@@ -57,7 +57,7 @@ export async function setUpCluster(
   const commands = await withRetries(members, signal, async () => {
     appendFileSync(logFile, `[gameday] set-up of ${order.name}\n`, { mode: 0o600 });
     const answer = await callHook({ ...call, name: HOOK, withinMs: order.withinSeconds * 1000 });
-    if (answer === undefined) throw order.failure(`it did not end within ${order.withinSeconds} s`, true);
+    if (answer === undefined) throw order.failure(`it did not finish within ${order.withinSeconds} s`, true);
     if ('commands' in answer) return answer.commands;
     const error = order.failure(answer.failure, false);
     throw answer.isMistake ? new GamedayError('MANIFEST_ANSWER', error.message) : error;

@@ -93,22 +93,22 @@ export class Excuses {
    * @param at undefined for an end that was not recorded, because a fault of the member's data was in force
    */
   forEnd(position: number, ending: Ending, at: number | undefined): string | undefined {
-    if (at === undefined) return 'a fault of its data was in force';
-    if (FROM_OUTSIDE.test(ending.how)) return 'another program ended it';
+    if (at === undefined) return 'a fault was affecting its data';
+    if (FROM_OUTSIDE.test(ending.how)) return 'another program killed it';
     if (this.#lastChange(position, at)?.kind === 'remove') return 'it had been removed';
     const refusing = this.#around(at)
       .filter((fault) => mayRefuseAfter(fault) && strikes(fault, position))
       .find(({ kind }) => kind !== 'disk_stall' || isAnswerToStall(ending));
-    if (refusing !== undefined) return `that is an answer to ${nameOf(refusing)}`;
-    if (isForPeers(ending) && this.#around(at).length > 0) return 'it gave up for lack of peers at the time of a fault';
+    if (refusing !== undefined) return `that is a valid reaction to ${nameOf(refusing)}`;
+    if (isForPeers(ending) && this.#around(at).length > 0) return 'it could not reach its peers during a fault';
     return this.#always(position, ending);
   }
 
   /** For a member that ends whenever it is started, after all heals. */
   forNoStart(position: number, ending: Ending, arePeersAway: boolean): string | undefined {
-    if (FROM_OUTSIDE.test(ending.how)) return 'another program ended it';
+    if (FROM_OUTSIDE.test(ending.how)) return 'another program killed it';
     if (isForPeers(ending) && (arePeersAway || this.#faults.some(({ isPermanent }) => isPermanent)))
-      return 'it lacks its peers';
+      return 'it cannot reach its peers';
     // A pause cannot be healed if its node has ended, and keeps no new process from starting.
     return this.#leftInForce(['pause']) ?? this.#always(position, ending);
   }
@@ -122,15 +122,15 @@ export class Excuses {
         (mayRefuseAfter(fault) && fault.kind !== 'disk_stall' && !this.#isStartedSince(fault)) ||
         (changesMembers(fault) && fault.healedAt === undefined),
     );
-    if (lasting !== undefined) return `a sound node may stay so after ${nameOf(lasting)}`;
+    if (lasting !== undefined) return `a correct node may stay unready after ${nameOf(lasting)}`;
     const positions = this.#faults.flatMap(struckMembers);
     return this.#leftInForce() ?? positions.map((position) => this.#cutShort(position)).find(Boolean);
   }
 
   #always(position: number, ending: Ending): string | undefined {
     const { cause = '', isCrash } = ending;
-    if (!isCrash && unfinishedChanges(this.#faults).length > 0) return 'a change of the members failed halfway';
-    if (OF_MACHINE.test(cause)) return 'it lacked a port, a disk or memory';
+    if (!isCrash && unfinishedChanges(this.#faults).length > 0) return 'a membership change failed halfway';
+    if (OF_MACHINE.test(cause)) return 'a port, disk or memory was unavailable';
     const damaging = this.#faults.find((fault) => FAULTS[fault.kind].damagesData && strikes(fault, position));
     return damaging === undefined ? this.#cutShort(position, ending) : `${damaging.kind} had damaged its data`;
   }
@@ -174,7 +174,7 @@ export class Excuses {
         diskEnds.some(({ injectedAt, healedAt = to }) => from! <= healedAt && injectedAt! <= to),
     );
     const hasGivenUp = joins.some(({ healedAt }) => healedAt === undefined) && (!ending || givesUpJoining(ending));
-    return isCut || hasGivenUp ? 'its joining was cut short' : undefined;
+    return isCut || hasGivenUp ? 'it was interrupted while joining the cluster' : undefined;
   }
 
   /** Returns the faults that were in force at that time, or shortly before. */

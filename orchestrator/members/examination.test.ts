@@ -46,7 +46,7 @@ test('ready nodes that serve nobody are a finding', async () => {
 test('an outage with an excuse is no finding and no loss of a node, and says why', async () => {
   const { record } = await examined({}, 40_000, { isBusy: true });
   expect([record.casualties, record.breakdowns]).toEqual([undefined, undefined]);
-  expect(resultOf(record).problem).toContain('as the machine was too busy');
+  expect(resultOf(record).problem).toContain('because the machine was too busy');
   expect(resultOf(record).isLeftBroken).toBe(true);
 });
 
@@ -82,9 +82,9 @@ test('a service that comes back after `settle` is waited for', async () => {
 });
 
 test('probes through a bridge that has failed prove nothing', async () => {
-  const bridge = { verify: () => Promise.reject(new Error('it has ended')) };
+  const bridge = { verify: () => Promise.reject(new Error('it has exited')) };
   const { record, error } = await examined({}, 40_000, { bridge });
-  expect([error, record.breakdowns]).toEqual(['Error: it has ended', undefined]);
+  expect([error, record.breakdowns]).toEqual(['Error: it has exited', undefined]);
 });
 
 const PROBED = { paths: { probe: '/probe' } };
@@ -92,7 +92,7 @@ test.each<[string, object, string]>([
   ['a busy machine', { watchStarvation: () => () => true }, 'too busy'],
   ['a node that is down', { members: nodes({}, { state: 'stopped' }) }, 'node 1 was down'],
   ['a sidecar that has ended', { exits: () => [{ name: 'proxy of node 0' }] }, 'proxy of node 0 was down'],
-  ['a full quota', { members: nodes({ logTail: () => 'database space exceeded' }) }, 'node 0 lacked space'],
+  ['a full quota', { members: nodes({ logTail: () => 'database space exceeded' }) }, 'node 0 ran out of space'],
   ['a damaged disk', { faults: [{ ...CUT, kind: 'corrupt_file' }] }, 'after corrupt_file'],
   ['a change that is not over', { faults: [{ kind: 'add', node: 1, injectedAt: 1 }] }, 'after add'],
   ['the removal of one of two', { members: nodes({}, OUTSIDE), faults: [removal(1)] }, 'no majority'],

@@ -99,7 +99,7 @@ export class ExitLog {
 }
 
 function unexpectedText({ code, signal }: ExitStatus): string {
-  return signal ? `was unexpectedly ended by ${signal}` : `exited unexpectedly with code ${code}`;
+  return signal ? `was unexpectedly killed by ${signal}` : `exited unexpectedly with code ${code}`;
 }
 
 function isArmedError(fault: FaultRecord, position: number): boolean {

@@ -32,7 +32,7 @@ function call(
 
 test('a dead node is named with the cause from its log, and a leader that serves speaks for the others', async () => {
   expect(await call([DEAD, LEADS, {}])).toMatchObject({
-    missing: ['node 0 stopped by itself (it exited with code 2): panic: bad wal'],
+    missing: ['node 0 stopped unexpectedly (it exited with code 2): panic: bad wal'],
     nodes: [{ index: 1 }, { index: 2 }],
     unreadable: undefined,
   });
@@ -43,13 +43,15 @@ test.each([
   ['the leader serves nobody', { ...LEADS, serves: async () => false }, ROLES],
   ['the system has no leaders', LEADS, {} as typeof ROLES],
 ])('a dead node may hold what the others lack if %s', async (_, other, manifest) => {
-  expect((await call([DEAD, other], [], manifest)).unreadable).toContain('node 0 may hold what the others lack');
+  expect((await call([DEAD, other], [], manifest)).unreadable).toContain(
+    'node 0 may hold data that the others are missing',
+  );
 });
 
 test('a node that stays unready has failed, and one that misses a question has not', async () => {
   const answers: (true | string)[] = ['busy', true];
   const { missing } = await call([{ readiness: async () => 'refused' }, { readiness: async () => answers.shift()! }]);
-  expect(missing).toEqual(['node 0 was not ready again when the run ended (refused)']);
+  expect(missing).toEqual(['node 0 did not become ready again before the run ended (refused)']);
 });
 
 test('a node that a permanent fault has lost is not missed', async () => {

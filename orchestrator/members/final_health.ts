@@ -56,7 +56,7 @@ export async function checkFinalHealth<Node extends Member>(
     return { ...found, servesNobody: isProbed(manifest) && !(await waitUntilServing(nodes, giveUpAt, signal)) };
   if (await hasServingLeader(nodes, manifest, signal)) return found;
   const names = listText(absent.map(({ name }) => name));
-  return { ...found, unreadable: `${names} may hold what the others lack, and no leader serves clients` };
+  return { ...found, unreadable: `${names} may hold data that the others are missing, and no leader serves clients` };
 }
 
 /**
@@ -80,12 +80,12 @@ async function whyNotReady(member: Member, giveUpAt: number, signal: AbortSignal
     const answer = await member.readiness();
     if (answer === true) return undefined;
     if (tries >= TRIES_MIN && Date.now() >= giveUpAt)
-      return `${member.name} was not ready again when the run ended (${answer})${causeFromLog(member)}`;
+      return `${member.name} did not become ready again before the run ended (${answer})${causeFromLog(member)}`;
     await delay(POLL_MS, undefined, { signal });
   }
   const { name, state, exitStatus } = member;
   if (exitStatus === undefined) return `${name} was still ${state} when the run ended`;
-  return `${name} stopped by itself (it ${exitText(exitStatus)})${causeFromLog(member)}`;
+  return `${name} stopped unexpectedly (it ${exitText(exitStatus)})${causeFromLog(member)}`;
 }
 
 function causeFromLog(member: Member): string {

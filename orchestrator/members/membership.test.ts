@@ -31,7 +31,7 @@ function stoppedNode({ isListed = true, hasOthers = true }) {
 
 test('a stopped node keeps its data if no other member runs', async () => {
   const { steps, change } = stoppedNode({ hasOthers: false });
-  await expect(change.replaceStopped()).rejects.toThrow('no member runs that could take in a new node 1');
+  await expect(change.replaceStopped()).rejects.toThrow('there is no running member to admit a new node 1');
   expect(steps).toEqual([]);
 });
 
@@ -78,7 +78,7 @@ test.each([
   [true, 1],
 ])('a hook that fails under another fault runs again unless it took effect (%s)', async (takesEffect, expected) => {
   const { change, calls } = failingLeave({ takesEffect });
-  expect(await change.remove(false)).toContain('the other members no longer count it');
+  expect(await change.remove(false)).toContain('the other members no longer list it');
   expect(calls()).toBe(expected);
 });
 

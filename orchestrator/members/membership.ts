@@ -41,7 +41,9 @@ export class MemberChange {
   assertOthers(): void {
     const { name, isOutside } = this.#node;
     if (!this.#own.hasOthers())
-      throw failure(isOutside ? `no member runs that ${name} could join` : `${name} is the last member that runs`);
+      throw failure(
+        isOutside ? `there is no running member for ${name} to join` : `${name} is the last running member`,
+      );
   }
 
   /** Refuses a change that cannot work, or that `isMember` could not show. Changes nothing. */
@@ -57,7 +59,7 @@ export class MemberChange {
   async remove(isDead: boolean): Promise<string> {
     const went = await this.#leave(isDead);
     await this.#untilListed(false, 'after it had left');
-    return `${this.#node.name} ${went}, and the other members no longer count it`;
+    return `${this.#node.name} ${went}, and the other members no longer list it`;
   }
 
   async replace(isDead: boolean): Promise<string> {
@@ -68,13 +70,13 @@ export class MemberChange {
     if (isForgotten) await this.#untilListed(false, 'after it had left');
     await this.#own.renew();
     await heard;
-    const forgotten = isForgotten ? ', and the other members no longer counted it' : '';
+    const forgotten = isForgotten ? ', and the other members no longer listed it' : '';
     return `${this.#node.name} ${went}${forgotten}; a new node in its place ${await this.#join()}`;
   }
 
   /** Replaces a node that has stopped. An earlier attempt may have taken it out of the cluster already. */
   async replaceStopped(): Promise<string> {
-    if (!this.#own.hasOthers()) throw failure(`no member runs that could take in a new ${this.#node.name}`);
+    if (!this.#own.hasOthers()) throw failure(`there is no running member to admit a new ${this.#node.name}`);
     if (await this.#own.isMember(this.#signal)) return this.replace(true);
     await this.#setOutside(true);
     await this.#own.renew();
@@ -132,7 +134,7 @@ export class MemberChange {
       if (this.#excuse) node.allowExit(undefined);
     }
     await this.#setOutside(false);
-    return `started empty and became ready${own.has('isMember') ? ', and the other members count it' : ''}`;
+    return `started empty and became ready${own.has('isMember') ? ', and the other members list it' : ''}`;
   }
 
   /**
@@ -192,8 +194,8 @@ export class MemberChange {
       if (answer === wanted) return;
       if (this.#excuse?.(since)) deadline = Math.max(deadline, performance.now() + 2 * POLL_MS);
       if (performance.now() > deadline) {
-        const seen = typeof answer === 'string' ? answer : `it says ${answer}`;
-        const subject = `\`membership.isMember\` did not say ${wanted} of ${this.#node.name}`;
+        const seen = typeof answer === 'string' ? answer : `it returns ${answer}`;
+        const subject = `\`membership.isMember\` did not return ${wanted} for ${this.#node.name}`;
         throw failure(`${subject} ${when}, within ${own.withinMs / 1000} s: ${seen}`);
       }
       await this.#pause();

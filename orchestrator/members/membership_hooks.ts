@@ -86,7 +86,7 @@ export class NodeMembership {
 
   async isMember(signal: AbortSignal): Promise<boolean> {
     const { value } = await this.#call('isMember', signal);
-    if (value === undefined) throw this.#failure('isMember', 'it gave neither true nor false', 'MANIFEST_ANSWER');
+    if (value === undefined) throw this.#failure('isMember', 'it returned neither true nor false', 'MANIFEST_ANSWER');
     return value;
   }
 
@@ -124,7 +124,7 @@ export class NodeMembership {
     const { hooks, roster } = this.#options;
     const { index, place } = this.#node;
     const others = this.#others().map((other) => roster.placeAt(other.index));
-    if (others.length === 0) throw this.#failure(name, 'no other member runs');
+    if (others.length === 0) throw this.#failure(name, 'no other member is running');
     appendFileSync(this.#logFile, `[gameday] ${name}: ${this.#node.name}\n`, { mode: 0o600 });
     const answer = await hooks.call({
       signal,
@@ -137,7 +137,7 @@ export class NodeMembership {
       withinMs: this.withinMs,
     });
     if (answer === undefined)
-      throw this.#failure(name, `it did not end within ${this.withinMs / 1000} s, ${TIME_ADVICE}`);
+      throw this.#failure(name, `it did not finish within ${this.withinMs / 1000} s, ${TIME_ADVICE}`);
     if ('failure' in answer)
       throw this.#failure(name, answer.failure, answer.isMistake ? 'MANIFEST_ANSWER' : undefined);
     return answer;

@@ -45,7 +45,7 @@ export async function examineOutage(given: Outage): Promise<Diagnosis | undefine
   const down = expected.find(({ state }) => state !== 'running') ?? given.exits().find(isOfSidecar);
   if (down !== undefined) return excused(`${down.name} was down`);
   const full = expected.find((member) => OF_SPACE.test(member.logTail(LOG_LINES)));
-  if (full !== undefined) return excused(`${full.name} lacked space`);
+  if (full !== undefined) return excused(`${full.name} ran out of space`);
   if (wasStarved()) return excused('the machine was too busy to tell');
   const waited = `${Math.round(patienceMs / 1000)} s more`;
   return {
@@ -56,7 +56,10 @@ export async function examineOutage(given: Outage): Promise<Diagnosis | undefine
 }
 
 function excused(excuse: string): Diagnosis {
-  return { name: NAME, text: `no node served a client when the run ended, which is no finding, as ${excuse}` };
+  return {
+    name: NAME,
+    text: `no node served a client when the run ended, which does not count as a finding because ${excuse}`,
+  };
 }
 
 /** A system may go on counting the members that were removed. Who holds a shard is not known here, so any removal may do. */

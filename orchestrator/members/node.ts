@@ -180,7 +180,7 @@ export class ClusterNode<M extends Member = Member> {
     await action();
     if (wasBack)
       throw new Error(
-        `${this.name} (${this.url}) was back before, by something other than Gameday: let \`heal_after\` be shorter`,
+        `${this.name} (${this.url}) was brought back early by something other than Gameday: shorten \`heal_after\``,
       );
   }
 
@@ -197,8 +197,7 @@ export class ClusterNode<M extends Member = Member> {
 
   /** Waits for an end that a fault has brought about, and describes it. Undefined if it still runs after `timeoutMs`. */
   async endsWithin(timeoutMs: number, signal: AbortSignal): Promise<string | undefined> {
-    if (this.state === 'stopped' && this.exitStatus === undefined)
-      throw new Error(`${this.name} is stopped and cannot end`);
+    if (this.state === 'stopped' && this.exitStatus === undefined) throw new Error(`${this.name} is already stopped`);
     const start = this.#starts;
     const deadline = performance.now() + timeoutMs;
     this.#doomedStart = start;
@@ -210,7 +209,7 @@ export class ClusterNode<M extends Member = Member> {
       await delay(END_POLL_MS);
     }
     const { code, signal: by } = this.exitStatus ?? { signal: 'another fault' };
-    return by ? `ended by ${by}` : `exit code ${code}`;
+    return by ? `killed by ${by}` : `exit code ${code}`;
   }
 
   /** Says which of its ends go unreported; its sidecars may then end in any way. Undefined allows none. */
@@ -271,7 +270,7 @@ export class ClusterNode<M extends Member = Member> {
 
   /** Runs the manifest's operation of that name. */
   async operate(name: string): Promise<void> {
-    if (this.#client === undefined) throw new Error(`${this.name} is no node, so it has no operations`);
+    if (this.#client === undefined) throw new Error(`${this.name} is not a node, so it has no operations`);
     const urls = remainingNodes(this.#around.all).flatMap(({ service, url }) => (service === undefined ? url : []));
     await this.#client.operate(name, urls);
   }

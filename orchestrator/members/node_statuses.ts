@@ -24,6 +24,6 @@ export function serveStatuses(nodes: readonly Asked[], roles: readonly string[])
 
 export async function askStatuses(url: string): Promise<readonly NodeStatus[]> {
   const response = await fetch(url, { signal: AbortSignal.timeout(ANSWER_MS) });
-  if (!response.ok) throw new Error(`the run did not say how its nodes are: status ${response.status}`);
+  if (!response.ok) throw new Error(`the run did not report the state of its nodes: status ${response.status}`);
   return (await response.json()) as NodeStatus[];
 }

@@ -28,7 +28,7 @@ const POLL_MS = 50;
 /** How long a launcher such as `pg_ctl` may take to exit after its server is ready. */
 const LAUNCHER_EXIT_MS = 500;
 const FOREGROUND_ADVICE =
-  'Let `start` run the server in the foreground: `daemonize no` for Redis, `daemon off;` for nginx, `postgres` instead of `pg_ctl`, no `&` in a script';
+  'Make `start` run the server in the foreground: `daemonize no` for Redis, `daemon off;` for nginx, `postgres` instead of `pg_ctl`, no `&` in a script';
 /** The number of lines at the end of a log that are searched for the cause of a failed start. */
 export const LOG_LINES = 40;
 

@@ -22,7 +22,7 @@ test('a run that was interrupted waits for no version', async () => {
 test.each([
   [
     ['3.6.8', '3.6.7'],
-    'the nodes have different versions: all need the same\nnode 0 (http://n0) is 3.6.8\nnode 1 (http://n1) is 3.6.7',
+    'the nodes run different versions, but must all run the same one\nnode 0 (http://n0) is 3.6.8\nnode 1 (http://n1) is 3.6.7',
   ],
   [
     ['3.5.1'],

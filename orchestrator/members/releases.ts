@@ -35,7 +35,10 @@ export async function releaseOf(
   const each = versions.map(({ who, version }) => `${who} is ${version}`).join('\n');
   const [first] = versions;
   if (versions.some(({ version }) => version !== first!.version))
-    throw new GamedayError('RELEASE_MISMATCH', `the nodes have different versions: all need the same\n${each}`);
+    throw new GamedayError(
+      'RELEASE_MISMATCH',
+      `the nodes run different versions, but must all run the same one\n${each}`,
+    );
   if (valid(first!.version) === null)
     throw new GamedayError(
       'RELEASE_MISMATCH',

@@ -17,7 +17,7 @@ test('names the program, the files and the reported version that differ', () => 
     commands: [{ ...command, files: { ...command.files, 'b.conf': '' } }],
   });
   expect(describeChange(running('1.9', { release: '1.9.4' }), after)).toBe(
-    'runs store 2.0 instead of store 1.9, has other files (b.conf) and reports 2.0.1 instead of 1.9.4',
+    'runs store 2.0 instead of store 1.9, has different files (b.conf) and reports 2.0.1 instead of 1.9.4',
   );
 });
 

@@ -20,7 +20,7 @@ export interface NodeUpgrades {
 type Running = Pick<Program, 'name' | 'version' | 'folder'>;
 
 export const PROGRAMS_IGNORED =
-  'no node uses a program that has changed: let the commands name the programs without a path';
+  'no node uses a program that has changed: name the programs without a path in the commands';
 
 export interface RunningVersion {
   /** What to do if an upgrade changes nothing, unless that is to edit `programs` or `start`. */
@@ -43,10 +43,10 @@ export interface RunningVersion {
 export function describeChange(before: RunningVersion, after: RunningVersion): string {
   const old = after.programs.find(({ folder }) => !after.namedFolders.includes(folder));
   if (old !== undefined)
-    throw new Error(`it still runs ${programText(old)}: let its command name the program without a path`);
+    throw new Error(`it still runs ${programText(old)}: name the program without a path in its command`);
   if (isReleaseKept(before, after))
     throw new Error(
-      `it still reports the version ${after.release}: ${after.advice ?? 'let `programs` or `start` use the parameter'}`,
+      `it still reports the version ${after.release}: ${after.advice ?? 'use the parameter in `programs` or `start`'}`,
     );
   const changes = [...programChanges(before, after), ...commandChanges(before, after)];
   if (before.release !== after.release) changes.push(`reports ${after.release} instead of ${before.release}`);
@@ -55,8 +55,8 @@ export function describeChange(before: RunningVersion, after: RunningVersion): s
   if (after.advice !== undefined) throw new Error(`it runs the same as before: ${after.advice}`);
   throw new Error(
     ignores
-      ? 'it uses none of the programs that have changed: let its command name them without a path, or upgrade only the nodes that run them'
-      : 'it runs the same programs, commands and `files` as before: let `programs` or `start` use the parameter. `setUp` does not run again',
+      ? 'it uses none of the programs that have changed: name them without a path in its command, or upgrade only the nodes that run them'
+      : 'it runs the same programs, commands and `files` as before: use the parameter in `programs` or `start`. `setUp` does not run again',
   );
 }
 
@@ -87,9 +87,9 @@ function commandChanges(before: RunningVersion, after: RunningVersion): string[]
   const names = new Set([...before.commands, ...after.commands].flatMap(({ files = {} }) => Object.keys(files)));
   const files = [...names].filter((name) => differs((command) => command.files?.[name]));
   return [
-    ...(differs(({ command, arguments: words }) => [command, ...words]) ? ['has another command line'] : []),
-    ...(differs(({ environment }) => environment) ? ['has other variables'] : []),
-    ...(files.length > 0 ? [`has other files (${files.join(', ')})`] : []),
+    ...(differs(({ command, arguments: words }) => [command, ...words]) ? ['has a different command line'] : []),
+    ...(differs(({ environment }) => environment) ? ['has different variables'] : []),
+    ...(files.length > 0 ? [`has different files (${files.join(', ')})`] : []),
   ];
 }
 

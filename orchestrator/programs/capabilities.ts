@@ -26,5 +26,5 @@ export function whatRootLacks(
   if (missing.length === 0) return undefined;
   const names = `${missing.length === 1 ? 'capability' : 'capabilities'} ${listText(missing)}`;
   const flags = missing.map((name) => `--cap-add ${name}`).join(' ');
-  return `root lacks the ${names}: start the container with \`${flags}\` (in Kubernetes, \`securityContext.capabilities.add\`)`;
+  return `root is missing the ${names}: start the container with \`${flags}\` (in Kubernetes, \`securityContext.capabilities.add\`)`;
 }

@@ -25,21 +25,21 @@ const KILLED = '137';
 const REMEDIES: readonly (readonly [pattern: RegExp, remedy: string, reason?: typeof NOT_INSTALLED])[] = [
   [
     /permission denied while trying to connect/i,
-    'this user may not use Docker: add it to the group docker, and log in again',
+    'this user has no permission to use Docker: add it to the group docker, and log in again',
   ],
   [/Cannot connect to the Docker daemon|failed to connect to the docker API/, 'Docker is not running: start it'],
   [
     /unknown (flag: --file|command: docker compose)|'compose' is not a docker command/,
-    'Docker has no Compose: install its plugin, version 2.24 or later',
+    'Docker Compose is missing: install the plugin, version 2.24 or later',
     NOT_INSTALLED,
   ],
   [
     /port is already allocated|address already in use|already in use by container/,
-    'a port or a name of the containers is in use: stop what has it (`gameday down --all`, `docker compose down`)',
+    'a port or container name is already in use: stop whatever uses it (`gameday down --all`, `docker compose down`)',
   ],
   [
     /Pool overlaps with other one/,
-    'the services name fixed addresses, so the copy needs a subnet that is in use: free it with `docker compose down`, or use the names of the services',
+    'the services use fixed IP addresses, so the copy needs a subnet that is in use: free it with `docker compose down`, or use the names of the services',
   ],
 ];
 

@@ -54,7 +54,7 @@ class LinkProgram {
   protected async ask<Answer>(request: unknown): Promise<Answer> {
     this.#child.stdin.write(`${JSON.stringify(request)}\n`);
     const answer = await within(ANSWER_MS, 'the filter', () => this.#answers.next());
-    if (answer.done) throw new Error((await this.#complaint).trim().split('\n')[0] || 'it has ended');
+    if (answer.done) throw new Error((await this.#complaint).trim().split('\n')[0] || 'it has exited');
     return JSON.parse(answer.value) as Answer;
   }
 

@@ -11,7 +11,7 @@ export function refusalOf({ host = '', origin }: IncomingHttpHeaders): { status:
   // A page can make its own name resolve to 127.0.0.1. The browser then still sends that name.
   if (!LOOPBACK.test(host)) return { status: 421, message: `this server is 127.0.0.1, not ${host}` };
   if (origin !== undefined && !LOOPBACK.test(origin.replace(/^http:\/\//, '')))
-    return { status: 403, message: `this server does not answer pages of ${origin}` };
+    return { status: 403, message: `this server does not accept requests from pages of ${origin}` };
   return undefined;
 }
 

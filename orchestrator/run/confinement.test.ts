@@ -63,7 +63,7 @@ test.each<[object, string]>([
   [{ nodes: [{ log: 'nodes/current' }] }, 'current, which is outside it'],
   [{ load: { summaryPath: '../private' } }, 'private, which is outside it'],
   [{ load: { earlierSummaryPaths: ['../private'] } }, 'private, which is outside it'],
-  [{ scenario: { ...RECORD.scenario, criteria: [{ stretch: '/../../../x' }] } }, 'is no number'],
+  [{ scenario: { ...RECORD.scenario, criteria: [{ stretch: '/../../../x' }] } }, 'is not a number'],
 ])('a record with %j is refused', async (change, message) => {
   link('nodes/current');
   write('run/run.json', JSON.stringify({ ...RECORD, ...change }));

@@ -22,7 +22,7 @@ const USED: readonly string[] = [
 /** Reads `run.json` like `readRecord`. It also throws RUN_FOREIGN if the run has a link, or names a file outside its directory. */
 export async function readConfinedRecord(directory: RunDirectory): Promise<RunRecord> {
   const { path } = directory;
-  const refusal = (what: string) => new GamedayError('RUN_FOREIGN', `${path} is not as Gameday writes a run: ${what}`);
+  const refusal = (what: string) => new GamedayError('RUN_FOREIGN', `${path} is not a valid run folder: ${what}`);
   const odd = usedEntries(path).find((entry) => !entry.isFile() && !entry.isDirectory());
   if (odd !== undefined) throw refusal(`${relative(path, join(odd.parentPath, odd.name))} is a link or a special file`);
   const record = readRecord(directory);
@@ -31,7 +31,7 @@ export async function readConfinedRecord(directory: RunDirectory): Promise<RunRe
   if (outside !== undefined) throw refusal(`it names ${outside}, which is outside it`);
   // The factor becomes a part of the name of a log.
   if (record.scenario.criteria.some(({ stretch }) => stretch !== 'auto' && typeof (stretch ?? 1) !== 'number'))
-    throw refusal('the `stretch` of a criterion is no number');
+    throw refusal('the `stretch` of a criterion is not a number');
   return record;
 }
 

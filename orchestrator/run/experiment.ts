@@ -275,7 +275,10 @@ export class Experiment {
     if (scenario.examinesMembers) await Promise.all(this.cluster.all.map(({ member }) => member.log?.follow?.()));
     const toCheck = scenario.examinesMembers ? await examineCluster(this.cluster, this.#context) : { nodes };
     if (unfinished === undefined) return toCheck;
-    return { nodes, unreadable: `"${unfinished.name}" failed halfway, and its node may hold what the others lack` };
+    return {
+      nodes,
+      unreadable: `"${unfinished.name}" failed halfway, and its node may hold data that the others are missing`,
+    };
   }
 
   /** Starts the first k6 process. */

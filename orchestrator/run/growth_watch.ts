@@ -30,7 +30,7 @@ export class GrowthWatch {
     });
     this.#growth = metrics.gauge({
       name: 'gameday_member_growth_per_second',
-      help: "The lasting growth of a resource, in the resource's unit.",
+      help: "The sustained growth of a resource, in the resource's unit.",
       labels,
     });
   }

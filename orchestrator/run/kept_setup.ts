@@ -15,7 +15,7 @@ export interface RunSetup {
 export function recordSetup({ options, journal, registry }: RunContext): RunSetup {
   const { path } = journal.directory;
   const warn = (error: unknown) =>
-    options.emit({ type: 'warning', message: `could not keep the files of the run: ${messageOf(error)}` });
+    options.emit({ type: 'warning', message: `could not save the files of the run: ${messageOf(error)}` });
   const orWarn = <Result>(work: () => Result) => {
     try {
       return work();

@@ -304,7 +304,7 @@ class LiveRun {
     this.#teamNodes = this.#journal.record.nodes.filter(({ scraped }) => scraped !== false).length || Number.NaN;
     for (const [{ labels, target }, reason] of dead)
       if (target !== undefined)
-        emit({ type: 'warning', message: `${labels.instance} of the job ${labels.job} gives no metrics: ${reason}` });
+        emit({ type: 'warning', message: `${labels.instance} of the job ${labels.job} returns no metrics: ${reason}` });
   }
 
   /** Fails the run if only some nodes are scraped, because the rules about the others would all be silent. */

@@ -106,12 +106,12 @@ export function createRunMetrics(options: RunMetricsOptions): RunMetrics {
   if (scenario.load.ofPeak !== undefined) {
     const peak = metrics.gauge({
       name: 'gameday_load_peak_per_second',
-      help: 'The most operations a second that succeeded before the load, when the peak was searched.',
+      help: 'Peak rate of successful operations per second, measured before the load.',
       collect: () => peak.set(options.peak?.()?.perSecond ?? Number.NaN),
     });
     const speed = metrics.gauge({
       name: 'gameday_machine_speed_ratio',
-      help: `The speed of the machine in the last ${SPEED_SECONDS} s, compared with its speed when the peak was searched.`,
+      help: `The speed of the machine in the last ${SPEED_SECONDS} s, compared with its speed when the peak was measured.`,
       collect: () => speed.set(speedRatio(options.speed?.(SPEED_SECONDS), options.peak?.()?.speed)),
     });
   }

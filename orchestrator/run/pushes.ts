@@ -24,7 +24,7 @@ const GAPS_KEPT = 20;
 /** The counters of what Prometheus drops from a push that it accepts. */
 const DROPPED = /^prometheus_api_(remote_write_invalid_labels_samples|otlp_translation_warnings)_total(\{.*\})? [1-9]/m;
 const BOTH_WAYS =
-  'let the nodes serve a page at `metrics.path` of the manifest, or push by OTLP to OTEL_EXPORTER_OTLP_ENDPOINT at the interval of OTEL_METRIC_EXPORT_INTERVAL. An exporter that ignores that variable pushes once a minute, and needs a load of 6 min';
+  'make the nodes serve metrics at `metrics.path` of the manifest, or push by OTLP to OTEL_EXPORTER_OTLP_ENDPOINT at the interval of OTEL_METRIC_EXPORT_INTERVAL. An exporter that ignores that variable pushes once a minute, and needs a load of 6 min';
 
 interface Heard extends Batch {
   arrivedAt: number;
@@ -79,7 +79,8 @@ export class Pushes {
     const wanted = earlier === undefined ? usualPort : Number(new URL(earlier).port);
     this.#intake = await start(wanted).catch((error: NodeJS.ErrnoException) => {
       if (error.code !== 'EADDRINUSE') throw error;
-      if (earlier !== undefined) this.#warn(`${earlier} is taken, so what the nodes push does not reach the run`);
+      if (earlier !== undefined)
+        this.#warn(`${earlier} is already in use, so the telemetry that the nodes push does not reach the run`);
       return start();
     });
     this.#isAddressUntold = usualPort !== undefined && this.#isUsers;
@@ -114,7 +115,7 @@ export class Pushes {
   takePlaceOfScrapes(error: GamedayError): void {
     if (!this.#isUsers) throw error;
     this.#unscraped = error.message;
-    this.#say('no page of metrics answers, so the run relies on what is pushed');
+    this.#say('no metrics endpoint answers, so the run relies on pushed metrics');
     this.#tellAddress();
   }
 

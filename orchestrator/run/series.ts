@@ -44,7 +44,7 @@ export async function conductEach<Result>(
   const file = scenarioOfChild();
   if (file !== undefined) {
     const plan = plans.findLast(({ loaded }) => loaded.file === file);
-    if (plan === undefined) throw new GamedayError('SCENARIO_UNKNOWN', `${file} was removed before its turn`);
+    if (plan === undefined) throw new GamedayError('SCENARIO_UNKNOWN', `${file} was removed before it could run`);
     return [await perform(plan)];
   }
   // A program that cannot be had should not show only after the first runs.

@@ -71,9 +71,7 @@ test('in the place of a broken one, each command takes the tested one and says w
       onProgress: (line) => said.push(describeProgress(line)),
     });
     expect(tools.get('k6')).toEqual({ name: 'k6', version: tested, path, source: 'cache' });
-    expect(said[0]).toMatch(
-      /k6 is version 2\.2\.0, and fails the self-test: it exits with 0.*takes the tested version/,
-    );
+    expect(said[0]).toMatch(/k6 is version 2\.2\.0, and fails the self-test: it exits with 0.*uses the tested version/);
   }
   expect(loads()).toBe(3);
 });
@@ -90,7 +88,7 @@ test.each([
   ['reads no script from stdin', 'exec < /dev/null', /does not run Gameday's wrapper/],
   ['does not wait', replacingFlag('--paused'), /does not wait with `--paused`/],
   ['wraps the console in log lines', replacingFlag('raw', 'json'), /its console output is .*"level"/],
-  ['ignores the configuration', 'echo {} > config.json', /`--summary-export` lacks its counts/],
+  ['ignores the configuration', 'echo {} > config.json', /`--summary-export` file is missing its counts/],
   [
     'sends trends as gauges',
     'K6_PROMETHEUS_RW_TREND_AS_NATIVE_HISTOGRAM=false',
@@ -100,7 +98,7 @@ test.each([
   ['has no patterns for the end of a name', editing('s/[*]service/service/'), /does not redirect user_service/],
   ['refuses a pattern for all names', editing('s/"[*]:/"**:/'), /does not accept Gameday's option `hosts`/],
   ['packs otherwise', replacingFlag('--exclude-env-vars', '--gone'), /`k6 archive` does not pack/],
-  ['inspects otherwise', replacingFlag('--execution-requirements'), /`k6 inspect` does not tell/],
+  ['inspects otherwise', replacingFlag('--execution-requirements'), /`k6 inspect` does not report/],
 ])('a k6 that %s fails', async (_, defect, flaw) =>
   expect(await selfTest(newer(defect), process.env, new AbortController().signal)).toMatch(flaw),
 );

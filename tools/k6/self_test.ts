@@ -87,7 +87,7 @@ export async function selfTest(binary: string, shell: Environment, signal: Abort
   } catch (error) {
     signal.throwIfAborted();
     if (error instanceof Flaw) return error.message;
-    if (late.aborted) return `it has not ended a load of two iterations after ${LIMIT_MS / 1000} s`;
+    if (late.aborted) return `it did not finish a load of two iterations within ${LIMIT_MS / 1000} s`;
     throw error;
   } finally {
     over.abort();
@@ -109,7 +109,7 @@ async function tryInspection({ folder, k6 }: Fixture): Promise<void> {
   const options = parseJson(output.join('\n'));
   assertThat(
     valueAt(options, 'scenarios', 'only', 'iterations') === 2 && valueAt(options, 'totalDuration') === '1m30s',
-    "`k6 inspect` does not tell a script's executors and their length",
+    "`k6 inspect` does not report a script's executors and their duration",
   );
 }
 
@@ -177,14 +177,14 @@ async function tryLoad(fixture: Fixture): Promise<void> {
   assertThat(
     valueAt(metrics, 'http_req_duration', 'count') === 2 &&
       valueAt(metrics, 'operations', 'thresholds', 'count<1') === true,
-    'the file of `--summary-export` lacks its counts or its crossed threshold',
+    'the `--summary-export` file is missing its counts or its crossed threshold',
   );
   assertThat(
     textOrEmpty(join(folder, HANDLED_SUMMARY)) === '2',
     'handleSummary() gets other data, or its file is not written',
   );
   for (const name of SERIES) assertThat(server.hasReceived(name), `its remote write has no series ${name}`);
-  assertThat(server.hasReceived(TAG), 'its remote write lacks the tag that the wrapper gives to requests');
+  assertThat(server.hasReceived(TAG), 'its remote write is missing the tag that the wrapper gives to requests');
 }
 
 /** Starts the paused k6 through its REST API, and follows it into its second iteration. */

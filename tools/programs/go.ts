@@ -78,7 +78,10 @@ async function build(wanted: GoName, module: GoModule, folder: string): Promise<
   await new Builds()
     .build(module, { binaries: { [name]: wanted.name }, directory: folder })
     .catch(
-      refusal(module.folder, `choose a version that this Go can build, or put ${name} on the PATH and name it so`),
+      refusal(
+        module.folder,
+        `choose a version that this Go can build, or put ${name} on the PATH and list it by that name`,
+      ),
     );
   return { name, version: version.replace(/^v/, ''), source: 'go', folder };
 }

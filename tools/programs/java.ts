@@ -73,7 +73,10 @@ export async function releaseNeededBy(jar: string): Promise<number> {
       if (releases.length === CLASSES_READ) break;
     }
   } catch (error) {
-    throw new Unobtainable(`cannot read ${jar}: ${(error as Error).message}`, 'delete it, so that Maven gets it again');
+    throw new Unobtainable(
+      `cannot read ${jar}: ${(error as Error).message}`,
+      'delete it, so that Maven downloads it again',
+    );
   } finally {
     await reader.close();
   }

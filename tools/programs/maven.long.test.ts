@@ -155,7 +155,7 @@ test("unknown coordinates are told in Maven's words, without its general advice"
   await expect(obtain([STORE])).rejects.toMatchObject({
     code: 'TOOL_UNAVAILABLE',
     message: expect.stringContaining(
-      `cannot obtain ${STORE}: mvn failed: ${reason}\nWhat to do: check the coordinates`,
+      `cannot install ${STORE}: mvn failed: ${reason}\nWhat to do: check the coordinates`,
     ),
   });
   expect(cached()).toEqual([]);

@@ -33,7 +33,7 @@ export async function resolveJars(
       "install Maven 3.6.3 or later, or add conda:maven to the manifest's `programs`",
     );
   const limit = surroundings.limits.download;
-  using deadline = new Deadline(signal, limit, `${mvn} did not end within ${limit / 60_000} minutes`);
+  using deadline = new Deadline(signal, limit, `${mvn} did not finish within ${limit / 60_000} minutes`);
   const project = await mkdtemp(join(tmpdir(), 'gameday-maven-'));
   const startedAt = Date.now();
   const show = () => onStep('downloading', `with mvn (${Math.round((Date.now() - startedAt) / 1000)} s)`);

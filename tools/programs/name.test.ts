@@ -21,9 +21,9 @@ test.each([
 });
 
 test.each([
-  ['conda:other::postgresql', 'a package of conda-forge'],
-  ['conda:--help', 'a package of conda-forge'],
-  ['conda:postgresql@', 'a package of conda-forge'],
+  ['conda:other::postgresql', 'a conda-forge package'],
+  ['conda:--help', 'a conda-forge package'],
+  ['conda:postgresql@', 'a conda-forge package'],
   ['conda:postgresql=16', 'such as conda:postgresql@16.4'],
   ['go:example.com/tiny', 'a Go package and its version'],
   ['go:example.com/../tiny@v1.0.0', 'a Go package and its version'],

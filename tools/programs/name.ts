@@ -45,7 +45,7 @@ export function parseProgramName(text: string): ProgramName | string {
   const wrong = (expected: string) => `${JSON.stringify(text)} is not the name of a program: expected ${expected}`;
   if (text.startsWith('conda:')) {
     const [, name, version] = CONDA.exec(text) ?? [];
-    if (name === undefined) return wrong('a package of conda-forge and its version, such as conda:postgresql@16.4');
+    if (name === undefined) return wrong('a conda-forge package and its version, such as conda:postgresql@16.4');
     return { from: 'conda', name, version };
   }
   if (text.startsWith('go:')) {

@@ -59,7 +59,7 @@ describe('conda:', () => {
     expect([steps[0]?.step, steps.at(-1)?.detail]).toEqual(['installing', 'store 16.4.1 (conda-forge)']);
     rmSync(join(home, 'bin/micromamba'));
     expect(await obtain(['conda:store@16'])).toEqual(programs);
-    await expect(obtain(['conda:store@17'])).rejects.toThrow('cannot obtain conda:store@17');
+    await expect(obtain(['conda:store@17'])).rejects.toThrow('cannot install conda:store@17');
   });
 
   test('a second run waits for the first, and installs nothing', async () => {
@@ -106,7 +106,7 @@ describe('conda:', () => {
       `${INSTALL}\necho "store =99 does not exist" >&2; exit 1`,
       /store =99 does not exist\nWhat to do: .*`.*\/micromamba search .* store` lists the versions/,
     ],
-    ['a package without programs', `${INSTALL}\nrm -r "$2/bin"`, /the package store brought no program\nWhat to do/],
+    ['a package without programs', `${INSTALL}\nrm -r "$2/bin"`, /the package store contains no program\nWhat to do/],
   ])('%s is told, and leaves nothing', async (_, script, message) => {
     client('micromamba', script);
     await expect(obtain(['conda:store@99'])).rejects.toThrow(message);
@@ -116,7 +116,7 @@ describe('conda:', () => {
   test('if no client can be had, it says what to install', async () => {
     await expect(obtain(['conda:store@16'])).rejects.toMatchObject({
       code: 'TOOL_UNAVAILABLE',
-      message: expect.stringMatching(/micromamba cannot be had: no release .*\nWhat to do: install micromamba/),
+      message: expect.stringMatching(/cannot install micromamba: no release .*\nWhat to do: install micromamba/),
     });
     expect(cached()).toEqual([]);
   });

@@ -94,6 +94,6 @@ async function obtainOne(
     context.signal.throwIfAborted();
     if (!(error instanceof Unobtainable || error instanceof StartFailure)) throw error;
     context.onStep('failed', '');
-    throw new ProgramUnavailableError(`cannot obtain ${text}: ${error.message}\nWhat to do: ${error.remedy}.`);
+    throw new ProgramUnavailableError(`cannot install ${text}: ${error.message}\nWhat to do: ${error.remedy}.`);
   }
 }

@@ -30,7 +30,7 @@ export const PORT_REDIRECT: OwnProgram = {
 export const CALL_WATCHER: OwnProgram = {
   name: 'call-watcher',
   folder: 'call_watcher',
-  text: 'the watcher that stops a node at a call',
+  text: 'the watcher that stops a node at a system call',
 };
 
 /** Go's names of the architectures that Node names otherwise. */

@@ -41,7 +41,7 @@ const MISTAKES = {
   'nil-balance': ['read shows a balance of nil', 'reads show a balance of nil'],
   'wrong-total': ['read shows a wrong total', 'reads show a wrong total'],
   'negative-value': ['read shows a negative balance', 'reads show a negative balance'],
-  'wrong-final-balance': ['final balance does not fit the transfers', 'final balances do not fit the transfers'],
+  'wrong-final-balance': ['final balance does not match the transfers', 'final balances do not match the transfers'],
 } as const;
 
 interface Mistake extends Case {
@@ -130,10 +130,10 @@ class Audit {
     const stray = settings.accounts === undefined ? this.#strayAccount() : undefined;
     const doubts = [
       this.total === undefined &&
-        `every read adds up to ${total}, but none came before the first transfer: if that is the test's total, give --total-amount ${total}`,
+        `every read adds up to ${total}, but none came before the first transfer: if that is the test's total, pass --total-amount ${total}`,
       negative !== undefined &&
         settings.negativeBalances === undefined &&
-        `a balance is negative in ${placeOf(negative.call, unit)}, which some tests allow: give --negative-balances allowed or forbidden`,
+        `a balance is negative in ${placeOf(negative.call, unit)}, which some tests allow: pass --negative-balances allowed or forbidden`,
       stray !== undefined &&
         `only some reads show account ${stray}, and no transfer names it: give the test's accounts with --accounts`,
     ];

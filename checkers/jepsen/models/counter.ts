@@ -23,12 +23,12 @@ export function checkCounter({ calls, unit, settings }: ModelInput): Answer {
   const cases = [...byKey(judged)].flatMap(([key, ofCounter]) => {
     const initial = given ?? sumBeforeAdds(ofCounter);
     if (given === undefined && initial !== 0n)
-      doubt ??= `${keyPrefix(key)}the counter held ${initial} before any add: give --initial ${initial} if it began with that, or --initial 0`;
+      doubt ??= `${keyPrefix(key)}the counter held ${initial} before any add: pass --initial ${initial} if it began with that, or --initial 0`;
     const reads = boundedReads(ofCounter, initial);
     const fitting = initial + surplusOf(reads);
     if (given === undefined && fitting !== initial)
       hints.push(
-        `${keyPrefix(key)}every read fits if the counter began with ${fitting}: if it did, give --initial ${fitting}`,
+        `${keyPrefix(key)}every read fits if the counter began with ${fitting}: if it did, pass --initial ${fitting}`,
       );
     return reads.filter(({ read, least, most }) => read < least || read > most).map((each) => toCase(each, unit));
   });

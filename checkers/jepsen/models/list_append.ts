@@ -29,8 +29,8 @@ export function checkTransactions(input: ModelInput): Answer {
     doubt: reason ?? undefined,
     notes: [
       ...(forbidden.length > 0 ? [`a transaction is named after the ${unit} in which it ends`] : []),
-      ...(isDebatable ? [`${isolation} is the default: give --isolation if the system promises less`] : []),
-      ...(allowed.length > 0 ? [`${isolation} allows what else was found: ${allowed.join(', ')}`] : []),
+      ...(isDebatable ? [`${isolation} is the default: pass --isolation if the system promises less`] : []),
+      ...(allowed.length > 0 ? [`${isolation} allows the other anomalies that were found: ${allowed.join(', ')}`] : []),
     ],
   };
 }

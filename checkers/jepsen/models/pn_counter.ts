@@ -31,7 +31,8 @@ export function checkFinalSums({ calls, unit, settings, limits }: ModelInput): A
     for (const read of reads) {
       const value = toInteger(read, read.result);
       if (sums === undefined || sums.has(value)) continue;
-      const why = sums.size === 1 ? `the adds make ${[...sums][0]}` : 'no choice of the unknown adds makes that';
+      const why =
+        sums.size === 1 ? `the adds sum to ${[...sums][0]}` : 'no combination of the unknown adds has that sum';
       cases.push({
         calls: [read],
         describe: () => `${keyPrefix(key)}${describeCaller(read, unit)} read ${value}, but ${why}`,

@@ -40,7 +40,7 @@ export function checkMessages(input: ModelInput): Answer {
   const isOrderOpen = ordered && isDrainOpen;
   const doubts = [
     inspection.doubt &&
-      `${withoutEmptyName(inspection.doubt)}${isWhole && !isDrainOpen ? ': if it was, give --drained' : ''}`,
+      `${withoutEmptyName(inspection.doubt)}${isWhole && !isDrainOpen ? ': if it was, pass --drained' : ''}`,
     // The run that exported the history has already decided whether these messages are too many.
     excused > 0 && settings.run === undefined && hidden,
     isOrderOpen && 'a drain has an unknown outcome, so the order cannot be judged',
@@ -55,15 +55,20 @@ export function checkMessages(input: ModelInput): Answer {
         'message was not sent',
         'messages were not sent',
       ),
-      ...summarizeCases('duplicated', casesOf('duplicated'), 'message came too often', 'messages came too often'),
+      ...summarizeCases(
+        'duplicated',
+        casesOf('duplicated'),
+        'message was delivered too often',
+        'messages were delivered too often',
+      ),
       ...summarizeCases('reordered', casesOf('reordered'), 'message is out of order', 'messages are out of order'),
     ],
     doubt: doubts.find((doubt): doubt is string => typeof doubt === 'string'),
     notes: [
       ...noteOn(
         repeated,
-        'message came again, which at-least-once allows',
-        'messages came again, which at-least-once allows',
+        'message was redelivered, which at-least-once allows',
+        'messages were redelivered, which at-least-once allows',
       ),
       ...(excused > 0 && settings.run !== undefined ? [hidden] : []),
     ],

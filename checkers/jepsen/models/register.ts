@@ -59,7 +59,7 @@ async function withFirstValues(input: ModelInput, prefersNil: boolean, deadline:
   const assumption = `${keyPrefix(key)}the register may have begun with ${shownValue(value)}`;
   if (lenient.findings.length > 0)
     return { ...lenient, doubt: undefined, notes: [...lenient.notes, `${assumption} (see --initial)`] };
-  const remedy = `give --initial ${shownValue(value)} if it did, or --initial nil if it began empty`;
+  const remedy = `pass --initial ${shownValue(value)} if it did, or --initial nil if it began empty`;
   return {
     ...lenient,
     doubt: [`${assumption}: ${remedy}`, lenient.doubt].filter(Boolean).join('; '),
@@ -204,10 +204,8 @@ function notesOn({ calls, settings }: ModelInput, { violatingKeys, violations }:
     ...noteOn(violatingKeys - violations.length, 'more key is not linearizable', 'more keys are not linearizable'),
     ...noteOn(leftOut, `failed operation is left out${hint}`, `failed operations are left out${hint}`),
     ...noteOn(settings.nilRead === 'ignored' ? nilReads : 0, 'read of nil is left out', 'reads of nil are left out'),
-    ...(blamesNil && isOpenToReading ? ['Knossos passes over reads of nil: --nil-read ignored does the same'] : []),
-    ...(needsMismatch && isOpenToReading
-      ? ['Knossos passes over a failed :cas: --failed-cas ignored does the same']
-      : []),
+    ...(blamesNil && isOpenToReading ? ['Knossos ignores reads of nil: --nil-read ignored does the same'] : []),
+    ...(needsMismatch && isOpenToReading ? ['Knossos ignores a failed :cas: --failed-cas ignored does the same'] : []),
   ];
 }
 
@@ -252,7 +250,7 @@ function earlierText(blamed: Call, window: readonly Call[], { calls, unit }: Mod
     (call) =>
       call.end < window[0]!.start && call.outcome === 'ok' && call.key === blamed.key && newValueOf(call) === wanted,
   );
-  const any = 'whatever the operations before these have left';
+  const any = 'whatever value the earlier operations left';
   return write === undefined ? `${any}:` : `${any} (${shownValue(wanted)} was written in ${placeOf(write, unit)}):`;
 }
 

@@ -173,7 +173,7 @@ class Sets {
     const { unit } = this.#input;
     const describe = () => {
       const shown = `${describeCaller(known, unit)} ${known !== add ? 'read' : add.f === 'add' ? 'added' : add.f} ${shownValue(add.argument)}`;
-      return `${keyPrefix(add.key)}${shown}, but ${which}, by ${describeCaller(read, unit)}, lacks it`;
+      return `${keyPrefix(add.key)}${shown}, but ${which}, by ${describeCaller(read, unit)}, does not have it`;
     };
     return { calls: [known, read], describe };
   }

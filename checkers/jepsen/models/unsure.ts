@@ -47,7 +47,7 @@ function oddRegister(calls: readonly Call[], { unit }: Form): string | undefined
     const { f, argument, result } = call;
     if (f !== 'read') continue;
     if (argument !== null && (areLookups || typeof argument === 'object'))
-      return `a read asks for ${shownValue(argument)} (${placeOf(call, unit)}), and a read of a register asks for nothing`;
+      return `a read has the argument ${shownValue(argument)} (${placeOf(call, unit)}), but a register read takes none`;
     if (result === null || texts.has(textOf(result)) || (typeof result !== 'object' && shapes.has(shapeOf(result))))
       continue;
     return `a read returns the ${shapeOf(result)} ${shownValue(result)} (${placeOf(call, unit)}), and no write has that value`;

@@ -197,7 +197,7 @@ export class EdnReader {
       case CLOSE_VECTOR:
       case CLOSE_LIST:
       case CLOSE_MAP:
-        throw new SyntaxProblem(`"${String.fromCharCode(byte)}" stands where a value is expected`, this.#line);
+        throw new SyntaxProblem(`"${String.fromCharCode(byte)}" appears where a value is expected`, this.#line);
       default:
         return this.#readToken(byte);
     }
@@ -372,7 +372,7 @@ export class EdnReader {
     if (/^[+-]?\d+(\.\d*)?(e[+-]?\d+)?M?$/i.test(token)) return Number.parseFloat(token);
     if (!this.#isJson) return token;
     if (this.#at === this.#end) throw this.#cutOff();
-    throw new SyntaxProblem(`${token.slice(0, CACHED_LENGTH_MAX)} is no value of JSON`, this.#line);
+    throw new SyntaxProblem(`${token.slice(0, CACHED_LENGTH_MAX)} is not a JSON value`, this.#line);
   }
 
   #tokenEnd(from: number): number {

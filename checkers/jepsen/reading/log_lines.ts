@@ -24,7 +24,7 @@ export function readLogLines(bytes: Buffer, take: TakeEvent): void {
     for (const text of bytes.toString('latin1', from, to).split('\n')) {
       line++;
       const isUnended = from + text.length === bytes.length;
-      if (isUnended && isCutOff(text, followsOperation)) throw new SyntaxProblem('the line has no end', line, true);
+      if (isUnended && isCutOff(text, followsOperation)) throw new SyntaxProblem('the line is cut off', line, true);
       const event = parseLine(text, { reader, from, line, isUnended });
       if (event !== undefined) take(event);
       followsOperation = event !== undefined;

@@ -79,7 +79,7 @@ class MapsReader {
       while (reader.hasMoreBefore(byte === OPEN_LIST ? CLOSE_LIST : CLOSE_VECTOR)) this.#readEntries(depth + 1);
     } else {
       const found = shownValue(reader.read());
-      throw new SyntaxProblem(`${found} stands where an operation is expected`, line, reader.peek() === END);
+      throw new SyntaxProblem(`${found} appears where an operation is expected`, line, reader.peek() === END);
     }
   }
 
@@ -110,7 +110,7 @@ class MapsReader {
       if (field === HEADER) isOfRun = values[TYPE] === null;
       else if (field !== ERROR || values[ERROR] === null) values[field] = value;
     }
-    if (isOfRun) throw new SyntaxProblem('this is a file of a run, which `history export` converts', line);
+    if (isOfRun) throw new SyntaxProblem('this file is from a Gameday run: convert it with `history export`', line);
     if (!hasHistory) this.#takeValues(line, time);
   }
 

@@ -33,7 +33,7 @@ export async function readInput(source: Source, memoryBytes: number): Promise<In
     if (input === undefined) return tooLarge(bytesMax);
     const text = asUtf8(input.bytes);
     if (text.subarray(0, HEAD_BYTES).includes(0))
-      return unjudged(null, 'the file is no text: give the history.edn that Jepsen writes beside its binary files');
+      return unjudged(null, 'the file is not text: pass the history.edn that Jepsen writes beside its binary files');
     return { ...input, bytes: text };
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;

@@ -49,7 +49,7 @@ function openBank(store: Store): Bank {
     if (accounts.length === store.keys) return { name, accounts };
   }
   throw new Error(
-    `the workload bank could not open its accounts: only ${accounts.length} of ${store.keys} were acknowledged`,
+    `the bank workload could not open its accounts: only ${accounts.length} of ${store.keys} were acknowledged`,
   );
 }
 

@@ -81,6 +81,6 @@ function createKeys(store: Store): string[] {
     if (keys.length === store.keys) return keys;
   }
   throw new Error(
-    `the workload register could not create its keys: only ${keys.length} of ${store.keys} writes were acknowledged`,
+    `the register workload could not create its keys: only ${keys.length} of ${store.keys} writes were acknowledged`,
   );
 }

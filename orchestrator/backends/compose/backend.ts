@@ -12,18 +12,18 @@ import { removeCopy } from './removal.ts';
 
 export const compose: Backend = {
   name: 'compose',
-  description: `Starts the nodes in containers: the services that the manifest's \`compose\` names, else those of \`${LABELLED_FILE}\`.`,
+  description: `Starts the nodes in containers: the services in the manifest's \`compose\`, or by default those of \`${LABELLED_FILE}\`.`,
   abilities: {
     ...REAL_MEMBERS,
     ...each(['local', 'logs', 'freshClusters', 'parameters', 'versions', 'clients', 'drop', 'delay', 'loss'], true),
     newAddresses: true,
     sidecars: 'a sidecar is a service of the Compose file: name that service',
-    checkouts: 'containers run the images that the Compose file names: use the backend processes',
+    checkouts: 'containers run the images that the Compose file names: use the processes backend',
     adoption: 'a copy of the project belongs to one run: remove it with `gameday down --all`, and run again',
-    newMembers: 'the Compose file says which containers there are: use `kill`, or the backend processes',
-    faultEndpoints: 'the Compose file starts the nodes, without fault endpoints: use the backend processes',
-    ...each(['files', 'disks'], 'Docker owns the volumes of containers: use `kill`, or the backend processes'),
-    calls: 'Docker starts the programs, so Gameday does not see their calls: use the backend processes',
+    newMembers: 'the Compose file defines the containers: use `kill`, or the processes backend',
+    faultEndpoints: 'the Compose file starts the nodes, without fault endpoints: use the processes backend',
+    ...each(['files', 'disks'], 'Docker owns the volumes of containers: use `kill`, or the processes backend'),
+    calls: 'Docker starts the programs, so Gameday does not see their system calls: use the processes backend',
     ...each(
       ['rate', 'reset', 'stall'],
       'the filters between containers only drop and delay packets: use `partition`, `latency` or `packet_loss`',

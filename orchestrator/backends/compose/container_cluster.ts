@@ -53,7 +53,7 @@ export async function containerCluster(ready: ReadyCopy, options: ClusterOptions
     for (const { id, status, exitCode } of await copy.states())
       if (status !== 'running') exits.hear(members.find((each) => each.id === id)!, { action: 'die', exitCode });
     for (const { name, container, hasDoneItsJob } of members) {
-      const text = `${name} has ended with code 0, and counts as a job`;
+      const text = `${name} exited with code 0, so it is treated as a one-off job`;
       if (hasDoneItsJob && !isJob(container.service, layout))
         run.options.emit({ type: 'backend', label: 'compose', text });
     }

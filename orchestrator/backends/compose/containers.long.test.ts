@@ -130,8 +130,8 @@ describeWithDocker('containers', () => {
       const { faults, exits, members } = playground.record();
       expect(faults.map(({ effect }) => effect)).toEqual([
         'its container stayed stopped',
-        'its container ended after SIGTERM',
-        'its container ended by SIGKILL',
+        'its container exited after SIGTERM',
+        'its container killed by SIGKILL',
       ]);
       const { injectedAt, healedAt, clientsServedAt, recoveredAt } = faults[2]!;
       // Docker has left the cache dead in spite of `restart: always`.

@@ -101,7 +101,7 @@ test.each<[string, string, Given, string]>([
 
 test('an address that gives way to the entry is reported', () => {
   expect(plan(withDefault('http://localhost'), { entry: 'orders' }).warnings).toEqual([
-    expect.stringContaining('BASE_URL leads to nginx (http://localhost), and is set to orders'),
+    expect.stringContaining('BASE_URL points to nginx (http://localhost), but the run sets it to orders'),
   ]);
 });
 
@@ -167,7 +167,7 @@ test('names with underscores that k6 cannot tell apart stay, and get the ports o
   expect(Object.values(values[0]!).map((url) => new URL(url).hostname)).toEqual(['user_service', 'cart_service']);
   expect(warnings).toEqual([]);
   const fixed = plan(source.replace('__ENV.CART_URL ||', ''), { entry: 'user_service:8082' });
-  expect(fixed.warnings).toEqual([expect.stringContaining('cannot be led to cart_service:8082')]);
+  expect(fixed.warnings).toEqual([expect.stringContaining('cannot redirect cart_service:8082')]);
 });
 
 const REPLICAS = {

@@ -194,15 +194,15 @@ function warningsOf(layout: Layout, script: Script, { variables, values, kept }:
   const service = callOf(layout, script, address ?? '')?.place.service;
   if (service === undefined) return [];
   const next = layout.started.includes(service)
-    ? `name ${service} there to keep the address`
+    ? `set that field to ${service} to keep the address`
     : `a run does not start ${service}`;
   return [
-    `${name} leads to ${service} (${address}), and is set to ${layout.entry.service}, the manifest's \`compose.entry\`: ${next}`,
+    `${name} points to ${service} (${address}), but the run sets it to ${layout.entry.service}, the manifest's \`compose.entry\`: ${next}`,
   ];
 }
 
 function unreachedWarning({ host, port }: Call): string {
-  return `k6 cannot be led to ${host}:${port}, since that name has an underscore: let the script take this address from a variable`;
+  return `k6 cannot redirect ${host}:${port}, because the name has an underscore: read this address from an environment variable in the script`;
 }
 
 function nodeOf({ nodes }: Layout, { service, replica }: ReplicaPort): { node?: number } {

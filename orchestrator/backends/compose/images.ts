@@ -77,7 +77,7 @@ export class ImageUpgrades implements NodeUpgrades {
       commands: [],
       programs: [{ name: this.#imageWith() ?? 'the image of the Compose file', folder: id }],
       namedFolders: [id],
-      advice: 'let `compose.images` name another image for it, or upgrade only the services that get one',
+      advice: 'set another image for it in `compose.images`, or upgrade only the services that get a new image',
     };
   }
 }

@@ -113,7 +113,7 @@ test('a fault that Docker does not show in force is an error, at its start and a
 test.each([
   ['Cannot connect to the Docker daemon at unix:///var/run/docker.sock', /^Docker is not running/],
   ['permission denied while trying to connect to the Docker daemon socket', /add it to the group docker/],
-  ['Bind for 127.0.0.1:8080 failed: port is already allocated', /is in use.*8080/s],
+  ['Bind for 127.0.0.1:8080 failed: port is already allocated', /is already in use.*8080/s],
   ['exec: "nod": executable file not found in $PATH', /"nod": executable file not found/],
 ])('Docker says: %s', (output, message) => {
   expect(dockerError('`docker compose up`', output).message).toMatch(message);

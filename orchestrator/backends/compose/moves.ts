@@ -23,7 +23,7 @@ const COMMAND_MS = 30_000;
 const DROP_ALL: FilterRule = { name: 'held', to: [], fromAllBut: ['0.0.0.0'] };
 const RUN =
   'docker run -i --rm --pull never --log-driver none --read-only --network none --cap-drop ALL --cap-add NET_ADMIN --cap-add NET_RAW';
-const REMEDY = 'Docker must let a container have NET_ADMIN and NET_RAW; where it cannot, use `pause` or `kill`';
+const REMEDY = 'Docker must allow containers the NET_ADMIN and NET_RAW capabilities; otherwise use `pause` or `kill`';
 
 /** A container's place on one network, as Docker describes it. */
 interface Endpoint {
@@ -109,11 +109,11 @@ class ContainerMoves implements Moves {
     const from = before.map(({ IPAddress }) => IPAddress);
     const to = (await this.#attachments(members)).map(({ IPAddress }) => IPAddress);
     if (to.length < from.length || to.some((address) => address === '' || from.includes(address)))
-      throw new Error('Docker has given it no new address');
+      throw new Error('Docker did not give the container a new address');
     const counts = await forAll(from, async (address) => {
       const { filter } = this.#held.get(address)!;
       await filter.apply([DROP_ALL]).catch((error: unknown) => {
-        throw new Error(`the old address ${address} was not held all the time: ${messageOf(error)}`);
+        throw new Error(`the old address ${address} was not held for the whole fault: ${messageOf(error)}`);
       });
       return filter.met[DROP_ALL.name] ?? 0;
     });

@@ -134,7 +134,7 @@ describeWithDocker('a repository', () => {
   test('says why a container ends at its start', async () => {
     playground.environment.ERRORS = 'crash';
     const { code, stdout, stderr } = await playground.run('run', ...system);
-    expect(stdout + stderr).toMatch(/ended at its start with code 1: .*DATABASE_URL is not set/);
+    expect(stdout + stderr).toMatch(/exited during startup with code 1: .*DATABASE_URL is not set/);
     expect(code).toBe(4);
     await expectNothingLeft(stderr);
   });

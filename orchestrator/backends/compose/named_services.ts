@@ -49,7 +49,7 @@ import { withSecret } from './secret.ts';
 
 /** Images start their databases and run their migrations, and a health check may first run after 30 s. */
 const READY_SECONDS = 120;
-const EVENTS_LOST = '`docker events` ended during the run, so a container may have ended unnoticed: run again';
+const EVENTS_LOST = '`docker events` exited during the run, so a container may have stopped unnoticed: run again';
 
 /** What stays the same for all runs on one copy. */
 interface Started {

@@ -198,7 +198,7 @@ describeWithDocker('faults between services', () => {
     const last = during('lasting', trips('api', 'db')).slice(-3);
     expect(last[0]!.connectedAt).toBeGreaterThan(fault('db-dies').healedAt!);
     expect(delays(last)).toBe(2);
-    expect(fault('lasting').effect).toContain('db started again');
+    expect(fault('lasting').effect).toContain('db restarted');
   });
 
   test('a one-way cut holds from the first packet of a sender that has started again', () => {
@@ -249,7 +249,7 @@ describeWithDocker('faults between services', () => {
 
   test('a fault that no packet met makes the run inconclusive', () => {
     const objections = record.faults.filter(({ noEffect, error }) => noEffect ?? error);
-    expect(objections).toMatchObject([{ name: 'idle', noEffect: expect.stringContaining('no packet met it') }]);
+    expect(objections).toMatchObject([{ name: 'idle', noEffect: expect.stringContaining('it affected no packets') }]);
     expect(ended.code).toBe(3);
     expect(leftBy(ended.stderr)).toBe('');
   });
@@ -299,7 +299,7 @@ exec '${real}' "$@"
     playground.environment.PATH = folder + delimiter + process.env.PATH;
     const { code, stdout, stderr } = await playground.run(...run);
     expect(stdout + stderr).toMatch(
-      /the fault "pair" \(latency\) needs filters .* veth device: operation not permitted/,
+      /the fault "pair" \(latency\) needs packet filters .* veth device: operation not permitted/,
     );
     expect(stdout + stderr).toContain('use `pause` or `kill`');
     expect(code).toBe(4);

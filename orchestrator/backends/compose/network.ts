@@ -20,7 +20,7 @@ import { serviceOfReplica } from './own_copy.ts';
 import { importHelper, obtainHelper } from './program_image.ts';
 
 const START_MS = 120_000;
-const REMEDY = 'Docker must let a container have NET_ADMIN and NET_RAW; where it cannot, use `pause` or `kill`';
+const REMEDY = 'Docker must allow containers the NET_ADMIN and NET_RAW capabilities; otherwise use `pause` or `kill`';
 /** A filter needs NET_ADMIN for its device, routes and table, and NET_RAW to read packets and send them on. */
 const RUN =
   'docker run -i --rm --pull never --log-driver none --read-only --cap-drop ALL --cap-add NET_ADMIN --cap-add NET_RAW';
@@ -58,10 +58,10 @@ export function withNetwork(driver: ClusterDriver): ClusterDriver {
       await stop(0);
       options.signal.throwIfAborted();
       const { name, kind } = plans[0]!;
-      const message = `the fault "${name}" (${kind}) needs filters next to the containers, and ${messageOf(error)}`;
+      const message = `the fault "${name}" (${kind}) needs packet filters next to the containers, and ${messageOf(error)}`;
       throw new GamedayError('COMPOSE', message, { hint: (error instanceof GamedayError && error.hint) || REMEDY });
     }
-    events = new ContainerEvents(copy, () => network.noteLapse('`docker events` has ended'));
+    events = new ContainerEvents(copy, () => network.noteLapse('`docker events` has exited'));
     for (const [member, service] of services.entries())
       events.listen(service, ({ action }) => {
         if (action === 'start' || action === 'die') network.follow(member, action === 'start');

@@ -17,7 +17,7 @@ export async function cleanUpOlderRun({ directory, record }: StoredRun, root: st
   if (own.length === 0 && existing.length > 0)
     throw new GamedayError(
       'COMPOSE',
-      'it was killed while its containers started, so those that exist may be of another run',
+      'it was killed while its containers were starting, so the existing containers may belong to another run',
       {
         hint: `if no other run uses Compose, remove them with \`docker compose -p ${LABELLED_PROJECT} down --volumes\``,
       },

@@ -135,7 +135,7 @@ describeWithDocker('the copy of a project', () => {
       expect(logOf('api')).toContain(/view .*/.exec(docker(['logs', `${NAME}-api-1`]))![0]);
       const said = stderr.replaceAll(/\s+/g, ' ');
       expect(said).toMatch(/api can reach .*mail\.shop\.invalid \(MAIL_HOST\).* starting /);
-      expect(said).toContain('leads to the copy of db');
+      expect(said).toContain('is redirected to the copy of db');
       expect(said).toContain('does not start prometheus, so the connection is reset');
       expect(said).toContain('sends UDP');
     });
@@ -206,7 +206,7 @@ describeWithDocker('the copy of a project', () => {
       docker(['kill', listed('gameday.helper').trim()]);
       await until(() => listed('com.docker.compose.project') === '', { everyMs: 250 });
       expect((await run.ended).code).not.toBe(0);
-      expect(playground.record().inconclusive.join()).toContain('the redirect of the published ports ended');
+      expect(playground.record().inconclusive.join()).toContain('the port redirect exited');
     });
   });
 });

@@ -123,8 +123,9 @@ export async function untilContainersReady(
     const own = neededAs(state);
     // A service may crash until what it needs is there.
     if (state.status === 'restarting' && !expected.mayExit(state.service))
-      return `it keeps ending with code ${state.exitCode}`;
-    if (state.status === 'running' && expected.isAwaitedJob(state.service)) return 'it is a job, and has not ended yet';
+      return `it keeps exiting with code ${state.exitCode}`;
+    if (state.status === 'running' && expected.isAwaitedJob(state.service))
+      return 'it is a one-off job that has not finished yet';
     for (const { probe } of own) {
       const answer = await probe();
       if (answer !== true) return answer;

@@ -141,7 +141,7 @@ export class RunningCopy {
   }
 
   async endedError({ service, exitCode }: ContainerState): Promise<GamedayError> {
-    const message = `the container of ${service} ended at its start with code ${exitCode}`;
+    const message = `the container of ${service} exited during startup with code ${exitCode}`;
     return new GamedayError('COMPOSE', `${message}${await this.causeOf(service)}`);
   }
 

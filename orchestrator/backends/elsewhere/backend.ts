@@ -34,12 +34,15 @@ export const elsewhere: Backend<ElsewhereFlags> = {
     ),
     ...each(
       ['checkouts', 'adoption', 'sidecars', 'newMembers', 'newAddresses', 'faultEndpoints', 'calls'],
-      'Gameday does not start these nodes: use the backend processes',
+      'Gameday does not start these nodes: use the processes backend',
     ),
-    ...each(['files', 'disks'], "the nodes' disks are somebody else's: use `kill`, or the backend processes"),
+    ...each(
+      ['files', 'disks'],
+      'Gameday does not control the disks of these nodes: use `kill`, or the processes backend',
+    ),
     ...each(
       ['delay', 'loss', 'rate', 'reset', 'stall'],
-      "the network is somebody else's, and hooks only cut it: use `partition`, or the backend processes",
+      'Gameday does not control this network, and hooks can only cut it: use `partition`, or the processes backend',
     ),
   },
   missingFields: (kind, manifest) =>

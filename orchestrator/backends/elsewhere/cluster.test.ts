@@ -28,7 +28,7 @@ test('a node that something else starts again was not down for as long as the fa
     expect(node.state).toBe('running');
     await node.kill();
     status = 200;
-    await expect(node.start()).rejects.toThrow(/was back before, by something other than Gameday/);
+    await expect(node.start()).rejects.toThrow(/was brought back early by something other than Gameday/);
     expect(node.state).toBe('running');
   } finally {
     await new Promise((resolve) => server.close(resolve));

@@ -71,7 +71,7 @@ class HookedMember implements Member {
 
   /** A hook may resolve without any effect. */
   async verifyDown(): Promise<string> {
-    return `the hook of the manifest reported it as ${this.state}`;
+    return `the manifest's hook reported it as ${this.state}`;
   }
 
   /** @param state the node's state afterwards */

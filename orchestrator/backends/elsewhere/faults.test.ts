@@ -69,7 +69,7 @@ test('a hook that had to kill its node says so', async () => {
   const { found } = await inject('restart', { stop });
   expect(found).toEqual({
     effect: 'the node stopped answering',
-    deviation: expect.stringMatching(/^node 0 did not end within 30 s of SIGTERM and was killed/),
+    deviation: expect.stringMatching(/^node 0 did not exit within 30 s of SIGTERM and was killed/),
   });
 });
 
@@ -81,7 +81,7 @@ test('hooks that do nothing are no fault, and what they may do yet is undone', a
     const called: string[] = [];
     const hooks = Object.fromEntries(hooksOf[kind].map((name) => [name, async () => void called.push(name)]));
     await expect(inject(kind, hooks)).rejects.toThrow(
-      /^node 0 \(http:\/\/127.0.0.1:\d+\) still answers 5 s after the hook of the manifest reported it as (stopped|paused)$/,
+      /^node 0 \(http:\/\/127.0.0.1:\d+\) still answers 5 s after the manifest's hook reported it as (stopped|paused)$/,
     );
     expect(called).toEqual(hooksOf[kind]);
   });

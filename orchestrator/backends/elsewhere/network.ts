@@ -51,7 +51,7 @@ export function hookNetwork(hooks: Elsewhere, count: number): Network {
         inForce.delete(rule);
         await update(rule);
         const hook = hooks.cut ? 'cut' : 'disconnect';
-        return { reported: `the hook \`${hook}\` reported success; the traffic of nodes elsewhere cannot be seen` };
+        return { reported: `the hook \`${hook}\` reported success; Gameday cannot see the traffic of these nodes` };
       };
       await update(rule, rule).catch(async (error: unknown) => {
         await lift().catch((failure: unknown) => {

@@ -25,13 +25,13 @@ export async function requireContext(kubectl: Kubectl, signal: AbortSignal): Pro
   if (names.length === 0)
     throw new GamedayError(
       'USAGE',
-      'kubectl knows no cluster: set KUBECONFIG to the file of one, and name its context with --context. docs/reference/kubernetes.md shows how to get a cluster',
+      'kubectl has no cluster configured: set KUBECONFIG to a kubeconfig file, and name its context with --context. docs/reference/kubernetes.md shows how to get a cluster',
     );
   throw new GamedayError(
     'USAGE',
     context === undefined
-      ? `name the cluster with --context: Gameday never uses the current context. kubectl knows ${names.join(', ')}`
-      : `unknown context "${context}": kubectl knows ${names.join(', ')}${suggestion(context, names)}`,
+      ? `name the cluster with --context: Gameday never uses the current context. Available contexts: ${names.join(', ')}`
+      : `unknown context "${context}": Available contexts: ${names.join(', ')}${suggestion(context, names)}`,
   );
 }
 
@@ -43,8 +43,8 @@ export async function serverVersion(kubectl: Kubectl, signal: AbortSignal): Prom
       signal.throwIfAborted();
       const isRefused = /Unauthorized|logged in|credentials|Please enter Username/i.test(messageOf(error));
       const what = isRefused
-        ? 'does not know who you are: log in again'
-        : 'does not answer: check that it runs, and that this machine may reach it';
+        ? 'did not accept your credentials: log in again'
+        : 'does not answer: check that it is running and reachable from this machine';
       throw new GamedayError(
         'KUBERNETES',
         `the cluster of the context ${kubectl.context} ${what}\n${messageOf(error)}`,
@@ -63,7 +63,7 @@ export async function requireChaosMesh(kubectl: Kubectl, signal: AbortSignal): P
   if (!(await kubectl.run(['api-versions'], { signal })).split('\n').includes(`${CHAOS_MESH}/v1alpha1`))
     throw new GamedayError(
       'KUBERNETES',
-      'the scenario disturbs the network, and the cluster has no Chaos Mesh: install it as docs/reference/kubernetes.md shows',
+      'the scenario has network faults, but the cluster has no Chaos Mesh: install it as docs/reference/kubernetes.md shows',
     );
 }
 
@@ -124,6 +124,6 @@ export async function requireRights(
   );
   throw new GamedayError(
     'KUBERNETES',
-    `you lack rights in the namespace ${kubectl.namespace}: ask for these. The role \`admin\` has all but those of Chaos Mesh\n${lines.join('\n')}`,
+    `you are missing permissions in the namespace ${kubectl.namespace}: ask for the ones below. The role \`admin\` has all except those for Chaos Mesh\n${lines.join('\n')}`,
   );
 }

@@ -12,29 +12,29 @@ import { inPods } from './manifest.ts';
 const PODS_MAX = 1000;
 export const kubernetes: Backend<KubernetesFlags> = {
   name: 'kubernetes',
-  description: 'Deploys the nodes as pods. Chaos Mesh injects the faults of the network.',
+  description: 'Deploys the nodes as pods. Chaos Mesh injects network faults.',
   abilities: {
     ...REAL_MEMBERS,
     ...each(['logs', 'freshClusters', 'faultEndpoints', 'clients', 'drop', 'delay', 'loss', 'rate'], true),
-    local: 'the load and Prometheus run in a pod of the cluster: use the backend processes or compose',
-    sidecars: 'the containers of a pod stop and start together: name the node, or use the backend processes',
+    local: 'the load and Prometheus run in a pod of the cluster: use the processes or compose backend',
+    sidecars: 'the containers of a pod stop and start together: name the node, or use the processes backend',
     parameters: 'the overlay says how the pods start: set it there',
-    ...each(['versions', 'checkouts'], 'all pods run one image: use the backend processes'),
+    ...each(['versions', 'checkouts'], 'all pods run one image: use the processes backend'),
     adoption: 'the runner pod finishes the run by itself: copy its results, and use `gameday recheck`',
-    newAddresses: 'Kubernetes decides which address a pod has: use `kill`, or the backend compose',
-    newMembers: 'a StatefulSet decides which pods there are: use `kill`, or the backend processes',
+    newAddresses: 'Kubernetes decides which address a pod has: use `kill`, or the compose backend',
+    newMembers: 'a StatefulSet decides which pods there are: use `kill`, or the processes backend',
     files:
-      'Kubernetes owns the volumes, and starts a node that ends again at once: use `kill`, or the backend processes',
+      'Kubernetes owns the volumes, and immediately restarts a node that exits: use `kill`, or the processes backend',
     disks:
-      "the disks are the cluster's: use the backend processes, or a fault that the manifest lists in `nodeFaults.kinds`",
-    calls: 'Kubernetes starts the programs, so Gameday does not see their calls: use the backend processes',
+      'the Kubernetes cluster owns the disks: use the processes backend, or a fault that the manifest lists in `nodeFaults.kinds`',
+    calls: 'Kubernetes starts the programs, so Gameday does not see their system calls: use the processes backend',
     reset: 'Chaos Mesh cannot reset connections: use `partition`',
-    stall: 'no proxy stands between pods: use `packet_loss`, which it stands in for',
+    stall: 'there is no proxy between pods: use `packet_loss`, which this fault imitates',
   },
   flags: {
     heading: 'On Kubernetes:',
     options: () => [
-      new Option('--context <name>', 'Context of kubectl; the current one is never used'),
+      new Option('--context <name>', 'kubectl context; the current context is never used'),
       namespaceOption('Namespace, which must be empty (default: a new one)'),
       imageOption(),
       new Option(

@@ -162,7 +162,7 @@ export async function removeOwned(
   const own = [resources, `--selector=${RUN_LABEL}=${mark}`];
   const stays = (why: string) =>
     `the run is still in the namespace ${kubectl.namespace} (${why}). Remove it: ${cleanUp}`;
-  const goes = (what: string) => `Kubernetes is still removing ${what}. If that does not end, run: ${cleanUp}`;
+  const goes = (what: string) => `Kubernetes is still removing ${what}. If that does not finish, run: ${cleanUp}`;
   let left = stays('the cluster did not answer in time');
   let isDeleted = false;
   while (!signal.aborted) {

@@ -54,7 +54,7 @@ test("the team's collector sends to the runner, the policies let it, and the run
   expect(notes).toEqual([
     expect.stringMatching(/^api .*vendor.invalid/),
     expect.stringMatching(/^relay .*vendor.invalid/),
-    'agent.yaml names the run in place of vendor.invalid',
+    'agent.yaml points to the run instead of vendor.invalid',
   ]);
   expect(JSON.stringify(objects[0])).toContain(`url: ${INTAKE}/api/v1/write`);
   const runner = { 'gameday/role': 'runner' };

@@ -78,7 +78,7 @@ function leadFiles(objects: readonly Other[], isService: (address: HostPort) => 
       if (!old.includes('\n') || old.includes('pipelines:')) continue;
       const { text, hosts } = leadText(old, { intake: INTAKE, stays });
       data[file] = text;
-      notes.push(...hosts.map((host) => `${file} names the run in place of ${host}`));
+      notes.push(...hosts.map((host) => `${file} points to the run instead of ${host}`));
     }
   return notes;
 }

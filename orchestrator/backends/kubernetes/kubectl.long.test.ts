@@ -47,12 +47,12 @@ test.each([
   [
     [],
     2,
-    'name the cluster with --context: Gameday never uses the current context. kubectl knows gone, locked, old, production',
+    'name the cluster with --context: Gameday never uses the current context. Available contexts: gone, locked, old, production',
   ],
   [['--context', ''], 2, 'unknown context ""'],
   [['--context', 'productio'], 2, 'unknown context "productio"'],
-  [['--context', 'gone'], 4, 'the cluster of the context gone does not answer: check that it runs'],
-  [['--context', 'locked'], 4, 'does not know who you are: log in again'],
+  [['--context', 'gone'], 4, 'the cluster of the context gone does not answer: check that it is running'],
+  [['--context', 'locked'], 4, 'did not accept your credentials: log in again'],
   [['--context', 'old'], 4, 'the cluster runs Kubernetes v1.27.3-eks-1: Gameday needs 1.30 or later'],
 ])('%j sends nothing to the current context', async (words, code, message) => {
   const ended = await playground.run('run', 'kv/smoke', '--backend', 'kubernetes', '--image', 'g', ...words);
@@ -66,7 +66,7 @@ test('without a kubeconfig it says how to get a cluster', async () => {
   const { code, stderr } = await bare
     .run('run', 'kv/smoke', '--backend', 'kubernetes', '--context', 'a')
     .finally(() => bare.remove());
-  expect({ code, stderr }).toEqual({ code: 2, stderr: expect.stringContaining('kubectl knows no cluster') });
+  expect({ code, stderr }).toEqual({ code: 2, stderr: expect.stringContaining('kubectl has no cluster configured') });
 });
 
 test.each([

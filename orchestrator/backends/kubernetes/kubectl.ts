@@ -71,7 +71,7 @@ export class Kubectl {
     } catch (error) {
       signal?.throwIfAborted();
       throw limited.aborted
-        ? new GamedayError('KUBERNETES', `\`kubectl ${words[0]}\` had no answer within ${timeoutMs / 1000} s`)
+        ? new GamedayError('KUBERNETES', `\`kubectl ${words[0]}\` did not answer within ${timeoutMs / 1000} s`)
         : error;
     }
     return stdout;

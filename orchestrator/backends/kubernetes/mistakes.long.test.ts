@@ -58,7 +58,7 @@ test('without --context nothing is deployed, although the current context would 
   await fails(
     playground.start('run', 'kv/smoke', '--backend', 'kubernetes'),
     2,
-    `never uses the current context. kubectl knows`,
+    `never uses the current context. Available contexts:`,
   );
   expect((await runs()).filter((name) => !before.includes(name))).toEqual([]);
 });
@@ -74,14 +74,18 @@ test('without rights, all that are missing are listed before anything is made', 
   await fails(
     playground.deploy('kv/smoke', '--namespace', namespace),
     4,
-    /you lack rights in the namespace.*\n {2}statefulsets.apps: create, delete, patch\n/s,
+    /you are missing permissions in the namespace.*\n {2}statefulsets.apps: create, delete, patch\n/s,
   );
 });
 
 test('the role `admin` in one namespace is enough', async () => {
   const namespace = await playground.makeNamespace(account, role('admin'));
   await actAs('person');
-  await fails(playground.deploy('kv/smoke', '--ci', '--namespace', namespace), 0, 'removed all that the run made');
+  await fails(
+    playground.deploy('kv/smoke', '--ci', '--namespace', namespace),
+    0,
+    'removed everything that the run created',
+  );
 });
 
 test('an image that cannot be pulled', async () => {
@@ -132,7 +136,7 @@ test('a node that ends at its start', async () => {
   await fails(
     playground.deploy('kv/smoke', '--overlay', folder),
     4,
-    /ends at its start\n.*exited with code 1: error: the Secret gameday needs/,
+    /exits during startup\n.*exited with code 1: error: the Secret gameday needs/,
   );
 });
 
@@ -172,7 +176,7 @@ test.each(['pods in the namespace', 'running for'])('Ctrl-C after "%s" removes e
   await fails(
     run,
     130,
-    /removed all that the run made|Kubernetes is still removing .*kubectl --context \S+ delete namespace gameday-/,
+    /removed everything that the run created|Kubernetes is still removing .*kubectl --context \S+ delete namespace gameday-/,
   );
   expect(run.said).not.toContain('by force');
   await until(async () => (await playground.left()).length === 0, { withinMs: 120_000, everyMs: 1000 });

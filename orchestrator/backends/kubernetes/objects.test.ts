@@ -80,7 +80,7 @@ test.each([
   [
     [...overlay, object('ClusterRoleBinding', 'all')],
     settings,
-    'the ClusterRoleBinding all, which a run does not make',
+    'the ClusterRoleBinding all, which a run does not create',
   ],
   [overlay.slice(1), settings, 'needs a StatefulSet and a headless Service named kv'],
   [overlay, { ...settings, image: undefined }, 'name the image with --image'],

@@ -74,7 +74,7 @@ export function fittedObjects(overlay: readonly KubernetesObject[], settings: Si
   if (foreign !== undefined)
     throw new GamedayError(
       'USAGE',
-      `the overlay has the ${foreign.kind} ${foreign.metadata.name}, which a run does not make: apply it yourself, and take it out of the overlay`,
+      `the overlay has the ${foreign.kind} ${foreign.metadata.name}, which a run does not create: apply it yourself, and take it out of the overlay`,
     );
   resize(objects, settings);
   return objects;
@@ -113,7 +113,7 @@ function resize(objects: readonly KubernetesObject[], { manifest, size, operatio
     if (set === undefined || service === undefined)
       throw new GamedayError(
         'USAGE',
-        `the overlay is not one of ${manifest.name}: it needs a StatefulSet and a headless Service named ${name}`,
+        `the overlay does not match ${manifest.name}: it needs a StatefulSet and a headless Service named ${name}`,
       );
     const { spec } = set as StatefulSet;
     spec.replicas = replicas;

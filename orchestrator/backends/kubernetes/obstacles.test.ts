@@ -21,12 +21,12 @@ test.each([
   ],
   [
     unschedulable('0/1 nodes are available: 1 node(s) had untolerated taint {node.kubernetes.io/disk-pressure: }.'),
-    'as under pressure',
+    'from resource pressure',
     false,
   ],
   [
     unschedulable('0/1 nodes are available: pod has unbound immediate PersistentVolumeClaims.'),
-    'waits for its volume',
+    'is waiting for its volume',
     false,
   ],
   [
@@ -40,10 +40,10 @@ test.each([
     false,
   ],
   [waiting('ImagePullBackOff', 'Back-off pulling image'), 'the image r/gameday:1 cannot be pulled', true],
-  [waiting('ErrImagePull', 'pull QPS exceeded'), 'tries again', false],
+  [waiting('ErrImagePull', 'pull QPS exceeded'), 'is retrying', false],
   [
     container({ restartCount: 2, lastState: { terminated: { exitCode: 137, reason: 'OOMKilled' } } }),
-    'ends at its start',
+    'exits during startup',
     true,
   ],
 ])('%j: %s', (status, text, isFinal) => {
@@ -65,7 +65,7 @@ test('a quota is final, and an autoscaler that gets no machine may yet get one',
   ];
   expect(obstaclesOf([pod('kv-0', {})], events)).toMatchObject([
     { text: expect.stringContaining('quota is too small'), isFinal: true },
-    { text: expect.stringContaining('quota of vCPUs'), isFinal: false },
+    { text: expect.stringContaining('vCPU quota'), isFinal: false },
   ]);
 });
 
@@ -88,7 +88,7 @@ test('an image that one machine has got may yet reach the others', () => {
     spec: { containers: [{ image: 'r/gameday:1' }] },
   };
   const [obstacle] = obstaclesOf([running as never, pod('kv-1', waiting('ErrImagePull', 'i/o timeout'))], []);
-  expect(obstacle).toMatchObject({ text: expect.stringContaining('tries again'), isFinal: false });
+  expect(obstacle).toMatchObject({ text: expect.stringContaining('is retrying'), isFinal: false });
 });
 
 test('without a storage class no volume will come', () => {

@@ -31,7 +31,7 @@ const UNSCHEDULABLE: readonly (readonly [RegExp, string])[] = [
   ],
   [
     /unbound immediate PersistentVolumeClaims|available persistent volumes|max volume count/,
-    'a pod waits for its volume',
+    'a pod is waiting for its volume',
   ],
   [
     /node affinity\/selector/,
@@ -39,9 +39,9 @@ const UNSCHEDULABLE: readonly (readonly [RegExp, string])[] = [
   ],
   [
     /untolerated taint/,
-    'the machines have taints, as under pressure, that the pods do not tolerate: see `kubectl describe nodes`',
+    'the machines have taints that the pods do not tolerate, for example from resource pressure: see `kubectl describe nodes`',
   ],
-  [/./, 'no machine takes a pod'],
+  [/./, 'a pod cannot be scheduled on any machine'],
 ];
 
 /** The distinct obstacles. `events` are those about the run's objects. */
@@ -68,7 +68,7 @@ export function refusal(message: string): Obstacle | undefined {
   if (/exceeded quota/.test(message)) return final("the namespace's quota is too small: raise it, or run fewer nodes");
   if (/failed quota/.test(message))
     return final(
-      "the namespace's quota wants a limit that the pods do not have: add it in an overlay, or by a LimitRange",
+      "the namespace's quota requires a limit that the pods do not have: add it in an overlay, or by a LimitRange",
     );
   if (/violates PodSecurity/.test(message))
     return final("a pod asks for more than the namespace's security level allows: change its securityContext");
@@ -116,17 +116,21 @@ function containerObstacle(
   const detail = `${pod}: ${message}`;
   if (/^(ErrImagePull|ImagePullBackOff|ErrImageNeverPull|InvalidImageName)$/.test(reason))
     return pulled.has(image) || REGISTRY_BUSY.test(message)
-      ? { text: `a machine has not got the image ${image} yet, and tries again`, detail, isFinal: false }
+      ? { text: `a machine has not pulled the image ${image} yet, and is retrying`, detail, isFinal: false }
       : {
           text: `the image ${image} cannot be pulled: check its name, push it, and let the cluster read its registry`,
           detail,
           isFinal: true,
         };
   if (/^CreateContainer(Config)?Error$/.test(reason))
-    return { text: `a container of ${image} cannot be made: check the overlay`, detail, isFinal: true };
+    return { text: `a container of ${image} cannot be created: check the overlay`, detail, isFinal: true };
   const ending = state.terminated ?? lastState?.terminated;
   if (ending === undefined || (restartCount < RESTARTS_MAX && phase !== 'Failed')) return undefined;
-  return { text: `a container of ${image} ends at its start`, detail: `${pod} ${endingText(ending)}`, isFinal: true };
+  return {
+    text: `a container of ${image} exits during startup`,
+    detail: `${pod} ${endingText(ending)}`,
+    isFinal: true,
+  };
 }
 
 /** Describes how a container ended, such as `exited with code 1: …`. */
@@ -154,7 +158,7 @@ function eventObstacle(
     return undefined;
   if (reason === 'FailedScaleUp')
     return {
-      text: "the autoscaler gets no machine: check the cloud's quota of vCPUs, and whether it has spot machines",
+      text: 'the autoscaler cannot add a machine: check your vCPU quota, and whether spot machines are available',
       detail,
       isFinal: false,
     };
@@ -162,7 +166,7 @@ function eventObstacle(
     return { text: 'a machine cannot set up a pod: check that the cluster has addresses left', detail, isFinal: false };
   if (/^(ProvisioningFailed|FailedAttachVolume)$/.test(reason))
     return {
-      text: "a volume cannot be made or attached: check the cloud's quota of disks, and its storage driver",
+      text: 'a volume cannot be created or attached: check your disk quota and the storage driver',
       detail,
       isFinal: false,
     };

@@ -55,7 +55,7 @@ export async function untilReady(
           : [`not ready: ${waiting.slice(0, 10).join(', ')}; see logs/pods.log of the run`];
       throw new GamedayError(
         'KUBERNETES',
-        [`${progress} after ${formatDuration(timeoutMs)}; --start-timeout waits longer`, ...why].join('\n'),
+        [`${progress} after ${formatDuration(timeoutMs)}; raise --start-timeout to wait longer`, ...why].join('\n'),
       );
     }
     for (const obstacle of lasting.filter(({ text }) => !reported.has(text))) {

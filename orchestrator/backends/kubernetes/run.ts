@@ -133,7 +133,9 @@ class KubernetesRun {
       if (left === undefined) note(kubernetes);
       // The runner has the only copy of the results, so `down --all` must leave it alone.
       else if (this.#holdsResults && !signal.aborted) note({ ...kubernetes, cleanUp: claim.cleanUp });
-      emit(left === undefined ? progress('removed all that the run made') : { type: 'warning', message: left });
+      emit(
+        left === undefined ? progress('removed everything that the run created') : { type: 'warning', message: left },
+      );
     }
   }
 

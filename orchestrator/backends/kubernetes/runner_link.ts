@@ -67,7 +67,7 @@ export class RunnerLink {
       if (lostAt === undefined)
         emit({
           type: 'warning',
-          message: 'lost the connection to the cluster; the run goes on there. Connecting again',
+          message: 'lost the connection to the cluster; the run continues there. Reconnecting',
         });
       lostAt ??= performance.now();
       if (performance.now() - lostAt > RECONNECT_MS_MAX)
@@ -147,7 +147,7 @@ export class RunnerLink {
 function endingOf(pod: Pod | undefined): string | undefined {
   if (pod === undefined || pod.metadata.deletionTimestamp !== undefined) return 'was deleted during the run';
   if (pod.status.reason !== undefined && pod.status.phase === 'Failed')
-    return `was ended by the cluster: ${pod.status.message}`;
+    return `was terminated by the cluster: ${pod.status.message}`;
   const ending = pod.status.containerStatuses?.[0]?.state.terminated;
   return ending && endingText(ending);
 }

@@ -33,7 +33,7 @@ export async function sendOrder(
   if (version !== gamedayVersion)
     throw new GamedayError(
       'KUBERNETES',
-      `the image has Gameday ${version}, and this is ${gamedayVersion}: build the image again`,
+      `the image has Gameday ${version}, and this is ${gamedayVersion}: rebuild the image`,
     );
   const options = { cwd: '/', gzip: true, portable: true, noDirRecurse: true, follow: true };
   const archive = create(

@@ -24,13 +24,9 @@ const accounts = new Map<string, Account>();
 export function accountOf(user: string | undefined, ownUid = process.getuid?.()): Account | undefined {
   if (user === undefined || user === 'root' || ownUid !== 0) return undefined;
   if (setpriv() === undefined)
-    throw new GamedayError(
-      'PROCESS_START',
-      `\`user\` "${user}" needs the program setpriv of Linux, which was not found`,
-      {
-        hint: 'install util-linux, or run Gameday as a user other than root',
-      },
-    );
+    throw new GamedayError('PROCESS_START', `\`user\` "${user}" needs the Linux program setpriv, which was not found`, {
+      hint: 'install util-linux, or run Gameday as a user other than root',
+    });
   if (!accounts.has(user)) accounts.set(user, lookUp(user));
   return accounts.get(user);
 }
@@ -38,7 +34,7 @@ export function accountOf(user: string | undefined, ownUid = process.getuid?.())
 function lookUp(user: string): Account {
   const { status, stdout } = spawnSync('getent', ['passwd', '--', user], { encoding: 'utf8' });
   if (status !== 0)
-    throw new GamedayError('PROCESS_START', `the manifest's \`user\` "${user}" is not an account of this machine`, {
+    throw new GamedayError('PROCESS_START', `the manifest's \`user\` "${user}" is not an account on this machine`, {
       hint: "write `user: 'nobody'`, which every machine has, or create the account",
     });
   const [name, , uid, gid, , home] = stdout.trim().split(':');

@@ -19,11 +19,11 @@ import { callObstacle, needsCallWatcher } from './watched_calls.ts';
 
 export const processes: Backend = {
   name: 'processes',
-  description: "Starts the nodes as processes of this machine, with the manifest's `start`.",
+  description: "Starts the nodes as processes on this machine, with the manifest's `start`.",
   abilities: {
     ...each(ABILITIES, true),
     ...REAL_MEMBERS,
-    newAddresses: 'processes find each other by address, not by name: use `kill`, or the backend compose',
+    newAddresses: 'processes find each other by address, not by name: use `kill`, or the compose backend',
   },
   isDefaultFor: ({ manifest, scenario }) => manifest.start !== undefined && scenario?.simulator === undefined,
   refusal: conflictOfNetworks,

@@ -65,7 +65,7 @@ describe('a driver that is wrong', () => {
 
   test.each([
     ['is not installed', `import('no-such-driver')`, 'is not installed: run `npm install no-such-driver`'],
-    ['lacks a method', '{ write: good.write }', 'the connection that `connect` returns lacks `readAll`'],
+    ['lacks a method', '{ write: good.write }', 'the connection that `connect` returns is missing `readAll`'],
     ['does not wait', '{ ...good, write() {} }', '`write` returned undefined: expected a promise'],
     ['reads numbers', '{ ...good, readAll: () => ({ a: 1 }) }', "`readAll` returned [ 'a', 1 ]: expected a text"],
     ['ends the process', 'process.exit(7)', 'exited with code 7. This says nothing about the system'],

@@ -34,7 +34,7 @@ const HOST = '127.0.0.1';
 const UNFINISHED = '.gameday-set-up-unfinished';
 const STARTS_MAX = 3;
 const OTHER_PORT_HINT =
-  'the ports in `node.ports` were free, so the command seems to use another one, which belongs to a running server: let it listen only on `node.ports`';
+  'the ports in `node.ports` were free, so the command seems to use another port that is already taken: make it listen only on `node.ports`';
 
 export class ProcessCluster implements Cluster {
   readonly nodes: readonly ProcessNode[];

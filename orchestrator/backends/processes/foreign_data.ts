@@ -42,8 +42,8 @@ export function refuseForeignData(name: string, command: NodeCommand, { home, da
     if (!isNamedIn(folder) && (listeningPorts([pid]) ?? []).length === 0) continue;
     throw new GamedayError(
       'PROCESS_START',
-      `cannot start ${name}: ${folder} holds the data of a server that already runs (${program}, process ${pid})`,
-      { hint: 'let the manifest keep the data in `node.dataDirectory`, and no other server use that folder' },
+      `cannot start ${name}: ${folder} holds the data of a server that is already running (${program}, process ${pid})`,
+      { hint: 'keep the data in `node.dataDirectory`, and make sure that no other server uses that folder' },
     );
   }
 }

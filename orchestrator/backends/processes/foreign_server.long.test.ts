@@ -37,7 +37,7 @@ afterEach(async () => {
 test('a command that ignores its port and finds another one taken is told so', async () => {
   await expect(clusters.start({ start: () => server(port) })).rejects.toMatchObject({
     message: expect.stringContaining('EADDRINUSE'),
-    hint: expect.stringContaining('let it listen only on `node.ports`'),
+    hint: expect.stringContaining('make it listen only on `node.ports`'),
   });
   expect(connections).toBe(0);
 });
@@ -86,7 +86,7 @@ describeOnLinux('the data folder of a running server', () => {
     return folder;
   }
   const refusal = (folder: string) =>
-    `${folder} holds the data of a server that already runs (store, process ${owner!.pid})`;
+    `${folder} holds the data of a server that is already running (store, process ${owner!.pid})`;
 
   test('is refused to the same program, in an argument or in a file', async () => {
     const folder = await startOwner();

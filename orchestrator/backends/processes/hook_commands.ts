@@ -81,7 +81,7 @@ function stepError(
   options: SetUpOptions,
 ): GamedayError {
   const { withinSeconds } = options;
-  const how = status === undefined ? `did not end within ${withinSeconds} s` : exitText(status);
+  const how = status === undefined ? `did not finish within ${withinSeconds} s` : exitText(status);
   const cause = causeIn(child.logTail(LOG_LINES));
   const why = `${command} ${how}${cause ? `: ${cause}` : ''}`;
   return options.failure(why, status === undefined);

@@ -47,7 +47,7 @@ export function inNamespaces(driver: ClusterDriver): ClusterDriver {
     if (!isInOwn('network'))
       throw new GamedayError(
         'USAGE',
-        'its nodes need network namespaces, which only `run`, `start`, `drill`, `gate` and `search` make',
+        'its nodes need network namespaces, which only `run`, `start`, `drill`, `gate` and `search` create',
       );
     const warn = (message: string) => run.options.emit({ type: 'warning', message });
     const members = withPorts(options);

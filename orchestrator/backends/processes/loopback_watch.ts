@@ -73,7 +73,7 @@ export class LoopbackWatch {
       const hidden = loopbackPorts(['tcp', 'tcp6'].map((table) => textOrEmpty(`/proc/${pid}/net/${table}`)).join('\n'));
       const port = Object.keys(ports).find((each) => hidden.includes(ports[each]!));
       if (port !== undefined)
-        return `${name} listens only on 127.0.0.1 with its port "${port}". It has a network of its own, so nobody reaches it there: let it listen on \`node.host\` (${this.#network.host(position)})`;
+        return `${name} listens only on 127.0.0.1 with its port "${port}". It has its own network namespace, so that address is unreachable: make it listen on \`node.host\` (${this.#network.host(position)})`;
     }
     return undefined;
   }

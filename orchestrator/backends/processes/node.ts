@@ -332,7 +332,7 @@ export class ProcessMember implements Member, LocalProcesses, MemberData {
     const findStrayPort = () => whyPortIsNotHeld(this.ids(), place, manifest.ports[0]!.name);
     if (manifest.connect !== undefined && this.#listeningPid !== this.pid) {
       this.#portSearch ??= new PortSearch(() => client.listens());
-      if (!needsReason && !(await this.#portSearch.isDue())) return 'it does not listen';
+      if (!needsReason && !(await this.#portSearch.isDue())) return 'it is not listening';
       // Mostly the command itself listens, and the search for its descendants reads all processes of the machine.
       const port = place.ports[manifest.ports[0]!.name]!;
       const stray = listeningPorts([this.pid], port)?.includes(port) ? undefined : findStrayPort();

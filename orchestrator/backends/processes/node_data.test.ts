@@ -34,8 +34,8 @@ test('a directory is blank until its preparation has finished and it has data', 
 test('nothing is written or deleted outside the directory', () => {
   symlinkSync(path('outside'), path('node_0/etc'));
   symlinkSync(path('outside/conf'), path('node_0/conf'));
-  expect(() => write({ 'etc/conf': 'ours' })).toThrow('leads out of the data directory');
-  expect(() => write({ '../outside/conf': 'ours' })).toThrow('leads out of the data directory');
+  expect(() => write({ 'etc/conf': 'ours' })).toThrow('points outside the data directory');
+  expect(() => write({ '../outside/conf': 'ours' })).toThrow('points outside the data directory');
   write({ conf: 'ours' });
   data.begin(undefined);
   expect(readdirSync(path('node_0'))).toEqual([]);

@@ -158,7 +158,7 @@ export class NodeData {
       if (part === '..' || found?.isSymbolicLink())
         throw new GamedayError(
           'MANIFEST_ANSWER',
-          `"${name}" in \`files\` leads out of the data directory at ${folder}`,
+          `"${name}" in \`files\` points outside the data directory at ${folder}`,
         );
       if (found !== undefined) continue;
       mkdirSync(folder, { mode: 0o700 });

@@ -51,10 +51,10 @@ export class Orphan implements KilledRun {
     if (record.interrupted !== undefined)
       return `it was stopped by ${record.interrupted.signal}, and its nodes with it`;
     if (record.load === null) return 'its load never started';
-    if (record.phases.some(({ name }) => name === 'stopping')) return 'it is over';
+    if (record.phases.some(({ name }) => name === 'stopping')) return 'it has already finished';
     const state = readResumeState(path);
     if (state === undefined) return 'another version of Gameday started it';
-    if (state.plan === undefined) return 'its nodes are not processes of this machine';
+    if (state.plan === undefined) return 'its nodes are not processes on this machine';
     if (state.isEnclosed) return 'it ran in namespaces of its own';
     const orphan = new Orphan(path, record, state);
     return whyNotResumable(record.scenario, record.faults) ?? orphan.#whyNotAdoptable() ?? orphan;

@@ -22,7 +22,7 @@ test.each([
 });
 
 test('no disk is mounted outside a namespace that Gameday has made', () => {
-  expect(assertOwnMounts).toThrow('which only `run`, `start`, `drill` and `search` make');
+  expect(assertOwnMounts).toThrow('which only `run`, `start`, `drill` and `search` create');
 });
 
 test('a suite has no scenario that needs root, unless it is named', () => {

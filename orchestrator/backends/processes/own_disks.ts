@@ -26,7 +26,7 @@ export function assertOwnMounts(): void {
   if (!isInOwn('mount'))
     throw new GamedayError(
       'USAGE',
-      'its nodes need disks of their own, which only `run`, `start`, `drill` and `search` make',
+      'its nodes need disks of their own, which only `run`, `start`, `drill` and `search` create',
     );
 }
 

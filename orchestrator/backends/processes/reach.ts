@@ -31,9 +31,9 @@ export function coversOf(needs: Needs, canCover = mayCover()): Cover[] {
   if (closed.length === 0) return [];
   throw new GamedayError(
     'PROCESS_START',
-    `the \`user\` "${account.name}" cannot reach its program or its data below ${closed[0]}, and root may not mount here without the capability SYS_ADMIN`,
+    `the \`user\` "${account.name}" cannot reach its program or its data under ${closed[0]}, and root may not mount here without the capability SYS_ADMIN`,
     {
-      hint: `let it pass with \`chmod o+x ${closed.map(shellWord).join(' ')}\`, or set XDG_CACHE_HOME and GAMEDAY_DIRECTORY to open folders`,
+      hint: `grant access with \`chmod o+x ${closed.map(shellWord).join(' ')}\`, or set XDG_CACHE_HOME and GAMEDAY_DIRECTORY to folders that it can access`,
     },
   );
 }

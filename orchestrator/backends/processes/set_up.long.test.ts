@@ -60,7 +60,7 @@ describe('a set-up', () => {
   test('that hangs is ended after its time', async () => {
     const start = clusters.start({ setUp: () => [['sleep', 600]], setUpWithinSeconds: 1 });
     await expect(start).rejects.toMatchObject({
-      message: expect.stringContaining('the set-up of node 0 failed: sleep did not end within 1 s'),
+      message: expect.stringContaining('the set-up of node 0 failed: sleep did not finish within 1 s'),
       hint: expect.stringContaining('raise `setUpWithinSeconds`'),
     });
     expect(clusters.registry.processes).toEqual([]);
@@ -200,7 +200,7 @@ describeWith('root', process.platform === 'linux' && process.getuid?.() === 0)('
     mkdirSync(clusters.path('nodes'));
     const plan = { nodes: [], tools: {}, sharedDirectory: clusters.path('nodes') };
     const needs = { account: accountOf('nobody')!, plan, home: '/', program: '/bin/sh', texts: [], path: '' };
-    expect(() => coversOf(needs, false)).toThrow(`cannot reach its program or its data below ${clusters.directory}`);
+    expect(() => coversOf(needs, false)).toThrow(`cannot reach its program or its data under ${clusters.directory}`);
     chmodSync(clusters.directory, 0o701);
     expect(coversOf(needs, false)).toEqual([]);
   });
@@ -256,7 +256,7 @@ describeWith('root', process.platform === 'linux' && process.getuid?.() === 0)('
 
   test('that does not exist is named before anything starts', async () => {
     await expect(clusters.start({ user: 'no-such-account' })).rejects.toMatchObject({
-      message: 'the manifest\'s `user` "no-such-account" is not an account of this machine',
+      message: 'the manifest\'s `user` "no-such-account" is not an account on this machine',
       hint: expect.stringContaining("user: 'nobody'"),
     });
     expect(existsSync(clusters.path('nodes/node_0'))).toBe(false);

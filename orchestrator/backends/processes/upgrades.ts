@@ -77,7 +77,7 @@ export class ProcessUpgrades implements NodeUpgrades {
   #with(to: ParameterValues): OwnValues {
     const parameters = { ...this.parameters, ...to };
     const version = this.#options.versions?.find((each) => hasValues(each.parameters, parameters));
-    if (version === undefined) throw new Error(`no programs were obtained for ${describeValues(parameters)}`);
+    if (version === undefined) throw new Error(`no programs were installed for ${describeValues(parameters)}`);
     return { parameters, programFolders: programFolders(version.programs) };
   }
 

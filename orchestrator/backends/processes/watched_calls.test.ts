@@ -29,7 +29,7 @@ beforeAll(async () => {
 test('on macOS only a scenario with a crash point is refused', () => {
   const lack = whyNoCallWatcher({ platform: 'darwin', architecture: 'arm64', release: '23.4.0' });
   expect(callObstacle(loaded, lack)).toMatch(
-    /\(kill\) waits for a call, which needs Linux, and this is macOS: run it in/,
+    /\(kill\) waits for a system call, which needs Linux, and this is macOS: run it in/,
   );
   expect(callObstacle(plain, lack)).toBeUndefined();
 });

@@ -9,7 +9,7 @@ export function callObstacle({ scenario }: LoadedScenario, lack = whyNoCallWatch
   // A search asks about a kind with a fault that has no parameters.
   const fault = scenario.faults.find((plan) => waitsForCall(plan) || plan.kind === 'io_error');
   if (fault === undefined || lack === undefined) return undefined;
-  return `${scenario.id} cannot run here: the fault "${fault.name}" (${fault.kind}) waits for a call, which ${lack}`;
+  return `${scenario.id} cannot run here: the fault "${fault.name}" (${fault.kind}) waits for a system call, which ${lack}`;
 }
 
 /** @throws FAULT_UNAVAILABLE if the scenario needs the watcher, and this machine cannot have it */

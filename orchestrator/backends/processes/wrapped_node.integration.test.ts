@@ -102,7 +102,7 @@ describeOnLinux('a server behind a shell', () => {
   test('has its time to shut down when the shell dies at once', async () => {
     const { found } = await inject('restart', await start(behind(WRAPPED, 'slow')));
     expect(existsSync(join(directory, 'marker'))).toBe(true);
-    expect(found).toEqual({ effect: 'its 2 processes ended after SIGTERM' });
+    expect(found).toEqual({ effect: 'its 2 processes exited after SIGTERM' });
   });
 
   test('is killed when it takes longer, which the restart says', async () => {
@@ -110,7 +110,7 @@ describeOnLinux('a server behind a shell', () => {
     const server = serverOf(node);
     const { found } = await inject('restart', node, 100);
     expect(identify(server)).toBeUndefined();
-    expect(found.deviation).toMatch(/^node 0 did not end within 0.1 s of SIGTERM and was killed/);
+    expect(found.deviation).toMatch(/^node 0 did not exit within 0.1 s of SIGTERM and was killed/);
   });
 
   test('that has outlived the shell is ended before the next start, and with the cluster', async () => {

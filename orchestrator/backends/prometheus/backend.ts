@@ -26,7 +26,8 @@ const SINCE_MS = 600_000;
 
 export const prometheus: Backend<PrometheusFlags> = {
   name: 'prometheus',
-  description: 'Judges a running system by the series in its own Prometheus. It starts, loads and breaks nothing.',
+  description:
+    'Judges a running system by the series in its own Prometheus. It starts no nodes, sends no load and injects no faults.',
   abilities: each(ABILITIES, 'it only reads stored series: leave `--prometheus` out'),
   flags: {
     heading: 'Judge an existing system:',
@@ -58,7 +59,9 @@ export const prometheus: Backend<PrometheusFlags> = {
     const { scenario: rest, notJudged } = withoutFaults(scenario);
     if (rest.criteria.length > 0) return undefined;
     const why =
-      notJudged.length === 0 ? 'the scenario has no criteria' : `every criterion needs one (${notJudged.join('; ')})`;
+      notJudged.length === 0
+        ? 'the scenario has no criteria'
+        : `every criterion needs a fault (${notJudged.join('; ')})`;
     return `nothing to judge: no fault is injected, and ${why}`;
   },
 

@@ -175,7 +175,7 @@ class Copier {
       if (this.#samples + samples > samplesMax)
         throw new GamedayError(
           'SAMPLES_TOO_MANY',
-          `\`${shown}\` has ${samples} samples in ${formatDuration(rangeMs)}, with what comes before it ${this.#samples + samples}: more than the ${samplesMax} that are copied; ${narrow}`,
+          `\`${shown}\` has ${samples} samples in ${formatDuration(rangeMs)}, which brings the total to ${this.#samples + samples}, above the limit of ${samplesMax}; ${narrow}`,
         );
       return samples;
     } catch (cause) {
@@ -208,7 +208,7 @@ class Copier {
     if (other === undefined || keyOf(other.foreign) === keyOf(foreign)) return;
     throw new GamedayError(
       'RESULT_UNSUPPORTED',
-      `${shownLabels(other.foreign)} and ${shownLabels(foreign)} would be one series here, because --match stands in for a label of the rules: choose one of them with --match`,
+      `${shownLabels(other.foreign)} and ${shownLabels(foreign)} would be one series here, because --match replaces a label that the rules use: choose one of them with --match`,
     );
   }
 
@@ -255,7 +255,7 @@ class Copier {
     );
     const { system } = this.#options;
     const restricted = [...this.#asked.values()].some(({ selector }) => selector.ofSystem);
-    const own = `where a rule names no job, job="${system}" is meant; --match 'job="…"' says another one`;
+    const own = `rules without a job selector use job="${system}"; choose another job with --match 'job="…"'`;
     return [...new Set(sentences), ...(restricted ? [own] : [])];
   }
 }
@@ -276,7 +276,7 @@ function copiedHistogram(histogram: NativeHistogram, labels: Copied['labels']): 
   } catch (cause) {
     throw new GamedayError(
       'RESULT_UNSUPPORTED',
-      `${shownLabels(labels)} is a native histogram with buckets of its own (not exponential ones), which cannot be copied: judge by the classic one`,
+      `${shownLabels(labels)} is a native histogram with custom buckets, which cannot be copied: use the classic histogram`,
       { cause },
     );
   }

@@ -14,22 +14,25 @@ export const simulator: Backend<SimulatorFlags> = {
   name: 'simulator',
   description: 'Runs up to 10,000 nodes in virtual time, if the manifest has a `model`.',
   abilities: {
-    ...each(ABILITIES, 'simulated nodes are no real programs: use the backend processes'),
+    ...each(ABILITIES, 'simulated nodes are not real programs: use the processes backend'),
     ...each(['load', 'virtualTime', 'faultEndpoints', 'drop', 'delay'], true),
     ...each(
       ['clients', 'loss', 'rate', 'reset', 'stall'],
-      'the simulated network carries only whole messages between nodes: use `message_loss`, or the backend processes',
+      'the simulated network carries only whole messages between nodes: use `message_loss`, or the processes backend',
     ),
   },
   flags: {
     heading: 'In virtual time:',
     options: () => [
-      new Option('--network <profile>', 'zone, region, multi-region, or a CSV file of round trips (default: region)'),
+      new Option(
+        '--network <profile>',
+        'zone, region, multi-region, or a CSV file of round-trip times (default: region)',
+      ),
       new Option('--mode <mode>', 'Step every node, or whole processes (default: by size)').choices([
         'exact',
         'scaled',
       ]),
-      new Option('--sample <share>', 'Simulate all faults, and this share of the other time, such as 2%').argParser(
+      new Option('--sample <share>', 'Simulate all faults, and this share of the remaining time, such as 2%').argParser(
         share,
       ),
     ],

@@ -56,7 +56,7 @@ export class SimulatedCluster implements Omit<Cluster, 'watch'> {
 
 function simulatedNetwork(machines: Machines, count: number): Network {
   return {
-    whyNot: () => (count > 1 ? undefined : 'one process has no links'),
+    whyNot: () => (count > 1 ? undefined : 'a single process has no links'),
     async set({ kind, links, parameters: { delayMs = 0, jitterMs = 0 } }) {
       const delay = { delayUs: Math.round(1000 * delayMs), jitterUs: Math.round(1000 * jitterMs) };
       const heals = links.map(({ from, to }) =>

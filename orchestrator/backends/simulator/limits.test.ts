@@ -43,10 +43,14 @@ test.each<[string, Partial<ScenarioOptions>, RegExp]>([
   [
     'smoke',
     { nodes: 20_000, hostNodes: 20 },
-    /^20,000 nodes would need about [\d.]+ GiB: the scaled mode has 1 to 10,000$/,
+    /^20,000 nodes would need about [\d.]+ GiB: the scaled mode supports 1 to 10,000$/,
   ],
-  ['smoke', { nodes: 2000, hostNodes: 20, simulator: { mode: 'exact' } }, /the exact mode has 1 to 1,000$/],
-  ['smoke', { nodes: 10_000, hostNodes: 1 }, /^10,000 processes would need about [\d.]+ GiB: it has 1 to 2,000/],
+  ['smoke', { nodes: 2000, hostNodes: 20, simulator: { mode: 'exact' } }, /the exact mode supports 1 to 1,000$/],
+  [
+    'smoke',
+    { nodes: 10_000, hostNodes: 1 },
+    /^10,000 processes would need about [\d.]+ GiB: the simulator supports 1 to 2,000/,
+  ],
   ['SK-001', {}, /^12,960,000 operations on 4 processes would need about [\d.]+ GiB.*use --sample, or give Node more/],
   ['beyond-a-third', { simulator: { mode: 'scaled' } }, /only --mode exact follows/],
   ['smoke', { simulator: { network: 'regoin' } }, /did you mean "region"/],

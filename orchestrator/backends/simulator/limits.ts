@@ -43,12 +43,12 @@ export async function whyNotSimulated(loaded: LoadedScenario): Promise<string | 
   if (load.closed !== undefined) return 'it needs a load with `rate` and `duration`';
   for (const fault of faults) {
     const { name, kind, parameters } = fault;
-    if (fault.calmMs !== undefined) return `fault "${name}" has \`calm\`, and simulated faults keep their times`;
+    if (fault.calmMs !== undefined) return `fault "${name}" has \`calm\`, and simulated faults run at fixed times`;
     if (fault.when !== undefined) return `fault "${name}" has \`when\`, and simulated nodes have no logs or roles`;
     if (kind === 'message_duplication' && mode === 'scaled') return `fault "${name}" needs --mode exact`;
     if (kind !== 'misbehave') continue;
     if (!model.misbehaviours.includes(parameters.as!))
-      return `fault "${name}" is ${parameters.as}, and it has ${listText(model.misbehaviours)}`;
+      return `fault "${name}" is ${parameters.as}, but the model supports only ${listText(model.misbehaviours)}`;
     const refusal = model.refusal(mode, parameters.as!, byzantineShare(scenario, fault));
     if (refusal !== undefined) return `fault "${name}": ${refusal}`;
   }
@@ -89,11 +89,11 @@ function whyTooLarge(scenario: Scenario, model: ClusterModel): string | undefine
   const count = (value: number) => value.toLocaleString('en');
   const memory = `about ${formatValue(bytes, 'bytes', 1)}`;
   if (nodes > NODES_MAX[mode])
-    return `${count(nodes)} nodes would need ${memory}: the ${mode} mode has 1 to ${count(NODES_MAX[mode])}`;
+    return `${count(nodes)} nodes would need ${memory}: the ${mode} mode supports 1 to ${count(NODES_MAX[mode])}`;
   if (processes > MACHINES_MAX)
-    return `${count(processes)} processes would need ${memory}: it has 1 to ${count(MACHINES_MAX)}; raise --host-nodes`;
+    return `${count(processes)} processes would need ${memory}: the simulator supports 1 to ${count(MACHINES_MAX)}; raise --host-nodes`;
   if (bytes <= MEMORY_BYTES_MAX) return undefined;
-  return `${count(operations)} operations on ${count(processes)} processes would need ${memory}, and it has ${formatValue(MEMORY_BYTES_MAX, 'bytes')}: lower the rate, use --sample, or give Node more with NODE_OPTIONS=--max-old-space-size=MB`;
+  return `${count(operations)} operations on ${count(processes)} processes would need ${memory}, but the limit is ${formatValue(MEMORY_BYTES_MAX, 'bytes')}: lower the rate, use --sample, or give Node more memory with NODE_OPTIONS=--max-old-space-size=MB`;
 }
 
 /** @throws GamedayError before the samples fill the disk */
@@ -102,6 +102,6 @@ export async function refuseFullDisk(path: string, free = freeBytes): Promise<vo
   if (bytes < FREE_BYTES_MIN)
     throw new GamedayError(
       'RUN_DISK_FULL',
-      `only ${formatValue(bytes, 'bytes')} are left for the samples at ${path}: make room, set GAMEDAY_DIRECTORY to another disk, or simulate less with --sample`,
+      `only ${formatValue(bytes, 'bytes')} are left for the samples at ${path}: free some space, set GAMEDAY_DIRECTORY to another disk, or simulate less with --sample`,
     );
 }

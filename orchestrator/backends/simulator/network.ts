@@ -17,7 +17,7 @@ export function networkOf(loaded: LoadedScenario): NetworkProfile | string {
   const file = resolve(loaded.home, dirname(loaded.file), word);
   const names = [...PROFILES.keys()];
   if (!existsSync(file))
-    return `the network "${word}" is no file, and none of ${names.join(', ')}${suggestion(word, names)}`;
+    return `the network "${word}" is neither a file nor one of ${names.join(', ')}${suggestion(word, names)}`;
   try {
     const profile = parseMatrix(word, readText(file, YAML_LIMITS.rules.bytes));
     return typeof profile === 'string' ? `${word}: ${profile}` : profile;

@@ -300,6 +300,6 @@ function describeAssumptions(scenario: Scenario, network: NetworkProfile): strin
     entries === undefined ? '' : ` Clients talk to ${Math.min(entries, processesOf(scenario))} of the processes.`;
   const part =
     sampled &&
-    ` Of a load of ${formatSeconds(sampled.fullMs / 1000)}, ${formatSeconds(scenario.load.durationMs / 1000)} with all faults: ${sampledText(scenario)}.`;
+    ` The sample covers ${formatSeconds(scenario.load.durationMs / 1000)} of the ${formatSeconds(sampled.fullMs / 1000)} load, including all faults: ${sampledText(scenario)}.`;
   return `Simulated in virtual time, ${mode} mode: ${describeNodes(scenario)}, ${machines}, in the network ${describeNetwork(network, processesOf(scenario))}.${costs}${link}${clients}${part ?? ''}`;
 }

@@ -45,7 +45,7 @@ export function findDifferingWrites(
   const occurrences = occurrencesOf(found.map(({ operation }) => operation));
   if (occurrences === undefined) return undefined;
   for (const { operation, nodes } of found)
-    mark('write that a replica lacks', operation, () => `after the load, it is missing at ${nodesText(nodes)}`);
+    mark('write missing from a replica', operation, () => `after the load, it is missing at ${nodesText(nodes)}`);
   return {
     count: found.length,
     lacking: [...new Set(lacked.flatMap(({ nodes }) => nodes))].sort((a, b) => a - b),

@@ -29,6 +29,6 @@ test('a fault that still holds the replicas up excuses them, and a node that mis
 test('where nodes are missing, the others have to converge only as a majority with a leader', () => {
   expect(terms({}).excuse([0, 1, 2], [])).toBeUndefined();
   expect(terms({}).excuse([1, 2], [1])).toBeUndefined();
-  expect(terms({}).excuse([1, 2], [])).toBe('only 2 of 3 nodes answer, and none of them is known to lead');
+  expect(terms({}).excuse([1, 2], [])).toBe('only 2 of 3 nodes answer, and none of them is known to be the leader');
   expect(terms({ clusterSize: 4 }).excuse([1, 2], [1])).toBe('only 2 of 4 nodes answer');
 });

@@ -47,7 +47,9 @@ export function convergenceTerms(input: TermsInput): RunTerms {
       if (exemption !== undefined || seen.length === replicas) return exemption;
       const left = `only ${seen.length} of ${replicas} nodes answer`;
       if (2 * seen.length <= replicas) return left;
-      return leaders.some((leader) => seen.includes(leader)) ? undefined : `${left}, and none of them is known to lead`;
+      return leaders.some((leader) => seen.includes(leader))
+        ? undefined
+        : `${left}, and none of them is known to be the leader`;
     },
   };
 }

@@ -9,7 +9,7 @@ import { byShardText, Layout } from './layout.ts';
 
 const NO_REPLICAS: NoResult = {
   problem:
-    'the driver routes, so it is not known which nodes are replicas of each other: `shardOf` and `shards()` would tell',
+    'the driver does the routing, so Gameday cannot tell which nodes are replicas of each other: add `shardOf` and `shards()`',
   isNotAsked: true,
 };
 

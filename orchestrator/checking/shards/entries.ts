@@ -102,8 +102,8 @@ export async function assertNowhereElse(options: Options, layout: Layout, lost: 
     const strays = keptKeys(options, state, lost).filter((key) => !Object.hasOwn(held, layout.shardOf(key)));
     if (strays.length === 0) continue;
     throw new Error(
-      `node ${state.node} has ${counted(strays.length, 'key')} whose shard lacks them, such as "${strays[0]}" of shard ${layout.shardOf(strays[0]!)}: ` +
-        'correct `shardOf`, or if keys move between shards, remove it and say `routes: true`',
+      `node ${state.node} has ${counted(strays.length, 'key')} missing from the expected shard, such as "${strays[0]}" of shard ${layout.shardOf(strays[0]!)}: ` +
+        'correct `shardOf`, or if keys move between shards, remove it and set `routes: true`',
     );
   }
 }

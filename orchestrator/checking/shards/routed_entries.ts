@@ -55,7 +55,7 @@ export async function readRoutedEntries(options: RoutedOptions): Promise<FinalRe
   return {
     states: [whole],
     operations: toReads([whole], history.keyNames),
-    text: `read through ${nodesText(deciding.map(({ node }) => node))}${areOwn ? ', and put together' : ''}`,
+    text: `read through ${nodesText(deciding.map(({ node }) => node))}${areOwn ? ', and merged' : ''}`,
     shards: [],
     ownKeys: areOwn ? Object.fromEntries(counts) : undefined,
   };
@@ -72,7 +72,7 @@ async function pollNodes(options: RoutedOptions): Promise<Poll> {
 
 function doubtOf({ all, deciding, whole }: Omit<Poll, 'doubt'>, options: RoutedOptions): string | undefined {
   if (all.length === 0) return 'no node could be read';
-  const remedy = 'let `readAll` return all entries of the cluster, or add `shardOf` and `shards()`';
+  const remedy = 'make `readAll` return all entries of the cluster, or add `shardOf` and `shards()`';
   const lost = new Set(missingKeys(options, whole));
   const pairs = deciding.flatMap((one, place) => deciding.slice(place + 1).map((other) => [one, other] as const));
   const [one, other] = pairs.find(([a, b]) => disagree(a, b, lost.size === 0)) ?? [];
@@ -82,7 +82,7 @@ function doubtOf({ all, deciding, whole }: Omit<Poll, 'doubt'>, options: RoutedO
   for (const state of all.filter((each) => !deciding.includes(each))) {
     const kept = keptKeys(options, state, lost).length;
     if (kept > 0)
-      return `node ${state.node} has ${counted(kept, 'key')} that no leader has, and its shard may only lack a leader: ${remedy}`;
+      return `node ${state.node} has ${counted(kept, 'key')} that no leader has, and its shard may simply have no leader: ${remedy}`;
   }
   const seeAll = pairs.length > 0 && whole.entries.size > 0 && pairs.every(([a, b]) => isSame(a.entries, b.entries));
   const unread = options.readable - all.length;

@@ -9,7 +9,7 @@ import { joined, missingKeys } from './entries.ts';
 
 /** What the manifest of such a store lacks. */
 export const DECLARE_SHARDS =
-  'say so in the manifest, with `shardOf` and `shards()`, or with `routes: true` (docs/reference/clusters.md)';
+  'declare that in the manifest, with `shardOf` and `shards()`, or with `routes: true` (docs/reference/clusters.md)';
 
 /**
  * Returns undefined unless the store looks sharded. Then only a write that no node has is lost, and without one this throws.

@@ -19,7 +19,7 @@ export function bringingBack({ signal, note }: Strike, nodeState: RestartListene
     const waitedMs = () => performance.now() - began;
     await delay(node.state === 'running' ? Math.max(0, DECISION_MS - sinceErrorMs) : 0);
     while (node.state === 'running' && waitedMs() < PATIENCE_MS) {
-      if (await node.isReady()) return '; the node went on';
+      if (await node.isReady()) return '; the node kept running';
       await delay(READY_POLL_MS);
     }
     const hasExited = node.exitStatus !== undefined;
@@ -30,6 +30,6 @@ export function bringingBack({ signal, note }: Strike, nodeState: RestartListene
     restarted.push(node.index);
     note({ restarted: [...restarted] });
     await nodeState.restarted(node);
-    return `; the node ${hasExited ? 'exited' : 'was not ready'}, and was started again`;
+    return `; the node ${hasExited ? 'exited' : 'was not ready'}, and was restarted`;
   };
 }

@@ -69,7 +69,7 @@ class CrashPoint {
     let point: ArmedPoint | undefined;
     try {
       if (node.state === 'stopped') {
-        this.#misses.set(node, `${node.name} was down already: move the faults apart`);
+        this.#misses.set(node, `${node.name} was already down: move the faults apart`);
         return nothingToHeal;
       }
       this.#strike.struck();
@@ -131,13 +131,13 @@ class CrashPoint {
     this.#ended.set(node, {});
     if (!parameters.during) this.#waiting.narrow(nodes.filter((each) => this.#ended.has(each)));
     struck();
-    const place = `${node.name}, ${parameters.moment} ${describeHit(parameters, hit)}${parameters.during ? ' in its start' : ''}`;
+    const place = `${node.name}, ${parameters.moment} ${describeHit(parameters, hit)}${parameters.during ? ' during startup' : ''}`;
     const note = ({ effect, noEffect }: Effect) =>
       this.#ended.set(node, noEffect ? { noEffect: `${place}: ${noEffect}` } : { effect: `${place}: ${effect}` });
     if (!killsCaller(this.#strike)) return this.#fault.inject({ ...this.#strike, nodes: [node], note });
     process.kill(hit.caller, 'SIGKILL');
     const killedAt = performance.now();
-    const effect = `${hit.caller === hit.pid ? 'its main process' : 'only the calling process'} ended by SIGKILL`;
+    const effect = `${hit.caller === hit.pid ? 'its main process' : 'only the calling process'} killed by SIGKILL`;
     note({ effect });
     return async () => {
       note({ effect: `${effect}${await this.#bringBack(node, performance.now() - killedAt)}` });

@@ -7,13 +7,16 @@ const NOTHING = { matched: 0, sinceMs: 0, calls: [], outside: 0, hidden: 0, isSt
 const SYNCS = { call: 'fsync', file: 'wal/*', count: 90 } as const;
 
 test.each([
-  [{}, 'no rename of snap/* within 5.0 s, nor any other call on its data: raise `within`, and let the load write'],
+  [
+    {},
+    'no rename of snap/* within 5.0 s, nor any other call on its data: raise `within`, and make sure that the load writes',
+  ],
   [
     { matched: 2, calls: [SYNCS, { call: 'rename', file: 'snap/*.db', count: 2 } as const] },
     '2 calls to rename of snap/*, and `nth` is 3, within 5.0 s. Its calls were rename of snap/*.db (2) and fsync of wal/* (90): name',
   ],
-  [{ outside: 7 }, "It made 7 calls on other files: a node's data must lie in `node.dataDirectory`"],
-  [{ hidden: 1, calls: [SYNCS] }, `Gameday had no right to see the files of 1 call: ${howToSeeCalls()}`],
+  [{ outside: 7 }, "It made 7 calls on other files: a node's data must be in `node.dataDirectory`"],
+  [{ hidden: 1, calls: [SYNCS] }, `Gameday had no permission to see the files of 1 call: ${howToSeeCalls()}`],
 ])('a point that is missed after %j says why', (seen, text) => {
   const point = { call: 'rename', file: 'snap/*', nth: 3 } as const;
   expect(describeMiss({ name: 'node 1' }, point, { ...NOTHING, ...seen }, 5000)).toContain(text);

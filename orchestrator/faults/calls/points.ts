@@ -10,7 +10,7 @@ const CALLS_NAMED_MAX = 8;
 
 /** Arms the point. Disarming it lets a node that is stopped there run again, unless another fault has paused it meanwhile. */
 export async function arm(node: ClusterNode, { call, moment, file, nth }: FaultParameters): Promise<ArmedPoint> {
-  if (node.calls === undefined) throw new Error(`the calls of ${node.name} are not watched`);
+  if (node.calls === undefined) throw new Error(`the system calls of ${node.name} are not watched`);
   const point = await node.calls.watcher.arm({ call: call!, action: moment ?? 'fail', file, nth });
   const disarm = async () => {
     const seen = await point.disarm();
@@ -46,15 +46,15 @@ export function describeMiss(
 ): string {
   const wanted = `${call}${file === undefined ? '' : ` of ${file}`}`;
   const made = matched === 0 ? `no ${wanted}` : `${counted(matched, 'call')} to ${wanted}, and \`nth\` is ${nth},`;
-  const when = `${during ? 'in its start of' : 'within'} ${(waitedMs / 1000).toFixed(1)} s`;
+  const when = `${during ? 'during its startup of' : 'within'} ${(waitedMs / 1000).toFixed(1)} s`;
   const missed = matched >= nth ? `${name} reached its ${wanted} too late` : `${name} made ${made} ${when}`;
   if (hidden > 0)
-    return `${missed}. Gameday had no right to see the files of ${counted(hidden, 'call')}: ${howToSeeCalls()}`;
+    return `${missed}. Gameday had no permission to see the files of ${counted(hidden, 'call')}: ${howToSeeCalls()}`;
   if (calls.length === 0 && outside > 0)
-    return `${missed}. It made ${counted(outside, 'call')} on other files: a node's data must lie in \`node.dataDirectory\``;
+    return `${missed}. It made ${counted(outside, 'call')} on other files: a node's data must be in \`node.dataDirectory\``;
   const next = during ? 'name another call' : 'name another call, or raise `within`';
   if (calls.length === 0)
-    return `${missed}, nor any other call on its data: ${during ? 'leave out `during`' : 'raise `within`, and let the load write'}`;
+    return `${missed}, nor any other call on its data: ${during ? 'leave out `during`' : 'raise `within`, and make sure that the load writes'}`;
   const rows = calls
     .toSorted((a, b) => Number(b.call === call) - Number(a.call === call) || b.count - a.count)
     .map((row) => `${row.call} of ${row.file} (${row.count})`);

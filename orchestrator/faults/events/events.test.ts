@@ -48,7 +48,7 @@ describe('a fault with `when`', () => {
     const { clock, cluster, scheduler, run } = setUp([on(LEADS, { withinMs: 2000 }), plan(following('next'))]);
     await clock.drive(run());
     expect(errorsOf(scheduler)).toEqual([
-      'not injected: its event (a node takes the role leader) did not come within 2s',
+      'not injected: its event (a node takes the role leader) did not occur within 2s',
       'it follows "next", which was not injected',
     ]);
     expect(cluster.nodes.flatMap(({ log }) => log)).toEqual([]);
@@ -57,7 +57,7 @@ describe('a fault with `when`', () => {
   test('stops waiting with the load', async () => {
     const { clock, scheduler, run } = setUp([on(LEADS, { withinMs: 30_000 })]);
     await clock.drive(run({ loadEndsAt: 8000 }));
-    expect(errorsOf(scheduler)).toEqual([expect.stringContaining('did not come while enough of the load was left')]);
+    expect(errorsOf(scheduler)).toEqual([expect.stringContaining('did not occur while enough of the load was left')]);
     expect(clock.now()).toBeLessThanOrEqual(8000);
   });
 
@@ -226,7 +226,7 @@ describe('faults with `calm`', () => {
   test('are left out if their turn does not come by `until`', async () => {
     const { clock, scheduler, run } = setUp([plan({ calmMs: 0 }), calm('next', { untilMs: 5000 })]);
     await clock.drive(run());
-    expect(errorsOf(scheduler)).toEqual([expect.stringContaining('did not come by 5s')]);
+    expect(errorsOf(scheduler)).toEqual([expect.stringContaining('was not calm and free for this fault by 5s')]);
   });
 
   test('wait for the whole chain before them, and not for a fault that was left out', async () => {
@@ -239,6 +239,6 @@ describe('faults with `calm`', () => {
     ]);
     await clock.drive(run());
     expect(times(scheduler)[3]).toBeGreaterThanOrEqual(times(scheduler)[1]! + 400);
-    expect(errorsOf(scheduler)).toEqual([expect.stringContaining('its turn in a calm cluster did not come')]);
+    expect(errorsOf(scheduler)).toEqual([expect.stringContaining('the cluster was not calm and free for this fault')]);
   });
 });

@@ -38,7 +38,7 @@ test('a pair that is never healed loses nobody, so both sides are still judged',
 });
 
 test.each<[Counts, string]>([
-  [{ packets: 0 }, 'no packet met it'],
+  [{ packets: 0 }, 'it affected no packets'],
   [{ packets: 0 }, 'add `clients: true`'],
   [{ hasTraffic: false, wasHidden: false }, 'nothing was sent'],
   [{ hasTraffic: true, wasHidden: false, bypass: 'node 0 talked to node 1 directly' }, 'directly while it lasted'],

@@ -7,15 +7,15 @@ import { linksOf } from './links.ts';
 
 /** What each kind does to a packet, and what to change if members talk and it still meets none. */
 const WORDS: Readonly<Record<LinkKind, { readonly verb: string; readonly remedy: string }>> = {
-  partition: { verb: 'dropped', remedy: 'let it last longer' },
-  latency: { verb: 'delayed', remedy: 'let it last longer' },
-  stall: { verb: 'delayed', remedy: 'let it last longer' },
-  packet_loss: { verb: 'dropped', remedy: 'let it last longer or raise its probability' },
+  partition: { verb: 'dropped', remedy: 'make it last longer' },
+  latency: { verb: 'delayed', remedy: 'make it last longer' },
+  stall: { verb: 'delayed', remedy: 'make it last longer' },
+  packet_loss: { verb: 'dropped', remedy: 'make it last longer or raise its probability' },
   bandwidth: { verb: 'dropped', remedy: 'lower its rate below what they send' },
-  reset: { verb: 'answered with a reset', remedy: 'let it last longer; it affects only TCP' },
+  reset: { verb: 'answered with a reset', remedy: 'make it last longer; it affects only TCP' },
 };
 const USE_PROXIES =
-  'nodes have to use the addresses in `plan.links` for all that they send each other, and must not announce their own';
+  'nodes have to use the addresses in `plan.links` for all traffic between them, and must not advertise their own addresses';
 
 /**
  * @param network the cluster's network, or the reason why it has none
@@ -51,9 +51,9 @@ function effectOf(kind: LinkKind, counts: Counts, links: number): Effect {
   if ('packets' in counts) {
     const { packets, gaps = [] } = counts;
     const advice = `members have to talk to each other on a link that no other fault has cut. If they do, ${remedy}`;
-    if (packets === 0) return { noEffect: `no packet met it: ${advice}${orClients}` };
+    if (packets === 0) return { noEffect: `it affected no packets: ${advice}${orClients}` };
     const restarts = gaps.map(
-      ({ name, ms }) => `; ${name} started again, and escaped it for ${(ms / 1000).toFixed(1)} s`,
+      ({ name, ms }) => `; ${name} restarted and was unaffected for ${(ms / 1000).toFixed(1)} s`,
     );
     return { effect: `${packets === 1 ? '1 packet was' : `${packets} packets were`} ${verb}${restarts.join('')}` };
   }
@@ -63,6 +63,6 @@ function effectOf(kind: LinkKind, counts: Counts, links: number): Effect {
   if (counts.wasHidden)
     return { noEffect: 'no traffic reached it, and another fault had cut its links: give it another time or target' };
   return {
-    noEffect: `nothing was sent over its links while it lasted: ${USE_PROXIES}. If they do, let it last longer`,
+    noEffect: `nothing was sent over its links while it lasted: ${USE_PROXIES}. If they do, make it last longer`,
   };
 }

@@ -7,7 +7,7 @@ const strainOf = (given: Partial<Strain>): Strain => ({ stalls: [], busy: [], cr
 const span = (from: number, lengthMs: number) => ({ from, to: from + lengthMs });
 
 test.each<[Partial<Strain>, RegExp]>([
-  [{ stalls: [span(11_000, 20), span(12_000, 1500)] }, /event loop stood still for 1\.5 s/],
+  [{ stalls: [span(11_000, 20), span(12_000, 1500)] }, /event loop was blocked for 1\.5 s/],
   [{ busy: [span(12_000, 4000)] }, /fully busy for 4 s/],
   [{ crowded: [span(12_000, 3000)] }, /for 3 s calls waited .* GAMEDAY_BRIDGE_CONNECTIONS \(now 64\)/],
 ])('%j is a bottleneck', (given, text) => expect(bottleneckOf(strainOf(given), LOAD)).toMatch(text));
@@ -32,13 +32,10 @@ test('a bridge is only full if it was a bottleneck and never stood still', () =>
 });
 
 test.each<[object, RegExp]>([
-  [
-    { runningMs: 150, starvedMs: 1300, openings: 1 },
-    /the machine kept it waiting .* 1\.3 s, .* 150 ms, .* 1 connection/,
-  ],
-  [{ runningMs: 1400, starvedMs: 50, openings: 0 }, /: it worked for 1\.4 s\. Lower the rate/],
-  [{ runningMs: 3, starvedMs: 10, openings: 0 }, /neither worked nor waited/],
-  [{ runningMs: 3, openings: 0 }, /blocks it, or the machine is too busy/],
+  [{ runningMs: 150, starvedMs: 1300, openings: 1 }, /it waited for a free CPU .* 1\.3 s, .* 150 ms, .* 1 connection/],
+  [{ runningMs: 1400, starvedMs: 50, openings: 0 }, /: it used the CPU for 1\.4 s\. Lower the rate/],
+  [{ runningMs: 3, starvedMs: 10, openings: 0 }, /neither using nor waiting/],
+  [{ runningMs: 3, openings: 0 }, /is blocking it, or the machine is too busy/],
 ])('a stall in which the thread did %j names its cause', (times, text) => {
   const stalls = [
     { ...span(11_000, 20), runningMs: 20 },

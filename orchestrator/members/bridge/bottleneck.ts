@@ -15,13 +15,13 @@ const HELD_SHARE_MAX = 0.01;
 /** What took this share of a span is its cause. */
 const CAUSE_SHARE = 0.5;
 
-const BLOCKED = 'a call of the driver blocks it, or the machine is too busy';
+const BLOCKED = 'a driver call is blocking it, or the machine is too busy';
 
 /** Returns why the bridge kept clients from being served within `window`, or undefined if it did not. */
 export function bottleneckOf(strain: Strain, window: Span): string | undefined {
   const stallMs = longestIn(strain.stalls, window);
   if (stallMs >= STALL_MS_MAX)
-    return `the bridge's event loop stood still for ${formatDuration(stallMs)}: ${causeOf(longest(strain.stalls, window)) ?? BLOCKED}`;
+    return `the bridge's event loop was blocked for ${formatDuration(stallMs)}: ${causeOf(longest(strain.stalls, window)) ?? BLOCKED}`;
   const busyMs = longestIn(strain.busy, window);
   if (busyMs >= LASTING_MS)
     return `the bridge was fully busy for ${formatDuration(busyMs)}: ${causeOf(longest(strain.busy, window)) ?? 'lower the rate, or use a quieter machine'}`;
@@ -57,12 +57,12 @@ function causeOf(spans: readonly StrainSpan[]): string | undefined {
   const starvedMs = total((span) => span.starvedMs);
   const openings = total((span) => span.openings);
   const opening = openings === 0 ? '' : `, while the driver opened ${counted(openings, 'connection')}`;
-  const worked = `it worked for ${formatDuration(runningMs)}${opening}`;
+  const worked = `it used the CPU for ${formatDuration(runningMs)}${opening}`;
   if (starvedMs >= CAUSE_SHARE * allMs)
-    return `the machine kept it waiting for a processor for ${formatDuration(starvedMs)}, and ${worked}. Use a quieter machine`;
+    return `it waited for a free CPU for ${formatDuration(starvedMs)}, and ${worked}. Use a quieter machine`;
   if (runningMs >= CAUSE_SHARE * allMs) return `${worked}. Lower the rate, or use a lighter driver`;
   if (spans.some((span) => span.starvedMs === undefined)) return undefined;
-  return 'it neither worked nor waited for a processor, so a call of the driver blocks it, or the whole machine stood still';
+  return 'it was neither using nor waiting for a CPU, so a driver call is blocking it, or the whole machine froze';
 }
 
 /** Returns a list of the span that has the most time within the window. */

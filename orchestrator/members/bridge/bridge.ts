@@ -208,7 +208,7 @@ export class Bridge {
       else if (silentMs >= SILENT_MS_MAX)
         this.#fail(
           'no longer answers',
-          'either a call of the driver blocks the event loop, or the machine is overloaded',
+          'either a driver call is blocking the event loop, or the machine is overloaded',
         );
     }
   }

@@ -44,7 +44,7 @@ export async function untilWritable(
       });
     if (performance.now() > deadline) {
       const what = `the nodes answer, but none has served a client after ${readyTimeoutMs / 1000} s`;
-      throw new GamedayError('CLUSTER_START', [what, ...(failures ?? ['a node does not state its role'])].join('\n'), {
+      throw new GamedayError('CLUSTER_START', [what, ...(failures ?? ['a node does not report its role'])].join('\n'), {
         hint: 'check `connect` in the manifest, or raise `readyWithinSeconds`',
       });
     }

@@ -69,8 +69,8 @@ test('a driver that blocks for 7 s makes the run inconclusive, although an objec
   const { code } = await playground.run('run', 'only', ...system(atWrite100(block(7000)), objectives));
   const { reasons, failures } = playground.record().verdict!;
   expect([code, failures]).toEqual([3, 0]);
-  expect(reasons).toContainEqual(expect.stringMatching(/^the bridge's event loop stood still for/));
-  expect(reasons).toContainEqual(expect.stringMatching(/; but the bridge's event loop stood still/));
+  expect(reasons).toContainEqual(expect.stringMatching(/^the bridge's event loop was blocked for/));
+  expect(reasons).toContainEqual(expect.stringMatching(/; but the bridge's event loop was blocked/));
 });
 
 test('too few connections for a slow node make the run inconclusive, although operations fail', async () => {

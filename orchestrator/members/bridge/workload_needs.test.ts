@@ -7,9 +7,13 @@ test.each<[Parameters<typeof lacksOfLoad>[0], string[], string]>([
   [
     { workload: 'register' },
     ['write', 'readAll'],
-    "needs `read`, which the connection lacks: add it in the manifest's `connect`, or use the workload set",
+    "needs `read`, which the connection does not have: add it in the manifest's `connect`, or use the workload set",
   ],
-  [{ workload: 'set' }, ['transaction'], 'set needs `readAll` and `write`, which the connection lacks: add them'],
+  [
+    { workload: 'set' },
+    ['transaction'],
+    'set needs `readAll` and `write`, which the connection does not have: add them',
+  ],
   [{ workload: 'register', mix: { compare_and_set: 1 } }, ENTRIES, 'but the connection has no `compareAndSet`'],
   [
     { workload: 'register', mix: { bach: 1 } },

@@ -26,7 +26,7 @@ export function lacksOfLoad(load: Load, calls: readonly string[]): string[] {
     return Object.keys(used(load.mix)).flatMap((name) => lackOfKind(workload, name, calls) ?? []);
   const others = WORKLOADS.filter((each) => isOffered(each, calls)).map(({ name }) => name);
   const instead = others.length === 0 ? '' : `, or use the workload ${others.join(' or ')}`;
-  const lack = `the workload ${workload.name} needs ${listText(missing)}, which the connection lacks`;
+  const lack = `the workload ${workload.name} needs ${listText(missing)}, which the connection does not have`;
   return [`${lack}: add ${missing.length === 1 ? 'it' : 'them'} in the manifest's \`connect\`${instead}`];
 }
 

@@ -138,7 +138,7 @@ export class Rehearsal {
     if (refusal === undefined) throw new GamedayError('PROCESS_START', `Alertmanager did not start: see ${LOG}`);
     // Drop the line numbers, which refer to the rehearsal's copy of the file.
     const reason = refusal.replaceAll(/\\n *(line \d+: )?/g, ' ').replaceAll('\\"', '"');
-    throw routesError(routes.file, `Alertmanager refuses it: ${reason}`);
+    throw routesError(routes.file, `Alertmanager rejects it: ${reason}`);
   }
 
   /** Polls continuously, since Alertmanager does not list an alert once it has ended. */

@@ -57,12 +57,12 @@ export function whyNoCallWatcher(
  */
 export async function obtainCallWatcher(options: ObtainOptions): Promise<string> {
   const lack = whyNoCallWatcher();
-  if (lack !== undefined) throw new GamedayError('FAULT_UNAVAILABLE', `a fault that waits for a call ${lack}`);
+  if (lack !== undefined) throw new GamedayError('FAULT_UNAVAILABLE', `a fault that waits for a system call ${lack}`);
   const program = join((await obtainOwnProgram(CALL_WATCHER, undefined, options)).folder, CALL_WATCHER.name);
   const { status, stderr, error, signal } = spawnSync(program, ['probe'], { encoding: 'utf8', timeout: PROBE_MS });
   if (status === 0) return program;
-  const why = error ? messageOf(error) : stderr.trim() || `the call watcher was ended by ${signal}`;
-  throw new GamedayError('FAULT_UNAVAILABLE', `the calls of nodes cannot be watched here: ${why}`, {
+  const why = error ? messageOf(error) : stderr.trim() || `the call watcher was killed by ${signal}`;
+  throw new GamedayError('FAULT_UNAVAILABLE', `the system calls of nodes cannot be watched here: ${why}`, {
     hint: 'run Gameday outside the sandbox, or start its container with --security-opt seccomp=unconfined',
   });
 }
@@ -94,7 +94,7 @@ async function tryAs(program: string, uid: number | undefined): Promise<string |
       .finally(() => running.child.kill('SIGKILL'));
     const said = await complaint;
     if (isStopped) return undefined;
-    if (hidden > 0) return `Gameday may not see the files of a call: ${howToSeeCalls()}`;
+    if (hidden > 0) return `Gameday has no permission to see which file a system call uses: ${howToSeeCalls()}`;
     return `a test program was not stopped at its rename${said ? ` (${said})` : ''}: run Gameday outside the sandbox`;
   } finally {
     await watcher.stop();

@@ -170,14 +170,14 @@ describeWith('linux', whyNoCallWatcher() === undefined)('the call watcher', () =
       await obtainCallWatcher({}).catch(({ code, message }) => console.log(code, message));`;
     const [command, ...rest] = [...(await watcher.prefix()), process.execPath, '--input-type=module', '-e', script];
     expect(spawnSync(command!, rest, { encoding: 'utf8' }).stdout).toBe(
-      'FAULT_UNAVAILABLE the calls of nodes cannot be watched here: another program supervises the system calls here already\n',
+      'FAULT_UNAVAILABLE the system calls of nodes cannot be watched here: another program supervises the system calls here already\n',
     );
   });
 
   test('says what to install if it cannot be built', async () => {
     const environment = { PATH: data(), XDG_CACHE_HOME: folder, GAMEDAY_MICROMAMBA: 'off' };
     await expect(obtainCallWatcher({ surroundings: { ...thisMachine(), environment } })).rejects.toThrow(
-      /^cannot obtain the watcher that stops a node at a call: there is no go on the PATH.*What to do: install Go/s,
+      /^cannot install the watcher that stops a node at a system call: there is no go on the PATH.*What to do: install Go/s,
     );
   });
 

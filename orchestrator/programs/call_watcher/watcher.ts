@@ -134,7 +134,7 @@ export class CallWatcher {
     const complaint = text(child.stderr).catch(() => '');
     const closed = new Promise<string | null>((resolve) => child.on('close', (_, signal) => resolve(signal)));
     this.#ended = Promise.all([closed, complaint]).then(([signal, said]) => {
-      const how = signal ? `was ended by ${signal}` : `has ended (${said.split('\n')[0]})`;
+      const how = signal ? `was killed by ${signal}` : `exited (${said.split('\n')[0]})`;
       const message = `the call watcher of ${this.#node} ${how}, and without it the node cannot sync its files`;
       this.#failure = new GamedayError('FAULT_NOT_IN_FORCE', message, { hint: 'run the scenario again' });
       for (const waiting of [...this.#asked.splice(0), ...this.#armed.values()]) waiting.reject(this.#failure);

@@ -22,7 +22,7 @@ test.each([
   [
     'a plain container',
     { hasCapability: () => false },
-    'SYS_ADMIN, without which root may not mount disks: in a container, start that with --privileged',
+    'SYS_ADMIN, without which root may not mount disks: start the container with --privileged',
   ],
   ['a rootless container', { isInUserNamespace: () => true }, 'that is not rootless'],
   ['no loop devices', { hasLoopDevices: () => false }, 'needs loop devices'],

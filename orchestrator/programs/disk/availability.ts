@@ -33,9 +33,9 @@ export function whyNoOwnDisks(machine: DiskMachine = thisMachine()): string | un
   if (!machine.isRoot)
     return 'needs root, to mount a disk for each node: put `sudo env "PATH=$PATH"` before the command, or give the GitHub action `root: true`';
   if (machine.isInUserNamespace())
-    return "needs the machine's own root, and that of a user namespace may not mount disks: run it on the host, or in a container with --privileged that is not rootless";
+    return 'needs real root, because root in a user namespace cannot mount disks: run it on the host, or in a container with --privileged that is not rootless';
   if (!machine.hasCapability('SYS_ADMIN'))
-    return 'needs the capability SYS_ADMIN, without which root may not mount disks: in a container, start that with --privileged, which also gives it loop devices';
+    return 'needs the capability SYS_ADMIN, without which root may not mount disks: start the container with --privileged, which also gives it loop devices';
   if (!machine.hasLoopDevices())
     return 'needs loop devices, and /dev/loop-control cannot be used: run `modprobe loop`, or start the container with --privileged';
   for (const [program, name] of Object.entries(PACKAGES))

@@ -42,7 +42,7 @@ describeWithDisks("a node's own disk", () => {
     remains: NOTHING_LEFT,
   };
   const AFTER_STALL = {
-    second: 'the disk is stalled already, and takes one fault at a time: move the faults apart',
+    second: 'the disk is already stalled, and can have only one fault at a time: move the faults apart',
     order: ['thawing', 'prepared'],
     late: 'late\n',
     endedEarly: expect.stringContaining('something else ended the stall'),

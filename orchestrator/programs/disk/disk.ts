@@ -54,8 +54,8 @@ export class Disk {
     await this.#thawed;
     if (this.#image.exists) return this.#image.guarded(async () => undefined);
     await this.#image.create(this.#bytes).catch((cause: unknown) => {
-      throw new GamedayError('DISK', `could not make a disk for ${this.#image.folder}: ${messageOf(cause)}`, {
-        hint: '`gameday doctor` says what faults of disks need',
+      throw new GamedayError('DISK', `could not create a disk for ${this.#image.folder}: ${messageOf(cause)}`, {
+        hint: '`gameday doctor` says what disk faults need',
         cause,
       });
     });
@@ -191,7 +191,9 @@ export class Disk {
 
   async #begin<T>(fault: DiskFault, inject: () => Promise<T>): Promise<T> {
     if (this.#fault !== undefined)
-      throw new Error(`the disk is ${this.#fault} already, and takes one fault at a time: move the faults apart`);
+      throw new Error(
+        `the disk is already ${this.#fault}, and can have only one fault at a time: move the faults apart`,
+      );
     this.#fault = fault;
     try {
       return await inject();
@@ -208,7 +210,7 @@ async function fillUp(filler: Filler): Promise<void> {
     await filler.grow();
     if (await filler.isFull()) return;
   }
-  throw new Error('the disk still takes writes after it was filled');
+  throw new Error('the disk still accepts writes after it was filled');
 }
 
 /** Follows no symbolic link, and skips what a running node deletes meanwhile. */

@@ -33,7 +33,7 @@ export async function onOwnDisk<T>(
   );
   try {
     const { major, minor } = deviceNumbers((await handle.stat({ bigint: true })).dev);
-    if (major !== LOOP_MAJOR) throw refusal(`its device ${major}:${minor} is no loop device`);
+    if (major !== LOOP_MAJOR) throw refusal(`its device ${major}:${minor} is not a loop device`);
     const device = `/sys/dev/block/${major}:${minor}`;
     if (!(await isBackedBy(device, image))) throw refusal(`its loop device holds ${backingFile(device)}`);
     return await action(handle.fd as OwnDescriptor);

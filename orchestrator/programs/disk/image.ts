@@ -135,7 +135,7 @@ export class DiskImage {
     for (let device = await loopDeviceOf(this.file); device !== undefined; device = await loopDeviceOf(this.file)) {
       if (performance.now() > deadline) {
         throw new GamedayError('DISK', `the disk of ${this.folder} (${device}) is still in use`, {
-          hint: 'end the process that has a file open there, and run `gameday down --all` as root',
+          hint: 'stop the process that has a file open there, and run `gameday down --all` as root',
         });
       }
       await delay(POLL_MS);

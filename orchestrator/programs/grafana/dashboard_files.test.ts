@@ -29,10 +29,10 @@ test('a dashboard gets a title, a uid that stays, and the tag by which the other
 
 test.each([
   ['no JSON', '{', /JSON/],
-  ['no dashboard', { spec: {} }, /no list "panels"/],
+  ['no dashboard', { spec: {} }, /no "panels" list/],
   ['a uid that leaves the folder', { uid: '../x', panels: [] }, /its uid "..\/x" must be/],
-  ['the uid of another', { uid: 'a', title: 'B', panels: [] }, /its uid "a" is that of .*first\.json/],
-  ['the title of another', { uid: 'b', title: 'A', panels: [] }, /its title "A" is that of .*first\.json/],
+  ['the uid of another', { uid: 'a', title: 'B', panels: [] }, /its uid "a" is already used by .*first\.json/],
+  ['the title of another', { uid: 'b', title: 'A', panels: [] }, /its title "A" is already used by .*first\.json/],
 ])('a file with %s is left out, and the others stay', (_, content, problem) => {
   const first = file('first', { uid: 'a', title: 'A', panels: [] });
   const { dashboards, problems } = readDashboards([first, file('second', content)]);

@@ -55,8 +55,8 @@ export function readDashboards(files: readonly string[]): Dashboards {
     try {
       const dashboard = parse(readText(file, DASHBOARD_BYTES_MAX), basename(file, '.json'));
       for (const [other, { uid, title }] of read) {
-        if (uid === dashboard.uid) throw new Error(`its uid "${uid}" is that of ${other}`);
-        if (title === dashboard.title) throw new Error(`its title "${title}" is that of ${other}`);
+        if (uid === dashboard.uid) throw new Error(`its uid "${uid}" is already used by ${other}`);
+        if (title === dashboard.title) throw new Error(`its title "${title}" is already used by ${other}`);
       }
       read.set(file, dashboard);
     } catch (error) {
@@ -69,7 +69,7 @@ export function readDashboards(files: readonly string[]): Dashboards {
 function parse(text: string, name: string): DashboardJson {
   const json = unwrapped(JSON.parse(text)) as Partial<DashboardJson>;
   if (!Array.isArray(json.panels ?? json.rows))
-    throw new Error('it is no Grafana dashboard in classic JSON: it has no list "panels"');
+    throw new Error('it is not a Grafana dashboard in classic JSON: it has no "panels" list');
   const title = json.title || name;
   const uid = json.uid || `gameday-${createHash('sha256').update(title).digest('hex').slice(0, 12)}`;
   if (!UID.test(uid)) throw new Error(`its uid "${uid}" must be at most 40 letters, digits, dashes and underscores`);

@@ -40,7 +40,7 @@ function classicForm(document: unknown): Json {
     return { ...json, panels: panelsOfV2(objectOf(json.layout), objectOf(json.elements)), templating: { list } };
   }
   if (!Array.isArray(json.panels) && !Array.isArray(json.rows))
-    throw new Error('it is no Grafana dashboard: it has no list "panels"');
+    throw new Error('it is not a Grafana dashboard: it has no "panels" list');
   // A collapsed row has its panels inside, as all rows had before Grafana 5.
   const panels = [...objectsOf(json.panels), ...objectsOf(json.rows).map((row): Json => ({ ...row, type: 'row' }))]
     .flatMap((panel) => [panel, ...objectsOf(panel.panels)])

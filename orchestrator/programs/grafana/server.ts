@@ -132,7 +132,7 @@ export async function startGrafana(
   place: ServerPlace,
 ): Promise<ServerProgram | undefined> {
   const { dashboards, problems } = readDashboards([...sharedDashboardFiles(root, sharedDashboards), ...ownDashboards]);
-  for (const problem of problems) note(`warning: Grafana does not get ${problem}`);
+  for (const problem of problems) note(`warning: Grafana will not show ${problem}`);
   try {
     const installation = installationOf(tool, process.env);
     const plugins = installation.pluginCache === undefined ? '' : ', which downloads its plugins the first time';
@@ -143,7 +143,7 @@ export async function startGrafana(
     return program;
   } catch (error) {
     place.signal.throwIfAborted();
-    note(`going on without grafana: ${messageOf(error)}`);
+    note(`continuing without Grafana: ${messageOf(error)}`);
     return undefined;
   }
 }

@@ -199,7 +199,7 @@ export class K6 {
         await this.testFailure();
         throw new GamedayError(
           'LOAD_FAILED',
-          'k6 ended at once: the script has no load. Let it export `options` with what `loadOptions` returns, as loadtests/README.md shows',
+          'k6 exited immediately: the script defines no load. Export `options` with what `loadOptions` returns, as loadtests/README.md shows',
         );
       }
       const status = await this.#status();

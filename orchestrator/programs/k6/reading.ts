@@ -78,7 +78,7 @@ function askOutside(reading: Reading): Promise<Outcome> {
       resolve(outcome);
     };
     const receive = (message: ReadingAnswer) => message.id === request.id && end(message);
-    const lose = () => end({ failure: 'the process outside of the network namespace has ended' });
+    const lose = () => end({ failure: 'the process outside of the network namespace has exited' });
     process.on('message', receive).on('disconnect', lose);
     process.send!(request, undefined, {}, (error) => error && lose());
   });

@@ -49,7 +49,7 @@ test.each<[string, Partial<Machine>, string]>([
   [
     'root without NET_ADMIN',
     { isRoot: true, hasCapability: (name) => name !== 'NET_ADMIN', ...failing('lo up', DENIED) },
-    'root lacks the capability NET_ADMIN: start the container with `--cap-add NET_ADMIN`',
+    'root is missing the capability NET_ADMIN: start the container with `--cap-add NET_ADMIN`',
   ],
   ['no veth', failing('veth', 'Error: Unknown device type.'), 'the kernel needs the modules bridge and veth'],
   ['no nftables in the kernel', failing('table inet', 'Not supported'), 'the family inet (Not supported)'],

@@ -70,11 +70,11 @@ function whyRefused(kind: Namespace, complaint: string, machine: Machine): strin
   if (isRoot)
     return (
       whatRootLacks(kind === 'network' ? ['SYS_ADMIN', 'NET_ADMIN'] : ['SYS_ADMIN'], machine.hasCapability) ??
-      `root has the capabilities, but may not make namespaces here (${complaint}): a container needs \`--privileged\``
+      `root has the capabilities, but may not create namespaces here (${complaint}): a container needs \`--privileged\``
     );
   const restriction = RESTRICTIONS.find(({ path, forbids }) => setting(path) === forbids);
   if (restriction === undefined)
-    return `without root it takes a user namespace, which was refused (${complaint}): ${AS_ROOT}`;
+    return `without root it needs a user namespace, which was refused (${complaint}): ${AS_ROOT}`;
   const { path, allows, by } = restriction;
-  return `without root it takes a user namespace, which ${by} forbids: allow it until the next boot with \`sudo sysctl ${path.replace('/', '.')}=${allows}\`, or ${AS_ROOT}`;
+  return `without root it needs a user namespace, which ${by} forbids: allow it until the next boot with \`sudo sysctl ${path.replace('/', '.')}=${allows}\`, or ${AS_ROOT}`;
 }

@@ -20,7 +20,7 @@ const ADVICE = [
   [/temporality/, 'export cumulative values, or give your Prometheus `--enable-feature=otlp-deltatocumulative`'],
   [/duplicate sample/, 'give each sender a `service.instance.id` or an `instance` of its own'],
   [/out of (order|bounds)|too old/, "check the sender's clock, or raise `out_of_order_time_window` in prometheus.yml"],
-  [/./, 'logs/prometheus.log says more'],
+  [/./, 'see logs/prometheus.log'],
 ] as const;
 
 export interface ForwarderEvents {
@@ -56,7 +56,10 @@ export class Forwarder {
     if (push.samples > this.#seriesMax)
       throw new Refusal(413, `a request has more than ${this.#seriesMax} samples: limit the values of their labels`);
     if (this.#waitingBytes + push.body.length > WAITING_BYTES_MAX)
-      throw new Refusal(413, `more than ${WAITING_BYTES_MAX / MEBIBYTE} MiB wait for Prometheus: push less often`);
+      throw new Refusal(
+        413,
+        `more than ${WAITING_BYTES_MAX / MEBIBYTE} MiB are queued for Prometheus: push less often`,
+      );
     const arrivedAt = Date.now();
     this.#waitingBytes += push.body.length;
     this.#queue = this.#queue.then(async (url) => {
@@ -80,7 +83,7 @@ export class Forwarder {
     this.#countedAt = performance.now();
     const status = await (await fetch(`${url}/api/v1/status/tsdb?limit=1`)).json();
     if ((status as { data: { headStats: { numSeries: number } } }).data.headStats.numSeries <= this.#seriesMax) return;
-    this.#flood = `the run has more than ${this.#seriesMax} series: look for a label whose values have no bound`;
+    this.#flood = `the run has more than ${this.#seriesMax} series: look for a label with unbounded cardinality`;
     this.#events.lost(this.#flood, true);
   }
 }
@@ -98,5 +101,5 @@ async function send(url: string, { body }: Push, format: MetricsFormat): Promise
   const [first = ''] = (await response.text()).trim().split(/\n|; /);
   if (response.ok) return;
   const [, advice] = ADVICE.find(([pattern]) => pattern.test(first || '?'))!;
-  throw new Error(`Prometheus refuses a push (${first.slice(0, 200)}): ${advice}`);
+  throw new Error(`Prometheus rejected a push (${first.slice(0, 200)}): ${advice}`);
 }

@@ -20,7 +20,7 @@ export async function startIntake(options: ReceiverOptions, report: (report: Rep
   const send = (order: Order) => thread.postMessage(order);
   thread.on('message', report);
   thread.on('error', (error) => {
-    report({ lost: undefined, reason: `the run's receiver has ended: ${messageOf(error)}`, isLasting: true });
+    report({ lost: undefined, reason: `the run's receiver has exited: ${messageOf(error)}`, isLasting: true });
   });
   return {
     url: `http://127.0.0.1:${port}`,

@@ -64,7 +64,7 @@ export async function startReceiver(options: ReceiverOptions, report: (report: R
   const take = async (sent: Export) => {
     const signal = signalOf(sent);
     if (signal === undefined)
-      throw new Refusal(404, `a run takes only OTLP and remote write (got POST ${sent.path.slice(0, 80)})`);
+      throw new Refusal(404, `a run accepts only OTLP and remote write (got POST ${sent.path.slice(0, 80)})`);
     const format = formatOf(sent);
     const body = await sent.read();
     if (signal === 'spans' && spans !== undefined) {

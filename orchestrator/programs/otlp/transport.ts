@@ -11,7 +11,7 @@ import { NO_QUERIES } from '../../model/pushes.ts';
 export const MEBIBYTE = 2 ** 20;
 /** The limit of a request, packed and unpacked. Prometheus' own is twice as high. */
 const BODY_BYTES_MAX = 16 * MEBIBYTE;
-const TOO_LARGE = `a request has more than ${BODY_BYTES_MAX / MEBIBYTE} MiB: let the exporter send smaller batches`;
+const TOO_LARGE = `a request has more than ${BODY_BYTES_MAX / MEBIBYTE} MiB: make the exporter send smaller batches`;
 
 const QUERY = /^[^?]*\/api\/(v1\/(query|series|label|export|read)|traces|services)/;
 
@@ -54,7 +54,7 @@ export async function listen(port: number, handler: Handler): Promise<{ readonly
     sockets.add(socket.on('error', () => socket.destroy()).once('close', () => sockets.delete(socket)));
     socket.once('data', (first: Buffer) => {
       if (first[0] === TLS_HANDSHAKE) {
-        handler.refused('an exporter insists on TLS: let it take its endpoint from OTEL_EXPORTER_OTLP_ENDPOINT');
+        handler.refused('an exporter requires TLS: make it read its endpoint from OTEL_EXPORTER_OTLP_ENDPOINT');
         return void socket.destroy();
       }
       socket.pause().unshift(first);

@@ -9,7 +9,7 @@ const processor = (user: number, idle: number): CpuInfo => ({
 });
 
 test.each([
-  ['busy', [processor(198, 102), processor(197, 103)], 'the processors were busy 97% of the time'],
+  ['busy', [processor(198, 102), processor(197, 103)], 'the CPUs were busy 97% of the time'],
   ['one of two busy', [processor(200, 100), processor(150, 150)], undefined],
   ['no processor can be seen', [], undefined],
 ])('%s', (_, later, warning) => {

@@ -13,7 +13,7 @@ export function watchProcessors(read: typeof cpus = cpus): () => string | undefi
     const share = busy();
     if (!(share >= BUSY)) return undefined;
     const percent = Math.floor(share * 100);
-    return `the processors were busy ${percent}% of the time: if something was slow, repeat the run on a quiet machine`;
+    return `the CPUs were busy ${percent}% of the time: if something was slow, repeat the run on a quiet machine`;
   };
 }
 

@@ -263,7 +263,7 @@ export class PromApi {
   #partial(warnings: readonly string[]): GamedayError {
     return new GamedayError(
       'QUERY_PARTIAL',
-      `Prometheus at ${this.#url} answers with a warning, so series may be missing from what it says: ${warnings.join('; ').slice(0, 300)}`,
+      `Prometheus at ${this.#url} answers with a warning, so series may be missing from the result: ${warnings.join('; ').slice(0, 300)}`,
     );
   }
 

@@ -209,7 +209,7 @@ class PrometheusProcess {
     if (/address already in use/.test(log)) {
       return new GamedayError(
         'PORT_IN_USE',
-        `port ${options.port} on 127.0.0.1 is taken: stop what listens there, or leave the port out to get a free one`,
+        `port ${options.port} on 127.0.0.1 is taken: stop whatever listens there, or leave the port out to get a free one`,
       );
     }
     if (/lock DB directory/.test(log)) {
@@ -229,7 +229,7 @@ class PrometheusProcess {
     const corrupt = /Opening storage failed|Fail to open|corrupt/i.test(last);
     const what = corrupt
       ? `the stored data in ${options.directory} cannot be opened`
-      : `Prometheus ended with code ${this.#child.exitCode ?? this.#child.signalCode}`;
+      : `Prometheus exited with code ${this.#child.exitCode ?? this.#child.signalCode}`;
     return new GamedayError(
       corrupt ? 'TSDB_CORRUPT' : 'PROMETHEUS_NOT_STARTED',
       `${what}: ${last} (log: ${options.logFile})`,

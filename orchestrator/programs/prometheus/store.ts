@@ -20,7 +20,7 @@ export async function checkStore(directory: string): Promise<void> {
   if (names === null) {
     throw new GamedayError(
       'TSDB_MISSING',
-      `there are no stored series at ${directory}: the run was ended before Prometheus started, or its directory was cleaned; run the scenario again`,
+      `there are no stored series at ${directory}: the run was stopped before Prometheus started, or its directory was cleaned; run the scenario again`,
     );
   }
   const segments = names.includes('wal') ? await readdir(join(directory, 'wal')) : [];

@@ -45,7 +45,7 @@ describe('ClockWatch', () => {
     pass(500, -11_500);
     expect(watch.stop()).toEqual([
       expect.stringMatching(
-        /^the clock of this machine jumped by -1\d+ ms before .*, so it is not known what happened when$/,
+        /^the clock of this machine jumped by -1\d+ ms before .*, so the timing of events is unreliable$/,
       ),
     ]);
   });

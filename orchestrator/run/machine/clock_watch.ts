@@ -49,7 +49,7 @@ export class ClockWatch {
     const jump = this.seen.find(({ ms }) => Math.abs(ms) >= JUMP_MS_MIN);
     return jump === undefined
       ? []
-      : [`the clock of this machine jumped ${jump.text}, so it is not known what happened when`];
+      : [`the clock of this machine jumped ${jump.text}, so the timing of events is unreliable`];
   }
 
   sample(): void {

@@ -145,7 +145,7 @@ async function faults(options: ObtainOptions): Promise<MachineFinding[]> {
     detail:
       network === true
         ? `available: ${listText(NAMESPACE_FAULTS)} need no \`links\``
-        : `${network}. Faults of the network need \`links\` here`,
+        : `${network}. Network faults need \`links\` here`,
   };
   const lack = whyNoCallWatcher() ?? (await flawOfCrashPoints(options));
   const points: MachineFinding = {

@@ -181,12 +181,12 @@ function createGauges(metrics: Metrics) {
   return {
     processors: metrics.gauge({
       name: 'gameday_machine_processors_ratio',
-      help: 'Share of the processors that was used in the last second: by the run, by others, by the hypervisor for other machines; on macOS by all.',
+      help: 'Share of the CPUs that was used in the last second: by the run, by others, by the hypervisor for other machines; on macOS by all.',
       labels: ['by'],
     }),
     waiting: metrics.gauge({
       name: 'gameday_machine_waiting_ratio',
-      help: 'Longest share of the last second in which a node or k6 was ready to run and waited for a processor.',
+      help: 'Longest share of the last second in which a node or k6 was ready to run and waited for a CPU.',
     }),
     fsync: metrics.gauge({
       name: 'gameday_machine_fsync_seconds',

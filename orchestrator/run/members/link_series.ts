@@ -31,7 +31,7 @@ export class LinkSeries {
   constructor(metrics: Metrics, hasBytes = true) {
     const sent = metrics.counter({
       name: 'gameday_link_bytes_total',
-      help: 'TCP payload that the member has sent to the peer, over all their starts.',
+      help: 'TCP payload that the member has sent to the peer, across restarts.',
       labels: LABELS,
     });
     const established = metrics.gauge({

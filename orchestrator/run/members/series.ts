@@ -9,26 +9,29 @@ const GAUGES = {
   memoryBytes: ['gameday_member_memory_bytes', 'Memory of the member, without cached files.'],
   memoryLimitBytes: [
     'gameday_member_memory_limit_bytes',
-    "Its limit, or else what it has plus the machine's available memory.",
+    "Memory limit of the member, or its usage plus the machine's available memory if it has no limit.",
   ],
-  openFds: ['gameday_member_open_fds', 'Open file descriptors of its processes.'],
+  openFds: ['gameday_member_open_fds', "Open file descriptors of the member's processes."],
   maxFds: [
     'gameday_member_max_fds',
-    'Its open descriptors, plus those that the process closest to its limit can still open.',
+    'Open descriptors of the member, plus those that the process closest to its limit can still open.',
   ],
-  threads: ['gameday_member_threads', 'Threads of its processes.'],
-  maxThreads: ['gameday_member_max_threads', 'The most threads that it may have.'],
-  connections: ['gameday_member_connections', 'Its open TCP connections, also those that only the peer has closed.'],
+  threads: ['gameday_member_threads', "Threads of the member's processes."],
+  maxThreads: ['gameday_member_max_threads', 'Thread limit of the member.'],
+  connections: [
+    'gameday_member_connections',
+    'Open TCP connections of the member, including those that only the peer has closed.',
+  ],
   diskBytes: [
     'gameday_member_disk_bytes',
-    "Size of its data directory, or of its container's volumes and writable layer.",
+    "Size of the member's data directory, or of its container's volumes and writable layer.",
   ],
-  diskFreeBytes: ['gameday_member_disk_free_bytes', 'Free space of the file system that holds its data.'],
+  diskFreeBytes: ['gameday_member_disk_free_bytes', "Free space of the file system that holds the member's data."],
 } as const;
 
 const COUNTERS = {
-  cpu: ['gameday_member_cpu_seconds_total', 'Processor time of the member, over all its starts.'],
-  network: ['gameday_member_network_bytes_total', 'Bytes that it has received and sent, over all its starts.'],
+  cpu: ['gameday_member_cpu_seconds_total', 'CPU time of the member, across restarts.'],
+  network: ['gameday_member_network_bytes_total', 'Bytes that the member has received and sent, across restarts.'],
 } as const;
 
 const LABELS = ['member', 'group'] as const;

@@ -33,7 +33,7 @@ export async function obtainForChild(engine: Engine, plan: PlannedRun, options: 
 /** Starts the command again, in new namespaces of these kinds. The child ends with this process. */
 export function startAgain(engine: Engine, namespaces: readonly Namespace[], options: SpawnOptions): ChildProcess {
   const { ownCommand: command, childEnvironment } = engine;
-  if (command === undefined) throw new Error('a command that is no process of its own cannot start again');
+  if (command === undefined) throw new Error('a command that does not run in its own process cannot be restarted');
   const { words, environment } =
     namespaces.length === 0 ? { words: command, environment: process.env } : inOwn(namespaces, command);
   const env = { ...environment, ...childEnvironment, ...options.env };
@@ -74,7 +74,7 @@ export async function runInNamespaces<Result>(
   signals.signal.throwIfAborted();
   throw new GamedayError(
     'ABORTED',
-    `the process of the run was ended by ${signal}: stop what is still running with \`gameday down --all\``,
+    `the run's process was killed by ${signal}: stop what is still running with \`gameday down --all\``,
   );
 }
 

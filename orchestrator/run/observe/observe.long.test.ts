@@ -168,7 +168,7 @@ describe('open', () => {
     const broken = installRelease(join(homes.directory, 'broken'));
     rmSync(join(broken, '../../public'), { recursive: true });
     const command = await opened({ GAMEDAY_GRAFANA: broken });
-    expect(command.said).toMatch(/going on without grafana: grafana did not start.*\n.*Failed to detect/);
+    expect(command.said).toMatch(/continuing without Grafana: grafana did not start.*\n.*Failed to detect/);
     expect(await ask(/Report +(\S+)/.exec(command.said)![1]!)).toEqual({ status: 200 });
     command.signal('SIGINT');
     expect((await command.ended).code).toBe(0);

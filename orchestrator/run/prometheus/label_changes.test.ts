@@ -36,8 +36,8 @@ test.each([
   ['count(max by (instance) (peers)) < 3', 'write `exported_instance`'],
   ['label_replace(peers, "peer", "$1", "instance", "(.*)")', 'write `exported_instance`'],
   ['max without (instance) (shards) > 1', 'a label `node` with numbers'],
-  ['sum(bytes{node=""}) > 1', 'some have none'],
-  ['count(max by (node) (bytes)) < 3', 'some have none'],
+  ['sum(bytes{node=""}) > 1', 'the others get their node'],
+  ['count(max by (node) (bytes)) < 3', 'the others get their node'],
 ])('%s is spoiled', (expr, text) => {
   expect(changes(expr)).toEqual([{ text: expect.stringContaining(text), alerts: ['A'] }]);
 });

@@ -60,14 +60,14 @@ function describeConflicts(
   if (own.some(({ node = '' }) => /^\d+$/.test(node))) {
     if (reader.rules.some((rule) => nodeNumberEdits(rule).length > 0))
       texts.push(
-        `\`${metric}\` has a label \`node\` with numbers, which cannot be told from those that Gameday gives the nodes, and is dropped with \`instance\`: write \`by (…)\` or \`on (…)\` in the rule`,
+        `\`${metric}\` has a label \`node\` with numbers, which cannot be distinguished from those that Gameday gives the nodes, and is dropped with \`instance\`: write \`by (…)\` or \`on (…)\` in the rule`,
       );
     return texts;
   }
   const numbered = series.filter(({ instance, node }) => node === numbers.get(instance));
   if (seesNodeNumbers(reader, metric, numbered))
     texts.push(
-      `some series of \`${metric}\` have a label \`node\` and some have none, and these get the number of their node: select the series by another label, or export them as two metrics`,
+      `some series of \`${metric}\` have a label \`node\` and the others get their node's number as that label: select the series by another label, or export them as two metrics`,
     );
   return texts;
 }

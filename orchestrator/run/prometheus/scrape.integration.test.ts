@@ -180,7 +180,7 @@ test('a slow page has the time that the manifest gives it; without that, it is t
   await until(async () => (await isDown()) && (await told()).length > 0);
   expect(await told()).toEqual([
     expect.stringMatching(
-      /^for \d+ s node 5 seemed down to Prometheus: its metrics took longer than the 1 s that a scrape may take: raise `metrics.timeoutSeconds`/,
+      /^for \d+ s node 5 seemed down to Prometheus: the scrape timed out after 1 s: raise `metrics.timeoutSeconds`/,
     ),
   ]);
   const pause = { name: 'still', kind: 'pause', target: 'all', injectedAt: since } as const;

@@ -178,7 +178,7 @@ export function targetName({ node, instance }: ScrapeTarget['labels']): string {
 }
 
 function tooSlow(timeoutMs: number): string {
-  return `its metrics took longer than the ${timeoutMs / 1000} s that a scrape may take: raise \`metrics.timeoutSeconds\` in the manifest`;
+  return `the scrape timed out after ${timeoutMs / 1000} s: raise \`metrics.timeoutSeconds\` in the manifest`;
 }
 
 /**
@@ -227,6 +227,6 @@ export async function unboundedSeries(api: Pick<PromApi, 'query'>, sinceMs: numb
   const some = await api.query(`topk(1000, last_over_time({__name__=${JSON.stringify(metric)}, ${ofNode}}[5m]))`);
   const values = (label: string) => new Set(some.map(({ labels }) => labels[label])).size;
   const [label] = Object.keys(some[0]?.labels ?? {}).sort((a, b) => values(b) - values(a));
-  if (label === undefined || some.length < 1000) return `${found}: look for a label whose values have no bound`;
+  if (label === undefined || some.length < 1000) return `${found}: look for a label with unbounded cardinality`;
   return `${found}: ${metric} has ${largest!.value}. Limit the values of its label \`${label}\`, or scrapes will fail in a longer run`;
 }

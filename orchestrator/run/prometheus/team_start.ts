@@ -66,7 +66,7 @@ export function explainRefusal(error: unknown): never {
   const text = mistake.replaceAll(/\\n\s*(line \d+: )?/g, ' ').replaceAll('\\"', '"');
   throw new GamedayError(
     'USAGE',
-    `Prometheus refuses ${ofJob ? 'a job' : '`otlp`'} of your prometheus.yml (${text}): \`promtool check config\` says where`,
+    `Prometheus rejects ${ofJob ? 'a job' : '`otlp`'} of your prometheus.yml (${text}): \`promtool check config\` says where`,
   );
 }
 
@@ -108,11 +108,11 @@ export function targetChanges({ unscraped = [], nodes, teamIntervals }: RunRecor
     .filter((same) => same.length > 1)
     .map(
       ([node]) =>
-        `${node!.target!.instance} is one of its replicas at a time, as at home: \`dns_sd_configs\` finds all`,
+        `${node!.target!.instance} reaches only one of its replicas per scrape, as in your own stack: use \`dns_sd_configs\` to scrape all of them`,
     );
   const added = nodes
     .flatMap(({ target, scraped }) => (scraped === false || target === undefined ? [] : [target]))
     .filter(({ job = '' }) => teamIntervals?.byJob[job] === undefined)
-    .map(({ job, instance }) => `prometheus.yml lacks ${instance}, which was scraped as the job ${job}`);
+    .map(({ job, instance }) => `prometheus.yml does not list ${instance}, which was scraped as the job ${job}`);
   return [...leftOut, ...shared, ...added].map((text) => ({ text }));
 }

@@ -47,7 +47,8 @@ export async function leadPushes(layout: Layout, copy: RunningCopy, folder: stri
     run.journal.update({ changes: [...(run.journal.record.changes ?? []), ...losses.map((text) => ({ text }))] });
   if (!mayPush(layout) && all.every(({ notes, blocked }) => notes.length + blocked.length === 0)) return undefined;
   const say = (text: string) => run.options.emit({ type: 'backend', label: 'compose', text });
-  for (const [name, reason] of replaced) say(`${name} is not started, since ${reason}; the run takes its pushes`);
+  for (const [name, reason] of replaced)
+    say(`${name} is not started, since ${reason}; the run receives its pushes instead`);
   for (const note of new Set(all.flatMap(({ notes }) => notes))) {
     const names = all.filter(({ notes }) => notes.includes(note)).map(({ name }) => name);
     say(`${names.length > 1 ? 'each of ' : ''}${listText(names)} ${note}`);

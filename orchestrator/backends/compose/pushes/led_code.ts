@@ -86,7 +86,7 @@ export function leadCode(
       if (covered.some((file) => file.path === path)) continue;
       if (!canBlock && found.isCertain && isSource) throw unledExporter(found);
       const outcome = canBlock ? `cannot reach ${address.host} in the run` : `may export to ${address.host}`;
-      warnings.push(`${outcome}, which ${where} in its build names: ${LET_IT_READ}`);
+      warnings.push(`${outcome}, an address from ${where} in its build: ${LET_IT_READ}`);
     }
   const defaults = leadDefaults([...covered, ...built], { ...ofImage, ...variablesOf(service) }, leading);
   return { ...defaults, files, blocked: [...blocked], warnings };

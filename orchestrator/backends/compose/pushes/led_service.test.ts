@@ -65,7 +65,7 @@ test("an agent's addresses are led in its files and its command, or it is not st
   const { files, words, notes } = leadService(layoutWith({ agent }, content), 'agent');
   expect(files).toEqual({ '/otel': `url = "${INTAKE.url}/api/v1/write"` });
   expect(words(agent.command)).toEqual([`-url=${INTAKE.url}/api/v1/write`]);
-  expect(notes).toEqual(['sends to the run what it would send to b.example (otel) and a.example (its command)']);
+  expect(notes).toEqual(['sends its telemetry to the run instead of b.example (otel) and a.example (its command)']);
   expect(layoutWith({ agent }, content).started).toContain('agent');
   for (const unknown of ['endpoint = "c.example:443"', 'otelcol.exporter.datadog "all" {}'])
     expect(layoutWith({ agent }, unknown).started).toEqual(['api']);
@@ -99,10 +99,10 @@ test('a store from which the system reads is started, and a fault on another is 
 });
 
 test.each([
-  ['/api/v1/otlp', [], /lacks --web.enable-otlp-receiver/],
-  ['/api/v1/otlp', ['--enable-feature=otlp-write-receiver'], /lacks --web.enable-otlp-receiver/],
-  ['/api/v1/write', ['--web.enable-otlp-receiver'], /lacks --web.enable-remote-write-receiver/],
-  ['', ['--web.enable-otlp-receiver'], /takes OTLP only below \/api\/v1\/otlp/],
+  ['/api/v1/otlp', [], /is missing --web.enable-otlp-receiver/],
+  ['/api/v1/otlp', ['--enable-feature=otlp-write-receiver'], /is missing --web.enable-otlp-receiver/],
+  ['/api/v1/write', ['--web.enable-otlp-receiver'], /is missing --web.enable-remote-write-receiver/],
+  ['', ['--web.enable-otlp-receiver'], /accepts OTLP only under \/api\/v1\/otlp/],
   ['/api/v1/otlp/v1/metrics', ['--web.enable-otlp-receiver'], /^$/],
 ])('pushes to "%s" of a Prometheus 3 with %j: %s', (path, command, said) => {
   const api = { image: 'api', environment: { OTEL_EXPORTER_OTLP_ENDPOINT: `http://prometheus:9090${path}` } };
@@ -138,6 +138,6 @@ test('in an image, a script is covered, a default is set, and what is compiled l
   expect(files).toEqual({ '/app/src/otel.js': `new OTLPMetricExporter({\n  url: '${INTAKE.url}/v1/metrics' })` });
   expect(variables.METRICS).toBe(`${INTAKE.url}/v1/metrics`);
   expect(changes.extra_hosts?.toSorted()).toEqual(['go.example=0.0.0.0', 'js.example=0.0.0.0']);
-  expect(warnings).toEqual([expect.stringContaining('cannot reach go.example in the run, which main.go:1')]);
+  expect(warnings).toEqual([expect.stringContaining('cannot reach go.example in the run, an address from main.go:1')]);
   expect(() => ledBuild({ 'main.go': 'otlptracegrpc.WithEndpoint("192.0.2.1:4317")' })).toThrow(/main.go:1/);
 });

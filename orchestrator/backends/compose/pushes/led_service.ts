@@ -59,7 +59,7 @@ export function leadService(
     files: Object.fromEntries(files.map(({ target, text }) => [target, text])),
     words: (old) => old.map((word) => leadText(word, leading).text),
     blocked: code.blocked,
-    notes: places.length === 0 ? all : [...all, `sends to the run what it would send to ${listText(places)}`],
+    notes: places.length === 0 ? all : [...all, `sends its telemetry to the run instead of ${listText(places)}`],
     warnings: [...warnings, ...code.warnings],
   };
 }

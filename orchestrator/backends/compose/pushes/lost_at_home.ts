@@ -29,18 +29,18 @@ export function lostAtHome({ project, started, scrapeSources }: Layout, search: 
   });
   return [...new Set(losses.flatMap(({ reason }) => reason ?? []))].map((reason) => {
     const names = new Set(losses.filter((each) => each.reason === reason).map(({ name }) => name));
-    return `the run takes the pushes of ${listText([...names])}, but at home they are lost, and no alert on them can fire: your Prometheus ${reason}`;
+    return `the run receives the pushes of ${listText([...names])}, but in your own stack they are lost, and no alert on them can fire: your Prometheus ${reason}`;
   });
 }
 
 function whyRefused({ key, value }: WrittenAddress, prometheus: PrometheusContainer): string | undefined {
   const isOld = prometheus.isBeforeVersion3;
-  const lack = (flag: string) => (prometheus.hasFlag(flag) ? undefined : `lacks --${flag}`);
+  const lack = (flag: string) => (prometheus.hasFlag(flag) ? undefined : `is missing --${flag}`);
   if (value.includes('/api/v1/write'))
     return isOld && prometheus.hasFeature('remote-write-receiver')
       ? undefined
       : lack('web.enable-remote-write-receiver');
-  if (!value.includes('/api/v1/otlp')) return key.includes('OTLP') ? 'takes OTLP only below /api/v1/otlp' : undefined;
+  if (!value.includes('/api/v1/otlp')) return key.includes('OTLP') ? 'accepts OTLP only under /api/v1/otlp' : undefined;
   if (!isOld) return lack('web.enable-otlp-receiver');
-  return prometheus.hasFeature('otlp-write-receiver') ? undefined : 'lacks --enable-feature=otlp-write-receiver';
+  return prometheus.hasFeature('otlp-write-receiver') ? undefined : 'is missing --enable-feature=otlp-write-receiver';
 }

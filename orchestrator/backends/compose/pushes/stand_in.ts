@@ -26,7 +26,7 @@ const START_MS = 120_000;
 /** Those of OTLP, Prometheus, Mimir, VictoriaMetrics and Thanos. A project need not name them. */
 const USUAL_PORTS = [INTAKE.port, 4317, 9090, 8080, 9009, 8428, 8480, 10908, 19291];
 const PERMISSIONS = '--cap-drop ALL --cap-add NET_BIND_SERVICE --read-only'.split(' ');
-const LOST = 'the container that passes pushes to the run ended during the run: run again';
+const LOST = 'the container that forwards pushed telemetry exited during the run: run again';
 
 /** The run that gets the pushes. */
 interface Receiver {
@@ -57,7 +57,7 @@ export class StandIn {
       signal.throwIfAborted();
       run.options.emit({
         type: 'warning',
-        message: `what the services push cannot reach the run: ${messageOf(error)}`,
+        message: `the telemetry that the services push cannot reach the run: ${messageOf(error)}`,
       });
     }
   }
@@ -124,7 +124,7 @@ async function createContainer(copy: OwnCopy, layout: Layout, published: number,
     .filter(([, network]) => !network?.external)
     .sort(([, one], [, other]) => Number(one?.internal ?? 0) - Number(other?.internal ?? 0));
   const [first, ...others] = networks.map(([key, network]) => ({ name: `${copy.name}_${key}`, ip: ipOption(network) }));
-  if (first === undefined) throw new Error('they are on no network of their own');
+  if (first === undefined) throw new Error('the services have no network of their own');
   const words = [
     ...['create', '--interactive', '--pull', 'never', '--log-driver', 'none', '--label', helperLabel(copy.name)],
     ...['--network', first.name, ...first.ip, ...aliases.flatMap((alias) => ['--network-alias', alias])],

@@ -26,7 +26,7 @@ const START_MS = 120_000;
 const PERMISSIONS = '--network host --userns host --cap-drop ALL --cap-add NET_ADMIN --read-only'.split(' ');
 /** Docker gives this name the address that `host-gateway` stands for. */
 const GATEWAY_NAME = 'gameday-host-gateway';
-const LOST = 'the redirect of the published ports ended during the run, so the containers were killed: run again';
+const LOST = 'the port redirect exited during the run, so the containers were killed: run again';
 
 export interface RedirectOptions {
   /** The name of the copy. */
@@ -134,7 +134,7 @@ export class PortRedirect {
     const outcome =
       this.#routes[port] === undefined
         ? `The run does not start ${service}, so the connection is reset.`
-        : `That leads to the copy of ${service}. Latency and partitions between services do not affect this connection.`;
+        : `The connection is redirected to the copy of ${service}. Latency and partitions between services do not affect this connection.`;
     this.#warn(`a service connects to port ${port} of this machine, which ${service} publishes. ${outcome}`);
   }
 

@@ -76,7 +76,8 @@ export function assertPortsUnused(
 /** A project with labels keeps its ports and its external networks, so its services cannot run twice. Throws COMPOSE. */
 export function assertServicesStopped(running: readonly RunningContainer[], { started }: Layout): void {
   const twin = running.find(({ service = '' }) => started.includes(service));
-  if (twin !== undefined) throw stopFirst(`the container ${twin.name} runs, and its copy needs the same addresses`);
+  if (twin !== undefined)
+    throw stopFirst(`the container ${twin.name} is running, and its copy needs the same addresses`);
 }
 
 /** A container in the host's network publishes no port, so there is none to redirect. Throws COMPOSE. */

@@ -17,7 +17,7 @@ export async function exportExperiment(
   if (load.segmentMs !== undefined)
     throw new GamedayError(
       'USAGE',
-      `${id} is a chain of k6 processes, and a TestRun is one: shorten the load to one \`segment\`, or use \`gameday run --backend kubernetes\``,
+      `${id} needs several k6 processes in sequence, but a TestRun has only one: shorten the load to one \`segment\`, or use \`gameday run --backend kubernetes\``,
     );
   const name = `${id
     .toLowerCase()

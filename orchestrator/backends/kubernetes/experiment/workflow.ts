@@ -73,7 +73,7 @@ async function chaosOf(
     throw notExportable(plan, `Chaos Mesh has no fault like ${kind}`);
   if (plan.after !== undefined)
     throw notExportable(plan, 'a Workflow cannot tell when another fault is in force: use `at`');
-  if (waitsForCall(plan)) throw notExportable(plan, 'Chaos Mesh cannot wait for a call');
+  if (waitsForCall(plan)) throw notExportable(plan, 'Chaos Mesh cannot wait for a system call');
   if (plan.calmMs !== undefined) throw notExportable(plan, 'a Workflow cannot wait for a recovery: leave `calm` out');
   if (plan.when !== undefined) throw notExportable(plan, 'a Workflow cannot wait for an event: leave `when` out');
   if (picksOf(plan.groups).length > 0)

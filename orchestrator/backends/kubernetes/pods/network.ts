@@ -34,8 +34,7 @@ export function chaosNetwork(
   const set: Network['set'] = async (rule) => {
     // The clients run in the pod of this process.
     const specs = networkChaos(rule, kubectl.namespace, (end) => (end === CLIENTS ? hostname() : podOf(end)));
-    if (specs.length === 0)
-      throw new GamedayError('FAULT_NOT_IN_FORCE', 'no two running pods are on either side of it');
+    if (specs.length === 0) throw new GamedayError('FAULT_NOT_IN_FORCE', 'it affects no link between two running pods');
     const id = randomBytes(4).toString('hex');
     const labels = { [RUN_LABEL]: mark, 'gameday/fault': id };
     const these = [`networkchaos.${CHAOS_MESH}`, `--selector=gameday/fault=${id}`];

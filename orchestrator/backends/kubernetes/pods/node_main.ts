@@ -28,7 +28,7 @@ async function main(system: string, { GAMEDAY_SECRET: secret = '', ...environmen
   const place = pods.find(({ pod }) => pod === hostname());
   if (place === undefined)
     throw new Error(
-      `${hostname()} is not among the pods that the ConfigMap gameday counts: set its numbers to the replicas`,
+      `${hostname()} is not among the pods that the ConfigMap gameday counts: set its counts to the number of replicas`,
     );
   if (secret.length < SECRET_LENGTH_MIN)
     throw new Error(`the Secret gameday needs a GAMEDAY_SECRET of at least ${SECRET_LENGTH_MIN} characters`);

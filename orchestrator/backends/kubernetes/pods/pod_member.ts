@@ -156,7 +156,8 @@ export class PodMember implements Member {
       for (const container of pod.status.containerStatuses ?? []) await this.#seeContainer(container, pod);
       return;
     }
-    if (this.#isFirstEnd(uid)) this.#options.onLost('unexpectedly lost its pod, as when a spot machine is taken back');
+    if (this.#isFirstEnd(uid))
+      this.#options.onLost('unexpectedly lost its pod, for example because a spot machine was reclaimed');
     if (isNew) await this.#release();
   }
 
@@ -246,7 +247,7 @@ function podShell(kubectl: Kubectl, pod: string, directory: string): Shell {
       appendFileSync(logFile, `[gameday] set-up: ${shellWord(step.command)}\n${mask(output + complaint, 'values')}`);
       signal.throwIfAborted();
       if (child.exitCode === 0) continue;
-      const how = limited.aborted ? `did not end within ${withinSeconds} s` : `exited with code ${child.exitCode}`;
+      const how = limited.aborted ? `did not finish within ${withinSeconds} s` : `exited with code ${child.exitCode}`;
       const cause = causeIn(output || complaint);
       throw failure(`${step.command} ${how} in the pod ${pod}${cause ? `: ${cause}` : ''}`, limited.aborted);
     }

@@ -84,7 +84,7 @@ describeWithNamespaces('latency between three members in namespaces', () => {
   });
 
   test('has no effect if no packet meets it, and fails if its filter has', () => {
-    expect(seen.silence.findings).toEqual([{ noEffect: expect.stringContaining('no packet met it') }]);
+    expect(seen.silence.findings).toEqual([{ noEffect: expect.stringContaining('it affected no packets') }]);
     expect(seen.removed.findings).toEqual([{ error: expect.stringContaining('the filter of 10.77.0.10 failed') }]);
   });
 });

@@ -9,7 +9,7 @@ import { describeWithNamespaces } from '../../../testing/namespaces.ts';
 import type { LoopbackResult } from './testing/loopback_program.ts';
 
 const PROGRAM = join(import.meta.dirname, 'testing/loopback_program.ts');
-const NONE = { noEffect: expect.stringContaining('no packet met it') };
+const NONE = { noEffect: expect.stringContaining('it affected no packets') };
 
 describeWithNamespaces('packet loss on loopback', () => {
   let observed: LoopbackResult;

@@ -185,7 +185,7 @@ describeWithNamespaces('three members in namespaces, with no more of nftables th
   });
 
   test('a cut that no packet meets has no effect', () => {
-    expect(outcome('silence').findings).toEqual([{ noEffect: expect.stringContaining('no packet met it') }]);
+    expect(outcome('silence').findings).toEqual([{ noEffect: expect.stringContaining('it affected no packets') }]);
   });
 
   test('a cut whose rules something else has removed is not healed in silence', () => {

@@ -54,7 +54,7 @@ export class NamespaceNetwork implements Network {
   }
 
   whyNot(kind: LinkKind): string | undefined {
-    return kind === 'stall' ? 'only proxies inject it, and another fault needs network namespaces' : undefined;
+    return kind === 'stall' ? 'only proxies can inject it, but another fault needs network namespaces' : undefined;
   }
 
   async set(rule: LinkRule): Promise<Lift> {

@@ -29,7 +29,7 @@ test('a transfer has to say whether it committed', () => {
 test('a connection may have only the methods of a bank, but needs all three', () => {
   const method = async () => true;
   expect(() => checkedConnection({ transfer: method, openAccount: method, readBalances: method })).not.toThrow();
-  expect(() => checkedConnection({ transfer: method, openAccount: method })).toThrow('lacks `readBalances`:');
+  expect(() => checkedConnection({ transfer: method, openAccount: method })).toThrow('is missing `readBalances`:');
 });
 
 test('the probe of a transfer opens its accounts first', async () => {

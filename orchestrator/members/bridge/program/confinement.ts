@@ -16,7 +16,7 @@ export function strayDial(address: Address, plan: ClusterPlan, field = 'connect'
   if (isOfCluster(address, plan)) return undefined;
   const shown = 'path' in address ? address.path : `${address.host}:${address.port}`;
   return new Mistake(
-    `\`${field}\` dials ${shown}, which is not a node of this cluster, and Gameday has stopped it: give the driver \`node.host\` and a port of \`node.ports\``,
+    `\`${field}\` connects to ${shown}, which is not a node of this cluster, so Gameday blocked the connection: give the driver \`node.host\` and a port of \`node.ports\``,
   );
 }
 

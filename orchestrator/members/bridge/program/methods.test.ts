@@ -32,13 +32,13 @@ test.each<[string, unknown[], unknown, unknown]>([
 test.each<[string, unknown[], unknown, string]>([
   ['writes.batch', ['k', 'v'], undefined, '`writes.batch` returned undefined: expected a promise'],
   ['append', ['log', 'm'], 1, '`append` returned 1: expected a promise'],
-  ['reads.scan', ['k'], 1, '`reads.scan` returned 1: expected a text'],
+  ['reads.scan', ['k'], 1, '`reads.scan` returned 1: expected a string'],
   ['compareAndSet', ['k', 'a', 'b'], { succeeded: false }, 'expected true if it has stored the value, or false'],
   ['transaction', [STEPS], [['v']], 'one answer for each of its 2 steps'],
   ['transaction', [STEPS], [null, 'v'], "a read of `transaction` returned 'v': expected an array"],
   ['readLog', ['log'], 'ab', 'expected an array or a stream of messages'],
-  ['readLog', ['log'], [Buffer.from('a')], 'expected a text as each message'],
-  ['take', ['queue'], {}, '`take` returned {}: expected a text'],
+  ['readLog', ['log'], [Buffer.from('a')], 'expected a string for each message'],
+  ['take', ['queue'], {}, '`take` returned {}: expected a string'],
 ])('%s%j returns %j: a mistake', async (name, given, returned, message) => {
   const error = await answerTo(name, given, returned).catch((thrown: unknown) => thrown);
   expect(error).toBeInstanceOf(Mistake);

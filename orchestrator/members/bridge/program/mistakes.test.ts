@@ -21,8 +21,8 @@ async function entriesOf(answer: unknown) {
 
 test.each<[string, () => unknown]>([
   ['`connect` returned undefined: expected an object with `write` and `readAll`', () => checkedConnection(undefined)],
-  ['`connect` returns lacks `write` and `readAll`', () => checkedConnection({ set: method })],
-  ['lacks `readAll`: see', () => checkedConnection({ write: method, transaction: method })],
+  ['`connect` returns is missing `write` and `readAll`', () => checkedConnection({ set: method })],
+  ['is missing `readAll`: see', () => checkedConnection({ write: method, transaction: method })],
   ['has no `transaction`, `append` or `transfer`', () => checkedConnection({ take: method })],
   ['`writes` of the connection is not an object', () => checkedConnection({ ...complete, writes: method })],
   ['`reads.scan` of the connection is not a function', () => checkedConnection({ ...complete, reads: { scan: 1 } })],
@@ -30,7 +30,7 @@ test.each<[string, () => unknown]>([
   ['`role` of the connection is not a function', () => checkedConnection({ ...complete, role: 'leader' })],
   ['`operations.promote` of the connection is', () => checkedConnection({ ...complete, operations: { promote: 1 } })],
   ['`write` returned undefined: expected a promise', () => checkedWrite(undefined)],
-  ['`read` returned <Buffer 61>: expected a text', () => checkedValue(Buffer.from('a'))],
+  ['`read` returned <Buffer 61>: expected a string', () => checkedValue(Buffer.from('a'))],
   ['`role` returned true: expected a word', () => checkedRole(true)],
 ])('%s', (message, check) => expect(check).toThrow(message));
 

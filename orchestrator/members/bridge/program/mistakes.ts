@@ -80,7 +80,9 @@ export function checkedConnection(answer: unknown): Connection {
   if (missing.length > 0) {
     const names = missing.map((name) => `\`${name}\``).join(' and ');
     const others = hasEntries && given.write === undefined ? ', and has no `transaction`, `append` or `transfer`' : '';
-    throw new Mistake(`the connection that \`connect\` returns lacks ${names}${others}: see docs/reference/systems.md`);
+    throw new Mistake(
+      `the connection that \`connect\` returns is missing ${names}${others}: see docs/reference/systems.md`,
+    );
   }
   const methods = FUNCTIONS.map((name) => [name, given[name]] as const);
   for (const [name, method] of [...methods, ...GROUPS.flatMap((group) => groupMembers(group, given[group]))])
@@ -110,7 +112,7 @@ export function checkedWrite(answer: unknown, method = 'write'): PromiseLike<unk
 
 export function checkedValue(answer: unknown, method = 'read'): string | undefined {
   if (typeof answer === 'string' || answer === null || answer === undefined) return answer ?? undefined;
-  throw wrong(`\`${method}\``, answer, 'a text, or null if there is none');
+  throw wrong(`\`${method}\``, answer, 'a string, or null if there is none');
 }
 
 /** Requires a boolean. Any object would count as true, even a driver's answer that means no. */
@@ -133,7 +135,7 @@ export function checkedLists(answer: unknown, steps: readonly TransactionStep[])
     const list: unknown = answer[at] ?? [];
     if (Array.isArray(list) && list.every((each) => typeof each === 'string' || typeof each === 'number'))
       return list.map(String);
-    throw wrong('a read of `transaction`', list, 'an array of texts or numbers, or null if the list is empty');
+    throw wrong('a read of `transaction`', list, 'an array of strings or numbers, or null if the list is empty');
   });
 }
 
@@ -141,7 +143,7 @@ export async function* checkedMessages(answer: unknown): AsyncIterable<string> {
   if (typeof answer !== 'object' || answer === null || !isIterable(answer))
     throw wrong('`readLog`', answer, 'an array or a stream of messages');
   for await (const message of answer as AsyncIterable<unknown>) {
-    if (typeof message !== 'string') throw wrong('`readLog`', message, 'a text as each message');
+    if (typeof message !== 'string') throw wrong('`readLog`', message, 'a string for each message');
     yield message;
   }
 }
@@ -154,7 +156,7 @@ export function checkedState(answer: unknown): { readonly appliedIndex: number; 
   const { appliedIndex, hash } = (answer ?? {}) as Readonly<Record<string, unknown>>;
   if (Number.isSafeInteger(appliedIndex) && typeof hash === 'string')
     return { appliedIndex: Number(appliedIndex), hash };
-  throw wrong('`state`', answer, '{ appliedIndex: a whole number, hash: a text }');
+  throw wrong('`state`', answer, '{ appliedIndex: a whole number, hash: a string }');
 }
 
 export function checkedRole(answer: unknown): string {
@@ -169,7 +171,7 @@ export async function* checkedEntries(answer: unknown): AsyncIterable<Entry> {
     // A Map gives pairs, too.
     const { key, value } = Array.isArray(row) ? { key: row[0], value: row[1] } : ((row ?? {}) as Partial<Entry>);
     if (typeof key !== 'string' || typeof value !== 'string')
-      throw wrong('`readAll`', row, 'a text as the key and as the value of each entry');
+      throw wrong('`readAll`', row, 'a string for the key and the value of each entry');
     yield { key, value };
   }
 }

@@ -148,7 +148,7 @@ test('under overload no call is sent with too little time left, so the node is s
   }
   await jest.advanceTimersByTimeAsync(1000);
   expect(new Set(await Promise.all(calls))).toEqual(
-    new Set(['served', "unsent: no connection: none was free in half of the call's time"]),
+    new Set(['served', "unsent: no connection: none became free within half of the call's timeout"]),
   );
   expect(seen.crowded).toBeGreaterThanOrEqual(25);
 });

@@ -206,7 +206,7 @@ export class Pool {
     while (this.#waiting.size > 0 && this.#idle.length > 0) {
       const [waiter] = this.#waiting;
       if (this.#options.refusesStale && isStale(waiter!)) {
-        waiter!.refuse(new Error("none was free in half of the call's time"));
+        waiter!.refuse(new Error("none became free within half of the call's timeout"));
         continue;
       }
       const session = this.#idle.pop()!;

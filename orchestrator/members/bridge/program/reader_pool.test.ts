@@ -54,7 +54,7 @@ test('a read that hangs leaves the other connection, and gives its own back when
   expect(await read(() => first.promise)).toBe('late: `read` has not finished after 2 s');
   expect(await read()).toBe(1);
   await read(never);
-  expect(await read()).toBe('unsent: no connection: earlier reads still hang on them');
+  expect(await read()).toBe('unsent: no connection: all are blocked by earlier reads');
   first.resolve();
   expect(await read()).toBe(2);
 });

@@ -79,7 +79,7 @@ export class ReaderPool {
   }
 
   #unsent(): CallError {
-    if (this.#held.length > 0) return new CallError('unsent', 'no connection: earlier reads still hang on them');
+    if (this.#held.length > 0) return new CallError('unsent', 'no connection: all are blocked by earlier reads');
     const why = this.#failure === undefined ? 'none is open yet' : reasonOf(this.#failure);
     return new CallError('unsent', `no connection: ${why}`, this.#failure);
   }

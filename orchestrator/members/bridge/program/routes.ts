@@ -74,7 +74,7 @@ async function route(
   // `Sec-Fetch-Site` is checked too.
   const isFromPage = headers.origin !== undefined || (headers['sec-fetch-site'] ?? 'none') !== 'none';
   if (isFromPage || !LOOPBACK_HOST.test(headers.host ?? ''))
-    throw new Refusal(403, 'the bridge serves only programs of this machine');
+    throw new Refusal(403, 'the bridge serves only programs on this machine');
   const [path = '', query] = url.split('?', 2);
   if (path === '/state') return answer(response, currentState(served, query));
   if (path === '/strain') return answer(response, served.strainWatch.strain);
@@ -227,7 +227,7 @@ function readBody(request: IncomingMessage): Promise<string> {
     });
     request.on('end', () => {
       if (bytes <= VALUE_BYTES_MAX) resolve(Buffer.concat(chunks).toString());
-      else reject(new Refusal(413, `a value has at most ${VALUE_BYTES_MAX} bytes`));
+      else reject(new Refusal(413, `a value may have at most ${VALUE_BYTES_MAX} bytes`));
     });
     request.on('error', reject);
   });

@@ -127,7 +127,7 @@ describe('shardOf', () => {
   test.each([
     [() => undefined, 'returned undefined: expected the name or the number of a shard'],
     [() => Number.NaN, 'returned NaN'],
-    [async () => 'a', 'and no promise'],
+    [async () => 'a', 'not a promise'],
     [() => JSON.parse('{'), '`shardOf` threw for the key "k"'],
   ])('is a mistake: %#', (wrong, message) => {
     expect(() => new ShardKeys(wrong).of('k')).toThrow(message);

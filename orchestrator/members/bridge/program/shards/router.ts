@@ -219,7 +219,7 @@ export class ShardKeys {
     const before = this.#remembered.get(key);
     if (before !== undefined && before !== shard)
       throw new Mistake(
-        `\`shardOf\` gave the shard "${before}" for the key "${key}", and then "${shard}": if keys move between shards, remove \`shardOf\` and say \`routes: true\``,
+        `\`shardOf\` gave the shard "${before}" for the key "${key}", and then "${shard}": if keys move between shards, remove \`shardOf\` and set \`routes: true\``,
       );
     if (this.#remembered.size < REMEMBERED_MAX) this.#remembered.set(key, shard);
     return shard;
@@ -250,6 +250,6 @@ export class ShardKeys {
       throw new Mistake(`\`shardOf\` threw for the key "${key}": ${reasonOf(error)}`);
     }
     if ((typeof answer === 'string' && answer !== '') || Number.isInteger(answer)) return String(answer);
-    throw wrong(`\`shardOf\` of the key "${key}"`, answer, 'the name or the number of a shard, and no promise');
+    throw wrong(`\`shardOf\` of the key "${key}"`, answer, 'the name or the number of a shard, not a promise');
   }
 }
