@@ -67,7 +67,7 @@ describe('a driver that is wrong', () => {
     ['is not installed', `import('no-such-driver')`, 'is not installed: run `npm install no-such-driver`'],
     ['lacks a method', '{ write: good.write }', 'the connection that `connect` returns is missing `readAll`'],
     ['does not wait', '{ ...good, write() {} }', '`write` returned undefined: expected a promise'],
-    ['reads numbers', '{ ...good, readAll: () => ({ a: 1 }) }', "`readAll` returned [ 'a', 1 ]: expected a text"],
+    ['reads numbers', '{ ...good, readAll: () => ({ a: 1 }) }', "`readAll` returned [ 'a', 1 ]: expected a string"],
     ['ends the process', 'process.exit(7)', 'exited with code 7. This says nothing about the system'],
   ])('%s: the start ends at once', (_, connection, message) => expect(start(connection)).rejects.toThrow(message));
 
