@@ -186,7 +186,7 @@ function createEventLoopMetrics(gauge: Metrics['gauge']): void {
 function createHttpMetrics({ counter, gauge, histogram }: Constructors, exemplars: boolean): HttpMetrics {
   const duration = histogram({
     name: 'http_request_duration_seconds',
-    help: 'Time from the arrival of a request to the end of its answer.',
+    help: 'Time from the arrival of a request to the end of its response.',
     labels: ['method', 'route'],
     buckets: HTTP_DURATION_BUCKETS,
     exemplars,
@@ -197,7 +197,7 @@ function createHttpMetrics({ counter, gauge, histogram }: Constructors, exemplar
     labels: ['method', 'route', 'status'],
   });
   let inFlight = 0;
-  gauge({ name: 'http_requests_in_flight', help: 'HTTP requests being worked on.', collect: (it) => it.set(inFlight) });
+  gauge({ name: 'http_requests_in_flight', help: 'HTTP requests in progress.', collect: (it) => it.set(inFlight) });
   return {
     begun() {
       inFlight += 1;

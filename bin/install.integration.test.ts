@@ -70,7 +70,7 @@ test.each([
 test('a first attempt without an answer is shown at once', () => {
   const line = 'npm http fetch GET http://registry.invalid/a attempt 1 failed with ENOTFOUND';
   const { output } = install(`console.error(${JSON.stringify(line)}); process.exitCode = 1;`);
-  expect(output).toContain(`the registry does not answer, npm tries again: ${line}`);
+  expect(output).toContain(`the registry is not responding, npm is retrying: ${line}`);
 });
 
 test('the command of a linked clone installs the dependencies that are missing, and then runs', () => {

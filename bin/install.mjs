@@ -47,7 +47,7 @@ async function install(why) {
   const started = Date.now();
   const { code, interrupted, complaints } = await runNpm((fetched) => {
     const seconds = Math.round((Date.now() - started) / 1000);
-    return `  ${fetched} answers from the registry, ${seconds} s`;
+    return `  ${fetched} responses from the registry, ${seconds} s`;
   });
   if (interrupted) process.exit(128 + interrupted);
   if (code !== 0) {
@@ -90,7 +90,7 @@ async function runNpm(describe) {
     const isRequest = /^npm (http )?(http|verbose|cache)/.test(line);
     if (isRequest && / 200 |cache hit|http cache/.test(line)) fetched++;
     else if (isRequest && UNREACHABLE.test(line)) {
-      if (!unanswered) show(`  the registry does not answer, npm tries again: ${line}`, true);
+      if (!unanswered) show(`  the registry is not responding, npm is retrying: ${line}`, true);
       unanswered = true;
     } else complaints.push(line);
   });
@@ -126,7 +126,7 @@ function progressLine() {
 function remedy(output) {
   const registry = spawnSync('npm', ['config', 'get', 'registry'], { cwd: root, encoding: 'utf8' }).stdout?.trim();
   if (UNTRUSTED.test(output)) {
-    return `npm does not trust the certificate of ${registry}: set NODE_EXTRA_CA_CERTS to the file of your proxy's authority, then run again.`;
+    return `npm does not trust the certificate of ${registry}: set NODE_EXTRA_CA_CERTS to your proxy's CA certificate file, then run again.`;
   }
   if (UNREACHABLE.test(output)) {
     return (
@@ -151,13 +151,13 @@ async function installNode() {
   }
   const show = progressLine();
   try {
-    const onStep = (step) => show(`Gameday's source needs a later Node: ${step}`);
+    const onStep = (step) => show(`Gameday's source needs a newer Node: ${step}`);
     await obtainNode({ environment: process.env, signal: controller.signal, onStep });
   } catch (error) {
     if (controller.signal.aborted) process.exit();
-    if (error.remedy) refuse(`cannot obtain Node: ${error.message}.\nWhat to do: ${error.remedy}.`);
+    if (error.remedy) refuse(`cannot download Node: ${error.message}.\nWhat to do: ${error.remedy}.`);
     refuse(
-      `cannot obtain Node: ${error.message}. Install a current Node (https://nodejs.org), or set GAMEDAY_NODE to one.`,
+      `cannot download Node: ${error.message}. Install a current Node (https://nodejs.org), or set GAMEDAY_NODE to one.`,
     );
   } finally {
     show.end();

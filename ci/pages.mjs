@@ -82,7 +82,7 @@ ${reason ? `<p>${escaped(reason)}</p>` : ''}${isFine(entry) ? '' : commands(entr
 export function indexPage(results) {
   const title = `${SYMBOLS[results[0]?.result] ?? '–'} Gameday: ${escaped(countsText(results))}`;
   const note = results.some(({ hasData }) => hasData)
-    ? '<p class="note">Type the commands open and recheck in this folder: they need nothing else. For a stranger\'s pull request, name the run from outside it. Repeat a run in your checkout.</p>'
+    ? '<p class="note">Run the open and recheck commands in this folder: they need nothing else. For an untrusted pull request, run them from outside this folder and pass the path of the run. To repeat a run, use your checkout.</p>'
     : '';
   return `<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">

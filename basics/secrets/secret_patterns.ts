@@ -85,8 +85,8 @@ const OF_SERVERS: readonly Pattern[] = [
     String.raw` [>#](?<=\b(?:set)?user [\w.:@-]+(?: ${ACL_RULE}){0,30} .)(?![=>&])(?<value>[^\s"'\x60\\]{2,})(?<! #\S{0,63})`,
     'a password in an ACL',
   ),
-  variablePattern(String.raw`"(?:AUTH|auth)"(?: "[^"\n]{1,80}")? "(?<value>[^"\n]{1,500})"`, 'a password of AUTH'),
-  pattern(String.raw`user_(?<=LoginModule(?:[^;]|;(?=\S)){1,2000})[\w.@-]+ ?= ?${QUOTED}`, 'a password of JAAS'),
+  variablePattern(String.raw`"(?:AUTH|auth)"(?: "[^"\n]{1,80}")? "(?<value>[^"\n]{1,500})"`, 'an AUTH password'),
+  pattern(String.raw`user_(?<=LoginModule(?:[^;]|;(?=\S)){1,2000})[\w.@-]+ ?= ?${QUOTED}`, 'a JAAS password'),
   // PostgreSQL doubles the quotes of a connection string in its configuration.
   pattern(String.raw`password ?= ?''(?<value>[^'\s,;)][^'\n]{0,500})''`),
   pattern(String.raw`(?:password ?\(|identified (?:with \w+ )?(?:by|as) )${QUOTED}`, 'a password in SQL'),
@@ -95,28 +95,25 @@ const OF_SERVERS: readonly Pattern[] = [
   ),
   variablePattern(String.raw`\b(?:sqlcmd|mosquitto_[ps]ub)[^\n;&|]{0,200}?[ "']-P${THEN}${BARE}`),
   pattern(String.raw`--auth(?:(?<=nats[^\n]{1,200})|(?=${THEN}(?!scram-|md5)[^\s"']*\d))${THEN}(?!-)${BARE}`),
-  variablePattern(String.raw`\b(?<value>S[UAO][A-Z2-7]{56})\b`, 'a seed of NATS'),
+  variablePattern(String.raw`\b(?<value>S[UAO][A-Z2-7]{56})\b`, 'a NATS seed'),
   pattern(`rabbitmqctl${THEN}(?:add_user|change_password|authenticate_user)${THEN}[\\w.@-]+${THEN}${BARE}`),
   // An Erlang term, and a property in the XML of Hadoop.
   pattern(String.raw`${NAME}(?<=\{\w{1,40}), ?(?:<<)?${QUOTED}`),
   pattern(String.raw`${NAME}</name>\s*<value>(?<value>[^<\n]{1,500})<`),
   pattern(`${NAME}" value=${QUOTED}`),
   pattern(String.raw`jdbc:oracle:\w+:\w+/(?<value>[^\s@"']{1,200})@`, 'a password in a URL'),
-  pattern(`-pass(?:in|out|word)?${THEN}pass:${BARE}`, 'a password of OpenSSL'),
+  pattern(`-pass(?:in|out|word)?${THEN}pass:${BARE}`, 'an OpenSSL password'),
   pattern(
     String.raw`\blogin \S+ password (?<=(?:machine \S+|default)\s+login \S+ password )${BARE}`,
-    'a password of netrc',
+    'a netrc password',
   ),
   pattern(String.raw`set[_-]header [\w-]{0,40}${NAME} +["']?${BARE}`, 'a header'),
   pattern(`(?:client-key-data|initial_management)${THEN}${GENERATED}`),
   pattern(String.raw`htpasswd(?: -\w+)* -\w*b\w*(?: -\w+)*(?: [^\s>|;&#]+){1,2} ["']?(?![>|&#]|\d>)${BARE}`),
-  pattern(
-    String.raw`\bmc (?:alias set|config host add) [^\n]{1,80}?https?://\S+ \S+ ["']?${BARE}`,
-    'a password of MinIO',
-  ),
+  pattern(String.raw`\bmc (?:alias set|config host add) [^\n]{1,80}?https?://\S+ \S+ ["']?${BARE}`, 'a MinIO password'),
   variablePattern(String.raw`\bldap(?:search|add|modify|delete|whoami)[^\n;&|]{0,200}?[ "']-w${THEN}${BARE}`),
-  pattern(String.raw`^\[admins\]\r?\n[\w.@-]+ *= *${BARE}`, 'a password of CouchDB'),
-  pattern(String.raw`(?:routing|service)_key${THEN}(?<value>[a-z\d]{32})\b`, 'a key of PagerDuty'),
+  pattern(String.raw`^\[admins\]\r?\n[\w.@-]+ *= *${BARE}`, 'a CouchDB password'),
+  pattern(String.raw`(?:routing|service)_key${THEN}(?<value>[a-z\d]{32})\b`, 'a PagerDuty key'),
   // The gossip key of Consul and Nomad.
   pattern(String.raw`\bencrypt${THEN}(?<value>[\w+/]{22,43}==?)`),
 ];
@@ -124,7 +121,7 @@ const OF_SERVERS: readonly Pattern[] = [
 const IN_CODE: readonly Pattern[] = [
   ...WITHOUT_DOUBT,
   ...OF_SERVERS,
-  pattern(String.raw`curl [^\n]{0,200}?(?:-[sfkL]{0,4}u|--user) ["']?[\w.@-]+:${BARE}`, 'a password of curl'),
+  pattern(String.raw`curl [^\n]{0,200}?(?:-[sfkL]{0,4}u|--user) ["']?[\w.@-]+:${BARE}`, 'a curl password'),
   pattern(String.raw`${NAME}:-(?<value>[^\s}]{1,500})\}`),
   pattern(String.raw`${NAME}>(?<value>[^\s<]{1,500})</`),
   pattern(String.raw`:(?<value>[^\s:"']{1,200})@tcp\(`, 'a password in a URL'),
@@ -164,7 +161,7 @@ const IN_TEXT: readonly Pattern[] = [
   ...IN_MESSAGE,
   pattern(
     String.raw`^(?:[a-z/][\w./-]*|[\d.]{7,15}|\*):(?:\d{2,5}|\*):[\w*-]+:[\w*.@-]+:(?<value>\S.*)`,
-    'a password of pgpass',
+    'a pgpass password',
   ),
   pattern(String.raw`${NAME}: [|>][+-]?\r?\n +(?<value>[^\s-].*)`),
   pattern(String.raw`${NAME}${BEGINS_LINE}[ \t]+${QUOTED}`),

@@ -32,14 +32,14 @@ export function backendsPage(): string {
     ];
   });
   return page('Backends', 'orchestrator/backends/', [
-    'A backend decides where the nodes of a run are. `run`, `start`, `check` and `drill` take `--backend`.',
+    'A backend decides where the nodes run. `run`, `start`, `check` and `drill` take `--backend`.',
     list(BACKENDS.map(describeBackend)),
-    "If the command line chooses none, a manifest with `compose` and without `start` runs on `compose`. Otherwise a scenario with a `simulator` section runs on `simulator`, a system without `start` on `elsewhere`, and all else on `processes`. Another backend's flags are refused.",
-    '`gameday check --backend NAME` refuses a scenario that needs what these tables deny, as a run does. A number gives [the reason](#reasons).',
+    "By default, a manifest with `compose` and without `start` runs on `compose`. Otherwise a scenario with a `simulator` section runs on `simulator`, a system without `start` on `elsewhere`, and everything else on `processes`. Another backend's flags are refused.",
+    '`gameday check --backend NAME` rejects a scenario that needs an unsupported feature or fault, as a run does. Numbers refer to [the reasons](#reasons).',
     '## Features',
     table(['Feature', ...names], features),
     '## Faults',
-    'The manifest must [support the fault](faults.md), too, and on `elsewhere` have its hooks. A backend that makes no load leaves the faults of a scenario out.',
+    "The manifest must [support the fault](faults.md), too, and on `elsewhere` have its hooks. A backend that generates no load skips the scenario's faults.",
     table(['Fault', ...names], faults),
     '## Reasons',
     reasons.map((reason, index) => `${index + 1}. ${reason[0]!.toUpperCase()}${reason.slice(1)}.`).join('\n'),
@@ -75,7 +75,7 @@ export function faultsPage(): string {
       ),
     ]),
     '## Outside a run',
-    `\`gameday fault inject\` takes every kind but ${kinds((kind) => FAULTS[kind].byHand === undefined)}. It needs \`--for\` with ${kinds((kind) => FAULTS[kind].byHand === 'with --for')}.`,
+    `\`gameday fault inject\` supports every kind except ${kinds((kind) => FAULTS[kind].byHand === undefined)}. It needs \`--for\` with ${kinds((kind) => FAULTS[kind].byHand === 'with --for')}.`,
     `\`gameday resume\` refuses a run with any of ${kinds((kind) => !FAULTS[kind].isResumable)}.`,
   ]);
 }

@@ -8,10 +8,10 @@ import { EXIT } from '../../orchestrator/model/exit_code.ts';
 import { code, list, page, plain, table } from './markdown.ts';
 
 const EXIT_MEANINGS: Readonly<Record<keyof typeof EXIT, string>> = {
-  pass: 'The run passed, or the command did its work.',
+  pass: 'The run passed, or the command succeeded.',
   fail: 'The run failed, or the command found what it checks for.',
   usage: 'Wrong usage, or a mistake in a scenario or manifest.',
-  inconclusive: 'Inconclusive: the run shows neither. With `--inconclusive warn` the code is 0.',
+  inconclusive: 'Inconclusive: neither pass nor fail. With `--inconclusive warn` the code is 0.',
   couldNotRun: 'Could not run: for example, a tool is missing or a node did not start.',
   SIGHUP: 'Interrupted by SIGHUP: the terminal was closed.',
   SIGINT: 'Interrupted by Ctrl-C.',
@@ -43,7 +43,7 @@ export async function commandsPage(): Promise<string> {
     '## Flags of every command',
     list(inputs(program).map(({ text }) => text)),
     '## Shared arguments and flags',
-    'Each command below names those that it takes.',
+    'Each command below lists the ones it accepts.',
     list([...shared.values()]),
     ...commands.flatMap((command) => section(command, shared)),
   ]);

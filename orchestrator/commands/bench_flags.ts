@@ -20,12 +20,12 @@ export function declareBench(command: Command, cli: Cli): void {
     .option('--half <names>', 'For "search": some of tuning, unseen, known, new (default: all but new)', commaSeparated)
     .option('--bugs <ids>', 'For "search": only these bugs', commaSeparated)
     .option('--contenders <names>', 'For "search": some of current, old, random (default: all)', commaSeparated)
-    .option('--minutes <number>', 'For "search": time of each search (default: 5, or 30 with --mended)', minutes)
-    .option('--jobs <count>', 'For "search": number of searches at once (default: 1)', integerFrom(1, JOBS_MAX))
-    .option('--mended', 'For "search": search the mended versions, where any finding fails')
+    .option('--minutes <number>', 'For "search": minutes per search (default: 5, or 30 with --mended)', minutes)
+    .option('--jobs <count>', 'For "search": number of parallel searches (default: 1)', integerFrom(1, JOBS_MAX))
+    .option('--mended', 'For "search": search the fixed versions, where any finding fails')
     .option('--titles', 'For "search": print what each bug is')
-    .option('--results <file>', 'For "search": file of results to continue (default: .gameday/bench/search.ndjson)')
-    .option('--report', 'For "search": print the results in that file, and search nothing')
+    .option('--results <file>', 'For "search": results file to continue (default: .gameday/bench/search.ndjson)')
+    .option('--report', 'For "search": print the results in that file without searching')
     .option('--json', JSON_ONLY, false)
     .addHelpText(
       'after',

@@ -41,7 +41,7 @@ export async function checkCommand(called: Context, named: readonly string[], gi
   const manifests = await loadManifests(context, names);
   const limits = await listLimits(manifests, rules);
   if ((await rules.promtool()) === undefined)
-    limits.push('no promtool yet: functions and templates in rules are checked once a run has obtained Prometheus');
+    limits.push('no promtool yet: functions and templates in rules are checked once a run has installed Prometheus');
   const scenarioProblems: Problem[] = [];
   const version1Files = new Set<string>();
   for (const { file } of entries) {
@@ -105,7 +105,7 @@ function lineContaining(path: string, word: string): number {
 
 function versionNote(files: readonly string[]): string {
   const which = files.length === 1 ? `${files[0]} has` : `${files.length} of them have`;
-  return `${which} \`version: 1\`, which judges only the alerts that it names. With \`version: 2\` all others must stay silent, and lines with only \`expect: silent\` can go.`;
+  return `${which} \`version: 1\`, which judges only the alerts that it names. With \`version: 2\` all others must stay silent, and lines with only \`expect: silent\` can be removed.`;
 }
 
 /** Loads the manifests. Unknown systems are skipped, because loading their scenarios reports them. */

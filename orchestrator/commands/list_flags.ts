@@ -7,7 +7,7 @@ import type { ListFlags } from './list.ts';
 export function declareList(command: Command, cli: Cli): void {
   withSystem(command)
     .argument('[system]', 'List only this system: its name, or the path of its manifest')
-    .addOption(new Option('--drills', 'List the drills of alerts, too; --json always has them').conflicts('runs'))
+    .addOption(new Option('--drills', 'Also list alert drills; --json always includes them').conflicts('runs'))
     .option('--runs', 'List past runs with their verdicts', false)
     .option('--json', AS_JSON, false)
     .action((system: string | undefined, given: ListFlags) =>

@@ -46,6 +46,6 @@ export async function scriptCommand(
   const [code, endedBy] = (await once(child, 'exit')) as [number | null, NodeJS.Signals | null];
   signal.throwIfAborted();
   if (code === 0) return EXIT.pass;
-  note(context, `${pathWord(context, path)} failed: ${code === null ? `ended by ${endedBy}` : `exit code ${code}`}`);
+  note(context, `${pathWord(context, path)} failed: ${code === null ? `killed by ${endedBy}` : `exit code ${code}`}`);
   return EXIT.fail;
 }

@@ -66,7 +66,7 @@ describe('finding a run', () => {
 
   test('by a start that several have', () => {
     for (let i = 0; i < 2; i += 1) directories.create('x', at, false);
-    expect(() => directories.find('20260102', root)).toThrow('"20260102" is the start of 2 runs');
+    expect(() => directories.find('20260102', root)).toThrow('"20260102" matches 2 runs');
   });
 
   test('in vain', () => {
@@ -96,7 +96,7 @@ describe('a record', () => {
     [
       'lacks parts',
       JSON.stringify({ version: 1, id: 'x', scenario: { criteria: [] } }),
-      'it lacks scenario, scenario.',
+      'it is missing scenario, scenario.',
     ],
     ['is of something else', '{"version": 1, "name": "package"}', 'is not the record of a run'],
   ])('that %s', (_, text, message) => {

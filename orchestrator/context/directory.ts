@@ -123,7 +123,7 @@ export class RunDirectories {
     if (matches.length > 1) {
       throw new GamedayError(
         'RUN_UNKNOWN',
-        `"${word}" is the start of ${matches.length} runs: ${matches.slice(0, 5).join(', ')}`,
+        `"${word}" matches ${matches.length} runs: ${matches.slice(0, 5).join(', ')}`,
       );
     }
     const path = resolve(workingDirectory, word);
@@ -196,12 +196,12 @@ export function readRecord(directory: RunDirectory): RunRecord {
     const version = JSON.stringify(record?.version) ?? 'none';
     throw new GamedayError(
       'RUN_FOREIGN',
-      `${file} has version ${version}, this Gameday reads version 1: use the one that made it`,
+      `${file} has version ${version}, this Gameday reads version 1: use the Gameday version that wrote it`,
     );
   }
   const missing = missingParts(record);
   if (missing.length > 0) {
-    throw new GamedayError('RUN_FOREIGN', `${file} is not the record of a run: it lacks ${missing.join(', ')}`);
+    throw new GamedayError('RUN_FOREIGN', `${file} is not the record of a run: it is missing ${missing.join(', ')}`);
   }
   return { ...record, scenario: withTerms(record.scenario) };
 }
@@ -242,7 +242,7 @@ export function withDiskFullError<T>(path: string, write: () => T): T {
     if (code !== 'ENOSPC' && code !== 'EDQUOT') throw error;
     throw new GamedayError(
       'RUN_DISK_FULL',
-      `no space left for the run at ${path} (${code}): make room there, or set GAMEDAY_DIRECTORY to a directory on another disk`,
+      `no space left for the run at ${path} (${code}): free some space, or set GAMEDAY_DIRECTORY to a directory on another disk`,
     );
   }
 }

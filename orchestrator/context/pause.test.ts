@@ -70,5 +70,5 @@ test('a run can be resumed until a fault that is never healed was injected', () 
   const scenario = { load: { profile: 'steady' }, faults: [] } as unknown as RunRecord['scenario'];
   const planned = { name: 'dies', kind: 'kill', target: 'any', isPermanent: true } as const;
   expect(whyNotResumable(scenario, [planned])).toBeUndefined();
-  expect(whyNotResumable(scenario, [{ ...planned, healthBefore: '3/3' }])).toContain('"dies" is in force');
+  expect(whyNotResumable(scenario, [{ ...planned, healthBefore: '3/3' }])).toContain('"dies" is active');
 });

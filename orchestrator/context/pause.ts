@@ -23,7 +23,7 @@ export function whyNotResumable(
   if (faults.some(waitsForCall)) return 'it has a crash point';
   const permanent = records.find(({ isPermanent, healthBefore }) => isPermanent && healthBefore !== undefined);
   // Taking over undoes every fault, which would bring the lost nodes back.
-  if (permanent !== undefined) return `its fault "${permanent.name}" is in force, and is never to be healed`;
+  if (permanent !== undefined) return `its fault "${permanent.name}" is active and is never healed`;
   return startFrom === undefined ? undefined : 'its nodes start from the previous release';
 }
 

@@ -185,7 +185,7 @@ class Expansion {
     if (node === undefined) return 0;
     const extent = this.#extents.get(node);
     if (extent === undefined)
-      this.#refuse(alias.range?.[0] ?? 0, `*${alias.source} is inside what it stands for, so it never ends`);
+      this.#refuse(alias.range?.[0] ?? 0, `*${alias.source} refers to a value that contains it, so it expands forever`);
     this.aliases.set(alias, node);
     this.#count(alias, extent, above);
     return extent.levels;
@@ -195,7 +195,7 @@ class Expansion {
     this.#values += values;
     this.#characters += characters;
     const offset = node.range?.[0] ?? 0;
-    const expanded = this.aliases.size > 0 ? 'with its aliases written out, ' : '';
+    const expanded = this.aliases.size > 0 ? 'with its aliases expanded, ' : '';
     const bytesMax = this.#limits.bytes * GROWTH_MAX;
     if (above + levels > LEVELS_MAX) this.#refuse(offset, expanded + TOO_DEEP);
     if (this.#values > this.#limits.values) this.#refuse(offset, expanded + tooMany(this.#limits));

@@ -131,7 +131,7 @@ function unusedRules(
   const shown = listText(unused.map((file) => relative(workingDirectory, file)));
   return unused.length === 0
     ? []
-    : [`The rules in ${shown} are not judged: --rules chooses the files, which must be Prometheus' own.`];
+    : [`The rules in ${shown} are not judged: --rules chooses the files, which must be Prometheus rule files.`];
 }
 
 async function chooseComposeFiles(request: AdoptionRequest, repository: Repository): Promise<readonly string[]> {

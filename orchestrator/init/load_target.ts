@@ -72,7 +72,7 @@ async function lackingApplication(
   return [
     finding,
     `Start those and the application as you always do, and run \`${command}\`.`,
-    'A run then loads and judges it. To break it and what it depends on, add it to the Compose file instead.',
+    'A run then sends load to it and judges it. To inject faults into it and its dependencies, add it to the Compose file instead.',
     ...(unknown === undefined ? [] : [`If it is one of the services, name it, as in \`--service ${unknown}\`.`]),
   ].join('\n');
 }

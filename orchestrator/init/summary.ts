@@ -39,7 +39,7 @@ export function summarize(surroundings: Surroundings, system: string, adoption: 
     ]);
   }
   const breakable = layout?.started.filter((name) => !isJob(name, layout));
-  if (breakable !== undefined) rows.push(['faults', `can strike ${listText(breakable)}`]);
+  if (breakable !== undefined) rows.push(['faults', `can target ${listText(breakable)}`]);
   const targets = scrapes.map(({ labels }) => labels);
   const scrapeConfigs = layout?.scrapes.flatMap(({ target }) => (target ? [target.job] : [])) ?? [];
   // Pushed series bring their own job, as those of a job with `honor_labels` do.

@@ -54,7 +54,7 @@ test("a script in loadtests/ with a rate keeps the shell's address", () => {
   expect(addressing(script, {}, {}, { targets }, shell)).toEqual({
     environment: {},
     changes: {},
-    warnings: [expect.stringContaining('BASE_URL of your shell says where the load goes')],
+    warnings: [expect.stringContaining('BASE_URL in your shell decides where the load goes')],
   });
 });
 
@@ -69,7 +69,7 @@ test('such a script keeps a default that leads to a node, and no other', () => {
 test.each([OWN, { scriptPath: 'k6/load.js' }])("with %j the shell's address is replaced, with a warning", (load) => {
   expect(addressing(script, {}, load, { targets }, shell)).toMatchObject({
     environment: { BASE_URL: targets[0] },
-    warnings: [expect.stringContaining('BASE_URL of your shell is replaced')],
+    warnings: [expect.stringContaining('BASE_URL from your shell is replaced')],
   });
 });
 

@@ -81,17 +81,17 @@ export function addressing(
 }
 
 function keptWarning(name: string): string {
-  return `${name} of your shell says where the load goes: unset it, and the script gets the address of the nodes`;
+  return `${name} in your shell decides where the load goes: unset it so that the script gets the address of the nodes`;
 }
 
 function replacedWarning(name: string): string {
-  return `${name} of your shell is replaced by the address of the nodes: a value in the manifest's \`environment\` would stay`;
+  return `${name} from your shell is replaced by the address of the nodes: to keep a value, set it in the manifest's \`environment\``;
 }
 
 function blockedWarning(hosts: readonly string[]): string[] {
   if (hosts.length === 0) return [];
   return [
     `the script also names ${listText(hosts)}, where the run has no node, so k6 refuses requests there: ` +
-      "to allow a host, give its URL to a variable in the manifest's `environment`",
+      "to allow a host, set a variable to its URL in the manifest's `environment`",
   ];
 }

@@ -16,7 +16,6 @@ export function optionWarnings(
     warnings.push('k6 keeps all samples in memory: give a load of over an hour a `segment`, such as `1h`');
   const names = ignoredOptions(environment);
   const verb = names.length === 1 ? 'is' : 'are';
-  if (names.length > 0)
-    warnings.push(`${names.join(', ')} ${verb} not passed to k6: the scenario says what the load is`);
+  if (names.length > 0) warnings.push(`${names.join(', ')} ${verb} not passed to k6: the scenario defines the load`);
   return warnings;
 }

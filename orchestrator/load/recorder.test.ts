@@ -76,5 +76,5 @@ test("the history's operations replace those that k6 pushes", async () => {
 
 test('a record of a later version is refused', async () => {
   append(RUN_FILES.requests, '{"version":2}\n');
-  await expect(recorded()).rejects.toThrow('has version 2: use the Gameday that wrote it');
+  await expect(recorded()).rejects.toThrow('has version 2: use the Gameday version that wrote it');
 });

@@ -53,7 +53,7 @@ test('a second recheck changes nothing', async () => {
 test('a member that was not ready still fails the run', async () => {
   writeLoad(9000);
   const { faults } = await rechecked({}, { members: [{ name: 'worker', reason: '503' }] });
-  expect(faults[0]!.notBack).toEqual({ result: 'fail', text: '20 s later, worker (503) had not got ready' });
+  expect(faults[0]!.notBack).toEqual({ result: 'fail', text: '20 s later, worker (503) had not become ready' });
 });
 
 test('a record that is missing or cut off is no outage', async () => {

@@ -107,7 +107,7 @@ test("a plain script is followed by k6's counts", async () => {
 
 test('a script whose requests all hang is not served again', async () => {
   const { fault, servedAt } = await watched([requests('200', [3, 4, 5])]);
-  expect(clientsText(fault)).toBe('no answers for 15 s and not over');
+  expect(clientsText(fault)).toBe('no answers for 15 s and ongoing');
   expect([fault.serviceRecoveredAt, servedAt]).toEqual([undefined, []]);
 });
 

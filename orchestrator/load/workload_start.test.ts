@@ -24,7 +24,7 @@ test('clients send to the leader if `role` names one, unless the scenario says o
 
 test('send_to: leader is refused without a leader', async () => {
   const load = { workload: 'set', sendTo: 'leader' } as const;
-  await expect(choose(load, 'master')).rejects.toThrow('no node\'s `role()` has said "leader"');
+  await expect(choose(load, 'master')).rejects.toThrow('no node\'s `role()` returned "leader"');
   await expect(choose(load, 'leader', NO_ROLE)).rejects.toThrow('returns no `role()`: add it, or use `send_to: any`');
 });
 

@@ -67,7 +67,7 @@ export async function chooseSendTo(
   if (methods.role && (await hasLeader(url, electionMs, signal))) return 'leader';
   if (sendTo === undefined) return 'any';
   const why = methods.role
-    ? `no node's \`role()\` has said "${LEADER}" within ${electionMs / 1000} s: correct it`
+    ? `no node's \`role()\` returned "${LEADER}" within ${electionMs / 1000} s: correct it`
     : "the manifest's `connect` returns no `role()`: add it";
   throw new GamedayError('LOAD_FAILED', `the load has \`send_to: leader\`, but ${why}, or use \`send_to: any\``);
 }

@@ -53,7 +53,7 @@ function clause(subject: string, asked: readonly AskedNode[], be: string): strin
     return counts.length === 0 ? [] : [`${listText(counts)} ${FAILURES[outcome]}`];
   });
   const [reads, writes] = [total('reads', 'answered'), total('writes', 'answered')];
-  if (reads + writes + failures.length === 0) return `${subject} ${be} asked nothing`;
+  if (reads + writes + failures.length === 0) return `${subject} ${be} sent no requests`;
   const some = (count: number, noun: string) => (count === 0 ? `no ${noun}` : counted(count, noun));
   const answered = reads + writes === 0 ? 'nothing' : `${some(reads, 'read')} and ${some(writes, 'write')}`;
   return `${subject} answered ${answered}${failures.length === 0 ? '' : ` (${failures.join(', ')})`}`;

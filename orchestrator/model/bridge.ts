@@ -128,7 +128,7 @@ export interface BridgeRecord {
 
 /** Returns a clause such as `node 0 and node 2 each say they lead`. */
 export function rivalsText(leaders: readonly number[], shard?: string): string {
-  return `${listText(leaders.map((index) => `node ${index}`))} each say they lead${shard === undefined ? '' : ` shard ${shard}`}`;
+  return `${listText(leaders.map((index) => `node ${index}`))} each claim to be the leader${shard === undefined ? '' : ` of shard ${shard}`}`;
 }
 
 /** Returns what a driver's errors of one kind have in common. Words with digits, such as keys and ports, are left out. */

@@ -101,7 +101,7 @@ export const FEATURES = {
   earlyVerdict: ['A verdict at Ctrl-C', 'realTime'],
   failFast: ['`--fail-fast` ends a run early', 'realTime'],
   live: ['The live page', 'realTime'],
-  clientRecovery: ['Whether the clients came back', 'realTime'],
+  clientRecovery: ['Whether the service recovered', 'realTime'],
   clientCuts: ['A partition that cuts clients off', 'clients'],
   sidecars: ["Faults on the manifest's `sidecars`", 'sidecars'],
   parameters: ['Parameters and `--set`', 'parameters'],

@@ -67,6 +67,6 @@ export function sawText({ before, during }: ClientsRecord): string {
     return `${shareText(failed, requests)} of the requests ${unanswered === failed ? 'got no answer' : 'failed'}`;
   if (failedChecks * before.checks > before.failedChecks * checks)
     return `${shareText(failedChecks, checks)} of the checks failed`;
-  if (p95Ms === undefined || before.p95Ms === undefined) return 'no request ended';
+  if (p95Ms === undefined || before.p95Ms === undefined) return 'no request completed';
   return `the p95 of the requests went from ${formatDuration(before.p95Ms)} to ${formatDuration(p95Ms)}`;
 }

@@ -35,24 +35,24 @@ export const VARIABLES: readonly Variable[] = [
   {
     names: ['GAMEDAY_DISK_GIB'],
     group: 'commands',
-    meaning: "The size of each node's own disk in a scenario with faults of disks, in GiB. The default is 4.",
+    meaning: "The size of each node's disk in a scenario with disk faults, in GiB. The default is 4.",
   },
   {
     names: ['GAMEDAY_BRIDGE_CONNECTIONS'],
     group: 'commands',
-    meaning: "The most connections that the load uses to each node through a manifest's `connect`; 64 by default.",
+    meaning: "The maximum number of connections to each node through a manifest's `connect`. The default is 64.",
   },
   {
     names: ['GAMEDAY_MIRROR'],
     group: 'tools',
-    meaning: 'The base URL of a mirror of `https://github.com`, from which releases of tools are downloaded.',
+    meaning: 'The base URL of a mirror of `https://github.com`, for downloading tools.',
     help: { page: 'gameday', lines: ['Mirror of https://github.com to download tools from'] },
   },
   {
     names: ['GAMEDAY_K6'],
     group: 'tools',
     meaning:
-      'The k6 binary to use, instead of one from the `PATH` or the cache. If it is not the tested version and fails the self-test, the command ends.',
+      'The k6 binary to use, instead of one from the `PATH` or the cache. If it is not the tested version and fails the self-test, the command exits.',
     help: { page: 'gameday', lines: ['k6 binary to use; also GAMEDAY_PROMETHEUS and others,', 'see "gameday doctor"'] },
   },
   {
@@ -79,7 +79,7 @@ export const VARIABLES: readonly Variable[] = [
     ],
     group: 'tools',
     meaning:
-      'The binary of that tool, in the same way. With `off` for Alertmanager, the collector or Jaeger, `up --observe` goes without it.',
+      'The same for the other tools. With `off` for Alertmanager, the collector or Jaeger, `up --observe` skips that tool.',
   },
   {
     names: ['GAMEDAY_NODE'],
@@ -110,17 +110,17 @@ export const VARIABLES: readonly Variable[] = [
   {
     names: ['CI'],
     group: 'tools',
-    meaning: 'Where it is set, as in GitHub Actions and GitLab, Grafana is not downloaded.',
+    meaning: 'If set, as in GitHub Actions and GitLab, Grafana is not downloaded.',
   },
   {
     names: ['XDG_CACHE_HOME'],
     group: 'tools',
-    meaning: 'Tools are kept in `gameday/tools` below this folder. The default is `~/.cache`.',
+    meaning: 'Tools are cached in `gameday/tools` under this folder. The default is `~/.cache`.',
   },
   {
     names: ['HTTPS_PROXY', 'HTTP_PROXY', 'NO_PROXY'],
     group: 'tools',
-    meaning: 'The proxy for downloads. The names in lower case take precedence.',
+    meaning: 'The proxy for downloads. The lower-case names take precedence.',
     help: { page: 'gameday', lines: ['Proxy for downloads'] },
   },
   {
@@ -134,7 +134,7 @@ export const VARIABLES: readonly Variable[] = [
   {
     names: ['SUDO_UID', 'SUDO_GID'],
     group: 'commands',
-    meaning: "`sudo` sets them. What Gameday writes into that user's folders belongs to that user.",
+    meaning: 'Set by `sudo`. That user owns the files that Gameday writes to their folders.',
   },
   {
     names: ['GAMEDAY_REPORTS'],
@@ -145,12 +145,12 @@ export const VARIABLES: readonly Variable[] = [
     names: ['NODE_EXTRA_CA_CERTS'],
     group: 'commands',
     meaning:
-      'A file with certificates of your own authority. Gameday, k6 and Prometheus trust them. k6 and Prometheus also trust those of `SSL_CERT_FILE`.',
+      'A file with your own CA certificates. Gameday, k6 and Prometheus trust them. k6 and Prometheus also trust those in `SSL_CERT_FILE`.',
   },
   {
     names: ['NODE_USE_ENV_PROXY'],
     group: 'commands',
-    meaning: 'Gameday and k6 reach remote nodes through the proxy, too. Without it they connect directly.',
+    meaning: 'Gameday and k6 also use the proxy for remote nodes. By default they connect directly.',
   },
   {
     names: ['OTEL_EXPORTER_OTLP_ENDPOINT', 'OTEL_EXPORTER_OTLP_TRACES_ENDPOINT'],
@@ -167,7 +167,7 @@ export const VARIABLES: readonly Variable[] = [
     names: ['K6_*'],
     group: 'commands',
     meaning:
-      "Those about connections and extensions reach k6, such as `K6_INSECURE_SKIP_TLS_VERIFY` and `K6_DNS`. All others are ignored, since they could replace the scenario's load.",
+      "Connection and extension settings are passed to k6, such as `K6_INSECURE_SKIP_TLS_VERIFY` and `K6_DNS`. All others are ignored, since they could replace the scenario's load.",
   },
   {
     names: ['STRESS_TEST_DATA'],
@@ -250,7 +250,7 @@ export const VARIABLES: readonly Variable[] = [
     names: ['GAMEDAY_RUN_SECRET'],
     group: 'deployment',
     meaning:
-      "Your Compose file: in a service's `environment`, it stands for the run's `plan.secret`. Do not set it yourself.",
+      "Your Compose file: in a service's `environment`, it expands to the run's `plan.secret`. Do not set it yourself.",
   },
   {
     names: ['GAMEDAY_SECRET'],
@@ -265,7 +265,7 @@ export const VARIABLES: readonly Variable[] = [
   {
     names: ['GAMEDAY_DASHBOARD_BASE', 'GAMEDAY_RUNBOOK_BASE'],
     group: 'deployment',
-    meaning: 'For `prometheus/prometheus.yml`: the start of the links in alerts, with a slash at the end.',
+    meaning: 'For `prometheus/prometheus.yml`: the base URL for links in alerts, with a trailing slash.',
   },
   { names: ['GAMEDAY_LAUNCHER'], group: 'internal', meaning: 'The id of the process with which this one must end.' },
   {

@@ -76,7 +76,7 @@ const KINDS = {
   RESYNC_REFUSED: {},
   RELEASE_MISMATCH: {},
   PREVIOUS_VERSION: {},
-  TELEMETRY_MISSING: { hint: 'check `metrics` in the manifest, and what these addresses answer' },
+  TELEMETRY_MISSING: { hint: 'check `metrics` in the manifest, and what these addresses return' },
   FAULT_UNAVAILABLE: {},
   FAULT_NOT_IN_FORCE: {},
   DISK: {},
@@ -85,7 +85,7 @@ const KINDS = {
 
   INTERRUPTED: {},
   ABORTED: {},
-  INTERNAL: { hint: 'this is a bug in Gameday, or in a function of the manifest: the stack says which' },
+  INTERNAL: { hint: 'this is a bug in Gameday, or in a function of the manifest: see the stack trace' },
 } as const satisfies Record<string, ErrorKind>;
 
 export type ErrorCode = keyof typeof KINDS;

@@ -120,7 +120,7 @@ const TABLE = {
   kill: {
     ...PROCESS_FAULT,
     description:
-      'SIGKILL, at once or at the call that `before_call` or `after_call` names. Healing starts the node on the same data.',
+      'SIGKILL, immediately or at the system call in `before_call` or `after_call`. Healing restarts the node with its data.',
     takes: [...POINT_PARAMETERS, 'process'],
     hooks: ['kill', 'start'],
     restartsNode: true,
@@ -133,7 +133,7 @@ const TABLE = {
   restart: {
     ...PROCESS_FAULT,
     description:
-      "SIGTERM, and SIGKILL after the manifest's `stopWithinSeconds`, else a container's `stop_grace_period`. Healing starts the node on the same data.",
+      "SIGTERM, and SIGKILL after the manifest's `stopWithinSeconds` or a container's `stop_grace_period`. Healing restarts the node with its data.",
     takes: ['one_at_a_time'],
     hooks: ['stop', 'start'],
     restartsNode: true,
@@ -142,7 +142,7 @@ const TABLE = {
   upgrade: {
     family: 'process',
     description:
-      'Stops one target after the other with SIGTERM, and starts it on the same data with the values of parameters in `to`. Needs no `heal_after`.',
+      'Stops each target in turn with SIGTERM, and restarts it with its data and the parameter values in `to`. Needs no `heal_after`.',
     takes: ['to', 'one_at_a_time'],
     mayHealAtOnce: true,
     takesServers: true,
@@ -151,14 +151,14 @@ const TABLE = {
   failover: {
     family: 'process',
     description:
-      "The target's connections go silent for good, and it stops. Healing starts it on the same data, under its name and a new address.",
+      "The target's connections hang permanently, and it stops. Healing restarts it with its data and name, at a new address.",
     takesServers: true,
     restartsNode: true,
   },
   partition: {
     ...LINK_FAULT,
     description:
-      'Drops every byte between the target and the others, between groups, which may overlap, or between two services. Connections stay open. Clients are cut off only with `clients: true`.',
+      'Drops all traffic between the target and the others, between groups, which may overlap, or between two services. Connections stay open. Clients are cut off only with `clients: true`.',
     takes: ['direction', 'clients'],
     takesGroups: true,
     hooks: ['disconnect', 'connect'],
@@ -166,8 +166,7 @@ const TABLE = {
   },
   latency: {
     ...LINK_FAULT,
-    description:
-      'Delays every byte by `delay`, give or take `jitter`, in each direction: a round trip takes twice that.',
+    description: 'Delays all traffic by `delay` ± `jitter`, in each direction: a round trip takes twice that.',
     needs: ['delay'],
     takes: ['jitter', 'direction'],
     takesGroups: true,
@@ -186,7 +185,7 @@ const TABLE = {
   },
   stall: {
     ...LINK_FAULT,
-    description: 'In each 200 ms (`delay`) a link holds its data back with `probability`, as after a lost packet.',
+    description: 'Every 200 ms (`delay`), a link stalls with the given `probability`, as after a lost packet.',
     needs: ['probability'],
     takes: ['delay', 'direction'],
     byHand: 'with --for',
@@ -222,12 +221,12 @@ const TABLE = {
   },
   disk_stall: {
     ...DISK_FAULT,
-    description: "Every write to the target's disk waits until the heal. Needs root.",
+    description: "Every write to the target's disk blocks until healed. Needs root.",
   },
   power_failure: {
     ...DISK_FAULT,
     description:
-      'Ends the target, at once or at a call, and drops what it has not synced. `all` includes backing servers. Healing starts it again. Needs root.',
+      'Kills the target, immediately or at a system call, and drops unsynced data. `all` includes backing servers. Healing restarts the target. Needs root.',
     takes: POINT_PARAMETERS,
     allIncludesServers: true,
     restartsNode: true,
@@ -236,7 +235,7 @@ const TABLE = {
   corrupt_file: {
     family: 'disk',
     description:
-      'Kills the target, damages a file that matches `file`, and starts it. `as` is `flip-bit` or `truncate`. If the node then exits, healing puts the file back.',
+      'Kills the target, corrupts a file that matches `file`, and restarts the node. `as` is `flip-bit` or `truncate`. If the node then exits, healing restores the file.',
     needs: ['file'],
     takes: ['as'],
     valuesOfAs: () => FILE_DAMAGES,
@@ -248,7 +247,7 @@ const TABLE = {
   io_error: {
     family: 'disk',
     description:
-      "The target's `call` fails with EIO, from the `nth` on until the heal. If the node has exited or stays unready, healing starts it again.",
+      "The target's `call` fails with EIO, from the `nth` call until healed. Healing restarts the node if it has exited or stays unready.",
     needs: ['call'],
     takes: ['file', 'nth'],
     takesServers: true,
@@ -261,7 +260,7 @@ const TABLE = {
   },
   lying_fsync: {
     ...NODE_FAULT,
-    description: 'An fsync of the target returns and syncs nothing. `as` is `skip`, `skip-some` or `skip-and-claim`.',
+    description: "The target's fsync returns without syncing. `as` is `skip`, `skip-some` or `skip-and-claim`.",
     takes: ['as'],
     valuesOfAs: () => FSYNC_LIES,
     damagesData: true,
@@ -269,14 +268,14 @@ const TABLE = {
   torn_write: {
     ...NODE_FAULT,
     description:
-      'Cuts a write in the middle and kills the process. Healing starts the node on the same data. Needs load.',
+      'Interrupts a write midway and kills the process. Healing restarts the node with its data. Needs load.',
     restartsNode: true,
     unhealed: 'stopped',
   },
   flipped_bit: {
     family: 'node',
     description:
-      'Flips a bit of the log and starts the node again, which must refuse the data. Healing moves the data aside, and an empty node joins under a new id.',
+      'Flips a bit in the log and restarts the node, which must reject the data. Healing moves the data aside, and an empty node joins under a new id.',
     alsoNeeds: 'rejoin',
     singleNodeBecause: 'the damaged node joins again, which needs a majority',
     damagesData: true,
@@ -292,7 +291,7 @@ const TABLE = {
   misbehave: {
     ...NODE_FAULT,
     description:
-      'The target breaks the rule of its protocol that `as` names. With `share`, only that share of the nodes in a process does.',
+      'The target violates the protocol rule named in `as`. With `share`, only that share of the nodes in a process does.',
     needs: ['as'],
     takes: ['share'],
     valuesOfAs: ({ nodeFaults }) => nodeFaults?.misbehaviours ?? [],
@@ -302,29 +301,28 @@ const TABLE = {
     family: 'operator',
     needsNoHeal: true,
     description:
-      "Runs the manifest's operation that `as` names, such as `promote`, on a running node. Needs no `heal_after`.",
+      "Runs the manifest's operation named in `as`, such as `promote`, on a running node. Needs no `heal_after`.",
     needs: ['as'],
     valuesOfAs: ({ operations = {}, connect }) => (connect === undefined ? Object.keys(operations) : undefined),
   },
   add: {
     ...CHANGE,
-    description:
-      'Starts a further node, which joins the cluster. The target is `node`, or a group. Needs no `heal_after`.',
+    description: 'Starts a new node, which joins the cluster. The target is `node`, or a group. Needs no `heal_after`.',
   },
   remove: {
     ...DEPARTURE,
     description:
-      'Takes the target out of the cluster, and stops it. With `as: dead` it is killed first. Needs no `heal_after`.',
+      'Removes the target from the cluster and stops it. With `as: dead` it is killed first. Needs no `heal_after`.',
   },
   replace: {
     ...DEPARTURE,
     byHand: 'until healed',
     description:
-      'Removes the target, and lets an empty node join at its place. With `as: dead` it is killed first. Needs no `heal_after`.',
+      'Removes the target, and lets an empty node join in its place. With `as: dead` it is killed first. Needs no `heal_after`.',
   },
   silence: {
     family: 'gameday',
-    description: 'Stops the metrics of the target: `orchestrator` (its /metrics answers 500) or `load` (k6 is paused).',
+    description: 'Stops the metrics of the target: `orchestrator` (its /metrics returns 500) or `load` (k6 is paused).',
     isResumable: true,
   },
 } as const satisfies Record<PublishedKind, FaultSpec> & Record<string, FaultSpec>;

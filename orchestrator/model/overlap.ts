@@ -28,13 +28,14 @@ export function whyUnstrikable(kind: FaultKind, { state, diskFault, isLost }: Co
   const canEndIt = restartsNode === true && family !== 'node' && !isLost;
   if (state !== 'running') {
     const isBetweenNodes = family === 'link' || family === 'network';
-    if (family === 'membership') return 'do not run then (`as: dead` kills a node and takes it out in one fault)';
-    return (isBetweenNodes && !isLost) || (state === 'paused' && canEndIt) ? undefined : 'do not run then';
+    if (family === 'membership')
+      return 'are not running at that time (`as: dead` kills and removes a node in one fault)';
+    return (isBetweenNodes && !isLost) || (state === 'paused' && canEndIt) ? undefined : 'are not running at that time';
   }
   if (diskFault === undefined || (diskFault === 'stalled' && canEndIt)) return undefined;
-  if (family === 'membership') return `have disks that are ${diskFault} then`;
-  if (diskFault === 'stalled' && (stopsNodes(kind) || restartsNode)) return 'wait for their disks then';
-  return needsOwnDisk ? `have disks that are ${diskFault} then, and those take one fault at a time` : undefined;
+  if (family === 'membership') return `have disks that are ${diskFault} at that time`;
+  if (diskFault === 'stalled' && (stopsNodes(kind) || restartsNode)) return 'are blocked on their disks at that time';
+  return needsOwnDisk ? `have disks that are ${diskFault} at that time, and a disk can have only one fault` : undefined;
 }
 
 /** Like `whyUnstrikable`, for injecting `second` into the targets of `first` while that is in force. */

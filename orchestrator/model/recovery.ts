@@ -97,7 +97,7 @@ function outageText(fault: FaultRecord): string | undefined {
   const waits = outages.filter((outage) => isWait(outage, fault));
   const failing = outages.filter((outage) => !waits.includes(outage));
   const parts = [timesText(failing, 'outage'), timesText(waits, waits.at(-1)?.isOpen ? 'no answers' : 'slow answers')];
-  const text = `${parts.filter(Boolean).join(', ')}${outages.at(-1)!.isOpen ? ' and not over' : ''}`;
+  const text = `${parts.filter(Boolean).join(', ')}${outages.at(-1)!.isOpen ? ' and ongoing' : ''}`;
   return failing.length === 0 && impact.failed > 0 ? `${text}, and ${failures}` : text;
 }
 
@@ -107,7 +107,7 @@ function timesText(times: readonly Outage[], noun: string): string | undefined {
   const [kind, ...otherKinds] = new Set(times.map(({ of }) => of));
   const of = kind === undefined || otherKinds.length > 0 ? '' : ` of ${kind}`;
   return noun === 'outage' && times.length > 1
-    ? `${times.length} outages${of}, ${time} in all`
+    ? `${times.length} outages${of}, ${time} in total`
     : `${noun}${of} for ${time}`;
 }
 
@@ -148,7 +148,7 @@ export function clientsText(fault: FaultRecord): string | undefined {
   const backAt = late?.isOpen || notBack ? 0 : Math.max(clientsServedAt, late?.to ?? 0);
   const clauses = [
     outageText(fault),
-    backAt > healedAt && `served again ${formatDuration(backAt - healedAt)} after the heal`,
+    backAt > healedAt && `recovered ${formatDuration(backAt - healedAt)} after the heal`,
     notBack?.result === 'fail' && !late?.isOpen && 'never back to normal',
   ];
   return clauses.filter(Boolean).join('; ') || undefined;

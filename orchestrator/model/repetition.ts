@@ -84,6 +84,6 @@ export function kubernetesFacts({
   return [
     ['Kubernetes', `${version}, context ${context}, namespace ${namespace}`],
     ['Pods', `image ${image}, overlay ${overlay}; their logs are in logs/`],
-    ...(cleanUp === undefined ? [] : [['Not seen removed', `\`${cleanUp}\``] as const]),
+    ...(cleanUp === undefined ? [] : [['Removal not confirmed', `\`${cleanUp}\``] as const]),
   ];
 }

@@ -291,7 +291,7 @@ export class StandingClusters {
     const urls = before.nodes.map((node) => node.url).join(', ');
     throw new GamedayError(
       'CLUSTER_OTHER',
-      `the stored data belong to other nodes (${urls}): start those, or delete the data with \`${deletion}\``,
+      `the stored data belongs to other nodes (${urls}): start those, or delete the data with \`${deletion}\``,
     );
   }
 
@@ -303,7 +303,7 @@ export class StandingClusters {
     const flags = setWords(Object.fromEntries(other)).map(shellWord).join(' ');
     throw new GamedayError(
       'CLUSTER_OTHER',
-      `the stored data were set up with other parameters: give \`${flags}\`, or delete the data with \`${deletion}\``,
+      `the stored data was set up with different parameters: pass \`${flags}\`, or delete the data with \`${deletion}\``,
     );
   }
 

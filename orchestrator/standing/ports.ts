@@ -33,7 +33,7 @@ export async function describeTakenPorts(
       const who = holder
         ? `process ${holder.pid} (${holder.command.slice(0, 120)})`
         : 'a process that cannot be seen from here';
-      taken.push(`port ${port} (${name} of ${server.name}) is held by ${who}`);
+      taken.push(`port ${port} (${name} of ${server.name}) is in use by ${who}`);
     }
   }
   return taken;

@@ -6,7 +6,7 @@ import { type Feature, supports } from '../../model/capabilities.ts';
 /** Adds the flags of all backends, or of those that have the feature. Call it last, since it starts new groups in the help. */
 export function withBackends(command: Command, feature?: Feature): Command {
   const backends = BACKENDS.filter((backend) => feature === undefined || supports(backend, feature));
-  const option = new Option('--backend <name>', 'Where the nodes run; by default as the manifest and the scenario say');
+  const option = new Option('--backend <name>', 'Where the nodes run (default: from the manifest and scenario)');
   command.addOption(option.choices(backends.map(({ name }) => name)));
   for (const { flags } of backends) {
     if (flags === undefined) continue;

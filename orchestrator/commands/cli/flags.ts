@@ -9,7 +9,7 @@ import type { Terminal } from './terminal.ts';
 export const HOST_NODES = 'Number of nodes in each process, for systems that can host several';
 export const SEED = 'Repeat the random choices of an earlier run';
 export const JSON_ONLY = 'Print one JSON document on stdout, and progress on stderr';
-export const RUN = "Id of a run, the start of one, or the folder of a run or of CI's artifact (default: the last run)";
+export const RUN = 'Run id or id prefix, or the folder of a run or CI artifact (default: the last run)';
 export const AS_JSON = 'Print JSON';
 
 /** What a command needs to declare its flags and its help. Unlike the `Context`, it is cheap to load. */

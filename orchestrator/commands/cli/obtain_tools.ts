@@ -41,7 +41,7 @@ export async function obtainOptionalTools(
   );
   for (const { tools: missing, attempts, remedy } of failures) {
     const reasons = attempts.filter((attempt) => attempt.isPresent || attempt === attempts.at(-1));
-    note(context, `going on without ${missing.join(' and ')}: ${reasons.map(({ reason }) => reason).join('; ')}`);
+    note(context, `continuing without ${missing.join(' and ')}: ${reasons.map(({ reason }) => reason).join('; ')}`);
     note(context, `to get it, ${remedy}`);
   }
   return tools;

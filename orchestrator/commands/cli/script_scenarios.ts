@@ -57,7 +57,10 @@ async function writeManifest(context: Context, script: string, { targets }: Flag
   const { writeScriptManifest } = await import('../../init/index.ts');
   const { summaryText } = await import('../init/command.ts');
   const { file, summary } = await writeScriptManifest(surroundings(context), script, targets);
-  note(context, `There is no ${MANIFEST} here, so this is used; \`gameday init\` keeps it:\n${summaryText(summary)}\n`);
+  note(
+    context,
+    `There is no ${MANIFEST} here, so Gameday uses this setup; \`gameday init\` saves it:\n${summaryText(summary)}\n`,
+  );
   return file;
 }
 

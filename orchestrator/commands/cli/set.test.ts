@@ -29,7 +29,7 @@ test.each(['off', 'False', '16.10', '0', '010', '0x1F', '1e3', 'null', '12345678
 
 test.each([
   ['{ synch: on }', '16:15: unknown parameter "synch": kv has sync, version, wait — did you mean "sync"?'],
-  ['{ sync: [on] }', '`parameters.sync` is ["on"]: expected a text, such as on or 16.4'],
+  ['{ sync: [on] }', '`parameters.sync` is ["on"]: expected a string, such as on or 16.4'],
   ['[sync]', 'expected names with their values'],
   ['{ sync: "a\\nb" }', 'parameter "sync" has a control character'],
 ])('parameters: %s is refused', async (text, message) => {

@@ -45,7 +45,7 @@ export function giveFilesAtExit(root: string, environment: NodeJS.ProcessEnv): v
     user.give(lstatSync(modules, { throwIfNoEntry: false })?.uid === 0 ? modules : join(modules, '.cache'));
     user.giveCaches(environment);
   };
-  process.once('exit', () => tidy('give the files of this command to the user of sudo', finish));
+  process.once('exit', () => tidy('give the files of this command to the user who ran sudo', finish));
 }
 
 function outermost(paths: ReadonlySet<string>): string[] {
@@ -73,7 +73,7 @@ export class SudoUser {
    */
   give(path: string, extent: Extent = 'tree'): number {
     let count = 0;
-    tidy(`give ${path} to the user of sudo`, () => {
+    tidy(`give ${path} to the user who ran sudo`, () => {
       count = giveTree(path, this.#owner, (entry) => {
         const choice = this.#choose(entry);
         if (choice === 'leave' || extent === 'tree') return choice;

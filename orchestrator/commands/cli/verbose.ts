@@ -9,7 +9,7 @@ export function showPrograms(write: (line: string) => void): void {
   subscribe('child_process', (message) => {
     const child = (message as { readonly process: ChildProcess }).process;
     child.once('spawn', () => write(`started [${child.pid}] ${commandLineOf(child.spawnargs)}`));
-    child.once('exit', (code, signal) => write(`ended [${child.pid}] ${signal ?? `with code ${code}`}`));
+    child.once('exit', (code, signal) => write(`exited [${child.pid}] ${signal ?? `with code ${code}`}`));
   });
 }
 

@@ -62,6 +62,8 @@ export async function downCommand(context: Context, word: string | undefined, fl
 /** Says that a cluster was not running. It also names the clusters that do run, since the user may have meant one of them. */
 function notRunning(context: Context, name: string): string {
   const others = clustersRunning(context).filter((other) => other.name !== name);
-  const hint = others.map((other) => `${other.name} is: stop it with \`${programName(context)} down ${other.name}\``);
+  const hint = others.map(
+    (other) => `${other.name} is running: stop it with \`${programName(context)} down ${other.name}\``,
+  );
   return [`${name} was not running`, ...hint].join('; ');
 }

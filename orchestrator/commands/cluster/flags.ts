@@ -15,7 +15,7 @@ export function declareUp(command: Command, cli: Cli): void {
     .option('--links', 'Put a proxy between the nodes, to allow network faults', false)
     .option('--faults', 'Enable the fault endpoints of the nodes, to allow disk, clock and message faults', false)
     .option('--observe', 'Also start Grafana, a live page, Prometheus, Alertmanager and tracing', false)
-    .option('--replace <node>', 'In a running cluster, put an empty node in place of this damaged one', integerFrom(0))
+    .option('--replace <node>', 'Replace this damaged node of a running cluster with an empty one', integerFrom(0))
     .addHelpText('after', examples('gameday up kv', 'gameday up kv --port 18080', 'curl http://127.0.0.1:18080/status'))
     .action(lazyAction(cli, async () => (await import('./up.ts')).upCommand));
 }

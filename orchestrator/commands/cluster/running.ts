@@ -42,5 +42,5 @@ export function notRunningError(context: Context, name: string, flags = ''): Gam
 export function replacementHint(context: Context, manifest: SystemManifest, node: number): string[] {
   const { name } = manifest;
   if (groupsOf(manifest).some((group) => group.takesLoad && !canChange('replace', group, manifest))) return [];
-  return [`if its data are damaged, replace it with \`${commandFor(context, 'up', name, `--replace ${node}`)}\``];
+  return [`if its data is damaged, replace it with \`${commandFor(context, 'up', name, `--replace ${node}`)}\``];
 }

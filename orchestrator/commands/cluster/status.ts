@@ -80,7 +80,7 @@ function table({ context, manifest, status }: SeenSystem): string {
     (isSharded(manifest) ? rivalsIn({ nodes: places }, leaders) : { rivals: leaders, shard: undefined }) ?? {};
   if (bridge !== undefined && rivals.length > 1) causes.push(`${rivalsText(rivals, shard)}: writes may be lost`);
   if (bridge?.ready === false)
-    causes.push('the nodes cannot be asked without the bridge: stop the cluster, and start it again');
+    causes.push('the nodes cannot be queried without the bridge: stop the cluster, and start it again');
   const states = headedColumns([[system, 'url', 'process', 'state', 'role'], ...rows], outColors, (cell, column) => {
     if (column !== 3) return cell;
     return cell.trim() === 'ready' ? outColors.green(cell) : outColors.yellow(cell);

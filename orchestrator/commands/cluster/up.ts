@@ -106,7 +106,7 @@ async function replaceNode(context: Context, manifest: SystemManifest, index: nu
   if (node === undefined) throw new GamedayError('USAGE', `--replace ${index}: ${name} has no node ${index}`);
   if (node.state !== 'stopped') throw new GamedayError('USAGE', `--replace ${index}: node ${index} is running`);
   await attached.control.startNode(index, { signal: context.signals.signal, isReplaced: true });
-  print(context, `node ${index} is replaced; the damaged data are beside ${node.place.dataDirectory}`);
+  print(context, `node ${index} is replaced; the damaged data is next to ${node.place.dataDirectory}`);
   return EXIT.pass;
 }
 

@@ -9,7 +9,7 @@ export function declareDashboards(command: Command, cli: Cli): void {
   withSystem(exporting)
     .description('Write the dashboards of a system, without any data source')
     .addOption(
-      new Option('--format <format>', "JSON files, or ConfigMaps for the sidecar of Grafana's Helm chart")
+      new Option('--format <format>', "JSON files, or ConfigMaps for the Grafana Helm chart's sidecar")
         .choices(['files', 'configmaps'])
         .default('files'),
     )

@@ -35,8 +35,8 @@ export interface DrillFlags extends SystemFlags, SetFlags, BackendFlagValues {
 
 export async function drillCommand(command: Context, names: readonly string[], flags: DrillFlags): Promise<ExitCode> {
   if (names.length === 0 && !flags.all && !flags.list)
-    throw new GamedayError('USAGE', `name alerts, or give --all: \`${programName(command)} drill --list\` shows them`);
-  if (names.length > 0 && flags.all) throw new GamedayError('USAGE', 'give either names of alerts or --all');
+    throw new GamedayError('USAGE', `name alerts, or pass --all: \`${programName(command)} drill --list\` shows them`);
+  if (names.length > 0 && flags.all) throw new GamedayError('USAGE', 'pass either alert names or --all');
   const { context, choice } = await chooseBackend(command, flags, { alerts: names });
   const isBuiltIn = context.systems.manifestFile === undefined;
   const { set, seed, keep } = flags;
@@ -50,7 +50,7 @@ export async function drillCommand(command: Context, names: readonly string[], f
   });
   if (flags.list) return list(context, drills, flags);
   if (drills.list().length === 0) {
-    note(context, 'no alert has a drill here, so nothing is proven: name one in the annotation `drill` of its rule');
+    note(context, "no alert has a drill here, so nothing is proven: name a scenario in the rule's `drill` annotation");
     return EXIT.inconclusive;
   }
   const routes = flags.routes ?? join(context.root, 'alerts/alertmanager.yml');

@@ -8,9 +8,9 @@ import { EXIT_CODES, examples } from '../cli/help.ts';
 
 export function declareDrill(command: Command, cli: Cli): void {
   const drill = withSystem(command)
-    .argument('[alert...]', 'Names of alerts')
+    .argument('[alert...]', 'Alert names')
     .option('--all', 'Drill every alert', false)
-    .option('--list', 'List alerts with the fault that makes them fire, and run nothing', false)
+    .option('--list', 'Only list the alerts and the faults that make them fire', false)
     .option('--no-healthy', 'Skip the run without a fault')
     .option('--no-runbook', 'Skip the commands and queries of the runbooks')
     .option('--fail-fast', 'Stop at the first alert that fails its drill, or fires without a fault')

@@ -40,7 +40,7 @@ export async function clusterState(chosen: ChosenSystem, alert: string): Promise
   const observers = standingClusters(context).read(system)?.observers;
   const url = observers?.find(({ name }) => name === 'prometheus')?.url;
   if (url === undefined)
-    return unknown(`no Prometheus watches it; start it with \`${commandFor(context, 'up', system, '--observe')}\``);
+    return unknown(`no Prometheus monitors it; start it with \`${commandFor(context, 'up', system, '--observe')}\``);
   const api = new PromApi(url, { timeoutMs: ANSWER_MS });
   try {
     const rules = (await api.rules()).filter(({ type, name }) => type === 'alerting' && name === alert);

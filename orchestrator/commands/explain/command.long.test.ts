@@ -51,7 +51,7 @@ test('it does not call an alert silent that nothing evaluates', async () => {
   expect(await explain('StaleRead')).toContain('unknown in the cluster kv: its Prometheus does not have this rule');
   expect(await explain('GraphRelayAway')).toContain('no run in progress, and no cluster with this alert is up');
   up('kv', {});
-  expect(await explain('KvNoLeader')).toMatch(/unknown in the cluster kv: no Prometheus watches it.* up kv --observe/);
+  expect(await explain('KvNoLeader')).toMatch(/unknown in the cluster kv: no Prometheus monitors it.* up kv --observe/);
 });
 
 test('a link of the runbook is the URL of its file', async () => {

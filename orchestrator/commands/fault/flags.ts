@@ -67,18 +67,17 @@ type WithoutFlag =
   | 'process';
 
 const PARAMETERS: Readonly<Record<Exclude<ParameterName, WithoutFlag>, Option>> = {
-  direction: new Option('--direction <direction>', 'For network faults: the traffic of the target to disturb').choices([
-    'in',
-    'out',
-    'both',
-  ]),
+  direction: new Option(
+    '--direction <direction>',
+    "For network faults: which direction of the target's traffic",
+  ).choices(['in', 'out', 'both']),
   delay: new Option('--delay <duration>', 'Added delay, e.g. 50ms').argParser(DURATION),
   jitter: new Option('--jitter <duration>', 'Random variation of the delay, e.g. 10ms').argParser(DURATION),
   rate: new Option(
     '--rate <rate>',
     'For bandwidth: data rate, e.g. 100KB/s; for clock_skew: speed of the clock, e.g. 1.5',
   ).argParser(RATE),
-  probability: new Option('--probability <percent>', 'How likely the fault is, e.g. 5%').argParser(PERCENT),
+  probability: new Option('--probability <percent>', 'Probability of the fault, e.g. 5%').argParser(PERCENT),
   offset: new Option('--offset <duration>', 'For clock_skew: how far the clock jumps, e.g. -5s').argParser(
     text(parseOffset, 'a duration with or without a sign, such as -5s'),
   ),

@@ -7,9 +7,9 @@ import { examples, section } from '../cli/help.ts';
 export function declareGate(command: Command, cli: Cli): void {
   const results = section('Exit codes', [
     ['0', 'Totals under 15% worse, routes under 25%; or nothing to measure'],
-    ['1', 'Twice measured 10% worse, more errors, or a newly crossed threshold'],
+    ['1', 'Measured 10% worse twice, more errors, or a newly crossed threshold'],
     ['2', 'Wrong usage'],
-    ['3', 'Inconclusive: wide bounds, or missing evidence'],
+    ['3', 'Inconclusive: too much noise, or missing evidence'],
     ['4', "A version did not build, crashed, or failed the script's checks"],
   ]);
   const limit = 'A change of exactly 10% fails only now and then, and one of 25% nearly always.';
@@ -18,15 +18,15 @@ export function declareGate(command: Command, cli: Cli): void {
       '--base <ref or run>',
       'Commit to compare with, an earlier gate or run, or NAME=VALUE of a parameter',
     )
-    .option('--head <ref>', 'Commit or NAME=VALUE to judge, or the files as they are', 'worktree')
-    .option('--all', 'Also measure systems that no changed file reaches', false)
-    .option('--scenario <name>', 'Take its load and nodes, and no faults (default: gate, smoke, or the default one)')
-    .option('--build <command>', 'Run this in the root of each version first')
+    .option('--head <ref>', 'Commit or NAME=VALUE to judge, or the working tree', 'worktree')
+    .option('--all', 'Also measure systems that no changed file affects', false)
+    .option('--scenario <name>', 'Use its load and nodes, without faults (default: gate, smoke, or the default one)')
+    .option('--build <command>', 'Build command to run in the root of each version')
     .option('--pairs <count>', 'Measure exactly this many pairs (default: 4 to 20)', integerFrom(2))
-    .option('--fail-fast', 'Measure no further system after one has failed')
+    .option('--fail-fast', 'Stop after the first system that fails')
     .option('--perf-regression-expected', 'Record a regression, but exit with 0', false)
-    .option('--history <file>', 'Where results of the main branch are kept (default: .gameday/gates/history.ndjson)')
-    .option('--remote-write <url>', 'Send results of the main branch to a Prometheus')
+    .option('--history <file>', 'File for main branch results (default: .gameday/gates/history.ndjson)')
+    .option('--remote-write <url>', 'Send main branch results to Prometheus')
     .option('--json', 'Print one JSON document on stdout, and progress on stderr', false)
     .addHelpText(
       'after',

@@ -25,44 +25,40 @@ export function withCheckFlags(command: Command): Command {
   return command
     .argument(
       '<file...>',
-      'History in EDN, JSON or log lines, also in gzip; a folder of Jepsen\'s store; or "-" for stdin',
+      'History in EDN, JSON or log lines, optionally gzipped; a Jepsen store folder; or "-" for stdin',
     )
     .addOption(modelOption())
     .addOption(
-      new Option('--keys <kind>', 'Whether each value is [key value] (default: what the values show)').choices(
-        CHOICES.keys,
-      ),
+      new Option('--keys <kind>', 'Whether each value is [key value] (default: detected)').choices(CHOICES.keys),
     )
-    .addOption(
-      new Option('--order <source>', 'What orders the entries if their :time goes back').choices(CHOICES.order),
-    )
+    .addOption(new Option('--order <source>', 'How to order entries if :time goes backwards').choices(CHOICES.order))
     .addOption(
       choice(
         '--isolation <level>',
         'isolation',
-        'For list-append: the level that is promised',
+        'For list-append: the promised isolation level',
         '; serializable without invocations',
       ),
     )
     .option(
       '--initial <value>',
-      `For registers and counters: the first value, in EDN (default: ${DEFAULTS.initial}, or 0)`,
+      `For registers and counters: the initial value, in EDN (default: ${DEFAULTS.initial}, or 0)`,
       ednValue,
     )
     .addOption(
       choice(
         '--failed-cas <meaning>',
         'failedCas',
-        'For registers: what a :fail of :cas without an error says',
+        'For registers: what a failed :cas without an error means',
         "; mismatch in a log like Porcupine's",
       ),
     )
-    .addOption(choice('--nil-read <meaning>', 'nilRead', 'For registers: what a read of nil says'))
-    .option('--linearizable', 'For set-full and broadcast: no read may lag')
+    .addOption(choice('--nil-read <meaning>', 'nilRead', 'For registers: what a nil read means'))
+    .option('--linearizable', 'For set-full and broadcast: forbid stale reads')
     .addOption(choice('--delivery <promise>', 'delivery', 'For queue: how often a message may be delivered'))
     .option('--ordered', 'For queue: messages must keep their order')
-    .option('--drained', 'For queue: it was emptied at the end, though the history has no :drain')
-    .option('--total-amount <amount>', 'For bank: what all accounts hold together', integerFrom(0))
+    .option('--drained', 'For queue: assume it was drained at the end, even without :drain')
+    .option('--total-amount <amount>', 'For bank: the total of all accounts', integerFrom(0))
     .addOption(
       new Option('--negative-balances <rule>', 'For bank: whether a balance may be below 0').choices(
         CHOICES.negativeBalances,
@@ -70,15 +66,13 @@ export function withCheckFlags(command: Command): Command {
     )
     .option('--accounts <names>', 'For bank: all accounts, separated by commas', commaSeparated)
     .option('--ignore <functions>', 'Leave out the operations with these :f, separated by commas', commaSeparated)
-    .option('--time-limit <seconds>', 'Time for each file', secondsFrom(0.1, DAY_SECONDS), TIME_LIMIT_SECONDS)
-    .option('--memory-limit <megabytes>', 'Memory for each file', integerFrom(16), MEMORY_LIMIT_MEGABYTES)
+    .option('--time-limit <seconds>', 'Timeout for each file', secondsFrom(0.1, DAY_SECONDS), TIME_LIMIT_SECONDS)
+    .option('--memory-limit <megabytes>', 'Memory limit for each file', integerFrom(16), MEMORY_LIMIT_MEGABYTES)
     .option('--json', 'Print JSON', false);
 }
 
 function modelOption(): Option {
-  const option = new Option('--model <name>', 'What the operations act on (default: what they show)').choices(
-    CHOICES.model,
-  );
+  const option = new Option('--model <name>', 'Data model to check against (default: detected)').choices(CHOICES.model);
   return option.argParser((name) => {
     if (CHOICES.model.some((model) => model === name)) return name;
     throw new InvalidArgumentError(`Gameday has no model ${name}. Allowed choices are ${CHOICES.model.join(', ')}.`);

@@ -32,6 +32,6 @@ export async function exportCommand(context: Context, word: string | undefined, 
   }
   printExport(context, mask(lines.join('\n'), 'history'));
   note(context, `exported ${counted(operations, 'operation')} of ${directory.id}`);
-  if (doubt !== undefined) note(context, `the run has no result, so the export's is unknown: ${doubt}`);
+  if (doubt !== undefined) note(context, `the run has no result, so the export's result is unknown: ${doubt}`);
   return EXIT.pass;
 }

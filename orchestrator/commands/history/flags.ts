@@ -5,11 +5,11 @@ import { examples, section } from '../cli/help.ts';
 import { type CheckFlags, withCheckFlags } from './check_flags.ts';
 
 export function declareHistory(history: Command, cli: Cli): void {
-  withCheckFlags(history.command('check').description('Say whether histories of Jepsen are valid, and why not'))
+  withCheckFlags(history.command('check').description('Check whether Jepsen histories are valid, and explain failures'))
     .addHelpText(
       'after',
       [
-        section('Exit codes', ['0 valid, 1 not valid, 2 wrong usage or no history of the model, 3 unknown']),
+        section('Exit codes', ['0 valid, 1 not valid, 2 wrong usage or wrong model for the history, 3 unknown']),
         examples(
           'gameday history check store/latest/history.edn --model cas-register',
           'gameday history check history.json --isolation snapshot-isolation',
@@ -23,7 +23,7 @@ export function declareHistory(history: Command, cli: Cli): void {
     });
   history
     .command('export')
-    .description("Print a run's history in Jepsen's form")
+    .description("Print a run's history in Jepsen's format")
     .argument('[run]', RUN)
     .addOption(new Option('--format <name>', 'Format of the history').choices(['edn', 'json']).default('edn'))
     .addHelpText('after', examples('gameday history export > history.edn'))

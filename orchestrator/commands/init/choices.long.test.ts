@@ -320,7 +320,7 @@ describe('the summary', () => {
   test('names what can be broken and what is not started, and offers to try the dependencies', async () => {
     const more = ['migrate: { build: . }', 'mail: { image: mailhog, profiles: [mail] }'];
     const { stdout } = await init({ 'compose.yaml': composeFile(API, DB, ...more) });
-    expect(stdout).toMatch(/faults +can strike api and db\n/);
+    expect(stdout).toMatch(/faults +can target api and db\n/);
     expect(stdout).toContain('A run does not start mail: COMPOSE_PROFILES');
     expect(stdout).toContain('gameday run --dependencies');
   });

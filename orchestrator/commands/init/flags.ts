@@ -8,8 +8,8 @@ import { examples } from '../cli/help.ts';
 export function declareInit(command: Command, cli: Cli): void {
   const each = (file: string, earlier: readonly string[] = []) => [...earlier, file];
   command
-    .argument('[directory]', 'Where to create the files (default: here); a new one gets a template')
-    .option('--name <name>', 'Name of the system (default: that of the directory, or of the example)')
+    .argument('[directory]', 'Where to create the files (default: here); a new folder gets a template')
+    .option('--name <name>', 'Name of the system (default: the directory or example name)')
     .addOption(
       new Option(
         '--from <example>',

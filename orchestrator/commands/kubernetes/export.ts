@@ -26,14 +26,15 @@ export async function kubernetesExportCommand(
   flags: KubernetesExportFlags,
 ): Promise<ExitCode> {
   const entries = context.catalogue.find([word], context.workingDirectory);
-  if (entries.length !== 1) throw new GamedayError('USAGE', `${word} stands for ${entries.length} scenarios: name one`);
+  if (entries.length !== 1) throw new GamedayError('USAGE', `${word} matches ${entries.length} scenarios: name one`);
   const { ci, nodes, hostNodes, namespace, seed = randomInt(2 ** 31), image = process.env.GAMEDAY_IMAGE } = flags;
-  if (!image) throw new GamedayError('USAGE', 'name the image of deploy/Dockerfile with --image or GAMEDAY_IMAGE');
+  if (!image)
+    throw new GamedayError('USAGE', 'name the image built from deploy/Dockerfile with --image or GAMEDAY_IMAGE');
   const prometheus = parseEndpoint(flags.prometheus, '--prometheus', 'GAMEDAY_PROMETHEUS', {});
   if (prometheus.credentials !== null)
     throw new GamedayError(
       'USAGE',
-      '--prometheus: leave the password out, since everybody who may read the TestRun would see it',
+      '--prometheus: leave the password out, since anyone who can read the TestRun would see it',
     );
   const choice = new BackendChoice({ backend: kubernetes.name }, hostOf(context));
   const loader = scenarioLoader(context.root, choice.systems(context.systems));

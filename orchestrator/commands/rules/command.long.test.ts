@@ -56,7 +56,7 @@ describe('what is wrong is said', () => {
     ],
     [
       ['--system', 'kv', '--format', 'prometheus', '--objective', 'write_p99=5%'],
-      /the objective write_p99 has another unit: write it like write_p99=50ms/,
+      /the objective write_p99 has the wrong unit: write it like write_p99=50ms/,
     ],
     [['--system', 'kv', '--format', 'prometheus', '--objective', 'write_p99'], /expected name=value/],
     [
@@ -87,7 +87,7 @@ test("a system's own rules and what all share, and where to look for its scenari
 test('a base that is no URL is taken, with a warning', async () => {
   const words = ['--format', 'prometheus', '--system', 'examples/etcd/system.ts', '--dashboard-base', '/grafana/'];
   const { code, stderr } = await exported(...words);
-  expect([code, stderr]).toEqual([0, expect.stringMatching(/reads like \/grafana\/d\/\S+, which will not open/)]);
+  expect([code, stderr]).toEqual([0, expect.stringMatching(/looks like \/grafana\/d\/\S+, which will not open/)]);
 });
 
 test('an export has the rules of all documents, and says all that it changes or leaves out', () => {
@@ -114,13 +114,13 @@ data: { rules: 'groups: [{ name: h, rules: [{ alert: Hidden, expr: a }] }]' }
   expect(exportRemarks(exportRules([{ name: 'a.yml', text }, other], options), options)).toEqual([
     'exported 3 alerts and 1 recording rule',
     'left out 1 recording rule on metrics that only a run has: clients',
-    'numbered groups whose name was there twice: "g (3)"',
+    'numbered the groups with duplicate names: "g (3)"',
     'moved recording rules before the rules that read them, in "g"',
     'wrote 0.2 for gameday_objective_read_p99_seconds',
     'left out annotations that only Gameday reads: `drill`',
     'left out the `metadata` of the PrometheusRules in a.yml: name, namespace and labels',
-    'left out `partial_response_strategy` of "g": only Thanos knows it',
+    'left out `partial_response_strategy` of "g": only Thanos supports it',
     'a.yml:15:1: warning: the rules of this ConfigMap are left out: only PrometheusRules are read',
-    'made for a scrape every 15 s or more often (--scrape-interval): a fault of less than 30 s may fire nothing',
+    'made for a scrape every 15 s or more often (--scrape-interval): a fault of less than 30 s may not fire any alert',
   ]);
 });

@@ -28,7 +28,7 @@ export async function exportCommand(command: Context, flags: ExportFlags): Promi
     noteWritten(file);
   }
   if (flags.format === 'prometheus' && (flags.name !== undefined || flags.label.length > 0))
-    note(context, '--name and --label are not used: a rule file of Prometheus has neither');
+    note(context, '--name and --label are not used: a Prometheus rule file has neither');
   for (const line of remarks) note(context, line);
   return EXIT.pass;
 }
@@ -37,7 +37,7 @@ async function loadScenario(context: Context, word: string) {
   const entries = context.catalogue.find([word], context.workingDirectory);
   const [entry] = entries;
   if (entry === undefined || entries.length > 1)
-    throw new GamedayError('USAGE', `--scenario ${word} stands for ${entries.length} scenarios: name one`);
+    throw new GamedayError('USAGE', `--scenario ${word} matches ${entries.length} scenarios: name one`);
   return (await scenarioLoader(context.root, context.systems).load(entry.file, { ci: false, timeScale: 1 })).scenario;
 }
 

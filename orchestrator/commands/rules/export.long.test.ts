@@ -117,7 +117,7 @@ test("a user's rule that cannot be widened is refused with what to do, and long 
 
   const refused = await exportOf('changes(leader[20s]) > 2', '--scrape-interval', '15s');
   expect(refused.stderr).toContain('A: `changes(leader[20s])` would mean something else over 60 s');
-  expect(refused.stderr).toContain('scrape more often and give --scrape-interval 5s');
+  expect(refused.stderr).toContain('scrape more often and pass --scrape-interval 5s');
   expect([refused.code, refused.stdout]).toEqual([2, '']);
 
   const unasked = await exportOf('changes(leader[20s]) > 2');

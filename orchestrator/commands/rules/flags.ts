@@ -12,12 +12,12 @@ export function declareRules(command: Command, cli: Cli): void {
     .command('export')
     .description('Write the alert rules of a system for a production Prometheus')
     .addOption(
-      new Option('--format <format>', 'Rule file of Prometheus, or PrometheusRule of its Kubernetes operator')
+      new Option('--format <format>', 'Prometheus rule file, or PrometheusRule for the Prometheus Operator')
         .choices(['prometheus', 'prometheusrule'])
         .makeOptionMandatory(),
     );
   withSystem(exporting)
-    .option('--scenario <scenario>', 'Take the objectives of this scenario, and its system unless --system is given')
+    .option('--scenario <scenario>', 'Use the objectives of this scenario, and its system unless --system is given')
     .option('--objective <name=value>', 'Set an objective, e.g. write_p99=50ms; may be repeated', several, [])
     .addOption(
       new Option('--scrape-interval <duration>', 'How often your Prometheus scrapes the nodes; rules are fitted to it')
@@ -26,8 +26,8 @@ export function declareRules(command: Command, cli: Cli): void {
     )
     .option('--job <name>', 'Label `job` of the nodes in your Prometheus (default: as in a run)', jobName)
     .option('--nodes <count>', 'Number of targets that the job must have (default: as in the last day)', integerFrom(1))
-    .option('--runbook-base <url>', 'Start of the links to runbooks: the URL of your repository', linkBase)
-    .option('--dashboard-base <url>', 'Start of the links to dashboards: the URL of your Grafana', linkBase)
+    .option('--runbook-base <url>', 'Base URL for runbook links: your repository', linkBase)
+    .option('--dashboard-base <url>', 'Base URL for dashboard links: your Grafana', linkBase)
     .option('--name <name>', 'Name of the PrometheusRule (default: gameday-<system>)')
     .option('--label <key=value>', 'Label of the PrometheusRule, e.g. release=prometheus; may be repeated', several, [])
     .option('--output <file>', 'Write to this file instead of stdout')

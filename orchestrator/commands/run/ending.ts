@@ -195,7 +195,7 @@ const FAILURES = [
   ['script', 'script', 'failed'],
   ['objective', 'objective', 'missed'],
   ['exit', 'member', 'exited'],
-  ['breakdown', 'breakdown', 'found'],
+  ['breakdown', 'member', 'crashed or did not recover'],
   ['recovery', 'fault', 'not recovered from'],
   ['history', 'checker', 'failed'],
 ] as const;

@@ -67,7 +67,7 @@ function withDependencyFlags(command: Command): Command {
     .addOption(
       new Option(
         '--dependencies',
-        'Pause, kill, slow and fail over each service that yours depends on; fail if yours does not come back',
+        'Pause, kill, slow and fail over each dependency; fail if your service does not recover',
       ).conflicts(['timeScale', 'observe', 'nodes', 'hostNodes', 'traces', 'duration', 'rate']),
     )
     .addOption(
@@ -97,8 +97,8 @@ function withRunFlags(command: Command): Command {
         .argParser(factor)
         .default(1),
     )
-    .option('--duration <time>', 'Length of the load, such as 30m; faults that repeat are fitted to it', duration)
-    .option('--rate <rate>', 'Operations to start, such as 50/s or 600/m (default: as in the scenario)', rate)
+    .option('--duration <time>', 'Length of the load, such as 30m; repeating faults are adjusted to fit', duration)
+    .option('--rate <rate>', 'Rate of operations, such as 50/s or 600/m (default: as in the scenario)', rate)
     .option('--fail-fast', 'Stop a run at its first forbidden alert or crash, and a suite at its first failure')
     .option(
       '--traces <share>',
@@ -106,7 +106,7 @@ function withRunFlags(command: Command): Command {
       share,
     )
     .option('--remote-write <url>', 'Send a copy of all samples to this URL, with the label run_id')
-    .option('--observe', 'Show the run in Grafana, which in a terminal stays until Ctrl-C', false)
+    .option('--observe', 'Show the run in Grafana; in a terminal, Grafana runs until Ctrl-C', false)
     .option('--json', JSON_ONLY, false)
     .option('--keep', 'Never delete this run; without it, only the last 30 runs are kept', false)
     .addOption(inconclusiveOption());

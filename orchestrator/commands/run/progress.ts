@@ -226,7 +226,7 @@ export class RunProgress {
     if (since < this.#loadStartedAt) return;
     const { red, green } = this.#terminal.errColors;
     const name = labels.node === undefined ? alert : `${alert} (node ${labels.node})`;
-    const began = `${name} is firing since ${new Date(since).toISOString().slice(11, 19)} UTC`;
+    const began = `${name} has been firing since ${new Date(since).toISOString().slice(11, 19)} UTC`;
     this.#line(receiver, status === 'firing' ? red(began) : green(`${name} is resolved`));
     if (status === 'resolved') return;
     for (const text of [annotations.summary ?? annotations.description, ...linkLines(annotations, this.#paged)])
@@ -286,7 +286,7 @@ function describeFault(
       const outages = outagesOf(outcome);
       const { from, to, of, isWait } = outages.find((outage) => outage.to === at) ?? outages.at(-1)!;
       if (outcome.impact === undefined) return `a probe succeeds${after(from, to)}`;
-      return `clients are served again${after(from, to)}${of === undefined ? '' : ` (${isWait ? 'slow answers' : 'outage'} of ${of})`}`;
+      return `the service recovered${after(from, to)}${of === undefined ? '' : ` (${isWait ? 'slow answers' : 'outage'} of ${of})`}`;
     }
     case 'healed':
       if (outcome.kind === 'upgrade') return `started again${after(injectedAt, healedAt)}`;

@@ -17,7 +17,7 @@ export function declareRecheck(command: Command, cli: Cli): void {
     .addOption(
       new Option(
         '--rules <which>',
-        'Alert rules to judge by: those that the run used, or the current ones, which changes nothing in the stored run',
+        "Alert rules to judge by: the run's own, or the current ones (leaves the stored run unchanged)",
       )
         .choices(['run', 'current'])
         .default('run'),

@@ -92,7 +92,7 @@ async function byCurrentRules({ systems, root, workingDirectory }: Context, inpu
   if (home === undefined)
     throw new GamedayError(
       'USAGE',
-      `the current rules are those of ${record.manifestFile}, which is not here: type the command in your checkout of that project, or leave out --rules`,
+      `the current rules are those of ${record.manifestFile}, which is not here: run the command in your checkout of that project, or leave out --rules`,
     );
   const { files = (await systems.manifest(record.system)).files } = record;
   return { ...record, ...(await judgeByCurrentRules({ ...input, record: { ...record, home } }, files)) };

@@ -84,6 +84,6 @@ async function bundleRun(context: Context, input: StageInput, word: string, with
   const { stdout, outColors: colors } = context.terminal;
   print(context, labelledLines(rows, LABEL_WIDTH, { width: widthOf(stdout), colors }).join('\n'));
   print(context, `\nWrote ${pathWord(context, path)}. Its issue.md is the text for the issue.`);
-  print(context, 'Look through it before you send it: secrets are found only by their names and forms.');
+  print(context, 'Look through it before you send it: secrets are detected only by name and pattern.');
   return EXIT.pass;
 }

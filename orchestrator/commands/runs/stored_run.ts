@@ -49,7 +49,7 @@ function noteChoice(context: Context, { path, others = [] }: RunDirectory): void
   if (others.length === 0) return;
   const named = others.slice(0, OTHERS_NAMED).map((other) => `  ${pathWord(context, other)}`);
   const rest = others.length > OTHERS_NAMED ? [`  and ${others.length - OTHERS_NAMED} more`] : [];
-  const choice = `taking ${pathWord(context, path)}, the first of ${others.length + 1} runs with failures first. The others:`;
+  const choice = `using ${pathWord(context, path)}, the first of ${others.length + 1} runs (failed runs come first). The others:`;
   note(context, [choice, ...named, ...rest].join('\n'));
 }
 

@@ -22,23 +22,23 @@ export function declareSearch(command: Command, cli: Cli): void {
       "Number of nodes (default: the manifest's, and for single faults also 1, 3 and 5)",
       integerFrom(1),
     )
-    .option('--minutes <number>', 'Time after which no further trial begins', minutes(false), 10)
+    .option('--minutes <number>', 'Start no new trials after this time', minutes(false), 10)
     .option(
       '--shrink-minutes <number>',
-      'Further time to repeat and shrink a finding; 0 stops at it',
+      'Extra time to reproduce and shrink a finding; 0 skips this',
       minutes(true),
       10,
     )
-    .option('--keep-going', 'Go on after a finding until the time is over, and list each kind of finding once', false)
+    .option('--keep-going', 'Continue after a finding until time is up, and list each kind of finding once', false)
     .addOption(
       new Option('--fail-fast', 'Stop at the first finding, and do not shrink it').conflicts([
         'keepGoing',
         'shrinkMinutes',
       ]),
     )
-    .option('--continue', 'Go on where the last search with these flags ended', false)
-    .option('--shard <index/count>', 'Take one part of the experiments, such as 2/8', shard)
-    .option('--jobs <count>', 'Trials to run side by side (default: as many as CPU and memory allow)', jobs)
+    .option('--continue', 'Continue the last search that used these flags', false)
+    .option('--shard <index/count>', 'Run one part of the experiments, such as 2/8', shard)
+    .option('--jobs <count>', 'Trials to run in parallel (default: as many as CPU and memory allow)', jobs)
     .option('--faults <kinds>', 'Kinds of fault to try, such as kill,partition, or none', (text) =>
       text === 'none' ? [] : parseNames(text, TRIAL_FAULTS),
     )
@@ -46,7 +46,7 @@ export function declareSearch(command: Command, cli: Cli): void {
       parseNames(text, workloads),
     )
     .addOption(
-      new Option('--strategy <name>', '"random" runs only random kills and partitions, to compare with')
+      new Option('--strategy <name>', '"random" runs only random kills and partitions, as a baseline')
         .choices(['guided', 'random'] satisfies SearchFlags['strategy'][])
         .default('guided'),
     )

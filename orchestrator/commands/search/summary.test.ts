@@ -28,7 +28,7 @@ test.each<[RegExp, Behaviour, FakeOptions]>([
   [/INCONCLUSIVE {2}fake: no trial could be judged/, () => ({ problem: 'no start', judged: [] }), {}],
   [/0 of 6: it did not repeat/, (_, __, number) => number === 3 && { objections: [LOST] }, {}],
   [/more --shrink-minutes/, losesUnderFaults, { shrinkMs: 40_000 }],
-  [/no ordinary run has shown the finding/, losesUnderFaults, { shows: () => false }],
+  [/no ordinary run reproduced the finding/, losesUnderFaults, { shows: () => false }],
 ])('the summary says %s', async (text, behaviour, options) => {
   expect(await summaryAfter(behaviour, options)).toMatch(text);
 });

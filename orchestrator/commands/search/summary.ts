@@ -70,7 +70,7 @@ function coveredText({ experiments: { stages }, crashPoints }: SearchResult): st
     ['pair', stages.pairs],
     ['triple', stages.triples],
     ['crash point', { covered: crashPoints.struck, total: crashPoints.known }],
-    ['way to fail there', stages.replays, 'ways to fail at them'],
+    ['crash point variant', stages.replays, 'crash point variants'],
   ] as const;
   return tallies
     .filter(([, { total }]) => total > 0)
@@ -83,7 +83,7 @@ function coveredText({ experiments: { stages }, crashPoints }: SearchResult): st
 
 function restText(seconds: number): string {
   const [minutes, hours] = [Math.ceil(seconds / 60), Math.round(seconds / 3600)];
-  return `needs about ${hours < 2 ? `${minutes} min` : `${hours} h`}: go on with --continue`;
+  return `needs about ${hours < 2 ? `${minutes} min` : `${hours} h`}: resume with --continue`;
 }
 
 function experimentRows(result: SearchResult): Row[] {
@@ -121,7 +121,7 @@ function coverageRows({
     ),
     ['missed', listed(Object.fromEntries(Object.entries(missed).map(([kind, each]) => [kind, each.injections])))],
     ...Object.entries(missed).map(
-      ([kind, { reason }]): Row => ['never struck', !covered.faults[kind] && `${kind}: ${reason}`],
+      ([kind, { reason }]): Row => ['never injected', !covered.faults[kind] && `${kind}: ${reason}`],
     ),
     ['points left', points.join(', ')],
     ['not covered', untried.join(', ')],
@@ -175,7 +175,7 @@ function findingRows(finding: FindingResult, { interrupted }: SearchResult): Row
     ['reproduces', reproduces.trials === 0 ? 'not measured' : often],
     [
       'report',
-      hasRepeated === true && report === null && !interrupted && 'none: no ordinary run has shown the finding',
+      hasRepeated === true && report === null && !interrupted && 'none: no ordinary run reproduced the finding',
     ],
   ];
 }

@@ -61,12 +61,12 @@ export const CHECKERS: readonly Checker[] = [
   }),
   inRuns(HISTORY_CHECKERS.reads, {
     alert: 'ImpossibleRead',
-    expected: 'A read returns only a value that the node can have held at that time.',
+    expected: 'A read returns only a value that the node could have held at that time.',
     failure: 'Reads return impossible values',
     progress: 'checking that every read was possible',
     metrics: {
       gameday_impossible_reads: {
-        help: 'Reads of values that the node cannot have had.',
+        help: 'Reads of values that the node could not have held.',
         value: ({ impossibleReads }) => impossibleReads,
       },
       gameday_reads_checked: { help: 'Reads that were compared with the operations.', value: ({ reads }) => reads },
@@ -97,7 +97,7 @@ export const CHECKERS: readonly Checker[] = [
     casesFile: 'lost-messages.ndjson',
     metrics: {
       gameday_messages_lost: {
-        help: 'Acknowledged messages that no log holds, or that a queue never gave.',
+        help: 'Acknowledged messages that are in no log, or that a queue never delivered.',
         value: ({ lost }) => lost!.count,
       },
     },
@@ -109,11 +109,11 @@ export const CHECKERS: readonly Checker[] = [
     progress: 'checking that no message is duplicated or made up',
     metrics: {
       gameday_messages_duplicated: {
-        help: 'Messages that came more often than the manifest allows.',
+        help: 'Messages delivered more often than the manifest allows.',
         value: ({ duplicated }) => duplicated!.count,
       },
       gameday_messages_never_sent: {
-        help: 'Messages that came from a log or a queue, and that nobody sent.',
+        help: 'Messages that a log or queue delivered, but nobody sent.',
         value: ({ neverSent }) => neverSent!.count,
       },
     },
@@ -125,7 +125,7 @@ export const CHECKERS: readonly Checker[] = [
     progress: 'checking the order of the messages',
     metrics: {
       gameday_messages_reordered: {
-        help: 'Messages that came after one that was sent later.',
+        help: 'Messages delivered after a message that was sent later.',
         value: ({ reordered }) => reordered!.count,
       },
     },
@@ -137,7 +137,7 @@ export const CHECKERS: readonly Checker[] = [
     progress: "comparing the nodes' logs",
     metrics: {
       gameday_logs_disagreeing: {
-        help: 'Logs of which the nodes keep different copies.',
+        help: 'Logs that differ between nodes.',
         value: ({ disagreeing }) => disagreeing!.count,
       },
     },
@@ -157,7 +157,7 @@ export const CHECKERS: readonly Checker[] = [
   }),
   inRuns(convergence, {
     alert: 'NotConverged',
-    expected: 'After the load and the faults, all replicas come to hold the same data.',
+    expected: 'After the load and the faults, all replicas converge to the same data.',
     failure: 'The replicas do not converge',
     progress: 'waiting for the replicas to converge',
     metrics: {
@@ -181,25 +181,25 @@ export const CHECKERS: readonly Checker[] = [
   }),
   inRuns(HISTORY_CHECKERS.bank, {
     alert: 'BalancesWrong',
-    expected: 'Every read of the accounts shows the same total, and each balance is what the transfers have left.',
+    expected: 'Every read of the accounts shows the same total, and each balance matches the transfers.',
     failure: 'Transfers leave wrong balances',
     progress: 'checking the balances',
     metrics: {
       gameday_bank_violations: {
-        help: 'Reads with a wrong total or a missing or negative balance, and final balances that the transfers cannot have left.',
+        help: 'Reads with a wrong total or a missing or negative balance, and final balances that do not match the transfers.',
         value: (result) => HISTORY_CHECKERS.bank.tally(result).found,
       },
     },
   }),
   inRuns(own, {
     alert: 'OwnCheckerFailed',
-    expected: 'The invariants in `ownCheckers` of the manifest hold.',
+    expected: "The invariants in the manifest's `ownCheckers` hold.",
     failure: 'An invariant of the system is violated',
     progress: "running the manifest's checkers",
     field: 'ownCheckers',
     metrics: {
       gameday_own_checker_findings: {
-        help: 'Findings of the checkers that the manifest brings.',
+        help: "Findings of the manifest's own checkers.",
         value: (result) => own.tally(result).found,
       },
     },

@@ -41,6 +41,7 @@ export const convergence: NodesChecker<ConvergenceResult> = {
 function datesOf({ count, lacking, isLowerBound, occurrences }: DifferingWrites): Dated {
   const writes = `${isLowerBound ? 'at least ' : ''}${counted(count, 'write')}`;
   if (lacking.length === 0) return { occurrences, verb: 'sent', subject: `the nodes disagree on ${writes}` };
-  const who = lacking.length === 1 ? `node ${lacking[0]} lacks` : `nodes ${listText(lacking.map(String))} lack`;
+  const who =
+    lacking.length === 1 ? `node ${lacking[0]} is missing` : `nodes ${listText(lacking.map(String))} are missing`;
   return { occurrences, verb: 'acknowledged', subject: `${who} ${writes}` };
 }

@@ -47,8 +47,8 @@ test('stores, and services of the team that the tested one calls, are dependenci
     'db-seed': 'it runs only once',
     worker: 'nothing calls it',
     web: 'it is a client of the tested service',
-    metrics: 'it only watches',
-    admin: 'it is a page for people',
+    metrics: 'it only monitors',
+    admin: 'it is an admin UI',
   });
 });
 

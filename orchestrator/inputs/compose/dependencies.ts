@@ -47,8 +47,8 @@ export function dependenciesOf({ project, started, entry, nodes }: Layout): Omit
 function whyTool(project: ComposeProject, name: string): string | undefined {
   const { services } = project;
   const words = [name, programOf(services[name]!)];
-  if (words.some((word) => EXPORTER.test(word)) || isCollector(services[name]!, project)) return 'it only watches';
-  if (words.some((word) => ADMIN_PAGE.test(word))) return 'it is a page for people';
+  if (words.some((word) => EXPORTER.test(word)) || isCollector(services[name]!, project)) return 'it only monitors';
+  if (words.some((word) => ADMIN_PAGE.test(word))) return 'it is an admin UI';
   const isAwaited = ({ depends_on: needed }: Service) =>
     (needed?.[name] as { readonly condition?: string } | undefined)?.condition === 'service_completed_successfully';
   const isJob = words.some((word) => JOB.test(word)) && mainPort(services[name]!) === undefined;

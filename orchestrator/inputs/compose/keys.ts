@@ -39,7 +39,7 @@ function refuse(pattern: RegExp, step: string): Check {
 
 function checkDevice(device: string | Device): string | undefined {
   const source = typeof device === 'string' ? device.split(':')[0]! : device.source;
-  return SHAREABLE_DEVICE.test(source) ? undefined : 'remove the device, or use a volume in its place';
+  return SHAREABLE_DEVICE.test(source) ? undefined : 'remove the device, or use a volume instead';
 }
 
 const BUILD: Table = {
@@ -125,7 +125,7 @@ const SERVICE: Table = {
   ...all('drop', 'extends profiles attach develop'),
 
   // These create or change something outside Docker's containers.
-  provider: () => 'use an image in its place',
+  provider: () => 'use an image instead',
   models: () => 'give the URL of the model in `environment` instead',
 };
 
@@ -171,7 +171,7 @@ function decided(value: unknown, decision: Decision | undefined, owner: string, 
     if (step === undefined) return value;
     const shown = isFields(value) ? value.source : value;
     const setting = shown === undefined ? key : `${key}: ${shown}`;
-    throw refusal(`${owner} has \`${setting}\`, so a run could not keep its copy apart from your stack: ${step}`);
+    throw refusal(`${owner} has \`${setting}\`, so a run could not isolate its copy from your stack: ${step}`);
   }
   const entries = Object.entries(value).map(([name, item]) => {
     const forExtension = name.startsWith('x-') ? 'drop' : undefined;

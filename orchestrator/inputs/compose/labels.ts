@@ -48,7 +48,9 @@ function labelledLayout(project: ComposeProject, manifest: Pick<SystemManifest, 
       .map(([service, { ports }]) => {
         const first = ports?.[0];
         if (first?.published !== undefined) return { service, replica: 0, port: first.target };
-        throw mistake(`${LABELLED_FILE}: the service ${service} publishes no port, so it cannot be loaded and watched`);
+        throw mistake(
+          `${LABELLED_FILE}: the service ${service} publishes no port, so Gameday cannot send load to it or scrape it`,
+        );
       });
   const nodes = labelled('gameday.node');
   if (nodes.length === 0)

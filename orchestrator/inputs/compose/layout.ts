@@ -91,7 +91,7 @@ function byGroups(project: ComposeProject, listed: readonly Layout['entry'][], g
   const stray = listed.find(({ service }) => !(groupOfService(service, groups) in groups));
   if (stray !== undefined)
     throw mistake(
-      `\`compose.services\` has ${stray.service}, which is no group: expected ${Object.keys(groups).join(', ')}`,
+      `\`compose.services\` has ${stray.service}, which is not a group: expected ${Object.keys(groups).join(', ')}`,
     );
   const servicesOf = (takesLoad: boolean) =>
     Object.keys(groups)
@@ -126,7 +126,7 @@ export function namedEndpoint({ services }: ComposeProject, word: string): Layou
   if (reason !== undefined) throw mistake(`a run does not start the service ${name}, since ${reason}: name another`);
   const port = written === undefined ? mainPort(services[name]!) : Number(written);
   if (port === undefined)
-    throw mistake(`the Compose file names no port of the service ${name}: write it as in ${name}:8080`);
+    throw mistake(`the Compose file has no port for the service ${name}: write it as in ${name}:8080`);
   return { service: name, port, path };
 }
 

@@ -27,10 +27,10 @@ export function containersOf(layout: Layout): Containers {
     const profile = `it has the profile ${service.profiles?.[0]}`;
     const replaced = layout.replaced
       ?.get(name)
-      ?.concat(`. To have it started, give it the label \`${OBSERVER_LABEL}: "false"\``);
+      ?.concat(`. To start it anyway, give it the label \`${OBSERVER_LABEL}: "false"\``);
     if (!started.includes(name))
       refusals.set(name, `a run does not start it: ${replaced ?? whyLeftOut(name, service) ?? profile}`);
-    else if (isJob(name, layout)) refusals.set(name, `it is a job that ends by itself: ${whyJob(name, layout)}`);
+    else if (isJob(name, layout)) refusals.set(name, `it is a one-off job: ${whyJob(name, layout)}`);
   }
   const networks = new Map(started.map((name) => [name, networksOf(project.services[name]!)]));
   return { members, nodes: layout.nodes.length, refusals, networks };
@@ -51,9 +51,9 @@ export function isAwaitedJob(name: string, layout: Layout): boolean {
 
 function whyJob(name: string, layout: Layout): string | undefined {
   const waiting = dependants(name, 'service_completed_successfully', layout)[0];
-  if (waiting !== undefined) return `${waiting} waits for its end`;
+  if (waiting !== undefined) return `${waiting} waits for it to complete`;
   if (!JOB_NAME.test(name) || isMeantToLast(name, layout)) return undefined;
-  return 'its name says so, and it has no port, no health check and no `restart: unless-stopped`';
+  return 'its name suggests a job, and it has no port, no health check and no `restart: unless-stopped`';
 }
 
 /** Whether the project shows that the service keeps running. A worker may show nothing of the kind. */

@@ -131,7 +131,7 @@ function ifRefused(error: unknown): undefined {
 function refusal(call: Call, message: string): GamedayError {
   const lines = message.replace(/^`.*?` failed: /, '').split('\n');
   const reason = lines.filter((line) => !line.includes('level=warning')).join('\n');
-  const refused = `Compose refuses ${call.files.join(', ')}: ${reason}`;
+  const refused = `Compose rejects ${call.files.join(', ')}: ${reason}`;
   const variable = /required variable (\w+)/.exec(reason)?.[1];
   const file = variable === undefined ? /env file (.+?) not found/.exec(reason)?.[1] : join(call.folder, '.env');
   if (file === undefined) return new GamedayError('USAGE', refused);

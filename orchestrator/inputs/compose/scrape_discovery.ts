@@ -37,7 +37,7 @@ export function discover(job: Fields, hosts: Hosts, container: PrometheusContain
       if (kind === 'file_sd_configs') return texts(each.files).flatMap((pattern) => ofFiles(pattern, container));
       if (kind === 'dns_sd_configs') return texts(each.names).flatMap((name) => ofDns(name, each, hosts));
       if (kind === 'docker_sd_configs') return hosts.all.flatMap((replica) => ofDocker(replica, each, hosts));
-      const reason = 'a run discovers only by static_configs, file_sd_configs, dns_sd_configs and docker_sd_configs';
+      const reason = 'a run supports only static_configs, file_sd_configs, dns_sd_configs and docker_sd_configs';
       return kind.endsWith('_sd_configs') ? [{ address: kind, reason }] : [];
     }),
   );
@@ -127,5 +127,5 @@ function passes({ name: kind, values }: Fields, name: string, labels: Labels, ne
   if (kind === 'name') return wanted.some((each) => [name, `/${name}`].some((own) => goRegexp(each).test(own)));
   if (kind === 'network') return wanted.some((each) => networks.includes(each));
   if (kind === 'status') return wanted.includes('running');
-  throw new Error(`a run does not know the filter "${kind}" of docker_sd_configs`);
+  throw new Error(`a run does not support the filter "${kind}" of docker_sd_configs`);
 }

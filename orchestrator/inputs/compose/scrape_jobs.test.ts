@@ -69,7 +69,7 @@ test.each([
   ['file_sd_configs: [{ files: [none.json] }]', 'the file is not among'],
   ['dns_sd_configs: [{ names: [api] }]', 'write `type: A`'],
   ['docker_sd_configs: [{ filters: [{ name: name, values: [cache] }] }]', 'add `expose`'],
-  ['consul_sd_configs: [{ server: "consul:8500" }]', 'a run discovers only by'],
+  ['consul_sd_configs: [{ server: "consul:8500" }]', 'a run supports only static_configs'],
 ])('%s is left out', (job, reason) => {
   const { scrapes, leftOut } = planned(job);
   expect(scrapes).toEqual([]);

@@ -165,7 +165,7 @@ function whyUnprobed(target: string | undefined, around: Surroundings): string |
 
 function obstacleOfJob(job: Fields, login: Route | undefined, around: Surroundings): string | undefined {
   if (login !== undefined && whyUnreached(login, around) !== undefined)
-    return `it logs in at ${login.url.host}, which is no container of the run`;
+    return `it logs in at ${login.url.host}, which is not a container of the run`;
   let missing: string | undefined;
   withFiles(scrapeSettings(job), (path) => {
     if (around.file.container.read(path) === undefined) missing ??= path;

@@ -39,7 +39,7 @@ export function runsK6(name: string, service: Service): boolean {
 /** Returns why a run never starts the service, or undefined if it may. */
 export function whyLeftOut(name: string, service: Service): string | undefined {
   const isObserver = [name, programOf(service)].some((word) => OBSERVER.test(word)) || runsK6(name, service);
-  if (isObserver || service.labels?.[OBSERVER_LABEL] === 'true') return 'Gameday loads and watches the system itself';
+  if (isObserver || service.labels?.[OBSERVER_LABEL] === 'true') return 'Gameday provides the load and the monitoring';
   const mounts = service.volumes ?? [];
   if (service.use_api_socket || mounts.some(({ source = '' }) => ENGINE_SOCKET.test(source)))
     return "Docker's socket gives control of your other containers";

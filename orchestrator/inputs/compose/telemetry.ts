@@ -52,9 +52,9 @@ function whyReplaced(project: ComposeProject, name: string): string | undefined 
   if (isStore(service)) return isUsed(project, name) ? undefined : 'it stores telemetry, as the run does';
   if (VENDOR_AGENT.test(service.image ?? '')) return "it is a vendor's agent";
   if (runsCollector(service) && collectorOf(project, service) === undefined)
-    return 'Gameday cannot read where it sends to (mount its configuration)';
+    return 'Gameday cannot tell where it sends data (mount its configuration)';
   const outside = isAgent(service) ? outsideOfAgent(project, service) : undefined;
-  if (outside !== undefined) return `it sends to ${outside}, which Gameday cannot lead to the run`;
+  if (outside !== undefined) return `it sends to ${outside}, which Gameday cannot redirect to the run`;
   return isAgent(service) || isCollector(service, project) ? whyLeftOut(name, service) : undefined;
 }
 

@@ -127,7 +127,7 @@ function longestFittingMs({ misfits }: Export): number {
 
 function misfitsText(result: Export, { scrapeIntervalMs }: ExportOptions): string {
   const fittingMs = longestFittingMs(result);
-  const faster = `, or scrape more often and give --scrape-interval ${durationLiteral(fittingMs)}`;
+  const faster = `, or scrape more often and pass --scrape-interval ${durationLiteral(fittingMs)}`;
   const lines = [
     `these rules cannot be widened for a scrape every ${formatDuration(scrapeIntervalMs)}:`,
     ...new Set(result.misfits.map(({ rule, because }) => `  ${rule}: ${because}`)),
@@ -205,7 +205,7 @@ function refuseUnknown(given: readonly (readonly [string, Objective])[], { objec
     if (other !== undefined)
       throw new GamedayError(
         'USAGE',
-        `the objective ${name} has another unit: write it like ${name}=${UNIT_EXAMPLE[other.unit]}`,
+        `the objective ${name} has the wrong unit: write it like ${name}=${UNIT_EXAMPLE[other.unit]}`,
       );
     const names = known.map((one) => one.name);
     throw new GamedayError(
@@ -221,5 +221,5 @@ function refuseMissing({ missing }: Export): void {
     const { name, unit } = parseMetricName(metric);
     return `${rules.join(', ')} ${rules.length === 1 ? 'needs' : 'need'} the objective ${name}: --objective ${name}=${UNIT_EXAMPLE[unit]}`;
   });
-  throw new GamedayError('USAGE', `${parts.join('; ')}, or --scenario with one that has it`);
+  throw new GamedayError('USAGE', `${parts.join('; ')}, or use --scenario with a scenario that sets it`);
 }

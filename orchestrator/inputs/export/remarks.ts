@@ -32,7 +32,7 @@ export function exportRemarks(result: Export, options: ExportOptions): string[] 
 function intervalLines({ widened, slowed, cautions }: Export, { scrapeIntervalMs }: ExportOptions): string[] {
   const times = (count: number) => formatDuration(count * scrapeIntervalMs);
   return [
-    `made for a scrape every ${times(1)} or more often (--scrape-interval): a fault of less than ${times(2)} may fire nothing`,
+    `made for a scrape every ${times(1)} or more often (--scrape-interval): a fault of less than ${times(2)} may not fire any alert`,
     ...(widened.length === 0
       ? []
       : [`widened ranges to ${times(SAMPLES_IN_RANGE_MIN)}, and offsets and counts with them: ${widened.join(', ')}`]),
@@ -51,11 +51,11 @@ function linkLines(rules: readonly FileRule[], options: ExportOptions): string[]
       if (url === undefined) return [];
       const opens = /^([a-z]+:\/\/|\{\{)/i.test(url);
       return [
-        `\`${annotation}\` reads like ${url}${opens ? '' : ', which will not open: begin the base with https://'}`,
+        `\`${annotation}\` looks like ${url}${opens ? '' : ', which will not open: begin the base with https://'}`,
       ];
     }
     const [path] = rules.flatMap((rule) => pathOfLink(rule, link) ?? []);
-    const advice = `give --${label.replace('_', '-')} URL, or give Prometheus the external label ${label}`;
+    const advice = `pass --${label.replace('_', '-')} URL, or set the external label ${label} in Prometheus`;
     return path === undefined ? [] : [`\`${annotation}\` is only a path, such as ${path}: ${advice}`];
   });
 }
@@ -78,6 +78,6 @@ function resourceLines({ name, areResources, withStrategy }: RuleFile): string[]
     ...(areResources
       ? [`left out the \`metadata\` of the PrometheusRules in ${name}: name, namespace and labels`]
       : []),
-    ...(groups === '' ? [] : [`left out \`partial_response_strategy\` of ${groups}: only Thanos knows it`]),
+    ...(groups === '' ? [] : [`left out \`partial_response_strategy\` of ${groups}: only Thanos supports it`]),
   ];
 }

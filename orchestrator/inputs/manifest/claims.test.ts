@@ -27,7 +27,7 @@ test.each<[object, string]>([
   [{ search: { workloads: [] } }, '`search.workloads` has 0 entries: expected at least 1'],
   [{ search: { workloads: ['sett'] } }, 'did you mean "set"?'],
   [{ search: { faults: ['power-failure'] } }, 'did you mean "power_failure"?'],
-  [{ search: { parameters: { sync: [1] } } }, '`search.parameters.sync[0]` is 1: expected a text in quotes'],
+  [{ search: { parameters: { sync: [1] } } }, '`search.parameters.sync[0]` is 1: expected a quoted string'],
   [{ search: { parameters: { synk: ['on'] } } }, '`search.parameters`: unknown parameter "synk": db has level, sync'],
   [{ search: { mix: { sett: ['write'] } } }, '`search.mix`: unknown workload "sett"'],
   [{ search: { mix: { queue: ['tak'] } } }, 'did you mean "take"?'],

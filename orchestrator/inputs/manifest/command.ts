@@ -66,7 +66,7 @@ function wordAt(words: readonly unknown[], place: number, field: string): string
   if (typeof word === 'string' || Number.isFinite(word)) return String(word);
   const where = place === 0 ? 'as its program' : `after "${words[place - 1]}"`;
   const advice =
-    word === undefined ? ': is the name of a port or a parameter misspelt?' : ': expected a text or a number';
+    word === undefined ? ': is the name of a port or a parameter misspelt?' : ': expected a string or a number';
   throw mistake(field, `has ${typeof word === 'object' ? JSON.stringify(word) : word} ${where}${advice}`);
 }
 

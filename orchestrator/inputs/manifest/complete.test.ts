@@ -117,7 +117,7 @@ describe('a command', () => {
     [[], '`start` of the manifest returned []: expected a list of words'],
     [Promise.resolve(['store']), 'returned "a promise"'],
     [['store', '--port', undefined], 'has undefined after "--port": is the name of a port or a parameter misspelt?'],
-    [['store', ['a']], 'has ["a"] after "store": expected a text or a number'],
+    [['store', ['a']], 'has ["a"] after "store": expected a string or a number'],
     [{ command: 'store', args: [] }, 'has the unknown field "args"'],
     [{ command: 'store', files: { 'a/../../b': '' } }, 'has "a/../../b" in `files`: expected a path inside the data'],
     [{ command: 'store', files: { '/etc/store.conf': '' } }, 'expected a path inside the data directory'],

@@ -70,7 +70,7 @@ describe.each([['module'], ['commonjs'], [undefined]])('in a package of the type
     const messages = await inNode(`Promise.all(${JSON.stringify(files)}.map(message))`);
     expect(messages).toEqual([
       expect.stringContaining('is not valid TypeScript or JavaScript at syntax.ts:2: Unexpected token'),
-      expect.stringContaining('failed while it was loaded at throws.ts:7: no moon'),
+      expect.stringContaining('failed to load at throws.ts:7: no moon'),
       expect.stringMatching(/has an import that does not exist at lost\.ts:1: (\.\/)?gone\.ts$/),
       expect.stringContaining('not installed, at package.ts:2: run `npm install no-such-package`'),
       expect.stringContaining('has no default export (it exports system)'),

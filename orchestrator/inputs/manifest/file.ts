@@ -61,17 +61,17 @@ async function importFile(file: string, word: string): Promise<{ readonly defaul
 }
 
 function describe(error: unknown, file: string): string {
-  if (!(error instanceof Error)) return `failed while it was loaded: ${String(error)}`;
+  if (!(error instanceof Error)) return `failed to load: ${String(error)}`;
   const { code } = error as NodeJS.ErrnoException;
   const [, isSyntax, line] = /^(ParseError: )?(.*)/.exec(error.message)!; // as jiti begins it
   if (code === 'ERR_MODULE_NOT_FOUND' || code === 'MODULE_NOT_FOUND') return describeMissingImport(error, file);
   if (code === 'ERR_UNKNOWN_FILE_EXTENSION')
     return 'is not a module: expected a TypeScript or JavaScript file such as system.ts; `gameday init` writes one';
   if (code === 'ERR_UNSUPPORTED_TYPESCRIPT_SYNTAX')
-    return `uses TypeScript that Node does not run as it stands (enums, namespaces, parameter properties): ${line}`;
+    return `uses TypeScript that Node cannot run directly (enums, namespaces, parameter properties): ${line}`;
   if (isSyntax !== undefined || error instanceof SyntaxError || code === 'ERR_INVALID_TYPESCRIPT_SYNTAX')
     return `is not valid TypeScript or JavaScript${placeIn(error, file)}: ${line}`;
-  return `failed while it was loaded${placeIn(error, file)}: ${line}`;
+  return `failed to load${placeIn(error, file)}: ${line}`;
 }
 
 /** Describes an import that cannot be resolved. Node names the importer in the message, CommonJS and jiti in `requireStack`. */

@@ -86,7 +86,10 @@ describe('a mistake names the field, what is expected, and the nearest name', ()
     [{ environment: { K6_VUS: '3' } }, '"K6_VUS" in `environment` is not a variable of its own'],
     [{ elsewhere: { targets: ['http://a:1'] } }, 'it has both `start` and `elsewhere`'],
     [{ files: { rules: ['rules/none.yml'] } }, '`files.rules` lists rules/none.yml, which does not exist in'],
-    [{ files: { rules: ['/etc/secret.yml'] } }, '`files.rules[0]` is "/etc/secret.yml": expected a path from the home'],
+    [
+      { files: { rules: ['/etc/secret.yml'] } },
+      '`files.rules[0]` is "/etc/secret.yml": expected a path relative to the manifest',
+    ],
     [{ files: { readme: '../secret.md' } }, '`files.readme` lists ../secret.md, which does not exist'],
     [{ parameters: { 'a=b': 'on' } }, '"a=b" in `parameters` is not a name of letters, digits and underscores'],
     [{ nodes: '3' }, '`nodes` is "3": expected a whole number from 1 to'],
@@ -112,7 +115,7 @@ describe('a mistake names the field, what is expected, and the nearest name', ()
     );
     const one = { url: 'http://a:1', ports: { metrics: 2 } };
     expect(at({ targets: [one, { ...one, url: 'http://a:1/' }] }, [])).toEqual([
-      '`elsewhere.targets`: http://a:1 is there twice: give each node once',
+      '`elsewhere.targets`: http://a:1 appears twice: list each node once',
     ]);
     expect(at({ targets: ['http://a:1'] }, [])[0]).toContain(
       'the metrics of http://a:1 are on its port "metrics", whose number is missing',

@@ -31,7 +31,7 @@ import { BASE_URL_FORM, duplicateTargets, isBaseUrl, portOf } from './targets.ts
 
 const PORT = whole(1, 65_535);
 const URL_PATH = text('a path such as "/ready"', /^\/\S*$/);
-const FILE = text('a path from the home of the manifest', { test: (it) => it !== '' && !isAbsolute(it) });
+const FILE = text("a path relative to the manifest's folder", { test: (it) => it !== '' && !isAbsolute(it) });
 const NAME = /^[a-z][a-z0-9-]*$/;
 const BASE_URL = text(`a URL such as "http://10.0.0.1:2379", ${BASE_URL_FORM}`, {
   test: isBaseUrl,
@@ -94,7 +94,7 @@ const FIELDS = {
         metrics: optional(object({ path: URL_PATH, port: optional(text()), job: optional(text()) })),
         user: USER,
       }),
-      'a name of lower-case letters, digits and dashes that is no other target, such as "broker"',
+      'a name of lower-case letters, digits and dashes that no other target uses, such as "broker"',
       GROUP_NAME,
     ),
   ),
@@ -279,7 +279,7 @@ function* inconsistencies(manifest: SystemManifest): Iterable<string> {
   if (manifest.groups === undefined) yield* rangeMistake('nodes', nodes);
   if (backing !== undefined) yield* rangeMistake('backing.count', backing.count);
   if (hosting === undefined && nodes.max > COUNT_MAX)
-    yield `\`nodes.max\` is ${nodes.max}: more than ${COUNT_MAX} need \`hosting\`, so that a process hosts many`;
+    yield `\`nodes.max\` is ${nodes.max}: more than ${COUNT_MAX} need \`hosting\`, which runs several nodes in one process`;
   if (hosting !== undefined && hosting.default > hosting.max)
     yield `\`hosting\` is default ${hosting.default}, max ${hosting.max}: requires default ≤ max`;
   const names = ports.map(({ name }) => name);
@@ -295,13 +295,13 @@ function* inconsistencies(manifest: SystemManifest): Iterable<string> {
       yield `\`${path}\` is "${port}": \`${path.startsWith('backing') ? 'backing.ports' : 'ports'}\` has ${known.join(', ')}${suggestion(port, known)}`;
   }
   if (metrics?.job === 'gameday')
-    yield '`metrics.job` is "gameday", which is the job of the run itself: choose another';
+    yield '`metrics.job` is "gameday", which is the job of the run itself: choose another name';
   const { timeoutSeconds = 1, intervalSeconds = timeoutSeconds } = metrics ?? {};
   if (timeoutSeconds > intervalSeconds)
     yield `\`metrics.timeoutSeconds\` is ${timeoutSeconds}, \`metrics.intervalSeconds\` is ${intervalSeconds}: requires timeout ≤ interval`;
   for (const [name, expression] of Object.entries(metrics?.series ?? {})) yield* seriesMistake(name, expression);
   if (start !== undefined && elsewhere !== undefined) {
-    yield 'it has both `start` and `elsewhere`: remove one. To use running nodes for once, keep `start` and use `--targets URL,…`';
+    yield 'it has both `start` and `elsewhere`: remove one. To test running nodes just once, keep `start` and pass `--targets URL,…`';
     return;
   }
   for (const kind of manifest.faults ?? []) yield* hookMistakes(kind, manifest);

@@ -12,7 +12,7 @@ import { hasValues } from '../../model/upgrades.ts';
 
 const WORKLOAD_NAMES = WORKLOADS.map(({ name }) => name);
 
-const VALUE = text("a text in quotes, such as '100'", /^/);
+const VALUE = text("a quoted string, such as '100'", /^/);
 
 const SHAPES = {
   claims: object({
@@ -98,6 +98,6 @@ function mixMistake(name: string, kinds: readonly string[]): string | undefined 
 
 function upgradeMistake({ from, to }: SearchUpgrade): string | undefined {
   if (Object.keys(from).length === 0) return "`from` is empty: expected values such as { version: '1.0' }";
-  if (to !== undefined && hasValues(from, to)) return '`to` changes nothing: give it other values than `from`';
+  if (to !== undefined && hasValues(from, to)) return '`to` changes nothing: its values must differ from `from`';
   return undefined;
 }

@@ -14,7 +14,7 @@ export const GROUP_NAME =
 
 const EXCLUDED = {
   backing: 'write the backing service as a group',
-  links: 'remove `links`, and faults of the network use namespaces',
+  links: 'remove `links`, and network faults will use namespaces',
   hosting: 'each node of a group is a process of its own',
 } as const;
 
@@ -31,7 +31,7 @@ export function* groupShapeMistakes(system: System): Iterable<string> {
       yield `it has both \`groups\` and \`${field}\`: ${advice}`;
   for (const field of ['nodes', 'ports', 'setUp', 'sidecars'] as const)
     if (start === undefined && system[field] !== undefined)
-      yield `it has \`${field}\` beside \`groups\`: move it into the group that it describes`;
+      yield `it has \`${field}\` as well as \`groups\`: move it into the group that it describes`;
   const unstarted = names.filter((name) => groups[name]!.start === undefined);
   if (unstarted.length > 0 && (start !== undefined || unstarted.length < names.length))
     yield `\`groups.${unstarted[0]}.start\` is missing: either all groups have \`start\`, or none`;
@@ -51,7 +51,7 @@ export function* groupMistakes(manifest: SystemManifest): Iterable<string> {
   const all = groupsOf(manifest);
   for (const group of all) if (group.name !== NODE_GROUP) yield* mistakesOf(group);
   const total = all.reduce((sum, { nodes }) => sum + nodes.default, 0);
-  if (total > COUNT_MAX) yield `\`groups\` has ${total} nodes in all: expected at most ${COUNT_MAX}`;
+  if (total > COUNT_MAX) yield `\`groups\` has ${total} nodes in total: expected at most ${COUNT_MAX}`;
   for (const field of ['connect', 'metrics'] as const) {
     const lacking = all.filter((group) => group.takesLoad && group[field] === undefined).map(({ name }) => name);
     const other = all.find((group) => group[field] !== undefined);
@@ -84,7 +84,7 @@ function* mistakesOf({ name, nodes, ports, metrics }: NamedGroup): Iterable<stri
   if (metrics?.port !== undefined && !names.includes(metrics.port))
     yield `the metrics of ${name} are on the port "${metrics.port}": \`${path}.ports\` has ${names.join(', ')}${suggestion(metrics.port, names)}`;
   if (metrics?.job === 'gameday')
-    yield `the \`job\` of ${name} is "gameday", which is that of the run itself: choose another`;
+    yield `the \`job\` of ${name} is "gameday", which is the job of the run itself: choose another name`;
 }
 
 export function* rangeMistake(path: string, count: SystemManifest['nodes']): Iterable<string> {

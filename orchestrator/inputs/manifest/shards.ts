@@ -3,7 +3,7 @@ import type { SystemManifest } from '../../../api/system.ts';
 
 export function* shardMistakes({ shardOf, routes, connect, connectFor, checkers }: SystemManifest): Iterable<string> {
   if (shardOf !== undefined && connect === undefined)
-    yield 'it has `shardOf`, which needs `connect`: for a load script that finds the nodes itself, say `routes: true`';
+    yield 'it has `shardOf`, which needs `connect`: for a load script that finds the nodes itself, set `routes: true`';
   if (routes && (connect ?? checkers) === undefined) yield 'it has `routes`, which needs `connect` or `checkers`';
   if ((routes || shardOf) && checkers?.state !== undefined)
     yield 'it has shards and `checkers.state`: the nodes of different shards have different states, so remove `state`';

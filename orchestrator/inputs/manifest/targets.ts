@@ -30,5 +30,5 @@ export function isBaseUrl(it: unknown): boolean {
 export function* duplicateTargets(targets: readonly ElsewhereTarget[]): Iterable<string> {
   const urls = targets.map((target) => baseUrl(urlOf(target)));
   for (const [index, url] of urls.entries())
-    if (urls.indexOf(url) < index) yield `${url} is there twice: give each node once`;
+    if (urls.indexOf(url) < index) yield `${url} appears twice: list each node once`;
 }

@@ -67,7 +67,8 @@ export class RequestReader {
       if (line.startsWith('[')) return take && this.#addRow(parsed<number[]>(line));
       const entry = parsed<Series & { version: number; series: number; read: Positions }>(line);
       const { version = VERSION, series, kind, tags, isPushed } = entry;
-      if (version !== VERSION) throw new Error(`${this.#file} has version ${version}: use the Gameday that wrote it`);
+      if (version !== VERSION)
+        throw new Error(`${this.#file} has version ${version}: use the Gameday version that wrote it`);
       if (kind && tags) this.#series.set(series, { kind, tags, isPushed });
       if (entry.read) for (const batch of this.#unconfirmed) take?.(batch);
       if (entry.read || entry.version) this.#unconfirmed = [];

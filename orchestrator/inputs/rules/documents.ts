@@ -56,7 +56,7 @@ export function ruleDocuments(documents: readonly Document.Parsed[], text: strin
 }
 
 export const LATER_DOCUMENT =
-  'Prometheus reads only the first document of a file. Gameday reads this one, too: for production, join them with `gameday rules export`';
+  'Prometheus reads only the first document of a file. Gameday also reads this one: for production, merge them with `gameday rules export`';
 
 function isResource(node: unknown): node is YAMLMap {
   return isMap(node) && node.has('kind');

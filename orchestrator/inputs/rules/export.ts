@@ -149,7 +149,7 @@ function whyUnwanted({ rule, required }: Candidate, { objectives }: ExportOption
 
 function renamings(before: readonly Group[], after: readonly Group[]): string[] {
   const renamed = after.filter(({ name }, place) => name !== before[place]!.name).map(({ name }) => `"${name}"`);
-  return renamed.length === 0 ? [] : [`numbered groups whose name was there twice: ${renamed.join(', ')}`];
+  return renamed.length === 0 ? [] : [`numbered the groups with duplicate names: ${renamed.join(', ')}`];
 }
 
 function reorderings(groups: readonly Group[]): string[] {

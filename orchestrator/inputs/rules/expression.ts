@@ -213,9 +213,9 @@ function findUnsupported({ root, text }: Expression): string | null {
     if (node.name === 'StepInvariantExpr' && (inSubquery || !isNow(node)))
       return `${shown}, which is the same at every evaluation: write it without \`@\``;
     if (node.name === 'AnchoredExpr' || node.name === 'SmoothedExpr')
-      return `${shown}, which Prometheus does not know without a feature flag`;
+      return `${shown}, which Prometheus supports only with a feature flag`;
     if (node.name === 'DurationStep' || node.name === 'DurationRange')
-      return `${shown}, which depends on who asks: write the duration out, such as 5m`;
+      return `${shown}, which depends on the client that runs the query: write the duration out, such as 5m`;
     for (const child of children(node)) {
       const found = visit(child, inSubquery || node.name === 'SubqueryExpr');
       if (found !== null) return found;
@@ -301,7 +301,7 @@ export interface LabelMatcher {
 export function labelMatchers(selector: string): LabelMatcher[] {
   const { root, text } = parseExpression(selector);
   const list = root.name === 'VectorSelector' ? root.getChild('LabelMatchers') : null;
-  if (root.name !== 'VectorSelector') throw new GamedayError('EXPRESSION_INVALID', `\`${selector}\` is no selector`);
+  if (root.name !== 'VectorSelector') throw new GamedayError('EXPRESSION_INVALID', `\`${selector}\` is not a selector`);
   return (list === null ? [] : children(list)).flatMap((matcher) => {
     const operator = matcher.getChild('MatchOp');
     const value = matcher.getChild('StringLiteral');

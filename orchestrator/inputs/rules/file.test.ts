@@ -71,11 +71,11 @@ describe('what Prometheus refuses is refused, with its place', () => {
     ['for: 10', 'x.yml:4:39: `for` is `10`: expected a duration like 30s or 1m30s'],
     ['for: 5 m', 'x.yml:4:39: `for` is `5 m`: expected a duration like 30s or 1m30s'],
     ['labels: [a]', 'x.yml:4:42: `labels` has no fields: write them as `name: value`'],
-    ['labels: { a: [b] }', 'x.yml:4:47: `a` is no text: put it in quotes'],
-    ['annotations: { summary: {{ $value }} }', 'x.yml:4:58: `summary` is no text: put it in quotes'],
-    ['labels: *gone', 'x.yml:4:42: nothing is marked with &gone'],
+    ['labels: { a: [b] }', 'x.yml:4:47: `a` is not a string: put it in quotes'],
+    ['annotations: { summary: {{ $value }} }', 'x.yml:4:58: `summary` is not a string: put it in quotes'],
+    ['labels: *gone', 'x.yml:4:42: there is no anchor &gone'],
     ['record: b', 'x.yml:4:9: a rule needs exactly one of `alert` and `record`'],
-    ['alert: B', 'x.yml:4:34: this field is there twice: remove one of them'],
+    ['alert: B', 'x.yml:4:34: this field appears twice: remove one of them'],
   ])('%s', (fields, problem) => {
     expect(rule(fields).problems.map(formatProblem)).toEqual([problem]);
   });
@@ -106,14 +106,14 @@ test.each([
   ['# nothing\n', ''],
   ['~', ''],
   ['groups:', ''],
-  ['kind: ConfigMap\ndata: { groups: "[]" }\n', ': its resources are no PrometheusRules'],
+  ['kind: ConfigMap\ndata: { groups: "[]" }\n', ': its resources are not PrometheusRules'],
 ])('a file without rules says so: `%s`', (text, because) => {
   expect(shown(text)).toEqual([`x.yml:1:1: warning: the file has no rules${because}`]);
 });
 
 test.each([
-  ['expr: {job="x"} > 1', 'this text goes on after its closing brace or quote: put all of it in quotes'],
-  ['expr: "a" and b', 'this text goes on after its closing brace or quote: put all of it in quotes'],
+  ['expr: {job="x"} > 1', 'this text continues after its closing brace or quote: put all of it in quotes'],
+  ['expr: "a" and b', 'this text continues after its closing brace or quote: put all of it in quotes'],
   ['{{- if .Values.alerts }}', 'this line is a template: render it first, for example with `helm template`'],
 ])('broken YAML is one mistake, with its cause: %s', (line, message) => {
   const text = `groups:\n  - name: g\n    rules:\n      - alert: A\n        ${line}\n        for: 5m\n`;
@@ -127,7 +127,9 @@ test('each document with rules is read, and what Prometheus or Gameday leaves ou
   );
   expect(groups.map(({ name }) => name)).toEqual(['a', 'a (2)', 'b']);
   expect(problems.map(formatProblem)).toEqual([
-    expect.stringMatching(/^x.yml:2:1: warning: Prometheus reads only the first document of a file. Gameday reads/),
+    expect.stringMatching(
+      /^x.yml:2:1: warning: Prometheus reads only the first document of a file. Gameday also reads/,
+    ),
     'x.yml:7:1: warning: this document is left out: it has no `groups`',
   ]);
 });

@@ -98,7 +98,7 @@ function readWithinLimits({ name: file, text: saved, path, unread, isStored }: R
   const places = new Map<FileRule, number>();
   const read = contents.map((content) => new GroupReader(content, aliases, report, places).read());
   if (read.flat().length === 0 && problems.length === 0)
-    report(0, `the file has no rules${areResources ? ': its resources are no PrometheusRules' : ''}`, 'warning');
+    report(0, `the file has no rules${areResources ? ': its resources are not PrometheusRules' : ''}`, 'warning');
   // A duplicate name within one document has already been reported.
   const groups = read.length > 1 ? withDistinctNames(read.flat()) : read.flat();
   return {

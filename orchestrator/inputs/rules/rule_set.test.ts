@@ -182,7 +182,7 @@ test.each([
   ['ALERTS == 1', 'depends on alerts'],
   ['x @ 12 > 1', 'the same at every evaluation'],
   ['max_over_time((x @ end())[5m:]) > 1', 'the same at every evaluation'],
-  ['rate(x[2 * step()]) > 1', 'depends on who asks'],
+  ['rate(x[2 * step()]) > 1', 'depends on the client that runs the query'],
   // Prometheus reads it.
   ['x > 0X1F', 'cannot parse from character 6 on'],
 ])('%s cannot be judged after the run', (expr, message) => {
@@ -197,7 +197,7 @@ test('a name with a colon that no rule records is a metric, unless the run had a
   const [alert] = set.alerts.get('A')!;
   expect(() => checkJudgeable(alert!, set)).not.toThrow();
   const before = rules('{ record: "vllm:queue_length", expr: "x" }');
-  expect(() => checkJudgeable(alert!, set, before)).toThrow('no rule does now');
+  expect(() => checkJudgeable(alert!, set, before)).toThrow('has no recording rule now');
 });
 
 test('rules of one name are one alert, in whatever files they are', () => {

@@ -195,7 +195,7 @@ function findDependencies(rule: Rule, rules: RuleSet): readonly RecordingRule[] 
 function checkStep(path: readonly Rule[], next: RecordingRule): void {
   if (path.includes(next)) {
     const cycle = [...path.slice(path.indexOf(next)), next].map((step) => step.name).join(' → ');
-    throw new GamedayError('RULES_CYCLE', `${next.place}: recording rules read each other in a circle: ${cycle}`);
+    throw new GamedayError('RULES_CYCLE', `${next.place}: recording rules read each other in a cycle: ${cycle}`);
   }
   if (path.length > CHAIN_MAX)
     throw new GamedayError(
@@ -329,7 +329,7 @@ function unjudgeable({ name, text }: Selector, rules: RuleSet, before: RuleSet):
   if (name === 'ALERTS' || name === 'ALERTS_FOR_STATE')
     return `\`${text}\`, which depends on alerts that are not evaluated yet: use the expression of that alert`;
   if (before.recordings.has(name) && !rules.recordings.has(name))
-    return `\`${text}\`, which a rule of the run recorded and no rule does now: add the recording rule, or its file`;
+    return `\`${text}\`, which was recorded during the run, but has no recording rule now: add the recording rule, or its file`;
   return null;
 }
 

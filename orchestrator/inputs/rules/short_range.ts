@@ -18,7 +18,7 @@ const NON_NODE_METRIC = /^(?:k6|gameday)_(?!node_)/;
 export function shortRange({ name }: Rule, { text, range, rangeMs }: Selector, intervalMs: number): string | null {
   const neededMs = SAMPLES_IN_RANGE_MIN * intervalMs;
   if (rangeMs === null || rangeMs >= neededMs) return null;
-  return `${name} reads \`${text}${range}\`, and there is a sample every ${formatDuration(intervalMs)}: a range shorter than ${SAMPLES_IN_RANGE_MIN} of them (${formatDuration(neededMs)}) may miss what happens; scrape more often, or judge by a rule with a longer range`;
+  return `${name} reads \`${text}${range}\`, and there is a sample every ${formatDuration(intervalMs)}: a range shorter than ${SAMPLES_IN_RANGE_MIN} samples (${formatDuration(neededMs)}) may miss events; scrape more often, or use a rule with a longer range`;
 }
 
 /**

@@ -65,7 +65,7 @@ export class YamlFields {
   }
 
   readonly text: Shape<string> = (node, what) =>
-    isScalar(node) ? String(node.value) : this.mistake(node, `${what} is no text: put it in quotes`);
+    isScalar(node) ? String(node.value) : this.mistake(node, `${what} is not a string: put it in quotes`);
 
   readonly texts: Shape<Texts> = (node, what) => {
     const read = [...(this.#pairs(node, what) ?? [])].map(([name, { value }]) => [
@@ -78,7 +78,7 @@ export class YamlFields {
   /** @param name the name of an entry in messages, with its article: `a rule` */
   list<T>(item: Shape<T>, name: string): Shape<readonly T[]> {
     return (node, what) => {
-      if (!isSeq(node)) return this.mistake(node, `${what} is no list: begin each entry with a dash`);
+      if (!isSeq(node)) return this.mistake(node, `${what} is not a list: begin each entry with a dash`);
       return node.items.flatMap((entry) => {
         const found = this.#resolved(entry);
         return (found && item(found, name)) ?? [];
@@ -98,7 +98,7 @@ export class YamlFields {
       const name = this.#resolved(key);
       const found = this.#resolved(value);
       if (!isScalar(name))
-        this.mistake(node, `${what} has a name that is no text: put what begins with a brace in quotes`);
+        this.mistake(node, `${what} has a key that is not a string: quote values that begin with a brace`);
       else if (name.value !== '<<' || name.type !== 'PLAIN') pairs.set(String(name.value), { key: name, value: found });
       else if (isSeq(found)) merged.push(...found.items.flatMap((item) => this.#resolved(item) ?? []));
       else if (found) merged.push(found);
@@ -112,7 +112,7 @@ export class YamlFields {
   /** Resolves an alias; undefined for an empty value. */
   #resolved(value: unknown): Node | undefined {
     const node = isAlias(value) ? this.#aliases.get(value) : value;
-    if (isAlias(value) && node === undefined) return this.mistake(value, `nothing is marked with &${value.source}`);
+    if (isAlias(value) && node === undefined) return this.mistake(value, `there is no anchor &${value.source}`);
     return isNode(node) && !isEmpty(node) ? node : undefined;
   }
 }

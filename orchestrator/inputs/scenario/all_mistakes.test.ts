@@ -26,7 +26,7 @@ test('of every kind, in the order of the file', async () => {
     'x.yaml:3:1: unknown field "tittle" in the scenario — did you mean "title"?',
     'x.yaml:6:17: loadtests/kv/stead.ts does not exist — did you mean "kv/steady.ts"?',
     'x.yaml:6:53: `load.rate` is "fast": expected a rate such as 100/s',
-    'x.yaml:9:14: warning: no alert compares with the objective "write_p42" — did you mean "write_p99"?',
+    'x.yaml:9:14: warning: no alert uses the objective "write_p42" — did you mean "write_p99"?',
     expect.stringContaining('fault "leader-dies" ends at 1m5s, but the load lasts only 1m'),
     'x.yaml:13:14: unknown alert "KvNoLeadr": neither kv nor the shared rules have it — did you mean "KvNoLeader"?',
     'x.yaml:14:53: the scenario has no fault "leader-die" — did you mean "leader-dies"?',

@@ -123,12 +123,12 @@ function* loadSize({ scenario, source, at }: CheckInput): Iterable<Problem> {
       `the load has a rate of ${ratePerSecond}/s: expected more than 0/s and at most ${RATE_MAX}/s`,
     );
   if (own !== undefined && source.ci?.load?.rate !== undefined)
-    yield at.problem(['ci', 'load', 'rate'], 'the load has no `rate`: the script says how fast it is');
+    yield at.problem(['ci', 'load', 'rate'], 'the load has no `rate`: the script sets its own rate');
   const restarting = scenario.faults.find(({ kind }) => FAULTS[kind].restartsNode);
   if (scenario.load.hasOwnCore && restarting !== undefined)
     yield at.problem(
       ['load', 'own_core'],
-      `fault "${restarting.name}" starts a node again, which would then share the core of k6: leave out one of the two`,
+      `fault "${restarting.name}" restarts a node, which would then share k6's core: remove the fault or \`own_core\``,
     );
   if (scenario.load.ofPeak === 0) yield at.problem(['load', 'of_peak'], '`of_peak` is 0%: expected more, such as 200%');
   const share = source.ci?.load?.of_peak_max ?? source.load.of_peak_max;
@@ -164,7 +164,7 @@ function* historySize({ scenario, manifest, at }: CheckInput): Iterable<Problem>
   if (planned <= most) return;
   yield at.problem(
     ['load'],
-    `the load has ${scenario.load.clients === undefined ? '' : 'up to '}${planned.toLocaleString('en')} operations, and the checkers take ${most.toLocaleString('en')}: shorten it, lower its rate, or set \`history: false\``,
+    `the load has ${scenario.load.clients === undefined ? '' : 'up to '}${planned.toLocaleString('en')} operations, but the checkers handle at most ${most.toLocaleString('en')}: shorten it, lower its rate, or set \`history: false\``,
   );
 }
 
@@ -263,14 +263,14 @@ function* recoveryProblems({ source, scenario, at }: CheckInput): Iterable<Probl
   const [fault] = faults;
   if (source.version === 1) yield needs('`version: 2`');
   if (scenario.simulator || load.segmentMs || load.ofPeak || load.closed)
-    yield needs('one k6 that runs for a time: leave out `simulator`, `segment`, `of_peak` and `count`');
+    yield needs('a single k6 process with a duration: leave out `simulator`, `segment`, `of_peak` and `count`');
   if (fault === undefined || faults.length > 1 || fault.repeat || fault.isPermanent)
     yield needs('exactly one fault, which is injected once and healed');
   else if (objectives.recovery?.unit !== 'seconds') yield needs('the objective `recovery`, such as 30s');
   else {
     const leastMs = fault.atMs + fault.healAfterMs + objectives.recovery.value * 1000 + CALM_MS;
     if (load.durationMs < leastMs)
-      yield needs(`a load of ${durationLiteral(leastMs)}; it ends sooner if the clients are served again`);
+      yield needs(`a load of ${durationLiteral(leastMs)}; it ends early once the service recovers`);
   }
 }
 
@@ -296,7 +296,7 @@ function* groupSizes({ scenario, manifest, at }: CheckInput): Iterable<Problem> 
     if (given !== undefined && given !== count)
       yield at.problem(
         ['groups', name],
-        `${name} is to have ${given} ${kind}, but \`${path[0]}\` gives it ${Math.max(0, count)}: leave out one of the two`,
+        `${name} should have ${given} ${kind}, but \`${path[0]}\` gives it ${Math.max(0, count)}: leave out one of the two`,
       );
     else if (count < nodes.min || count > nodes.max)
       yield at.problem(

@@ -107,7 +107,7 @@ function* windows(input: CheckInput): Iterable<Problem> {
     if (withinMs !== undefined && criterion.stretch === 'auto') {
       yield at.problem(
         [...path, 'within'],
-        '`within` cannot be used with `stretch: auto`, which lets the fault last as long as the rule needs: give a factor',
+        '`within` cannot be used with `stretch: auto`, which lets the fault last as long as the rule needs: set a numeric factor',
       );
     }
     if (withinMs !== undefined && expect !== 'firing') {
@@ -158,7 +158,7 @@ function* objectiveNames({ source, scenario, alerts, at }: CheckInput): Iterable
     const path = objectivePath(source, scenario.overlay, name);
     const text = (path[0] === 'ci' ? source.ci : source)?.objectives?.[name];
     yield expected === undefined
-      ? at.problem(path, `no alert compares with the objective "${name}"${suggestion(name, known.keys())}`, severity)
+      ? at.problem(path, `no alert uses the objective "${name}"${suggestion(name, known.keys())}`, severity)
       : at.problem(path, `the objective "${name}" is ${text}: expected ${UNITS[expected]}`, severity);
   }
 }

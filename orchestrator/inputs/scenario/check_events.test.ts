@@ -31,9 +31,9 @@ test('`wait` counts from the event, and `same` may be a node that the fault befo
 test.each([
   ['when: elected, kill: same', 'expected ready, role_change, { role: leader } or { log: REGEX }'],
   ['when: { role: leeder }, kill: same', 'unknown role "leeder": expected leader, follower'],
-  ['when: { log: "a(" }, kill: same', '`log` is no regular expression (Unterminated group)'],
+  ['when: { log: "a(" }, kill: same', '`log` is not a valid regular expression (Unterminated group)'],
   ['when: ready, within: 0s, kill: same', '`within` is 0s'],
-  ['until: 9s, kill: any', '`until` is the last time for a turn, and needs `calm`'],
+  ['until: 9s, kill: any', '`until` needs `calm`: it limits how long the fault waits for its turn'],
   ['calm: 2s, until: 7s, kill: any', '`until` leaves no time for `calm` after `at`'],
   ['when: ready, wait: 55s, kill: same', 'ends at 1m1s'],
   ['kill: other', 'the target `other` needs `after` or `when`'],

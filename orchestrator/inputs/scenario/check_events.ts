@@ -13,10 +13,13 @@ export function* eventProblems({ scenario, manifest, at }: CheckInput): Iterable
     if (calmMs !== undefined && repeat !== undefined)
       yield at.problemOfName(
         ['faults', index, 'calm'],
-        '`calm` is for a fault that is injected once: it goes with no `every`, nor after a fault that has one',
+        '`calm` is for a fault that is injected once: it cannot be used with `every`, or after a repeating fault',
       );
     if (untilMs !== undefined && calmMs === undefined)
-      yield at.problemOfName(['faults', index, 'until'], '`until` is the last time for a turn, and needs `calm`');
+      yield at.problemOfName(
+        ['faults', index, 'until'],
+        '`until` needs `calm`: it limits how long the fault waits for its turn',
+      );
     else if (untilMs !== undefined && untilMs <= atMs + calmMs!)
       yield at.problem(
         ['faults', index, 'until'],
@@ -41,6 +44,6 @@ function patternMistake(pattern: string): string | undefined {
     new RegExp(pattern);
     return undefined;
   } catch (error) {
-    return `\`log\` is no regular expression (${messageOf(error).split(': ').at(-1)}): put \\ before a character such as ( or [`;
+    return `\`log\` is not a valid regular expression (${messageOf(error).split(': ').at(-1)}): put \\ before a character such as ( or [`;
   }
 }

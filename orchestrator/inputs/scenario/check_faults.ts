@@ -117,7 +117,7 @@ function* targets({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
       if (!['kill', 'pause', 'restart'].includes(kind) || waitsForCall(fault))
         yield at.problem(
           path,
-          `${named.name} is a sidecar, and shares its node's network and disk: it takes a plain kill, pause or restart`,
+          `${named.name} is a sidecar, and shares its node's network and disk: it supports only a plain kill, pause or restart`,
         );
     } else if (node && Number(node[1]) >= processesOf(scenario)) {
       yield at.problem(path, noSuchNode(target, processesOf(scenario)));
@@ -216,7 +216,7 @@ function impossibleGroups(parts: readonly FaultGroup[], members: readonly Member
       : `of ${nodes} nodes, the groups get ${listText(sizes.map(String))}: each needs at least one`;
   }
   const twice = lists.flatMap((list) => list.filter((node, place) => list.indexOf(node) !== place))[0];
-  if (twice !== undefined) return `${word(twice)} is twice in one group`;
+  if (twice !== undefined) return `${word(twice)} appears twice in one group`;
   const filled = exampleOf(parts, members, [...(containers?.members ?? members).keys()]);
   if (filled === undefined) return 'the groups name more nodes than the cluster has';
   const missing = Array.from({ length: nodes }, (_, node) => node).filter((node) => !filled.flat().includes(node));
@@ -287,7 +287,7 @@ function* parameterValues(
     yield ['rate', `the bandwidth is ${source.rate}: expected at least 1KB/s, such as 100KB/s`];
   if (kind === 'clock_skew' && source.rate !== undefined && (rate === undefined || rate === 1))
     yield ['rate', `the rate of the clock is ${source.rate}: expected a factor other than 1, such as 1.5`];
-  if (offsetMs === 0) yield ['offset', 'the offset is 0: expected another value, such as -5s'];
+  if (offsetMs === 0) yield ['offset', 'the offset is 0: expected a non-zero value, such as -5s'];
   if (file !== undefined && /^[/!]|\.\./.test(file))
     yield ['file', `\`file\` is "${file}": expected a pattern inside the node's data directory, such as "wal/*.log"`];
   const known = FAULTS[kind].valuesOfAs?.(manifest);

@@ -36,7 +36,7 @@ test.each([
   ['groups: { ruoter: 1 }', 'kv has no group "ruoter": expected controller, primary, router'],
   ['groups: { controller: 50 }', '50 servers of controller: kv can have 1 to 9'],
   ['nodes: 1', '0 nodes of router: kv can have 1 to 9'],
-  ['nodes: 3\ngroups: { router: 3 }', 'router is to have 3 nodes, but `nodes` gives it 2'],
+  ['nodes: 3\ngroups: { router: 3 }', 'router should have 3 nodes, but `nodes` gives it 2'],
   [fault('kill: controller:3'), 'controller:3 does not exist: controller has controller:0 to controller:2'],
   [fault('kill: controller:laeder'), 'did you mean "leader"?'],
   [fault('kill: primary:minority'), 'primary has too few nodes for primary:minority'],

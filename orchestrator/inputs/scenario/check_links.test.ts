@@ -53,7 +53,7 @@ test.each([
   ['[api, ngnix]', /"ngnix" names no group or service: expected api, db, nginx, agent, mailer.*nginx/],
   ['[any, db]', /"any" names no group or service/],
   ['[api:2, db]', /api:2 does not exist/],
-  ['[migrate, db]', /a fault cannot strike migrate, since it is a job/],
+  ['[migrate, db]', /a fault cannot target migrate, since it is a job/],
   ['[api, api:1]', /both sides have a member in common/],
   ['[nginx, db]', /nginx and db share no network/],
   ['[db, agent]', /agent has a `network_mode`/],

@@ -49,7 +49,7 @@ test.each([
   [['at: 1s, add: node'], 'nodes: 7', '8 nodes: kv can have 1 to 7'],
   [['at: 1s, replace: any, heal_after: 2s'], '', 'replace is over when the change is complete'],
   [['at: 1s, remove: any, as: ded'], '', 'expected planned, dead'],
-  [['at: 1s, kill: any, heal_after: never', 'after: f0, replace: same'], '', '`as: dead` kills a node'],
+  [['at: 1s, kill: any, heal_after: never', 'after: f0, replace: same'], '', '`as: dead` kills and removes a node'],
 ])('%j with "%s": %s', async (faults, lines, message) => {
   expect(await mistakes(scenario(faults, lines), {}, changing)).toContain(message);
 });
@@ -76,6 +76,6 @@ test('a script that cannot follow the members is refused', async () => {
     loadScripts: () => ['steady.ts'],
   };
   const said = (fault: string) => mistakes(scenario([fault], '', 'steady.ts'), {}, bare);
-  expect(await said('at: 1s, remove: any')).toContain('steady.ts would send to nodes that are no members');
+  expect(await said('at: 1s, remove: any')).toContain('steady.ts would send to nodes that are not members');
   expect(await said('at: 1s, replace: any')).toBe('no mistake');
 });

@@ -43,7 +43,7 @@ export function* scriptThatCannotFollow(
   if (sources.length === 0 || sources.some((text) => text.includes('membersUrl'))) return;
   yield at.problemOfName(
     ['faults', index, faults[index]!.kind],
-    `${load.script} would send to nodes that are no members: use a \`workload\` or Gameday's k6 library, or let it ask \`membersUrl\` of GAMEDAY_LOAD`,
+    `${load.script} would send to nodes that are not members: use a \`workload\` or Gameday's k6 library, or let it ask \`membersUrl\` of GAMEDAY_LOAD`,
   );
 }
 
@@ -80,7 +80,7 @@ function lastMemberMistake(fault: FaultPlan, input: CheckInput): string | undefi
     return own.length - timesOf('add').filter((time) => time > atMs).length - removed < 1;
   });
   if (own.length === 0 || !isLast) return undefined;
-  return `fault "${fault.name}" would ${fault.kind} the last member, and nobody would be left to hold the data: start more nodes, or \`add\` one before`;
+  return `fault "${fault.name}" would ${fault.kind} the last member, and no node would be left to hold the data: start more nodes, or \`add\` one first`;
 }
 
 /** Returns the places of the group that the fault changes: of all groups that take load, if its target names none. */

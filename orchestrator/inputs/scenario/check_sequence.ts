@@ -20,7 +20,10 @@ export const SEQUENCE_CHECKS: readonly Check[] = [starts, predecessors, sameTarg
 function* starts({ source, at }: CheckInput): Iterable<Problem> {
   for (const [index, fault] of (source.faults ?? []).entries()) {
     if (fault.after !== undefined && fault.at !== undefined)
-      yield at.problemOfName(['faults', index, 'at'], 'a fault has either `at` or `after`: `wait` delays the latter');
+      yield at.problemOfName(
+        ['faults', index, 'at'],
+        'a fault has either `at` or `after`: to delay `after`, use `wait`',
+      );
     if ((fault.after ?? fault.when) === undefined && fault.wait !== undefined)
       yield at.problemOfName(['faults', index, 'wait'], '`wait` needs `after` or `when`, from which it counts');
   }
@@ -91,7 +94,7 @@ function* sameTargets({ scenario: { faults }, manifest, at }: CheckInput): Itera
       );
     else if (!meansSame(fault)) {
       if (before.target === 'all')
-        yield at.problem(path, `fault "${before.name}" strikes all nodes, so no other is left`);
+        yield at.problem(path, `fault "${before.name}" targets all nodes, so no other node is left`);
     } else if (before.isPermanent || (after.waitMs < before.healAfterMs && !waitsForHeal)) {
       const why = whyNotDuring(before.kind, kind, manifest, before.isPermanent);
       if (why === undefined) continue;

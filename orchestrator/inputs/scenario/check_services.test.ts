@@ -58,9 +58,9 @@ test.each([
   ['postgress', 'did you mean "postgres"?'],
   ['api:3', 'api has api:0 to api:2'],
   ['shop-db', 'it is a host name of postgres'],
-  ['tables', 'it is a job that ends by itself: api waits for its end'],
-  ['db-migrate', 'it is a job that ends by itself: its name says so'],
-  ['grafana', 'a run does not start it: Gameday loads and watches'],
+  ['tables', 'it is a one-off job: api waits for it to complete'],
+  ['db-migrate', 'it is a one-off job: its name suggests a job'],
+  ['grafana', 'a run does not start it: Gameday provides the load and the monitoring'],
   ['debug', 'a run does not start it: it has the profile tools'],
 ])('%s is refused', async (target, reason) => {
   expect(await mistakes(killing(target), {}, own)).toContain(reason);
@@ -74,7 +74,9 @@ test('a fault that is never healed cannot strike the service of all nodes', asyn
 test('`may_exit` names what a run starts', async () => {
   const text = (words: string) => `${killing('api')}may_exit: [${words}]\n`;
   expect((await load(text('postgres, api:1, node:2'), {}, own)).scenario.mayExit).toHaveLength(3);
-  expect(await mistakes(text('postgress'), {}, own)).toMatch(/a run starts no "postgress".*did you mean "postgres"/);
+  expect(await mistakes(text('postgress'), {}, own)).toMatch(
+    /a run does not start "postgress".*did you mean "postgres"/,
+  );
 });
 
 test('a target picks within a service as within a group', async () => {

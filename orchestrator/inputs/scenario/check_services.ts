@@ -36,7 +36,7 @@ export function namedTargetMistake(target: string, cluster: Cluster): string | u
   const { scenario, manifest } = cluster;
   const { service } = parseServiceTarget(target);
   const refusal = isReservedTarget(target, manifest) ? undefined : manifest.containers?.refusals.get(service);
-  if (refusal !== undefined) return `a fault cannot strike ${service}, since ${refusal}`;
+  if (refusal !== undefined) return `a fault cannot target ${service}, since ${refusal}`;
   const named = namedIn(target, cluster);
   if (named?.pick === undefined) return undefined;
   const { kind, name, pick, positions } = named;
@@ -53,7 +53,7 @@ export function namedTargetMistake(target: string, cluster: Cluster): string | u
   if (!picks.includes(pick))
     return `unknown target "${target}": after "${name}:" expected a number, ${picks.join(', ')}${suggestion(pick, picks)}`;
   if (/^(leader|followers?)$/.test(pick) && !roles.includes(LEADER))
-    return `${target} needs to know who leads: give ${kind === 'group' ? `the group ${name}` : 'its group in the manifest'} a \`connect\` with \`role\``;
+    return `${target} needs to know the leader: give ${kind === 'group' ? `the group ${name}` : 'its group in the manifest'} a \`connect\` with \`role\``;
   const isEmpty = pick === 'minority' ? quorumSize(pick, count) === 0 : pick.startsWith('follower') && count < 2;
   return isEmpty ? `${name} has too few nodes for ${target}: it has ${count}` : undefined;
 }
@@ -85,7 +85,10 @@ export function* allowedExits({ scenario, manifest, at }: CheckInput): Iterable<
   for (const [index, word] of (scenario.mayExit ?? []).entries()) {
     if (known.includes(word) || fixedPositions(readNamedTarget(word, manifest, members)) !== undefined) continue;
     const expected = [...names, 'node:N'].join(', ');
-    yield at.problem(['may_exit', index], `a run starts no "${word}": expected ${expected}${suggestion(word, names)}`);
+    yield at.problem(
+      ['may_exit', index],
+      `a run does not start "${word}": expected ${expected}${suggestion(word, names)}`,
+    );
   }
 }
 

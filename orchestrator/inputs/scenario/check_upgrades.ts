@@ -51,7 +51,7 @@ function* values({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
     yield* mistakes;
     if (mistakes.length > 0) continue;
     if (before.every((earlier) => hasValues(earlier, to))) {
-      const theirs = describeValues(to) || 'the values of the start';
+      const theirs = describeValues(to) || 'their initial values';
       yield at.problem(
         path,
         `the nodes already have ${theirs}, so the upgrade would change nothing: give \`to\` other values, or start from others with \`parameters\` or --set`,
@@ -73,7 +73,7 @@ function* steps({ scenario, source, at }: CheckInput): Iterable<Problem> {
       yield at.problemOfName(
         ['faults', index, 'count'],
         kind === 'restart'
-          ? 'a rolling restart takes each node once: leave `count` out'
+          ? 'a rolling restart restarts each node once: leave `count` out'
           : 'an upgrade moves each node once: leave `count` out, and add an upgrade with `to: start` to move them back',
       );
     else if (every !== undefined && !roll.isOneByOne)

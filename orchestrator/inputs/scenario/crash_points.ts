@@ -36,7 +36,7 @@ export function* pointProblems({ scenario, source, at }: CheckInput): Iterable<P
     if (parameters.process !== undefined && isPermanent)
       yield at.problem(
         ['faults', index, 'heal_after'],
-        'a node that loses one process may run on: give the fault a duration',
+        'a node that loses one process may keep running: give the fault a duration',
       );
     for (const name of ['file', 'nth', 'during', 'process'] as const) {
       if (parameters.call !== undefined || fault[name] === undefined) continue;

@@ -263,7 +263,7 @@ function aliasProblem(
     },
   });
   const { offset = 0, missingAnchor } = found.find((alias) => alias.missingAnchor !== undefined) ?? found[0] ?? {};
-  return { offset, message: missingAnchor === undefined ? message : `nothing above is marked with &${missingAnchor}` };
+  return { offset, message: missingAnchor === undefined ? message : `there is no earlier anchor &${missingAnchor}` };
 }
 
 class SourceLocator implements Locator {

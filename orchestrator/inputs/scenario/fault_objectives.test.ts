@@ -36,14 +36,14 @@ test('it holds until its alerts no longer see the fault, or the next fault begin
 
 test.each([
   ['write_p99: 1s', 'read_p99: 1s', 'the scenario has no objective "read_p99"'],
-  ['write_p99: 1s', 'write_p99: 1%', 'has another unit'],
+  ['write_p99: 1s', 'write_p99: 1%', 'has a different unit'],
   ['write_p99: 1s', 'write_p99: 0s', 'expected more than 0, or none'],
   ['write_p99: 1s', 'write_p99: slow', 'expected a duration'],
   ['write_p99: 1s', 'recovery: 1s', '`recovery` is the same for all faults'],
-  ['at: 45s', 'at: 39s', 'fault "one" is in force at the same time'],
+  ['at: 45s', 'at: 39s', 'fault "one" is active at the same time'],
   ['25%', '20%', '20% of 4 processes is less than one'],
   ['25%', '101%', 'expected at most 100%'],
-  ['faults:', 'criteria: [{ alert: WriteLatencyHigh, not_judged: no }]\nfaults:', 'no alert that is judged compares'],
+  ['faults:', 'criteria: [{ alert: WriteLatencyHigh, not_judged: no }]\nfaults:', 'no judged alert uses'],
   ['faults:', 'criteria: [{ alert: KvNoLeader, expect: silent, outside: tow }]\nfaults:', '`outside` is "tow"'],
 ])('instead of %s, %s is refused', async (right, wrong, message) => {
   expect(await mistakes(TEXT.replace(right, wrong))).toContain(message);

@@ -97,15 +97,15 @@ function* values({ scenario, alerts, at }: CheckInput): Iterable<Problem> {
       const path = ['faults', index, 'objectives', name];
       const usual = scenario.objectives[name];
       if (name === 'recovery')
-        yield at.problem(path, '`recovery` is the same for all faults: state it under `objectives`');
+        yield at.problem(path, '`recovery` is the same for all faults: set it under `objectives`');
       else if (usual === undefined)
         yield at.problem(
           path,
-          `the scenario has no objective "${name}": state what holds outside the faults under \`objectives\``,
+          `the scenario has no objective "${name}": set its value outside the faults under \`objectives\``,
         );
       else if (objective === null) continue;
       else if (objective.unit !== usual.unit)
-        yield at.problem(path, `objective "${name}" has another unit than the scenario's`);
+        yield at.problem(path, `objective "${name}" has a different unit from the scenario's`);
       else if (objective.value <= 0 && !objective.timesHealthy)
         yield at.problem(path, `objective "${name}" is 0: expected more than 0, or none`);
       else if (objective.unit === 'ratio' && objective.value > 1)
@@ -114,7 +114,7 @@ function* values({ scenario, alerts, at }: CheckInput): Iterable<Problem> {
         name !== 'availability' &&
         judgingAlerts(scenario, { ...fault, objectives: { [name]: objective } }, alerts).length === 0
       )
-        yield at.problem(path, `no alert that is judged compares with the objective "${name}"`);
+        yield at.problem(path, `no judged alert uses the objective "${name}"`);
     }
   }
 }
@@ -130,7 +130,7 @@ function* overlaps({ scenario: { faults }, at }: CheckInput): Iterable<Problem> 
       if (other !== undefined)
         yield at.problem(
           ['faults', index, 'objectives', name],
-          `fault "${other.name}" is in force at the same time, with another objective "${name}": only one can hold`,
+          `fault "${other.name}" is active at the same time, with a different objective "${name}": only one can apply`,
         );
     }
   }
@@ -169,7 +169,7 @@ function* errorBudget({ scenario, alerts, at }: CheckInput): Iterable<Problem> {
   if (index >= 0)
     yield at.problem(
       ['faults', index, 'objectives', 'availability'],
-      `${BUDGET_ALERT} counts the whole load, and also what this fault may make fail: say \`not_judged\` of it`,
+      `${BUDGET_ALERT} counts the whole load, including the failures that this fault allows: mark it \`not_judged\``,
       'warning',
     );
 }

@@ -178,7 +178,11 @@ describe('a mistake in a fault', () => {
     ['shares that do not sum', 'partition: [50%, 40%]', 'x.yaml:7:42: the groups add up to 90%: expected 100%'],
     ['all on one side', 'partition: [99%, 1%]', 'of 3 nodes, the groups get 3 and 0: each needs at least one'],
     ['a node that does not exist', 'partition: [[node:0], [node:3]]', 'node:3 does not exist: 3 nodes'],
-    ['a node twice on one side', 'partition: [[node:0, node:0], [node:1, node:2]]', 'node:0 is twice in one group'],
+    [
+      'a node twice on one side',
+      'partition: [[node:0, node:0], [node:1, node:2]]',
+      'node:0 appears twice in one group',
+    ],
     ['groups that cut nothing', 'partition: [[node:0, node:1, node:2], [node:1]]', 'so nothing is cut'],
     ['a node on no side', 'partition: [[node:0], [node:1]]', 'node:2 missing: each node must be in a group'],
     ['shares and lists', 'partition: [50%, [node:1]]', 'groups are either all percentages or all lists of nodes'],

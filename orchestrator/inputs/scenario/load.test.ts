@@ -93,7 +93,7 @@ describe('an objective', () => {
   const slip = VALID.replace('write_p99: 50ms', 'write_p99: 50ms\n  write_p42: 50ms');
   const unit = VALID.replace('write_p99: 50ms', 'write_p99: 5%').replace(/.*WriteLatencyHigh.*\n/, '');
   const texts = {
-    slip: 'x.yaml:9:14: no alert compares with the objective "write_p42" — did you mean "write_p99"?',
+    slip: 'x.yaml:9:14: no alert uses the objective "write_p42" — did you mean "write_p99"?',
     unit: 'x.yaml:8:14: the objective "write_p99" is 5%: expected a duration such as 50ms',
   };
 
@@ -257,7 +257,7 @@ describe('a mistake is reported with its place, what was expected, and the neare
       'an alias that leads nowhere',
       'title: A scenario',
       'title: *nothing',
-      'x.yaml:3:8: nothing above is marked with &nothing',
+      'x.yaml:3:8: there is no earlier anchor &nothing',
     ],
     ['too many nodes', 'nodes: 3', 'nodes: 8', 'x.yaml:5:8: 8 nodes: kv can have 1 to 7'],
     [
@@ -309,7 +309,7 @@ describe('a mistake is reported with its place, what was expected, and the neare
       '[{ name: leader-dead',
       'the scenario has no fault "leader-dead" — did you mean "leader-dies"?',
     ],
-    ['a key twice', 'nodes: 3\n', 'nodes: 3\nnodes: 3\n', 'x.yaml:6:1: this field is there twice: remove one of them'],
+    ['a key twice', 'nodes: 3\n', 'nodes: 3\nnodes: 3\n', 'x.yaml:6:1: this field appears twice: remove one of them'],
     ['no YAML', 'criteria:', 'criteria: [', 'x.yaml:'],
   ])('%s', async (_, from, to, expected) => {
     expect(await mistakes(replaced(from, to))).toContain(expected);

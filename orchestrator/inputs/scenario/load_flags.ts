@@ -42,7 +42,7 @@ export function fitFaults(id: string, faults: readonly FaultPlan[], writtenMs: n
   const when = `${last.healAfterMs === 0 ? 'starts' : 'ends'} at ${durationLiteral(lastHealMs(last))}`;
   throw new GamedayError(
     'USAGE',
-    `--duration ${durationLiteral(wantedMs)} is too short for ${id}: the fault "${last.name}" ${when}. Give a longer duration, or move the faults up with --time-scale`,
+    `--duration ${durationLiteral(wantedMs)} is too short for ${id}: the fault "${last.name}" ${when}. Use a longer duration, or move the faults earlier with --time-scale`,
   );
 }
 

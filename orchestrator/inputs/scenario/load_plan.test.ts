@@ -83,7 +83,7 @@ describe('a mistake in a load', () => {
     ],
     [
       '{ script: a.ts, profile: count, count: 3, rate: 5/s }',
-      '5: `load.rate` is "5/s": expected no rate: with the profile count, `count` and `duration` make it',
+      '5: `load.rate` is "5/s": expected no rate: with the profile count, `count` and `duration` determine it',
     ],
     [
       '{ script: a.ts, profile: count }',
@@ -112,5 +112,5 @@ describe('a mistake in a load', () => {
 test('a soak takes a segment, and a profile whose rate keeps changing does not', () => {
   const load = (profile: string) => `{ script: a.ts, profile: ${profile}, rate: 5/s, duration: 4h, segment: 1h }`;
   expect(plan(load('soak')).segmentMs).toBe(3_600_000);
-  expect(problems(load('spike'))).toEqual([expect.stringContaining('only steady, smoke and soak take it')]);
+  expect(problems(load('spike'))).toEqual([expect.stringContaining('only steady, smoke and soak support it')]);
 });

@@ -23,7 +23,7 @@ test.each([
   ['exactly one fault', SCENARIO.replace('8s', 'never')],
   ['the objective `recovery`', SCENARIO.replace('recovery: 30s', 'availability: 99%')],
   ['a load of 47s', SCENARIO.replace('60s', '40s')],
-  ['one k6 that runs for a time', SCENARIO.replace('60s', '60s, segment: 30s')],
+  ['a single k6 process with a duration', SCENARIO.replace('60s', '60s, segment: 30s')],
   ['this field needs `judge: recovery`', SCENARIO.replace('judge: recovery\n', '')],
 ])('refuses: %s', async (message, text) => {
   expect(await mistakes(text)).toContain(message);

@@ -30,7 +30,7 @@ export function* safetyProblems({ source, scenario, manifest, at }: CheckInput):
   else if (endsEarly && (segmentMs || closed || scenario.simulator))
     yield at.problemOfName(
       path,
-      '`ends_early` needs one k6 that runs for a time: leave out `simulator`, `segment` and `count`',
+      '`ends_early` needs a single k6 process with a duration: leave out `simulator`, `segment` and `count`',
     );
   if (scenario.judge !== 'safety') return;
   if (source.version === 1) yield at.problemOfName(['judge'], '`judge` needs `version: 2`');

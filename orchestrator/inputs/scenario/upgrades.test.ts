@@ -53,7 +53,7 @@ test.each([
   [['at: 5s, upgrade: all, to: 17'], 'parameters with their values, such as { version: 2.15.2 }, or start'],
   [['at: 5s, upgrade: all, to: {}'], 'parameters with their values'],
   [['at: 5s, upgrade: all, to: { version: 16.9 }'], 'the nodes already have version=16.9'],
-  [['at: 5s, upgrade: all, to: start'], 'the nodes already have the values of the start'],
+  [['at: 5s, upgrade: all, to: start'], 'the nodes already have their initial values'],
   [['at: 5s, upgrade: all, to: { version: "a b" }'], '`programs` of kv, with version=a b'],
   [['at: 5s, kill: any, heal_after: 1s, to: { version: 17 }'], 'kill has no `to`'],
   [[`${UP}, every: 3s, count: 2`], 'an upgrade moves each node once'],

@@ -21,7 +21,7 @@ test('a workload needs connect', async () => {
 });
 
 test.each([
-  ['workload: set, script: kv/steady.ts', '', 'no script beside `workload`: leave one of the two out'],
+  ['workload: set, script: kv/steady.ts', '', 'no script when `workload` is set: leave one of the two out'],
   ['workload: sett', '', 'unknown workload "sett": expected one of register, set, '],
   ['workload: sett', '', ' — did you mean "set"?'],
   ['workload: 3', '', 'expected the name of a workload'],
@@ -56,7 +56,11 @@ test.each([
   ['workload: set, mix: [write]', '', 'expected weights by name'],
   ['workload: register, mix: { read: 1 }, read_share: 5%', '', 'leave `read_share` out'],
   ['workload: register, mix: { write: 1 }', 'objectives: { read_p99: 1s }', 'this `mix` makes no reads'],
-  ['workload: set, concurrency: 4, profile: spike', '', 'expected no profile beside `concurrency`'],
+  [
+    'workload: set, concurrency: 4, profile: spike',
+    '',
+    'expected the profile count, or no profile, when `concurrency` is set',
+  ],
   ['workload: set, concurrency: 4, of_peak: 50%', '', 'the clients set the pace'],
   ['script: kv/steady.ts, concurrency: 4', '', 'only a workload or the profile count takes it'],
   ['script: kv/steady.ts, keys: 4', '', 'only a `workload` takes it'],

@@ -63,7 +63,7 @@ export function* workloadProblems(input: CheckInput): Iterable<Problem> {
   if (manifest.shardOf !== undefined && !manifest.routes && !SINGLE_KEY_MODELS.includes(workload.model))
     yield at.problem(
       ['load', 'workload'],
-      `the transactions of the workload ${name} span shards, so Gameday cannot choose a node for them: use a driver that routes, and say \`routes: true\` in the manifest`,
+      `the transactions of the workload ${name} span shards, so Gameday cannot choose a node for them: use a driver that routes, and set \`routes: true\` in the manifest`,
     );
   yield* claimProblems(workload, input);
   yield* sizeProblems(workload, input);
@@ -109,7 +109,7 @@ function* mixProblems(workload: Workload, { scenario, at }: CheckInput): Iterabl
   const { mix, readShare } = scenario.load;
   if (mix === undefined) return;
   if (readShare !== undefined)
-    yield at.problemOfName(['load', 'read_share'], '`mix` says how many operations are reads: leave `read_share` out');
+    yield at.problemOfName(['load', 'read_share'], '`mix` already sets the share of reads: leave `read_share` out');
   if (!Object.values(mix).some((weight) => weight > 0))
     yield at.problemOfName(['load', 'mix'], '`mix` has no weight above 0, so the load would do nothing');
   const names = Object.keys(workload.kinds);
@@ -170,7 +170,7 @@ function* idleProblems({ scenario, source, at }: CheckInput): Iterable<Problem> 
   let lastEndMs = 0;
   for (const [index, { atMs, forMs }] of idle.entries()) {
     const problem = (field: string, message: string) => at.problem(['load', 'idle', index, field], message);
-    if (forMs === 0) yield problem('for', 'an idle time of no length: expected more than 0s');
+    if (forMs === 0) yield problem('for', 'the idle time is 0s: expected more than 0s');
     else if (atMs < lastEndMs)
       yield problem('at', `the idle time before this one lasts until ${formatDuration(lastEndMs)}: begin later`);
     else if (atMs + forMs > durationMs)

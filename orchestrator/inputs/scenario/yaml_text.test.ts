@@ -33,7 +33,7 @@ test.each([
 
 test.each([
   ['a tab', '\t- name: home', 'this line is indented with a tab: use spaces'],
-  ['a no-break space', '  - name:\u00a0home', 'this line has a no-break space: type an ordinary one'],
+  ['a no-break space', '  - name:\u00a0home', 'this line has a no-break space: replace it with a normal space'],
 ])('a rule file, which Prometheus reads as it is, is refused for %s', (_, line, expected) => {
   const { problems } = readRuleFile({ name: 'x.yml', text: `groups:\n${line}\n    rules: []\n` });
   expect(problems[0]).toMatchObject({ line: 2, message: expected });

@@ -39,7 +39,7 @@ export function parseYamlText(text: string): YamlText {
   if (second !== undefined)
     problems.push({
       offset: second.range[0],
-      message: 'a second document begins here: write each scenario into a file of its own',
+      message: 'a second document begins here: put each scenario in its own file',
       isHarmless: true,
     });
   return { document, lines, aliases, problems };
@@ -71,13 +71,13 @@ export function syntaxProblems({ errors }: Document.Parsed, text: string): Synta
 
 /** Describes a syntax error in one sentence. */
 function syntaxMessage({ code, message, pos: [offset] }: YAMLError, text: string): string {
-  if (code === 'DUPLICATE_KEY') return 'this field is there twice: remove one of them';
+  if (code === 'DUPLICATE_KEY') return 'this field appears twice: remove one of them';
   const line = text.slice(text.lastIndexOf('\n', offset - 1) + 1).split('\n', 1)[0]!;
   if (/^ *\t/.test(line)) return 'this line is indented with a tab: use spaces';
-  if (line.includes('\u00a0')) return 'this line has a no-break space: type an ordinary one';
+  if (line.includes('\u00a0')) return 'this line has a no-break space: replace it with a normal space';
   if (/^\s*\{\{/.test(line)) return 'this line is a template: render it first, for example with `helm template`';
   if (/: +(?:\{[^}]*\}|\[[^\]]*\]|"[^"]*"|'[^']*') *[^ #,}\]]/.test(line))
-    return 'this text goes on after its closing brace or quote: put all of it in quotes';
+    return 'this text continues after its closing brace or quote: put all of it in quotes';
   const known = message.startsWith('Implicit') ? MESSAGES.MULTILINE_IMPLICIT_KEY : MESSAGES[code];
   return known ?? message.split(/ at line \d+|\n/)[0]!;
 }

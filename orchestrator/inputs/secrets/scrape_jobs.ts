@@ -21,7 +21,7 @@ function learnCredentials(settings: Fields, read: Read): void {
     const values = texts([value].flat());
     if (isFields(value)) learnCredentials(value, read);
     else if (/^(secrets|credentials|bearer_token)$/.test(name))
-      for (const each of values) secrets.add('a secret of a scrape', each);
+      for (const each of values) secrets.add('a scrape secret', each);
     else if (namesFiles) for (const path of values) secrets.add(basename(path), read(path)?.trim() ?? '');
   }
 }

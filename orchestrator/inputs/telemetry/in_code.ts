@@ -82,14 +82,14 @@ export function leadDefaults(files: readonly CodeFile[], environment: Variables,
     if (address === undefined || leading.stays?.(address, true)) continue;
     led.variables[variable] = leadText(value, leading, [{ ...found, value, address, place: 0 }]).text;
     if (!isLoopbackName(address.host))
-      led.notes.push(`sends to the run what it would send to ${address.host} (${variable})`);
+      led.notes.push(`sends its telemetry to the run instead of ${address.host} (${variable})`);
   }
   return led;
 }
 
 /** Returns the error for an address that would get the run's data. */
 export function unledExporter({ where, address }: FixedAddress): GamedayError {
-  const message = `${where} has an exporter to ${address.host}:${address.port}, which would get the data of the run`;
+  const message = `${where} has an exporter to ${address.host}:${address.port}, which would receive the run's data`;
   return new GamedayError('USAGE', message, {
     hint: `${LET_IT_READ}. If the run does not use that line, give it the comment \`${MARK}\``,
   });

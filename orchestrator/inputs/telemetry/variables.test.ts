@@ -36,7 +36,7 @@ test("a vendor's credentials go, and the notes name only its host", () => {
   expect(variables.OTEL_EXPORTER_OTLP_HEADERS).toBe('');
   expect(variables.OTEL_EXPORTER_OTLP_CERTIFICATE).toBe('');
   expect(variables.OTEL_EXPORTER_OTLP_INSECURE).toBe('true');
-  expect(notes).toEqual(['sends to the run what it would send to vendor.example (OTEL_EXPORTER_OTLP_ENDPOINT)']);
+  expect(notes).toEqual(['sends its telemetry to the run instead of vendor.example (OTEL_EXPORTER_OTLP_ENDPOINT)']);
   const kept = led({ ...credentials, OTEL_EXPORTER_OTLP_ENDPOINT: 'http://otel:4318' });
   expect(kept.variables.OTEL_EXPORTER_OTLP_HEADERS).toBe(undefined);
 });

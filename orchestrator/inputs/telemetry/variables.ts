@@ -98,12 +98,14 @@ export function leadVariables(environment: Variables, { intake, stays = () => fa
   };
   const places = (all: typeof led) => listText(all.map(({ name, address }) => `${address.host} (${name})`));
   const notes = [
-    taken.length > 0 && `sends to the run what it would send to ${places(taken)}`,
+    taken.length > 0 && `sends its telemetry to the run instead of ${places(taken)}`,
     dropped.length > 0 && `sends nothing to ${places(dropped)}`,
   ].filter((note) => note !== false);
   const warnings = settings
     .filter(({ key }) => CONFIGURATION_FILE.test(key))
-    .map(({ name }) => `may export as the file in ${name} says, which Gameday does not change: unset it for the run`);
+    .map(
+      ({ name }) => `may export according to the file in ${name}, which Gameday does not change: unset it for the run`,
+    );
   return { variables, notes, warnings };
 }
 

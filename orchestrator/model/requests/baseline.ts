@@ -56,11 +56,11 @@ export class Baseline {
   get flaw(): string | undefined {
     const { requests, checks } = this.#before;
     if (Math.max(requests.length, checks.length) < REQUESTS_MIN)
-      return `only ${counted(requests.length, 'request')} ended before the fault: give the script more virtual users`;
+      return `only ${counted(requests.length, 'request')} completed before the fault: give the script more virtual users`;
     const sick = this.#symptoms.find(
       ({ mayBeUsual, all, bad }) => !mayBeUsual && bad > Math.max(FAILED_FEW, all * FAILED_MAX),
     );
-    const advice = 'make the load pass without one first';
+    const advice = 'make the load pass without faults first';
     return sick && `${shareText(sick.bad, sick.all)} ${sick.words} before any fault: ${advice}`;
   }
 

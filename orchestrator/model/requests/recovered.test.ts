@@ -174,7 +174,7 @@ test('a container that stays unready fails the run, unless its start is known to
     )[0]!.notBack;
   expect(notBack(1000)).toMatchObject({
     result: 'fail',
-    text: expect.stringMatching(/^20 s later, worker .* had not got ready/),
+    text: expect.stringMatching(/^20 s later, worker .* had not become ready/),
   });
   expect(notBack(30_000)).toBeUndefined();
 });

@@ -139,7 +139,7 @@ function stuck(fault: Healed, record: RunRecord, { at, members }: Unready): NotB
   const waitedMs = at - fault.healedAt;
   if (waitedMs < (objectiveMs(record) ?? RECONNECT_MS + 2 * startMs)) return undefined;
   const names = listText(members.map(({ name, reason }) => `${name} (${reason})`));
-  return { result: 'fail', text: `${formatDuration(waitedMs)} later, ${names} had not got ready` };
+  return { result: 'fail', text: `${formatDuration(waitedMs)} later, ${names} had not become ready` };
 }
 
 function unserved({ text, isLasting, isSlow }: Wrong, record: RunRecord, times: Times, readyAt: number): NotBack {
@@ -157,7 +157,10 @@ function unserved({ text, isLasting, isSlow }: Wrong, record: RunRecord, times: 
 function overtaken(seen: NotBack, { healedAt, until }: Times): NotBack | undefined {
   if (seen.result !== 'fail') return undefined;
   if (until - healedAt >= RELAPSE_MS) return seen;
-  return { result: 'inconclusive', text: `${seen.text}, and the next fault struck; leave more time between them` };
+  return {
+    result: 'inconclusive',
+    text: `${seen.text}, and the next fault was injected; leave more time between them`,
+  };
 }
 
 function incomparable({ text }: Wrong): NotBack {

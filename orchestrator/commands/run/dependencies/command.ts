@@ -20,7 +20,7 @@ export async function dependenciesCommand(
   const advice = 'name a k6 script, as in `gameday run k6/load.js --dependencies`, or run `gameday init` first';
   const { context: chosen, choice, flags, entries } = await findScenarios(called, named, given, advice);
   if (entries.length > 1)
-    throw new GamedayError('USAGE', `--dependencies takes the load of one scenario, and not of ${entries.length}`);
+    throw new GamedayError('USAGE', `--dependencies takes the load of one scenario, not of ${entries.length}`);
   // The rows are files of their own, so the command that repeats one has to name a manifest that was generated.
   const context = { ...chosen, scripts: undefined };
   const engine = createEngine(context, choice, flags);

@@ -11,7 +11,7 @@ import { OUTCOMES, type Outcome } from '../../../report/index.ts';
 import { headedColumns, resultPaints } from '../../cli/terminal.ts';
 import { indented, type Page } from '../ending.ts';
 
-const HEAD = ['', 'service', 'fault', 'failed', 'p95', 'first alert, if it lasted', 'came back'];
+const HEAD = ['', 'service', 'fault', 'failed', 'p95', 'first alert, if it lasted', 'recovered'];
 /** Takes the place of the tick in a row that passes with a finding, such as a missing alert. */
 const NOTE = '!';
 const GRAVEST_FIRST: readonly Outcome[] = ['fail', 'inconclusive', 'none', 'pass'];

@@ -117,7 +117,7 @@ async function onThread(task: OwnTask, withinMs: number, signal: AbortSignal): P
   const answer = new Promise<OwnAnswer>((resolve) => {
     thread.once('message', resolve);
     thread.on('error', (error?: Error) => resolve({ problem: `failed: ${error?.message ?? error}` }));
-    thread.once('exit', () => resolve({ problem: 'ended without an answer' }));
+    thread.once('exit', () => resolve({ problem: 'exited without a result' }));
   });
   try {
     return await within(withinMs, 'the checker', () => answer, signal);

@@ -49,7 +49,7 @@ test('findings count, also beside a checker that has no result', async () => {
 
 test('without a finding, one checker without a result leaves all undecided', async () => {
   expect(own.tally(await run(['clean', 'forgets', 'exits'])).undecided).toBe(
-    '`ownCheckers.forgets` returned undefined: expected a list of sentences, or [] if nothing is wrong; `ownCheckers.exits` ended without an answer',
+    '`ownCheckers.forgets` returned undefined: expected a list of sentences, or [] if nothing is wrong; `ownCheckers.exits` exited without a result',
   );
 });
 

@@ -103,7 +103,7 @@ function awaitedJob(part: Part): string | undefined {
   const [left, right] = binaryOperands(node);
   const isTimestamp = partsIn({ node: left, text }).some((inner) => TIMESTAMP.test(selectedMetric(inner)));
   return isTimestamp && evaluateConstant({ node: right, text }) === 0
-    ? `${quoted(part)} waits for a periodic job, which a new process may not have run yet for`
+    ? `${quoted(part)} waits for a periodic job, which may not have run yet in a new process`
     : undefined;
 }
 
