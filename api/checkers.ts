@@ -3,22 +3,34 @@
 /** The models whose data are values by key. A manifest's `checkers` names one of them. */
 export const ENTRY_MODELS = ['register', 'counter', 'replicated', 'ledger', 'set'] as const;
 export type EntryModel = (typeof ENTRY_MODELS)[number];
+/** The other models belong to the ready-made workloads of the same names. */
 export type Model = EntryModel | 'list-append' | 'log' | 'queue' | 'bank';
 
 /** Tells the checkers how to read a system after the load. This is the manifest's `checkers`. */
 export interface SystemCheckers {
   /**
-   * What clients operate on. `register`: entries by id, each of which holds one value, and whose reads are linearizable. `replicated`: the same where
-   * reads may be behind what other nodes have acknowledged. `counter`: numbers that are only ever added to, and whose reads may be behind.
-   * `ledger`: entries that are written once and never change; every node is read. `set`: no key is written twice, so lost writes are counted exactly.
-   * The other models belong to the ready-made workloads of the same names.
+   * The consistency model of the data.
+   *
+   * - `register`: one value per key, with linearizable reads.
+   * - `replicated`: the same, but reads may lag.
+   * - `counter`: sums, whose reads may lag.
+   * - `ledger`: entries that are written once and must reach every node.
+   * - `set`: no key is written twice, so lost writes are counted exactly.
    */
   readonly model: Model;
-  /** Yields every entry from this node, including all writes that were acknowledged before. Rejects if it cannot read them all. */
+  /**
+   * Yields a node's entries as `{ key, value }`.
+   *
+   * For `register`, the read must be linearizable. The timeout is 30 s, plus 1 s per 5,000 entries across all nodes.
+   * Without `checkers.state`, each node must show every acknowledged write within 30 s.
+   * @remarks It must reject if it cannot read all entries.
+   */
   readAll(nodeUrl: string, signal: AbortSignal): AsyncIterable<{ readonly key: string; readonly value: string }>;
   /**
-   * Returns the hash of this node's whole state, and the index of the last log entry applied to it, both from the same moment.
-   * Without this method, Gameday does not judge whether the nodes' states diverge.
+   * Returns `{ appliedIndex, hash }` to compare replicas. `gameday verify` also reads `checkpoint`, `nodeId`, `role`
+   * and `entries`.
+   * @remarks Both values must be from the same moment.
+   * @see `docs/reference/workloads.md#convergence`
    */
   state?(nodeUrl: string, signal: AbortSignal): Promise<ReportedState>;
 }

@@ -27,38 +27,47 @@ export type IsolationLevel = (typeof ISOLATION_LEVELS)[number];
 
 /** The promises that the checkers hold a system to. */
 export interface Claims {
-  /** The isolation level of `transaction`. The workload `list-append` needs it. */
+  /** The isolation level. `list-append` needs it. @see `docs/reference/workloads.md#levels` */
   readonly isolation?: IsolationLevel;
-  /** How often a log or a queue holds or delivers an acknowledged message; `exactly-once` when absent. */
+  /** How often a message may be delivered. @default `exactly-once` */
   readonly delivery?: 'exactly-once' | 'at-least-once';
-  /** Whether messages keep their order; true when absent. */
+  /** Whether messages keep their order. @default `true` */
   readonly ordered?: boolean;
-  /** How long replicas that differ may show no progress after the load; 30 when absent. `never` if they need not converge. */
+  /**
+   * How long replicas may differ without progress.
+   * @default `30`
+   * @see `docs/reference/workloads.md#when-a-replica-is-stuck`
+   */
   readonly convergesWithinSeconds?: number | 'never';
 }
 
 /** The limits of `gameday search`. An absent list stands for all that the system offers. */
 export interface SearchSpace {
-  /** Ready-made workloads by name. */
+  /** Ready-made workloads. @default all possible */
   readonly workloads?: readonly string[];
-  /** The kinds of fault that the system claims to survive. */
+  /** Fault kinds. @default all possible */
   readonly faults?: readonly string[];
-  /** The values to try, by parameter. `--set` fixes one. Other parameters keep their defaults. */
+  /** The values to try for each parameter. @remarks `--set` fixes a parameter. Those not listed keep their defaults. */
   readonly parameters?: Readonly<Record<string, readonly string[]>>;
-  /** By workload, the kinds of operation that a trial's `mix` may name. A workload that is absent may use all of its kinds. */
+  /** The operations to use in each workload: `{ set: ['write', 'delete'] }`. @default all */
   readonly mix?: Readonly<Record<string, readonly string[]>>;
-  /** The upgrades that the system claims to survive under load. Without them a search tries none. */
+  /** The upgrades to try. @remarks Without them, a search tries none. @see `docs/reference/clusters.md#in-a-search` */
   readonly upgrades?: readonly SearchUpgrade[];
-  /** What may end without a fault, as in a scenario's `may_exit`, such as `node` or `worker`. It must still start again. */
+  /**
+   * Processes that may exit on purpose: `node`, or a group, service or sidecar.
+   * @remarks They must still start again.
+   * @see `docs/reference/recovery.md#ends-on-purpose`
+   */
   readonly mayExit?: readonly string[];
 }
 
-/** Nodes that start with the parameters `from` may be restarted, one at a time and on their data, with those of `to`. */
+/**
+ * Nodes start with the parameters `from`, and are upgraded one at a time to `to`, by default the values under test.
+ * With `reversible: true`, an upgraded node may also be rolled back.
+ */
 export interface SearchUpgrade {
   readonly from: Readonly<Record<string, string>>;
-  /** Default: the values that the search has for the parameters of `from`, by the manifest or by `--set`. */
   readonly to?: Readonly<Record<string, string>>;
-  /** Whether an upgraded node may also go back to `from`; false when absent. */
   readonly reversible?: boolean;
 }
 

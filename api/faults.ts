@@ -79,10 +79,12 @@ export interface NodeFaultSet {
 
 /** How a system's nodes are told to misbehave, once they were started with `ClusterPlan.faultToken`. */
 export interface NodeFaults {
+  /** The fault kinds that they implement. @see `docs/reference/faults.md` */
   readonly kinds: readonly NodeFaultKind[];
+  /** Names for the fault `misbehave`. */
   readonly misbehaviours: readonly string[];
-  /** Replaces what the node was told before. Rejects, naming the reason, when the node did not take it. */
+  /** Replaces a node's active faults. @remarks It rejects, with the reason, if the node refuses them. */
   apply(nodeUrl: string, token: string, set: NodeFaultSet): Promise<void>;
-  /** Returns the faults that are in force. */
+  /** Returns a node's active faults. */
   read(nodeUrl: string, token: string): Promise<NodeFaultSet>;
 }

@@ -1,6 +1,6 @@
 /**
- * The complete manifest: all that the orchestrator knows of a system under test. The default export of `services/<name>/system.ts`, or of
- * the file that `--system` names: a user's own system is one more file of this shape. `docs/reference/manifest.md` explains each field.
+ * The complete manifest: all that Gameday knows about a system under test. `docs/reference/manifest.md` is generated from
+ * the comments on the fields of `System`; `docs/generators/manifest.ts` says how.
  */
 
 import type { OwnChecker, SystemCheckers } from './checkers.ts';
@@ -13,20 +13,21 @@ import type { WatchPoll } from './watch.ts';
 
 /** The address, ports and data directory of one node of a running cluster. */
 export interface NodePlace {
-  /** Counts the nodes from 0; with `groups`, those of its group. */
+  /** The node's number, from 0. With `groups`, it counts within the group. */
   readonly index: number;
   /** With `groups`: the name of its group. */
   readonly group?: string;
-  /** With `groups`: its position in the cluster, which no node of any group shares. */
+  /** With `groups`: a number that is unique in the whole cluster. */
   readonly id?: number;
+  /** The address to listen on. In a network namespace, it is not 127.0.0.1. */
   readonly host: string;
   /** Listening ports by the names in `SystemManifest.ports`. */
   readonly ports: Readonly<Record<string, number>>;
-  /** A directory of the node's own that survives its restarts. */
+  /** The node's own directory, which is kept across restarts. */
   readonly dataDirectory: string;
-  /** Set for a node that joins a running cluster, by the fault `add` or `replace`, also when it starts again later. */
+  /** True for a node that was added to a running cluster by `add` or `replace`, also on its later starts. */
   readonly joins?: true;
-  /** How often the node at this place was replaced; absent if never. */
+  /** How many times this node has been replaced. Absent if never. */
   readonly generation?: number;
 }
 
@@ -35,7 +36,10 @@ export interface NodeCommand {
   readonly command: string;
   readonly arguments: readonly string[];
   readonly environment: Readonly<Record<string, string>>;
-  /** Texts by their paths in the node's data directory. They are written before the command first runs, and again if an upgrade changes them. */
+  /**
+   * File contents by path in the node's data directory. They are written before the command first runs, and again if an
+   * upgrade changes them.
+   */
   readonly files?: Readonly<Record<string, string>>;
   /** The account that runs the command when Gameday runs as root, for programs that refuse root. */
   readonly user?: string;
@@ -50,32 +54,36 @@ export interface ClusterPlan {
   /** The folders of `SystemManifest.programs`. They come first in the `PATH` of every command. */
   readonly programFolders?: readonly string[];
   readonly nodes: readonly NodePlace[];
-  /** The places whose nodes are not added yet, or removed. Only the manifest's commands and `membership` get them apart. */
+  /** The nodes that were removed, or are not added yet. Only commands and `membership` hooks get this list. */
   readonly outside?: readonly NodePlace[];
-  /** How many nodes each process hosts, when the manifest has `hosting`: then `nodes` are the places of the processes. */
+  /** With `hosting`: how many nodes each process runs. `nodes` then lists the processes. */
   readonly hostNodes?: number;
   /** The servers that take no load: those of `SystemManifest.backing`, or of its `groups`. Absent when there are none. */
   readonly backing?: readonly NodePlace[];
   /** Directory shared by all nodes of the cluster (certificates and the like). */
   readonly sharedDirectory: string;
   /**
-   * A random password for this cluster, of letters and digits. It stays the same as long as the data do. A command gets it in
-   * `environment` or `files`, never in an argument. Absent where Gameday starts no nodes.
+   * A random password of letters and digits, which stays the same as long as the cluster keeps its data. Pass it in
+   * `environment` or `files`, never in an argument. Absent if Gameday does not start the nodes.
    */
   readonly secret?: string;
   /** The run's OTLP endpoint, when traces are wanted. */
   readonly otlpEndpoint?: string;
   /** Share of the requests without a `traceparent` that are to start a trace; absent when the nodes decide. */
   readonly traceRatio?: number;
-  /** When links can be disturbed: where each must dial each other instead of its own address. One for each way that the manifest names. */
+  /** With `links`, if the scenario needs them: the proxy addresses that nodes must dial instead of each other. */
   readonly links?: readonly LinkPlan[];
-  /** When nodes can be told to misbehave: the secret by which their fault endpoints know the orchestrator. */
+  /**
+   * With `nodeFaults`, if the scenario needs it: the token that authenticates Gameday to the nodes' fault endpoints.
+   */
   readonly faultToken?: string;
   /** Absolute paths of the executables that `SystemManifest.tools` asks for, by the names there; `{}` when it asks for none. */
   readonly tools: Readonly<Record<string, string>>;
 }
 
-/** A proxy on the way from one to another: positions in the cluster, where backing servers come after the nodes. */
+/**
+ * The proxy between two members. `from` and `to` are positions in the cluster, where backing servers follow the nodes.
+ */
 export interface LinkPlan {
   readonly from: number;
   readonly to: number;
@@ -83,27 +91,28 @@ export interface LinkPlan {
   readonly port: number;
 }
 
+/** A named port. In `gameday up`, node i listens on `first + i`. Runs choose free ports. */
 export interface PortPlan {
   readonly name: string;
-  /** The documented port of node 0; node i has `first + i`. Only `up` uses it. */
   readonly first: number;
 }
 
 /**
- * A service that the nodes need and that is none of them, such as a message broker: its servers are started before the nodes and ended after
- * them, on ports of their own, and faults can strike them.
+ * A service that the nodes depend on, such as a message broker. Its servers start before the nodes and stop after them,
+ * and faults can target them.
  */
 export interface BackingService {
-  /** Lower-case letters. A fault targets `nats` (all servers), or `nats:0`. */
+  /** Lower-case letters. Faults target `NAME` or `NAME:0`. */
   readonly name: string;
-  /** How many servers; a scenario says it in `backing`. */
+  /** The number of servers. */
   readonly count: { readonly default: number; readonly min: number; readonly max: number };
-  /** At least one. The first one answers `paths` by HTTP. */
+  /** The ports of each server. */
   readonly ports: readonly PortPlan[];
-  /** `server.index` counts the servers from 0; `plan.links`, if any, says where they dial each other. */
+  /** Returns a server's command. */
   start(server: NodePlace, plan: ClusterPlan): NodeCommand;
+  /** HTTP paths on the first port. */
   readonly paths?: { readonly health?: string; readonly ready?: string };
-  /** Names of `ports`: where the nodes connect, and where the servers connect to each other. Present when both dial as `ClusterPlan.links` says. */
+  /** The ports that nodes and other servers dial through proxies. */
   readonly links?: { readonly nodes: string; readonly servers?: string };
 }
 
@@ -118,100 +127,106 @@ export interface LoadRequest {
   readonly directory: string;
   /** As in `ClusterPlan`. */
   readonly tools?: Readonly<Record<string, string>>;
-  /** The run has ended. */
+  /** Aborted when the run ends. */
   readonly signal?: AbortSignal;
 }
 
 /** The format of the manifest that this Gameday reads. */
 export const MANIFEST_VERSION = 1;
 
-/** A node that somebody else started. A text is `url` alone. */
+/**
+ * A node that Gameday does not start: its base URL, such as `http://10.0.0.1:2379`, which may have a path and
+ * credentials. The object form adds its `group`, and its other `ports` by name, such as the one for `metrics.port`.
+ */
 export type ElsewhereTarget =
   | string
   | {
-      /** Base URL of the node's first port, with a path and credentials if it needs them: `http://10.0.0.1:2379`. */
       readonly url: string;
-      /** Its group, if several of `groups` are of its kind. */
       readonly group?: string;
-      /** Its other ports by the names in `SystemManifest.ports`, such as the one of `metrics.port`. */
       readonly ports?: Readonly<Record<string, number>>;
     };
 
 /**
- * Nodes that Gameday does not start as processes. They are loaded, scraped and judged. Each hook does to the node at a position of
- * `targets` (0-based) what its name says, resolves when it is done, and rejects when it was not: the fault `kill` needs `kill` and `start`,
- * `restart` needs `stop` and `start`, `pause` needs `pause` and `resume`, `partition` needs `cut`, or `disconnect` and `connect`.
- * A fault without its hooks is refused, and one after which the node is ready as before has not happened.
+ * Nodes that Gameday loads, scrapes and judges, but does not start. A hook gets an index into `targets`, and rejects if
+ * it fails. A fault whose hooks are missing is refused.
  */
 export interface Elsewhere {
-  /** `--targets URL,…` replaces them. */
+  /**
+   * The nodes' base URLs. `--targets` overrides them. `ports` names other ports.
+   * @see `docs/reference/inputs.md#addresses`
+   */
   readonly targets: readonly ElsewhereTarget[];
-  /** Servers of the backing service, for faults that target them. For the hooks, their positions follow those of the nodes. */
+  /** Servers that take no load, numbered after the nodes. */
   readonly backing?: readonly ElsewhereTarget[];
-  /** Ends it without warning, as SIGKILL does. */
+  /** Kills a node. */
   kill?(index: number): Promise<void>;
-  /** Ends it in order, as SIGTERM does. Resolves with `killed` when the node took too long and had to be killed. */
+  /** Stops a node gracefully, for `restart`. Returns `'killed'` after a forced stop. */
   stop?(index: number): Promise<unknown>;
+  /** Starts a node again. `kill` and `restart` need it. */
   start?(index: number): Promise<void>;
+  /** Pauses a node. Needs `resume`, and `paths.ready` or a connection. */
   pause?(index: number): Promise<void>;
+  /** Undoes `pause`. */
   resume?(index: number): Promise<void>;
   /**
-   * Drops all that each `from` sends to its `to`, and restores every other link, so an empty list heals. It gives `partition` every shape.
-   * `from` is `clients` only for a fault with `clients: true`.
+   * Drops traffic on the given links and restores all others, for any `partition`.
+   * @remarks An empty list heals. `from` is `clients` only for a fault with `clients: true`.
+   * @see `docs/reference/network-faults.md#nodes-that-run-elsewhere`
    */
   cut?(links: readonly { readonly from: number | 'clients'; readonly to: number }[]): Promise<void>;
-  /** Cuts the node off from all others. It is not used if there is `cut`. */
+  /** Isolates a node, for `partition` without `cut`. */
   disconnect?(index: number): Promise<void>;
+  /** Undoes `disconnect`. */
   connect?(index: number): Promise<void>;
-  /** Starts all nodes before a run. They may still become ready after it. */
+  /** Starts all nodes before a run. @remarks They do not have to be ready when it resolves. */
   up?(signal: AbortSignal): Promise<void>;
-  /** Ends all nodes after a run, also after an `up` that has failed. @param logDirectory of the run, for their logs */
+  /** Stops all nodes and saves their logs. @remarks It is also called if `up` failed. */
   down?(logDirectory: string): Promise<void>;
 }
 
 /** The endpoint at which the nodes serve their metrics, in Prometheus' text format. */
 export interface SystemMetrics {
-  /** HTTP path, such as `/metrics`. */
+  /** The path, optionally with a query. */
   readonly path: string;
-  /** A name of `ports`; the first one when absent. */
+  /** A name from `ports`. @default the first */
   readonly port?: string;
-  /** The label `job` of the nodes' series; the system's name when absent. */
+  /** The `job` label. @default `name`, or the Compose service */
   readonly job?: string;
-  /** The scrape interval in whole seconds; 1 when absent. */
+  /** The scrape interval, at most 60. @default `1` */
   readonly intervalSeconds?: number;
-  /** The scrape timeout. It is at most the interval, which is also the default. */
+  /** If set alone, it also sets the interval. @default the interval, which is also the maximum */
   readonly timeoutSeconds?: number;
   /**
-   * Its metrics under the names that shared rules and dashboards use: PromQL by name, such as
-   * `{ raft_has_leader: 'etcd_server_has_leader' }`. They are recording rules of the run's Prometheus.
+   * Maps the metric names of the shared rules to PromQL: `{ raft_has_leader: 'etcd_server_has_leader' }`. `up`,
+   * `gameday_…`, `k6_…` and `scrape_…` are reserved.
    */
   readonly series?: Readonly<Record<string, string>>;
-  /** PromQL for how far each node is behind, with the label `node`, in any unit. `gameday watch` shows it. */
+  /** PromQL for each `node`'s lag, for `gameday watch`. */
   readonly lag?: string;
 }
 
 /** Nodes in containers. A run starts its own copy of the project. Paths are from the home. */
 export interface ComposeNodes {
-  /** Later files override earlier ones. */
+  /** Compose files. Later ones override earlier ones. */
   readonly file: string | readonly string[];
-  /** Each replica of these services is a node: `api`, or `api:8080` to say its port in the container. With `groups`, each is the group of its name. */
+  /** Services whose replicas are the nodes: `api`, or `api:8080` (container port). */
   readonly services: readonly string[];
-  /** The service that takes the load, such as `nginx` or `api:8080/v1`; the first of `services` when absent. */
+  /** Where the load is sent: `nginx`, `api:8080/v1`. @default the first service */
   readonly entry?: string;
-  /** The services of which one has to get load; `services` without what looks like a proxy when absent. */
+  /** At least one of these services must receive load. @default `services` without proxies */
   readonly tested?: readonly string[];
-  /** A `prometheus.yml`, whose jobs scrape the run's containers. */
+  /** A `prometheus.yml` whose jobs scrape the containers. @see `docs/reference/metrics.md` */
   readonly prometheus?: string;
-  /** Images by service, in place of those that the file names or builds. An `upgrade` moves containers to those of its values. */
+  /** Returns images by service. @see `docs/reference/clusters.md#in-a-compose-project` */
   images?(parameters: ParameterValues): Readonly<Record<string, string | undefined>>;
-  /** The label `job` by service, for those that `prometheus` lacks; the service's name when absent. */
+  /** The `job` label of services missing from `prometheus`. @default the service name */
   readonly jobs?: Readonly<Record<string, string>>;
 }
 
 export interface SystemRelease {
-  /** The version that a ready node says it is, such as `3.6.8`. Rejects when it does not say. */
+  /** Returns a node's version, such as `3.6.8`. */
   of(nodeUrl: string): Promise<string>;
-  /** A semver range, such as `^3.6.0`. Nodes outside it, or that differ from each other, end a run before its load. */
+  /** A semver range. */
   readonly accepts: string;
 }
 
@@ -219,155 +234,208 @@ export interface SystemRelease {
 export type SystemTool = string;
 
 export interface SystemManifest {
-  /** `MANIFEST_VERSION`: the format of the manifest. */
+  /** The manifest format. */
   readonly version: 1;
-  /** Lower-case letters, digits and dashes; scenarios say it in `system`, and standing clusters bear it. */
+  /** Lower-case letters, digits and dashes. */
   readonly name: string;
+  /** The display name. */
   readonly title: string;
+  /** The default number of nodes, and the range that a scenario may ask for. */
   readonly nodes: { readonly default: number; readonly min: number; readonly max: number };
-  /**
-   * How many nodes a process hosts when nobody says, and at most. Then `start` starts a process with all its nodes, and whatever strikes a
-   * process strikes them all. Absent: each node is a process of its own.
-   */
+  /** Each process runs `plan.hostNodes` nodes, and a fault hits them all. Needed above 99 nodes. */
   readonly hosting?: { readonly default: number; readonly max: number };
-  /** At least one. The first one is what clients, health checks and, unless `metrics.port` says otherwise, Prometheus talk to. */
+  /** The ports of each node. Clients use the first. */
   readonly ports: readonly PortPlan[];
-  /** How a node is started. Absent: the nodes run elsewhere (`elsewhere`, or `--targets`). Its working directory is the manifest's home. */
-  start?(node: NodePlace, plan: ClusterPlan): NodeCommand;
-  /** Commands that prepare a node's empty data directory, such as `initdb`. The nodes before it are already running. */
-  setUp?(node: NodePlace, plan: ClusterPlan): readonly NodeCommand[];
-  /** Runs once, when all nodes of a new cluster listen. Returns commands, such as `--cluster create`, or does the work itself. */
-  setUpCluster?(plan: ClusterPlan): unknown;
-  /** Nodes of several kinds, by name, in the order in which they start. Those of a `start` beside it start last. */
-  readonly groups?: Readonly<Record<string, NodeGroup>>;
-  /** How long each command of `setUp` or `setUpCluster` may take; 120 when absent. */
-  readonly setUpWithinSeconds?: number;
-  /** Further programs of each node, by name, such as a sentinel or an exporter. They start with the node, and its faults strike them, too. */
-  readonly sidecars?: Readonly<Record<string, (node: NodePlace, plan: ClusterPlan) => NodeCommand>>;
-  /** Opens a client's connection to a node that speaks no HTTP. Gameday serves it to k6, and uses it for probes and checkers. */
-  connect?(node: NodePlace, plan: ClusterPlan): Connection | Promise<Connection>;
-  /** With `workloads`, only ready-made workloads use `connect`. Scripts and all else reach the nodes as if there were none. */
-  readonly connectFor?: 'everything' | 'workloads';
-  /** Returns the shard that holds a key, a log or a queue. `Connection.shards` says which nodes hold that shard. */
-  shardOf?(key: string, plan: ClusterPlan): string | number;
-  /** The data are split into shards, and the driver or a router finds the node for each key. */
-  readonly routes?: boolean;
-  /** `isolated` gives each node a network namespace and an address of its own. */
-  readonly network?: 'isolated';
-  /** The services of a Compose file that are the nodes. */
-  readonly compose?: ComposeNodes;
-  /** The default values of the parameters that scenarios and `--set` may change. */
-  readonly parameters?: ParameterValues;
   /**
-   * Programs to obtain before the nodes start: `conda:postgresql@16.4`, `go:github.com/nats-io/nats-server/v2@v2.12.1`,
-   * `maven:org.apache.kafka:kafka_2.13@4.1.1`, or a name that must be on the PATH. Commands find them by their plain names.
+   * Returns a node's command. Without `start`, `compose` or `elsewhere`, a run needs `--targets`.
+   * @see `docs/reference/systems.md#commands`
    */
+  start?(node: NodePlace, plan: ClusterPlan): NodeCommand;
+  /**
+   * Returns commands that prepare a node's empty data directory.
+   * @see `docs/reference/systems.md#setting-a-node-up`
+   */
+  setUp?(node: NodePlace, plan: ClusterPlan): readonly NodeCommand[];
+  /** Sets up a new cluster, once all nodes listen. @see `docs/reference/clusters.md#setting-the-cluster-up` */
+  setUpCluster?(plan: ClusterPlan): unknown;
+  /** Nodes of several kinds, by name, in start order. @see `docs/reference/clusters.md#groups` */
+  readonly groups?: Readonly<Record<string, NodeGroup>>;
+  /** The timeout for each set-up step. @default `120` */
+  readonly setUpWithinSeconds?: number;
+  /** Additional programs on each node, such as an exporter. @see `docs/reference/systems.md#sidecars` */
+  readonly sidecars?: Readonly<Record<string, (node: NodePlace, plan: ClusterPlan) => NodeCommand>>;
+  /** Connects to a node with any npm driver. @see `docs/reference/systems.md#systems-that-speak-no-http` */
+  connect?(node: NodePlace, plan: ClusterPlan): Connection | Promise<Connection>;
+  /**
+   * With `workloads`, only workloads and `search` use `connect`; scripts, `checkers` and `up` use HTTP.
+   * @default `everything`
+   */
+  readonly connectFor?: 'everything' | 'workloads';
+  /** Returns the shard that holds a key, log or queue. @see `docs/reference/clusters.md#shards` */
+  shardOf?(key: string, plan: ClusterPlan): string | number;
+  /**
+   * The data is sharded, and the driver or a router finds the node.
+   * @default `false`
+   * @see `docs/reference/clusters.md#a-driver-that-routes`
+   */
+  readonly routes?: boolean;
+  /**
+   * Gives each node a network namespace in every run.
+   * @see `docs/reference/network-faults.md#which-runs-get-namespaces`
+   */
+  readonly network?: 'isolated';
+  /** Runs nodes from a Compose file. @see `docs/reference/repository.md` */
+  readonly compose?: ComposeNodes;
+  /** Default values that scenarios and `--set` can override. @see `docs/reference/install.md#parameters` */
+  readonly parameters?: ParameterValues;
+  /** Programs to install first, such as `conda:postgresql@16.4`. @see `docs/reference/install.md#programs` */
   programs?(parameters: ParameterValues): readonly string[];
   /**
-   * Called before `start` where nodes have no directory in common, as in pods: fills this node's own `plan.sharedDirectory` from a secret
-   * that all nodes and backing servers know.
+   * Fills a pod's `plan.sharedDirectory`. Only for built-in systems.
+   * @remarks It is called before `start` when nodes share no directory. All nodes and backing servers get the same
+   * secret.
    */
   share?(node: NodePlace, plan: ClusterPlan, secret: string): Promise<void>;
+  /**
+   * Nodes that Gameday does not start.
+   *
+   * A run is inconclusive if a node is still ready 5 s after a fault, or is back before the heal. Gameday cannot see
+   * whether `cut` or `disconnect` worked, so expect an alert `during` the partition. If Gameday itself gets SIGKILL, it
+   * cannot heal these nodes.
+   */
   readonly elsewhere?: Elsewhere;
+  /** The older form of a group without load. Unlike `groups`, it works with `links`. */
   readonly backing?: BackingService;
-  /** How long a run waits until all nodes are ready, started or not; 30 when absent. */
+  /** The readiness timeout. @default `30` */
   readonly readyWithinSeconds?: number;
   /**
-   * How long `restart` and `upgrade` wait for a node or a backing server to end after SIGTERM, before they kill it. When absent, a
-   * container of Compose has its `stop_grace_period`, and any other node 30.
+   * The time from SIGTERM to SIGKILL in `restart` and `upgrade`.
+   * @default `30`; with Compose, `stop_grace_period` or `10`
    */
   readonly stopWithinSeconds?: number;
   /** HTTP paths on the first port. */
   readonly paths?: {
-    /** Answers 200 while the process lives. Absent: a node lives when it accepts a TCP connection. */
+    /** An older form of `paths.ready`. */
     readonly health?: string;
-    /** Answers 200 once the node can serve clients. Absent: `health`. */
+    /** Returns 2xx when the node can serve. Without it, an open port counts as ready. */
     readonly ready?: string;
     /**
-     * A cheap GET that only a working cluster can answer with 2xx (for kv a linearizable read): the time from a fault to its first
-     * success is the service's recovery. Absent: that time is not measured, and a recovery is over when all nodes are ready.
+     * A cheap GET that returns 2xx only if the cluster works. Recovery is measured with it.
+     * @see `docs/reference/recovery.md`
      */
     readonly probe?: string;
   };
-  /** Absent: the nodes are not scraped, and rules have only the metrics that they push. */
+  /**
+   * How nodes are scraped. Omit it if they only push metrics.
+   *
+   * Gameday reads the Prometheus text format, unless `Content-Type` names OpenMetrics or protobuf. It stores native
+   * histograms and their classic buckets, and ignores timestamps. A node whose scrape times out counts as down.
+   *
+   * With a longer interval, faults must last one interval longer, and a rule's range must still span four scrapes, or
+   * its criteria are inconclusive.
+   *
+   * A private certificate authority must be in `NODE_EXTRA_CA_CERTS` and, on macOS, in the keychain.
+   */
   readonly metrics?: SystemMetrics;
   /**
-   * The roles that a fault can target beside `node:N` and `any`, e.g. `leader`: the first node for which the promise is true. Empty when all
-   * nodes are alike.
-   * A manifest with `leader` also has the target `follower`: a node that is not the leader. `{}` when absent.
+   * Fault targets, each true for a node with that role. `leader` also defines `follower` and `followers`.
+   * @remarks A role selects the first node for which its function returns true.
    */
   readonly roles?: Readonly<Record<string, (nodeUrl: string) => Promise<boolean>>>;
-  /** Faults of processes that it takes; none when absent. */
-  readonly faults?: readonly ProcessFaultKind[];
-  /** Present when the nodes dial each other as `ClusterPlan.links` says: the port of `ports` that peers connect to. */
-  readonly links?: { readonly port: string };
-  readonly nodeFaults?: NodeFaults;
-  /** Absent: no history is checked, nothing is read after the load. */
-  readonly checkers?: SystemCheckers;
-  /** Further checkers by name, for what only this system promises. */
-  readonly ownCheckers?: Readonly<Record<string, OwnChecker>>;
-  /** What the system promises, such as its isolation level. */
-  readonly claims?: ByParameters<Claims>;
-  /** What `gameday search` may try. */
-  readonly search?: ByParameters<SearchSpace>;
-  /** Operations that an operator may run on a running node, by name, such as `resync`. Each rejects if the system refuses it. */
-  readonly operations?: Readonly<Record<string, (nodeUrl: string, nodeUrls: readonly string[]) => Promise<void>>>;
-  /** How nodes join and leave a running cluster, for the faults `add`, `remove` and `replace`. */
-  readonly membership?: Membership<NodePlace, ClusterPlan, NodeCommand>;
   /**
-   * How a node whose data are damaged comes back as an operator would bring it back: started with an empty directory, at its old
-   * place, under `id`, which nobody in the cluster ever had, it asks the members to take it in instead of the one it was.
+   * The allowed process faults: `kill`, `pause`, `restart`, `upgrade`. `restart` implies `upgrade`.
+   * @default all, or those that `elsewhere` has hooks for
+   * @remarks A manifest in the long form allows only the faults that it lists.
    */
+  readonly faults?: readonly ProcessFaultKind[];
+  /**
+   * Nodes dial each other's `port` through the proxies in `plan.links`. Needs `start`.
+   *
+   * Unlike network namespaces, proxies work on every machine and can delay traffic. A run is inconclusive if nothing
+   * was sent over the affected links, or if nodes bypassed the proxies. So do not use `links` for systems that announce
+   * their real addresses, such as Redis Sentinel, Kafka and MongoDB.
+   */
+  readonly links?: { readonly port: string };
+  /** Faults that the nodes simulate on request. Needs `start`. */
+  readonly nodeFaults?: NodeFaults;
+  /** How to read the data after a script's load. */
+  readonly checkers?: SystemCheckers;
+  /** Custom checkers. @see `docs/reference/workloads.md#your-own-checkers` */
+  readonly ownCheckers?: Readonly<Record<string, OwnChecker>>;
+  /** What the system guarantees. */
+  readonly claims?: ByParameters<Claims>;
+  /** What `gameday search` may try. @see `docs/reference/search.md#say-what-the-system-claims` */
+  readonly search?: ByParameters<SearchSpace>;
+  /** Actions for the fault `operate`. @remarks Each rejects if the system refuses it. */
+  readonly operations?: Readonly<Record<string, (nodeUrl: string, nodeUrls: readonly string[]) => Promise<void>>>;
+  /**
+   * Hooks for the faults `add`, `remove` and `replace`.
+   * @see `docs/reference/clusters.md#add-remove-and-replace-nodes`
+   */
+  readonly membership?: Membership<NodePlace, ClusterPlan, NodeCommand>;
+  /** Returns the command that starts a damaged node empty, under a new id. @see `docs/reference/clusters.md#rejoin` */
   rejoin?(node: NodePlace, plan: ClusterPlan, id: number): NodeCommand;
-  /** Absent: versions are neither asked for nor compared. */
+  /** Ends the run if node versions differ or are outside `accepts`. */
   readonly release?: SystemRelease;
-  /** Obtained before the nodes start; their paths are in `ClusterPlan.tools`. None when absent. */
+  /** Gameday's own tools to install, such as `etcd`. `plan.tools` has their paths. */
   readonly tools?: readonly SystemTool[];
-  /** Variables for the load scripts (k6's `__ENV`), beside those that every script is given. `{}` when absent. */
+  /** Variables for the load script's `__ENV`. `GAMEDAY_…` and `K6_…` are reserved. */
   readonly environment?: Readonly<Record<string, string>>;
-  /** Secrets that Gameday cannot recognise by their names or forms. They are masked in every output, too. */
+  /** Secrets to mask that Gameday cannot recognise. @see `docs/reference/systems.md#masked-secrets` */
   readonly secrets?: {
-    /** The variables, parameters, flags, headers and settings whose values are secret, such as `JOIN_CODE`. */
+    /** Secret variables, parameters, flags, headers and settings. `JOIN_CODE` also covers `--join-code`. */
     readonly names?: readonly string[];
-    /** The secrets themselves. An undefined one, as of a variable that is not set, is ignored. */
+    /** Secret values. `undefined` is ignored. */
     readonly values?: readonly (string | undefined)[];
-    /** Files that are secret as a whole, relative to the manifest. */
+    /** Files whose whole content is secret. */
     readonly files?: readonly string[];
   };
-  /** Makes, before the load, what its script cannot make itself, such as signatures. Resolves with variables for the script. */
+  /**
+   * Writes files such as signed requests into `load.directory`, and returns script variables.
+   *
+   * It is called for each `segment`, 30 s or a quarter of the way into the previous one. The directories of later
+   * segments are deleted when those segments end.
+   */
   prepareLoad?(load: LoadRequest): Promise<Readonly<Record<string, string>>>;
-  /** Further commands of `gameday`, by name. Each function loads its command when it is called. Gameday's own names take precedence. */
+  /**
+   * Imports the modules of additional `gameday NAME` commands.
+   *
+   * The module exports `declare(command, host)`, where `command` is a commander `Command` and `host.done(code)` sets
+   * the exit code. Built-in commands take precedence, and `--help` lists only those. Without `--system`, the word
+   * `commands` must appear in `system.ts` itself.
+   */
   readonly commands?: Readonly<Record<string, () => Promise<CommandModule>>>;
-  /** Returns the poll by which `gameday watch` shows a standing cluster that has no Prometheus. Absent: `watch` starts a Prometheus. */
+  /** Returns a `WatchPoll`, so that `gameday watch` needs no Prometheus. */
   watch?(nodeUrls: readonly string[]): WatchPoll | Promise<WatchPoll>;
   /**
-   * Loads the system's model for `--backend simulator`: a `ClusterModel` of `simulator/cluster/types.ts`. That interface may change
-   * between releases.
+   * Loads a simulator model. Needs `checkers` or `connect`. Its interface may change between releases.
+   * @see `docs/reference/simulation.md`
    */
   model?(): Promise<object>;
-  /** The scenario that `gameday run --system` and `gameday start` run when none is named, e.g. `kv/leader-kill`, `storm`. */
+  /** Runs if you name no scenario. */
   readonly defaultScenario: string;
-  /**
-   * Everything that belongs to the system, as paths from its home: the project's root for the project's own systems, the folder of
-   * the manifest for one that `--system` names. A test checks that the lists of the project's systems and examples are complete.
-   */
+  /** Existing paths, relative to the system's home. */
   readonly files: {
-    /** Alerting and recording rules; every run has the project's shared ones besides. */
+    /** Prometheus rule files, or PrometheusRule objects. */
     readonly rules: readonly string[];
-    /** None when absent. */
+    /** promtool tests. */
     readonly ruleTests?: readonly string[];
-    /** A scenario's name is its path below this folder, or below `scenarios/` if it lies in that. `scenarios` when absent. */
+    /** The scenario folder. @default `scenarios` */
     readonly scenarios?: string;
-    /** The same for a scenario's `load.script`, which may also be a path from the home. `loadtests` when absent. */
+    /** The folder that is searched first for `load.script`. @default `loadtests` */
     readonly loadtests?: string;
-    /** None when absent. */
+    /** Grafana JSON files, which the report also draws. @see `docs/reference/reports.md#your-own-dashboards` */
     readonly dashboards?: readonly string[];
-    /** A `prometheus.yml`, whose settings for pushed metrics a run takes. `compose.prometheus` when absent. */
+    /**
+     * A `prometheus.yml` whose `otlp` and `out_of_order_time_window` apply to pushed metrics.
+     * @default `compose.prometheus`
+     */
     readonly prometheus?: string;
-    /** Published figures, for the report to compare with: JSON, see `orchestrator/report/reference.ts`. */
+    /** Figures to compare a run with (format: `orchestrator/report/reference.ts`). */
     readonly reference?: string;
-    /** One for each alert, `<alert>.md`, in this folder; `docs/runbooks` when absent. */
+    /** A folder with `<alert>.md` for each alert. @default `docs/runbooks` */
     readonly runbooks?: string;
+    /** Only checked for existence. */
     readonly readme?: string;
   };
 }
@@ -378,7 +446,7 @@ export interface NodeGroup
     SystemManifest,
     'nodes' | 'ports' | 'start' | 'setUp' | 'setUpCluster' | 'sidecars' | 'connect' | 'membership' | 'paths'
   > {
-  /** Whether its members are the nodes that get the load, and that the checkers read. */
+  /** Whether the group's members get the load, and are read by the checkers. */
   readonly takesLoad: boolean;
   readonly metrics?: Pick<SystemMetrics, 'path' | 'port' | 'job'>;
 }

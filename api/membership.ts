@@ -7,14 +7,14 @@ type Hook<Place, Plan, Answer> = (node: Place, plan: Plan, others: readonly [Pla
 type Step<Place, Plan, Command> = Hook<Place, Plan, readonly Command[] | Promise<unknown>>;
 
 export interface Membership<Place, Plan, Command> {
-  /** Asks the other members whether they count the node as one of them. It is the evidence that a change took place. */
+  /** Whether the others count the node as a member. */
   readonly isMember: Hook<Place, Plan, Promise<boolean>>;
-  /** Announces a new node before its set-up and its start, as `etcdctl member add` does. */
+  /** Announces a new node before it starts. */
   readonly beforeJoin?: Step<Place, Plan, Command>;
-  /** Takes a new node in once it listens on its first port, as `CLUSTER MEET` does. */
+  /** Adds a new node once it listens. */
   readonly join?: Step<Place, Plan, Command>;
-  /** Takes a node out. Gameday stops the node afterwards, unless it has ended by itself. */
+  /** Removes a node before Gameday stops it. */
   readonly leave?: Step<Place, Plan, Command>;
-  /** How long each hook may take, and `isMember` to show a change; 60 when absent. */
+  /** The timeout for each hook. @default `60` */
   readonly withinSeconds?: number;
 }

@@ -58,34 +58,65 @@ export interface Group extends Pick<NodeGroup, 'paths' | 'metrics'> {
   /** In a group that takes no load, the connection needs only `role`. */
   connect?(node: GroupPlace, plan: Plan): Connection | Promise<Connection>;
   readonly membership?: Membership<GroupPlace, Plan, Command>;
-  /** When absent: whether it has `connect`. If that leaves no node for the load, the last group takes it. */
+  /** Whether this group gets the load. By default, the groups with `connect` get it, or else the last group. */
   readonly takesLoad?: boolean;
   readonly user?: string;
 }
 
 /** The fields that a user may write in a shorter form, or leave out. */
 interface ShortFields {
-  /** The name when absent. */
+  /** The display name. @default `name` */
   readonly title?: string;
-  /** A number is the default count. When absent: 3, or as many as `compose` or `elsewhere` names. */
+  /**
+   * A scenario may ask for up to three times this number, or 9 if that is more.
+   * @default `3`, or as many as `compose` or `elsewhere` lists
+   */
   readonly nodes?: number | SystemManifest['nodes'];
-  /** Names are enough. Required with `start`. */
+  /**
+   * Required with `start`. Clients use the first port. Runs choose free ports; `gameday up` gives node i `first + i`
+   * (18100, 18200… for plain names).
+   * @default `['http']`
+   */
   readonly ports?: readonly (string | PortPlan)[];
+  /**
+   * Returns a node's command. Without `start`, `compose` or `elsewhere`, a run needs `--targets`.
+   * @see `docs/reference/systems.md#commands`
+   */
   start?(node: NodePlace, plan: Plan): Command;
+  /**
+   * Returns commands that prepare a node's empty data directory.
+   * @see `docs/reference/systems.md#setting-a-node-up`
+   */
   setUp?(node: NodePlace, plan: Plan): readonly Command[];
+  /** Sets up a new cluster, once all nodes listen. @see `docs/reference/clusters.md#setting-the-cluster-up` */
   readonly setUpCluster?: ClusterSetUp;
+  /** Additional programs on each node, such as an exporter. @see `docs/reference/systems.md#sidecars` */
   readonly sidecars?: Readonly<Record<string, (node: NodePlace, plan: Plan) => Command>>;
+  /** Nodes of several kinds, by name, in start order. @see `docs/reference/clusters.md#groups` */
   readonly groups?: Readonly<Record<string, Group>>;
+  /** Connects to a node with any npm driver. @see `docs/reference/systems.md#systems-that-speak-no-http` */
   connect?(node: NodePlace, plan: Plan): Connection | Promise<Connection>;
+  /** Returns the shard that holds a key, log or queue. @see `docs/reference/clusters.md#shards` */
   shardOf?(key: string, plan: Plan): string | number;
+  /**
+   * Hooks for the faults `add`, `remove` and `replace`.
+   * @see `docs/reference/clusters.md#add-remove-and-replace-nodes`
+   */
   readonly membership?: Membership<NodePlace, Plan, Command>;
+  /** Returns the command that starts a damaged node empty, under a new id. @see `docs/reference/clusters.md#rejoin` */
   rejoin?(node: NodePlace, plan: Plan, id: number): Command;
-  readonly backing?: Omit<BackingService, 'start'> & { start(server: NodePlace, plan: Plan): Command };
+  /** The older form of a group without load. Unlike `groups`, it works with `links`. */
+  readonly backing?: Omit<BackingService, 'start'> & {
+    /** Returns a server's command. */
+    start(server: NodePlace, plan: Plan): Command;
+  };
+  /** Programs to install first, such as `conda:postgresql@16.4`. @see `docs/reference/install.md#programs` */
   readonly programs?: readonly string[] | ((parameters: ParameterValues) => readonly string[]);
-  /** The `user` of every command that names none. */
+  /** The account for commands when Gameday is root. @see `docs/reference/systems.md#programs-that-refuse-root` */
   readonly user?: string;
-  /** When absent: `smoke` if there is such a scenario, otherwise the first one. */
+  /** Runs if you name no scenario. @default `smoke`, or the first */
   readonly defaultScenario?: string;
+  /** Existing paths, relative to the system's home. */
   readonly files?: Partial<SystemManifest['files']>;
 }
 

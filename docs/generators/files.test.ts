@@ -1,13 +1,13 @@
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
-import { GENERATED, staleFiles } from './files.ts';
+import { GENERATED, MANIFEST_PAGE, staleFiles } from './files.ts';
 import { JSON_SCHEMA } from './json_schema.ts';
 
 const root = join(import.meta.dirname, '../..');
 
-// The JSON Schema takes seconds to generate, so json_schema.long.test.ts checks it.
+// Two files take seconds to generate, so json_schema.long.test.ts and manifest.long.test.ts check them.
 test('no generated file is stale: `npm run node -- docs/generate.ts` writes them', async () => {
-  const quick = GENERATED.filter(({ path }) => path !== JSON_SCHEMA);
+  const quick = GENERATED.filter(({ path }) => path !== JSON_SCHEMA && path !== MANIFEST_PAGE);
   expect((await staleFiles(root, quick)).map(({ path }) => path)).toEqual([]);
 });
 

@@ -15,11 +15,15 @@ export interface GeneratedFile {
   readonly render: () => string | Promise<string>;
 }
 
+export const MANIFEST_PAGE = 'docs/reference/manifest.md';
+
 export const GENERATED: readonly GeneratedFile[] = [
   { path: 'docs/reference/commands.md', render: commandsPage },
   { path: 'docs/reference/environment.md', render: environmentPage },
   { path: 'docs/reference/backends.md', render: backendsPage },
   { path: 'docs/reference/faults.md', render: faultsPage },
+  // Its generator loads a compiler, which `npm test` should not wait for.
+  { path: MANIFEST_PAGE, render: async () => (await import('./manifest.ts')).manifestPage() },
   { path: SCENARIO_SCHEMA, render: scenarioSchema },
   { path: JSON_SCHEMA, render: jsonSchemaFile },
 ];

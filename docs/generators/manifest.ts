@@ -1,0 +1,66 @@
+/**
+ * docs/reference/manifest.md, from the doc comments in api/. The first paragraph of a field's comment goes into the table,
+ * with its tags `@default` and `@see`. Further paragraphs go below the table, under the field's name. Only editors
+ * show `@remarks`.
+ */
+import { posix } from 'node:path';
+import { type Field, manifestFields } from './manifest_fields.ts';
+import { code, page, table } from './markdown.ts';
+
+/** The headings, each by the first field below it. */
+const HEADINGS: Readonly<Record<string, string>> = {
+  version: 'The system',
+  start: 'Starting nodes',
+  paths: 'Health, metrics and roles',
+  faults: 'Faults',
+  checkers: 'Correctness and versions',
+  tools: 'Load and commands',
+  files: 'Files',
+};
+
+const INTRODUCTION = `Every field of \`system.ts\`, as your editor shows it. [Describe a system](systems.md) has examples.
+
+An invalid manifest gives exit code 2. A node that does not start or cannot be scraped gives 4.`;
+
+const OLDER_FORMS = `\`backing\`, \`paths.health\`, and \`roles.leader\` in place of the connection's \`role\` remain valid. So does the long form (the type
+\`SystemManifest\`), which has \`title\`, \`defaultScenario\`, \`files.rules\`, and objects in \`nodes\` and \`ports\`. The long form allows only the
+\`faults\` that it lists.`;
+
+export function manifestPage(): string {
+  const fields = manifestFields();
+  const starts = fields.flatMap(({ path }, index) => (Object.hasOwn(HEADINGS, path) ? [index] : []));
+  const sections = starts.map((start, place) => fields.slice(start, starts[place + 1]));
+  return page('Manifest fields', 'the doc comments in api/', [
+    INTRODUCTION,
+    ...sections.flatMap((section) => [
+      `## ${HEADINGS[section[0]!.path]}`,
+      table(['Field', 'Type', 'Meaning'], section.map(row)),
+      ...section.flatMap(notes),
+    ]),
+    '## Older forms',
+    OLDER_FORMS,
+  ]);
+}
+
+function row(field: Field): string[] {
+  const { path, type, isRequired, see } = field;
+  const [summary = '', ...further] = paragraphsOf(field);
+  if (summary === '') throw new Error(`the manifest's field ${path} has no doc comment: add one in api/`);
+  const meaning = [
+    isRequired && '**Required.**',
+    summary,
+    field.default && `Default: ${field.default}.`,
+    further.length > 0 && `[Notes](#${path.toLowerCase().replaceAll('.', '')})`,
+    see && `[Details](${posix.relative('docs/reference', see)})`,
+  ];
+  return [code(path), type, meaning.filter(Boolean).join(' ').replaceAll('\n', ' ')];
+}
+
+function notes(field: Field): string[] {
+  const further = paragraphsOf(field).slice(1);
+  return further.length === 0 ? [] : [`### ${code(field.path)}`, ...further];
+}
+
+function paragraphsOf({ comment }: Field): string[] {
+  return comment.split('\n\n');
+}
