@@ -29,13 +29,13 @@ export type IsolationLevel = (typeof ISOLATION_LEVELS)[number];
 export interface Claims {
   /** The isolation level. `list-append` needs it. @see `docs/reference/workloads.md#levels` */
   readonly isolation?: IsolationLevel;
-  /** How often a message may be delivered. @default `exactly-once` */
+  /** How often a message may be delivered. @defaultValue `exactly-once` */
   readonly delivery?: 'exactly-once' | 'at-least-once';
-  /** Whether messages keep their order. @default `true` */
+  /** Whether messages keep their order. @defaultValue `true` */
   readonly ordered?: boolean;
   /**
    * How long replicas may differ without progress.
-   * @default `30`
+   * @defaultValue `30`
    * @see `docs/reference/workloads.md#when-a-replica-is-stuck`
    */
   readonly convergesWithinSeconds?: number | 'never';
@@ -43,20 +43,20 @@ export interface Claims {
 
 /** The limits of `gameday search`. An absent list stands for all that the system offers. */
 export interface SearchSpace {
-  /** Ready-made workloads. @default all possible */
+  /** Ready-made workloads. @defaultValue all possible */
   readonly workloads?: readonly string[];
-  /** Fault kinds. @default all possible */
+  /** Fault kinds. @defaultValue all possible */
   readonly faults?: readonly string[];
   /** The values to try for each parameter. @remarks `--set` fixes a parameter. Those not listed keep their defaults. */
   readonly parameters?: Readonly<Record<string, readonly string[]>>;
-  /** The operations to use in each workload: `{ set: ['write', 'delete'] }`. @default all */
+  /** The operations to use in each workload: `{ set: ['write', 'delete'] }`. @defaultValue all */
   readonly mix?: Readonly<Record<string, readonly string[]>>;
   /** The upgrades to try. @remarks Without them, a search tries none. @see `docs/reference/clusters.md#in-a-search` */
   readonly upgrades?: readonly SearchUpgrade[];
   /**
    * Processes that may exit on purpose: `node`, or a group, service or sidecar.
    * @remarks They must still start again.
-   * @see `docs/reference/recovery.md#ends-on-purpose`
+   * @see `docs/reference/recovery.md#intentional-exits`
    */
   readonly mayExit?: readonly string[];
 }

@@ -188,13 +188,13 @@ export interface Elsewhere {
 export interface SystemMetrics {
   /** The path, optionally with a query. */
   readonly path: string;
-  /** A name from `ports`. @default the first */
+  /** A name from `ports`. @defaultValue the first */
   readonly port?: string;
-  /** The `job` label. @default `name`, or the Compose service */
+  /** The `job` label. @defaultValue `name`, or the Compose service */
   readonly job?: string;
-  /** The scrape interval, at most 60. @default `1` */
+  /** The scrape interval, at most 60. @defaultValue `1` */
   readonly intervalSeconds?: number;
-  /** If set alone, it also sets the interval. @default the interval, which is also the maximum */
+  /** If set alone, it also sets the interval. @defaultValue the interval, which is also the maximum */
   readonly timeoutSeconds?: number;
   /**
    * Maps the metric names of the shared rules to PromQL: `{ raft_has_leader: 'etcd_server_has_leader' }`. `up`,
@@ -211,15 +211,15 @@ export interface ComposeNodes {
   readonly file: string | readonly string[];
   /** Services whose replicas are the nodes: `api`, or `api:8080` (container port). */
   readonly services: readonly string[];
-  /** Where the load is sent: `nginx`, `api:8080/v1`. @default the first service */
+  /** Where the load is sent: `nginx`, `api:8080/v1`. @defaultValue the first service */
   readonly entry?: string;
-  /** At least one of these services must receive load. @default `services` without proxies */
+  /** At least one of these services must receive load. @defaultValue `services` without proxies */
   readonly tested?: readonly string[];
   /** A `prometheus.yml` whose jobs scrape the containers. @see `docs/reference/metrics.md` */
   readonly prometheus?: string;
   /** Returns images by service. @see `docs/reference/clusters.md#in-a-compose-project` */
   images?(parameters: ParameterValues): Readonly<Record<string, string | undefined>>;
-  /** The `job` label of services missing from `prometheus`. @default the service name */
+  /** The `job` label of services missing from `prometheus`. @defaultValue the service name */
   readonly jobs?: Readonly<Record<string, string>>;
 }
 
@@ -260,7 +260,7 @@ export interface SystemManifest {
   setUpCluster?(plan: ClusterPlan): unknown;
   /** Nodes of several kinds, by name, in start order. @see `docs/reference/clusters.md#groups` */
   readonly groups?: Readonly<Record<string, NodeGroup>>;
-  /** The timeout for each set-up step. @default `120` */
+  /** The timeout for each set-up step. @defaultValue `120` */
   readonly setUpWithinSeconds?: number;
   /** Additional programs on each node, such as an exporter. @see `docs/reference/systems.md#sidecars` */
   readonly sidecars?: Readonly<Record<string, (node: NodePlace, plan: ClusterPlan) => NodeCommand>>;
@@ -268,14 +268,14 @@ export interface SystemManifest {
   connect?(node: NodePlace, plan: ClusterPlan): Connection | Promise<Connection>;
   /**
    * With `workloads`, only workloads and `search` use `connect`; scripts, `checkers` and `up` use HTTP.
-   * @default `everything`
+   * @defaultValue `everything`
    */
   readonly connectFor?: 'everything' | 'workloads';
   /** Returns the shard that holds a key, log or queue. @see `docs/reference/clusters.md#shards` */
   shardOf?(key: string, plan: ClusterPlan): string | number;
   /**
    * The data is sharded, and the driver or a router finds the node.
-   * @default `false`
+   * @defaultValue `false`
    * @see `docs/reference/clusters.md#a-driver-that-routes`
    */
   readonly routes?: boolean;
@@ -306,11 +306,11 @@ export interface SystemManifest {
   readonly elsewhere?: Elsewhere;
   /** The older form of a group without load. Unlike `groups`, it works with `links`. */
   readonly backing?: BackingService;
-  /** The readiness timeout. @default `30` */
+  /** The readiness timeout. @defaultValue `30` */
   readonly readyWithinSeconds?: number;
   /**
    * The time from SIGTERM to SIGKILL in `restart` and `upgrade`.
-   * @default `30`; with Compose, `stop_grace_period` or `10`
+   * @defaultValue `30`; with Compose, `stop_grace_period` or `10`
    */
   readonly stopWithinSeconds?: number;
   /** HTTP paths on the first port. */
@@ -344,7 +344,7 @@ export interface SystemManifest {
   readonly roles?: Readonly<Record<string, (nodeUrl: string) => Promise<boolean>>>;
   /**
    * The allowed process faults: `kill`, `pause`, `restart`, `upgrade`. `restart` implies `upgrade`.
-   * @default all, or those that `elsewhere` has hooks for
+   * @defaultValue all, or those that `elsewhere` has hooks for
    * @remarks A manifest in the long form allows only the faults that it lists.
    */
   readonly faults?: readonly ProcessFaultKind[];
@@ -420,20 +420,20 @@ export interface SystemManifest {
     readonly rules: readonly string[];
     /** promtool tests. */
     readonly ruleTests?: readonly string[];
-    /** The scenario folder. @default `scenarios` */
+    /** The scenario folder. @defaultValue `scenarios` */
     readonly scenarios?: string;
-    /** The folder that is searched first for `load.script`. @default `loadtests` */
+    /** The folder that is searched first for `load.script`. @defaultValue `loadtests` */
     readonly loadtests?: string;
     /** Grafana JSON files, which the report also draws. @see `docs/reference/reports.md#your-own-dashboards` */
     readonly dashboards?: readonly string[];
     /**
      * A `prometheus.yml` whose `otlp` and `out_of_order_time_window` apply to pushed metrics.
-     * @default `compose.prometheus`
+     * @defaultValue `compose.prometheus`
      */
     readonly prometheus?: string;
     /** Figures to compare a run with (format: `orchestrator/report/reference.ts`). */
     readonly reference?: string;
-    /** A folder with `<alert>.md` for each alert. @default `docs/runbooks` */
+    /** A folder with `<alert>.md` for each alert. @defaultValue `docs/runbooks` */
     readonly runbooks?: string;
     /** Only checked for existence. */
     readonly readme?: string;

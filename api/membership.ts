@@ -15,6 +15,6 @@ export interface Membership<Place, Plan, Command> {
   readonly join?: Step<Place, Plan, Command>;
   /** Removes a node before Gameday stops it. */
   readonly leave?: Step<Place, Plan, Command>;
-  /** The timeout for each hook. @default `60` */
+  /** The timeout for each hook. @defaultValue `60` */
   readonly withinSeconds?: number;
 }

@@ -65,17 +65,17 @@ export interface Group extends Pick<NodeGroup, 'paths' | 'metrics'> {
 
 /** The fields that a user may write in a shorter form, or leave out. */
 interface ShortFields {
-  /** The display name. @default `name` */
+  /** The display name. @defaultValue `name` */
   readonly title?: string;
   /**
-   * A scenario may ask for up to three times this number, or 9 if that is more.
-   * @default `3`, or as many as `compose` or `elsewhere` lists
+   * The node count. Scenarios may ask for up to three times this number, or 9 if that is more.
+   * @defaultValue `3`, or as many as `compose` or `elsewhere` lists
    */
   readonly nodes?: number | SystemManifest['nodes'];
   /**
    * Required with `start`. Clients use the first port. Runs choose free ports; `gameday up` gives node i `first + i`
    * (18100, 18200… for plain names).
-   * @default `['http']`
+   * @defaultValue `['http']`
    */
   readonly ports?: readonly (string | PortPlan)[];
   /**
@@ -114,7 +114,7 @@ interface ShortFields {
   readonly programs?: readonly string[] | ((parameters: ParameterValues) => readonly string[]);
   /** The account for commands when Gameday is root. @see `docs/reference/systems.md#programs-that-refuse-root` */
   readonly user?: string;
-  /** Runs if you name no scenario. @default `smoke`, or the first */
+  /** Runs if you name no scenario. @defaultValue `smoke`, or the first */
   readonly defaultScenario?: string;
   /** Existing paths, relative to the system's home. */
   readonly files?: Partial<SystemManifest['files']>;

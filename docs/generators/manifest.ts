@@ -1,6 +1,6 @@
 /**
  * docs/reference/manifest.md, from the doc comments in api/. The first paragraph of a field's comment goes into the table,
- * with its tags `@default` and `@see`. Further paragraphs go below the table, under the field's name. Only editors
+ * with its tags `@defaultValue` and `@see`. Further paragraphs go below the table, under the field's name. Only editors
  * show `@remarks`.
  */
 import { posix } from 'node:path';

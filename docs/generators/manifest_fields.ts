@@ -15,7 +15,7 @@ export interface Field {
   readonly isRequired: boolean;
   /** The doc comment without its tags, or '' if there is none. */
   readonly comment: string;
-  /** The text of the tag `@default`. */
+  /** The text of the tag `@defaultValue`. `@default` would be copied into the JSON Schema of runs. */
   readonly default: string | undefined;
   /** The text of the tag `@see`: a page, as a path from the project's root. */
   readonly see: string | undefined;
@@ -63,7 +63,7 @@ function fieldsOf(checker: ts.TypeChecker, owner: ts.Type, schema: Schema, prefi
       type: typeText(checker, type, isInline ? `\`{ ${names.join(', ')} }\`` : 'object'),
       isRequired: inner.type !== 'optional',
       comment: ts.displayPartsToString(symbol.getDocumentationComment(checker)),
-      default: tag('default'),
+      default: tag('defaultValue'),
       // Without its backticks, the compiler would take the start of the path for a symbol.
       see: tag('see')?.replaceAll('`', ''),
     };
