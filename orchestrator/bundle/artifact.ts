@@ -69,12 +69,12 @@ export async function copyRun(directory: string, reports: string): Promise<Copie
 function obstacleToSeries(directory: string, files: readonly string[]): string | undefined {
   const inLabels = secretsInLabels(join(directory, RUN_FILES.tsdb));
   if (inLabels.length > 0)
-    return `a label has a secret (${inLabels.join(', ')}): keep it out of labels, and give a request with a secret in its URL a \`name\` tag`;
+    return `a label contains a secret (${inLabels.join(', ')}): keep it out of labels, and give a request with a secret in its URL a \`name\` tag`;
   const changed = files
     .filter((file) => file.startsWith(RUN_FILES.prometheus))
     .flatMap((file) => expressionsIn(join(directory, file)))
     .find((expression) => mask(expression) !== expression);
-  return changed && `a rule seems to have a secret, and would judge differently with its mask: ${mask(changed)}`;
+  return changed && `a rule seems to contain a secret, and masking it would change the result: ${mask(changed)}`;
 }
 
 function expressionsIn(file: string): string[] {

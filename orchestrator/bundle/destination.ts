@@ -14,7 +14,7 @@ const OTHER_FORMAT = /\.(gz|bz2|xz|zst|7z|rar|md|html|json)$/i;
 /** @throws USAGE */
 export function checkDestination(path: string): void {
   if (orUndefined(() => lstatSync(path)) !== undefined)
-    throw new GamedayError('USAGE', `--bundle: ${path} already exists: remove it, or name another path`);
+    throw new GamedayError('USAGE', `--bundle: ${path} already exists: remove it, or choose another path`);
   if (!ARCHIVE.test(path) && OTHER_FORMAT.test(path))
     throw new GamedayError(
       'USAGE',
@@ -85,7 +85,7 @@ function explained(error: unknown, path: string): unknown {
   if (code === 'ENOSPC' || code === 'EDQUOT')
     return new GamedayError(
       'RUN_DISK_FULL',
-      `no space left for ${path}: make room there, or name a path on another disk`,
+      `no space left for ${path}: free up space there, or choose a path on another disk`,
     );
   return syscall === undefined ? error : new GamedayError('DATA_NOT_WRITABLE', `could not write ${path}: ${message}`);
 }

@@ -45,7 +45,7 @@ function recordedFailures(record: RunRecord): Failure[] {
     examples: [],
   });
   const failureOf = ({ kind, subject, text, criterion, result }: Reason): Failure => {
-    if (result === 'inconclusive') return general(text, 'The test has a result. This run was inconclusive.');
+    if (result === 'inconclusive') return general(text, 'The test passes or fails. This run was inconclusive.');
     const checker = CHECKERS.find(({ name, alert }) =>
       kind === 'checker' ? name === subject : alert === criterion?.alert,
     );
@@ -62,7 +62,7 @@ function recordedFailures(record: RunRecord): Failure[] {
   // A trial of a search has no verdict.
   const reasons = verdict ? withCausesOnce(reasonsOf(verdict)) : findingsSoFar(record).filter(isReason);
   const failures = reasons.filter(({ result }) => result === (verdict?.result ?? 'fail')).map(failureOf);
-  return error && !verdict ? [...failures, general(error.message, 'The test runs to its end.')] : failures;
+  return error && !verdict ? [...failures, general(error.message, 'The test runs to completion.')] : failures;
 }
 
 function alertFailure(criterion: CriterionResult): Failure {

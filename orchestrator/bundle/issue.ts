@@ -45,7 +45,7 @@ export function issueText({ record, failures, setup, omissions, files }: IssueIn
   const sections = {
     'What happened': [list(seen), 'Times count from the start of the load.'],
     Expected: [list([...new Set(failures.map(({ expected }) => prose(expected)))])],
-    'Notes of the scenario': notes(setup),
+    'Scenario notes': notes(setup),
     Steps: [
       steps(record)
         .map((step, index) => `${index + 1}. ${prose(step)}`)
@@ -109,7 +109,7 @@ function steps(record: RunRecord): string[] {
       },
       {
         at: FAULTS[fault.kind].needsNoHeal ? undefined : fault.healedAt,
-        text: `end the fault "${fault.name}"${FAULTS[fault.kind].restartsNode ? ', which starts its targets again' : ''}`,
+        text: `end the fault "${fault.name}"${FAULTS[fault.kind].restartsNode ? ', which restarts its targets' : ''}`,
       },
     ])
     .filter(({ at }) => at !== undefined)
@@ -119,7 +119,7 @@ function steps(record: RunRecord): string[] {
     start,
     `Send load with k6: ${loadName(scenario.load)}, ${formatLoad(scenario.load)}. ${WORKLOADS[scenario.load.workload ?? ''] ?? ''}`,
     ...events.slice(0, ITEMS_MAX).map(({ at, text }) => `At ${timeText(record, at!)}, ${text}.`),
-    ...(more > 0 ? [`Go on with ${counted(more, 'more such step')}, which the report shows.`] : []),
+    ...(more > 0 ? [`Continue with ${counted(more, 'more such step')}, which the report shows.`] : []),
     ...(checkers === undefined
       ? []
       : [
@@ -144,7 +144,7 @@ function repetition(record: RunRecord, setup: Setup | undefined): string[] {
   const needsRoot = record.faults.some(({ kind }) => FAULTS[kind].needsOwnDisk);
   return [
     prose(
-      `Install Gameday ${record.gamedayVersion} or later, the tool that made this test. Then, in the attached folder${needsRoot ? ', as root on Linux for the faults of disks' : ''}:`,
+      `Install Gameday ${record.gamedayVersion} or later, the tool that made this test. Then, in the attached folder${needsRoot ? ', as root on Linux for the disk faults' : ''}:`,
     ),
     code(['sh repeat.sh']),
     'That runs the following in `project/`. Timing differs from run to run, so a rare failure may take several tries.',

@@ -27,7 +27,7 @@ const FOLDER_FILES_MAX = 2000;
 /** A larger file is data, and is not searched for the names of others. */
 const FOLLOWED_BYTES_MAX = 200_000;
 const OUTSIDE = 'it is outside the project';
-const SECRET = 'it may hold secrets';
+const SECRET = 'it may contain secrets';
 const OF_EVERY_MACHINE = /^\/(proc|sys|dev)\/|\/bin\/(sh|bash|env|node)$/;
 /** Programs read these without naming them. */
 const ENVIRONMENT_FILES = ['.env', '.env.local', '.env.test', '.env.development', '.env.production'];

@@ -33,7 +33,7 @@ export function omissionsOf({ record, setup, isKept, hasDigests, withData, secre
   const sentences = [
     !canRepeat &&
       record.observed === undefined &&
-      "The run's manifest or scenario was not at hand, so there is no command that repeats it.",
+      "The run's manifest or scenario was not available, so there is no command that repeats it.",
     canRepeat &&
       !isKept &&
       'The run kept no copy of its files. Those in `project/` were read later, and may have changed.',
@@ -43,20 +43,20 @@ export function omissionsOf({ record, setup, isKept, hasDigests, withData, secre
     commands.length === 0 && "The nodes' command lines were not recorded.",
     canRepeat &&
       isElsewhere &&
-      "The nodes ran elsewhere. Put your own addresses or cluster in place of the sender's before you repeat the run.",
+      "The nodes ran elsewhere. Replace the sender's addresses or cluster with your own before you repeat the run.",
     ...[...groupBy(Object.keys(leftOut), (file) => leftOut[file])].map(
-      ([why, paths]) => `To be supplied in \`project/\`: ${names(paths)} (${why}).`,
+      ([why, paths]) => `Add to \`project/\`: ${names(paths)} (${why}).`,
     ),
-    ofMachine.length > 0 && `To be supplied outside \`project/\`, where the commands name them: ${names(ofMachine)}.`,
-    installed.length > 0 && `To be installed on the PATH: ${names(installed)}.`,
-    variables.length > 0 && `To be set in the environment: ${names(variables)}.`,
-    bound.length > 0 && `To be changed: the absolute paths in ${names(bound)}.`,
+    ofMachine.length > 0 && `Add outside \`project/\`, at the paths that the commands use: ${names(ofMachine)}.`,
+    installed.length > 0 && `Install on the PATH: ${names(installed)}.`,
+    variables.length > 0 && `Set in the environment: ${names(variables)}.`,
+    bound.length > 0 && `Change the absolute paths in ${names(bound)}.`,
     masked.length > 0 &&
-      `Masked: ${names(masked)}. A mask works as a password between these files; an outside service needs the real value.`,
+      `Masked: ${names(masked)}. Within these files the mask works as the password, but an external service needs the real value.`,
     common.length > 0 && `Masked only where it is set, because the value is short or a common word: ${names(common)}.`,
     withData
-      ? `Not masked: the nodes' data${commands.length === 0 ? ' and configuration files' : ''} in \`run/nodes/\`, which may hold passwords.`
-      : "The nodes' data are left out. The sender can add them with `--with-data`.",
+      ? `Not masked: the nodes' data${commands.length === 0 ? ' and configuration files' : ''} in \`run/nodes/\`, which may contain passwords.`
+      : "The nodes' data is left out. The sender can add it with `--with-data`.",
     `Never included: ${withData ? '' : "the cluster's password (each run makes a new one), "}the sender's environment, and Prometheus' database.`,
   ];
   return sentences.filter((sentence) => sentence !== false);

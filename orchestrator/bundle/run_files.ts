@@ -44,8 +44,7 @@ export async function copyData(
   const data = filesIn(from, [`${RUN_FILES.nodes}/*/**`], [`${RUN_FILES.nodes}/{set-up,membership}/**`]).filter(
     (file) => file.split('/').length > 2 && !configurations.some((name) => file.endsWith(`/${name}`)),
   );
-  if (data.length === 0)
-    throw new GamedayError('USAGE', '--with-data: the run has kept no data of its nodes, so leave the flag out');
+  if (data.length === 0) throw new GamedayError('USAGE', '--with-data: the run kept no node data, so omit the flag');
   for (const file of data) {
     signal.throwIfAborted();
     await mkdir(dirname(join(to, file)), { recursive: true });

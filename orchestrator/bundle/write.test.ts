@@ -77,7 +77,7 @@ test('has the needed files as they were, and no secret, even one that has change
 });
 
 test("has the nodes' data only if asked, and then byte for byte, without configuration and secret", async () => {
-  await expect(bundle({ withData: true })).rejects.toThrow('no data of its nodes');
+  await expect(bundle({ withData: true })).rejects.toThrow('kept no node data');
   const nodes = '.gameday/runs/one/nodes';
   write({ ...FILES, [`${nodes}/.gameday-secret`]: 'a', [`${nodes}/node_0/app.conf`]: 'b' });
   write({ [`${nodes}/node_0/wal/1`]: '\0schlüssel-1', [`${nodes}/set-up/ca.key`]: 'c' });
@@ -101,7 +101,7 @@ test("the issue has the scenario's comment, what each fault did, and that it nee
   ] as const;
   await bundle({ record: { ...record, faults } });
   for (const text of [
-    'scenario\n\nCause: no sync.\n\nExpected: one.\n\n## Steps',
+    'Scenario notes\n\nCause: no sync.\n\nExpected: one.\n\n## Steps',
     'Effect: a file is lost.',
     'as root',
   ])
@@ -215,7 +215,7 @@ test("the token that a script's setup returned is masked in k6's summary", async
 
 test('says why it leaves out a file that is named like a secret', async () => {
   write({ ...FILES, 'system.ts': "'conf/db_password'", 'conf/db_password': 'wonderland' });
-  expect((await bundle()).omissions.join()).toContain('`conf/db_password` (it may hold secrets)');
+  expect((await bundle()).omissions.join()).toContain('`conf/db_password` (it may contain secrets)');
 });
 
 test('a damaged setup counts as none', async () => {
@@ -284,7 +284,7 @@ test.each([
   write({ ...FILES, ...binaries, '.git/HEAD': '', 'start.sh': `java -jar ${OUTSIDE_JAR}` });
   new SetupRecorder(record, home).keep(run, [{ name: 'node 0', words: ['java', ...words], environment }]);
   const { omissions } = await bundle();
-  expect(omissions.filter((text) => text.startsWith('To be supplied')).join()).toContain(`\`${lacking}\``);
+  expect(omissions.filter((text) => /^Add (to|outside) `project/.test(text)).join()).toContain(`\`${lacking}\``);
 });
 
 test.each([

@@ -38,7 +38,7 @@ export async function writeBundle(options: BundleOptions): Promise<Bundle> {
   refuseWithoutFailure(original);
   checkDestination(path);
   if (isBelow(directory.path, path))
-    throw new GamedayError('USAGE', `--bundle: ${path} is inside the run: name a path outside it`);
+    throw new GamedayError('USAGE', `--bundle: ${path} is inside the run: choose a path outside it`);
   const hasDigests = recallSecrets(directory.path) === 'recalled';
   const kept = readSetup(directory.path);
   const found = kept ?? presentFiles(options)?.finish(directory.path, []);

@@ -9,5 +9,5 @@ test("the driver's errors are counted by kind, and are not called an answer of t
     ['2 × ECONNREFUSED 127.0.0.1:7001, or similar', '1 × READONLY', '1 × other errors'],
   ]);
   expect(outcomeText('unavailable', { bridge: { url: '' } })).toContain('driver');
-  expect(outcomeText('unavailable', {})).toContain('the node answered');
+  expect(outcomeText('unavailable', {})).toContain('the node was unavailable');
 });

@@ -32,16 +32,16 @@ const ERRORS_MAX = { counted: 1000, shown: 5 };
 /** An explanation of each outcome of the load library. */
 const OUTCOME_TEXTS: Readonly<Record<string, string>> = {
   refused: 'no connection',
-  timeout: 'no answer in time',
+  timeout: 'timed out',
   broken: 'the connection broke',
-  unavailable: 'the node answered that it cannot serve (429, 5xx)',
-  rejected: 'the node answered that the request is wrong (4xx)',
+  unavailable: 'the node was unavailable (429, 5xx)',
+  rejected: 'the node rejected the request (4xx)',
 };
 
 /** With `connect`, k6 gets its answers from the bridge, whether or not the node is alive. */
 const BRIDGE_TEXTS: Readonly<Record<string, string>> = {
-  unavailable: 'the call of the driver failed or timed out',
-  rejected: 'the bridge refused the call as wrong',
+  unavailable: 'the driver call failed or timed out',
+  rejected: 'the bridge rejected the call as invalid',
 };
 
 export function outcomeText(outcome: string, { bridge }: Pick<RunRecord, 'bridge'>): string | undefined {

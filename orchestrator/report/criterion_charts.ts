@@ -76,7 +76,9 @@ class RuleQueries {
   async queryCharts(criterion: CriterionResult): Promise<CriterionCharts> {
     const rule = this.#rules?.alerts.get(criterion.alert)?.find(({ expression }) => expression.text === criterion.expr);
     if (criterion.stretched === undefined && (criterion.stretch ?? 1) !== 1)
-      return { because: `the rule was judged with time × ${criterion.stretch}, and the stored series have real time` };
+      return {
+        because: `the rule was judged with time × ${criterion.stretch}, but the stored series are in real time`,
+      };
     const computed = this.#computedRules(criterion);
     if (rule !== undefined && computed !== undefined) await this.#compute(dependencies(rule, computed), computed);
     const window = this.#windowOf(criterion, (criterion.stretched === undefined && rule?.group.intervalMs) || 1000);

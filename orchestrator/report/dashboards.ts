@@ -213,9 +213,7 @@ export function parseDashboard(json: Json, source: string): DashboardModel {
       rows.at(-1)?.panels.push(parsePanel(panel, targets));
     } else {
       const name = cut(stringOf(panel.title ?? at(panel.libraryPanel, 'name'))) || 'untitled';
-      unsupported.push(
-        `${title}: "${name}" ${panel.libraryPanel ? 'is a library panel' : 'shows no query of Prometheus'}`,
-      );
+      unsupported.push(`${title}: "${name}" ${panel.libraryPanel ? 'is a library panel' : 'has no Prometheus query'}`);
     }
   }
   return {

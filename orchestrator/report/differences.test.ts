@@ -24,7 +24,7 @@ const withValues = (values: readonly (number | null)[], kind: Difference['kind']
 test('a healthy run has no section', () => {
   const { markdown, page } = reports([]);
   expect(page).toBe('');
-  expect(markdown).not.toMatch(/What changed|lesser/);
+  expect(markdown).not.toMatch(/What changed|minor change/);
 });
 
 test('both reports show five differences, and fold the others and the details', () => {
@@ -39,7 +39,7 @@ test('both reports show five differences, and fold the others and the details', 
 
 test('details alone get no heading', () => {
   for (const report of Object.values(reports([syntheticDifference({ isDetail: true })]))) {
-    expect(report).toMatch(/<details.*lesser change/i);
+    expect(report).toMatch(/<details.*minor change/i);
     expect(report).not.toContain('What changed');
   }
 });

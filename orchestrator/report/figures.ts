@@ -71,10 +71,10 @@ export async function measureLoad(
 
 const SOURCES = {
   all: 'From the history of all operations.',
-  record: 'From the record of the load, without setup() and teardown(); percentiles may be 9 % off.',
+  record: 'From the record of the load, without setup() and teardown(); percentiles may be off by 9 %.',
   answered: "Counts are from k6's summary, latencies from the history, in whole milliseconds.",
   operations: "From k6's summary of the operations",
-  requests: "From k6's summary of the script's HTTP requests, those of setup() included",
+  requests: "From k6's summary of the script's HTTP requests, including those in setup()",
   iterations: "From k6's summary of the script's iterations",
 };
 

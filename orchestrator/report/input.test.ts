@@ -14,7 +14,7 @@ const DISK = 'The disk of node {{ $labels.node }} is slow';
 
 test('a summary that names one node is followed by the others', () => {
   expect(expandSummary(firedAt([0, 1, 2, 1], DISK))).toBe(
-    'The disk of node 0 is slow. The same holds for nodes 1 and 2.',
+    'The disk of node 0 is slow. The same applies to nodes 1 and 2.',
   );
   expect(expandSummary(firedAt([1, 1], DISK))).toBe('The disk of node 1 is slow');
   expect(expandSummary(firedAt([0, 1, 2], 'A disk is slow.'))).toBe('A disk is slow.');

@@ -197,7 +197,7 @@ export function expandSummary(criterion: CriterionResult): string {
     Object.fromEntries(Object.entries(labels).filter(([name]) => template.includes(`.${name}`))),
   );
   const rest = labelsText(...named);
-  return rest === '' ? summary : `${asSentence(summary)} The same holds for ${rest}.`;
+  return rest === '' ? summary : `${asSentence(summary)} The same applies to ${rest}.`;
 }
 
 function asSentence(text: string): string {

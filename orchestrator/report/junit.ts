@@ -27,7 +27,7 @@ function criterionCase(criterion: CriterionResult, { result }: Verdict): Case {
     // Older releases left a criterion failed in a run that too few cores made inconclusive.
     outcome: criterion.result === 'fail' ? result : criterion.result,
     message: criterion.reason,
-    text: `${criterion.reason}\n\n${place}expr: ${criterion.expr}\nfor: ${criterion.for / 1000}s\nfaults in force: ${criterion.faultsActive.join(', ') || 'none'}`,
+    text: `${criterion.reason}\n\n${place}expr: ${criterion.expr}\nfor: ${criterion.for / 1000}s\nactive faults: ${criterion.faultsActive.join(', ') || 'none'}`,
   };
 }
 

@@ -63,7 +63,7 @@ function differences({ record }: ReportInput): string[] {
 
 function lesserDifferences({ record }: ReportInput): string[] {
   const texts = foldedDifferences(record).map(({ text }) => text);
-  return folded(counted(texts.length, 'lesser change'), bullets(texts));
+  return folded(counted(texts.length, 'minor change'), bullets(texts));
 }
 
 function criteriaTable(criteria: readonly CriterionResult[]): string[] {
@@ -149,7 +149,7 @@ function teamDashboards({ review }: ReportInput): string[] {
   const list = (lines: readonly string[] = []) => (lines.length === 0 ? [] : ['', ...limited(lines)]);
   return [
     ...(views.length === 0 ? [] : ['', `**${MOVED_TITLE}**`, ...list(moved)]),
-    ...(dead.length === 0 ? [] : ['', `**${DEAD_TITLE}.** They change no verdict.`, ...list(deadLines)]),
+    ...(dead.length === 0 ? [] : ['', `**${DEAD_TITLE}.** They do not affect the verdict.`, ...list(deadLines)]),
     ...folded(onlyEmptyTitle(review), list(emptyLines)),
     ...folded(
       'The variables of your dashboards',

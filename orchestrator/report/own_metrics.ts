@@ -123,8 +123,8 @@ async function queryPanel(
     title: name,
     description: {
       value: 'As exported.',
-      rate: 'Increase a second.',
-      p99: '99 of 100 took at most this long, or were at most this large.',
+      rate: 'Increase per second.',
+      p99: '99th percentile.',
     }[kind],
     kind: 'timeseries',
     unit: kind === 'rate' ? rateUnit : unit,

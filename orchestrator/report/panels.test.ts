@@ -147,7 +147,7 @@ describe('collecting', () => {
       new FixedQueries([]),
       WINDOW,
     );
-    expect(unsupported).toEqual(['D: "P" shows no query of Prometheus']);
+    expect(unsupported).toEqual(['D: "P" has no Prometheus query']);
   });
 
   test('a pause in ALERTS is two intervals', async () => {

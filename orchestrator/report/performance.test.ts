@@ -23,19 +23,19 @@ test('a ramp that never saturates says what to do; a slow start is no bend', () 
 });
 
 test.each([
-  [{ processors: 0.99, fsync: 0.2 }, 'The processors'],
+  [{ processors: 0.99, fsync: 0.2 }, 'The CPU'],
   [{ fsync: 0.2 }, 'The disk'],
   [{ cores: 1 }, 'One process'],
   [{}, 'Neither'],
 ])('the bend names the resource: %j', (used, resource) => {
   expect(describeSaturation(ramp([100, 200, 230, 210], used))).toContain(
-    `at an offered 300/s; its peak is 230/s. ${resource}`,
+    `at a load of 300/s; its peak is 230/s. ${resource}`,
   );
 });
 
 test('processors that run out just after the bend are the limit', () => {
   const periods = ramp([100, 200, 230, 210]).map((period, index) => ({ ...period, processors: 0.7 + index / 11 }));
-  expect(describeSaturation(periods)).toContain('The processors were the limit: 97 %');
+  expect(describeSaturation(periods)).toContain('The CPU was the bottleneck: 97 %');
 });
 
 test('a slow disk at the bend is the limit, whatever follows', () => {

@@ -48,13 +48,12 @@ const PERIOD_MS_MIN = { history: 500, series: 3000 };
 const KEPT_UP = 0.9;
 const BUSY = 0.9;
 const SLOW_FSYNC_SECONDS = 0.05;
-const NO_LIMIT =
-  'Neither the processors nor the disk were used up: look at the network, and at limits of the system itself.';
+const NO_LIMIT = "Neither the CPU nor the disk was saturated: check the network and the system's own limits.";
 
 const PERIOD_SOURCES: Readonly<Record<Coverage | 'series', string>> = {
-  all: 'Failures and latencies count in the period in which an operation began, "Served" in the one in which it ended. Latencies include retries.',
+  all: 'Failures and latencies are counted in the period in which an operation began. "Served" is counted in the period in which it ended. Latencies include retries.',
   answered:
-    "In the other rows counts are estimates from k6's series. Latencies are from the history, which in this run has only answered requests.",
+    "In the other rows, counts are estimates from k6's series. Latencies are from the history, which in this run has only answered requests.",
   series:
     "The other rows are rough estimates from k6's series, which come once a second and count an operation when it ends.",
 };
@@ -212,13 +211,14 @@ export function describeSaturation(periods: readonly Period[]): string {
     describeBottleneck(saturated) ??
     describeBottleneck(periods[periods.indexOf(saturated) + 1] ?? saturated) ??
     NO_LIMIT;
-  return `Throughput falls behind at an offered ${rate(saturated.offered)}; its peak is ${rate(peak)}. ${limit}`;
+  return `Throughput falls behind at a load of ${rate(saturated.offered)}; its peak is ${rate(peak)}. ${limit}`;
 }
 
 function describeBottleneck({ processors, cores, fsync }: Period): string | undefined {
-  if (processors >= BUSY) return `The processors were the limit: ${formatValue(processors, 'percentunit', 0)} in use.`;
-  if (fsync >= SLOW_FSYNC_SECONDS) return `The disk was probably the limit: an fsync took ${formatValue(fsync, 's')}.`;
-  if (cores >= BUSY) return `One process was probably the limit: it used ${cores.toFixed(1)} cores.`;
+  if (processors >= BUSY) return `The CPU was the bottleneck: ${formatValue(processors, 'percentunit', 0)} in use.`;
+  if (fsync >= SLOW_FSYNC_SECONDS)
+    return `The disk was probably the bottleneck: an fsync took ${formatValue(fsync, 's')}.`;
+  if (cores >= BUSY) return `One process was probably the bottleneck: it used ${cores.toFixed(1)} cores.`;
   return undefined;
 }
 

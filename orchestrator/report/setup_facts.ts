@@ -24,7 +24,7 @@ export function setupFacts({ scenario, programs = [], upgrades = [] }: RunRecord
       ({ name, version = 'unknown version', source, java }) =>
         [`Program ${name}`, `${version}, ${SOURCES[source]}${java ? `, on Java ${java.version}` : ''}`] as const,
     ),
-    ...(later.size === 0 ? [] : [['Programs of upgrades', [...later].join(', ')] as const]),
+    ...(later.size === 0 ? [] : [['Programs used in upgrades', [...later].join(', ')] as const]),
   ];
 }
 

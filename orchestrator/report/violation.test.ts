@@ -24,7 +24,7 @@ describe('describeViolation', () => {
       '    1        0     update "b", outcome unknown   0 ms  never  ├───────────────→',
       '    2        0     read "b"                      2 ms  10 ms     ├──┤',
       '  ✘ 1        2     read "a"                     20 ms  21 ms           ├──┤',
-      '    Before them the entry may have held anything.',
+      '    Before these operations, the entry may have had any value.',
     ]);
   });
 

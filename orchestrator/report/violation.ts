@@ -40,7 +40,9 @@ export function eventTimes(window: readonly Operation[]): number[] {
 
 /** Describes the entry's state before the operations. */
 export function beforeText({ before }: Violation): string {
-  return before === 'absent' ? 'Before them there was no entry.' : 'Before them the entry may have held anything.';
+  return before === 'absent'
+    ? 'Before these operations, the entry did not exist.'
+    : 'Before these operations, the entry may have had any value.';
 }
 
 /**

@@ -52,7 +52,7 @@ test('a system that elects no leader loses no node for good, and the search says
 
 test.each([
   ['any node', /./, 0, /no client is served while a follower is down/],
-  ['the leader', /leader/, 3, /the others did not carry on after .*leader for good/],
+  ['the leader', /leader/, 3, /the other nodes stopped serving after .*leader for good/],
 ])('a cluster that serves nobody once %s stays away', async (_, lost, exitCode, text) => {
   const isOut = ({ faults }: Design) => faults.some(({ stays, target }) => stays && lost.test(String(target)));
   const { result } = await run((design) => isOut(design) && { problem: 'no service' }, { searchMs: 900_000 });
@@ -65,7 +65,7 @@ test('an outage after a node is lost is inconclusive, even if the second try pas
   const isOut = ({ faults }: Design) => faults.some(({ stays, target }) => stays && target === 'leader');
   const outage = { problem: 'no service', casualties: ['no service'] };
   const { result } = await run((design) => isOut(design) && outages++ === 0 && outage, { searchMs: 900_000 });
-  expect(result).toMatchObject({ exitCode: 3, reason: expect.stringContaining('the others did not carry on') });
+  expect(result).toMatchObject({ exitCode: 3, reason: expect.stringContaining('the other nodes stopped serving') });
 });
 
 test.each([1, 2])('shard %d of 2 learns that a system needs all its nodes', async (index) => {
@@ -107,7 +107,7 @@ test.each<[string, Behaviour, RegExp]>([
   [
     'its fault did not strike',
     (design) => changed(design, { hasStruck: false, whyNot: 'no leader' }),
-    /did not strike: no leader/,
+    /did not take effect: no leader/,
   ],
   ['no write came before its fault', (design) => changed(design, { writesBefore: 0 }), /no write was acknowledged/],
   ['a checker did not decide', () => ({ undecided: { reads: 'too large' } }), /reads had no result: too large/],

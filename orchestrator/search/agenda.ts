@@ -235,7 +235,7 @@ export class Agenda {
     // A node that is down excuses any outage. That is right only for a system that needs all its nodes.
     if (tries >= TRIES_MAX && losesOnlyFollower(experiment)) this.reactions.needsAllNodes = true;
     else if (tries >= TRIES_MAX || result.casualties?.length)
-      this.#outage ??= `the others did not carry on after ${stepsText(steps)}: ${reason}`;
+      this.#outage ??= `the other nodes stopped serving after ${stepsText(steps)}: ${reason}`;
   }
 
   #isCovered({ id }: Experiment): boolean {

@@ -37,7 +37,7 @@ test.each<[string, Behaviour, RegExp, FakeOptions?]>([
   [
     'a checker is asked in one trial, and has no result',
     (_, __, number) => number === 3 && { undecided: { sessions: 'its time was over' } },
-    /^the checker sessions never had a result: its time was over; it was asked in only 1 trial, so raise --minutes$/,
+    /^the checker sessions never had a result: its time was over; it ran in only 1 trial, so raise --minutes$/,
   ],
   [
     'none of the named faults can be tried',

@@ -209,11 +209,11 @@ export class Capabilities {
     const lack = whyNot(this.#place, 'search');
     if (lack !== undefined) return `a search starts a new cluster of ${name} for each trial, but ${lack}`;
     if (checkers === undefined)
-      return `${name} has no checker, so nothing could object: give its manifest \`connect\` or \`checkers\``;
+      return `${name} has no checker, so a search could not find anything: give its manifest \`connect\` or \`checkers\``;
     if (connect === undefined && this.#restrictions.workloads !== undefined)
       return `--workloads needs \`connect\` in the manifest, and ${name} has none: its scenarios' scripts are the load`;
     if (connect === undefined && this.#scripts.length === 0)
-      return `${name} has no load to search with: give its manifest \`connect\`, or write a scenario whose script records a history`;
+      return `${name} has no load for a search: give its manifest \`connect\`, or write a scenario whose script records a history`;
     if (connect !== undefined && this.#workloads(this.#parameters).length === 0)
       return `no workload can run: ${this.#lacks().join('; ') || '`search.workloads` is empty'}`;
     if (this.#restrictions.faults?.includes('upgrade') && this.space().upgrades.length === 0)
@@ -295,7 +295,7 @@ export class Capabilities {
     }
     const claims: Readonly<Record<string, unknown>> = { ...claimsOf(this.#manifest, parameters) };
     if (workload.failsAt?.test(String(claims.isolation)))
-      return `the manifest claims only ${claims.isolation}, at which a correct system may fail it`;
+      return `the manifest claims only ${claims.isolation}, and a correct system at that level may fail this workload`;
     const unclaimed = workload.claims?.find((name) => claims[name] === undefined);
     return unclaimed && `the manifest has no \`claims.${unclaimed}\``;
   }

@@ -29,7 +29,7 @@ export function whyNotCovered({ faults }: Design, result: TrialResult): string |
     // An upgrade of all nodes has an injection for each.
     const own = injections.filter((each) => each.name === name || each.name.replace(/-\d+$/, '') === name);
     const missed = own.find(({ hasStruck }) => !hasStruck);
-    if (own.length === 0 || missed) return `${kind} did not strike: ${missed?.whyNot ?? 'it had no effect'}`;
+    if (own.length === 0 || missed) return `${kind} did not take effect: ${missed?.whyNot ?? 'it had no effect'}`;
     if (calmMs !== undefined && own[0]!.writesBefore === 0) return `no write was acknowledged before the ${kind}`;
   }
   if (objections.length > 0) return undefined;
@@ -129,7 +129,7 @@ export class Coverage {
 
   #outage(): string | undefined {
     const [first] = this.#leftBroken;
-    const next = 'read the logs, and if the system needs an operator after that fault, leave it out of --faults';
+    const next = 'read the logs, and if the system needs an operator after that fault, remove it from --faults';
     return first && `the cluster did not come back in ${counted(this.#leftBroken.length, 'trial')} (${first}); ${next}`;
   }
 
@@ -165,7 +165,7 @@ export class Coverage {
     const checker = always ?? this.#checkersUnderFaults.first();
     if (checker !== undefined) {
       const { name, trials, reason } = checker;
-      const next = trials < MISSES_MIN ? `; it was asked in only ${counted(trials, 'trial')}, so raise --minutes` : '';
+      const next = trials < MISSES_MIN ? `; it ran in only ${counted(trials, 'trial')}, so raise --minutes` : '';
       return `the checker ${name} never had a result${always ? '' : ' under a fault'}: ${reason}${next}`;
     }
     const spoiler = this.#spoiler();
@@ -177,8 +177,8 @@ export class Coverage {
           this.faults[name] === undefined &&
           trials >= MISSES_MIN,
       ) ?? [];
-    const next = 'if it cannot strike this system, leave it out of `search.faults` or --faults';
-    return missed && `${kind} was planned ${missed.injections} times and never struck (${missed.reason}); ${next}`;
+    const next = 'if it cannot affect this system, remove it from `search.faults` or --faults';
+    return missed && `${kind} was planned ${missed.injections} times and never took effect (${missed.reason}); ${next}`;
   }
 }
 

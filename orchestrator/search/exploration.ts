@@ -213,7 +213,9 @@ export class Exploration {
     this.#failedStarts = 0;
     this.#jobsMax = Math.max(1, Math.floor(Math.min(this.#jobsMax, others + 1) / 2));
     const now = `at most ${counted(this.#jobsMax, 'trial')} at a time from now on`;
-    this.#context.progress.note?.(`a cluster did not start beside others (${whyUnjudged(result)}): ${now}`);
+    this.#context.progress.note?.(
+      `a cluster did not start while other trials were running (${whyUnjudged(result)}): ${now}`,
+    );
     return true;
   }
 
@@ -256,7 +258,7 @@ export class Exploration {
     if (doubtful.length === 0) return suspect;
     const { result, trial } = suspect;
     const objections = result.objections.filter((objection) => !doubtful.includes(objection));
-    const problem = `${doubtful[0]!.text}; it ran beside other trials, and was not seen alone`;
+    const problem = `${doubtful[0]!.text}; this happened while other trials were running, but not when the trial ran alone`;
     this.doubts.push(`in trial ${trial}, ${problem}: read its logs, or search with --jobs 1`);
     return {
       ...suspect,

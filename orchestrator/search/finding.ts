@@ -201,7 +201,8 @@ export function findingResult(finding: Bug): FindingResult {
 
 /** Returns a title such as `Acknowledged writes are lost under kill and partition faults`. Counts vary, so it has none. */
 function titleOf({ design, objection }: Counterexample): string {
-  const breakdown = objection.anomaly === 'no service' ? 'No client is served any more' : 'A node breaks down';
+  const breakdown =
+    objection.anomaly === 'no service' ? 'The cluster stops serving clients' : 'A node crashes or does not recover';
   const failure = CHECKERS.find(({ name }) => name === objection.checker)?.failure ?? breakdown;
   const kinds = [...new Set(design.faults.map(({ kind }) => kind.replaceAll('_', ' ')))];
   if (kinds.length === 0) return `${failure} without any fault`;

@@ -24,7 +24,9 @@ test('a crash is a finding, which is not shrunk into another crash', async () =>
     number > 1 && { objections: [crash(kindsOf(design).includes('pause') ? 'bad lease' : 'bad log')] };
   const { result } = await fakeSearch(parent, behaviour, { restrictions: { faults: ['pause'] } });
   expect(result).toMatchObject({ exitCode: 1, finding: { anomaly: 'bad lease', hasRepeated: true } });
-  expect(readFileSync(result.finding!.scenario, 'utf8')).toContain('A node breaks down under pause faults');
+  expect(readFileSync(result.finding!.scenario, 'utf8')).toContain(
+    'A node crashes or does not recover under pause faults',
+  );
 });
 
 test("the manifest's `mayExit` is in every trial, and in the finding", async () => {
@@ -106,7 +108,11 @@ describe('of trials side by side', () => {
 
   test('a timeout that does not repeat alone is neither a finding nor a pass', async () => {
     const { result, base } = await fakeSearch(parent, once(STUCK), options);
-    expect(result).toMatchObject({ exitCode: 3, findings: [], reason: expect.stringContaining('not seen alone') });
+    expect(result).toMatchObject({
+      exitCode: 3,
+      findings: [],
+      reason: expect.stringContaining('not when the trial ran alone'),
+    });
     expect(result.trials).toBeGreaterThan(5);
     expect(existsSync(join(result.unjudged[0]!.directory!, 'history'))).toBe(true);
     expect(readdirSync(join(base, 'runs'))).toEqual([]);

@@ -10,7 +10,7 @@ test('the end of a trial names only what struck', () => {
   const injections = [true, true, true, false].map((hasStruck) => ({ hasStruck }));
   const result = { objections: [], judged: ['durability'], operations: 9, faults: { pause: 1, kill: 2 }, injections };
   expect(outcomeText(result as unknown as TrialResult)).toBe(
-    'ok: 9 operations, 3 faults: 2 kill, 1 pause; 1 did not strike',
+    'ok: 9 operations, 3 faults: 2 kill, 1 pause; 1 had no effect',
   );
 });
 

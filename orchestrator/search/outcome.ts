@@ -21,5 +21,5 @@ function faultsText({ faults, injections = [] }: TrialResult): string {
   const parts = kinds.map(([kind, count]) => `${count} ${kind}`);
   const missed = injections.filter(({ hasStruck }) => !hasStruck).length;
   const struck = total === 0 ? 'no fault' : `${counted(total, 'fault')}: ${parts.join(', ')}`;
-  return missed === 0 ? struck : `${struck}; ${missed} did not strike`;
+  return missed === 0 ? struck : `${struck}; ${missed} had no effect`;
 }

@@ -56,9 +56,9 @@ export class Reactions implements SavedReactions {
 
   /** Says why no node stays away, if the probes or the trials have shown a reason. */
   leftOut(): string[] {
-    if (this.needsAllNodes) return ['nodes that stay away: no client is served while a follower is down'];
+    if (this.needsAllNodes) return ['nodes that stay down: no client is served while a follower is down'];
     if (this.electionMs !== undefined || this.probeMs !== undefined) return [];
     const seconds = PROBES_MS.at(-1)! / 1000;
-    return [`elections, and nodes that stay away: no node replaced the leader within ${seconds} s`];
+    return [`elections, and nodes that stay down: no node replaced the leader within ${seconds} s`];
   }
 }

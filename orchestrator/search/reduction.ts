@@ -12,7 +12,7 @@ import { doubled, type Evidence, type Step, stepsFrom } from './steps.ts';
 
 /** The finding is tried this many times as it is, and then as often with a longer load. */
 const REPEATS_EACH = 3;
-const LONGER = 'the load and the faults repeated, so that it reproduces';
+const LONGER = 'repeated the load and the faults to make the failure reproduce';
 const CONFIRMATIONS = 10;
 /**
  * Shrinking may always use this share of the budget. The rest is reserved for the confirmations, as far as they need

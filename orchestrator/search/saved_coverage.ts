@@ -40,7 +40,7 @@ export function lastCoverage(
     const saved = jsonOrUndefined<SavedCoverage>(file);
     if (typeof saved?.subject === 'string' && saved.subject !== subject) continue;
     if (saved === undefined || !isReadable(saved))
-      throw new GamedayError('USAGE', `this Gameday cannot read ${file}: delete it, or leave out --continue`);
+      throw new GamedayError('USAGE', `this version of Gameday cannot read ${file}: delete it, or omit --continue`);
     return { ...saved, file };
   }
   return undefined;

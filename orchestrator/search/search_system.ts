@@ -118,9 +118,10 @@ function earlierSearch({ directories, progress }: SearchHost, subject: string): 
   const searches = join(directories.base, SEARCHES);
   const last = lastCoverage(searches, subject);
   if (last === undefined)
-    progress.note(`${searches} has no earlier search with these flags, so this one starts the list`);
-  else if (last.isComplete) progress.note('the last search has finished the list, so this one starts it again');
-  else progress.note(`going on from ${last.file}, with ${counted(last.covered.length, 'experiment')} covered`);
+    progress.note(`${searches} has no earlier search with these flags, so this search starts from the beginning`);
+  else if (last.isComplete)
+    progress.note('the last search covered all experiments, so this search starts from the beginning');
+  else progress.note(`continuing from ${last.file}, with ${counted(last.covered.length, 'experiment')} covered`);
   return last?.isComplete ? undefined : last;
 }
 

@@ -72,7 +72,7 @@ function whyUnavailable(kind: FaultKind, backend: Backend, loaded: LoadedScenari
     return 'it needs a process for each node';
   const { family } = FAULTS[kind];
   const isAlone = membersOf(manifest, sizeOfScenario(scenario)).length === 1;
-  if (isAlone && (family === 'link' || family === 'network')) return 'a single node has no network to others';
+  if (isAlone && (family === 'link' || family === 'network')) return 'a single node has no connections to other nodes';
   const loss =
     family === 'network' && manifest.start !== undefined && hasLinks(manifest) ? loopbackLossAvailable() : true;
   if (loss !== true) return loss;

@@ -67,7 +67,7 @@ export class LiveTrialRunner implements TrialRunner {
 
   async report(file: string, alert: string, seed: number): Promise<string | undefined> {
     const host = this.#host;
-    host.progress.note('\nAn ordinary run of the scenario, for its report:');
+    host.progress.note('\nRunning the scenario normally to produce a report:');
     const plan = await host.plan(await this.#loader.load(file, host.scenarioOptions));
     const { record, directory } = await host.run(plan, { seed, keep: true, traceShare: 0 });
     const { result, criteria = [] } = record.verdict ?? {};
@@ -76,7 +76,9 @@ export class LiveTrialRunner implements TrialRunner {
       return join(directory.path, RUN_FILES.reportHtml);
     tidyAway(directory.path);
     host.signals.signal.throwIfAborted();
-    host.progress.note(record.error ? `It could not run: ${record.error.message}` : 'It has not shown the finding.');
+    host.progress.note(
+      record.error ? `It could not run: ${record.error.message}` : 'That run did not reproduce the finding.',
+    );
     return undefined;
   }
 }

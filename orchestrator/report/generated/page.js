@@ -182,7 +182,8 @@ class DotChart {
     this.#shown = range;
     this.#dots = overview.filter(isShown);
     this.#paint();
-    part('thinned').textContent = needed.length === 0 ? '' : 'Dots that overlap are thinned: zoom in for all.';
+    part('thinned').textContent =
+      needed.length === 0 ? '' : 'Some overlapping dots are hidden: zoom in to see all of them.';
     if (needed.length === 0 || needed.length > PACKS_KEPT) return;
     const rows = await Promise.all(needed.map(this.#unpack));
     if (this.#shown !== range) return;
@@ -190,7 +191,7 @@ class DotChart {
     this.#dots = [...(isWhole ? [] : overview), ...rows.flatMap((each) => each ?? [])].filter(isShown);
     part('thinned').textContent = isWhole
       ? ''
-      : 'Dots that overlap are thinned: the page has no room for all of this time.';
+      : 'Some overlapping dots are hidden: this time range has too many to fit in the report.';
     this.#paint();
   }
 
@@ -310,7 +311,7 @@ async function findLines(
       const rows = await search.unpack(pack);
       if (rows === null && lines.at(-1)?.kind !== 'gap') {
         const at = direction === 1 ? Math.max(start.at, pack.from) : Math.min(start.at, pack.to);
-        const text = `The page has no room for this part of the log: see ${file}`;
+        const text = `This part of the log does not fit in the report: see ${file}`;
         lines.push({ at, source, line: (lines.at(-1)?.line ?? 0) + direction, kind: 'gap', text });
       }
       for (const [at, line, pattern, text] of (direction === 1 ? rows : rows?.toReversed()) ?? []) {

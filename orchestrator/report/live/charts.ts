@@ -122,7 +122,7 @@ async function nodesChart({ api, subject }: ChartInput, window: QueryWindow): Pr
   return {
     id: 'nodes',
     title: 'Nodes',
-    description: 'up is what answers Prometheus',
+    description: 'a node is up if Prometheus can scrape it',
     chart: { kind: 'timeseries', unit: 'none', min: 0, stacked: true, steps: true, series },
   };
 }

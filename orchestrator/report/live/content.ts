@@ -103,5 +103,5 @@ ${dashboards}${problems.map((problem) => html`<p class="error">${problem}</p>`)}
 
 export function renderRunbookPage(alert: string, markdown: string, assets: PageAssets): string {
   const body = html`<div class="live text"><p><a href="/">Live page</a></p><h1>${alert}</h1><div class="prose">${renderRunbook(mask(markdown))}</div></div>`;
-  return renderFrame(`Runbook of ${alert}`, body, { ...assets, script: '' });
+  return renderFrame(`Runbook for ${alert}`, body, { ...assets, script: '' });
 }

@@ -29,8 +29,8 @@ test('what grows is listed with its pace and the time to its own limit, the near
     ['disk_free_bytes', 'db', 1024 * 86_400 * 30],
   ];
   expect(await entriesOf(growing, levels)).toEqual([
-    'unsure api: memory by 60 MiB a minute. Its limit is reached in 10 min.',
-    'plain db: disk by 60 KiB a minute. Its limit is reached in 30 days.',
+    'unsure api: memory by 60 MiB a minute. It will reach its limit in 10 min.',
+    'plain db: disk by 60 KiB a minute. It will reach its limit in 30 days.',
     'plain api: threads by 60 a minute. ',
   ]);
 });

@@ -39,7 +39,7 @@ export async function growthEntries(api: Monitoring['api']): Promise<Entry[]> {
       tone: seconds < NEAR_SECONDS ? 'unsure' : 'plain',
       badge: 'grows',
       when: `by ${pace} a minute`,
-      text: Number.isFinite(seconds) ? `Its limit is reached in ${timeText(seconds)}.` : '',
+      text: Number.isFinite(seconds) ? `It will reach its limit in ${timeText(seconds)}.` : '',
     }));
 }
 

@@ -63,7 +63,7 @@ withBrowser('the live page in a browser', () => {
     await page.locator('.mark-names', { hasText: 'StaleRead' }).waitFor();
     expect(await page.evaluate('getComputedStyle(headline).backgroundColor')).toBe('rgb(179, 22, 28)');
     expect(await page.textContent('#what')).toBe(SCRIPT);
-    expect(await page.textContent('#details')).toMatch(/^StaleRead fired at \+0:15.*"leader-kill" was in force/);
+    expect(await page.textContent('#details')).toMatch(/^StaleRead fired at \+0:15.*"leader-kill" was active/);
     expect(await page.title()).toMatch(/^✘ FAILING/);
     expect(await bottomOf('#large canvas')).toBeLessThan(720);
     expect(await page.evaluate('window.isSamePage')).toBe(true);

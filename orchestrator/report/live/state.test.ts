@@ -27,7 +27,7 @@ describe('a run', () => {
     expect(headline).toMatchObject({
       tone: 'good',
       details:
-        'The fault "leader-kill" has been in force since +0:20: kill leader (node 1). TargetMissing is firing (expected).',
+        'The fault "leader-kill" has been active since +0:20: kill leader (node 1). TargetMissing is firing (expected).',
     });
     expect(alerts).toMatchObject([{ name: 'TargetMissing', tone: 'plain', badge: 'expected', runbook: undefined }]);
   });
@@ -62,7 +62,7 @@ describe('a run', () => {
       word: 'FAILING',
       what: 'StaleRead is bad.',
       details:
-        'StaleRead (node 2) fired at +0:23, but it must stay silent. The fault "leader-kill" was in force from +0:20: kill leader (node 1). 1 more forbidden alert fired.',
+        'StaleRead (node 2) fired at +0:23, but it must stay silent. The fault "leader-kill" was active from +0:20: kill leader (node 1). 1 more forbidden alert fired.',
     });
     expect(alerts[1]).toMatchObject({ when: 'fired at +0:23 for 7 s', runbook: '/runbooks/StaleRead' });
   });
@@ -122,7 +122,7 @@ describe('a standing cluster', () => {
       tone: 'bad',
       what: 'NodeDown is bad.',
       details:
-        'NodeDown (node 1) has been firing since 00:00:25 UTC. No answer from node 1. A fault has been in force since 00:00:20 UTC: kill leader (node 1).',
+        'NodeDown (node 1) has been firing since 00:00:25 UTC. No answer from node 1. A fault has been active since 00:00:20 UTC: kill leader (node 1).',
     });
   });
 

@@ -64,7 +64,7 @@ export function liveState(input: StateInput): LiveState {
 
 /** What the page shows if `liveState` fails. */
 export function brokenState(now: number, error: string): LiveState {
-  const what = 'This page cannot show the present state. Nothing else is affected.';
+  const what = 'This page cannot show the current state. Nothing else is affected.';
   return {
     now,
     headline: noData(what, error),
@@ -120,7 +120,7 @@ function faultsAt(input: StateInput, at: number): string[] {
   const before = input.faults.filter(({ injectedAt }) => injectedAt !== undefined && injectedAt <= at);
   const active = before.filter(({ healedAt }) => healedAt === undefined || healedAt > at);
   if (active.length > 0)
-    return active.map((fault) => faultSentence(fault, `was in force from ${formatTime(input, fault.injectedAt!)}`));
+    return active.map((fault) => faultSentence(fault, `was active from ${formatTime(input, fault.injectedAt!)}`));
   const last = before.sort((one, other) => one.healedAt! - other.healedAt!).at(-1);
   if (last === undefined) return ['No fault had been injected.'];
   return [faultSentence(last, `had ended at ${formatTime(input, last.healedAt!)}`)];
@@ -133,7 +133,7 @@ function isInForce({ injectedAt, healedAt }: FaultRecord): boolean {
 function faultsInForce(input: StateInput): string[] {
   return input.faults
     .filter(isInForce)
-    .map((fault) => faultSentence(fault, `has been in force since ${formatTime(input, fault.injectedAt!)}`));
+    .map((fault) => faultSentence(fault, `has been active since ${formatTime(input, fault.injectedAt!)}`));
 }
 
 /** Describes an obvious outage, whether or not a rule covers it. */
@@ -230,7 +230,7 @@ function clusterHeadline(input: StateInput): Headline {
   }
   const details = faultsInForce(input).join(' ');
   if (wrong !== undefined) return { tone: 'unsure', symbol: '!', word: 'DEGRADED', what: wrong, details };
-  if (input.readings.nodes.length === 0) return noData('Prometheus has scraped no node.', details);
+  if (input.readings.nodes.length === 0) return noData('Prometheus has not scraped any node.', details);
   return { tone: 'good', symbol: '✓', word: 'UP', what: 'All nodes answer, and no alert is firing.', details };
 }
 
@@ -257,7 +257,7 @@ function alertEntry(input: StateInput, all: readonly Firing[]): Entry {
   if (expectation === undefined && isFiring) tone = toneOfSeverity(firing);
   const when = [
     `${isFiring ? 'firing' : 'fired at'} ${formatSpan(input, from, resolvedAt)}`,
-    ...(all.length > 1 ? [`${all.length} times in all`] : []),
+    ...(all.length > 1 ? [`${all.length} times in total`] : []),
     ...(latest !== firing && latest.resolvedAt === undefined ? ['firing again'] : []),
   ];
   return {
@@ -290,7 +290,7 @@ function faultEntry(input: StateInput, fault: FaultRecord): Entry {
   const soFar = fault.impact?.outages.length ? clientsText(fault) : undefined;
   const seen = recoveredAt === undefined ? soFar : recoveryText(fault, input.faults);
   let badge = isRecovering ? 'recovering' : 'healed';
-  if (healedAt === undefined) badge = 'in force';
+  if (healedAt === undefined) badge = 'active';
   const when = formatSpan(input, injectedAt, healedAt);
   return {
     name,

@@ -88,7 +88,7 @@ export function renderDashboards(panels: Panels, options: DashboardOptions): Mar
   if (panels.dashboards.length === 0) return html`${missing}`;
   const unfold =
     !options.isOpen && html`<button type="button" id="unfold" aria-pressed="false">Show all charts</button>`;
-  return html`<div class="key" id="charts" aria-label="Marks in the charts">${unfold}<span><i class="mark-fault"></i>fault in force</span><span><i class="mark-phase"></i>phase begins</span><span><i class="mark-firing"></i>alert firing</span><span class="hint">Drag in a chart to zoom all of them, double-click to see everything again.</span></div>${panels.dashboards.map(
+  return html`<div class="key" id="charts" aria-label="Marks in the charts">${unfold}<span><i class="mark-fault"></i>fault active</span><span><i class="mark-phase"></i>phase begins</span><span><i class="mark-firing"></i>alert firing</span><span class="hint">Drag in a chart to zoom all of them, double-click to see everything again.</span></div>${panels.dashboards.map(
     (dashboard, index) => renderDashboard(dashboard, index, options),
   )}${missing}`;
 }

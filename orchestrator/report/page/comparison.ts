@@ -47,7 +47,7 @@ ${renderNavigation(sections)}
             setup.map((row) => [row.name, row.a, row.b]),
           )
     }</section>
-${panels && html`<p class="lead">Both runs are overlaid, aligned at the start of the load. Faults and alerts are those of A.</p>${renderDashboards(panels, { isOpen: true })}`}
+${panels && html`<p class="lead">Both runs are overlaid, aligned at the start of the load. Faults and alerts are shown for run A.</p>${renderDashboards(panels, { isOpen: true })}`}
 </main>
 ${renderData({ ...a, panels })}`,
     assets,

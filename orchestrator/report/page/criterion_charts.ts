@@ -87,7 +87,7 @@ export function renderCriterionCharts(input: PageInput, criterion: CriterionResu
     html`<p class="note">The checker runs after the load. The red strip shows when the violations happened.</p>`;
   const short =
     criterion.stretch !== undefined &&
-    html`<p class="note">The chart shows the measured values. The rule needs more time than the run had, so the verdict extrapolates them.</p>`;
+    html`<p class="note">The chart shows the measured values. The rule needs more time than the run lasted, so the verdict extrapolates them.</p>`;
   return html`<div>${charts.map((chart, place) => renderChart(input, criterion, chart, place))}${late}${short}</div>`;
 }
 

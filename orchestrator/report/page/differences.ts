@@ -30,7 +30,7 @@ export function renderDifferences({ record }: ReportInput): Markup | false {
   const telling = tellingDifferences(record.verdict?.differences);
   if (telling.length === 0) return false;
   const { length } = foldedDifferences(record);
-  const more = length > 0 && html` <a class="note" href="#lesser-changes">and ${counted(length, 'lesser change')}</a>`;
+  const more = length > 0 && html` <a class="note" href="#lesser-changes">and ${counted(length, 'minor change')}</a>`;
   return html`<section id="changes"><div class="changes"><h2>${DIFFERENCES_TITLE}</h2>${more}${renderList(telling, record)}</div></section>`;
 }
 
@@ -38,7 +38,7 @@ export function renderDifferences({ record }: ReportInput): Markup | false {
 export function renderLesserDifferences({ record }: ReportInput): Markup | false {
   const folded = foldedDifferences(record);
   const gist = [...new Set(folded.map(({ subject }) => subject))].join(' · ');
-  const section = { id: 'lesser-changes', title: 'Lesser changes', gist };
+  const section = { id: 'lesser-changes', title: 'Minor changes', gist };
   return folded.length > 0 && renderSection(section, renderList(folded, record));
 }
 

@@ -38,7 +38,7 @@ export function renderEnvironment({ record, program = 'gameday' }: ReportInput):
     ...(again === undefined ? [] : [['Run it again with the same seed', again] as const]),
   ] as const;
   return renderSection(
-    { id: 'environment', title: 'Environment', gist: 'versions, machine, nodes, and what to type next' },
+    { id: 'environment', title: 'Environment', gist: 'versions, machine, nodes, and next steps' },
     html`<dl class="environment">${facts.map(([name, value]) => html`<dt>${name}</dt><dd>${renderSentence(value)}</dd>`)}</dl>
 <h3>Next steps</h3><dl class="commands">${next.map(([what, command]) => html`<dt>${what}</dt><dd><code>${command}</code></dd>`)}</dl>`,
   );

@@ -49,7 +49,7 @@ function chain({ load }: ReportInput['record']): string {
   const earlier = load?.earlierSummaryPaths?.length ?? 0;
   return earlier === 0
     ? ''
-    : ` The load had ${earlier + 1} k6 processes in a row: counts are totals, times and rates are those of the worst.`;
+    : ` The load had ${earlier + 1} k6 processes in a row: counts are totals, while times and rates come from the worst process.`;
 }
 
 export function renderLoad({ record, load }: ReportInput): Markup {
@@ -70,16 +70,16 @@ export function renderLoad({ record, load }: ReportInput): Markup {
   if (load === null) return section('Load (k6)', '', html`<p>${started} k6 wrote no summary.</p>`, true);
   const thresholds =
     load.thresholds.length > 0 &&
-    html`<div class="scroll"><table><caption>Thresholds of k6</caption><thead><tr><th scope="col">Result</th><th scope="col">Metric</th><th scope="col">Threshold</th></tr></thead><tbody>${load.thresholds.map(
+    html`<div class="scroll"><table><caption>k6 thresholds</caption><thead><tr><th scope="col">Result</th><th scope="col">Metric</th><th scope="col">Threshold</th></tr></thead><tbody>${load.thresholds.map(
       ({ metric, expression, ok }) =>
         html`<tr data-outcome="${ok ? 'pass' : 'fail'}"><td><span class="badge">${ok ? '✔ met' : '✘ crossed'}</span></td><th scope="row">${metric}</th><td><code>${expression}</code></td></tr>`,
     )}</tbody></table></div>`;
   const crossed = load.thresholds.filter(({ ok }) => !ok).length;
-  const gist = `${counted(load.thresholds.length, 'threshold')}, ${crossed} crossed; all metrics of k6`;
+  const gist = `${counted(load.thresholds.length, 'threshold')}, ${crossed} crossed; all k6 metrics`;
   return section(
     'Load (k6)',
     gist,
-    html`<p>${started}</p>${thresholds}<details class="met"><summary class="met-count">All metrics of k6</summary>${trends(load.metrics.filter((metric) => metric.type === 'trend'))}${others(
+    html`<p>${started}</p>${thresholds}<details class="met"><summary class="met-count">All k6 metrics</summary>${trends(load.metrics.filter((metric) => metric.type === 'trend'))}${others(
       load.metrics.filter((metric) => metric.type !== 'trend'),
     )}</details>`,
   );

@@ -12,7 +12,7 @@ import { renderSection } from './section.ts';
 import { renderTable } from './table.ts';
 
 const COLUMNS = ['Fault', 'What', 'Injected', 'Healed', 'Clients', 'All nodes ready', 'Ready before → after'];
-const CAPTION = 'An outage is a time in which the load, or one kind of its requests, kept trying and was not served.';
+const CAPTION = 'An outage is a period in which all requests, or all requests of one kind, went unserved.';
 const ZOOM_MARGIN_MS = 5000;
 /** More faults than this are folded away in a run that passed. */
 const FAULTS_OPEN = 3;

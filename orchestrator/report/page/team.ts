@@ -19,7 +19,7 @@ export function renderTeam({ review }: ReportInput): Markup | false {
     dead.length > 0 &&
       renderSection(
         { id: 'dead-panels', title: DEAD_TITLE, gist: panelCount(dead), isOpen: true },
-        html`<p class="lead">These queries of your dashboards show nothing of the system. That changes no verdict.</p>${list(dead)}`,
+        html`<p class="lead">These queries in your dashboards show no data from the system. This does not affect the verdict.</p>${list(dead)}`,
       ),
     empty.length > 0 &&
       renderSection({ id: 'empty-panels', title: 'Empty panels', gist: onlyEmptyTitle(review) }, list(empty)),

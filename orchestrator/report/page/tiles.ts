@@ -70,13 +70,13 @@ export function withFigures(panels: Panels | null, figures: Figures | null, reco
       description: `${panel.description} ${source}`,
     });
     const cases = reads('gameday_') ? casesOf(panel, record) : 0;
-    if (cases > 0) return withValue(cases, 'From the findings of the checkers.');
+    if (cases > 0) return withValue(cases, "From the checkers' findings.");
     const fired = panel.title === 'Alerts that fired' && reads('ALERTS') ? unwatchedAlerts(record, panels) : undefined;
     const title = record.verdict?.criteria.some(({ ifLasted }) => ifLasted) ? 'Alerts that would fire' : panel.title;
     if (fired !== undefined) return { ...withValue(fired, 'From the verdict.'), title };
     const recovery = panel.title === 'Recovery' && reads('recovering') ? slowestRecovery(record.faults) : undefined;
     if (recovery?.isOver && record.faults.every(({ recoveredAt }) => recoveredAt !== undefined))
-      return withValue(recovery.judgedMs / 1000, 'From the table of faults.');
+      return withValue(recovery.judgedMs / 1000, 'From the fault table.');
     if (!values.has(panel.title) || !reads('k6_operation')) return panel;
     const value = values.get(panel.title) ?? Number.NaN;
     if (Number.isNaN(value)) return { ...panel, description: `${panel.description} From k6's series.` };

@@ -91,11 +91,11 @@ function hint({ operations, logs }: PageInput): string {
 function operationNotes({ record, operations }: PageInput): string[] {
   if (record.load === null || operations === null) return [];
   if (operations === undefined)
-    return ['The history was not read, so no operations are drawn: `gameday report` tries again.'];
+    return ['The history was not read, so no operations are drawn: run `gameday report` to try again.'];
   const { later, isComplete } = operations;
   return [
     ...(later > 0 ? [`Not drawn: ${counted(later, 'operation')} after the last moment that the run recorded.`] : []),
-    ...(isComplete ? [] : ['This history lacks refused operations and unanswered reads.']),
+    ...(isComplete ? [] : ['This history does not include refused operations and unanswered reads.']),
   ];
 }
 
@@ -106,10 +106,10 @@ function renderLogs({ logs }: PageInput): Markup | false {
   const names = [...new Set(sources.map(({ name }) => name))];
   const hasNews = sources.some(({ newPatterns }) => newPatterns.length > 0);
   return html`<details id="logs"><summary>Logs: ${counted(lines, 'line')}, merged by time</summary>
-<div class="log-tools"><input type="search" id="log-filter" placeholder="Filter: words, -without" aria-label="Filter the logs">
+<div class="log-tools"><input type="search" id="log-filter" placeholder="Filter: word, -excluded" aria-label="Filter the logs">
 <select id="log-source" aria-label="Source"><option value="">All sources</option>${names.map((name) => html`<option>${name}</option>`)}</select>
 <label${!hasNews && html` hidden`}><input type="checkbox" id="log-new"> Only <b>new</b> lines</label><span id="log-status" aria-live="polite"></span></div>
-${sources.map(({ file, problem }) => problem !== undefined && html`<p class="error">${file} was not read to its end: ${problem}</p>`)}
+${sources.map(({ file, problem }) => problem !== undefined && html`<p class="error">${file} was not read completely: ${problem}</p>`)}
 <div id="log-lines" tabindex="0" role="region" aria-label="Log lines"></div></details>`;
 }
 

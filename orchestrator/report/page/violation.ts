@@ -21,7 +21,7 @@ const TICK_LABEL_WIDTH = 60;
 /** Renders the drawing with its caption. Its colours are classes of `style.css`, so that it follows the theme. */
 export function renderViolation(violation: Violation): Markup {
   const { key, reason } = violation;
-  return html`<figure class="violation"><figcaption><b>Entry ${key}</b>: ${reason}. ${beforeText(violation)} Only the order counts: every moment has the same room.</figcaption><div class="scroll">${drawing(violation)}</div></figure>`;
+  return html`<figure class="violation"><figcaption><b>Entry ${key}</b>: ${reason}. ${beforeText(violation)} The time axis shows only the order of events and is not to scale.</figcaption><div class="scroll">${drawing(violation)}</div></figure>`;
 }
 
 function drawing({ window, impossible, reason }: Violation): Markup {

@@ -37,14 +37,14 @@ export async function whyEmpty(answer: Answer, scope: Scope, probe: Probe): Prom
   const hasAlternatives = /\bor\b(?!\s*(on\s*\(\)\s*)?vector\b)/i.test(expr);
   const isDead = hasAlternatives ? found.every((cause) => cause?.isDead) : causes.some((cause) => cause.isDead);
   const cause = causes.find(({ isOfRun }) => isOfRun) ?? causes.find((each) => each.isDead === isDead);
-  if (hasNumbers) return cause?.isDead ? dead(`its default value hides that ${cause.reason}`) : undefined;
+  if (hasNumbers) return cause?.isDead ? dead(`its default value hides a problem: ${cause.reason}`) : undefined;
   if (cause !== undefined) return cause;
   // The query as it was sent has ranges that are long enough, and the written one gives the mend in the team's words.
   const end = (await findDeadEnd(probe, answer.sent)) && (await findDeadEnd(probe, expr));
   if (end !== undefined) return dead(end.mended === undefined ? end.cause : `${end.cause}; try \`${end.mended}\``);
   if (matrices.some(({ histograms }) => histograms.length > 0))
-    return onlyEmpty('the report draws no native histogram');
-  if (matrices.length > 0) return onlyEmpty('each value is NaN, as 0 / 0 is while nothing happens');
+    return onlyEmpty('the report cannot draw native histograms');
+  if (matrices.length > 0) return onlyEmpty('every value is NaN, for example from 0 / 0 while nothing happens');
   if (all.some(({ offset }) => offset !== '')) return onlyEmpty('its `offset` reaches back before the run');
   return onlyEmpty('its series exist, and nothing in this run met its condition');
 }
@@ -57,7 +57,7 @@ async function whyRefused(answer: Answer, scope: Scope, probe: Probe): Promise<C
   // A variable within a string cannot break the query.
   const outsideStrings = target.expr.replaceAll(/"(\\.|[^"\\])*"|'(\\.|[^'\\])*'/g, '');
   return (
-    (await ofVariables(outsideStrings, scope, probe)) ?? dead(`Prometheus refuses the query: ${errorText(answer)}`)
+    (await ofVariables(outsideStrings, scope, probe)) ?? dead(`Prometheus rejects the query: ${errorText(answer)}`)
   );
 }
 
@@ -83,14 +83,14 @@ async function whyUnselected(selector: Selector, written: string, scope: Scope, 
   const cause = ofTarget?.isDead ? ofTarget : (lackOfPart(selector.name, names) ?? causeOf(found, selector));
   const isUnknown = cause.isDead && cause !== ofTarget && mayComeWithUse(selector.name, names);
   return {
-    ...(isUnknown ? onlyEmpty(`its series may come with the first use: ${found.text}`) : cause),
+    ...(isUnknown ? onlyEmpty(`its series may appear on first use: ${found.text}`) : cause),
     isOfRun: false,
   };
 }
 
 function causeOf({ kind, text, matcher, meant }: NoSeries, { name }: Selector): Cause {
   if (kind === 'no errors')
-    return onlyEmpty(`its series may come with the first failure: ${text.replace(/; the nearest name .*/, '')}`);
+    return onlyEmpty(`its series may appear with the first failure: ${text.replace(/; the nearest name .*/, '')}`);
   if (kind === 'mistake') return dead(meant === undefined ? text : `${text}; try \`${meant.text}\``);
   if (matcher === undefined && OF_THE_MACHINE.test(name ?? ''))
     return onlyEmpty(`there is no metric \`${name}\` on this machine`);
@@ -116,7 +116,7 @@ function lackOfPart(metric: string, names: readonly string[]): Cause | undefined
   const ofProgram = names.filter((name) => name.startsWith(program));
   if (part === undefined || ofProgram.length < EXPORTER_METRICS_MIN) return undefined;
   if (ofProgram.some((name) => name.startsWith(part))) return undefined;
-  return onlyEmpty(`the run has \`${program}\` metrics, and none that begins with \`${part}\``);
+  return onlyEmpty(`the run has \`${program}\` metrics, but none that begins with \`${part}\``);
 }
 
 /** Blames a variable in the text that is not defined, or has no values. */

@@ -136,9 +136,13 @@ async function viewFault(
   const moved = compared.filter(({ weight }) => weight > 0).sort((one, other) => other.weight - one.weight);
   const gaps = moved.filter(({ text }) => text.endsWith(' vanished')).length;
   if (gaps > CHARTS_MAX)
-    notes.unshift(`In ${gaps} of those that moved a series vanished, as when its target does not answer.`);
+    notes.unshift(
+      `In ${gaps} of the panels that moved, a series vanished, which happens when its target does not answer.`,
+    );
   if (compared.some(({ isSharpened }) => isSharpened))
-    notes.push(`Ranges are shortened for this, to ${formatDuration(sharpRangeMs(window))} where the samples allow it.`);
+    notes.push(
+      `For this comparison, ranges are shortened to ${formatDuration(sharpRangeMs(window))} where the samples allow it.`,
+    );
   return {
     compared: compared.length,
     moved: moved.map(({ dashboard, chart, text }) => ({ dashboard, panel: chart.title, text })),

@@ -91,9 +91,9 @@ function notesOf({ rows }: DashboardModel, { selections, filters }: Scope, panel
   return [
     choices && `Variables: ${choices}.`,
     repeats.some((each) => each && each.chosen.length > REPEATS_MAX) &&
-      `What repeats is drawn for the first ${REPEATS_MAX} values.`,
+      `Repeated rows and panels are drawn for the first ${REPEATS_MAX} values.`,
     panels.some(({ answers }) => answers.some(isFitted)) &&
-      'Some ranges are fitted to the length of the run. Each chart has its query as it was sent.',
+      'Some ranges were adjusted to the length of the run. Each chart shows the query that was sent.',
   ].flatMap((note) => note || []);
 }
 

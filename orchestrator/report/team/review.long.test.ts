@@ -126,7 +126,7 @@ test('dead panels have their reason, and those that are only empty in this run a
     Renamed: 'there is no metric `shop_request_total`; the nearest name is `shop_requests_total`',
     Label: expect.stringContaining('has no label `status`; try `code="200"`'),
     Sides: expect.stringContaining('match'),
-    Broken: expect.stringMatching(/^Prometheus refuses the query: .*expected type range vector/),
+    Broken: expect.stringMatching(/^Prometheus rejects the query: .*expected type range vector/),
     'No values': expect.stringContaining('the variable `$gone` has no values: there is no metric `shop_uptime`'),
     Longer: expect.stringContaining('the nearest name is `shop_orders_created_total`'),
     Undefined: 'the dashboard has no variable `$other`',

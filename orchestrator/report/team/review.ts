@@ -49,7 +49,7 @@ export async function reviewDashboards(
     for (const dashboard of opened)
       if (probe) for await (const entry of emptyPanels(dashboard, probe)) found.push(entry);
   } catch (error) {
-    problems.push(`Not all empty panels were looked into: ${messageOf(error)}`);
+    problems.push(`Not all empty panels were checked: ${messageOf(error)}`);
   }
   const those = (areDead: boolean) =>
     found.filter(({ isDead }) => isDead === areDead).map(({ isDead: _, ...panel }) => panel);
@@ -77,7 +77,7 @@ async function* emptyPanels({ model, panels, hasNodeNumbers }: OpenDashboard, pr
       });
       // The stored series lack the label that `byNode` adds.
       const isOfNode = hasNodeNumbers && cause?.reason.includes('`node`');
-      causes.push(isOfNode ? { isDead: false, reason: 'it has no series of that node' } : cause);
+      causes.push(isOfNode ? { isDead: false, reason: 'it has no series for that node' } : cause);
     }
     const dead = causes.filter((cause) => cause?.isDead);
     const isPartial = causes.includes(undefined);

@@ -30,7 +30,7 @@ export function panelCount(panels: readonly PanelName[]): string {
 }
 
 export function onlyEmptyTitle({ empty }: DashboardRemarks): string {
-  return `${panelCount(empty)} without data in this run, which may have some in production`;
+  return `${panelCount(empty)} without data in this run, but possibly with data in production`;
 }
 
 /** Says how many panels moved, or that none did. It is empty if a note says why none were compared. */
@@ -48,7 +48,7 @@ export function dashboardLines(remarks: DashboardRemarks | undefined): string[] 
   const all = byReason(firsts, 2).map(({ names, reason }) => `dead panel in ${names}: ${reason}`);
   return [
     ...all.slice(0, REASONS_IN_BRIEF),
-    ...(all.length > REASONS_IN_BRIEF ? [`${panelCount(dead)} are dead in all: see the report`] : []),
+    ...(all.length > REASONS_IN_BRIEF ? [`${panelCount(dead)} are dead in total: see the report`] : []),
     ...(empty.length > 0 ? [`${onlyEmptyTitle(remarks)}: see the report`] : []),
     ...problems.slice(0, REASONS_IN_BRIEF),
   ];

@@ -56,7 +56,7 @@ withBrowser('a report of a million operations and 100 MB of logs', () => {
       const page = await browser.newPage();
       const began = performance.now();
       await page.goto(pathToFileURL(html).href);
-      await page.getByText('zoom in for all').waitFor();
+      await page.getByText('zoom in to see all').waitFor();
       const openMs = Math.round(performance.now() - began);
       await page.locator('.clue').click();
       expect(await page.locator('.here').textContent()).toContain('discarding 12 entries');

@@ -66,7 +66,7 @@ export async function findLines(
       const rows = await search.unpack(pack);
       if (rows === null && lines.at(-1)?.kind !== 'gap') {
         const at = direction === 1 ? Math.max(start.at, pack.from) : Math.min(start.at, pack.to);
-        const text = `The page has no room for this part of the log: see ${file}`;
+        const text = `This part of the log does not fit in the report: see ${file}`;
         lines.push({ at, source, line: (lines.at(-1)?.line ?? 0) + direction, kind: 'gap', text });
       }
       for (const [at, line, pattern, text] of (direction === 1 ? rows : rows?.toReversed()) ?? []) {

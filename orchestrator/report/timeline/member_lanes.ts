@@ -54,7 +54,7 @@ function describe(
   faults: readonly FaultRecord[],
   condition: (fault: FaultRecord) => string | undefined,
 ): Pick<Bar, 'kind' | 'text' | 'shortText'> {
-  if (seen?.isOutside) return { kind: 'phase', text: 'no member' };
+  if (seen?.isOutside) return { kind: 'phase', text: 'not a member' };
   const isStopping = ({ kind }: FaultRecord) => FAULTS[kind].restartsNode;
   const isPausing = ({ kind }: FaultRecord) => kind === 'pause';
   const ordered = faults.some(isStopping) ? 'stopped' : faults.some(isPausing) ? 'paused' : 'running';

@@ -117,10 +117,7 @@ class Worker {
     createInterface({ input: this.#child.stderr! }).on('line', (line) => progress.note(line));
     const lose = (how: string) =>
       this.#gone.resolve(
-        new GamedayError(
-          'ABORTED',
-          `a worker of the search ${how}: stop what is still running with \`gameday down --all\``,
-        ),
+        new GamedayError('ABORTED', `a search worker ${how}: stop what is still running with \`gameday down --all\``),
       );
     this.#child.on('error', ({ message }) => lose(`failed (${message})`));
     this.#child.on('exit', (code, signal) => lose(signal ? `was ended by ${signal}` : `exited with code ${code}`));

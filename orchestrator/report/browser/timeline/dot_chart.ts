@@ -52,7 +52,8 @@ export class DotChart {
     this.#shown = range;
     this.#dots = overview.filter(isShown);
     this.#paint();
-    part('thinned').textContent = needed.length === 0 ? '' : 'Dots that overlap are thinned: zoom in for all.';
+    part('thinned').textContent =
+      needed.length === 0 ? '' : 'Some overlapping dots are hidden: zoom in to see all of them.';
     if (needed.length === 0 || needed.length > PACKS_KEPT) return;
     const rows = await Promise.all(needed.map(this.#unpack));
     if (this.#shown !== range) return;
@@ -60,7 +61,7 @@ export class DotChart {
     this.#dots = [...(isWhole ? [] : overview), ...rows.flatMap((each) => each ?? [])].filter(isShown);
     part('thinned').textContent = isWhole
       ? ''
-      : 'Dots that overlap are thinned: the page has no room for all of this time.';
+      : 'Some overlapping dots are hidden: this time range has too many to fit in the report.';
     this.#paint();
   }
 
