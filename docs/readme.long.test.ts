@@ -61,7 +61,7 @@ describeWith('docker', canMakeStandIns())('the shop', () => {
       images.useIn(join(reader.home, 'my-shop'));
       // The widths of the table's columns depend on its figures, so of a row only the result is compared.
       const lines = shown.slice(1).map((line) => line.replace(/^([✔✘]) {2}(\w+) +(\w+) .*/, '$1  $2 …$3 …'));
-      expect(lines.join('\n')).toMatch(/not back after the heal.*no alert would fire/s);
+      expect(lines.join('\n')).toMatch(/did not recover after the heal.*no alert would fire/s);
       await expectOutput(commands.at(-1)!, lines, 1);
     },
     RUN_MS,

@@ -147,7 +147,7 @@ describe("a job that the user's rule fails", () => {
     expect(record.verdict.criteria).toContainEqual(expect.objectContaining({ alert: 'MineFails', firing: [] }));
     expect(gameday(downloads, 'recheck', artifact, '--rules', 'current')).toMatchObject({
       status: 2,
-      stderr: expect.stringContaining('type the command in your checkout'),
+      stderr: expect.stringContaining('run the command in your checkout'),
     });
   });
 

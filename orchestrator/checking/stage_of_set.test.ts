@@ -170,7 +170,7 @@ test('the writes that a replica lacks are dated and marked', async () => {
   const checkers = await play({ leader: first(50), follower: { entries: first(14) }, options: { equalWithinMs: 100 } });
   const cut = { name: 'cut', from: 0, to: 1000 };
   expect(findingText(checker.finding(checkers.convergence!)!, [cut], { from: -8000, to: -8000 })).toMatch(
-    /in 36 entries; .*; node 0 lacks 36 writes, acknowledged at \+8 s during the fault "cut"/,
+    /in 36 entries; .*; node 0 is missing 36 writes, acknowledged at \+8 s during the fault "cut"/,
   );
   const marked = await readMarkedOperations({ checkers } as unknown as RunRecord, directory);
   expect(marked.map(({ operation }) => operation.key)).toEqual(keys(50).slice(14));

@@ -158,7 +158,7 @@ test('rows without an effect, without a baseline or without a run show no figure
     unrunRow(attempt),
   ];
   expect(dependencyTable(rows, { width: 120, colors: createColors(false) }).split('\n')).toEqual([
-    '   service  fault  failed  p95          first alert, if it lasted  came back',
+    '   service  fault  failed  p95          first alert, if it lasted  recovered',
     '✔  redis    kill   61 %    5 ms → 5 ms  Errors after 2 min 15 s    after 2 s',
     '?  redis    kill   –       –            –                          not judged',
     '?  redis    kill   –       –            –                          not judged',

@@ -36,7 +36,7 @@ test('later ends are kept if they are crashes', () => {
 test('a crash loop is shown with the cause of its last end', () => {
   const { log, verdict } = setUp();
   for (const cause of ['Error: no queue', 'ERROR stale lock']) log.note(SERVER, CRASH, { at: 4000, cause });
-  expect(verdict().reasons[0]).toContain('its log says: Error: no queue; at its last end: ERROR stale lock');
+  expect(verdict().reasons[0]).toContain('its log says: Error: no queue; at its last exit: ERROR stale lock');
 });
 
 test('restarts are kept while each end may be on purpose, and not for a node', () => {
@@ -55,8 +55,8 @@ test('an end fails the run with its time, code and cause, and counts once', () =
   expect(verdict()).toMatchObject({
     result: 'fail',
     reasons: [
-      'node 0 exited with code 2 3s after the load began, without a fault; it ended 2 times in all; its log says: panic: bad wal ' +
-        '(if that is expected, write `may_exit: [node:0]` in the scenario)',
+      'node 0 exited with code 2 3s after the load began, without a fault; it exited 2 times in total; its log says: panic: bad wal ' +
+        '(if that is expected, set `may_exit: [node:0]` in the scenario)',
     ],
   });
 });

@@ -78,7 +78,7 @@ test.each([
   [{ title: 'x'.repeat(5 * 2 ** 20), panels: [] }, 'larger than 5 MiB'],
   [{ panels: new Array(1001).fill(panel) }, 'more than 1,000 panels'],
   [{ panels: [{ targets: new Array(3001).fill({}) }] }, 'more than 3,000 queries'],
-  [{ name: 'package' }, 'no Grafana dashboard'],
+  [{ name: 'package' }, 'not a Grafana dashboard'],
 ])('refuses a file past a limit %#', async (content, message) => {
   await expect(load(content)).rejects.toThrow(message);
 });

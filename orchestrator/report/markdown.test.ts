@@ -49,7 +49,7 @@ test('with `judge: recovery`, the service is back when its clients are', () => {
   }));
   const scenario = withTerms({ ...record.scenario, judge: 'recovery' });
   const text = renderMarkdown({ record: { ...record, scenario, faults }, ...rest });
-  expect(text).toContain('served again 9 s after the heal');
+  expect(text).toContain('recovered 9 s after the heal');
   expect(text).toMatch(/for at most \d+ s/);
 });
 

@@ -8,7 +8,7 @@ import { type Behaviour, type FakeOptions, fakeManifest, fakeSearch, LOST } from
 
 const parent = temporaryFolder();
 
-const DIED = { casualties: ['node 0 stopped by itself'], problem: 'node 0 stopped by itself' };
+const DIED = { casualties: ['node 0 stopped unexpectedly'], problem: 'node 0 stopped unexpectedly' };
 const UNREAD = { judged: ['linearizability'], undecided: { durability: 'no node is ready' } };
 
 const has = (design: Design, kind: string) => design.faults.some((fault) => fault.kind === kind);
@@ -17,12 +17,12 @@ test.each<[string, Behaviour, RegExp, FakeOptions?]>([
   [
     'no node comes back from one kind of fault',
     (design) => has(design, 'power_failure') && DIED,
-    /^none of the \d+ trials with power_failure could be judged: node 0 stopped by itself$/,
+    /^none of the \d+ trials with power_failure could be judged: node 0 stopped unexpectedly$/,
   ],
   [
     'one cluster does not come back, with an excuse',
     (_, __, number) => number === 3 && { ...DIED, isLeftBroken: true },
-    /^the cluster did not come back in 1 trial \(node 0 stopped by itself\); read the logs/,
+    /^the cluster did not come back in 1 trial \(node 0 stopped unexpectedly\); read the logs/,
   ],
   [
     'one workload always breaks off',

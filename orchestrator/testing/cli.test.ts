@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterAll, afterEach, expect, jest, test } from '@jest/globals';
 import { Playground } from './cli.ts';
 
-const BUSY = 'ReadLatencyHigh fired; but other programs used 60 % of the processors: repeat it on a quiet machine';
+const BUSY = 'ReadLatencyHigh fired; but other programs used 60 % of the CPU: repeat it on a quiet machine';
 const playground = new Playground();
 afterEach(() => {
   jest.restoreAllMocks();

@@ -163,7 +163,7 @@ describeWith('docker', succeeds('docker compose version && docker ps'))('a Compo
     async (_, files) => {
       commit(files());
       project.write({ 'api/server.cjs': `${SERVER}\n` });
-      const text = `both sides ran the image ${IMAGE}, which neither builds, so the change of api/server.cjs was not measured`;
+      const text = `both sides ran the image ${IMAGE}, which neither builds, so the change to api/server.cjs was not measured`;
       expect(await start().ended).toMatchObject({ code: 3, stdout: expect.stringContaining(text) });
     },
     GATE_MS,
@@ -212,19 +212,19 @@ describeWith('docker', succeeds('docker compose version && docker ps'))('a Compo
 
   test('an image that does not exist is named', async () => {
     project.write(compose({}, { cache: { image: `${IMAGE}-missing`, pull_policy: 'never' } }));
-    await expectError(/the head does not start.*-missing.*give its service `build`/s);
+    await expectError(/the head does not start.*-missing.*add `build` to its service/s);
   });
 
   test('a base that does not build is named with the output of its build', async () => {
     commit(dockerfile('RUN echo no compiler >&2; exit 1'));
     project.write(dockerfile());
-    await expectError(/the base does not build.*no compiler.*Give a newer commit/s);
+    await expectError(/the base does not build.*no compiler.*Pass a newer commit/s);
   });
 
   test('a base without a Compose file is named', async () => {
     project.git('rm', '--cached', 'compose.yaml');
     project.git('commit', '--message', 'Without Compose');
-    await expectError(/the base, main .*it has no compose\.yaml\nGive a newer commit/);
+    await expectError(/the base, main .*it has no compose\.yaml\nPass a newer commit/);
   });
 
   test('a base without the tested service is named', async () => {

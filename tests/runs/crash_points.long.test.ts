@@ -67,7 +67,7 @@ describeWith('linux', whyNoCallWatcher() === undefined)('crash points', () => {
     expectToTellApart(
       'order',
       ["name: a, at: 1s, kill: any, before_call: rename, file: '*.tmp', heal_after: 200ms"],
-      /^node 0, before rename of snapshot-\d+\.tmp to snapshot: its 2 processes ended by SIGKILL$/,
+      /^node 0, before rename of snapshot-\d+\.tmp to snapshot: its 2 processes killed by SIGKILL$/,
     ));
 
   test('a kill before a link finds a snapshot that is replaced in two steps, and a trial learns that call', async () => {
@@ -85,7 +85,7 @@ describeWith('linux', whyNoCallWatcher() === undefined)('crash points', () => {
         'name: written, at: 0s, kill: any, after_call: fsync, file: log, nth: 30, heal_after: 100ms',
         'name: a, after: written, wait: 2s, kill: any, before_call: rename, during: start, heal_after: 200ms',
       ],
-      /^node 0, before rename of \S+ to snapshot in its start: /,
+      /^node 0, before rename of \S+ to snapshot during startup: /,
     ));
 
   test('a point that is armed on a stopped node meets its start, and the load then ends early', async () => {
@@ -97,7 +97,7 @@ describeWith('linux', whyNoCallWatcher() === undefined)('crash points', () => {
     const { injections, nodeCalls, loadSeconds, problem, records } = trial!;
     expect({ problem, objectors: trial!.objectors }).toEqual({ problem: undefined, objectors: [] });
     expect(records[1]!.armedAt).toBeLessThanOrEqual(records[0]!.healedAt!);
-    expect(records[1]!.effect).toMatch(/ ended by SIGKILL; the node /);
+    expect(records[1]!.effect).toMatch(/ killed by SIGKILL; the node /);
     expect(injections![0]!.writesBefore).toBeGreaterThan(0);
     const fromMs = injections![0]!.healedAtMs;
     expect(nodeCalls).toContainEqual({ node: 0, fromMs, call: 'rename', file: 'snapshot', during: 'start', count: 1 });
@@ -128,16 +128,18 @@ describeWith('linux', whyNoCallWatcher() === undefined)('crash points', () => {
       expect(sound).toMatchObject({ objectors: [], faults: { io_error: 1 } });
       expect(sound!.problem).toBeUndefined();
       expect(sound!.records[0]!.effect).toBe(
-        'node 0: fsync of log (fdatasync) failed with EIO; the node exited, and was started again',
+        'node 0: fsync of log (fdatasync) failed with EIO; the node exited, and was restarted',
       );
       expect(sound!.records[0]!.restarted).toEqual([0]);
     });
   });
 
-  test('a node that hangs in its start after an I/O error is a finding', async () => {
+  test('a node that hangs during startup after an I/O error is a finding', async () => {
     const fault = 'name: a, at: 1s, io_error: any, call: fsync, file: log, heal_after: 1s';
     const [trial] = await trials(scenario('hangs', [fault], '5s'));
-    expect(trial!.objections).toMatchObject([{ checker: 'crash', text: expect.stringContaining('not ready again') }]);
+    expect(trial!.objections).toMatchObject([
+      { checker: 'crash', text: expect.stringContaining('did not become ready again') },
+    ]);
   });
 
   test('a point stays armed while other faults strike, and a trial learns the calls', async () => {
@@ -206,7 +208,7 @@ describeWith('linux', whyNoCallWatcher() === undefined)('crash points', () => {
     const run = await armed();
     process.kill(watchers()[0]!, 'SIGKILL');
     const { code, stderr } = await run.ended;
-    expect(stderr).toContain('the call watcher of node 0 was ended by SIGKILL');
+    expect(stderr).toContain('the call watcher of node 0 was killed by SIGKILL');
     expect([0, 1]).not.toContain(code);
   });
 });

@@ -17,15 +17,15 @@ describeWithDisks('a run with faults of disks', () => {
     ['disk_stall: node:1', /^1 disk stayed frozen, and writes of node 1 waited$/],
     [
       'disk_full: node:1',
-      /^1 disk had no free block and refused a write with ENOSPC; node 1 exited and had to be started again$/,
+      /^1 disk had no free block and refused a write with ENOSPC; node 1 exited and had to be restarted$/,
     ],
     [
       'corrupt_file: node:1, file: "id*"',
-      /^node 1: bit \d of byte \d+ of identity \(11 bytes\) was flipped; the node stopped \(exit code 9\), and the file was put back$/,
+      /^node 1: bit \d of byte \d+ of identity \(11 bytes\) was flipped; the node stopped \(exit code 9\), and the file was restored$/,
     ],
     [
       'corrupt_file: node:1, file: log, as: truncate',
-      /^node 1: log \([\d,]+ bytes\) was cut to [\d,]+ bytes, and the node ran on these data$/,
+      /^node 1: log \([\d,]+ bytes\) was truncated to [\d,]+ bytes, and the node kept running on the damaged data$/,
     ],
   ])('%s says what it has done', async (fault, effect) => {
     await using runs = new DiskRuns(8, `name: strike, at: 1s, ${fault}, heal_after: 7s`);

@@ -209,7 +209,7 @@ test('what is well passes, on samples every 15 s, by the objective of the scenar
   expect(found.ShopErrorsQuick).toEqual([
     'inconclusive',
     expect.stringContaining(
-      '`shop_errors_total{job="shop"}[45s]`, and there is a sample every 15 s: a range shorter than 4 of them (60 s)',
+      '`shop_errors_total{job="shop"}[45s]`, and there is a sample every 15 s: a range shorter than 4 samples (60 s)',
     ),
   ]);
   expect(found.ShopQueueLong).toEqual([
@@ -297,7 +297,7 @@ test('nodes of somebody else are none of the system', async () => {
     expect.stringContaining('no series matched `up{node!=""}`'),
   ]);
   expect(record.observed!.renamed).toEqual([
-    `where a rule names no job, job="shop" is meant; --match 'job="…"' says another one`,
+    `rules without a job selector use job="shop"; choose another job with --match 'job="…"'`,
   ]);
 });
 
@@ -316,7 +316,7 @@ test('more than can be copied is refused before it is copied: which series, and 
   expect(error).toEqual({
     code: 'SAMPLES_TOO_MANY',
     message: expect.stringMatching(
-      /^`up\{job="shop"\}` has \d+ samples in 1\d min.*more than the 100 that are copied; narrow it with --match/,
+      /^`up\{job="shop"\}` has \d+ samples in 1\d min.*above the limit of 100; narrow it with --match/,
     ),
   });
 });
@@ -387,7 +387,7 @@ describe('what cannot be asked ends it without a verdict, says why and what to d
     const url = await answering(() => [200, { status: 'success', data, warnings: ['store gateway b is gone'] }]);
     expect(await refusal({ url })).toEqual({
       code: 'QUERY_PARTIAL',
-      message: `Prometheus at ${url} answers with a warning, so series may be missing from what it says: store gateway b is gone`,
+      message: `Prometheus at ${url} answers with a warning, so series may be missing from the result: store gateway b is gone`,
       hint: 'try again when all of its stores answer',
     });
   });

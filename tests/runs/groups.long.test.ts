@@ -91,7 +91,7 @@ describe('the set-up of a cluster', () => {
     playground.environment.TIERS_SET_UP_SECONDS = '15';
     const { code, stderr } = await up(setUp).ended;
     expect(stderr).toMatch(
-      /the set-up of the cluster failed: \S+ did not end within 15 s.*raise `setUpWithinSeconds`/s,
+      /the set-up of the cluster failed: \S+ did not finish within 15 s.*raise `setUpWithinSeconds`/s,
     );
     expect(code).toBe(4);
     expect(playground.processes()).toEqual([]);

@@ -121,7 +121,7 @@ describe('a system that is not ours', () => {
       'different versions',
       faulty("(index) => ({ BARE_VERSION: '1.2.' + index })"),
       [],
-      ['the nodes have different versions', ') is 1.2.0\nnode 1 (http://', ') is 1.2.1'],
+      ['the nodes run different versions', ') is 1.2.0\nnode 1 (http://', ') is 1.2.1'],
     ],
     [
       'nodes elsewhere of which none answers',
@@ -169,13 +169,13 @@ describe('a system that is not ours', () => {
       [BARE, ['is a folder: give', 'bare/system.ts']],
       [join(BARE, '../../README.md'), ['is not a module: expected a TypeScript or JavaScript file']],
       [homes.file('syntax', '\nexport default {{;\n'), ['is not valid TypeScript or JavaScript at system.ts:2']],
-      [homes.file('enum', 'enum Moon { Full }\nexport default {};\n'), ['uses TypeScript that Node does not run']],
+      [homes.file('enum', 'enum Moon { Full }\nexport default {};\n'), ['uses TypeScript that Node cannot run']],
       [homes.file('named', 'export const system = 1;\n'), ['has no default export (it exports system)']],
       [
         homes.file('lost', "import './gone.ts';\nexport default {};\n"),
         ['has an import that does not exist', 'gone.ts'],
       ],
-      [homes.file('throws', "\nthrow new Error('no moon');\n"), ['failed while it was loaded at system.ts:2: no moon']],
+      [homes.file('throws', "\nthrow new Error('no moon');\n"), ['failed to load at system.ts:2: no moon']],
       [homes.with('format', 'version: 2'), ['`version` is 2: this Gameday reads manifests of version 1']],
       [homes.with('misspelt', 'helath: 1'), ['unknown field "helath"', 'docs/reference/manifest.md']],
     ];

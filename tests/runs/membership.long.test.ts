@@ -61,7 +61,7 @@ test('a new node that cannot be read keeps the run from passing', async () => {
   const unreadable = `connect: (node) => ({ ...connect(node), ...(node.index === 3 && { readAll: () => Promise.reject(new Error('no')) }) })`;
   const flags = system(safely(15, '{ name: grows, at: 2s, add: node }'), `...servers, ${unreadable}`);
   expect(await playground.run('run', 'only', ...flags)).toMatchObject({ code: 3 });
-  expect(reasons()).toContain('the data of the new node 3 were not compared');
+  expect(reasons()).toContain('the data of the new node 3 was not compared');
 });
 
 test('the servers of a group change by commands, in namespaces', async () => {
@@ -78,9 +78,9 @@ test('the servers of a group change by commands, in namespaces', async () => {
   const { verdict, faults: records, checkers } = playground.record();
   expect([verdict!.reasons, code]).toEqual([[], 0]);
   expect(records.map(({ effect }) => effect)).toEqual([
-    'clerk 2 started empty and became ready, and the other members count it',
-    expect.stringMatching(/^clerk 0 left .*, and the other members no longer count it$/),
-    'node 2 started empty and became ready, and the other members count it',
+    'clerk 2 started empty and became ready, and the other members list it',
+    expect.stringMatching(/^clerk 0 left .*, and the other members no longer list it$/),
+    'node 2 started empty and became ready, and the other members list it',
   ]);
   expect(checkers!.convergence!.nodes).toEqual([0, 1, 2]);
 });
@@ -100,22 +100,22 @@ describe('a change that fails leaves the run inconclusive, and nothing behind', 
     [
       'remove: node:1',
       'withinSeconds: 5, leave: () => new Promise(() => {})',
-      /`membership.leave` failed for node 1: it did not end within 5 s/,
+      /`membership.leave` failed for node 1: it did not finish within 5 s/,
     ],
     [
       'replace: node:1',
       `withinSeconds: 5, join: () => [['sleep', '600']]`,
-      /`membership.join` failed for node 1: sleep did not end within 5 s/,
+      /`membership.join` failed for node 1: sleep did not finish within 5 s/,
     ],
     [
       'remove: node:1',
       'withinSeconds: 5, leave: async () => {}',
-      /`membership.isMember` did not say false of node 1 after it had left/,
+      /`membership.isMember` did not return false for node 1 after it had left/,
     ],
     [
       'add: node',
       'withinSeconds: 5, isMember: async () => true',
-      /`membership.isMember` did not say false of node 3 before the change/,
+      /`membership.isMember` did not return false for node 3 before the change/,
     ],
   ])('%s with %s', async (change, hooks, message) => {
     const { code } = await playground.run(
@@ -133,7 +133,7 @@ describe('a change that fails leaves the run inconclusive, and nothing behind', 
       '{ name: x, after: dies, remove: node:1 }',
     ];
     const { code } = await playground.run('run', 'only', ...system(`nodes: 2\n${safely(6, ...faults)}`));
-    expect(reasons()).toContain('node 1 is the last member that runs');
+    expect(reasons()).toContain('node 1 is the last running member');
     expect([code, playground.record().nodes[1]!.isOutside, playground.processes()]).toEqual([3, undefined, []]);
   });
 });
@@ -153,7 +153,7 @@ test.each([
   await until(() => logOf('membership').includes('hanging'), { withinMs: 120_000 });
   run.signal('SIGINT');
   const { code } = await run.ended;
-  expect(playground.record().faults[0]!.error).toContain('the run was ended before the change was complete');
+  expect(playground.record().faults[0]!.error).toContain('the run was stopped before the change was complete');
   expect([code, playground.processes()]).toEqual([130, []]);
 });
 

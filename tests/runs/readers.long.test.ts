@@ -51,7 +51,7 @@ test.each(['wait', 'close'])('a follower that does not guess, but does `%s`, pas
 test('without readers the same run says nothing about stale reads', async () => {
   const { verdict } = await run('wait', 'send_to: any, readers: 0/s, mix: { read: 1, write: 4 }');
   expect(verdict.result).toBe('inconclusive');
-  expect(verdict.reasons).toContainEqual(expect.stringMatching(/so a stale read would not show.*leave `readers` out/));
+  expect(verdict.reasons).toContainEqual(expect.stringMatching(/so a stale read could go unnoticed.*remove `readers`/));
 });
 
 test('with `send_to: leader`, a follower is not read', async () => {

@@ -121,7 +121,7 @@ describe('what the user wrote', () => {
     const scenario = { objectives: { availability: '99%' } };
     const verdict = await run({ script: 'scenarios.js', variables: { SHOP_MODE: 'refuses' }, scenario });
     expect(verdict.result).toBe('fail');
-    expect(verdict.reasons[0]).toMatch(/^the availability was \d\d[.\d]*%, and the objective is 99%/);
+    expect(verdict.reasons[0]).toMatch(/^the availability was \d\d[.\d]*%, but the objective is 99%/);
   });
 
   test.concurrent('an alert whose group has no turn during the run is seen pending all the same', async () => {

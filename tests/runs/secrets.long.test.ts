@@ -28,7 +28,7 @@ test('a run of processes, and the later commands on it, show no secret', async (
   expect(secretsIn(project.read('.gameday/runs/*/logs/node_0.log'))).toEqual(project.secrets);
   expect(live).toMatch(/REDACTEDX+ REDACTED/);
   expect(secretsIn(live)).toEqual([]);
-  expect(run.said).toContain('are left out, because a label has a secret');
+  expect(run.said).toContain('are left out, because a label contains a secret');
   expect(project.read('out/artifact/*/tsdb/**')).toBe('');
   expect(project.read('out/artifact/*/report.html')).toContain('starting with REDACTED');
   expect(project.leaks()).toEqual([]);

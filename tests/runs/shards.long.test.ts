@@ -101,12 +101,12 @@ test(
 
 test.each([
   ['direct', 'node 2 held shard b, and the load used shard a'],
-  ['blind-own', 'node 2 had none of its keys'],
+  ['blind-own', 'node 2 held none of its keys'],
 ])(
   'a fault that meets none of the data is no evidence: %s',
   async (way, why) => {
     const { code, reasons } = await run(way, 'node-2', 'keys=a', 'defect=forgets');
-    expect([code, reasons]).toEqual([INCONCLUSIVE, [expect.stringContaining(`met none of the load's data: ${why}`)]]);
+    expect([code, reasons]).toEqual([INCONCLUSIVE, [expect.stringContaining(`hit none of the load's data: ${why}`)]]);
   },
   RUN_MS,
 );
@@ -153,7 +153,7 @@ describe('a mistake in the manifest', () => {
       const { code, said } = await run('driver', 'calm', 'mistake=swapped');
       expect([code, said]).toEqual([
         INCONCLUSIVE,
-        expect.stringMatching(/keys whose shard lacks them.*correct `shardOf`/),
+        expect.stringMatching(/keys missing from the expected shard.*correct `shardOf`/),
       ]);
     },
     RUN_MS,

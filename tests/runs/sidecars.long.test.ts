@@ -59,7 +59,7 @@ test('an exporter that dies under load is named, and the run fails', async () =>
   const run = await runUnderLoad();
   process.kill(pidIn(playground.runDirectory, 'exporter of node 1')!, 'SIGKILL');
   expect((await run.ended).code).toBe(1);
-  expect(run.said).toContain('exporter of node 1 was unexpectedly ended by SIGKILL');
+  expect(run.said).toContain('exporter of node 1 was unexpectedly killed by SIGKILL');
   expect(playground.record().verdict!.reasons.join()).toContain('TargetMissing');
 }, 180_000);
 

@@ -44,7 +44,7 @@ test('a dead node turns it red, with the fault and the runbook, and the nodes of
     state.alerts.some(({ name, badge }) => name.startsWith('ClusterNodeDown') && badge === 'critical'),
   );
   expect(headline).toMatchObject({ tone: 'bad', what: expect.stringContaining(`:${port + 6}`) });
-  expect(headline.details).toMatch(/^ClusterNodeDown \(node 1\) .* in force since .*: kill node:1 \(node 1\)\.$/);
+  expect(headline.details).toMatch(/^ClusterNodeDown \(node 1\) .* active since .*: kill node:1 \(node 1\)\.$/);
   expect(tiles.at(-1)).toMatchObject({ name: 'nodes up', value: '2 of 3' });
   expect(await (await fetch(new URL(alerts[0]!.runbook!, url))).text()).toContain('Diagnosis');
   const charts = (await (await fetch(`${url}charts?from=${now - 60_000}&to=${now}&dashboard=0`)).json()) as LiveCharts;

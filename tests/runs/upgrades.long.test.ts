@@ -54,7 +54,7 @@ test(
     expect(['node_0', 'node_1'].map(startsOf)).toEqual(['1.8 1.10 1.8 2', '1.8 1.10 1.8 2']);
     expect(readdirSync(inRun('nodes/node_0')).filter((name) => name.startsWith('only-in'))).toEqual(['only-in-2']);
     expect(readFileSync(inRun('logs/controller_1.agent.log'), 'utf8')).toBe('old\nnew\n');
-    expect(stdout + stderr).toContain('each of controller 0 and controller 1 has other variables');
+    expect(stdout + stderr).toContain('each of controller 0 and controller 1 has different variables');
   },
   RUN_MS,
 );
@@ -67,7 +67,7 @@ test(
       'run',
       ...scenario(9, 'name: up, at: 1s, upgrade: all, to: { nats: 2.0.99 }'),
     );
-    expect(stdout).toMatch(/cannot obtain go:github.com\/nats-io\/nats-server\/v2@v2\.0\.99: .*\n.*What to do/);
+    expect(stdout).toMatch(/cannot install go:github.com\/nats-io\/nats-server\/v2@v2\.0\.99: .*\n.*What to do/);
     expect(code).toBe(4);
     expect([playground.record().nodes, existsSync(inRun('nodes/node_0'))]).toEqual([[], false]);
   },

@@ -17,7 +17,7 @@ test('a load with more operations than the checkers take is refused, unless it r
     );
     return loader.load(file, { ci: false, timeScale: 1 });
   };
-  await expect(load('rate: 100/s')).rejects.toThrow('8,640,000 operations, and the checkers take 5,000,000');
+  await expect(load('rate: 100/s')).rejects.toThrow('8,640,000 operations, but the checkers handle at most 5,000,000');
   await load('rate: 100/s, history: false');
   await load('rate: 50/s');
 });

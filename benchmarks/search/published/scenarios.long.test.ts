@@ -16,7 +16,7 @@ const ALERTS: Readonly<Record<string, string>> = { convergence: 'NotConverged', 
 
 /** What the output of a run says when it has the symptom. */
 function patternOf(symptom: Symptom): string {
-  if ('crash' in symptom) return `(stopped by itself|was not ready again).*(${symptom.crash.source})`;
+  if ('crash' in symptom) return `(stopped unexpectedly|did not become ready again).*(${symptom.crash.source})`;
   return `${ALERTS[symptom.checker]}: .*(${symptom.text?.source ?? ''})`;
 }
 

@@ -175,7 +175,7 @@ describeWithDocker('containers', () => {
       };
       const expected = [
         /^broken exited with code 1 before the load; its log says: .*QUEUE_URL is not set/,
-        /^crashes exited with code 1 \d+s after the load began, .* fault "dies".*its supervisor started it again.*lost the cache/,
+        /^crashes exited with code 1 \d+s after the load began, .* fault "dies".*its supervisor restarted it.*lost the cache/,
         /^quits exited with code 0 /,
         /^swells ran out of memory and exited with code 137 /,
         /^the service did not come back after the fault "dies" \(kill cache\)/,

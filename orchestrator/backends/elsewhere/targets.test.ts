@@ -26,7 +26,7 @@ test('an address that is none is refused, and one whose metrics nobody can find'
     '--targets: "http://REDACTEDXX@a:1": expected base URLs',
   );
   await expect(at({}, ['http://a:1', 'http://b:1', 'http://a:1/'])).rejects.toThrow(
-    '--targets: http://a:1 is there twice: give each node once',
+    '--targets: http://a:1 appears twice: list each node once',
   );
   await expect(at({ metrics: { path: '/m', port: 'metrics' } }, ['http://a:1'])).rejects.toThrow(
     '--targets: the metrics of http://a:1 are on its port "metrics", whose number is missing',

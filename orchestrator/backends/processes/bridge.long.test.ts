@@ -194,6 +194,6 @@ test('a killed leader gets no write, a promoted node serves, and the old one com
   await leader!.start();
   await until(() => bridge.roles.join() === 'leader,leader');
   expect(await ask(at(0, '/entries/d'), '4')).toBe('200');
-  await until(async () => (await failureAtOnce(bridge)) === 'after 0 s, node 0 and node 1 each say they lead');
+  await until(async () => (await failureAtOnce(bridge)) === 'after 0 s, node 0 and node 1 each claim to be the leader');
   expect(readFileSync(join(directory, 'bridge.log'), 'utf8')).toContain('the driver reported: the connection was lost');
 });

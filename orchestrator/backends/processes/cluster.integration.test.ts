@@ -241,7 +241,7 @@ describe('a standing cluster', () => {
     await expect(again.up(options(first!, 1))).rejects.toThrow('stub is already running');
     for (const { pid } of again.running('stub')) process.kill(pid, 'SIGKILL');
     await eventually(() => again.running('stub').length === 0);
-    await expect(again.up(options(first! + 1, 1))).rejects.toThrow('the stored data belong to other nodes');
+    await expect(again.up(options(first! + 1, 1))).rejects.toThrow('the stored data belongs to other nodes');
     again.deleteData('stub');
     expect(again.read('stub')).toBeUndefined();
   });
@@ -251,7 +251,7 @@ describe('a standing cluster', () => {
     const port = await freePort();
     await new Promise<void>((resolve) => server.listen(port, '127.0.0.1', resolve));
     const failure = await new StandingClusters(directory).up(options(port!)).catch((error: Error) => error.message);
-    expect(failure).toContain(`port ${port} (http of node 0) is held by process ${process.pid} (`);
+    expect(failure).toContain(`port ${port} (http of node 0) is in use by process ${process.pid} (`);
     expect(failure).toContain('or choose other ports: `gameday up stub --port');
     await new Promise((resolve) => server.close(resolve));
   });

@@ -86,7 +86,7 @@ criteria:
   const tooSlow = expect.stringMatching(/^AvalancheAcceptanceSlow.*objective acceptance p95 150 ms/);
   expect(await run('150ms', '99%')).toEqual([
     tooSlow,
-    expect.stringMatching(/^the availability during "asleep" was [\d.]+%, and the objective is 99%/),
+    expect.stringMatching(/^the availability during "asleep" was [\d.]+%, but the objective is 99%/),
   ]);
   expect((await playground.run('recheck')).code).toBe(1);
 });

@@ -13,7 +13,7 @@ test('a head without changes passes at once, and uncommitted changes that are le
   project.write(nodeThat(''));
   const { code, stdout, stderr } = await project.gate('--base', 'HEAD~', '--head', 'HEAD').ended;
   expect(code).toBe(0);
-  expect(stdout).toContain('mine: no changed file reaches it');
+  expect(stdout).toContain('mine: no changed file affects it');
   expect(stderr).toMatch(/uncommitted changes are not measured\n.*announced by commit/);
 });
 

@@ -125,7 +125,7 @@ test('a route that the base lacks is new, the others are judged, and faults are 
       { name: 'GET /pay', status: 'new' },
       { name: 'GET /items/#', status: 'ok' },
     ],
-    notes: [expect.stringContaining('leaves out those of smoke (nap)'), expect.stringContaining('no totals')],
+    notes: [expect.stringContaining('skips the faults of smoke (nap)'), expect.stringContaining('not the totals')],
   });
 });
 
@@ -187,7 +187,7 @@ test('a program that both sides take from the worktree is no comparison', async 
   project.commit('Take it from here');
   project.write({ 'server.cjs': answering("'ok'", '100')['node.cjs'] });
   const gate = project.gate('--base', 'main');
-  await gate.says('server.cjs of your worktree');
+  await gate.says('server.cjs from your worktree');
   gate.signal('SIGINT');
   await gate.ended;
 });

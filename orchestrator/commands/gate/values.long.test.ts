@@ -49,7 +49,9 @@ test(
   'neither a bridge that is the limit nor a value that nothing reads can pass',
   async () => {
     const { code, stdout } = await gate('--base', 'unused=b', '--set', 'driver_ms=20');
-    expect(stdout).toMatch(/INCONCLUSIVE.*both values of unused start the same programs.*the bridge was the limit/);
+    expect(stdout).toMatch(
+      /INCONCLUSIVE.*both values of unused start the same programs.*the bridge was the bottleneck/,
+    );
     expect(code).toBe(3);
   },
   GATE_MS,

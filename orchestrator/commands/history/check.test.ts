@@ -73,7 +73,7 @@ describe('history check', () => {
   it.each([
     [3, 'the compressed file is cut off', gzipSync(VALID).subarray(0, -4)],
     [3, 'larger than 16 MB: raise --memory-limit', gzipSync(Buffer.alloc(17 << 20, ' '), { level: 1 })],
-    [2, 'the file is no text', Buffer.from('JEPSEN\0\0\0\x01')],
+    [2, 'the file is not text', Buffer.from('JEPSEN\0\0\0\x01')],
   ])('exits with %d and says: %s', async (code, text, content) => {
     const result = await check([file('bad', content)], { memoryLimit: 16 });
     expect(result.code).toBe(code);

@@ -309,7 +309,7 @@ test('`run` says that Docker is missing', async () => {
 });
 
 test.each([
-  ['echo "docker: unknown command: docker compose" >&2; exit 1', 'Docker has no Compose'],
+  ['echo "docker: unknown command: docker compose" >&2; exit 1', 'Docker Compose is missing'],
   ["[ $1 != ps ] || { echo 'Cannot connect to the Docker daemon' >&2; exit 1; }", 'Docker is not running'],
   ['echo ssh://deploy@192.0.2.1', 'would start the containers on 192.0.2.1'],
 ])('a docker that does `%s` is refused', async (program, message) => {

@@ -18,14 +18,14 @@ test.each([
   ['run kv/smoke --backend kubernetes --namespace My_Test', 'lower-case letters, digits and dashes'],
   [
     'run kv/stall --backend kubernetes',
-    /kubernetes cannot run .*: the fault .* is of the kind stall: no proxy stands between pods: use `packet_loss`/,
+    /kubernetes cannot run .*: the fault .* is of the kind stall: there is no proxy between pods: use `packet_loss`/,
   ],
   ['run counter/region-lost --backend kubernetes', 'after "server-dies" a new pod starts during "distance"'],
   ['run kv/smoke --backend kubernetes --nodes 9', 'kv can have 1 to 7'],
   ['run avalanche/smoke --backend kubernetes --nodes 10000', 'need 2000 processes: expected at most 1000'],
   ['kubernetes export kv/leader-kill --image g', 'which node is the leader is known only during a run'],
   ['kubernetes export kv/leader-pause --image g', 'Chaos Mesh has no fault like pause'],
-  ['kubernetes export avalanche/CT-001 --image g', 'is a chain of k6 processes'],
+  ['kubernetes export avalanche/CT-001 --image g', 'needs several k6 processes in sequence'],
   ['kubernetes export kv/smoke --image g --prometheus http://me:secret@127.0.0.1:1', 'leave the password out'],
 ])('%s', async (words, message) => {
   expect(await commandLine(words.split(' '))).toMatchObject({ code: 2, stderr: expect.stringMatching(message) });

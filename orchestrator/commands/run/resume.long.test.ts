@@ -71,5 +71,8 @@ test('a killed run goes on with the same nodes, and is judged as a whole', async
   expect(playground.processes()).toEqual([]);
   expect(existsSync(join(playground.runDirectory, 'resume.json'))).toBe(false);
   expect(readdirSync(playground.runDirectory).filter((name) => name.includes('hold'))).toEqual([]);
-  expect(await playground.run('resume')).toMatchObject({ code: 2, stderr: expect.stringContaining('it is over') });
+  expect(await playground.run('resume')).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining('it has already finished'),
+  });
 }, 600_000);

@@ -59,8 +59,8 @@ describe('a search is refused', () => {
   });
 
   test.each([
-    ['unchecked', STARTS, /has no checker, so nothing could object/],
-    ['unloaded', `${STARTS} checkers: { model: 'set', async *readAll() {} }`, /has no load to search with/],
+    ['unchecked', STARTS, /has no checker, so a search could not find anything/],
+    ['unloaded', `${STARTS} checkers: { model: 'set', async *readAll() {} }`, /has no load for a search/],
     [
       'remote',
       "elsewhere: { targets: ['http://127.0.0.1:9'] }, connect: () => ({})",

@@ -31,9 +31,9 @@ testOnLinux(
     expect(loss).not.toHaveProperty('problem');
     expect(death).toMatchObject({
       objections: [{ checker: 'crash', anomaly: 'panic: the log is torn', suspects: ['kill'] }],
-      undecided: { durability: expect.stringContaining('node 0 may hold what the others lack') },
+      undecided: { durability: expect.stringContaining('node 0 may hold data that the others are missing') },
       faults: { kill: 1 },
-      problem: 'node 0 stopped by itself (it exited with code 2) and does not start again: panic: the log is torn',
+      problem: 'node 0 stopped unexpectedly (it exited with code 2) and fails to restart: panic: the log is torn',
     });
     expect(noStart).toMatchObject({ judged: [], problem: expect.stringContaining('defect is "unheard-of"') });
     expect(noStart!.held).toMatchObject({ children: 0, servers: 0 });

@@ -143,7 +143,7 @@ type Shape = { def: { innerType?: Shape; element?: Shape; options?: Shape[]; sha
 function fieldPaths({ def }: Shape, path = ''): string[] {
   const wrapped = def.innerType ?? def.options?.[1];
   if (wrapped !== undefined) return fieldPaths(wrapped, path);
-  const inside = def.element === undefined ? [] : fieldPaths(def.element, `${path}[]`);
+  const inside = def.element === undefined ? [] : fieldPaths(def.element, path);
   const own = Object.entries(def.shape ?? {}).flatMap(([name, field]) => {
     const full = path === '' ? name : `${path}.${name}`;
     return [full, ...fieldPaths(field, full)];
@@ -153,9 +153,12 @@ function fieldPaths({ def }: Shape, path = ''): string[] {
 
 test('the reference has every field, no other, and says which are required', () => {
   const text = readFileSync(join(root, 'docs/reference/manifest.md'), 'utf8');
-  const rows = [...text.matchAll(/^\| `([\w.[\]]+)` \| [^|]+ \| ([^|]+) \|/gm)];
-  expect(rows.map(([, name]) => name)).toEqual(fieldPaths(MANIFEST_SHAPE as never));
-  const requiredHere = rows.filter(([, name, given]) => !name!.includes('.') && given!.trim() === 'required');
+  const rows = [...text.matchAll(/^\| `([\w.]+)` \| ([^|]+) \| (\*\*Required)?/gm)];
+  // The type of a small object names its fields, as in `{ default, min, max }`.
+  const inside = (type: string) => /\{.*\}/.exec(type)?.[0].match(/\w+/g) ?? [];
+  const paths = rows.flatMap(([, name, type]) => [name, ...inside(type!).map((field) => `${name}.${field}`)]);
+  expect(paths).toEqual(fieldPaths(MANIFEST_SHAPE as never));
+  const requiredHere = rows.filter(([, name, , mark]) => !name!.includes('.') && mark !== undefined);
   const required = Object.entries(MANIFEST_SHAPE.shape).filter(([, field]) => field.type !== 'optional');
   expect(requiredHere.map(([, name]) => name)).toEqual(required.map(([name]) => name));
 });

@@ -33,7 +33,9 @@ test('a promotion beside a leader that stays fails the run, and its fault never 
   const { code } = await playground.run('run', 'only', ...system('good', fault));
   expect([code, resultOf('TwoLeaders')]).toEqual([1, 'fail']);
   expect(playground.record().faults[0]).toMatchObject({ node: 1, healthAfter: '2/2', rivalLeaders: [0, 1] });
-  expect(playground.record().faults[0]!.error).toMatch(/not recovered .*: node 0 and node 1 each say they lead$/);
+  expect(playground.record().faults[0]!.error).toMatch(
+    /not recovered .*: node 0 and node 1 each claim to be the leader$/,
+  );
 });
 
 test('after the death of the leader, the service has recovered with the first write of its successor', async () => {
@@ -111,11 +113,11 @@ test('a standing cluster has roles, takes faults and runs, and says when its bri
   expect(await playground.run(...promote)).toMatchObject({ code: 0 });
   expect(await status()).toMatchObject({ nodes: [{ roles: ['leader'] }, { roles: ['leader'] }] });
 
-  expect((await playground.run('status', ...flags)).stdout).toContain('node 0 and node 1 each say they lead');
+  expect((await playground.run('status', ...flags)).stdout).toContain('node 0 and node 1 each claim to be the leader');
 
   process.kill((await status()).bridge.pid, 'SIGKILL');
   await until(async () => (await status()).bridge.pid === null);
-  expect((await playground.run('status', ...flags)).stdout).toContain('the nodes cannot be asked without the bridge');
+  expect((await playground.run('status', ...flags)).stdout).toContain('the nodes cannot be queried without the bridge');
   expect(await playground.run(...promote)).toMatchObject({
     code: 4,
     stderr: expect.stringContaining('is not running'),

@@ -14,7 +14,7 @@ function result(more: object) {
 test('a loss counts even if the system serves nobody in the end', () => {
   expect(result({ servesNobody: true })).toMatchObject({
     objections: [{ checker: 'durability', firstAtMs: 500 }],
-    problem: 'no node served a client when the run ended',
+    problem: 'no node was serving clients when the run ended',
   });
 });
 

@@ -37,7 +37,7 @@ testWith('root', process.platform === 'linux' && process.getuid?.() === 0)(
   async () => {
     const flags = ['--set', 'fragile=yes', '--faults', 'power_failure', '--jobs', '2', '--shrink-minutes', '0'];
     const { code, stdout, stderr } = await search(...flags).ended;
-    expect([code, stderr]).toEqual([1, expect.stringContaining('does not start again: panic: the log is torn')]);
+    expect([code, stderr]).toEqual([1, expect.stringContaining('fails to restart: panic: the log is torn')]);
     const finding = (JSON.parse(stdout) as SearchResult).finding!;
     expect(finding).toMatchObject({ checker: 'crash', faults: ['power_failure'] });
     expect(existsSync(join(finding.data!.directory, 'node_0/entries'))).toBe(true);

@@ -37,7 +37,7 @@ test.each<[string, Parameters<typeof verdict>]>([
   ['never took effect: no running node', [[NO_TARGET, KILL]]],
   ['never took effect: no write met it', [[{ ...STRUCK, effect: undefined, noEffect: 'no write met it' }]]],
   ['could not be healed', [[STRUCK, { ...KILL, injectedAt: 3000, error: 'could not be healed: full' }]]],
-  ['node 1 stopped by itself', [[STRUCK], { record: { casualties: ['node 1 stopped by itself'] } }]],
+  ['node 1 stopped unexpectedly', [[STRUCK], { record: { casualties: ['node 1 stopped unexpectedly'] } }]],
   ['had not recovered from "dies"', [[{ ...STRUCK, recoveredAt: undefined }]]],
   ['no node was serving clients', [[STRUCK], { record: { servesNobody: true } }]],
   ['no checker has a result', [[STRUCK], { record: { checkers: { durability: null, problems: {} } } }]],

@@ -1,4 +1,4 @@
-/** The memory of a process. `docs/reference/simulation.md` says how each figure was measured on real ones. */
+/** The memory of a process. `docs/reference/simulation.md` says what the estimate is based on. */
 import { defaultMeshMax, Grid } from '../transport/tls/grid.ts';
 import { BYTES } from './costs.ts';
 

@@ -170,7 +170,7 @@ test('a port that is taken: who holds it, and what to do; nothing is started', a
   const { code, stderr } = await start('bombarder', `cluster start --port ${port}`, join(base, 'other')).ended;
   server.close();
   expect(code).toBe(4);
-  expect(stderr).toContain(`port ${port + 1} (http of node 1) is held by process ${process.pid}`);
+  expect(stderr).toContain(`port ${port + 1} (http of node 1) is in use by process ${process.pid}`);
   expect(stderr).toMatch(/bombarder cluster start --port \d+/);
   expect(await isPortFree(port)).toBe(true);
 });

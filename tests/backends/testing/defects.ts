@@ -47,7 +47,7 @@ export const DEFECTS: readonly Defect[] = [
     nodes: 1,
     seconds: 20,
     faults: [KILL],
-    reason: notBack('node 0 .*answered 503.* had not got ready'),
+    reason: notBack('node 0 .*answered 503.* had not become ready'),
   },
   {
     name: 'no-reconnect',
@@ -75,8 +75,8 @@ export const DEFECTS: readonly Defect[] = [
     seconds: 12,
     faults: [KILL],
     terms: { judge: 'safety', may_exit: ['node'] },
-    reason: /^node 0 .*stopped by itself \(it exited with code 7\) and does not start again/,
-    unseenExit: /^node 0 was not ready again/,
+    reason: /^node 0 .*stopped unexpectedly \(it exited with code 7\) and fails to restart/,
+    unseenExit: /^node 0 did not become ready again/,
   },
   {
     name: 'dead-worker',
@@ -124,7 +124,7 @@ export const DEFECTS: readonly Defect[] = [
     seconds: 15,
     faults: [fault({ packet_loss: 'node:2', probability: '40%' })],
     reason: staleAnswers(3),
-    refusals: { elsewhere: /the network is somebody else's/ },
+    refusals: { elsewhere: /Gameday does not control this network/ },
   },
   {
     name: 'stale-after-stop',
@@ -163,8 +163,8 @@ export const DEFECTS: readonly Defect[] = [
     reason: /^AcknowledgedWriteLost: .* before the fault "fault"/,
     refusals: {
       compose: /Docker owns the volumes/,
-      kubernetes: /the disks are the cluster's/,
-      elsewhere: /the nodes' disks are somebody else's/,
+      kubernetes: /the Kubernetes cluster owns the disks/,
+      elsewhere: /Gameday does not control the disks of these nodes/,
     },
   },
 ];
