@@ -81,7 +81,7 @@ groups:
         annotations:
           summary: "{{ $labels.member }} runs out of {{ $labels.resource }} sooner than the objective allows."
           description: >-
-            At its pace so far it reaches the limit in {{ $value | humanizeDuration }}. The report shows what grows, and by how much a request.
+            At the current rate it reaches the limit in {{ $value | humanizeDuration }}. The report shows what grows, and by how much per request.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ResourceRunningOut.md"
           depends_on_speed: never
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-soak"

@@ -21,7 +21,7 @@ tests:
           - exp_labels: { severity: warning, route: ci, system: gameday, member: api, resource: memory }
             exp_annotations:
               summary: api runs out of memory sooner than the objective allows.
-              description: At its pace so far it reaches the limit in 10m 0s. The report shows what grows, and by how much a request.
+              description: At the current rate it reaches the limit in 10m 0s. The report shows what grows, and by how much per request.
               runbook_url: docs/runbooks/ResourceRunningOut.md
               depends_on_speed: never
               dashboard_url: d/gameday-soak
@@ -42,7 +42,7 @@ tests:
           - exp_labels: { severity: warning, route: ci, system: gameday, member: api, resource: descriptors }
             exp_annotations:
               summary: api runs out of descriptors sooner than the objective allows.
-              description: At its pace so far it reaches the limit in 10m 0s. The report shows what grows, and by how much a request.
+              description: At the current rate it reaches the limit in 10m 0s. The report shows what grows, and by how much per request.
               runbook_url: docs/runbooks/ResourceRunningOut.md
               depends_on_speed: never
               dashboard_url: d/gameday-soak

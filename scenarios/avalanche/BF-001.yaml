@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# In polls the hostile nodes answer at random. In checkpoints they send nothing, since random ballots would count for nothing. With 34 finality halts
+# In polls the hostile nodes answer at random. In checkpoints they send nothing, since random ballots would count for nothing. At 34 % finality halts
 # safely.
 version: 2
 id: BF-001

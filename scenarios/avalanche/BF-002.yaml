@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# In polls the hostile nodes reject everything. In checkpoints they send nothing. With 34 finality halts safely.
+# In polls the hostile nodes reject everything. In checkpoints they send nothing. At 34 % finality halts safely.
 version: 2
 id: BF-002
 title: "Always reject: 10, 20, 30, 33 and 34 % of the processes"

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # In polls the hostile nodes all vote alike. In checkpoints they sign one thing for half of the nodes and another for the rest. Beyond a third two
-# checkpoints can be certified, and nodes that see both stop. With 34 that needs exactly 33 honest nodes on each side, which this attack
+# checkpoints can be certified, and nodes that see both stop. At 34 % that needs exactly 33 honest nodes on each side, which this attack
 # does not arrange; beyond-a-third.yaml has 60.
 version: 2
 id: BF-004

@@ -4,7 +4,7 @@
 # With 16 GB of memory, one k6 process holds the transactions for a peak of 5,300 a second; beyond that, shorten the load.
 version: 2
 id: ST-001
-title: "Twice the peak, with 95 % of the processors in use"
+title: "Twice the peak, at 95 % CPU usage"
 system: avalanche
 nodes: 150
 host_nodes: 50

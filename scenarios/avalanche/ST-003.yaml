@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# The run measures its peak first. A fixed rate would be an overload on one machine, and none on the next.
+# The run measures its peak first. A fixed rate would overload one machine, but not another.
 version: 2
 id: ST-003
 title: "A burst of twice the peak"

@@ -3,7 +3,7 @@
 # Clients that wait only for `accepted` notice neither fault, and the halt is safe.
 version: 2
 id: avalanche-one-third
-title: "33 % of the processes withhold their votes, and it goes on; with 34 % it halts safely"
+title: "33 % of the processes withhold their votes, and finality continues; with 34 % it halts safely"
 system: avalanche
 nodes: 100
 host_nodes: 1

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# Both halves go on taking transactions, so each builds a graph that the other lacks. The load continues while they exchange them.
+# Both halves go on taking transactions, so each builds a graph that the other is missing. The load continues while they exchange them.
 # The rate is the baseline of LT-001. Four processes and k6 fill two cores at that rate, even without a split.
 version: 2
 id: split-under-load

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# A rolling upgrade: two versions side by side, the release before and the working tree, and every node upgraded in turn.
+# A rolling upgrade: two versions side by side, the previous release and the working tree, and every node upgraded in turn.
 version: 2
 id: RS-007
-title: "Rolling upgrade from the release before"
+title: "Rolling upgrade from the previous release"
 system: kv
 nodes: 3
 start_from: previous

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# A paused leader holds its connections and answers nobody: peers must depose it by silence, and it must step down when it wakes.
+# A paused leader keeps its connections open but never responds. Its peers must elect a new leader, and it must step down when it resumes.
 version: 2
 id: kv-leader-pause
 title: The leader is paused for ten seconds

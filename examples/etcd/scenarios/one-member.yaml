@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../../scenarios/scenario.schema.json
-# A member alone must not acknowledge a write before it is on disk. etcd 3.5.2 does, which shows when the disk hangs.
+# A single member must not acknowledge a write before it is on disk. etcd 3.5.2 does, which shows when the disk hangs.
 version: 2
 id: etcd-one-member
 title: The disk of the only member hangs, and the member is killed

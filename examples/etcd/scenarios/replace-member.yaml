@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../../scenarios/scenario.schema.json
-# The leader's machine dies. An empty member takes its place, and must come to hold every acknowledged write.
+# The leader's machine dies. An empty member takes its place, and must end up with every acknowledged write.
 version: 2
 id: etcd-replace-member
 title: The leader dies, and a new member replaces it

@@ -3,7 +3,7 @@
 # was true before. This is expected to fail, and shows that the judge sees it.
 version: 2
 id: etcd-serializable-reads
-title: "Reads that ask nobody: the verdict has to be fail"
+title: "Serializable reads are stale, so the run must fail"
 system: etcd
 nodes: 3
 

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../scenarios/scenario.schema.json
 # Many users on the same entries while a random member is killed again and again. The load lasts until every promised kill has
-# happened; fewer of them and nothing is concluded.
+# happened. With fewer the run is inconclusive.
 version: 2
 id: etcd-storm
 title: "Storm with chaos: a random member is killed every eight seconds"

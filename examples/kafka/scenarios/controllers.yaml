@@ -3,7 +3,7 @@
 # replaced, and while no controller runs.
 version: 2
 id: kafka-controllers
-title: The active controller crashes, and then all controllers stand still
+title: The active controller crashes, and then all controllers are paused
 system: kafka
 
 parameters: { acks: all }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../scenarios/scenario.schema.json
 # JetStream acknowledges a message once a majority has written it, and syncs every two minutes. A power failure of all
-# servers takes what was not synced. With `--set sync_interval=always` none is lost. The fault needs root.
+# servers loses what was not synced. With `--set sync_interval=always` none is lost. The fault needs root.
 version: 2
 id: nats-failover
 title: All servers lose power at once

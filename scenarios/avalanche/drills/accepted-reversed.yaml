@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../scenario.schema.json
-# Each rival is accepted where it was submitted, and only one can become final. When all nodes lie, both are confirmed, too.
+# Each conflicting transaction is accepted where it was submitted, and only one can become final. When all nodes lie, both are confirmed, too.
 version: 2
 id: avalanche-drill-accepted-reversed
 title: "Drill: 80 % of the nodes, and then all, vote for both of two conflicting transactions"

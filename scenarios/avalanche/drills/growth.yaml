@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 version: 2
 id: avalanche-drill-growth
-title: "Drill: the objectives allow hardly any use of disk and processors"
+title: "Drill: the objectives allow hardly any disk or CPU usage"
 system: avalanche
 nodes: 20
 host_nodes: 5

@@ -2,7 +2,7 @@
 # Nodes that answer too late count as missing. The others go on.
 version: 2
 id: avalanche-drill-lagging
-title: "Drill: the processor of one process is too slow"
+title: "Drill: the CPU of one process is too slow"
 system: avalanche
 nodes: 40
 host_nodes: 10

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../scenario.schema.json
-# Neither half has a quorum. Rivals are sent to both halves, and only one of each pair may win afterwards.
+# Neither half has a quorum. Conflicting transactions are sent to both halves, and only one of each pair may win afterwards.
 version: 2
 id: scale-CT-002
 title: "The network splits in half for ten minutes"

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../scenario.schema.json
-# The objective is higher than any processor can reach, so the alert must fire.
+# The objective is higher than any CPU can reach, so the alert must fire.
 version: 2
 id: counter-drill-slow-core
 title: "Drill: a node is too slow"

@@ -2,7 +2,7 @@
 # The objective is higher than the load, so the alert must fire.
 version: 2
 id: graph-drill-little-load
-title: "Drill: fewer changes than there should be"
+title: "Drill: throughput is below the objective"
 system: graph
 nodes: 3
 

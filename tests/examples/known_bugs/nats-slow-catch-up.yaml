@@ -1,6 +1,6 @@
 # Cause: while the leader is cut off, it adds entries to its Raft log that are never committed. On its return, `processAppendEntry` drops
 # only one of them for each attempt to catch up, about every 2 s. It keeps logging
-# `Expected first catchup entry to be a snapshot and peerstate, will retry`, and the stream lacks a copy for minutes.
+# `Expected first catchup entry to be a snapshot and peerstate, will retry`, and the stream is missing a copy for minutes.
 #
 # Expected: the server drops all those entries, and catches up within seconds.
 #

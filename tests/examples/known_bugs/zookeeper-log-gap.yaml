@@ -1,5 +1,5 @@
 # Cause: after the kill, the server reads transactions from its log that it has not synced. It goes on in a new file, and syncs only that
-# one. The power failure takes those transactions from the old file, which leaves a gap. Each start then ends with
+# one. The power failure drops those transactions from the old file, which leaves a gap. Each start then ends with
 # `Committed proposal cached out of order`.
 #
 # Expected: the server syncs the log that it has read before it builds on it, and starts after the power failure.

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../../../scenarios/scenario.schema.json
 version: 2
 id: etcd-drill-all-paused
-title: "Drill: every member stands still"
+title: "Drill: all members are paused"
 system: etcd
 nodes: 3
 

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../../scenarios/scenario.schema.json
 # What every drill is compared with: every alert silent, and each could have fired. The only fault is one that a healthy cluster
-# hardly feels, since RecoveryTooSlow has nothing to say where nothing is healed.
+# hardly notices, because RecoveryTooSlow has no value without a fault.
 version: 2
 id: etcd-drill-healthy
 title: "Drill: nothing is wrong, every alert is silent"

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../../../scenarios/scenario.schema.json
 version: 2
 id: etcd-drill-leader-moves
-title: "Drill: the leader hands over, again and again"
+title: "Drill: the leadership is transferred repeatedly"
 system: etcd
 nodes: 3
 
