@@ -1,7 +1,8 @@
-// An API that books hotel rooms. It listens on PORT, and logs every booking.
+// An API that books hotel rooms. It listens on PORT, and logs every booking to BOOKINGS_LOG.
 import fs from 'node:fs';
 import { createServer } from 'node:http';
 
+const LOG = process.env.BOOKINGS_LOG ?? '/dev/null';
 const rooms = Array.from({ length: 200 }, (_, index) => ({ number: index + 1, price: 80 + (index % 7) * 10 }));
 const requestCounts = new Map();
 
@@ -13,7 +14,7 @@ function listRooms() {
 function book(body) {
   const { room, guest } = JSON.parse(body);
   if (!rooms.some(({ number }) => number === room)) return [404, 'no such room'];
-  const log = fs.openSync('bookings.log', 'a');
+  const log = fs.openSync(LOG, 'a');
   fs.writeSync(log, `${room} ${guest}\n`);
   return [201, 'booked'];
 }
