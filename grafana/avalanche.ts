@@ -52,14 +52,14 @@ const slo = [
   }),
   stat({
     title: 'Conflicting certificates',
-    description: 'Pairs of certificates for different checkpoints of one height. Must be 0.',
+    description: 'Pairs of certificates for different checkpoints at the same height. Must be 0.',
     unit: 'none',
     query: { expr: `sum(${highest(`avalanche_evidence_total{${NODES},type="certificates"}`)})`, legend: 'pairs' },
     red: { above: 1 },
   }),
   stat({
     title: 'Accepted and reversed',
-    description: 'Accepted transactions that lost to a conflicting one. This takes more than 15 % hostile stake.',
+    description: 'Accepted transactions that lost to a conflicting one. This needs more than 15 % hostile stake.',
     unit: 'none',
     query: {
       expr: `sum(${highest(`avalanche_transactions_total{${NODES},outcome="reversed"}`)})`,
@@ -69,7 +69,7 @@ const slo = [
   }),
   stat({
     title: 'Confirmed and reversed',
-    description: 'Confirmed transactions that lost to a conflicting one. This takes more than 30 % hostile stake.',
+    description: 'Confirmed transactions that lost to a conflicting one. This needs more than 30 % hostile stake.',
     unit: 'none',
     query: { expr: `sum(${highest(`avalanche_confirmed_reversed_total{${NODES}}`)})`, legend: 'transactions' },
     red: { above: 1 },
@@ -116,7 +116,7 @@ const red = [
   }),
   timeseries({
     title: 'Time to final',
-    description: 'From submission to the certificate. Each offline leader costs one view.',
+    description: 'From submission to the certificate. Each offline leader adds one view change.',
     unit: 's',
     queries: [
       { expr: `max(gameday_objective_finality_p95_seconds{${RUN}})`, legend: 'objective p95' },
@@ -129,7 +129,8 @@ const red = [
 const own = [
   timeseries({
     title: 'Checkpoints',
-    description: 'The last final checkpoint of each process. Flat while transactions wait: finality has stalled.',
+    description:
+      'The last final checkpoint of each process. If it stays flat while transactions wait, finality has stalled.',
     unit: 'none',
     fromZero: false,
     steps: true,
@@ -150,7 +151,7 @@ const own = [
   }),
   timeseries({
     title: 'Oldest pending transaction',
-    description: 'Its age. If the line keeps rising, a transaction is stuck.',
+    description: 'Age of the oldest pending transaction. If the line keeps rising, a transaction is stuck.',
     unit: 's',
     queries: [{ expr: `avalanche_unfinal_age_seconds{${NODES}}`, legend: 'process {{node}}' }],
   }),
@@ -160,7 +161,7 @@ const own = [
     unit: 'none',
     steps: true,
     queries: [
-      { expr: `sum(avalanche_byzantine_nodes{${NODES}})`, legend: 'misbehave' },
+      { expr: `sum(avalanche_byzantine_nodes{${NODES}})`, legend: 'Byzantine' },
       { expr: `sum(avalanche_hosted_nodes{${NODES}})`, legend: 'all' },
     ],
   }),
@@ -190,7 +191,7 @@ const own = [
 const use = [
   timeseries({
     title: 'Backlog',
-    description: 'How long work waits in the queue of each process. Seconds mean overload.',
+    description: 'How long work waits in the queue of each process. Waits of several seconds indicate overload.',
     unit: 's',
     queries: [{ expr: `avalanche_backlog_seconds{${NODES}}`, legend: 'process {{node}}' }],
   }),
@@ -219,13 +220,13 @@ const use = [
   }),
   timeseries({
     title: 'Vertices',
-    description: 'Issued since the processes started. Under a high load each holds more transactions.',
+    description: 'Vertices issued since the processes started. Under high load, each holds more transactions.',
     unit: 'short',
     queries: [{ expr: `sum(avalanche_vertices_total{${NODES}})`, legend: 'vertices' }],
   }),
   timeseries({
     title: 'Bytes sent',
-    description: 'Sent by each process to the others, before encryption.',
+    description: 'Bytes that each process sends to the others, before encryption.',
     unit: 'Bps',
     queries: [{ expr: nodeRate('avalanche_sent_bytes_total'), legend: 'process {{node}}' }],
   }),
@@ -248,19 +249,19 @@ const use = [
   }),
   timeseries({
     title: 'Flushes, p99',
-    description: 'Time to flush the archive to disk. Everything that a node signs waits for it.',
+    description: 'Time to flush the archive to disk. Every signed message waits for a flush.',
     unit: 's',
     queries: [{ expr: bucketQuantile(0.99, 'avalanche_flush_seconds', NODES, ['node']), legend: 'process {{node}}' }],
   }),
   timeseries({
     title: 'Queries sent',
-    description: 'By the nodes of each process. More queries for the same load mean repeated polls.',
+    description: 'Queries sent by the nodes of each process. More queries for the same load mean repeated polls.',
     unit: 'ops',
     queries: [{ expr: rateBy('node', 'avalanche_queries_total'), legend: 'node {{node}}' }],
   }),
   timeseries({
     title: 'Bytes received',
-    description: 'From other processes. At 0 a process is cut off.',
+    description: 'Bytes received from other processes. 0 means that the process is cut off.',
     unit: 'Bps',
     queries: [{ expr: rateBy('node', 'avalanche_received_bytes_total'), legend: 'node {{node}}' }],
   }),
@@ -269,8 +270,7 @@ const use = [
 export const avalanche: Dashboard = dashboard({
   uid: 'gameday-avalanche',
   title: 'Gameday / avalanche',
-  description:
-    'QR-Avalanche from the inside: accepted, confirmed and final, checkpoints, Byzantine nodes, the processes.',
+  description: 'QR-Avalanche internals: transaction latency, checkpoints, Byzantine nodes and resource usage.',
   system: 'avalanche',
   rows: systemRows({ slo, red, own, use }),
 });

@@ -29,21 +29,21 @@ const FAILED = ',status=~"5.."';
 const slo = [
   stat({
     title: 'Nodes up',
-    description: 'Nodes that Prometheus can scrape at the end of the window.',
+    description: 'Nodes that Prometheus can scrape at the end of the time range.',
     unit: 'none',
     query: { expr: countOfNodes(atEnd('up')), legend: 'nodes' },
     red: { below: 1 },
   }),
   stat({
     title: 'Nodes down',
-    description: 'Nodes that Prometheus knows of and cannot scrape at the end of the window. Must be 0.',
+    description: 'Nodes that Prometheus fails to scrape at the end of the time range. Must be 0.',
     unit: 'none',
     query: { expr: `sum(1 - ${nowOrAfterRun(UP, last(UP))})`, legend: 'nodes' },
     red: { above: 1 },
   }),
   stat({
     title: 'Alerts firing',
-    description: 'Distinct alerts firing at the end of the window. The chart below names them.',
+    description: 'Distinct alerts firing at the end of the time range. The chart below names them.',
     unit: 'none',
     query: {
       expr: orNoAlerts(`count(count by (alertname) (${untilRunEnds(alertsNow('firing'), '15s')}))`),
@@ -53,13 +53,13 @@ const slo = [
   }),
   stat({
     title: 'Restarts',
-    description: 'Node restarts in this window.',
+    description: 'Node restarts in the time range.',
     unit: 'none',
     query: { expr: `sum(changes(process_start_time_seconds{${NODES}}[$__range]))`, legend: 'restarts' },
   }),
   stat({
     title: 'Server errors',
-    description: 'Share of requests answered with 5xx in this window. Requests to a dead node are not counted.',
+    description: 'Share of requests answered with 5xx in the time range. Requests to a dead node are not counted.',
     unit: 'percentunit',
     decimals: 2,
     noValue: NO_REQUESTS,
@@ -67,7 +67,7 @@ const slo = [
   }),
   stat({
     title: 'Request p99',
-    description: 'Request latency in this window, measured by the nodes.',
+    description: 'Request latency in the time range, measured by the nodes.',
     unit: 's',
     noValue: NO_REQUESTS,
     query: { expr: bucketQuantileInAll(0.99, 'http_request_duration_seconds', OF_CLIENTS), legend: 'p99' },

@@ -22,7 +22,8 @@ export function violations(width: number) {
   return [
     stat({
       title: 'Consistency violations',
-      description: 'What a checker found wrong, apart from lost writes. Empty until the checkers have finished.',
+      description:
+        'Violations that the checkers found, other than lost writes. Empty until the checkers have finished.',
       unit: 'none',
       width,
       query: {

@@ -11,7 +11,7 @@ import { NODES } from './variables.ts';
 const slo = [
   stat({
     title: 'Nodes with a stream',
-    description: 'Nodes that reach NATS and find their stream there, at the end of the window.',
+    description: 'Nodes that can reach their stream in NATS at the end of the time range.',
     unit: 'none',
     query: { expr: countOfNodes(atEnd('counter_stream_available')), legend: 'nodes' },
     red: { below: 1 },
@@ -74,8 +74,7 @@ const slo = [
 const red = [
   timeseries({
     title: 'Operations by outcome',
-    description:
-      'Increments and decrements. A refused one was not applied. One that timed out may have been, and is safe to retry.',
+    description: 'Increments and decrements. Refused: not applied. Timed out: possibly applied, and safe to retry.',
     unit: 'ops',
     stacked: true,
     queries: [{ expr: rateBy('outcome', 'counter_operations_total'), legend: '{{outcome}}' }],
@@ -118,7 +117,7 @@ const own = [
     title: 'Replay lag',
     overStep: 'last',
     description:
-      'Messages that each node is behind, including those that arrived between two scrapes. A rising line is a node that is cut off.',
+      'Messages that each node is behind, including those that arrived between two scrapes. A rising line means that the node is cut off.',
     unit: 'short',
     queries: [
       {
@@ -139,19 +138,20 @@ const own = [
   }),
   timeseries({
     title: 'Buffer depth',
-    description: 'Operations that wait for the stream. It grows while NATS is away and the journal keeps them.',
+    description: 'Operations waiting for the stream. The number grows while NATS is down; the journal keeps them.',
     unit: 'short',
     queries: [{ expr: `counter_buffered_operations{${NODES}}`, legend: 'node {{node}}' }],
   }),
   timeseries({
     title: 'Pending publish',
-    description: 'How long the current delta has waited for its acknowledgement. Seconds mean trouble with NATS.',
+    description:
+      'How long the current delta has waited for its acknowledgement. Waits of several seconds indicate a NATS problem.',
     unit: 's',
     queries: [{ expr: `counter_publish_wait_seconds{${NODES}}`, legend: 'node {{node}}' }],
   }),
   timeseries({
     title: 'Operations per delta',
-    description: 'How many operations share one message, and one sync of the server.',
+    description: 'How many operations share one message, and so one fsync on the server.',
     unit: 'short',
     queries: [
       {
@@ -173,7 +173,7 @@ const use = [
   timeseries({
     title: 'Connections to NATS',
     overStep: 'min',
-    description: '1 while a node is connected. Reconnections are counted beside it.',
+    description: '1 while a node is connected. A separate line counts reconnections.',
     unit: 'none',
     steps: true,
     queries: [
@@ -191,7 +191,7 @@ const use = [
   }),
   timeseries({
     title: 'Counters and actors',
-    description: 'The number of counters, and of the nodes that have their own part in them.',
+    description: 'The number of counters, and of actors: nodes whose counts have not been merged.',
     unit: 'short',
     queries: [
       { expr: `max(counter_counters{${NODES}})`, legend: 'counters' },
@@ -207,7 +207,7 @@ const use = [
   }),
   timeseries({
     title: 'Acknowledged by node',
-    description: 'Operations that each node confirmed to clients.',
+    description: 'Operations that each node acknowledged to clients.',
     unit: 'ops',
     queries: [{ expr: rateBy('node', 'counter_acknowledged_total'), legend: 'node {{node}}' }],
   }),
@@ -222,7 +222,7 @@ const use = [
 export const counter: Dashboard = dashboard({
   uid: 'gameday-counter',
   title: 'Gameday / counter',
-  description: 'The counters over JetStream from the inside: convergence, the stream and its backlog.',
+  description: 'Internals of the JetStream counters: convergence, the stream and its backlog.',
   system: 'counter',
   rows: systemRows({ slo, red, own, use }),
 });

@@ -37,7 +37,8 @@ export const loadPanels = () => [
   }),
   timeseries({
     title: 'Attempts by outcome',
-    description: 'Every request, retries included. A refused one had no effect; one that timed out may have had.',
+    description:
+      'Every request, retries included. A refused request had no effect; one that timed out may have taken effect.',
     unit: 'ops',
     queries: [{ expr: `sum by (outcome) (${loadRate('k6_attempts_total')})`, legend: '{{outcome}}' }],
   }),
@@ -55,7 +56,7 @@ export const scrapePanels = () => [
   }),
   timeseries({
     title: 'Scrape duration',
-    description: 'Time to read each target. Close to the scrape interval, samples get lost.',
+    description: 'Time to scrape each target. If it approaches the scrape interval, samples are lost.',
     unit: 's',
     queries: [{ expr: `scrape_duration_seconds{${TARGETS}}`, legend: '{{job}} {{node}}' }],
   }),

@@ -20,7 +20,7 @@ function longest(metric: string): string {
   return orZeroInRun(`max(${highest(`${metric}{${RUN}}`)} or ${last(`gameday_recovering_seconds{${RUN}}`)})`);
 }
 
-const NO_FAULTS = 'No faults (needs a run that has some)';
+const NO_FAULTS = 'No faults (needs a run with faults)';
 const SUCCEEDED = `sum(${loadRate('k6_operations_total', 'outcome="ok"')})`;
 const FAILED = `sum(${loadRate('k6_operations_total', 'outcome="failed"')})`;
 
@@ -33,21 +33,21 @@ const slo = [
   }),
   stat({
     title: 'Faults active',
-    description: 'Faults that have been injected and not healed at the end of the window.',
+    description: 'Faults that have been injected and not healed at the end of the time range.',
     unit: 'none',
     query: { expr: orZeroInRun(`sum(${last(`gameday_fault_active{${RUN}}`)})`), legend: 'active' },
     red: { above: 1 },
   }),
   stat({
     title: 'Longest outage or wait',
-    description: 'The longest time in which a fault made all requests fail or wait, including one that is not over.',
+    description: 'The longest time for which a fault made all requests fail or wait, including an ongoing outage.',
     unit: 's',
     width: 6,
     query: { expr: longest('gameday_recovery_service_seconds'), legend: 'service' },
   }),
   stat({
     title: 'Slowest full recovery',
-    description: 'The longest time from the end of a fault to full recovery, including one that is not over.',
+    description: 'The longest time from the end of a fault to full recovery, including an ongoing recovery.',
     unit: 's',
     width: 6,
     query: { expr: longest('gameday_recovery_seconds'), legend: 'recovery' },
@@ -64,7 +64,7 @@ const slo = [
 const red = [
   timeseries({
     title: 'Operations, succeeded and failed',
-    description: 'What the faults did to the clients. Failures should end soon after each fault began.',
+    description: 'The effect of the faults on clients. Failures should stop soon after each fault begins.',
     unit: 'ops',
     stacked: true,
     queries: [

@@ -33,7 +33,7 @@ function syncOf(quantile: number, description: string) {
 const slo = [
   stat({
     title: 'Nodes with a relay',
-    description: 'Nodes connected to a relay at the end of the window.',
+    description: 'Nodes connected to a relay at the end of the time range.',
     unit: 'none',
     query: { expr: countOfNodes(`${atEnd('graph_relays_connected')} > bool 0`), legend: 'nodes' },
     red: { below: 1 },
@@ -52,7 +52,7 @@ const slo = [
   }),
   stat({
     title: 'Missing operations',
-    description: 'Changes that a node knows of and could not get, at the end of the window. Must be 0.',
+    description: 'Changes that a node knows about but could not fetch, at the end of the time range. Must be 0.',
     unit: 'none',
     query: { expr: `max(${atEnd('graph_missing_operations')})`, legend: 'operations' },
     red: { above: 1 },
@@ -72,7 +72,7 @@ const red = [
   timeseries({
     title: 'Changes by outcome',
     description:
-      'Changes requested by clients. A refused one was not applied. A timeout means that the disk was too slow.',
+      'Changes requested by clients. A refused change was not applied. A timeout means that the disk was too slow.',
     unit: 'ops',
     stacked: true,
     queries: [{ expr: rateBy('outcome', 'graph_changes_total'), legend: '{{outcome}}' }],
@@ -92,7 +92,7 @@ const red = [
 const own = [
   timeseries({
     title: 'Sync latency by node, p99',
-    description: 'Measured at the receiving node. An outlier is slow, or was cut off.',
+    description: 'Measured at the receiving node. An outlier is a node that is slow or was cut off.',
     unit: 's',
     queries: [{ expr: bucketQuantile(0.99, 'graph_sync_duration_seconds', NODES, ['node']), legend: 'node {{node}}' }],
   }),
@@ -104,7 +104,7 @@ const own = [
   }),
   timeseries({
     title: 'Nodes and edges',
-    description: 'Graph size on each node. A line that differs is a node that is behind.',
+    description: 'Graph size on each node. A line that differs means that the node is behind.',
     unit: 'short',
     queries: [
       { expr: `graph_nodes{${NODES}}`, legend: 'nodes at {{node}}' },
@@ -113,13 +113,13 @@ const own = [
   }),
   timeseries({
     title: 'Missing operations by node',
-    description: 'Changes that a node knows of but has not received. A short spike after a partition is normal.',
+    description: 'Changes that a node knows about but has not received. A short spike after a partition is normal.',
     unit: 'short',
     queries: [{ expr: `graph_missing_operations{${NODES}}`, legend: 'node {{node}}' }],
   }),
   timeseries({
     title: 'Changes received',
-    description: 'New changes from other nodes. A superseded one had already been overwritten.',
+    description: 'New changes from other nodes. A superseded change had already been overwritten.',
     unit: 'ops',
     queries: [{ expr: rateBy('outcome', 'graph_operations_heard_total'), legend: '{{outcome}}' }],
   }),
@@ -152,7 +152,7 @@ const use = [
   }),
   timeseries({
     title: 'Clock ahead',
-    description: 'How far the newest timestamp is ahead of the wall clock. Above 0, the clock of some node is fast.',
+    description: 'How far the newest timestamp is ahead of the wall clock. Above 0, one of the nodes has a fast clock.',
     unit: 's',
     queries: [{ expr: `graph_clock_ahead_seconds{${NODES}}`, legend: 'node {{node}}' }],
   }),
@@ -176,7 +176,7 @@ const use = [
 export const graph: Dashboard = dashboard({
   uid: 'gameday-graph',
   title: 'Gameday / graph',
-  description: 'The graph over GUN from the inside: sync latency and convergence.',
+  description: 'Internals of the GUN graph: sync latency and convergence.',
   system: 'graph',
   rows: systemRows({ slo, red, own, use }),
 });

@@ -22,7 +22,7 @@ import { NODES } from './variables.ts';
 const slo = [
   stat({
     title: 'Leaders',
-    description: 'Nodes that claim to be leader at the end of the window. Must be 1.',
+    description: 'Nodes that claim to be leader at the end of the time range. Must be 1.',
     unit: 'none',
     query: { expr: countOfNodes(atEnd('raft_is_leader')), legend: 'leaders' },
     red: { below: 1 },
@@ -30,7 +30,7 @@ const slo = [
   stat({
     title: 'State divergence',
     description:
-      'Checkpoints at which two nodes had different state. Must be 0: anything else is lost or invented data.',
+      'Checkpoints at which two nodes had different state. Must be 0: anything else means lost or corrupted data.',
     unit: 'none',
     query: { expr: `sum(${highest(`kv_state_divergence_total{${NODES}}`)})`, legend: 'divergences' },
     red: { above: 1 },
@@ -45,14 +45,14 @@ const slo = [
   staleReads(),
   stat({
     title: 'Leader changes',
-    description: 'Leader changes in this window. Expect one per killed leader; more is flapping.',
+    description: 'Leader changes in the time range. Expect one per killed leader; more indicates flapping.',
     unit: 'none',
     decimals: 0,
     query: { expr: `max(increase(raft_leader_changes_total{${NODES}}[$__range]))`, legend: 'changes' },
   }),
   stat({
     title: 'Entries',
-    description: 'Entries in the state machine at the end of the window.',
+    description: 'Entries in the state machine at the end of the time range.',
     unit: 'short',
     query: { expr: `max(${atEnd('kv_entries')})`, legend: 'entries' },
   }),
@@ -78,15 +78,14 @@ const slo = [
 const red = [
   timeseries({
     title: 'Proposals by outcome',
-    description:
-      'Writes at the leader. A refused one was not applied. One that timed out may have been, and is safe to retry.',
+    description: 'Writes at the leader. Refused: not applied. Timed out: possibly applied, and safe to retry.',
     unit: 'ops',
     stacked: true,
     queries: [{ expr: rateBy('outcome', 'raft_proposals_total'), legend: '{{outcome}}' }],
   }),
   timeseries({
     title: 'Errors by route',
-    description: 'Answers with a 5xx status. 503 NO_QUORUM while there is no leader; 507 when the disk is full.',
+    description: 'Responses with a 5xx status. 503 NO_QUORUM while there is no leader; 507 when the disk is full.',
     unit: 'ops',
     queries: [
       {
@@ -121,14 +120,14 @@ const red = [
 const use = [
   timeseries({
     title: 'Bytes written to the log',
-    description: 'Write-ahead log of each node.',
+    description: 'Bytes per second that each node writes to its write-ahead log.',
     unit: 'Bps',
     queries: [{ expr: nodeRate('kv_wal_bytes_written_total'), legend: 'node {{node}}' }],
   }),
   timeseries({
     title: 'Disk space left',
     overStep: 'min',
-    description: 'Free bytes where the data directory is. At 0 the node refuses writes and keeps what it has.',
+    description: 'Free space on the disk of the data directory. At 0, the node refuses writes but keeps its data.',
     unit: 'bytes',
     queries: [{ expr: `kv_disk_free_bytes{${NODES}}`, legend: 'node {{node}}' }],
   }),
@@ -140,25 +139,25 @@ const use = [
   }),
   timeseries({
     title: 'Peer messages by type',
-    description: 'Raft messages sent by all nodes. Many votes and few appends: nobody can win an election.',
+    description: 'Raft messages sent by all nodes. Many votes and few appends mean that no node can win an election.',
     unit: 'ops',
     queries: [{ expr: rateBy('type', 'raft_messages_sent_total'), legend: '{{type}}' }],
   }),
   timeseries({
     title: 'Nodes by role',
-    description: 'One leader and no candidate is healthy.',
+    description: 'A healthy cluster has one leader and no candidates.',
     unit: 'none',
     queries: [{ expr: eachSecond(`sum by (role) (raft_role{${NODES}})`), legend: '{{role}}' }],
   }),
   timeseries({
     title: 'Messages received',
-    description: 'From peers. At 0 a node is cut off.',
+    description: 'Messages received from peers. 0 means that the node is cut off.',
     unit: 'ops',
     queries: [{ expr: rateBy('node', 'raft_messages_received_total'), legend: 'node {{node}}' }],
   }),
   timeseries({
     title: 'Snapshot traffic',
-    description: 'A follower that is far behind gets a snapshot.',
+    description: 'Snapshot bytes per second. The leader sends a snapshot to a follower that is far behind.',
     unit: 'Bps',
     queries: [{ expr: rateBy('direction', 'raft_snapshot_bytes_total'), legend: 'snapshots {{direction}}' }],
   }),
@@ -182,7 +181,7 @@ const telemetry = [
 export const kv: Dashboard = dashboard({
   uid: 'gameday-kv',
   title: 'Gameday / kv',
-  description: 'The Raft key-value store from the inside: consensus, storage and correctness.',
+  description: 'Internals of the Raft key-value store: consensus, storage and correctness.',
   system: 'kv',
   rows: systemRows({ slo, red, own: [...consensus, ...storage], use, telemetry }),
 });

@@ -46,7 +46,8 @@ export const consensus = [
   }),
   timeseries({
     title: 'Commit index',
-    description: 'Should rise equally on all nodes. A flat line is a node that is cut off or installing a snapshot.',
+    description:
+      'Should rise equally on all nodes. A flat line means that the node is cut off or installing a snapshot.',
     unit: 'short',
     fromZero: false,
     queries: [{ expr: `raft_commit_index{${NODES}}`, legend: 'node {{node}}' }],
@@ -54,7 +55,7 @@ export const consensus = [
   timeseries({
     title: 'Committed and not yet applied',
     overStep: 'last',
-    description: 'Entries that wait for the state machine. Should be near 0.',
+    description: 'Entries waiting to be applied to the state machine. Should be near 0.',
     unit: 'short',
     queries: [{ expr: `raft_commit_index{${NODES}} - raft_applied_index{${NODES}}`, legend: 'node {{node}}' }],
   }),
@@ -117,7 +118,8 @@ export const storage = [
   }),
   timeseries({
     title: 'Writes acknowledged',
-    description: 'Writes that each node answered with success. Followers forward to the leader and answer themselves.',
+    description:
+      'Writes that each node acknowledged. A follower forwards a write to the leader, then responds to the client.',
     unit: 'ops',
     queries: [{ expr: nodeRate('kv_acknowledged_writes_total'), legend: 'node {{node}}' }],
   }),

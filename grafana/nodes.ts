@@ -9,7 +9,7 @@ const EXPECTED = `(max(gameday_nodes_expected{${RUN}}) or count(${UP}))`;
 export const requestPanels = [
   timeseries({
     title: 'HTTP requests by status',
-    description: 'What the nodes answered. 5xx during a fault is expected; outside of one it is not.',
+    description: 'Responses of the nodes, by status. 5xx responses are expected only during a fault.',
     unit: 'ops',
     stacked: true,
     queries: [{ expr: rateBy('status', 'http_requests_total'), legend: '{{status}}' }],
@@ -52,13 +52,13 @@ export const resourcePanels = [
   }),
   timeseries({
     title: 'Memory',
-    description: 'Resident memory of each node. A line that only climbs is a leak.',
+    description: 'Resident memory of each node. A line that keeps rising indicates a leak.',
     unit: 'bytes',
     queries: [{ expr: `process_resident_memory_bytes{${NODES}}`, legend: 'node {{node}}' }],
   }),
   timeseries({
     title: 'Event loop delay, p99',
-    description: 'How long a ready callback waits. Above the heartbeat interval it starts elections.',
+    description: 'How long a ready callback waits. A delay above the heartbeat interval can trigger elections.',
     unit: 's',
     queries: [{ expr: `nodejs_eventloop_lag_p99_seconds{${NODES}}`, legend: 'node {{node}}' }],
   }),
@@ -76,7 +76,7 @@ export const resourcePanels = [
   }),
   timeseries({
     title: 'Open files',
-    description: 'File descriptors by node, sockets included. A line that only climbs is a leak.',
+    description: 'File descriptors by node, sockets included. A line that keeps rising indicates a leak.',
     unit: 'none',
     queries: [{ expr: `process_open_fds{${NODES}}`, legend: 'node {{node}}' }],
   }),

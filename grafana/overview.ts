@@ -41,7 +41,7 @@ const slo = [
   stat({
     title: 'Availability',
     description:
-      'Share of client operations in the whole window that succeeded within their deadline, retries included.',
+      'Share of client operations in the whole time range that succeeded within their deadline, retries included.',
     unit: 'percentunit',
     decimals: 3,
     query: { expr: AVAILABILITY_IN_ALL, legend: 'availability' },
@@ -49,13 +49,13 @@ const slo = [
   budgetUsed(),
   stat({
     title: 'Write p99',
-    description: 'Write latency over the whole window, as clients saw it.',
+    description: 'Write latency over the whole time range, as clients saw it.',
     unit: 's',
     query: { expr: operationQuantileInAll(0.99, 'write'), legend: 'write p99' },
   }),
   stat({
     title: 'Read p99',
-    description: 'Read latency over the whole window, as clients saw it.',
+    description: 'Read latency over the whole time range, as clients saw it.',
     unit: 's',
     query: { expr: operationQuantileInAll(0.99, 'read'), legend: 'read p99' },
   }),
@@ -72,7 +72,7 @@ const slo = [
   ...violations(8),
   stat({
     title: 'Unfinished checkers',
-    description: 'Checkers that have no result yet. A run cannot pass while any is left.',
+    description: 'Checkers that have no result yet. A run cannot pass until all have finished.',
     unit: 'none',
     width: 8,
     query: { expr: `last_over_time((${PENDING})[$__range:1s])`, legend: 'checkers' },
@@ -91,7 +91,7 @@ const slo = [
   }),
   timeseries({
     title: 'Alerts',
-    description: 'The number of firing and pending alerts. The red marks in the charts name them.',
+    description: 'The number of firing and pending alerts. The red annotations in the charts show which alerts fired.',
     unit: 'none',
     steps: true,
     queries: [
@@ -124,7 +124,7 @@ const red = [
   }),
   timeseries({
     title: 'Write duration',
-    description: 'As clients saw it, retries included. An alert fires if p99 stays above the objective.',
+    description: 'Latency as clients saw it, retries included. An alert fires if p99 stays above the objective.',
     unit: 's',
     queries: [
       { expr: operationQuantile(0.99, 'write'), legend: 'p99' },
@@ -134,7 +134,7 @@ const red = [
   }),
   timeseries({
     title: 'Read duration',
-    description: 'As clients saw it, retries included. An alert fires if p99 stays above the objective.',
+    description: 'Latency as clients saw it, retries included. An alert fires if p99 stays above the objective.',
     unit: 's',
     queries: [
       { expr: operationQuantile(0.99, 'read'), legend: 'p99' },

@@ -6,7 +6,7 @@ import { stat, timeseries } from './panels.ts';
 const latest = (name: string, more = '') =>
   `last_over_time(gameday_regression_${name}_ratio{round="all"${more}}[$__range])`;
 
-const NO_RESULT = 'No result of a gate';
+const NO_RESULT = 'No gate results';
 
 function bySystem(name: string, title: string, description: string, width = 12) {
   const queries = [{ expr: latest(name, ',figure!="p95"'), legend: '{{system}} {{figure}}' }];

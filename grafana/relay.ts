@@ -14,10 +14,10 @@ const connections = stat({
 
 const messages = timeseries({
   title: 'Messages',
-  description: 'What the relay passed on, and what it refused.',
+  description: 'Messages that the relay forwarded or refused.',
   unit: 'ops',
   queries: [
-    { expr: `sum(rate(graph_relay_messages_total{${RUN}}[$__rate_interval]))`, legend: 'passed on' },
+    { expr: `sum(rate(graph_relay_messages_total{${RUN}}[$__rate_interval]))`, legend: 'forwarded' },
     {
       expr: `sum by (reason) (rate(graph_relay_refused_total{${RUN}}[$__rate_interval]))`,
       legend: 'refused {{reason}}',

@@ -72,7 +72,7 @@ const ON_LATENCY = `metric=~"${DURATIONS.join('|')}"`;
 const slo = [
   timeseries({
     title: 'Request rate',
-    description: 'HTTP requests, gRPC calls and WebSocket handshakes that ended, per second.',
+    description: 'HTTP requests, gRPC calls and WebSocket handshakes completed per second.',
     unit: 'ops',
     width: 8,
     queries: [

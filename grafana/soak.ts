@@ -69,7 +69,7 @@ function either({ measured }: Resource, ofMeasured: string | undefined, ofExport
 }
 
 function noValueOf({ measured }: Resource): { readonly noValue?: string } {
-  return measured === undefined ? {} : { noValue: 'Not known (needs a run of two minutes)' };
+  return measured === undefined ? {} : { noValue: 'Unknown (needs a run of at least two minutes)' };
 }
 
 function timeLeft(resource: Resource) {
@@ -101,9 +101,9 @@ function growth(resource: Resource) {
     exported && fastest(slope(exported)),
   );
   return stat({
-    title: `${title}: growth in an hour`,
+    title: `${title}: growth per hour`,
     description:
-      'Of the member where it grows fastest. For what the nodes export it is a straight line through the window: choose one without restarts.',
+      'Hourly growth of the fastest-growing member. For metrics that the nodes export, this is a linear fit, so choose a time range without restarts.',
     unit,
     width: 6,
     query: { expr, legend: 'growth' },
@@ -124,7 +124,7 @@ function use({ title, unit, measured, exported }: Resource) {
       : (ofMeasured ?? ofExported)!;
   return timeseries({
     title: `${title} in use`,
-    description: 'A line that only climbs is a leak, or state that is never removed.',
+    description: 'A line that keeps rising indicates a leak, or state that is never removed.',
     unit,
     queries: [{ expr, legend: '{{member}}' }],
     ...(measured && { noValue: 'Not measured (needs a run)' }),
@@ -134,7 +134,7 @@ function use({ title, unit, measured, exported }: Resource) {
 const red = [
   timeseries({
     title: 'Request duration over time',
-    description: 'Under a steady load these lines stay flat. If they climb, work grows with the state.',
+    description: 'Under a steady load these lines stay flat. If they rise, requests get slower as the state grows.',
     unit: 's',
     queries: [0.99, 0.5].map((quantile) => ({
       expr: bucketQuantile(quantile, 'http_request_duration_seconds', NODES),

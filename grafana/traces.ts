@@ -15,7 +15,7 @@ const calls = (more = '') =>
 const slo = [
   stat({
     title: 'Collector up',
-    description: 'At 0 traces are lost. The nodes serve as before.',
+    description: '0 means that the collector is down and traces are lost. The nodes keep serving requests.',
     unit: 'none',
     query: { expr: `min(up{job="collector",${RUN}})`, legend: 'up' },
     red: { below: 1 },

@@ -21,14 +21,14 @@ import { NODES } from '../../grafana/variables.ts';
 const slo = [
   stat({
     title: 'Leaders',
-    description: 'Members that claim to be leader at the end of the window. Anything but 1 is an alert.',
+    description: 'Members that claim to be leader at the end of the time range. Must be 1.',
     unit: 'none',
     query: { expr: countOfNodes(atEnd('etcd_server_is_leader')), legend: 'leaders' },
     red: { below: 1 },
   }),
   stat({
     title: 'Leader changes',
-    description: 'Leader changes in this window: the highest count of any member.',
+    description: 'Leader changes in the time range: the highest count of any member.',
     unit: 'none',
     decimals: 0,
     query: { expr: `max(increase(etcd_server_leader_changes_seen_total{${NODES}}[$__range]))`, legend: 'changes' },
@@ -36,14 +36,14 @@ const slo = [
   staleReads(),
   stat({
     title: 'Distinct states',
-    description: 'Hashes of the members’ keys once all were at the same revision. Must be 1.',
+    description: 'Distinct hashes of the members’ keys after all reached the same revision. Must be 1.',
     unit: 'none',
     query: { expr: result('gameday_state_hashes_distinct'), legend: 'hashes' },
     red: { above: 2 },
   }),
   stat({
     title: 'Database quota used',
-    description: 'Share of the space quota that the largest database takes. At 100 % all members refuse writes.',
+    description: 'Share of the space quota that the largest database uses. At 100 % all members refuse writes.',
     unit: 'percentunit',
     query: {
       expr: `max(${highest(`etcd_mvcc_db_total_size_in_bytes{${NODES}}`)} / ${last(`etcd_server_quota_backend_bytes{${NODES}}`)})`,
@@ -53,7 +53,7 @@ const slo = [
   }),
   stat({
     title: 'Keys',
-    description: 'Keys at the end of the window: entries, and one marker for each client.',
+    description: 'Keys at the end of the time range: entries, and one marker for each client.',
     unit: 'short',
     query: { expr: `max(${atEnd('etcd_debugging_mvcc_keys_total')})`, legend: 'keys' },
   }),
@@ -63,7 +63,7 @@ const slo = [
 const red = [
   timeseries({
     title: 'Proposals',
-    description: 'Writes that became entries of the log, and those that failed before they did.',
+    description: 'Writes that were committed to the log, and proposals that failed.',
     unit: 'ops',
     queries: [
       { expr: `max(rate(etcd_server_proposals_committed_total{${NODES}}[$__rate_interval]))`, legend: 'committed' },
@@ -73,7 +73,7 @@ const red = [
   timeseries({
     title: 'Calls by method and code',
     description:
-      'gRPC calls, those of the JSON gateway among them. Unavailable and DeadlineExceeded: no leader, or none in time.',
+      'gRPC calls, including those through the JSON gateway. Unavailable and DeadlineExceeded mean that no leader was available in time.',
     unit: 'ops',
     queries: [
       {
@@ -83,8 +83,8 @@ const red = [
     ],
   }),
   timeseries({
-    title: 'Applied entries',
-    description: 'From the committed entry to the changed store, by member.',
+    title: 'Apply duration, p99',
+    description: 'Time to apply a committed entry to the store, by member.',
     unit: 's',
     queries: [
       {
@@ -95,7 +95,7 @@ const red = [
   }),
   timeseries({
     title: 'Slow reads and failed read indices',
-    description: 'Linearizable reads whose confirmation by a majority took long, or never came.',
+    description: 'Linearizable reads that a majority confirmed slowly, or not at all.',
     unit: 'ops',
     queries: [
       { expr: `sum(rate(etcd_server_slow_read_indexes_total{${NODES}}[$__rate_interval]))`, legend: 'slow' },
@@ -114,8 +114,8 @@ const own = [
     queries: [{ expr: `etcd_server_is_leader{${NODES}}`, legend: 'node {{node}}' }],
   }),
   timeseries({
-    title: 'Members that know a leader',
-    description: 'Fewer than a majority: nothing can be written, and no linearizable read is answered.',
+    title: 'Members with a leader',
+    description: 'Below a majority, writes and linearizable reads fail.',
     unit: 'none',
     steps: true,
     queries: [
@@ -124,7 +124,7 @@ const own = [
   }),
   timeseries({
     title: 'Committed proposals',
-    description: 'Grows at all members alike. One that stands still is cut off.',
+    description: 'Should rise equally on all members. A flat line means that the member is cut off.',
     unit: 'short',
     fromZero: false,
     queries: [{ expr: `etcd_server_proposals_committed_total{${NODES}}`, legend: 'node {{node}}' }],
@@ -132,7 +132,7 @@ const own = [
   timeseries({
     title: 'Committed and not yet applied',
     overStep: 'last',
-    description: 'Entries that wait to be applied. Above 5,000 a member refuses writes.',
+    description: 'Entries waiting to be applied. Above 5,000, a member refuses writes.',
     unit: 'short',
     queries: [
       {
@@ -143,7 +143,7 @@ const own = [
   }),
   timeseries({
     title: 'Round trips between members',
-    description: '99th percentile of the probes between each two members; none while they are cut off from each other.',
+    description: 'p99 round-trip time of the probes between members. Empty while they are cut off from each other.',
     unit: 's',
     queries: [
       {
@@ -154,7 +154,7 @@ const own = [
   }),
   timeseries({
     title: 'Messages that could not be sent',
-    description: 'Raft messages to a peer that failed, because it is down or cut off.',
+    description: 'Raft messages that could not be sent because the peer is down or cut off.',
     unit: 'ops',
     queries: [
       {
@@ -167,21 +167,21 @@ const own = [
 
 const use = [
   timeseries({
-    title: 'fsync of the log',
-    description: 'How long the disk takes to confirm what was written to the write-ahead log, 99th percentile.',
+    title: 'WAL fsync duration, p99',
+    description: 'Time to sync the write-ahead log to disk.',
     unit: 's',
     queries: [
       { expr: bucketQuantile(0.99, 'etcd_disk_wal_fsync_duration_seconds', NODES, ['node']), legend: 'node {{node}}' },
     ],
   }),
   heatmap({
-    title: 'Commits of the database',
+    title: 'Backend commit duration',
     description: 'How long bbolt takes to write a batch of changes and sync it.',
     unit: 's',
     expr: rateBy('le', 'etcd_disk_backend_commit_duration_seconds_bucket'),
   }),
   timeseries({
-    title: 'Processor',
+    title: 'CPU',
     description: 'Cores that each member uses.',
     unit: 'none',
     queries: [{ expr: nodeRate('process_cpu_seconds_total'), legend: 'node {{node}}' }],
@@ -199,7 +199,7 @@ const telemetry = [timeSinceStart()];
 export const etcd: Dashboard = dashboard({
   uid: 'gameday-etcd',
   title: 'Gameday / etcd',
-  description: 'etcd from the inside, by its own metrics: consensus, disk, database.',
+  description: 'etcd internals, from its own metrics: consensus, disk and database.',
   system: 'etcd',
   rows: { slo, red, own, use, telemetry },
 });
