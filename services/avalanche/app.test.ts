@@ -62,7 +62,7 @@ test('one transaction, and a batch in which one mistake does not concern the oth
 test.each<[string, object, string, RegExp]>([
   ['too many sequences', { sequences: Array.from({ length: SEQUENCES_MAX + 1 }, (_, i) => i) }, 'size', /at most 8/],
   ['a payload that is too large', { payload: base64(PAYLOAD_BYTES_MAX + 1) }, 'size', /payload has 1025 bytes/],
-  ['an input twice', { sequences: [1, 1] }, 'malformed', /requires ascending ones/],
+  ['an input twice', { sequences: [1, 1] }, 'malformed', /must be in ascending order/],
   ['another kind of key', { publicKey: base64(32) }, 'malformed', /publicKey has 32 bytes/],
   ['no signature', { signature: '' }, 'malformed', /signature has 0 bytes/],
 ])('%s is refused, with the reason', async (_, change, reason, message) => {

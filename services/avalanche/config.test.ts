@@ -24,11 +24,11 @@ test('a process alone, and one of three', () => {
 });
 
 test.each([
-  [['--process', '1'], '--process 1 with 0 peers: requires the place of this process'],
+  [['--process', '1'], '--process 1 with 0 peers: requires the position of this process'],
   [[...three, '--process', '3'], '--process 3 with 3 peers'],
   [['--peers', '127.0.0.1:9090,9091'], '"9091" is not HOST:PORT'],
   [['--peers', '127.0.0.1:99999'], '"127.0.0.1:99999" is not HOST:PORT'],
-  [['--faults'], '--faults opens the admin endpoint: requires --admin-token'],
+  [['--faults'], '--faults enables the admin endpoint, which requires --admin-token'],
   [['--host-node', '4'], 'unknown flag --host-node: did you mean --host-nodes?'],
 ])('refuses %j', (argv, message) => {
   expect(parseAvalancheConfig([...needed, ...argv], {})).toMatchObject({

@@ -43,12 +43,12 @@ export function parseAvalancheConfig(argv: readonly string[], environment: Envir
   if (wrong !== undefined) return invalid(`--peers: "${wrong}" is not HOST:PORT`);
   if (process >= Math.max(1, addresses.length))
     return invalid(
-      `--process ${process} with ${addresses.length} peers: requires the place of this process in --peers, from 0`,
+      `--process ${process} with ${addresses.length} peers: requires the position of this process in --peers, from 0`,
     );
   if (!/^(nats|tls):\/\/./.test(others.natsUrl) || !URL.canParse(others.natsUrl))
     return invalid('--nats-url: requires nats://HOST:PORT or tls://HOST:PORT');
   if (faults && adminToken === undefined)
-    return invalid('--faults opens the admin endpoint: requires --admin-token or $GAMEDAY_ADMIN_TOKEN');
+    return invalid('--faults enables the admin endpoint, which requires --admin-token or $GAMEDAY_ADMIN_TOKEN');
   const config: AvalancheConfig = {
     ...others,
     nodeId: process,

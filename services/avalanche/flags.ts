@@ -9,7 +9,7 @@ import { HOST_NODES_MAX } from './wire/codec.ts';
 /** The flags of `avalanche_node`, their variables and defaults. */
 export const NODE_SCHEMA = {
   command: 'avalanche_node',
-  summary: 'one process of QR-Avalanche, which hosts many nodes of the consensus',
+  summary: 'one QR-Avalanche process, which hosts many consensus nodes',
   environmentPrefix: 'AVALANCHE_NODE_',
   required: ['port'],
   examples: [
@@ -48,27 +48,28 @@ export const NODE_SCHEMA = {
       enum: TRANSPORTS,
       default: 'tls',
       placeholder: 'NAME',
-      description: 'How processes reach each other, the same for all; only tls is quantum-resistant',
+      description: 'Transport between processes; must be the same for all. Only tls is quantum-resistant',
     },
     meshMax: {
       type: 'integer',
       minimum: 1,
       placeholder: 'N',
-      description: `With more processes, tls connects each only to its row and column of a grid, the same for all (default: ${MESH_MAX_PER_NODE} × --host-nodes)`,
+      description: `Above this number of processes, tls connects each one only to its row and column of a grid; must be the same for all (default: ${MESH_MAX_PER_NODE} × --host-nodes)`,
     },
     directMax: {
       type: 'integer',
       minimum: 1,
       default: DIRECT_MAX,
       placeholder: 'N',
-      description: 'With more processes, vertices and their votes go through relays, the same for all',
+      description:
+        'Above this number of processes, vertices and their votes go through relays; must be the same for all',
     },
     natsUrl: {
       type: 'string',
       minLength: 1,
       default: 'nats://127.0.0.1:4222',
       placeholder: 'URL',
-      description: 'Server for --transport nats; give a URL with a password as $AVALANCHE_NODE_NATS_URL',
+      description: 'Server for --transport nats; if the URL contains a password, pass it in $AVALANCHE_NODE_NATS_URL',
     },
     dataDir: {
       type: 'string',
@@ -97,7 +98,7 @@ export const NODE_SCHEMA = {
       minimum: 1,
       default: UNFINISHED_MAX,
       placeholder: 'N',
-      description: 'Maximum number of unfinished transactions; further ones are refused with OVERLOADED',
+      description: 'Maximum number of unfinished transactions; any more are refused with OVERLOADED',
     },
     rememberedMax: {
       type: 'integer',

@@ -36,7 +36,7 @@ export function createAvalancheMetrics({ counter, gauge, histogram }: Metrics) {
     hostedNodes: gauge({ name: 'avalanche_hosted_nodes', help: 'Nodes that this process hosts.' }),
     byzantineNodes: gauge({
       name: 'avalanche_byzantine_nodes',
-      help: 'Of these, the nodes that misbehave because Gameday asked for it.',
+      help: 'Hosted nodes that Gameday told to misbehave.',
     }),
     submitted: counter({
       name: 'avalanche_submitted_total',
@@ -44,19 +44,19 @@ export function createAvalancheMetrics({ counter, gauge, histogram }: Metrics) {
     }),
     refused: counter({
       name: 'avalanche_refused_total',
-      help: 'Refused transactions, and refused vertices of other processes, by reason.',
+      help: 'Refused transactions, and refused vertices from other processes, by reason.',
       labels: ['reason'],
     }),
     vertices: counter({ name: 'avalanche_vertices_total', help: 'Vertices that the hosted nodes have issued.' }),
     acceptance: histogram({
       name: 'avalanche_acceptance_seconds',
-      help: 'From the submission of a transaction to its acceptance at the node that took it, or to its finality if that came first.',
+      help: 'Time from submission until the receiving node accepts a transaction, or until it is final if that comes first.',
       buckets: DECISION_SECONDS,
       exemplars: true,
     }),
     confirmation: histogram({
       name: 'avalanche_confirmation_seconds',
-      help: 'From the submission of a transaction to its confirmation at the node that took it, or to its finality if that came first.',
+      help: 'Time from submission until the receiving node confirms a transaction, or until it is final if that comes first.',
       buckets: DECISION_SECONDS,
       exemplars: true,
     }),
@@ -66,7 +66,7 @@ export function createAvalancheMetrics({ counter, gauge, histogram }: Metrics) {
     }),
     finality: histogram({
       name: 'avalanche_finality_seconds',
-      help: 'From the submission of a transaction to its finality at the node that took it.',
+      help: 'Time from submission until a transaction is final at the receiving node.',
       buckets: DECISION_SECONDS,
       exemplars: true,
     }),
@@ -79,23 +79,26 @@ export function createAvalancheMetrics({ counter, gauge, histogram }: Metrics) {
       name: 'avalanche_unfinal_transactions',
       help: 'Transactions that were submitted here and are neither final nor rejected.',
     }),
-    unfinalAge: gauge({ name: 'avalanche_unfinal_age_seconds', help: 'Age of the oldest of these; 0 without any.' }),
+    unfinalAge: gauge({
+      name: 'avalanche_unfinal_age_seconds',
+      help: 'Age of the oldest pending transaction; 0 if there is none.',
+    }),
     height: gauge({
       name: 'avalanche_checkpoint_height',
       help: 'The last final checkpoint that this process knows.',
     }),
     view: gauge({
       name: 'avalanche_checkpoint_view',
-      help: 'The view of the next checkpoint in which this process is.',
+      help: 'Current view of this process for the next checkpoint.',
     }),
     checkpoint: histogram({
       name: 'avalanche_checkpoint_seconds',
-      help: 'From the first report for a checkpoint at this process to its finality here.',
+      help: 'Time from the first report for a checkpoint until it is final at this process.',
       buckets: DECISION_SECONDS,
     }),
     evidence: counter({
       name: 'avalanche_evidence_total',
-      help: 'Pairs of contradicting statements signed by one node, and pairs of certificates for different checkpoints of one height.',
+      help: 'Pairs of contradicting statements signed by one node, and pairs of certificates for different checkpoints at the same height.',
       labels: ['type'],
     }),
     polls: counter({ name: 'avalanche_polls_total', help: 'Finished polls, by outcome.', labels: ['outcome'] }),
@@ -107,15 +110,18 @@ export function createAvalancheMetrics({ counter, gauge, histogram }: Metrics) {
     }),
     peersConnected: gauge({ name: 'avalanche_peers_connected', help: 'Other processes that are connected.' }),
     peers: gauge({ name: 'avalanche_peers', help: 'Other processes in --peers.' }),
-    sentBytes: counter({ name: 'avalanche_sent_bytes_total', help: 'Sent to other processes, before encryption.' }),
-    receivedBytes: counter({ name: 'avalanche_received_bytes_total', help: 'Received from other processes.' }),
+    sentBytes: counter({
+      name: 'avalanche_sent_bytes_total',
+      help: 'Bytes sent to other processes, before encryption.',
+    }),
+    receivedBytes: counter({ name: 'avalanche_received_bytes_total', help: 'Bytes received from other processes.' }),
     dropped: counter({
       name: 'avalanche_dropped_frames_total',
-      help: 'Frames that were not sent, because a process was away or its queue was full.',
+      help: 'Frames that were not sent, because a process was unreachable or its queue was full.',
     }),
     messagesRefused: counter({
       name: 'avalanche_message_refused_total',
-      help: 'Refused messages of other processes, by reason.',
+      help: 'Refused messages from other processes, by reason.',
       labels: ['reason'],
     }),
     flush: histogram({

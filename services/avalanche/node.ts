@@ -266,7 +266,7 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
 
   ready(): Readiness {
     const { lag } = this.#host;
-    if (lag > 0) return { ready: false, reason: `catching up with ${lag} checkpoints` };
+    if (lag > 0) return { ready: false, reason: `catching up: ${lag} checkpoints behind` };
     const { stakes, processOf } = this.#opened.validators;
     const reached = new Set([this.#config.process]);
     for (const { process, connected } of this.peers())

@@ -21,8 +21,8 @@ test.each([
   [['--stream', 'a.b'], {}, '--stream "a.b": requires letters, digits, - and _'],
   [['--stream', '>'], {}, '--stream ">": requires letters'],
   [['--nats', 'me:secret@host'], {}, '--nats: requires HOST:PORT'],
-  [['--nats-user', 'me'], {}, '--nats-user and --nats-password go together'],
-  [['--faults'], {}, '--faults opens the admin endpoint: requires --admin-token'],
+  [['--nats-user', 'me'], {}, '--nats-user and --nats-password must be set together'],
+  [['--faults'], {}, '--faults enables the admin endpoint, which requires --admin-token'],
   [['--durability', 'none'], {}, 'requires one of "stream", "local"'],
   [['--durabilty', 'local'], {}, 'unknown flag --durabilty: did you mean --durability?'],
 ])('refuses %j', (argv, environment, message) => {

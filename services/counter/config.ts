@@ -42,12 +42,12 @@ function mistake(values: CounterValues): string | null {
   const server = nats.split(',').find((each) => !ADDRESS.test(each.trim()));
   // The value is not shown: it may contain a password.
   if (server !== undefined)
-    return '--nats: requires HOST:PORT, several separated by commas; a user goes into --nats-user, its password into $NATS_PASSWORD';
+    return '--nats: requires HOST:PORT, comma-separated; pass the user in --nats-user and the password in $NATS_PASSWORD';
   // It is part of a subject, where a dot, a star and > have a meaning.
   if (!/^[A-Za-z0-9_-]+$/.test(stream)) return `--stream ${JSON.stringify(stream)}: requires letters, digits, - and _`;
   if ((natsUser === undefined) !== (natsPassword === undefined))
-    return '--nats-user and --nats-password go together: one of them is missing';
+    return '--nats-user and --nats-password must be set together: one of them is missing';
   if (faults && adminToken === undefined)
-    return '--faults opens the admin endpoint: requires --admin-token or $GAMEDAY_ADMIN_TOKEN';
+    return '--faults enables the admin endpoint, which requires --admin-token or $GAMEDAY_ADMIN_TOKEN';
   return null;
 }

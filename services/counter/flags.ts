@@ -73,14 +73,14 @@ export const COUNTER_SCHEMA = {
       maximum: 1_000_000,
       default: 100_000,
       placeholder: 'N',
-      description: 'Maximum number of operations that wait for the stream; further ones are refused with OVERLOADED',
+      description: 'Maximum number of operations waiting for the stream; any more are refused with OVERLOADED',
     },
     countersMax: {
       type: 'integer',
       minimum: 1,
       default: 100_000,
       placeholder: 'N',
-      description: 'Maximum number of counters; operations on further ones are refused',
+      description: 'Maximum number of counters; operations that would create more are refused',
     },
     dataDir: {
       type: 'string',

@@ -15,7 +15,7 @@ export class JournalDamagedError extends Error {
 
   constructor(path: string, offset: number) {
     super(
-      `${path} is damaged at byte ${offset}: operations that were acknowledged may be lost. Keep the file for examination, and start the node with an empty --data-dir`,
+      `${path} is damaged at byte ${offset}: operations that were acknowledged may be lost. Keep the file for analysis, and start the node with an empty --data-dir`,
     );
   }
 }

@@ -15,32 +15,32 @@ export function createCounterMetrics({ counter, gauge, histogram }: Metrics) {
   const metrics = {
     operations: counter({
       name: 'counter_operations_total',
-      help: 'Increments and decrements that clients asked this node for, by outcome.',
+      help: 'Increments and decrements requested from this node, by outcome.',
       labels: ['outcome'],
     }),
     acknowledged: counter({
       name: 'counter_acknowledged_total',
-      help: 'Operations that this node confirmed to a client.',
+      help: 'Operations that this node acknowledged to a client.',
     }),
     publishDuration: histogram({
       name: 'counter_publish_duration_seconds',
-      help: 'From publishing a delta to the acknowledgement of JetStream.',
+      help: 'Time from publishing a delta until JetStream acknowledges it.',
       buckets: SECONDS,
     }),
     convergenceDuration: histogram({
       name: 'counter_convergence_duration_seconds',
-      help: "From the moment at which the stream took another node's delta to its effect on the values here.",
+      help: "Time from when the stream stored another node's delta until this node applied it.",
       buckets: SECONDS,
     }),
     batchSize: histogram({
       name: 'counter_delta_operations',
-      help: 'Operations that one delta holds.',
+      help: 'Operations per delta.',
       buckets: SIZES,
     }),
     natsConnected: gauge({ name: 'counter_nats_connected', help: '1 while this node is connected to NATS.' }),
     natsReconnects: counter({
       name: 'counter_nats_reconnects_total',
-      help: 'Times a lost connection to NATS was made again.',
+      help: 'Reconnections to NATS.',
     }),
     streamAvailable: gauge({
       name: 'counter_stream_available',
@@ -58,22 +58,22 @@ export function createCounterMetrics({ counter, gauge, histogram }: Metrics) {
       name: 'counter_replay_lag_messages',
       help: 'Messages of the stream that this node has not applied yet.',
     }),
-    buffered: gauge({ name: 'counter_buffered_operations', help: 'Operations that wait for the stream.' }),
+    buffered: gauge({ name: 'counter_buffered_operations', help: 'Operations waiting for the stream.' }),
     waitSeconds: gauge({
       name: 'counter_publish_wait_seconds',
-      help: 'How long the delta that is under way has been waiting for an answer; 0 when none is.',
+      help: 'How long the delta in flight has been waiting for an acknowledgement; 0 if there is none.',
     }),
     coreSpeed: gauge({
       name: 'counter_core_operations_per_second',
-      help: 'Increments a second in memory, of 100,000 that were made when the node started.',
+      help: 'In-memory increments per second, measured with 100,000 increments at startup.',
     }),
     catchUpSeconds: gauge({
       name: 'counter_catch_up_seconds',
-      help: 'Duration of the last catch-up with the stream, after a start or an outage of NATS.',
+      help: 'Duration of the last catch-up with the stream, after a start or a NATS outage.',
     }),
     refused: counter({
       name: 'counter_messages_refused_total',
-      help: 'Skipped messages of the stream: damaged, of a later format, or of a node that is gone.',
+      help: 'Skipped stream messages: damaged, in a newer format, or from a node that is gone.',
       labels: ['reason'],
     }),
     snapshots: counter({
@@ -83,19 +83,19 @@ export function createCounterMetrics({ counter, gauge, histogram }: Metrics) {
     }),
     checkpointSequence: gauge({
       name: 'counter_checkpoint_sequence',
-      help: 'The message after which the state was hashed last.',
+      help: 'Sequence number of the message after which the state was last hashed.',
     }),
     checkpointHash: gauge({
       name: 'counter_checkpoint_hash',
-      help: 'The hash of the state after that message, as a number: the same at every node.',
+      help: 'State hash at counter_checkpoint_sequence, as a number; must be the same on every node.',
     }),
     longCheckpointSequence: gauge({
       name: 'counter_long_checkpoint_sequence',
-      help: 'As counter_checkpoint_sequence, but it changes only every five minutes.',
+      help: 'Like counter_checkpoint_sequence, but changes only every five minutes.',
     }),
     longCheckpointHash: gauge({
       name: 'counter_long_checkpoint_hash',
-      help: 'The hash of the state after that message.',
+      help: 'State hash at counter_long_checkpoint_sequence.',
     }),
     counters: gauge({ name: 'counter_counters', help: 'Number of counters.' }),
     actors: gauge({ name: 'counter_actors', help: 'Nodes whose counts have not been merged.' }),

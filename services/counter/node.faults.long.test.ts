@@ -47,7 +47,7 @@ describe('what stands in the way is said, and ends the node with 4', () => {
     expect(refused.stderr).toContain('refuses user "counter" with this password');
     expect(refused.stderr + refused.stdout).not.toContain('wrong"');
     expect(await nobody.exit()).toBe(4);
-    expect(nobody.stderr).toContain('refuses a client without a user: give --nats-user and $NATS_PASSWORD');
+    expect(nobody.stderr).toContain('refuses a client without a user: set --nats-user and $NATS_PASSWORD');
     await node(0, 'x', flags, { NATS_PASSWORD: 'right' }).ready();
   });
 
@@ -69,7 +69,7 @@ test('a stream that is deleted under way is not made anew: the node says so, and
   expect(await only.value('c')).toBe(3);
   expect(await only.add('c', 1)).toMatchObject({ status: 503, error: { code: 'UNAVAILABLE' } });
   await manager.streams.add({ name: 'deleted', subjects: ['deleted.*'] });
-  await until(async () => /is another one/.test((await only.readiness())?.reason ?? ''), {
+  await until(async () => /was recreated/.test((await only.readiness())?.reason ?? ''), {
     what: 'a node that sees another stream',
   });
   expect(await only.add('c', 1)).toMatchObject({ status: 503 });
@@ -88,7 +88,7 @@ test('a stream that has lost its end gets nothing more; nodes that start anew go
   await own.kill('SIGTERM');
   own.restore();
   await own.start();
-  await until(async () => /has lost its end/.test((await only.readiness())?.reason ?? ''), {
+  await until(async () => /has lost its newest messages/.test((await only.readiness())?.reason ?? ''), {
     what: 'a node that sees it',
   });
   expect(await only.add('c', 100)).toMatchObject({ status: 503, error: { code: 'UNAVAILABLE' } });
@@ -149,7 +149,7 @@ test('messages that are damaged, or of a later format, are counted and left out,
     what: 'two refusals',
   });
   expect(await only.metric('counter_messages_refused_total', 'damaged')).toBe(1);
-  expect(only.stdout).toContain('written in format 2, and this node reads 1: upgrade it');
+  expect(only.stdout).toContain('written in format 2, but this node reads 1: upgrade this node');
   expect((await only.add('c', 4)).value).toBe(7);
 });
 

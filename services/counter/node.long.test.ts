@@ -69,7 +69,9 @@ describe('while NATS is away', () => {
     await only.add('c', 5);
     await own.kill();
     await until(async () => (await only.readiness())?.ready === false, { what: 'an unready node' });
-    expect((await only.readiness())?.reason).toMatch(/^NATS at .* is away: reads are served, increments are refused$/);
+    expect((await only.readiness())?.reason).toMatch(
+      /^NATS at .* is unreachable: reads are served, increments are refused$/,
+    );
     expect(await only.value('c')).toBe(5);
     expect(await only.add('c', 1)).toMatchObject({ status: 503, error: { code: 'UNAVAILABLE', definite: true } });
     expect(await only.metric('counter_nats_connected')).toBe(0);

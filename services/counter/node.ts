@@ -170,7 +170,7 @@ export class CounterNode implements CounterNodeApi {
   get(name: string): CounterValue {
     this.#requireState();
     if (!this.#reader.replica.counters.has(name) && this.#author.promised(name) === undefined)
-      throw new ServiceError('NOT_FOUND', `there is no counter "${name}": the first increment makes it`);
+      throw new ServiceError('NOT_FOUND', `there is no counter "${name}": the first increment creates it`);
     return { name, value: this.#valueOf(name) };
   }
 
@@ -330,22 +330,25 @@ export class CounterNode implements CounterNodeApi {
     if (!this.#reader.hasState)
       throw new ServiceError(
         'UNAVAILABLE',
-        `this node does not know the counters yet: ${this.#away() ?? this.#reader.progress}`,
+        `this node has not loaded the counters yet: ${this.#away() ?? this.#reader.progress}`,
       );
   }
 
   /** @throws ServiceError, definite, when no operation can be accepted */
   #refuse(name: string): void {
-    if (this.#isClosing) throw new ServiceError('SHUTTING_DOWN', 'this node is shutting down: ask another one');
+    if (this.#isClosing) throw new ServiceError('SHUTTING_DOWN', 'this node is shutting down: try another node');
     this.#requireState();
     const { durability, bufferMax, countersMax } = this.#config;
     const problem = this.#away();
     if (durability === 'stream' && problem !== null) throw refused(problem);
     if (this.#author.pending >= bufferMax)
-      throw new ServiceError('OVERLOADED', `${bufferMax} operations wait for the stream already: see --buffer-max`);
+      throw new ServiceError(
+        'OVERLOADED',
+        `${bufferMax} operations are already waiting for the stream: see --buffer-max`,
+      );
     const { counters } = this.#reader.replica;
     if (counters.size >= countersMax && !counters.has(name))
-      throw new ServiceError('STORAGE_FULL', `there are ${countersMax} counters already: see --counters-max`);
+      throw new ServiceError('STORAGE_FULL', `the limit of ${countersMax} counters is reached: see --counters-max`);
   }
 
   /** Includes operations that are acknowledged and only in the journal. */

@@ -35,7 +35,9 @@ export function awaitOutcome(
   const timeoutMs = options.deadlineMs - performance.now();
   const expire = () => {
     const definite = withdraw(pending);
-    const fate = definite ? 'it was taken back' : 'it may still count: repeat it with its idempotency key';
+    const fate = definite
+      ? 'the operation was cancelled'
+      : 'the operation may still take effect: retry it with the same idempotency key';
     reject(new ServiceError('TIMEOUT', `not in the stream after ${Math.round(timeoutMs)} ms; ${fate}`, { definite }));
   };
   const timeout: Timeout = { deadlineMs: options.deadlineMs, expire };
@@ -61,7 +63,7 @@ export function awaitOutcome(
 export function keyReused(): ServiceError {
   return new ServiceError(
     'IDEMPOTENCY_KEY_REUSED',
-    'this Idempotency-Key came with another operation before: requires a new one',
+    'this Idempotency-Key was already used for a different operation: use a new key',
   );
 }
 

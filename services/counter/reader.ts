@@ -164,7 +164,7 @@ export class Reader {
     } catch (error) {
       const reason = error instanceof NewerFormatError ? 'newer' : 'damaged';
       this.#options.metrics.refused.inc({ reason });
-      this.#options.logger.error({ sequence, reason }, `a message of the stream is left out: ${messageOf(error)}`);
+      this.#options.logger.error({ sequence, reason }, `a stream message is left out: ${messageOf(error)}`);
       this.#replica.skip(sequence);
       return null;
     }

@@ -98,7 +98,9 @@ export class Session {
   }
 
   get problem(): string | null {
-    return this.isConnected ? (this.#trouble ?? this.#rejection) : `NATS at ${this.#config.servers.join(', ')} is away`;
+    return this.isConnected
+      ? (this.#trouble ?? this.#rejection)
+      : `NATS at ${this.#config.servers.join(', ')} is unreachable`;
   }
 
   /** See `DeltaStream`. */
@@ -120,7 +122,8 @@ export class Session {
       void this.#look();
       return null;
     }
-    this.#rejection = reply.kind === 'rejected' ? `NATS at ${this.server} stores no messages: ${reply.reason}` : null;
+    this.#rejection =
+      reply.kind === 'rejected' ? `NATS at ${this.server} is not storing messages: ${reply.reason}` : null;
     if (reply.kind === 'rejected') return reply;
     // The stream had another message with this sequence before.
     if (reply.kind === 'stored' && reply.sequence <= before) this.#isAnother = true;
@@ -133,7 +136,7 @@ export class Session {
   storeSnapshot(sequence: number, bytes: Uint8Array, storedMs: number): void {
     const { logger } = this.#options;
     this.#snapshots.store(bytes, { sequence, storedMs, stream: this.#identity! }).then(
-      () => logger.info({ sequence, bytes: bytes.length }, 'a snapshot is stored'),
+      () => logger.info({ sequence, bytes: bytes.length }, 'snapshot stored'),
       (error: unknown) => logger.warn({ sequence, err: error }, 'a snapshot could not be stored'),
     );
   }
@@ -152,17 +155,17 @@ export class Session {
     for await (const { type } of this.#stream.connection.status()) {
       if (type === 'disconnect') {
         this.isConnected = false;
-        logger.warn('NATS is away');
+        logger.warn('NATS is unreachable');
       } else if (type === 'reconnect') {
         this.isConnected = true;
         metrics.natsReconnects.inc();
-        logger.info({ server: this.server }, 'NATS is back');
+        logger.info({ server: this.server }, 'NATS is reachable again');
         // The server may have lost its consumers.
         await this.#begin();
         onReconnected();
       }
     }
-    if (!this.#isClosed) onFailure(new StreamError('the connection to NATS is given up', true));
+    if (!this.#isClosed) onFailure(new StreamError('gave up the connection to NATS', true));
   }
 
   /** Reads the stream from the current state on, or from a snapshot when the next messages are deleted. */
@@ -191,7 +194,7 @@ export class Session {
       const { sequence } = reader.replica;
       const deleted = await this.#deletedAfter(sequence, extent);
       if (deleted > 0) {
-        this.#trouble = `messages ${sequence + 1} to ${sequence + deleted} of the stream "${this.#config.stream}" are deleted, and no snapshot that holds them can be read: restore the stream and its snapshots from a backup`;
+        this.#trouble = `messages ${sequence + 1} to ${sequence + deleted} of the stream "${this.#config.stream}" were deleted, and no snapshot that contains them can be read: restore the stream and its snapshots from a backup`;
         return;
       }
     }
@@ -240,8 +243,8 @@ export class Session {
     if (isSure && this.#following !== null) this.#trouble = null;
     if (!isSure) {
       this.#stopFollowing();
-      const what = this.#isAnother ? `is another one, created at ${extent.identity}, or` : 'ends too early: it';
-      this.#trouble = `the stream "${stream}" ${what} has lost its end: this node has read ${sequence} messages that are not all there. Restore it, or restart all nodes to continue with what it has`;
+      const what = this.#isAnother ? `was recreated at ${extent.identity}, or` : 'ends too early: it';
+      this.#trouble = `the stream "${stream}" ${what} has lost its newest messages: this node has read ${sequence} messages, and some of them are gone. Restore the stream, or restart all nodes to continue with what it has`;
     }
     return isSure ? extent : null;
   }
@@ -315,6 +318,6 @@ export class Session {
     // Its last message is deleted or unreadable. A node that has published since then is not gone.
     const known = reply?.kind === 'refused' && reply.sequence <= reader.replica.sequence ? reply.sequence : null;
     if (known !== null && reader.replica.members.get(node)?.last === last) reply = await publish(known);
-    if (reply?.kind === 'stored') logger.warn({ node, actor }, 'a node that was silent for long is retired');
+    if (reply?.kind === 'stored') logger.warn({ node, actor }, 'retired a node that was silent for too long');
   }
 }

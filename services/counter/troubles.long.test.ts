@@ -113,7 +113,7 @@ test('what JetStream refuses will certainly not count, and the node is not ready
     status: 503,
     error: { code: 'UNAVAILABLE', definite: true, message: expect.stringContaining('insufficient resources') },
   });
-  await says(only, /stores no messages: insufficient resources \(code 10023\)/);
+  await says(only, /is not storing messages: insufficient resources \(code 10023\)/);
   await streams.delete('filler');
   await says(only, 'ready');
   expect((await only.add('c', 1)).value).toBe(2);
@@ -143,7 +143,7 @@ describe('messages that are deleted in the middle of the stream', () => {
     await Promise.all([one.kill(), other.kill()]);
     await manager.streams.purge(stream, { filter: `${stream}.1` });
     const third = cluster.node(2, stream);
-    await says(third, new RegExp(`^messages \\d+ to \\d+ of the stream "${stream}" are deleted, and no snapshot`));
+    await says(third, new RegExp(`^messages \\d+ to \\d+ of the stream "${stream}" were deleted, and no snapshot`));
     const consumers = async () => (await manager.streams.info(stream)).state.consumer_count;
     const before = await consumers();
     await delay(3000);

@@ -108,7 +108,7 @@ function afterTime(request: JsonRequest, node: GraphNodeApi): number | undefined
   if (!Number.isSafeInteger(after) || after < 0 || after > latestTime(node))
     throw new ServiceError(
       'VALIDATION',
-      'header Graph-Time: requires the Graph-Time of an answer from a node of this graph',
+      'header Graph-Time: requires the Graph-Time of a response from a node of this graph',
     );
   return after;
 }
@@ -138,7 +138,7 @@ function checkedProperties(properties: Content, mayRemove: boolean): Content {
   );
   if (wrong === undefined) return properties;
   const [name, value] = wrong;
-  const kind = value === null ? 'null' : Array.isArray(value) ? 'a list with something else in it' : 'an object';
+  const kind = value === null ? 'null' : Array.isArray(value) ? 'a list with an unsupported element' : 'an object';
   throw new ServiceError(
     'VALIDATION',
     `body: properties.${name.slice(0, 80)} is ${kind}: requires a string, a number, a boolean, or a list of these${mayRemove ? '; null removes it' : ''}`,

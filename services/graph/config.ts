@@ -38,7 +38,7 @@ export function parseGraphConfig(argv: readonly string[], environment: Environme
       '--peers: requires URLs like http://127.0.0.1:8765/gun, separated by commas, without user or password',
     );
   if (faults && adminToken === undefined)
-    return invalid('--faults opens the admin endpoint: requires --admin-token or $GAMEDAY_ADMIN_TOKEN');
+    return invalid('--faults enables the admin endpoint, which requires --admin-token or $GAMEDAY_ADMIN_TOKEN');
   const config: GraphConfig = {
     ...others,
     relays,
@@ -55,7 +55,7 @@ export function parseRelayConfig(argv: readonly string[], environment: Environme
   const { token, ...others } = parsed.values;
   if (token === undefined && !isLoopback(others.host))
     return invalid(
-      `--host ${others.host} accepts connections from other machines: requires --token or $GUN_TOKEN, the same at every node`,
+      `--host ${others.host} accepts connections from other machines: requires --token or $GUN_TOKEN, the same on every node`,
     );
   return { kind: 'config', config: { ...others, token: token ?? null } };
 }

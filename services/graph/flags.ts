@@ -48,7 +48,7 @@ export const NODE_SCHEMA = {
       minimum: 1,
       default: 1_000_000,
       placeholder: 'N',
-      description: 'Maximum number of nodes and edges; further ones are refused',
+      description: 'Maximum number of nodes and edges; any more are refused',
     },
     historyMax: {
       type: 'integer',
@@ -65,7 +65,7 @@ export const NODE_SCHEMA = {
       default: 604_800,
       placeholder: 'S',
       description:
-        'Must be longer than any outage or clock difference, and the same for all nodes. Deletions are remembered for twice this time; a node that was offline for longer is isolated',
+        'Retention period. It must be longer than any outage or clock difference, and the same for all nodes. Deletions are remembered for twice this time; a node that was offline for longer is isolated',
     },
     ...FAULT_SETTINGS,
     requestsMax: REQUESTS_MAX,
@@ -97,14 +97,14 @@ export const RELAY_SCHEMA = {
       maximum: 67_108_864,
       default: 1_048_576,
       placeholder: 'N',
-      description: 'Maximum size of a message; a connection with a larger one is closed',
+      description: 'Maximum size of a message; a connection that sends a larger one is closed',
     },
     messagesPerSecond: {
       type: 'integer',
       minimum: 1,
       default: 5000,
       placeholder: 'N',
-      description: 'Maximum number of messages per second from one node; further ones wait at the node',
+      description: 'Maximum number of messages per second from one node; any more wait at the node',
     },
     connectionsMax: {
       type: 'integer',

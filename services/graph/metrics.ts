@@ -17,7 +17,7 @@ export function createGraphMetrics({ counter, gauge, histogram }: Metrics) {
     }),
     syncDuration: histogram({
       name: 'graph_sync_duration_seconds',
-      help: 'Time from a change at another node to its effect here, by the clocks of both. Only changes made while this node was running.',
+      help: 'Time from a change at another node to its effect here, measured with the clocks of both nodes. Covers only changes made while this node was running.',
       buckets: SYNC_SECONDS,
       exemplars: true,
     }),
@@ -28,7 +28,7 @@ export function createGraphMetrics({ counter, gauge, histogram }: Metrics) {
     }),
     refused: counter({
       name: 'graph_messages_refused_total',
-      help: 'Refused messages from the relay, by reason: the frame of GUN, the message in it, an operation, or a node that was offline for too long.',
+      help: 'Refused messages from the relay, by reason: the GUN frame, the message in it, an operation, or a node that was offline for too long.',
       labels: ['reason'],
     }),
     relaysConnected: gauge({ name: 'graph_relays_connected', help: 'Relays to which this node has a connection.' }),
@@ -43,7 +43,7 @@ export function createGraphMetrics({ counter, gauge, histogram }: Metrics) {
     }),
     unsaved: gauge({
       name: 'graph_unsaved_operations',
-      help: 'Operations of other nodes that are not on the disk yet.',
+      help: 'Operations from other nodes that are not on disk yet.',
     }),
     clockAhead: gauge({
       name: 'graph_clock_ahead_seconds',
@@ -53,10 +53,10 @@ export function createGraphMetrics({ counter, gauge, histogram }: Metrics) {
     edges: gauge({ name: 'graph_edges', help: 'Edges in the graph.' }),
     missingEnds: gauge({
       name: 'graph_missing_ends',
-      help: 'Ends of edges that do not exist in the graph, or not yet.',
+      help: 'Edge endpoints that are not in the graph, or have not arrived yet.',
     }),
     operations: gauge({ name: 'graph_operations', help: 'Operations that this node keeps.' }),
-    history: gauge({ name: 'graph_history_changes', help: 'Changes that /history has.' }),
+    history: gauge({ name: 'graph_history_changes', help: 'Changes kept for /history.' }),
   };
   // A series that is not there yet would be no data for the rules.
   for (const outcome of ['changed', 'repeated', 'refused', 'timed_out']) metrics.changes.inc({ outcome }, 0);

@@ -39,7 +39,7 @@ test.each<[string, object, number, RegExp]>([
     /properties.p is an object: requires a string, a number/,
   ],
   ['a link as GUN has them', { p: { '#': 'soul' } }, 400, /properties.p is an object/],
-  ['a list with something else in it', { p: [1, null] }, 400, /properties.p is a list with something else in it/],
+  ['a list with something else in it', { p: [1, null] }, 400, /properties.p is a list with an unsupported element/],
   [
     'a property that is too large',
     { p: 'x'.repeat(70_000) },
@@ -81,7 +81,7 @@ test('the same request again makes nothing new, also at another node; other cont
   expect(again.id).toBe(first.id);
   await everywhere(nodes, async (node) => (await node.nodes({ type: 'event' })).length === 1);
   const other = nodes[1]!.createNode({ id: first.id, type: 'event', properties: { n: 2 } });
-  await expect(other).rejects.toThrow(/already, with other content: use PATCH/);
+  await expect(other).rejects.toThrow(/already exists with different content: use PATCH/);
   await expect(other).rejects.toMatchObject({ status: 409, definite: true });
 });
 
@@ -110,7 +110,7 @@ test('attempts that arrive late undo nothing, and their refusal says which time 
 
   const key = { 'idempotency-key': 'removed since' };
   await serving.removeNode((await serving.createNode({ type: 't' }, key)).id);
-  await expect(serving.createNode({ type: 't' }, key)).rejects.toThrow(/was removed since: use a new key/);
+  await expect(serving.createNode({ type: 't' }, key)).rejects.toThrow(/has since been removed: use a new key/);
 });
 
 test('changes of different properties at different nodes all stay; of one id, created twice, one is everywhere', async () => {

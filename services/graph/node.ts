@@ -172,7 +172,10 @@ export class GraphNode implements GraphNodeApi {
   get(kind: ElementKind, id: string): ElementView {
     const state = this.#stored.replica.get(kind, id);
     if (state === null)
-      throw new ServiceError('NOT_FOUND', `there is no ${kind} ${JSON.stringify(id)} here, or not yet`);
+      throw new ServiceError(
+        'NOT_FOUND',
+        `there is no ${kind} ${JSON.stringify(id)} on this node; it may not have arrived yet`,
+      );
     return this.#view(id, state);
   }
 
@@ -236,7 +239,7 @@ export class GraphNode implements GraphNodeApi {
   ready(): Readiness {
     const { parted, peers, hasTwin, completeSecondsAgo, links } = this.#synchroniser;
     if (parted.length > 0) {
-      const reason = `parted from ${parted.join(', ')}: offline for longer than removals are remembered (see the runbook of GraphMessageRefused)`;
+      const reason = `parted from ${parted.join(', ')}: offline for longer than deletions are remembered (see the runbook of GraphMessageRefused)`;
       return { ready: peers.length > 0, reason };
     }
     this.#hasCaughtUp ||= completeSecondsAgo !== null || performance.now() - this.#startedMs > CATCH_UP_MS_MAX;
@@ -284,7 +287,10 @@ export class GraphNode implements GraphNodeApi {
     const { elementsMax } = this.#config;
     const isNew = action.action === 'put' && replica.get(element, id) === null;
     if (isNew && replica.count('node') + replica.count('edge') >= elementsMax)
-      throw new ServiceError('STORAGE_FULL', `there are ${elementsMax} nodes and edges already: see --elements-max`);
+      throw new ServiceError(
+        'STORAGE_FULL',
+        `the limit of ${elementsMax} nodes and edges is reached: see --elements-max`,
+      );
     // Removals take space, too, until they are forgotten.
     if (action.action !== 'remove' && replica.operations.size >= OPERATIONS_FOR_EACH * elementsMax)
       throw new ServiceError(

@@ -197,14 +197,14 @@ export class Synchroniser {
       isPlausible && stored.replica.operations.size > 0 && mayBringBack(stored.memory, theirs, this.#retention);
     const isTheirs = root !== EMPTY_ROOT && mayBringBack(theirs, stored.memory, this.#retention);
     if (!isOurs && !isTheirs) {
-      if (this.#parted.delete(from)) logger.info({ peer: from }, 'exchanges with this node again');
+      if (this.#parted.delete(from)) logger.info({ peer: from }, 'resumed syncing with a peer');
       if (isPlausible) stored.prune(theirs.prunedUntil, true);
       return true;
     }
     metrics.refused.inc({ reason: 'parted' });
     if (!this.#parted.has(from)) {
       const who = isOurs ? 'this node was' : `${from} was`;
-      logger.error({ peer: from }, `parted from ${from}: ${who} offline for longer than removals are remembered`);
+      logger.error({ peer: from }, `parted from ${from}: ${who} offline for longer than deletions are remembered`);
     }
     this.#parted.set(from, { heardMs: performance.now(), isOurs });
     return false;

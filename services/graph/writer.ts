@@ -139,7 +139,7 @@ function diskError(error: unknown, definite: boolean): ServiceError {
   if (!(error instanceof StoreRefusedError))
     return new ServiceError('INTERNAL', 'the disk of this node has failed', { cause: error });
   return error.reason === 'full'
-    ? new ServiceError('STORAGE_FULL', 'the disk of this node is full: free some space, or ask another node', {
+    ? new ServiceError('STORAGE_FULL', 'the disk of this node is full: free some space, or try another node', {
         definite,
       })
     : new ServiceError('UNAVAILABLE', `this node cannot write now: ${error.message}`, { definite });
@@ -151,19 +151,19 @@ function refusal({ element, id }: ChangeRequest, reason: Refusal): ServiceError 
     case 'exists':
       return new ServiceError(
         'CONFLICT',
-        `there is ${element === 'node' ? 'a node' : 'an edge'} ${name} already, with other content: use PATCH to change it`,
+        `${element === 'node' ? 'a node' : 'an edge'} ${name} already exists with different content: use PATCH to change it`,
       );
     case 'absent':
-      return new ServiceError('NOT_FOUND', `there is no ${element} ${name} here, or not yet`);
+      return new ServiceError('NOT_FOUND', `there is no ${element} ${name} on this node; it may not have arrived yet`);
     case 'removed':
       return new ServiceError(
         'CONFLICT',
-        `this Idempotency-Key has created the ${element} ${name}, which was removed since: use a new key to create another`,
+        `this Idempotency-Key created the ${element} ${name}, which has since been removed: use a new key to create another`,
       );
     case 'overtaken':
       return new ServiceError(
         'CONFLICT',
-        `the ${element} ${name} was changed at or after Graph-Sent, or that is over ${SENT_AGO_MS_MAX / 1000} s ago: to make the change now, send it with a time after the Graph-Time of this answer`,
+        `the ${element} ${name} was changed at or after Graph-Sent, or Graph-Sent is over ${SENT_AGO_MS_MAX / 1000} s ago: to make the change now, send it with a time after the Graph-Time of this response`,
       );
     case 'too-large':
       return new ServiceError(

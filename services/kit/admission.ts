@@ -63,9 +63,9 @@ export class Admission {
   }
 
   #refusal(): ServiceError | null {
-    if (this.closing) return new ServiceError('SHUTTING_DOWN', 'this node is shutting down: ask another one');
+    if (this.closing) return new ServiceError('SHUTTING_DOWN', 'this node is shutting down: try another node');
     if (this.#admitted < this.#requestsMax) return null;
-    const message = `this node works on ${this.#admitted} requests already: requires at most ${this.#requestsMax}`;
+    const message = `this node is already handling ${this.#admitted} requests, and the limit is ${this.#requestsMax}`;
     return new ServiceError('OVERLOADED', message);
   }
 }

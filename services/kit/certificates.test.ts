@@ -34,7 +34,7 @@ test('an authority may only sign certificates, and a node may only be a side of 
 
 test('an authority of another algorithm is refused', async () => {
   await obtainCertificates(join(folder, 'other'), 0);
-  await expect(obtainCertificates(join(folder, 'other'), 0, 'ML-DSA-65')).rejects.toThrow('is not one of ML-DSA-65');
+  await expect(obtainCertificates(join(folder, 'other'), 0, 'ML-DSA-65')).rejects.toThrow('does not use ML-DSA-65');
 });
 
 /** Release 0.4.0 issued this to node 0, under the authority that it derived from the secret `secret`. */

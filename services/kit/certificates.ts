@@ -65,7 +65,7 @@ export async function obtainCertificates(
   if (existing === null) await createAuthority(directory, randomUUID(), generateKey(algorithm), algorithm);
   const authority = existing ?? (await loadAuthority(directory, algorithm));
   if (authority === null)
-    throw new CertificateError(`${directory} holds no certificate authority: remove it and start again`);
+    throw new CertificateError(`${directory} contains no certificate authority: remove it and start again`);
   return issue(authority, nodeId);
 }
 
@@ -112,16 +112,16 @@ async function loadAuthority(directory: string, algorithm: CertificateAlgorithm)
   try {
     const certificate = new X509Certificate(texts[0]);
     const key = createPrivateKey(texts[1]);
-    if (!hasAlgorithm(key, algorithm)) throw new Error(`its key is not one of ${algorithm}`);
+    if (!hasAlgorithm(key, algorithm)) throw new Error(`its key does not use ${algorithm}`);
     const clusterId = /^URI:gameday:\/\/([0-9a-f-]{36})(?:,|$)/.exec(certificate.subjectAltName ?? '')?.[1];
-    if (clusterId === undefined) throw new Error('it names no cluster');
+    if (clusterId === undefined) throw new Error('it has no cluster id');
     const notAfter = new Date(certificate.validTo);
     if (notAfter.getTime() < Date.now()) throw new Error(`it expired on ${notAfter.toISOString()}`);
     return { algorithm, clusterId, certificate, key };
   } catch (error) {
     throw new CertificateError(
       `the certificate authority in ${directory} cannot be used: ${(error as Error).message}. Copy ca.crt and ca.key from another ` +
-        'machine of this cluster; only where there is no data to keep, remove the directory to begin a new cluster',
+        'machine of this cluster. If there is no data to keep, you can instead remove the directory to start a new cluster',
     );
   }
 }

@@ -117,8 +117,8 @@ Flags:
   --version                 Show the version
 
 Environment variables:
-  Each flag can be set by a variable, e.g. --port by DEMO_PORT. Flags take
-  precedence.
+  Each flag can be set by an environment variable, e.g. --port by DEMO_PORT.
+  Flags take precedence.
   LOG_LEVEL  Same as --log-level
 
 Examples:

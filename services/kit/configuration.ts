@@ -111,7 +111,7 @@ export function helpText(schema: ConfigurationSchema): string {
     rows([...flags, ['--help', 'Show this help'], ['--version', 'Show the version']]),
     '',
     'Environment variables:',
-    `  ${wrap(`Each flag can be set by a variable, e.g. ${flagOf(first!)} by ${variableNames(schema, first!).at(-1)}. Flags take precedence.`, WIDTH - 2, 2)}`,
+    `  ${wrap(`Each flag can be set by an environment variable, e.g. ${flagOf(first!)} by ${variableNames(schema, first!).at(-1)}. Flags take precedence.`, WIDTH - 2, 2)}`,
     ...(others.length === 0 ? [] : [rows(others)]),
     ...(schema.examples === undefined ? [] : ['', 'Examples:', ...schema.examples.map((line) => `  ${line}`)]),
     '',

@@ -36,10 +36,10 @@ test.each([
 test.each([
   ['half of a pair', String.raw`{"a":{"b":["\ud800"]}}`, 'body.a.b holds half of a surrogate pair'],
   ['half of a pair in a name', String.raw`{"\udc00":1}`, 'body has a name with half of a surrogate pair'],
-  ['a field twice', String.raw`{"a":1,"\u0061":2}`, 'body has a field twice'],
+  ['a field twice', String.raw`{"a":1,"\u0061":2}`, 'body has a duplicate field'],
   ['one level too many', nested(DEPTH_MAX + 1), 'body is nested too deeply: requires at most 32 levels'],
   ['more levels than the stack has', `{"a":${nested(100_000)}}`, 'body.a is nested too deeply'],
-  ['those levels in a field that comes twice', `{"a":${nested(100_000)},"a":{"b":1,"b":1}}`, 'a field twice'],
+  ['those levels in a field that comes twice', `{"a":${nested(100_000)},"a":{"b":1,"b":1}}`, 'a duplicate field'],
 ])('%s is a flaw', (_, text, sentence) => {
   expect(flaw(text)).toContain(sentence);
 });

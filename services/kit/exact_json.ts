@@ -69,11 +69,11 @@ function findFlawInText(text: string, { fields }: Walk): Flaw {
       NUMBER.lastIndex = at;
       const [digits] = NUMBER.exec(text)!;
       if (!isKept(digits))
-        return ` has the number ${abbreviateText(digits)}, which would become ${Number(digits)}: requires one that a 64-bit float holds`;
+        return ` has the number ${abbreviateText(digits)}, which would become ${Number(digits)}: numbers must fit a 64-bit float`;
       at += digits.length - 1;
     }
   }
-  return names === fields ? undefined : ' has a field twice in one object: requires each name once';
+  return names === fields ? undefined : ' has a duplicate field in one object: field names must be unique';
 }
 
 /** Returns the position of the quote that ends the string at `start`. */

@@ -34,7 +34,7 @@ export class FaultSwitches<Misbehaviour extends string> {
     this.#misbehaviours = misbehaviours;
     this.#active = parts.metrics.gauge({
       name: 'gameday_node_fault_active',
-      help: '1 while a fault of this kind, or this misbehaviour, is active at this node because Gameday asked for it.',
+      help: '1 while Gameday has injected a fault or misbehaviour of this kind into this node.',
       labels: ['kind'],
     });
     this.#show();
@@ -51,7 +51,7 @@ export class FaultSwitches<Misbehaviour extends string> {
     this.#set = set;
     this.#show();
     const isHealthy = Object.keys(set).length === 0;
-    this.#parts.logger.warn({ faults: set }, isHealthy ? 'no fault is in force' : 'faults are in force');
+    this.#parts.logger.warn({ faults: set }, isHealthy ? 'no fault is active' : 'faults are active');
   }
 
   /** Passes a message to `next`, unless the active faults drop it. They may also duplicate or delay it. */

@@ -85,7 +85,7 @@ describe('errors', () => {
     ['too large', JSON.stringify({ name: 'x'.repeat(1000) }), 413, 'BODY_TOO_LARGE', 'requires at most 1000 bytes'],
     ['wrong type', '{"name":5}', 400, 'VALIDATION', 'body.name = 5: requires a string'],
     ['no object', '[]', 400, 'VALIDATION', 'body = []: requires an object'],
-    ['missing field', '{}', 400, 'VALIDATION', 'body lacks "name"'],
+    ['missing field', '{}', 400, 'VALIDATION', 'body is missing "name"'],
     ['unknown field', '{"name":"a","nmae":"b"}', 400, 'VALIDATION', 'body has no field "nmae": did you mean "name"?'],
   ])('a body that is %s', async (_case, payload, status, code, message) => {
     const { post } = await build();

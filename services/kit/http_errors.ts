@@ -26,19 +26,19 @@ export function toServiceError(error: unknown, bodyBytesMax: number): ServiceErr
     case 'FST_ERR_CTP_INVALID_MEDIA_TYPE':
       return new ServiceError(
         'UNSUPPORTED_MEDIA_TYPE',
-        'the body has no usable type: send the header "Content-Type: application/json"',
+        'the content type is missing or not supported: send the header "Content-Type: application/json"',
       );
     case 'FST_ERR_CTP_INVALID_JSON_BODY':
     case 'FST_ERR_CTP_EMPTY_JSON_BODY':
       return new ServiceError(
         'NOT_JSON',
-        'the body is not JSON that can be taken: send one document in UTF-8, without a field "__proto__"',
+        'the body is not JSON, or not in a supported form: send one document in UTF-8, without a field "__proto__"',
       );
   }
   if (typeof statusCode === 'number' && statusCode >= 400 && statusCode < 500) {
     return new ServiceError('VALIDATION', (error as Error).message, { status: statusCode });
   }
-  return new ServiceError('INTERNAL', 'an internal error; the log of this node says more', { cause: error });
+  return new ServiceError('INTERNAL', 'internal error; see the log of this node for details', { cause: error });
 }
 
 export function sendError(reply: FastifyReply, error: ServiceError): FastifyReply {

@@ -50,7 +50,7 @@ describe('the end of a real process', () => {
     await said('request arrived');
     child.kill('SIGINT');
     expect(await exited).toEqual([1, null]);
-    expect(lines.at(-1)).toMatchObject({ level: 'fatal', closing: 'app', msg: 'not closed in time' });
+    expect(lines.at(-1)).toMatchObject({ level: 'fatal', closing: 'app', msg: 'shutdown timed out' });
   });
 
   test('a second signal ends it at once', async () => {

@@ -56,7 +56,7 @@ describe('Lifecycle', () => {
     void lifecycle.stop('test');
     await until(() => exits.length > 0);
     expect(exits).toEqual([1]);
-    expect(lines.at(-1)).toMatchObject({ level: 'fatal', closing: 'app', timeout_ms: 5, msg: 'not closed in time' });
+    expect(lines.at(-1)).toMatchObject({ level: 'fatal', closing: 'app', timeout_ms: 5, msg: 'shutdown timed out' });
   });
 
   test('a second signal ends the process at once', () => {

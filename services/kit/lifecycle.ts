@@ -56,7 +56,7 @@ export class Lifecycle {
     this.#logger.info({ reason }, 'stopping');
     let current = 'nothing';
     const timer = setTimeout(() => {
-      this.#logger.fatal({ closing: current, timeout_ms: this.#timeoutMs }, 'not closed in time');
+      this.#logger.fatal({ closing: current, timeout_ms: this.#timeoutMs }, 'shutdown timed out');
       this.#host.exit(1);
     }, this.#timeoutMs);
     let failed = false;
@@ -76,7 +76,7 @@ export class Lifecycle {
 
   #onSignal(signal: (typeof SIGNALS)[number]): void {
     if (!this.#stopping) return void this.stop(signal);
-    this.#logger.fatal({ signal }, 'second signal: exiting at once');
+    this.#logger.fatal({ signal }, 'second signal: exiting immediately');
     this.#host.exit(128 + constants.signals[signal]);
   }
 

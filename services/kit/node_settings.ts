@@ -7,7 +7,7 @@ export const REQUESTS_MAX = {
   minimum: 1,
   default: 2_000,
   placeholder: 'N',
-  description: 'Maximum number of concurrent requests; further ones are refused with OVERLOADED',
+  description: 'Maximum number of concurrent requests; any more are refused with OVERLOADED',
 } as const satisfies Setting;
 
 export const PORT = {

@@ -39,7 +39,7 @@ export class PeerSockets {
     if (this.#unauthenticated.size <= UNAUTHENTICATED_MAX) return;
     const [oldest, evicted] = this.#unauthenticated.entries().next().value!;
     this.#unauthenticated.delete(oldest);
-    this.#refused(evicted.remoteAddress ?? '?', 'it showed no certificate while many others came');
+    this.#refused(evicted.remoteAddress ?? '?', 'it sent no certificate, and too many other connections were waiting');
     evicted.destroy();
   }
 }
@@ -51,6 +51,6 @@ function remoteEndpoint({ remoteAddress, remotePort }: Socket): string {
 function describeTlsError(error: Error): string {
   const { code } = error as NodeJS.ErrnoException;
   if (code === 'ECONNRESET')
-    return 'it gave up during the TLS handshake (a member of another cluster does not trust this one)';
+    return 'it aborted the TLS handshake (a member of another cluster does not trust this one)';
   return `TLS: ${code ?? error.message}`;
 }

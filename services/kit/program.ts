@@ -71,7 +71,7 @@ async function run<Config extends ProgramConfig>(
     const advise = (port = 0) => portAdvice(port, config);
     const message = startFailure(error, (port) => advise(port).flag, advise().also);
     printError(command, message);
-    logger.fatal({ err: error }, 'cannot go on');
+    logger.fatal({ err: error }, 'cannot continue');
     await lifecycle.stop(message, EXIT_COULD_NOT_RUN);
   };
   try {

@@ -23,7 +23,7 @@ function violation(value: unknown): string {
 
 describe('describeViolation', () => {
   test.each([
-    [{}, 'body lacks "key"'],
+    [{}, 'body is missing "key"'],
     [[], 'body = []: requires an object'],
     [null, 'body = null: requires an object'],
     [{ key: 5 }, 'body.key = 5: requires a string'],

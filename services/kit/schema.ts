@@ -13,7 +13,7 @@ export function describeViolation(error: ErrorObject, root: string): string {
   const parameters: Record<string, unknown> = error.params;
   switch (error.keyword) {
     case 'required':
-      return `${path} lacks "${parameters.missingProperty}"`;
+      return `${path} is missing "${parameters.missingProperty}"`;
     case 'additionalProperties':
       return `${path} has no field "${abbreviateText(String(parameters.additionalProperty))}": ${knownFields(error)}`;
     case 'type':

@@ -27,7 +27,11 @@ describe('startFailure', () => {
   });
 
   test.each([
-    ['EACCES', '127.0.0.1', 'port 8081 needs privileges that this process lacks: choose one above 1023 with --port'],
+    [
+      'EACCES',
+      '127.0.0.1',
+      'port 8081 needs privileges that this process does not have: choose one above 1023 with --port',
+    ],
     ['EADDRNOTAVAIL', '10.9.9.9', '--host 10.9.9.9 is not an address of this machine'],
   ])('%s on %s', (code, address, message) => {
     expect(startFailure(listenError(code, 8081, address), flagOf)).toBe(message);

@@ -22,7 +22,7 @@ export function startFailure(error: Error, flagOf: (port: number) => string, con
       return `port ${port} is in use by ${who}: stop it, or choose another port with ${flag}${consequence}`;
     }
     case 'EACCES':
-      return `port ${port} needs privileges that this process lacks: choose one above 1023 with ${flag}`;
+      return `port ${port} needs privileges that this process does not have: choose one above 1023 with ${flag}`;
     case 'EADDRNOTAVAIL':
       return `--host ${address} is not an address of this machine`;
     default:

@@ -79,7 +79,7 @@ async function startSdk({ endpoint, ratio, service, logger }: TelemetryOptions):
   sdk.start();
   // Without an exporter the SDK registers no tracer, and spans get no ids. This span never ends, so it is not sent.
   if (!trace.isSpanContextValid(trace.getTracer(SCOPE).startSpan('probe').spanContext()))
-    throw new Error('OTEL_TRACES_EXPORTER names no exporter that the SDK has: use otlp, zipkin or console');
+    throw new Error('OTEL_TRACES_EXPORTER names an unsupported exporter: use otlp, zipkin or console');
   const lost = (error: unknown) => logger.warn({ err: error }, 'the last spans could not be sent');
   return { tracing: traceRequests(sdkSamples ? 1 : ratio), stop: () => sdk.shutdown().catch(lost) };
 }
@@ -90,7 +90,9 @@ function checkEndpoint(): void {
   const protocol = variable('OTEL_EXPORTER_OTLP_TRACES_PROTOCOL') ?? variable('OTEL_EXPORTER_OTLP_PROTOCOL');
   if (endpoint === undefined || protocol === 'grpc') return;
   if (/^https?:\/\//i.test(endpoint) && URL.canParse(endpoint)) return;
-  throw new Error('the OTLP endpoint is no http:// or https:// URL; for gRPC, set OTEL_EXPORTER_OTLP_PROTOCOL=grpc');
+  throw new Error(
+    'the OTLP endpoint is not an http:// or https:// URL; for gRPC, set OTEL_EXPORTER_OTLP_PROTOCOL=grpc',
+  );
 }
 
 /** Returns the value of a variable. OpenTelemetry treats an empty one as unset. */

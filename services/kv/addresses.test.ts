@@ -48,7 +48,7 @@ describe('initialMembers', () => {
   test('an id that is not the rank is refused with the table', () => {
     expect(() => initialMembers(self(2, 8081), '8080,8082')).toThrow(
       [
-        '--node-id 2 with --port 8081 and --peers 8080,8082: ids are the ranks of the ports in ascending order, so this is node 1:',
+        '--node-id 2 with --port 8081 and --peers 8080,8082: ids are assigned in ascending order of the ports, so this is node 1:',
         '  node 0  127.0.0.1:8080',
         '  node 1  127.0.0.1:8081  <- this one',
         '  node 2  127.0.0.1:8082',

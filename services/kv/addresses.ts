@@ -107,7 +107,7 @@ function rankByPort(self: InitialMember, parsed: readonly MemberAddress[], peers
   const foreign = parsed.find((peer) => peer.host !== self.host);
   if (foreign !== undefined) {
     throw new AddressError(
-      `--peers ${peers}: ${clientAddress(foreign)} is not on this node's host ${self.host}; ids follow from ports on one host only. Write ID@HOST:PORT for every peer.`,
+      `--peers ${peers}: ${clientAddress(foreign)} is not on this node's host ${self.host}; ids can be derived from ports only on a single host. Write ID@HOST:PORT for every peer.`,
     );
   }
   if (parsed.some((peer) => peer.port === self.port)) {
@@ -123,7 +123,7 @@ function rankByPort(self: InitialMember, parsed: readonly MemberAddress[], peers
 function wrongId(self: InitialMember, own: InitialMember, members: readonly InitialMember[], peers: string): string {
   const table = members.map((m) => `  node ${m.id}  ${clientAddress(m)}${m === own ? '  <- this one' : ''}`);
   return [
-    `--node-id ${self.id} with --port ${self.port} and --peers ${peers}: ids are the ranks of the ports in ascending order, so this is node ${own.id}:`,
+    `--node-id ${self.id} with --port ${self.port} and --peers ${peers}: ids are assigned in ascending order of the ports, so this is node ${own.id}:`,
     ...table,
     `Start it with --node-id ${own.id}, or choose the ids yourself: --peers ID@HOST:PORT,…`,
   ].join('\n');

@@ -33,8 +33,8 @@ describe('POST /api/kv', () => {
   });
 
   test.each([
-    [{}, 'body lacks "key"'],
-    [{ key: 'k' }, 'body lacks "value"'],
+    [{}, 'body is missing "key"'],
+    [{ key: 'k' }, 'body is missing "value"'],
     [{ key: '', value: 'v' }, 'body.key = "": requires at least 1 character'],
     [{ key: 'k'.repeat(1025), value: 'v' }, 'requires at most 1024 characters, has 1025'],
     [{ key: 5, value: 'v' }, 'body.key = 5: requires a string'],

@@ -41,7 +41,7 @@ describe('POST /_raft/force-resync', () => {
   });
 
   test('needs a target', async () => {
-    expect((await force('')).json().error.message).toBe('query lacks "target"');
+    expect((await force('')).json().error.message).toBe('query is missing "target"');
     expect((await force('?target=')).statusCode).toBe(400);
   });
 });

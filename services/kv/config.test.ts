@@ -64,7 +64,7 @@ describe('parseKvConfig', () => {
   test('an advertised host stands for this node among the members', () => {
     const peers = '0@kv-0:8080,1@kv-1:8080';
     const argv = ['--node-id', '0', '--port', '8080', '--host', '0.0.0.0', '--peers', peers];
-    expect(refused(argv)).toContain('give --advertise-host');
+    expect(refused(argv)).toContain('set --advertise-host');
     expect(config([...argv, '--advertise-host', 'kv-0'])).toMatchObject({
       host: '0.0.0.0',
       address: { host: 'kv-0', port: 8080 },
@@ -79,21 +79,24 @@ describe('parseKvConfig', () => {
     const environment = { GAMEDAY_ADMIN_TOKEN: '0123456789abcdef' };
     expect(config(documented, environment).adminToken).toBeNull();
     expect(config([...documented, '--faults'], environment).adminToken).toBe('0123456789abcdef');
-    expect(refused([...documented, '--faults'])).toContain('requires --admin-token or $GAMEDAY_ADMIN_TOKEN');
+    expect(refused([...documented, '--faults'])).toContain('require --admin-token or $GAMEDAY_ADMIN_TOKEN');
   });
 
   test.each([
     [['--port', '8080'], '--node-id is required'],
     [['--node-id', '-1', '--port', '8080'], '--node-id = -1: requires a number >= 0'],
     [['--node-id', '2', '--port', '8081', '--peers', '8080,8082'], 'so this is node 1:'],
-    [[...documented, '--join', '8080'], '--peers 8080,8082 and --join 8080: a node founds a cluster or joins one'],
+    [
+      [...documented, '--join', '8080'],
+      '--peers 8080,8082 and --join 8080: a node either creates a cluster or joins one',
+    ],
     [
       [...documented, '--election-ticks', '3'],
       '--heartbeat-ticks 10, --election-ticks 3: requires heartbeat-ticks < election-ticks',
     ],
     [
       ['--node-id', '0', '--port', '65000'],
-      '--port 65000 makes the peer port 66000: requires at most 65535; give --peer-port',
+      '--port 65000 makes the peer port 66000: requires at most 65535; set --peer-port',
     ],
     [['--node-id', '0', '--port', '80', '--peer-port', '80'], 'requires two different ports'],
     [['--node-id', '0', '--port', '80', '--host', '::1'], '--host ::1: requires a host name or an IPv4 address'],

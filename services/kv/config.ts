@@ -66,7 +66,7 @@ function levelOfRustLog(environment: Environment) {
 function validate(values: KvValues): string | null {
   const { host, advertiseHost, port, peers, join: joined, heartbeatTicks, electionTicks } = values;
   if (peers !== undefined && joined !== undefined) {
-    return `--peers ${peers} and --join ${joined}: a node founds a cluster or joins one, give only one of them`;
+    return `--peers ${peers} and --join ${joined}: a node either creates a cluster or joins one, so pass only one of these flags`;
   }
   if (heartbeatTicks >= electionTicks) {
     return `--heartbeat-ticks ${heartbeatTicks}, --election-ticks ${electionTicks}: requires heartbeat-ticks < election-ticks`;
@@ -78,14 +78,14 @@ function validate(values: KvValues): string | null {
     }
   }
   if (host === '0.0.0.0' && advertiseHost === undefined && (peers ?? joined) !== undefined) {
-    return '--host 0.0.0.0: the other members cannot reach that address; give --advertise-host as well';
+    return '--host 0.0.0.0: the other members cannot reach that address; set --advertise-host as well';
   }
   const peerPort = peerPortOf(values);
   if (peerPort > 65_535)
-    return `--port ${port} makes the peer port ${peerPort}: requires at most 65535; give --peer-port`;
+    return `--port ${port} makes the peer port ${peerPort}: requires at most 65535; set --peer-port`;
   if (peerPort === port) return `--port ${port}, --peer-port ${peerPort}: requires two different ports`;
   if (values.faults && values.adminToken === undefined) {
-    return '--faults opens the admin endpoints: requires --admin-token or $GAMEDAY_ADMIN_TOKEN';
+    return '--faults enables the admin endpoints, which require --admin-token or $GAMEDAY_ADMIN_TOKEN';
   }
   return null;
 }

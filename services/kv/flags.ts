@@ -45,7 +45,7 @@ export const KV_SCHEMA = {
       type: 'string',
       minLength: 1,
       placeholder: 'HOST',
-      description: 'Host under which other members reach this node (default: --host)',
+      description: 'Host at which other members reach this node (default: --host)',
     },
     peerPort: { ...PORT, description: `Port for other members (default: --port + ${PEER_PORT_OFFSET})` },
     dataDir: {
@@ -82,7 +82,7 @@ export const KV_SCHEMA = {
       minimum: 1,
       default: 10,
       placeholder: 'N',
-      description: 'Ticks between two heartbeats of the leader',
+      description: 'Ticks between leader heartbeats',
     },
     electionTicks: {
       type: 'integer',
@@ -110,7 +110,7 @@ export const KV_SCHEMA = {
       minimum: 4096,
       default: 16_777_216,
       placeholder: 'BYTES',
-      description: 'Size of a file of the write-ahead log',
+      description: 'Size of each write-ahead log file',
     },
     bodyBytesMax: {
       type: 'integer',

@@ -42,26 +42,30 @@ function showAllSeries(raft: ReturnType<typeof createRaftMetrics>): void {
 function createRaftMetrics({ counter, gauge, histogram }: Metrics) {
   return {
     term: gauge({ name: 'raft_term', help: 'Current term.' }),
-    isLeader: gauge({ name: 'raft_is_leader', help: '1 while this node leads.' }),
+    isLeader: gauge({ name: 'raft_is_leader', help: '1 while this node is the leader.' }),
     hasLeader: gauge({ name: 'raft_has_leader', help: '1 while this node knows a leader.' }),
     role: gauge({ name: 'raft_role', help: '1 for the current role.', labels: ['role'] }),
-    commitIndex: gauge({ name: 'raft_commit_index', help: 'Greatest index known to be committed.' }),
-    appliedIndex: gauge({ name: 'raft_applied_index', help: 'Greatest index applied to the store.' }),
-    lastLogIndex: gauge({ name: 'raft_last_log_index', help: 'Greatest index in the log.' }),
-    firstLogIndex: gauge({ name: 'raft_first_log_index', help: 'Smallest index still in the log.' }),
+    commitIndex: gauge({ name: 'raft_commit_index', help: 'Highest index known to be committed.' }),
+    appliedIndex: gauge({ name: 'raft_applied_index', help: 'Highest index applied to the store.' }),
+    lastLogIndex: gauge({ name: 'raft_last_log_index', help: 'Highest index in the log.' }),
+    firstLogIndex: gauge({ name: 'raft_first_log_index', help: 'Lowest index still in the log.' }),
     leaderChanges: counter({
       name: 'raft_leader_changes_total',
-      help: 'Times another leader than the last one was seen.',
+      help: 'Leader changes seen by this node.',
     }),
     elections: counter({
       name: 'raft_elections_started_total',
       help: 'Elections this node started.',
       labels: ['kind'],
     }),
-    stepDowns: counter({ name: 'raft_step_downs_total', help: 'Times this node stopped leading.', labels: ['reason'] }),
+    stepDowns: counter({
+      name: 'raft_step_downs_total',
+      help: 'Times this node stepped down as leader.',
+      labels: ['reason'],
+    }),
     followerLag: gauge({
       name: 'raft_follower_lag_entries',
-      help: 'Entries a follower lacks; leader only.',
+      help: 'Entries by which a follower is behind; leader only.',
       labels: ['peer'],
     }),
     followerContact: gauge({
@@ -75,17 +79,17 @@ function createRaftMetrics({ counter, gauge, histogram }: Metrics) {
     messageBytesSent: counter({ name: 'raft_message_bytes_sent_total', help: 'Bytes of frames to peers.' }),
     proposals: counter({
       name: 'raft_proposals_total',
-      help: 'Writes that clients asked this node for, by outcome.',
+      help: 'Writes requested from this node, by outcome.',
       labels: ['outcome'],
     }),
     commitDuration: histogram({
       name: 'raft_commit_duration_seconds',
-      help: 'From proposing a write at this node to applying it here.',
+      help: 'Time from proposing a write at this node to applying it here.',
       buckets: COMMIT_BUCKETS,
     }),
     readIndexDuration: histogram({
       name: 'raft_read_index_duration_seconds',
-      help: 'From asking for a linearizable read to its confirmation by a majority.',
+      help: 'Time from requesting a linearizable read until a majority confirms it.',
       buckets: READ_BUCKETS,
     }),
     snapshots: counter({ name: 'raft_snapshots_total', help: 'Snapshots.', labels: ['event'] }),
@@ -94,7 +98,7 @@ function createRaftMetrics({ counter, gauge, histogram }: Metrics) {
       help: 'Snapshot data on the wire.',
       labels: ['direction'],
     }),
-    members: gauge({ name: 'raft_members', help: 'Members of the configuration in force.', labels: ['kind'] }),
+    members: gauge({ name: 'raft_members', help: 'Members in the current configuration.', labels: ['kind'] }),
   };
 }
 
@@ -108,7 +112,7 @@ function createWalMetrics({ counter, histogram }: Metrics) {
     bytesWritten: counter({ name: 'kv_wal_bytes_written_total', help: 'Bytes written to the log.' }),
     recordsPerFsync: histogram({
       name: 'kv_wal_records_per_fsync',
-      help: 'Writes of Raft that one fdatasync covered.',
+      help: 'Raft writes per fdatasync.',
       buckets: RECORDS_BUCKETS,
     }),
   };
@@ -118,11 +122,11 @@ function createStoreMetrics({ counter, gauge }: Metrics) {
   return {
     acknowledged: counter({
       name: 'kv_acknowledged_writes_total',
-      help: 'Writes that this node confirmed to a client.',
+      help: 'Writes that this node acknowledged to a client.',
     }),
     acknowledgedBeforeSync: counter({
       name: 'kv_acknowledged_before_sync_total',
-      help: 'Writes confirmed although the disks of this node and of a majority had not reported them durable. Must stay 0.',
+      help: 'Writes acknowledged before this node and a majority had them on disk. Must stay 0.',
     }),
     entries: gauge({ name: 'kv_entries', help: 'Entries in the store.' }),
     stateBytes: gauge({ name: 'kv_state_bytes', help: 'Bytes of keys and values in the store.' }),
@@ -135,11 +139,11 @@ function createStoreMetrics({ counter, gauge }: Metrics) {
       name: 'kv_state_checkpoints_compared_total',
       help: 'Checkpoints of peers compared with those of this node.',
     }),
-    diskFull: gauge({ name: 'kv_disk_full', help: '1 while writes are refused for want of disk space.' }),
-    diskFree: gauge({ name: 'kv_disk_free_bytes', help: 'Free bytes where the data directory is.' }),
+    diskFull: gauge({ name: 'kv_disk_full', help: '1 while writes are refused because the disk is full.' }),
+    diskFree: gauge({ name: 'kv_disk_free_bytes', help: 'Free bytes on the disk of the data directory.' }),
     idempotentReplays: counter({
       name: 'kv_idempotent_replays_total',
-      help: 'Repeated requests answered with the first answer.',
+      help: 'Retried requests that were answered with the original response.',
     }),
   };
 }

@@ -29,7 +29,7 @@ test('a torn write kills the node, which comes back without it; a flipped bit ke
   expect(victim.child.signalCode).toBe('SIGKILL');
   const again = cluster.start(victim.id);
   await again.ready();
-  expect(again.output).toContain('an unfinished last write was cut off');
+  expect(again.output).toContain('truncated an incomplete last write');
   await cluster.converged([...others, again]);
   expect(await manifest.nodeFaults.read(again.url, ADMIN_TOKEN)).toEqual({});
 

@@ -228,7 +228,7 @@ export class KvNode implements KvNodeApi {
     if (result.outcome === 'keyReused') {
       throw new ServiceError(
         'IDEMPOTENCY_KEY_REUSED',
-        'this Idempotency-Key belongs to another request: give each request its own',
+        'this Idempotency-Key belongs to another request: use a new key for each request',
       );
     }
     return result;

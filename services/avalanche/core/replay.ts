@@ -20,7 +20,7 @@ export function* replay(
   const { height } = certificates.at(-1)!.checkpoint;
   let input: Input = { type: 'certificates', certificates };
   for (let silent = 0; node.height < height; silent++) {
-    if (silent > idleTicksMax) fail(`the archive lacks content of checkpoint ${node.height + 1}`);
+    if (silent > idleTicksMax) fail(`the archive is missing content of checkpoint ${node.height + 1}`);
     const { wanted } = node.step(input);
     const found = yield wanted.flatMap(({ ids }) => ids);
     const isFound = found.vertices.length + found.reports.length > 0;

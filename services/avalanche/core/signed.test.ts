@@ -54,5 +54,5 @@ test('signers with the same past are examined once, and an item counts only for 
   expect(stakes).toEqual([3, 4, 10, 3]);
   expect(examined).toEqual(['0 after a', '1 after a', '0 after a', '1 after a,c']);
   expect([signed.stake, signed.has(2), signed.has(4)]).toEqual([15, true, false]);
-  expect(() => add([5], 'a', true)).toThrow('5 is no validator');
+  expect(() => add([5], 'a', true)).toThrow('5 is not a validator');
 });

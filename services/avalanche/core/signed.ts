@@ -37,7 +37,7 @@ export class Signed<Item extends Ballot | Report> {
     let later = NONE;
     let stake = 0;
     for (const signer of signersOf(item)) {
-      const last = this.#last[signer] ?? fail(`${signer} is no validator`);
+      const last = this.#last[signer] ?? fail(`${signer} is not a validator`);
       if (last !== earlier)
         later = last === NONE || counts(this.#itemsUpTo(last), signer) ? this.#append(item, last) : NONE;
       earlier = last;

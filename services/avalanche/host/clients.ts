@@ -94,7 +94,7 @@ export class Clients {
     if (state === 'premature')
       throw new RefusedError(
         'premature',
-        'a sequence is too far beyond the first unspent one: wait until that is final',
+        'a sequence is too far beyond the first unspent one: wait until the earlier ones are final',
       );
     transactions.submitted(transaction, sinceMs, trace && new TransactionTrace(trace, id), ageMs);
     host.submit(transaction, performance.now() - sinceMs);
@@ -132,7 +132,10 @@ export class Clients {
   #refuseWhileBehind(): void {
     const { lag } = this.#parts.host;
     if (lag > 0)
-      throw new RefusedError('behind', `this process is catching up with ${lag} checkpoints: try another one`);
+      throw new RefusedError(
+        'behind',
+        `this process is catching up, and is ${lag} checkpoints behind: try another process`,
+      );
   }
 
   #refuseCrowd(): void {
@@ -165,9 +168,9 @@ export class Clients {
     if (unfinal >= unfinishedMax)
       throw new RefusedError(
         'overload',
-        `${unfinal} transactions are under way here: requires fewer than ${unfinishedMax}`,
+        `${unfinal} transactions are in progress here, and the limit is ${unfinishedMax}: try again later`,
       );
     if (this.#checked.size >= CHECKED_MAX)
-      throw new RefusedError('overload', `the signatures of ${CHECKED_MAX} transactions are being verified already`);
+      throw new RefusedError('overload', `the signatures of ${CHECKED_MAX} transactions are already being verified`);
   }
 }

@@ -206,7 +206,7 @@ export class Incoming {
   async #takeRelayed(relay: number, vertex: Vertex): Promise<void> {
     const { validators, vertices, delivery } = this.#parts;
     if (!delivery.relay.mayRelay(relay, vertex))
-      return this.#refuse(relay, 'sender', 'a vertex that it is no relay for');
+      return this.#refuse(relay, 'sender', 'a vertex for which this process is not a relay');
     await vertices.take(vertex, relay, { holder: validators.processOf(vertex.issuer) });
     await this.#vote(vertex, relay);
   }

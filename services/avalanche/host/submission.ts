@@ -36,7 +36,7 @@ export function readTransaction(body: TransactionBody): Transaction {
   if (sequences.length > SEQUENCES_MAX)
     throw new RefusedError('size', `${sequences.length} sequences: requires at most ${SEQUENCES_MAX}`);
   if (sequences.some((sequence, i) => i > 0 && sequence <= sequences[i - 1]!))
-    throw new RefusedError('malformed', `sequences = ${JSON.stringify(sequences)}: requires ascending ones`);
+    throw new RefusedError('malformed', `sequences = ${JSON.stringify(sequences)}: must be in ascending order`);
   const payload = bytesOf(body.payload);
   if (payload.length > PAYLOAD_BYTES_MAX)
     throw new RefusedError('size', `payload has ${payload.length} bytes: requires at most ${PAYLOAD_BYTES_MAX}`);

@@ -21,7 +21,7 @@ export const avalancheCluster: ClusterModel = {
   startUs: 2_000_000,
   refusal: (mode, misbehaviour, share) =>
     mode === 'scaled' && attacksIn([misbehaviour])?.checkpoints === 'equivocate' && 3 * share > 1
-      ? 'more than a third can fork the chain, which only --mode exact follows'
+      ? 'more than a third can fork the chain, which only --mode exact simulates'
       : undefined,
   // In the exact mode each process keeps its archive. In the scaled mode it keeps a list of signers for each round.
   memoryBytes: ({ mode, nodes, processes, operations, ratePerSecond }) =>

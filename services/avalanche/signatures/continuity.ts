@@ -23,7 +23,7 @@ export async function refuseOldArchive(archiveDirectory: string, counted: string
   if (starts < Number(await readText(counted)))
     throw new ValidatorsError(
       `${archiveDirectory} is older than the last start, or was removed: its nodes could contradict what they have signed. Use the original, ` +
-        'or leave this process stopped; to begin anew, remove the data of all processes and what they share',
+        'or leave this process stopped; to start over, delete the data directories of all processes and the shared directory',
     );
   makeSyncedDirectory(archiveDirectory);
   // The own one first: a crash in between leaves no lower count here.
@@ -38,8 +38,8 @@ export async function refuseOtherValidators(dataDirectory: string, validators: s
   if (first === null) await replaceFile(path, digest, 0o644);
   else if (first !== digest)
     throw new ValidatorsError(
-      `${dataDirectory} belongs to other validators: requires the same --peers and --host-nodes as at the first start, and the same ` +
-        '--shared-dir; to begin anew, remove the data of all processes and what they share',
+      `${dataDirectory} belongs to a different validator set: requires the same --peers and --host-nodes as at the first start, and the same ` +
+        '--shared-dir; to start over, delete the data directories of all processes and the shared directory',
     );
 }
 

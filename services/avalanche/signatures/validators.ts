@@ -105,7 +105,7 @@ async function obtainSecret(directory: string, secret: Buffer = randomBytes(SEED
   const path = `${directory}/validators.secret`;
   const existing = await readText(path);
   if (existing !== null) {
-    if (!/^[0-9a-f]{64}$/.test(existing)) throw new ValidatorsError(`${path} is damaged: restore it from a copy`);
+    if (!/^[0-9a-f]{64}$/.test(existing)) throw new ValidatorsError(`${path} is damaged: restore it from a backup`);
     return Buffer.from(existing, 'hex');
   }
   makeSyncedDirectory(directory);
@@ -125,7 +125,7 @@ async function publish(path: string, content: Published): Promise<void> {
   if (existing !== null)
     throw new ValidatorsError(
       `${path} does not match the validators of this process: it lost its data, or its settings have changed. ` +
-        'Restore them; to begin anew, remove the data of all processes and what they share',
+        'Restore them; to start over, delete the data directories of all processes and the shared directory',
     );
   makeSyncedDirectory(dirname(path));
   await replaceFile(path, text, 0o644);

@@ -60,13 +60,13 @@ test('each damaged, missing or forged record is named', async () => {
 
   const { problems, problemCount } = await check(archive);
   const expected = [
-    `the index does not lead to ${parent.id}`,
+    `the index has no valid entry for ${parent.id}`,
     ...eras[10]!.vertices.map(({ id }) => `vertex ${id}: its parent ${parent.id} is missing`),
     expect.stringMatching(`^vertex ${child.id}: its content has the id`),
     `report ${forged.id}: its signature is not valid`,
     'certificates from 5 up to certificate 6 are missing',
     'certificate 12 has a stake of 2 of 4: requires more than two thirds',
-    '1 vertices or reports are missing that the index names',
+    '1 vertices or reports in the index are missing',
   ];
   expect(problems).toEqual(expect.arrayContaining(expected));
   expect([problems.length, problemCount]).toEqual([expected.length, expected.length]);

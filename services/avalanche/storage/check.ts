@@ -134,7 +134,7 @@ class Check {
     const { id } = readContentKey(key);
     const [place] = await this.#reader.get([indexKey(id)]);
     if (place != null && Buffer.compare(contentKey(place, id), key) === 0) this.#placed += 1;
-    else this.#found(`the index does not lead to ${id}`);
+    else this.#found(`the index has no valid entry for ${id}`);
   }
 
   async #certificate({ key, value }: Row): Promise<void> {
@@ -180,8 +180,7 @@ class Check {
   async #index(): Promise<void> {
     let entries = 0;
     for await (const _ of this.#reader.rows(heights('index'), { capacity: 1000 })) entries += 1;
-    if (entries !== this.#placed)
-      this.#found(`${entries - this.#placed} vertices or reports are missing that the index names`);
+    if (entries !== this.#placed) this.#found(`${entries - this.#placed} vertices or reports in the index are missing`);
   }
 
   async #snapshot(): Promise<void> {
@@ -191,7 +190,7 @@ class Check {
     const [value] = await this.#reader.get([heightKey('certificates', height)]);
     if (value == null) return;
     const { checkpoint } = readRecord(this.#reader, `certificate ${height}`, value, decodeCertificate);
-    if (checkpoint.id !== last) this.#found(`the snapshot of height ${height} is of another checkpoint`);
+    if (checkpoint.id !== last) this.#found(`the snapshot of height ${height} belongs to another checkpoint`);
   }
 
   /** @returns how many rows there are */

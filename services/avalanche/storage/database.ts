@@ -165,7 +165,7 @@ export class Database {
       await this.#log.sync(operations.reduce((sum, operation) => sum + bytesOf(operation), 0));
     } catch (error) {
       throw new Error(
-        `${this.directory} could not be synced (${(error as Error).message}). Acknowledged data are safe: start again once the disk works`,
+        `${this.directory} could not be synced (${(error as Error).message}). Acknowledged data is safe: restart once the disk works`,
         { cause: error },
       );
     }

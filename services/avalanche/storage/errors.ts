@@ -7,8 +7,8 @@ export class ArchiveDamagedError extends Error {
   constructor(directory: string, problem: string, options?: ErrorOptions) {
     super(
       `${directory} is damaged (${problem}): what the nodes of this process have signed may be lost, and they could contradict it. Keep the directory ` +
-        'for examination, and leave this process stopped: the others go on without it while they have more than two thirds of the stake. ' +
-        'To begin anew, remove the data of all processes and what they share',
+        'for analysis, and leave this process stopped: the others continue without it while they have more than two thirds of the stake. ' +
+        'To start over, delete the data directories of all processes and the shared directory',
       options,
     );
     this.problem = problem;
@@ -21,7 +21,7 @@ export class ArchiveForeignError extends Error {
   readonly code = 'ARCHIVE_FOREIGN';
 
   constructor(directory: string, format: string) {
-    super(`${directory} has format ${format}, which another version has written: start that one. Nothing is damaged`);
+    super(`${directory} has format ${format}, written by another version: start that version. Nothing is damaged`);
   }
 }
 
@@ -34,7 +34,7 @@ const IN_USE = /lock hold by current process|While lock file/;
 export function explain(directory: string, error: unknown): Error {
   const { message } = error as Error;
   if (IN_USE.test(message))
-    return new Error(`${directory} is in use by another process: stop that one first`, { cause: error });
+    return new Error(`${directory} is in use by another process: stop that process first`, { cause: error });
   if (SURROUNDINGS.test(message)) return new Error(`${directory}: ${message}`, { cause: error });
   return new ArchiveDamagedError(directory, message, { cause: error });
 }

@@ -18,6 +18,6 @@ export async function readSnapshot(reader: Reader): Promise<ChainSnapshot | null
   if (value == null) return null;
   const text = value.subarray(DIGEST_BYTES);
   if (!hash('sha256', text, 'buffer').equals(value.subarray(0, DIGEST_BYTES)))
-    throw new ArchiveDamagedError(reader.directory, 'the snapshot has another digest');
+    throw new ArchiveDamagedError(reader.directory, 'the snapshot digest does not match');
   return JSON.parse(Buffer.from(text).toString()) as ChainSnapshot;
 }

@@ -13,6 +13,6 @@ export async function chooseTransport(name: (typeof TRANSPORTS)[number], natsUrl
     return (await import('./libp2p.ts')).openLibp2pTransport;
   } catch (cause) {
     if ((cause as NodeJS.ErrnoException).code !== 'ERR_MODULE_NOT_FOUND') throw cause;
-    throw new Error(`--transport libp2p needs further packages: npm install ${LIBP2P_PACKAGES}`, { cause });
+    throw new Error(`--transport libp2p needs additional packages: npm install ${LIBP2P_PACKAGES}`, { cause });
   }
 }

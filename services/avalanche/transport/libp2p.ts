@@ -44,7 +44,7 @@ export async function openLibp2pTransport(options: TransportOptions): Promise<Tr
   await node.handle(`/${PROTOCOL}`, async (stream, connection) => {
     for (const link of links.values())
       if ((await link.identity()) === connection.remotePeer.toString()) return link.read(stream);
-    abort(connection, new Error('it is no process of this cluster'));
+    abort(connection, new Error('it is not a process of this cluster'));
   });
   // A new key at each start; the others learn it from the directory that they share.
   await mkdir(directory, { recursive: true });
@@ -88,7 +88,7 @@ class Link {
   }
 
   check(): void {
-    if (this.peer.check()) this.#hangUp(new Error('no sign of life'));
+    if (this.peer.check()) this.#hangUp(new Error('no response to liveness checks'));
     if (this.#outgoing === null) void this.#dial();
     else this.send(NOTHING);
   }

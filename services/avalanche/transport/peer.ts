@@ -39,7 +39,7 @@ export class Peer {
   check(): boolean {
     if (++this.#silentChecks <= SILENT_CHECKS_MAX) return false;
     this.#silentChecks = 0;
-    this.lost(`no sign of life in ${SILENT_CHECKS_MAX} checks`);
+    this.lost(`no response to ${SILENT_CHECKS_MAX} liveness checks`);
     return true;
   }
 

@@ -282,7 +282,7 @@ export function readStatement(r: BinaryReader): Statement {
   if (type === 'proposal') return { type, proposal: readProposal(r) };
   if (type === 'ballot') return { type, ballot: readBallot(r) };
   if (type === 'lock') return { type, lock: readLock(r) };
-  throw new MalformedError('a preference is no statement');
+  throw new MalformedError('a preference is not a statement');
 }
 
 function writeEvidence(w: BinaryWriter, evidence: Evidence): void {

@@ -78,7 +78,7 @@ export class NewerFormatError extends Error {
   override name = 'NewerFormatError';
   readonly code = 'NEWER_FORMAT';
   constructor(version: number) {
-    super(`written in format ${version}, and this node reads ${FORMAT_VERSION}: upgrade it`);
+    super(`written in format ${version}, but this node reads ${FORMAT_VERSION}: upgrade this node`);
   }
 }
 
@@ -100,7 +100,7 @@ export function decodeMessage(bytes: Uint8Array): Message {
   const reader = openFormat(bytes);
   const kind = KINDS[reader.u8()];
   const node = reader.varint();
-  if (kind === undefined) throw new MalformedError('a message of no known kind');
+  if (kind === undefined) throw new MalformedError('unknown message kind');
   const message = readMessage(reader, kind, node);
   reader.end();
   return message;

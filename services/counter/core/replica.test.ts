@@ -144,7 +144,7 @@ describe('bytes', () => {
     for (let length = 0; length < bytes.length; length++)
       expect(() => decodeMessage(bytes.subarray(0, length))).toThrow();
     expect(() => decodeMessage(bytes.with(0, FORMAT_VERSION + 1))).toThrow(
-      'written in format 2, and this node reads 1: upgrade it',
+      'written in format 2, but this node reads 1: upgrade this node',
     );
     const snapshot = new Uint8Array(encodeSnapshot(new Replica()));
     expect(() => decodeSnapshot(snapshot.with(0, 9))).toThrow('written in format 9');

@@ -57,7 +57,7 @@ export function decodeSnapshot(bytes: Uint8Array, keysMax?: number): Replica {
   replica.restore({ sequence, members, journals, counters });
   for (let left = reader.count(16); left > 0; left--) {
     const key = readKey(reader);
-    if (replica.keys.look(key) === 'same') throw new MalformedError('a key is there twice');
+    if (replica.keys.look(key) === 'same') throw new MalformedError('a key appears twice');
     replica.keys.add(key);
   }
   reader.end();

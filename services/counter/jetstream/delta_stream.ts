@@ -132,7 +132,7 @@ export class DeltaStream {
     this.#messageBytesMax = config.max_msg_size > 0 ? config.max_msg_size : Number.POSITIVE_INFINITY;
     if (this.bytesMax + HEADER_BYTES < PAYLOAD_BYTES_MIN)
       throw new StreamError(
-        `NATS at ${this.server} takes messages of ${this.bytesMax + HEADER_BYTES} bytes at most: set max_payload, or max_msg_size of the stream, to at least ${PAYLOAD_BYTES_MIN}`,
+        `NATS at ${this.server} accepts messages of at most ${this.bytesMax + HEADER_BYTES} bytes: set max_payload, or max_msg_size of the stream, to at least ${PAYLOAD_BYTES_MIN}`,
         false,
       );
     const { first_seq: first, last_seq: last, num_deleted: deleted = 0 } = info.state;

@@ -20,7 +20,7 @@ export function explain(error: unknown, servers: readonly string[], user: string
   if (isAuthorization(error)) {
     const who =
       user === undefined
-        ? 'a client without a user: give --nats-user and $NATS_PASSWORD'
+        ? 'a client without a user: set --nats-user and $NATS_PASSWORD'
         : `user "${user}" with this password`;
     return new StreamError(`${where} refuses ${who}`, true, error);
   }

@@ -86,7 +86,7 @@ export class Lease {
       if (found !== null && !isOwn(found.holder)) {
         const { pid, host, since } = found.holder;
         throw new StreamError(
-          `node id ${nodeId} is held by process ${pid} on ${host} since ${since}: choose another --node-id, or end that one and wait ${leaseSeconds} s`,
+          `node id ${nodeId} is held by process ${pid} on ${host} since ${since}: choose another --node-id, or stop that process and wait ${leaseSeconds} s`,
           true,
         );
       }

@@ -28,7 +28,7 @@ const REFUSED_MS_MAX = 1000;
 export async function createRelay({ config, logger, metrics }: RelayOptions): Promise<FastifyInstance> {
   const { token, messageBytesMax: maxPayload, messagesPerSecond, connectionsMax } = config;
   const connections = metrics.gauge({ name: 'graph_relay_connections', help: 'Nodes that are connected.' });
-  const messages = metrics.counter({ name: 'graph_relay_messages_total', help: 'Messages that were passed on.' });
+  const messages = metrics.counter({ name: 'graph_relay_messages_total', help: 'Messages that were forwarded.' });
   const refused = metrics.counter({
     name: 'graph_relay_refused_total',
     help: 'Connections and messages that were refused, by reason.',
@@ -66,7 +66,7 @@ export async function createRelay({ config, logger, metrics }: RelayOptions): Pr
     stream.end(`HTTP/1.1 ${refusal.status}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`);
   });
   app.addHook('preClose', (done) => {
-    for (const socket of sockets.clients) socket.close(1001, 'the relay ends');
+    for (const socket of sockets.clients) socket.close(1001, 'the relay is shutting down');
     done();
   });
   return app;

@@ -141,6 +141,6 @@ test('a store of a later version is told from a damaged one', async () => {
   await store.write({ add: [{ hash: hashText(text), text }] });
   await store.close();
   await expect(OperationStore.open(directory, hashText)).rejects.toThrow(
-    /written by a later version.*Nothing is damaged/,
+    /written by a newer version.*Nothing is damaged/,
   );
 });

@@ -26,7 +26,7 @@ export class StoreDamagedError extends Error {
 
   constructor(path: string, problem: string) {
     super(
-      `${path} is damaged (${problem}): what only this node had may be lost. Keep the file for examination, and start the node with an empty ` +
+      `${path} is damaged (${problem}): changes that only this node had may be lost. Keep the file for analysis, and start the node with an empty ` +
         '--data-dir: it copies everything from the other nodes',
     );
   }
@@ -38,7 +38,7 @@ export class StoreForeignError extends Error {
   readonly code = 'STORE_FOREIGN';
 
   constructor(path: string) {
-    super(`${path} was written by a later version: use that version. Nothing is damaged`);
+    super(`${path} was written by a newer version: use that version. Nothing is damaged`);
   }
 }
 
@@ -148,7 +148,7 @@ function read(path: string, hashText: HashText): Pick<Stored, 'entries' | 'memor
     using database = openDatabase(path);
     for (const { hash, text } of database.prepare('SELECT hash, text FROM operations').iterate()) {
       const entry = unseal(String(text), hashText);
-      if (hashText(String(text)) !== hash) problem ??= `operation ${hash} has another hash`;
+      if (hashText(String(text)) !== hash) problem ??= `operation ${hash} does not match its hash`;
       else if (entry === null) throw new StoreForeignError(path);
       else entries.set(entry.hash, entry);
     }

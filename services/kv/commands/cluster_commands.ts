@@ -24,7 +24,7 @@ export async function startCommand(
   storePort(context.dataDirectory, cluster.nodes[0]!.place.ports.http!);
   const failures: string[] = [];
   const onMissing = (node: number, reason: string) =>
-    failures.push(`${reason}\nif its data are damaged, replace it with \`bombarder cluster start --replace ${node}\``);
+    failures.push(`${reason}\nif its data is damaged, replace it with \`bombarder cluster start --replace ${node}\``);
   const started = await cluster.startStopped({ signal: context.signals.signal, onMissing }, replace);
   for (const failure of failures) note(context, failure);
   const code = failures.length === 0 ? EXIT.pass : EXIT.couldNotRun;

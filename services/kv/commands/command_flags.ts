@@ -15,7 +15,7 @@ export function addClusterCommands(cluster: Command, cli: Cli): void {
   withJson(cluster.command('start'))
     .description('Start the nodes that are not running, in the background')
     .option('--port <port>', 'Port of node 0; the others use the next ones (default: 8080)', integerFrom(1, PORT_MAX))
-    .option('--replace <node>', 'Put an empty node in place of this damaged one', integerFrom(0, NODES - 1))
+    .option('--replace <node>', 'Replace this damaged node with an empty one', integerFrom(0, NODES - 1))
     .addHelpText(
       'after',
       `${ENVIRONMENT}\n${examples('bombarder cluster start', 'LOG_LEVEL=debug bombarder cluster start --port 18080')}`,

@@ -15,7 +15,7 @@ export async function openOwnCluster(context: BombarderContext, wantedPort?: num
   if (stored !== undefined && wantedPort !== undefined && stored !== wantedPort)
     throw new GamedayError(
       'CLUSTER_OTHER',
-      `the data in ${dataDirectory} belong to nodes on ports ${stored} to ${stored + NODES - 1}: start them with --port ${stored}, ` +
+      `the data in ${dataDirectory} belongs to nodes on ports ${stored} to ${stored + NODES - 1}: start them with --port ${stored}, ` +
         'or set STRESS_TEST_DATA to another directory',
     );
   const firstPort = wantedPort ?? stored ?? (await systems.manifest('kv')).ports[0]!.first;

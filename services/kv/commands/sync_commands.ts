@@ -71,12 +71,12 @@ function adviceFor(follower: FollowerSync, leader: string): string | undefined {
   const { address, status, last_contact_ms, snapshot } = follower;
   if (status === 'desynced') {
     const silent = last_contact_ms === null ? null : durationLiteral(round(last_contact_ms));
-    const heard = isUnheard(follower) ? `has not answered this leader for ${silent}` : `was last heard ${silent} ago`;
-    const since = silent === null ? 'was never heard' : heard;
-    return `${address} ${since}. If it is down, start it: it catches up by itself. If it runs: \`bombarder cluster resync --leader ${leader} --target ${address}\``;
+    const heard = isUnheard(follower) ? `has not answered this leader for ${silent}` : `last responded ${silent} ago`;
+    const since = silent === null ? 'has never responded' : heard;
+    return `${address} ${since}. If it is down, start it: it catches up by itself. If it is running: \`bombarder cluster resync --leader ${leader} --target ${address}\``;
   }
   if (snapshot !== undefined)
-    return `${address} takes a snapshot: ${snapshot.bytes_sent} of ${snapshot.bytes_total} bytes`;
+    return `${address} is receiving a snapshot: ${snapshot.bytes_sent} of ${snapshot.bytes_total} bytes`;
   return undefined;
 }
 
@@ -162,12 +162,12 @@ function resyncSentence(
   const what = how === 'installed' ? 'installed the snapshot' : 'already had everything in the snapshot';
   if (follower?.status !== 'healthy')
     return outColors.yellow(
-      `? ${target} ${what} and is ${follower?.status ?? 'not a member'} ${within}: look again with sync-status`,
+      `? ${target} ${what} and is ${follower?.status ?? 'not a member'} ${within}: check again with sync-status`,
     );
   const held = `${target} ${what}, is healthy, lag ${follower.lag}`;
   switch (state) {
     case 'equal':
-      return outColors.green(`✔ ${held}, with the state of the leader ${within}`);
+      return outColors.green(`✔ ${held}, with the same state as the leader ${within}`);
     case 'different':
       return outColors.red(
         `✘ ${held}, but its STATE DIFFERS from the leader's: a snapshot does not replace what a node has applied. ` +
@@ -219,6 +219,6 @@ function noLeader(known: readonly string[]): GamedayError {
   const hosts = known.map((each) => new URL(each).host).join(', ');
   return new GamedayError(
     'NO_LEADER',
-    `${hosts}: no leader for ${FIND_WITHIN_MS / 1000} s. A majority of the nodes must run: see \`bombarder cluster status\``,
+    `${hosts}: no leader for ${FIND_WITHIN_MS / 1000} s. A majority of the nodes must be running: see \`bombarder cluster status\``,
   );
 }

@@ -30,5 +30,5 @@ test('--peers that names other members than the directory is ignored with a warn
   expect(await warnings([0, 1, 2])).toBe('');
   // Without --peers a node knows of itself only.
   expect(await warnings([0])).toBe('');
-  expect(await warnings([0, 1, 5])).toContain('--peers is ignored where it names other members (5)');
+  expect(await warnings([0, 1, 5])).toContain('--peers is ignored: it names members (5)');
 });

@@ -60,8 +60,8 @@ export class Admission {
     const strangers = given.filter((id) => !known.includes(id));
     logger.warn(
       { given, known },
-      `--peers is ignored where it names other members (${strangers.join(', ')}) than the data directory, which says who they are: ` +
-        'members come by --join and go by PATCH /_raft/members; for a new cluster give an empty --data-dir',
+      `--peers is ignored: it names members (${strangers.join(', ')}) that are not in the membership stored in the data directory. ` +
+        'Add members with --join and remove them with PATCH /_raft/members; for a new cluster, use an empty --data-dir',
     );
   }
 

@@ -74,7 +74,7 @@ export async function formCluster(members: readonly InitialMember[], options: Fo
     }
     if (missing.size === 0) break;
     const names = [...missing.values()].map((member) => `node ${member.id} (${clientAddress(member)})`).join(', ');
-    options.onWaiting(`waiting for ${names} to found the cluster together`);
+    options.onWaiting(`waiting for ${names} to form the cluster`);
     await delay(pauseMs, undefined, { signal: options.signal });
   }
   return { members: agreed, joined: false };
@@ -105,8 +105,8 @@ function adopt(members: FirstMembers, { founders, retired }: Hello, { nodeId, se
   if (parseMember(known).instanceId === self.instanceId)
     return founders === null ? { members, joined: true } : { members: founders, joined: false };
   throw new FormationError(
-    `node ${nodeId} lost its data: the cluster knows it with another instance than that of its empty directory, and what it voted and ` +
-      `acknowledged is gone. It must not take part under this id: ${rejoin(members, retired, self)}`,
+    `node ${nodeId} lost its data: its directory is empty, but the cluster knows an earlier instance of it, whose votes and ` +
+      `acknowledged writes are gone. It must not take part under this id: ${rejoin(members, retired, self)}`,
   );
 }
 
@@ -121,7 +121,7 @@ export function rejoin(members: FirstMembers, retired: readonly NodeId[], self: 
 
 function differentMembers(hello: Hello, expected: readonly NodeId[]): string {
   const theirs = hello.expected === null ? 'to join a cluster' : `with nodes ${hello.expected.join(', ')}`;
-  return `node ${hello.node_id} was started ${theirs}, this one with nodes ${expected.join(', ')}: give all the same --peers`;
+  return `node ${hello.node_id} was started ${theirs}, this one with nodes ${expected.join(', ')}: start all nodes with the same --peers`;
 }
 
 /** The leader's answer to the call `join`. */
@@ -177,7 +177,7 @@ export function joinRetired(nodeId: NodeId, membership: Membership, self: Member
 
 export function idRetired(nodeId: NodeId, { addresses, retired }: Membership): string {
   return (
-    `node ${nodeId} was a member and has been removed; its id cannot be used again: choose one that is in no list: ` +
+    `node ${nodeId} was a member and has been removed; its id cannot be used again: choose an id that is in neither list: ` +
     `members ${Object.keys(addresses).join(', ')}; removed ${retired.join(', ')}`
   );
 }

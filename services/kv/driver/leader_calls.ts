@@ -125,7 +125,7 @@ export class LeaderCalls {
     if (current !== null && available !== null && current.leader === nodeId) return available;
     const leader = current?.leader ?? null;
     const address = leader === null ? undefined : current?.membership.addresses[leader];
-    const message = leader === null ? 'no leader is known here' : `node ${leader} leads, not this one`;
+    const message = leader === null ? 'no leader is known here' : `node ${leader} is the leader, not this node`;
     throw new ServiceError('MISDIRECTED', message, address === undefined ? {} : { details: { leader: address } });
   }
 }
@@ -142,7 +142,7 @@ function waitOneTick(): () => boolean {
 function asServiceError(error: CallError): ServiceError {
   const { body } = error;
   if (body?.code === undefined) {
-    return new ServiceError('NO_QUORUM', `the leader could not be asked: ${error.message}`, {
+    return new ServiceError('NO_QUORUM', `the request to the leader failed: ${error.message}`, {
       definite: false,
       cause: error,
     });

@@ -75,7 +75,8 @@ test('nodes join in any order of their ids; one that was removed does not come b
   await expect(join(3)).resolves.toMatchObject({ state: 'learner' });
   await duties.changeMembership({ type: 'changeVoters', promote: [], remove: [4] }, 1000);
   expect(member.membership.retired).toEqual([4]);
-  const told = 'node 4 was a member and has been removed; its id cannot be used again: choose one that is in no list: ';
+  const told =
+    'node 4 was a member and has been removed; its id cannot be used again: choose an id that is in neither list: ';
   await expect(join(4)).rejects.toMatchObject({
     code: 'CONFLICT',
     message: `${told}members 0, 3; removed 4. Start the new node with --node-id 5 --port 8084 --join <ports of members>, an empty data directory and the same --base-dir`,

@@ -61,7 +61,7 @@ export class LeaderDuties {
       if (status.progress.some(({ node, active }) => node === successor && !active))
         throw new ServiceError(
           'CONFLICT',
-          `node ${successor} has not been heard from for an election time-out: it cannot lead now`,
+          `node ${successor} has not been heard from for an election timeout: it cannot become leader now`,
         );
       const refusal = await member.order({ type: 'transferLeadership', to: successor });
       if (refusal !== null) throw orderRefused(refusal, `a transfer of leadership to node ${successor}`);
@@ -154,7 +154,7 @@ export class LeaderDuties {
       if (clientAddress(record) === clientAddress(wanted) && memberIds(membership).includes(node)) return node;
     }
     const known = describeMembers(membership).map(({ address }) => address);
-    throw new ServiceError('NOT_FOUND', `no member has the address ${target}: there are ${known.join(', ')}`);
+    throw new ServiceError('NOT_FOUND', `no member has the address ${target}: the members are ${known.join(', ')}`);
   }
 }
 
@@ -170,7 +170,7 @@ function checkAddress(address: string): void {
 function changeLost(): ServiceError {
   return new ServiceError(
     'NO_QUORUM',
-    'another leader took over before a majority had the change: nothing was changed',
+    'another leader took over before a majority stored the change: nothing was changed',
     {
       definite: true,
     },
@@ -191,10 +191,10 @@ function orderRefused(reason: RefusalReason, what: string): ServiceError {
     case 'transferring':
       return new ServiceError(
         'CONFLICT',
-        `${what}: leadership is being handed over already: try again when it is done`,
+        `${what}: a leadership transfer is already in progress: try again when it is done`,
       );
     case 'invalid':
-      return new ServiceError('CONFLICT', `${what}: the membership does not allow it: look at the members in /status`);
+      return new ServiceError('CONFLICT', `${what}: the membership does not allow it: check the members in /status`);
     default:
       return new ServiceError('NO_QUORUM', `${what}: this node is no longer the leader: try again`, { definite: true });
   }
@@ -203,9 +203,9 @@ function orderRefused(reason: RefusalReason, what: string): ServiceError {
 function changeRefused(reason: RefusalReason): ServiceError {
   switch (reason) {
     case 'busy':
-      return new ServiceError('CONFLICT', 'another change of the membership is under way: try again when it is done');
+      return new ServiceError('CONFLICT', 'another membership change is in progress: try again when it is done');
     case 'invalid':
-      return new ServiceError('CONFLICT', 'the membership does not allow this change: look at the members in /status');
+      return new ServiceError('CONFLICT', 'the membership does not allow this change: check the members in /status');
     default:
       return new ServiceError('NO_QUORUM', `the change was refused: ${reason}`, { definite: true });
   }

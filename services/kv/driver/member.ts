@@ -259,7 +259,7 @@ export class Member {
   /** Answers whose time is up, and asks again for what was lost. */
   lookAtDeadlines(): void {
     if (this.#standsStill()) {
-      this.#abandon('STORAGE_FULL', 'the disk of this node is full, so it cannot follow the others: ask another node');
+      this.#abandon('STORAGE_FULL', 'the disk of this node is full, so it cannot follow the others: try another node');
     }
     this.#writes.tick();
     this.#reads.tick();
@@ -342,7 +342,7 @@ export class Member {
           journal.snapshotCreated(snapshot.index, snapshot.size);
           this.#engine.input({ type: 'snapshotStored', snapshot });
         },
-        postponed: (error) => logger.warn({ err: error }, 'no space for a snapshot: the log stays as it is'),
+        postponed: (error) => logger.warn({ err: error }, 'no space for a snapshot: the log is not compacted'),
         failed: onFailure,
       },
       { entries: options.snapshotEntries, bytes: options.snapshotBytes },
@@ -407,7 +407,7 @@ export class Member {
         space.stuck = full;
         this.#stuckSinceMs = full ? this.#now() : null;
         if (full) logger.error('the disk is full: this node stops taking part until there is space');
-        else logger.info('there is space again');
+        else logger.info('disk space is available again');
       },
       failed: onFailure,
     };

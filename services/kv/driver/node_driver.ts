@@ -157,8 +157,7 @@ export class NodeDriver {
       const { clusterId } = certificates;
       const options = { clusterId, nodeId, segmentBytes, keptEntries, newInstanceId: randomUUID };
       storage = await openStorage(disk, dataDirectory, options);
-      if (storage.tornBytes > 0)
-        parts.logger.warn({ bytes: storage.tornBytes }, 'an unfinished last write was cut off');
+      if (storage.tornBytes > 0) parts.logger.warn({ bytes: storage.tornBytes }, 'truncated an incomplete last write');
       // Peers may call before the node exists: until then it knows nothing.
       const late: { node: NodeDriver | null } = { node: null };
       const handler = createPeerHandler(config, parts, storage, late);
@@ -368,7 +367,7 @@ export class NodeDriver {
     clearTimeout(this.#ticker);
     this.#member?.stop();
     this.conditions.close();
-    this.#parts.logger.fatal({ err: error }, 'this node cannot go on');
+    this.#parts.logger.fatal({ err: error }, 'this node cannot continue');
     this.#parts.onFailure(error);
   }
 

@@ -140,7 +140,7 @@ export class Reads {
   #expire(read: Read): void {
     this.#forget(read);
     const waited = `${Math.round(this.#now() - read.startedMs)} ms`;
-    const message = `no majority confirmed the read within ${waited}. What this node has may be read with ?consistency=stale`;
+    const message = `no majority confirmed the read within ${waited}. To read this node's local state, use ?consistency=stale`;
     read.reject(new ServiceError('NO_QUORUM', message));
   }
 

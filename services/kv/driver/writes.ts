@@ -208,13 +208,13 @@ export class Writes<R> {
     const waited = `${Math.round(this.#now() - write.startedMs)} ms`;
     this.#events.timedOut();
     if (!definite && this.#proposer.leaderKnown()) {
-      const message = `not confirmed within ${waited}: it may still take effect. Repeat it with an Idempotency-Key, or read before you repeat it`;
+      const message = `not confirmed within ${waited}: it may still take effect. Retry it with an Idempotency-Key, or read before you retry`;
       this.#settle(write, new ServiceError('TIMEOUT', message));
       return;
     }
     const message = definite
       ? `no leader with a majority was found within ${waited}: nothing was written`
-      : `the leader lost its majority, or was lost, before a majority had confirmed the write within ${waited}: it may still take effect`;
+      : `the leader failed or lost its majority before a majority had confirmed the write within ${waited}: it may still take effect`;
     this.#settle(write, new ServiceError('NO_QUORUM', message, { definite }));
   }
 
@@ -246,6 +246,6 @@ export class Writes<R> {
 }
 
 function overloaded(uncertain: boolean): ServiceError {
-  const message = 'the leader has as many uncommitted writes as it takes: try again later';
+  const message = 'the leader has too many uncommitted writes: try again later';
   return new ServiceError('OVERLOADED', message, { definite: !uncertain });
 }

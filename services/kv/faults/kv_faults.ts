@@ -53,10 +53,7 @@ export class KvFaults extends FaultSwitches<Misbehaviour> {
     const { dataDirectory, random, logger } = this.#parts;
     const flipped = await flipBit(new FileSystemDisk(), `${dataDirectory}/wal`, random);
     if (flipped === null) {
-      throw new ServiceError(
-        'CONFLICT',
-        'disk.flip_bit: the log has no record yet that another one follows; write something first',
-      );
+      throw new ServiceError('CONFLICT', 'disk.flip_bit: the log needs at least two records; write something first');
     }
     logger.warn(flipped, 'a bit of the log was flipped');
   }

@@ -11,7 +11,7 @@ export class StorageCorruptError extends Error {
   constructor(file: string, offset: number, what: string) {
     super(
       `${file} is damaged at byte ${offset}: ${what}. This node may have lost what it acknowledged and must not take part with ` +
-        'this directory. Keep it for examination, and rejoin under a new id' +
+        'this directory. Keep it for analysis, and rejoin under a new id' +
         replacementAdvice('<new id>', '<port>', '<ports of the others>'),
     );
     this.file = file;

@@ -51,7 +51,7 @@ function decodeHeader(path: string, header: Buffer, clusterId: string): Snapshot
     if (owner !== clusterId) {
       throw new DataDirectoryError(
         'FOREIGN',
-        `${path} belongs to cluster ${owner}, this is ${clusterId}: give another --data-dir`,
+        `${path} belongs to cluster ${owner}, this is ${clusterId}: use a different --data-dir`,
       );
     }
     return readSnapshotMeta(reader);

@@ -77,7 +77,7 @@ async function openIdentity(disk: Disk, directory: string, options: StorageOptio
   if (found.nodeId !== nodeId) {
     throw new DataDirectoryError(
       'FOREIGN',
-      `${directory} belongs to node ${found.nodeId}, this is node ${nodeId}: give another --data-dir`,
+      `${directory} belongs to node ${found.nodeId}, this is node ${nodeId}: use a different --data-dir`,
     );
   }
   if (found.clusterId !== clusterId) {

@@ -93,7 +93,7 @@ export function readRecord(
     return { number, writes: readOperations(reader), end };
   } catch (error) {
     if (error instanceof MalformedError)
-      return { damage: `a record with a right checksum makes no sense: ${error.message}` };
+      return { damage: `a record with a valid checksum cannot be decoded: ${error.message}` };
     throw error;
   }
 }

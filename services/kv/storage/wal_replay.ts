@@ -106,7 +106,7 @@ function readHeader(data: Buffer, path: string, clusterId: string, last: boolean
   if (header.clusterId !== clusterId) {
     throw new DataDirectoryError(
       'FOREIGN',
-      `${path} belongs to cluster ${header.clusterId}, this is ${clusterId}: give another --data-dir`,
+      `${path} belongs to cluster ${header.clusterId}, this is ${clusterId}: use a different --data-dir`,
     );
   }
   return header;

@@ -41,7 +41,7 @@ export function encodeSegmentHeader(header: SegmentHeader): Buffer {
 export function decodeSegmentHeader(
   segment: Buffer,
 ): SegmentHeader | { readonly damage: string; readonly version?: number } {
-  if (segment.length < SEGMENT_HEADER_BYTES) return { damage: 'the segment header is cut short' };
+  if (segment.length < SEGMENT_HEADER_BYTES) return { damage: 'the segment header is truncated' };
   if (segment.readUInt32BE(0) !== MAGIC) return { damage: 'this is not a log segment' };
   const version = segment.readUInt32BE(4);
   if (version !== VERSION) return { damage: `format version ${version} is not ${VERSION}`, version };

@@ -254,6 +254,6 @@ function writeRefusal(writer: BinaryWriter, message: { reason: RefusalReason; id
 
 function readReason(reader: BinaryReader): RefusalReason {
   const reason = REASONS[reader.u8()];
-  if (reason === undefined) throw new MalformedError('unknown reason of a refusal');
+  if (reason === undefined) throw new MalformedError('unknown refusal reason');
   return reason;
 }

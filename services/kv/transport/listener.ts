@@ -108,7 +108,9 @@ export class PeerListener {
     const socket = request.socket as TLSSocket;
     const identity = peerIdentity(socket.getPeerX509Certificate()?.subjectAltName);
     if (identity === null || identity.clusterId !== this.#clusterId) {
-      throw new ServiceError('UNAUTHORIZED', 'the certificate names no node of this cluster', { status: 403 });
+      throw new ServiceError('UNAUTHORIZED', 'the certificate does not belong to a node of this cluster', {
+        status: 403,
+      });
     }
     return identity;
   }

@@ -22,7 +22,7 @@ export function peerTls(certificates: NodeCertificates, expected: NodeId | null)
     checkServerIdentity: (_host: string, certificate: { subjectaltname?: string }) => {
       const identity = peerIdentity(certificate.subjectaltname);
       if (identity === null || identity.clusterId !== certificates.clusterId) {
-        return new Error('its certificate is of another cluster');
+        return new Error('its certificate belongs to another cluster');
       }
       if (expected !== null && identity.nodeId !== expected) {
         return new Error(`it is node ${identity.nodeId}, not node ${expected}`);

@@ -126,7 +126,7 @@ test('strangers that only open connections do not keep a member out', async () =
     );
     const target = { node: 1, host: '127.0.0.1', peerPort: port };
     expect(await from.transport.call(target, 'hello', {}, 2000)).toMatchObject({ name: 'hello', from: 0 });
-    expect(to.refused).toContain('it showed no certificate while many others came');
+    expect(to.refused).toContain('it sent no certificate, and too many other connections were waiting');
   } finally {
     for (const stranger of strangers) stranger.destroy();
   }

@@ -62,7 +62,7 @@ test('flags replace what the scenario says, and a price file the prices', async 
 test('a count of operations needs a duration', async () => {
   const load = { script: 'avalanche/transactions.ts', profile: 'count', count: 6000 };
   const name = file('count.yaml', stringify({ version: 2, id: 'count', title: 'A count', system: 'avalanche', load }));
-  expect(await plan(name)).toMatchObject({ code: 2, stderr: expect.stringContaining('give --duration') });
+  expect(await plan(name)).toMatchObject({ code: 2, stderr: expect.stringContaining('pass --duration') });
   expect((await planned(name, '--duration', '1m')).run.rateOffered).toBe(100);
 });
 
@@ -85,7 +85,7 @@ test.each([
   [['--rate', 'fast'], 'Expected a rate such as 500/s'],
   [['--duration', '4'], 'Expected a duration such as'],
   [['--duration', '2y'], 'Expected at most 365d.'],
-  [['kv/smoke'], 'kv/smoke is a scenario of kv: only avalanche has figures for a plan'],
+  [['kv/smoke'], 'kv/smoke is a kv scenario: only avalanche scenarios can be planned'],
   [['avalanche/scale'], 'scenarios: name one, such as avalanche/scale/target-1000'],
   [['avalanche/smok'], 'unknown scenario "avalanche/smok"'],
   [['--prices', 'none.yaml'], 'the price file none.yaml does not exist'],
@@ -104,7 +104,7 @@ test.each([
   [PRICES.replace('2026-01-01', '2026-02-30'), 'expected a date such as'],
   [PRICES.replace('assumed:', 'source:'), 'expected either `date` and `source`, or `assumed`'],
   [PRICES.replace('runner_hour', 'runer_hour'), 'did you mean "runner_hour"?'],
-  [PRICES.replace('gcp', 'aws'), 'bad.yaml has no prices of gcp, only of aws'],
+  [PRICES.replace('gcp', 'aws'), 'bad.yaml has no prices for gcp, only for aws'],
 ])('a broken price file is refused (%#)', async (text, message) => {
   expect(await plan('--cloud', 'gcp', '--prices', file('bad.yaml', text))).toEqual({
     code: 2,

@@ -71,7 +71,7 @@ function chooseClouds(path: string, name: string, wanted: CloudName | undefined)
   if (clouds.length === 0)
     throw new GamedayError(
       'USAGE',
-      `${name} has no prices of ${wanted}, only of ${all.map((cloud) => cloud.name).join(', ')}`,
+      `${name} has no prices for ${wanted}, only for ${all.map((cloud) => cloud.name).join(', ')}`,
     );
   return clouds;
 }
@@ -96,13 +96,13 @@ function findScenario({ catalogue, systems, workingDirectory }: Context, word: s
   if (entries.length > 1)
     throw new GamedayError(
       'USAGE',
-      `"${word}" stands for ${entries.length} scenarios: name one, such as ${PHASES[0]!.target}`,
+      `"${word}" matches ${entries.length} scenarios: name one, such as ${PHASES[0]!.target}`,
     );
   // For a file that names no known system, the loader reports the mistake.
   if (entry.system !== SYSTEM && systems.names().includes(entry.system))
     throw new GamedayError(
       'USAGE',
-      `${entry.name} is a scenario of ${entry.system}: only ${SYSTEM} has figures for a plan`,
+      `${entry.name} is a ${entry.system} scenario: only ${SYSTEM} scenarios can be planned`,
     );
   return entry;
 }
@@ -111,8 +111,7 @@ function findScenario({ catalogue, systems, workingDirectory }: Context, word: s
 function fullLoad(name: string, { load, simulator }: Scenario, { rate, duration }: Changes): Run['load'] {
   const { closed, profile } = load;
   const durationMs = duration ?? simulator?.sampled?.fullMs ?? load.durationMs;
-  if (durationMs === 0)
-    throw new GamedayError('USAGE', `${name} does not say how long its load lasts: give --duration`);
+  if (durationMs === 0) throw new GamedayError('USAGE', `${name} does not set a load duration: pass --duration`);
   return closed === undefined
     ? { profile, ratePerSecond: rate ?? load.ratePerSecond, durationMs }
     : { profile: 'steady', ratePerSecond: rate ?? closed.count / (durationMs / 1000), durationMs };

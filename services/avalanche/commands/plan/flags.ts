@@ -11,13 +11,19 @@ const DURATION_MS_MAX = 365 * 86_400_000;
 
 export function declare(command: Command, cli: Cli): void {
   command
-    .argument('[scenario]', 'Name, id or file of a scenario of avalanche (default: the target load of the size)')
+    .argument(
+      '[scenario]',
+      'Name, id or file of an avalanche scenario (default: the target load for the number of nodes)',
+    )
     .option('--nodes <count>', 'Number of nodes (default: as in the scenario, or 1000)', integerFrom(1, NODES_MAX))
     .option('--host-nodes <count>', 'Number of nodes in each pod (default: as in the scenario, or 20)', integerFrom(1))
     .addOption(new Option('--cloud <name>', 'Show only this cloud').choices(CLOUDS))
-    .option('--rate <rate>', 'Rate of the load, such as 500/s (default: as in the scenario)', rate)
-    .option('--duration <time>', 'Length of the load, such as 4h (default: as in the scenario)', length)
-    .option('--prices <file>', 'Your own prices, in the form of the file that a plan names')
+    .option('--rate <rate>', 'Load rate, such as 500/s (default: as in the scenario)', rate)
+    .option('--duration <time>', 'Load duration, such as 4h (default: as in the scenario)', length)
+    .option(
+      '--prices <file>',
+      'File with your own prices, in the format of the default file (see "Prices" in the output)',
+    )
     .option('--json', 'Print JSON', false)
     .addHelpText(
       'after',

@@ -96,17 +96,17 @@ test('a profile is sized by its highest rate, and stores what is not refused', (
 
 test('an overload is more than the pods request', () => {
   expect(plan(run(1000, 12_000, 1)).warnings.slice(0, 3)).toEqual([
-    'the load reaches 12,000 transactions a second, and this size takes about 10,200: the rest is refused',
-    'a pod uses 4 cores, and requests 1',
-    'a pod uses 1.84 GB, and requests 1 GiB',
+    'the load reaches 12,000 transactions a second, but a network of this size handles about 10,200: the rest is refused',
+    'a pod uses 4 cores, but requests only 1',
+    'a pod uses 1.84 GB, but requests only 1 GiB',
   ]);
 });
 
 test.each([
-  [{ network_mb_per_second: 41 }, 'a machine sends 41.1 MB/s, and the baseline of medium is 41 MB/s'],
-  [{ machine_disk_mb_per_second: 100 }, 'a machine writes 106 MB/s, and the baseline of medium is 100 MB/s'],
-  [{ volume_mb_per_second: 25 }, 'a pod writes 26.6 MB/s, and the baseline of ssd is 25 MB/s'],
-  [{ volume_gib: 66 }, 'a volume needs 67 GiB, and ssd has at most 66'],
+  [{ network_mb_per_second: 41 }, 'a machine sends 41.1 MB/s, but the baseline of medium is 41 MB/s'],
+  [{ machine_disk_mb_per_second: 100 }, 'a machine writes 106 MB/s, but the baseline of medium is 100 MB/s'],
+  [{ volume_mb_per_second: 25 }, 'a pod writes 26.6 MB/s, but the baseline of ssd is 25 MB/s'],
+  [{ volume_gib: 66 }, 'a volume needs 67 GiB, but ssd allows at most 66'],
 ])('the limit %j is exceeded', (limit, warning) => {
   expect(plan(run(10_000, 1000, 100), { limits: { ...CLOUD.limits, ...limit } }).warnings).toEqual([`aws: ${warning}`]);
 });
@@ -131,7 +131,7 @@ test('the screen has the shares of the budget, the age of the prices, and what i
   const text = planText(plan(run(10_000, 1000, 100)), 'prices.yaml');
   expect(text).toMatch(/total on demand +\$110 \(2\.2 %\)\n +total on spot +\$34\.96 \(0\.7 %\)/);
   expect(text).toContain('$5,000 for this phase (the shares above), $10,000 for a cycle');
-  expect(text).toContain("are the simulator's, not those of real nodes.\n");
+  expect(text).toContain('come from the simulator, not from real nodes.\n');
   expect(text).toContain('10 to 41 days old; assumed: spot');
   expect(planText(plan(run(20_000, 1000, 1)), '')).toMatch(/extrapolated to\s+more than 10,000 nodes/);
 });

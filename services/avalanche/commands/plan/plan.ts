@@ -61,10 +61,10 @@ function priceAgeDays({ prices }: Cloud, nowMs: number): CloudPlan['priceAgeDays
 
 function* warningsOfPods({ rateOffered, ratePeak, use, requests }: Sizing): Iterable<string> {
   if (rateOffered > ratePeak)
-    yield `the load reaches ${count(rateOffered)} transactions a second, and this size takes about ${count(ratePeak)}: the rest is refused`;
-  if (use.cores > requests.cores) yield `a pod uses ${count(use.cores)} cores, and requests ${requests.cores}`;
+    yield `the load reaches ${count(rateOffered)} transactions a second, but a network of this size handles about ${count(ratePeak)}: the rest is refused`;
+  if (use.cores > requests.cores) yield `a pod uses ${count(use.cores)} cores, but requests only ${requests.cores}`;
   if (use.memoryBytes > requests.memoryGiB * GIB)
-    yield `a pod uses ${bytes(use.memoryBytes)}, and requests ${requests.memoryGiB} GiB`;
+    yield `a pod uses ${bytes(use.memoryBytes)}, but requests only ${requests.memoryGiB} GiB`;
 }
 
 function* warningsOfLimits({ use, volumeGiB }: Sizing, cloud: CloudPlan): Iterable<string> {
@@ -81,9 +81,9 @@ function* warningsOfLimits({ use, volumeGiB }: Sizing, cloud: CloudPlan): Iterab
   ] as const;
   for (const [what, flow, type, limitMB] of flows)
     if (flow > limitMB * 1e6)
-      yield `${what} ${bytes(flow)}/s, and the baseline of ${type} is ${bytes(limitMB * 1e6)}/s`;
+      yield `${what} ${bytes(flow)}/s, but the baseline of ${type} is ${bytes(limitMB * 1e6)}/s`;
   if (volumeGiB > limits.volume_gib)
-    yield `a volume needs ${count(volumeGiB)} GiB, and ${volume} has at most ${count(limits.volume_gib)}`;
+    yield `a volume needs ${count(volumeGiB)} GiB, but ${volume} allows at most ${count(limits.volume_gib)}`;
 }
 
 function* warningsOfCost(clouds: readonly CloudPlan[], budget: number): Iterable<string> {
@@ -95,5 +95,5 @@ function* warningsOfCost(clouds: readonly CloudPlan[], budget: number): Iterable
   if (over) yield `${over}: this run costs more than the phase's ${dollars(budget)}, even on spot`;
   if (overOnDemand) yield `${overOnDemand}: on demand, this run costs more than the phase's ${dollars(budget)}`;
   if (mostlyVolumes)
-    yield `${mostlyVolumes}: volumes are most of the cost on spot; with a lower --retention-checkpoints the nodes need smaller ones`;
+    yield `${mostlyVolumes}: volumes are most of the cost on spot; lower the nodes' --retention-checkpoints to use smaller volumes`;
 }

@@ -30,8 +30,8 @@ const price = object({
 const cloud = object({
   region: text(),
   machine: object({ type: text(), cores: whole(1, 1024), memory_gib: positive }),
-  runner: text('the type of a machine'),
-  volume: text('the type of a volume'),
+  runner: text('a machine type'),
+  volume: text('a volume type'),
   limits: object({
     network_mb_per_second: positive,
     machine_disk_mb_per_second: positive,

@@ -46,7 +46,7 @@ function needs(run: Sizing): string[] {
     Pods: `${count(pods)} with ${count(run.nodes)} nodes, ${run.hostNodes} in each; and one runner`,
     'A pod': `uses ${cores(use.cores)} and ${bytes(use.memoryBytes)}; requests ${cores(requests.cores)} and ${requests.memoryGiB} GiB`,
     Memory: `${bytes(pods * use.memoryBytes)} used, ${count(pods * requests.memoryGiB)} GiB requested`,
-    Traffic: `${bytes(use.sentBytesPerSecond)}/s a pod, ${bytes(pods * use.sentBytesPerSecond)}/s together, ${bytes(run.sentBytes)} in all`,
+    Traffic: `${bytes(use.sentBytesPerSecond)}/s per pod, ${bytes(pods * use.sentBytesPerSecond)}/s together, ${bytes(run.sentBytes)} in all`,
     Volumes: `${count(pods)} of ${count(run.volumeGiB)} GiB; a pod writes ${bytes(use.writtenBytesPerSecond)}/s`,
     Hours: `${count(run.hours)}, with ${formatDuration(OVERHEAD_MS)} assumed to start and to clean up`,
   };
@@ -102,7 +102,7 @@ function basis({ run, budget, clouds }: Plan, priceFile: string): string[] {
       'Budget',
       `${dollars(budget.phase)} for this phase (the shares above), ${dollars(budget.cycle)} for a cycle`,
     ),
-    labelled('Figures', `are the simulator's, not those of real nodes.${extrapolated}`),
+    labelled('Figures', `come from the simulator, not from real nodes.${extrapolated}`),
     labelled('Prices', priceFile),
     ...clouds.map((cloud) => labelled(`  ${cloud.name}`, pricesText(cloud))),
   ];

@@ -41,7 +41,7 @@ export interface ScaleFlags {
 const ABOUT = {
   title: 'QR-Avalanche at scale',
   remark:
-    'All figures are simulated, with a machine for each process. Memory is an estimate, so no run here can show a leak. docs/reference/simulation.md has the model and its error.',
+    'All figures are simulated, with a machine for each process. Memory is an estimate, so these runs cannot show a leak. docs/reference/simulation.md describes the model and its error.',
 };
 /** The memory of the largest run, including its Prometheus. */
 const WORKER_BYTES = 3 * 2 ** 30;

@@ -9,10 +9,10 @@ export function declare(command: Command, cli: Cli): void {
     .option('--only <names>', 'Run only these, e.g. LT-003,CT-002 (comma-separated)')
     .option(
       '--workers <count>',
-      'Number of runs at once (default: one per core, if there are 3 GiB for each)',
+      'Number of parallel runs (default: one per core, if each can have 3 GiB of memory)',
       integerFrom(1),
     )
-    .option('--seed <number>', 'Seed of all runs', integerFrom(0), 1)
+    .option('--seed <number>', 'Seed for all runs', integerFrom(0), 1)
     .option('--json', 'Print one JSON document on stdout, and progress on stderr', false)
     .addHelpText(
       'after',

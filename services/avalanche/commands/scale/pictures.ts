@@ -58,7 +58,7 @@ export function acceptedOverTime(run: FinishedRun): Picture {
     return [second, mean(near.map(([, share]) => share))];
   });
   plot.line(means, COLOURS.line);
-  return picture('accepted', plot, 'Nodes at which what was sent 10 s before is final (mean of 5 s)', subtitleOf(run));
+  return picture('accepted', plot, 'Nodes at which a transaction is final after 10 s (5 s mean)', subtitleOf(run));
 }
 
 export function latencyHeatMap(run: FinishedRun): Picture {
@@ -70,7 +70,7 @@ export function latencyHeatMap(run: FinishedRun): Picture {
     .map((power) => Math.log2(10 ** power))
     .filter((tick) => tick >= bottom && tick <= top);
   const plot = overTime(run, {
-    title: 'time until the answer',
+    title: 'response time',
     from: bottom,
     to: top,
     ticks: decades,
@@ -81,7 +81,7 @@ export function latencyHeatMap(run: FinishedRun): Picture {
     for (const [row, operations] of durations.entries())
       if (operations > 0)
         plot.box([second, row - 1], [second + 1, row], COLOURS.heat, Math.log1p(operations) / Math.log1p(most));
-  return picture('latency', plot, 'How long clients wait; darker means more of them', subtitleOf(run));
+  return picture('latency', plot, 'How long clients wait; darker means more clients', subtitleOf(run));
 }
 
 function withFit(plot: Plot, { points, slope, intercept }: Fit, label: Axis['label']): Plot {
@@ -102,8 +102,8 @@ const largest = ({ points }: Fit, axis: 0 | 1) => 1.1 * Math.max(...points.map((
 
 export function throughputFit(fit: Fit): Picture {
   const plot = new Plot(
-    axisUpTo(largest(fit, 0), 'cores of each process', count),
-    axisUpTo(largest(fit, 1), 'accepted a second', count),
+    axisUpTo(largest(fit, 0), 'cores per process', count),
+    axisUpTo(largest(fit, 1), 'accepted per second', count),
   );
   const subtitle = `LT-002, simulated: 1,000 nodes in 10 processes, network region. Dashed: the straight line, R² = ${fit.r2.toFixed(3)}`;
   return picture('throughput', withFit(plot, fit, count), 'Peak throughput against the number of cores', subtitle);
@@ -119,7 +119,7 @@ export function latencyFit(fit: Fit): Picture {
     label: (tick: number) => count(10 ** tick),
   };
   const plot = new Plot(x, axisUpTo(largest(fit, 1), 'p95 to accepted', formatSeconds));
-  const subtitle = `LT-003, simulated: 20 nodes a process, 100 transactions a second, network region. Dashed: a + b log N, R² = ${fit.r2.toFixed(3)}`;
+  const subtitle = `LT-003, simulated: 20 nodes per process, 100 transactions a second, network region. Dashed: a + b log N, R² = ${fit.r2.toFixed(3)}`;
   return picture('scaling', withFit(plot, fit, formatSeconds), 'Latency against the number of nodes', subtitle);
 }
 
@@ -160,5 +160,5 @@ export function safeRegionPicture(nodes: number): Picture {
     plot.text(point, name);
   }
   const subtitle = `From the formula, for ${count(nodes)} nodes: a poll asks all stake, and is safe while α > 2/3 + f.`;
-  return picture('safe-region', plot, 'Where the answer of a poll holds', subtitle);
+  return picture('safe-region', plot, 'Where a poll result is safe', subtitle);
 }

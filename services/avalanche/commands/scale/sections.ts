@@ -22,8 +22,8 @@ const ADVICE: Readonly<Record<string, string>> = {
   'sending and receiving':
     'Every vertex goes to every process, and each answers. Fewer processes with more nodes each need fewer messages.',
   'checking and storing vertices':
-    'Most of it is paid for each vertex. Send clients to fewer processes, or submit in batches, so that vertices hold more.',
-  'agreement on checkpoints': 'Every process checks three statements of every other one. Use fewer processes.',
+    'Most of this cost is per vertex. Send clients to fewer processes, or submit in batches, so that each vertex holds more transactions.',
+  'agreement on checkpoints': 'Every process checks three statements from every other process. Use fewer processes.',
 };
 
 /** Published figures of other systems. Their setups differ, and none has quantum-resistant signatures. */
@@ -77,10 +77,10 @@ export function buildSections(runs: readonly ScaleRun[], fits: Fits, directory: 
       ...rampBlocks(finishedRuns(runs, 'LT-002')),
       ...(fits.latency ? [latencyFit(fits.latency), growthSentence(fits.latency)] : []),
       ...(fits.confirmedLatency
-        ? [`To confirmed, which no rule judges: ${growthSentence(fits.confirmedLatency)}`]
+        ? [`Time to confirmed (no rule judges it): ${growthSentence(fits.confirmedLatency)}`]
         : []),
     ],
-    [`The way to ${count(GOAL_PER_SECOND)} a second`]: [
+    [`Reaching ${count(GOAL_PER_SECOND)} transactions a second`]: [
       ...(ramps.length > 0 ? peakBlocks(ramps) : []),
       ...goalBlocks(judged),
     ],
@@ -88,9 +88,9 @@ export function buildSections(runs: readonly ScaleRun[], fits: Fits, directory: 
       ...(cutOff ? [acceptedOverTime(cutOff)] : []),
       ...(attacked ? [latencyHeatMap(attacked)] : []),
       safeRegionPicture(10_000),
-      'With more than 3 % of the stake away or rejecting, a client that waits for "confirmed" waits for the checkpoint. For "accepted" that takes more than 18 %.',
+      'With more than 3 % of the stake offline or rejecting, a client that waits for "confirmed" has to wait for the checkpoint. For "accepted", the limit is 18 %.',
     ],
-    'Beside others': targets.length > 0 && peerBlocks(targets),
+    'Comparison with other systems': targets.length > 0 && peerBlocks(targets),
     'All runs': [runTable(runs, directory)],
   };
   return Object.entries(sections).flatMap(([title, blocks]) =>
@@ -121,9 +121,9 @@ function targetBlocks(targets: readonly FinishedRun[]): Block[] {
     ];
   });
   return [
-    'A process is what an attacker takes, with all its nodes, and what costs messages and signatures: read each figure with its processes.',
+    'Read each figure together with the number of processes: an attacker takes over a whole process with all its nodes, and messages and signatures are needed per process.',
     'A transaction that is accepted is safe against 15 % of hostile stake, a confirmed one against 30 %, and a final one against less than a third.',
-    'The network "region" decides; results in parentheses are for comparison. The rule judges the p95 of every 15 s, so a run can fail although the p95 of the whole run is within its target.',
+    'Only runs on the "region" network count for the verdict; results in parentheses are for comparison. The rule judges the p95 of every 15 s, so a run can fail although the p95 of the whole run is within its target.',
     {
       head: [
         'Nodes',
@@ -136,8 +136,8 @@ function targetBlocks(targets: readonly FinishedRun[]): Block[] {
         'p95 confirmed',
         'Target',
         'p95 final',
-        'Memory a node, estimated',
-        'Sent a node',
+        'Memory per node, estimated',
+        'Sent per node',
       ],
       rows,
     },
@@ -159,11 +159,11 @@ function termBlocks(targets: readonly FinishedRun[]): Block[] {
     if (run.result === 'pass' || largest === undefined) return [];
     const verb = largest[1] > target ? 'alone exceeds' : 'is the largest part of';
     return [
-      `${sizeOf(run)}, ${describeSetup(run)}: "${largest[0]}" takes ${time(largest[1])}, and ${verb} the ${time(target)} of the target.`,
+      `${sizeOf(run)}, ${describeSetup(run)}: "${largest[0]}" takes ${time(largest[1])}, and ${verb} the ${time(target)} target.`,
     ];
   });
   return [
-    'The time to accepted of the transactions around the p95.',
+    'Breakdown of the time to accepted, for transactions near the p95.',
     { head: ['Nodes', 'Processes', 'Network', ...names], rows },
     ...missed,
   ];
@@ -181,7 +181,7 @@ function bottleneckBlocks(runs: readonly FinishedRun[]): Block[] {
     row('all', (each) => Object.values(each).reduce((a, b) => a + b)),
   ];
   return [
-    "Shares of each process's main thread at the target's load.",
+    "Share of each process's main thread at the target load.",
     { head: ['Part', ...runs.map((run) => `${sizeOf(run)}, ${describeSetup(run)}`)], rows },
     ...parts
       .slice(0, 3)
@@ -200,7 +200,7 @@ function growthSentence(fit: Fit): string {
     relativeGrowth(fit) < 1
       ? 'At every size the p95 has grown less than log N.'
       : 'At some size the p95 has grown at least as much as log N.';
-  return `${sizes} ${factors}. ${finding} A line against N itself has an R² of ${linearRSquared(fit).toFixed(2)}.`;
+  return `${sizes} ${factors}. ${finding} A linear fit against N has an R² of ${linearRSquared(fit).toFixed(2)}.`;
 }
 
 function rampBlocks(ramps: readonly FinishedRun[]): Block[] {
@@ -212,8 +212,8 @@ function rampBlocks(ramps: readonly FinishedRun[]): Block[] {
     rate(findPeak(run.made.figures).perSecond),
   ]);
   return [
-    'Every process works on every transaction, so the peak grows with the cores of each, and not with their number. Signatures use at most four threads, and no real node with more than two cores was measured.',
-    { head: ['Nodes', 'Processes', 'Cores of each', 'Peak'], rows },
+    'Every process works on every transaction, so the peak grows with the cores per process, not with the number of processes. Signatures use at most four threads, and no real node with more than two cores was measured.',
+    { head: ['Nodes', 'Processes', 'Cores per process', 'Peak'], rows },
   ];
 }
 
@@ -230,10 +230,10 @@ function peakBlocks(ramps: readonly FinishedRun[]): Block[] {
     const factors = short.map(
       ([name, ceiling]) => `the ${name} would have to do ${Math.ceil((GOAL_PER_SECOND / ceiling - 1) * 100)} % more`,
     );
-    return `${count(peak.nodes)} nodes in ${count(peak.processes)} processes: ${factors.join(', and ') || 'no resource is in the way'}.`;
+    return `${count(peak.nodes)} nodes in ${count(peak.processes)} processes: ${factors.join(', and ') || 'no resource is a bottleneck'}.`;
   });
   return [
-    'The peak is the best ten seconds of a ramp in the network "region", with clients at all processes. The further columns are the rates at which each resource would be used up, if its use grew in proportion.',
+    'The peak is the best ten seconds of a ramp in the network "region", with clients at all processes. The other columns are the rates at which each resource would be used up, if its use grew in proportion.',
     {
       head: ['Nodes', 'Processes', 'Peak', ...ceilings(peaks[0]!).map(([name]) => name)],
       rows: peaks.map((peak) => [
@@ -244,7 +244,7 @@ function peakBlocks(ramps: readonly FinishedRun[]): Block[] {
       ]),
     },
     ...needs,
-    'Every process verifies and stores every transaction, so more processes do not raise these rates. Clients at fewer processes make fuller vertices, and more cores verify more signatures; after that the main thread is the limit.',
+    'Every process verifies and stores every transaction, so more processes do not raise these rates. Sending clients to fewer processes makes vertices fuller, and more cores verify more signatures; after that the main thread is the limit.',
   ];
 }
 
@@ -270,9 +270,9 @@ function peerBlocks(targets: readonly FinishedRun[]): Block[] {
     ];
   });
   return [
-    'The others were measured on real machines, one node on each, with classical signatures. The setups differ too much for a ranking.',
+    'The other systems were measured on real machines, one node on each, with classical signatures. The setups differ too much for a ranking.',
     { head: ['System', 'Nodes', 'Throughput', 'Latency', 'Source'], rows: [...own, ...PUBLISHED] },
-    'CometBFT (Tendermint) was measured beside real nodes by "gameday bench cometbft": four processes each on two cores, with the same signed transactions and with fsync.',
+    'CometBFT (Tendermint) was compared with real nodes by "gameday bench cometbft": four processes each on two cores, with the same signed transactions and with fsync.',
     { head: ['System', 'Peak with 256 clients', 'p95 at 56/s'], rows: BESIDE_COMETBFT },
   ];
 }
@@ -287,9 +287,9 @@ function runTable(runs: readonly ScaleRun[], directory: string): Block {
     const notes = [
       sampledText(record.scenario),
       run.group === 'ST-002' &&
-        `stands for ${count(vertices)} vertices, with ${megabytes(figures.memoryBytesPerNode * (run.nodes / processesOf(record.scenario)))} of memory in a process`,
+        `represents ${count(vertices)} vertices, with ${megabytes(figures.memoryBytesPerNode * (run.nodes / processesOf(record.scenario)))} of memory in a process`,
       run.group === 'ST-003' &&
-        `the burst asks for up to ${percent(Math.max(...figures.timeline.map(({ used }) => used.network)))} of the links`,
+        `the burst needs up to ${percent(Math.max(...figures.timeline.map(({ used }) => used.network)))} of the link capacity`,
       run.reasons[0],
     ];
     return [

@@ -121,7 +121,7 @@ export class FarPeer {
       return;
     }
     // Frames in the tunnel must not overtake those on the connection, so none are sent until the receiver has the key.
-    this.#become(false, 'its frames are to go through a forwarder');
+    this.#become(false, 'its frames must go through a forwarder');
     this.#tunnel = new TunnelEntry(open.find((process) => process !== this.#failedForwarder) ?? open[0]!);
     this.#checks = 0;
     this.#link!.send(this.#tunnel.key, headOf(KIND.key, this.#tunnel.forwarder));
@@ -132,7 +132,7 @@ export class FarPeer {
     this.#failedForwarder = forwarder;
     this.#checks = 0;
     this.#tunnel = null;
-    this.#become(false, `process ${forwarder} does not pass frames on in time`);
+    this.#become(false, `process ${forwarder} does not forward frames in time`);
     if (this.#link !== null) this.#chooseWay();
   }
 

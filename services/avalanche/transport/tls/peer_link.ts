@@ -144,7 +144,8 @@ export class PeerLink {
       checks += 1;
       // Counted, not timed: a process that was stopped itself does not take its peers for silent.
       silentChecks += 1;
-      if (silentChecks > SILENT_CHECKS_MAX) socket.destroy(new Error(`no sign of life in ${SILENT_CHECKS_MAX} checks`));
+      if (silentChecks > SILENT_CHECKS_MAX)
+        socket.destroy(new Error(`no response to ${SILENT_CHECKS_MAX} liveness checks`));
       else if (this.#isOpen) this.send(NOTHING, NOTHING);
     }, checkMs);
     socket.on('data', () => {

@@ -48,7 +48,9 @@ export function tlsOptions({ authority, certificate, key }: NodeCertificates) {
 /** @returns the process that a certificate names, or why it is none of this cluster */
 export function processOf(alternativeNames: string | undefined, clusterId: string): number | string {
   const identity = peerIdentity(alternativeNames);
-  return identity?.clusterId === clusterId ? identity.nodeId : 'its certificate names no process of this cluster';
+  return identity?.clusterId === clusterId
+    ? identity.nodeId
+    : 'its certificate does not belong to a process of this cluster';
 }
 
 /** Only the side that has dialled can tell. */

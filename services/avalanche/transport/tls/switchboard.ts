@@ -47,7 +47,7 @@ export class Switchboard {
     if (kind === KIND.key) this.#takeKey(process, named, rest);
     else if (kind === KIND.forward) this.#passOn(process, named, rest);
     else if (kind === KIND.forwarded) this.#takePacket(named, process, rest);
-    else throw new MalformedError(`there is no frame of kind ${kind}`);
+    else throw new MalformedError(`unknown frame kind ${kind}`);
     return null;
   }
 

@@ -217,7 +217,7 @@ describe('a peer that', () => {
     expect(taken).toBeLessThanOrEqual(QUEUE_BYTES_MAX);
     expect(a.transport.delays!().map(([peer]) => peer)).toEqual([1]);
     await until(() => a.reasons.length > 0);
-    expect(a.reasons[0]).toBe('no sign of life in 5 checks');
+    expect(a.reasons[0]).toBe('no response to 5 liveness checks');
     await until(() => sockets.length === 2, { what: 'another attempt' });
   });
 

@@ -39,7 +39,7 @@ export function addLoadCommands(program: Command, cli: Cli): void {
   const run = (name: LoadName, flags: LoadFlags) =>
     runBombarder(cli, async (context) => (await import('./load_command.ts')).loadCommand(context, name, flags));
   withLoadFlags(program.command('flood'), FLOOD)
-    .description('Create entries at the leader, as fast as it answers')
+    .description('Create entries on the leader, as fast as it responds')
     .addHelpText('after', examples('bombarder flood --count 1000 --concurrency 50'))
     .action((flags: CountFlags) => run('flood', flags));
   withJson(withNodes(program.command('burst')))
@@ -73,7 +73,7 @@ type StormFlags = CountFlags & {
 function addStorm(program: Command, run: (name: 'storm', flags: LoadFlags) => Promise<void>): void {
   const kills = 'With --chaos: minimum number of kills; the load lasts until they are done';
   withLoadFlags(program.command('storm'), STORM)
-    .description('Run random operations on the same entries at random nodes')
+    .description('Run random operations on the same entries through random nodes')
     .option('--read-pct <percent>', 'Percentage of reads', integerFrom(0, 100), STORM.readShare * 100)
     .option('--chaos', 'Kill random nodes during the load, one at a time, and restart them', false)
     .option(
@@ -132,7 +132,7 @@ function withLoadFlags(command: Command, defaults: { readonly count: number; rea
     .addOption(countOption(defaults.count))
     .option(
       '--concurrency <number>',
-      'Number of operations at a time',
+      'Number of concurrent operations',
       integerFrom(1, CONCURRENCY_MAX),
       defaults.concurrency,
     );

@@ -80,7 +80,7 @@ function syncChange(before: NodeView | undefined, node: NodeView): WatchText[] {
     healthy: 'is in sync',
     lagging: 'lags',
     desynced: 'is out of sync',
-    snapshotting: 'takes a snapshot',
+    snapshotting: 'is receiving a snapshot',
   };
   return [{ severity, text: `${nameOf(node)} ${words[is]}, lag ${node.follower!.lag}` }];
 }

@@ -68,8 +68,12 @@ function leaderLoss(view: ClusterView, log: EventLog): Condition | undefined {
   const what = leader === null ? `NO LEADER for ${age(at - (log.leaderlessSince ?? at))}` : 'NO MAJORITY';
   const text = `${what}: writes wait`;
   if (majority)
-    return { severity: 'bad', text, next: 'an election takes about a second; if it lasts, see the logs of the nodes' };
-  return { severity: 'bad', text: `${text}; ${silence(silent)}`, next: 'a majority has to run: start one of them' };
+    return { severity: 'bad', text, next: 'an election takes about a second; if this persists, check the node logs' };
+  return {
+    severity: 'bad',
+    text: `${text}; ${silence(silent)}`,
+    next: 'a majority must be running: start a stopped node',
+  };
 }
 
 function degradation(view: ClusterView): Condition | undefined {
@@ -79,7 +83,7 @@ function degradation(view: ClusterView): Condition | undefined {
     return {
       severity: 'warning',
       text: `DEGRADED: ${silence(silent)}; ${nodes.length - silent.length} of ${nodes.length} serve, ${leadership(view)}`,
-      next: 'clients are served; start it, and it catches up by itself',
+      next: 'requests still succeed; start the node, and it catches up by itself',
     };
   }
   const behind = nodes.filter(({ follower }) => follower !== null && follower.status !== 'healthy');

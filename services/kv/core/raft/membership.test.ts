@@ -74,7 +74,7 @@ describe('a change', () => {
     expect(left).toEqual(of([1, 2, 4], [], [], [5, 7, 30]));
     for (const node of [5, 7, 30]) {
       expect(planChange(left, { type: 'addLearner', node, address: 'x' })).toBe(
-        `node ${node} was removed: its id is not used again`,
+        `node ${node} was removed: its id cannot be reused`,
       );
     }
     expect(nextNodeId(left)).toBe(31);
@@ -82,9 +82,9 @@ describe('a change', () => {
   });
 
   test.each([
-    [{ type: 'addLearner', node: 1, address: 'x' }, 'node 1 is a member already'],
-    [{ type: 'changeVoters', promote: [2], remove: [] }, 'node 2 is no learner'],
-    [{ type: 'changeVoters', promote: [], remove: [9] }, 'node 9 is no member'],
+    [{ type: 'addLearner', node: 1, address: 'x' }, 'node 1 is already a member'],
+    [{ type: 'changeVoters', promote: [2], remove: [] }, 'node 2 is not a learner'],
+    [{ type: 'changeVoters', promote: [], remove: [9] }, 'node 9 is not a member'],
     [{ type: 'changeVoters', promote: [], remove: [1, 2, 3] }, 'no voter would be left'],
     [{ type: 'changeVoters', promote: [4], remove: [4] }, 'node 4 is both promoted and removed'],
     [{ type: 'changeVoters', promote: [], remove: [] }, 'nothing would change'],

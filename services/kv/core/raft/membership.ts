@@ -48,10 +48,10 @@ function majorityIndex(voters: readonly NodeId[], matchOf: (node: NodeId) => Log
  */
 export function planChange(current: Membership, change: MembershipChange): Membership | string {
   if (change.type === 'addLearner') {
-    if (current.retired.includes(change.node)) return `node ${change.node} was removed: its id is not used again`;
+    if (current.retired.includes(change.node)) return `node ${change.node} was removed: its id cannot be reused`;
     const isLearner = current.learners.includes(change.node);
     if (isLearner ? current.addresses[change.node] === change.address : members(current).includes(change.node)) {
-      return `node ${change.node} is a member already`;
+      return `node ${change.node} is already a member`;
     }
     return {
       ...current,
@@ -59,10 +59,10 @@ export function planChange(current: Membership, change: MembershipChange): Membe
       addresses: { ...current.addresses, [change.node]: change.address },
     };
   }
-  for (const node of change.promote) if (!current.learners.includes(node)) return `node ${node} is no learner`;
+  for (const node of change.promote) if (!current.learners.includes(node)) return `node ${node} is not a learner`;
   for (const node of change.remove) {
     if (change.promote.includes(node)) return `node ${node} is both promoted and removed`;
-    if (!members(current).includes(node)) return `node ${node} is no member`;
+    if (!members(current).includes(node)) return `node ${node} is not a member`;
   }
   const stays = (node: NodeId) => !change.remove.includes(node);
   const voters = [...new Set([...current.voters.filter(stays), ...change.promote])];
