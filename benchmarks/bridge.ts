@@ -39,7 +39,7 @@ const FIGURES: readonly { name: string; clients: number; field: keyof Sample; un
 
 export const bridge: Bench = {
   name: 'bridge',
-  summary: "what the bridge of a manifest's connect adds to a write of Redis (needs redis-server)",
+  summary: "overhead that the bridge (a manifest's connect) adds to a Redis write (needs redis-server)",
   selectable: FIGURES.map(({ name }) => name),
   async run(context) {
     if (!usageIsKnown) return { bench: 'bridge', metrics: [], notes: ['CPU time is read from /proc: Linux only'] };
@@ -59,8 +59,8 @@ export const bridge: Bench = {
       // The bridge polls the role, as in a run.
       await cluster.bridge!.observe();
       const notes = [
-        `latency is that of one client, and includes its HTTP request; many clients are ${CLIENTS}`,
-        'CPU time for each write is that of the process that runs the driver, without Redis and the HTTP client',
+        `latency is measured with one client, and includes its HTTP request; "many clients" means ${CLIENTS}`,
+        'CPU time per write covers the process that runs the driver, without Redis and the HTTP client',
       ];
       return { bench: 'bridge', metrics: await compare(bridged, direct, context), notes };
     } finally {

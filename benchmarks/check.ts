@@ -27,7 +27,7 @@ export const check: Bench = {
       ],
       notes:
         linearizability === null
-          ? ['linearizability_seconds was not measured: Porcupine is built with Go, and no current Go was found']
+          ? ['linearizability_seconds was not measured: Porcupine is built with Go, but no recent Go version was found']
           : [],
     };
   },

@@ -64,7 +64,7 @@ const TARGETS = PEERS.flatMap(({ suffix }): Target[] => [
 
 export const cometbft: Bench = {
   name: 'cometbft',
-  summary: 'peak and latency of QR-Avalanche beside CometBFT, in four processes each',
+  summary: 'peak throughput and latency of QR-Avalanche and CometBFT, in four processes each',
   selectable: COMPARISONS.map(({ name }) => name),
   async run(context) {
     const wanted = COMPARISONS.filter(({ name }) => context.settings.only?.includes(name) ?? true);
@@ -86,7 +86,8 @@ async function measure(context: BenchContext, wanted: typeof COMPARISONS): Promi
   const { pairs = PAIRS, seconds = SECONDS } = context.settings;
   context.onProgress('building CometBFT');
   const binary = await buildGoModule('cometbft');
-  if (binary === null) throw new Error('CometBFT is built with Go, and none was found: install Go (https://go.dev/dl)');
+  if (binary === null)
+    throw new Error('CometBFT is built with Go, which was not found: install Go (https://go.dev/dl)');
 
   // QR-Avalanche takes all loads with its defaults. CometBFT gets a cluster with the settings for each.
   const ours = new Map(wanted.map(({ wait, workload }) => [labelOf(wait, workload), loadOf(workload, wait, seconds)]));

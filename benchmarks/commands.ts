@@ -15,15 +15,17 @@ const TARGETS: readonly Target[] = [{ metric: 'help_seconds', of: 'ratio', is: '
 
 export const commands: Bench = {
   name: 'commands',
-  summary: 'the time of --help and of check, and what a run spends on starting, stopping and judging',
+  summary: 'how long --help and check take, and how long a run spends starting, stopping and judging',
   selectable: TASKS.map(({ metric }) => metric),
   takes: ['against'],
   async run(context) {
     const { directory, signal, settings } = context;
     const { against, only } = settings;
     if (against !== undefined && !existsSync(join(against, 'bin/gameday.mjs')))
-      throw new GamedayError('USAGE', `--against ${against} is no checkout of Gameday: it has no bin/gameday.mjs`);
-    const notes = ['each figure is a median; node_start_seconds, of an empty program, is part of every other'];
+      throw new GamedayError('USAGE', `--against ${against} is not a Gameday checkout: it has no bin/gameday.mjs`);
+    const notes = [
+      'each figure is a median; node_start_seconds, the start of an empty program, is included in every other figure',
+    ];
     const setting = { directory, signal, notes, environment: await sharedEnvironment(signal) };
     const metrics: Metric[] = [];
     for (const task of TASKS)
@@ -32,7 +34,7 @@ export const commands: Bench = {
     while (starts.length < NODE_STARTS) starts.push(await secondsOfNode(['-e', '0'], directory, setting));
     metrics.push(alone('node_start_seconds', median(starts), 's'));
     if (process.env.NODE_EXTRA_CA_CERTS)
-      notes.push('NODE_EXTRA_CA_CERTS is set, with which Node 20 starts much slower');
+      notes.push('NODE_EXTRA_CA_CERTS is set, which makes Node 20 start much more slowly');
     return { bench: 'commands', metrics, notes: [...notes, ...verdictsOf(metrics, TARGETS)] };
   },
 };

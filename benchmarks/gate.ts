@@ -46,7 +46,7 @@ export const gate: Bench = {
     ];
     const notes = [
       `${seeds} resamplings of ${recorded.head.length} A/A pairs of kv, ${pairs === undefined ? 'from benchmarks/gate/pairs.json; --pairs 40 measures new ones' : 'measured now'}`,
-      "a slowdown is planted by scaling one of the head's figures; each rate is that of the figure in which it is hardest to find",
+      "a slowdown is planted by scaling one of the head's figures; each rate is for the figure in which the slowdown is hardest to detect",
     ];
     for (const slowdown of SLOWDOWNS) {
       context.signal.throwIfAborted();

@@ -30,7 +30,7 @@ export const graph: Bench = {
   async run(context) {
     const plan = await createPlan(context, 'graph', { pairs: 3, seconds: 8 });
     const { metrics, notes } = await measureParts(PARTS, plan, plan.wants);
-    const conditions = 'everything on this machine, the clients, too';
+    const conditions = 'everything runs on this machine, including the clients';
     return { bench: 'graph', metrics, notes: [...verdictsOf(metrics, TARGETS), conditions, ...notes] };
   },
 };

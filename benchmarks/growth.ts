@@ -34,7 +34,7 @@ export const growth: Bench = {
 };
 
 function describe({ nodes, series, rules, length }: Size): string {
-  const load = `${length} s of load, which judge and report get repeated to ${length * LENGTHENING} s`;
+  const load = `${length} s of load, repeated to ${length * LENGTHENING} s for judge and report`;
   return `${PEER}: ${nodes} nodes with ${series} series each, ${rules} alerts besides the shared ones, ${load}`;
 }
 

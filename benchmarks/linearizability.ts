@@ -147,7 +147,7 @@ async function main(): Promise<void> {
   const say = (line: string) => console.error(line);
   const binary = await buildGoModule('porcupine');
   if (binary === null)
-    return say(`skipped: ${PORCUPINE} is built with Go, and no current Go was found (https://go.dev/dl)`);
+    return say(`skipped: ${PORCUPINE} is built with Go, but no recent Go version was found (https://go.dev/dl)`);
   const { histories, wrong, different } = await compareAnswers(binary, EQUALITY_HISTORIES);
   say(
     `${histories} histories, ${wrong} not linearizable, ${different.length} answers differ${different.length > 0 ? `: seeds ${different.slice(0, 20).join(', ')}` : ''}`,

@@ -43,7 +43,7 @@ function runCommand([program, ...words]: readonly string[], files: readonly stri
   const { status } = spawnSync(program!, [...words, 'history', 'check', ...flags, ...files], {
     stdio: 'ignore',
   });
-  if (status === null || status === EXIT.couldNotRun) throw new Error(`history check ended with ${status}`);
+  if (status === null || status === EXIT.couldNotRun) throw new Error(`history check exited with ${status}`);
 }
 
 /** One round. Porcupine's whole time includes its start, and reading the operations as JSON. */
@@ -75,7 +75,8 @@ async function main(): Promise<void> {
       `expected [--failed-cas ${CHOICES.failedCas.join('|')}] [--rounds N] [--per-key N] [--gameday PATH] [FILE…]`,
     );
   const binary = await buildGoModule('porcupine');
-  if (binary === null) return console.error(`skipped: ${PORCUPINE} is built with Go, and no current Go was found`);
+  if (binary === null)
+    return console.error(`skipped: ${PORCUPINE} is built with Go, but no recent Go version was found`);
   using folder = mkdtempDisposableSync(join(tmpdir(), 'gameday-benchmark-'));
   const files = positionals.length > 0 ? positionals : [join(folder.path, 'history.edn')];
   if (positionals.length === 0) writeFileSync(files[0]!, easyHistory(EASY_OPERATIONS, perKey));

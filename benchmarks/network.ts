@@ -15,7 +15,7 @@ const MEASURE = join(import.meta.dirname, `network/measure${MODULE_ENDING}`);
 
 export const network: Bench = {
   name: 'network',
-  summary: 'the time to set up network namespaces for 3 and 50 nodes, and to cut them into halves',
+  summary: 'the time to set up network namespaces for 3 and 50 nodes, and to partition them into halves',
   async run({ signal, onProgress }) {
     const available = namespaceAvailable('network');
     if (available !== true) return { bench: 'network', metrics: [], notes: [available] };

@@ -44,7 +44,7 @@ export class Porcupine implements AsyncDisposable {
 
   async #next(): Promise<string> {
     const { done, value } = await this.#answers.next();
-    if (done) throw new Error('Porcupine ended without an answer: see its output above');
+    if (done) throw new Error('Porcupine exited without a result: see its output above');
     return value;
   }
 

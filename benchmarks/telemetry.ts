@@ -55,7 +55,7 @@ export const telemetry: Bench = {
       receiver.close();
     }
     const metrics = watched.flatMap((mode) => compared(mode, pairs));
-    const method = `${count} pairs of new clusters, ${CLIENTS} writing clients, ${seconds} s for each mode in turns of ${TURN_WRITES} writes; each bound holds with 95 %`;
+    const method = `${count} pairs of new clusters, ${CLIENTS} writing clients, ${seconds} s for each mode in turns of ${TURN_WRITES} writes; each bound has 95 % confidence`;
     const shown = metrics.filter(({ name }) => only?.includes(name) ?? true);
     return { bench: 'telemetry', metrics: shown, notes: [method, ...verdictsOf(shown, TARGETS)] };
   },

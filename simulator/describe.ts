@@ -31,7 +31,7 @@ function describeWeather({ network, disk, clocks }: Weather): string {
   return [
     `latency ${describeDistribution(network.latency)}`,
     ...share('lost', network.loss),
-    ...share('copied', network.duplication),
+    ...share('duplicated', network.duplication),
     ...share('held back', network.reordering),
     ...(network.bytesPerSecond === null ? [] : [`${network.bytesPerSecond} bytes/s`]),
     `fsync ${describeDistribution(disk.sync)}`,
@@ -48,7 +48,7 @@ function describeDistribution(distribution: Distribution): string {
     case 'exponential':
       return `${milliseconds(distribution.meanUs)} on average`;
     case 'lognormal':
-      return `${milliseconds(distribution.medianUs)} in the middle`;
+      return `${milliseconds(distribution.medianUs)} (median)`;
   }
 }
 
@@ -69,7 +69,7 @@ function whatHappens(fault: Fault, describer: Describer): string {
     case 'flap':
       return `flap the links of ${describeTarget(fault.target)} ${fault.count} times`;
     case 'storm':
-      return `storm: ${percent(fault.loss)} lost, ${percent(fault.duplication)} copied, ${percent(fault.reordering)} held back`;
+      return `storm: ${percent(fault.loss)} lost, ${percent(fault.duplication)} duplicated, ${percent(fault.reordering)} held back`;
     case 'slowDisk':
       return `fsync of ${describeTarget(fault.target)} takes ${describeDistribution(fault.sync)}`;
     case 'skewClock':
@@ -83,10 +83,10 @@ function whatHappens(fault: Fault, describer: Describer): string {
 
 const WORDS = {
   crash: 'crash',
-  wipe: 'crash and loss of the disk of',
+  wipe: 'crash and disk loss on',
   flipBit: 'crash and a flipped bit on the disk of',
   pause: 'pause',
-  fullDisk: 'full disk of',
+  fullDisk: 'full disk on',
 } as const;
 
 export function describeTarget(target: Target): string {

@@ -24,7 +24,8 @@ export const OUT_OF_REACH: readonly OutOfReach[] = [
     },
   },
   {
-    reason: 'it guards against a faulty caller or a forged checkpoint, which the exhaustive search and unit tests have',
+    reason:
+      'it guards against a faulty caller or a forged checkpoint, which the exhaustive search and unit tests cover',
     lines: {
       'avalanche/core/voter/ballots.ts': ['record(ballot, view) : null', 'leader === undefined ||', 'config) : []'],
       'avalanche/core/voter/voter.ts': ['?? Number.POSITIVE_INFINITY', 'chain.isVoid(vertex) ? undefined', ': fail('],
@@ -39,7 +40,7 @@ export const OUT_OF_REACH: readonly OutOfReach[] = [
     },
   },
   {
-    reason: 'only the host of a real node asks for it, to sign, trace or advise',
+    reason: 'only the host of a real node calls it, to sign, trace or advise',
     lines: {
       'avalanche/core/statements.ts': ["case 'vertex': return statement.vertex.height"],
       'kv/core/raft/membership.ts': ['function nextNodeId('],
@@ -55,15 +56,15 @@ export const OUT_OF_REACH: readonly OutOfReach[] = [
     },
   },
   {
-    reason: 'only an archive of format 1 leads there',
+    reason: 'only an archive in format 1 reaches it',
     lines: { 'avalanche/core/voter/input_locks.ts': ['this.#holders.delete(earlier)'] },
   },
   {
-    reason: 'a hostile report has to show a vertex just after its parent is forgotten; a unit test has that moment',
+    reason: 'a hostile report has to show a vertex just after its parent is forgotten; a unit test covers that case',
     lines: { 'avalanche/core/graph.ts': ['?? this.#pastParents.get(id)'] },
   },
   {
-    reason: 'only a planted bug gets there',
+    reason: 'only a planted bug reaches it',
     lines: { 'avalanche/core/consensus.ts': ['rules.adoptsOrphans) continue'] },
   },
   {

@@ -29,7 +29,7 @@ export interface Shrunk<P extends Plan> {
  */
 export async function shrink<P extends Plan>(plan: P, run: Runner<P>, options: ShrinkOptions): Promise<Shrunk<P>> {
   const first = await run(plan);
-  if (first.failure === null) throw new RangeError(`seed ${plan.seed} does not fail: there is nothing to make smaller`);
+  if (first.failure === null) throw new RangeError(`seed ${plan.seed} does not fail: there is nothing to shrink`);
   const search = new Search(plan, run, options, { ...first, failure: first.failure });
   await search.dropWhatCameAfter();
   let size = Infinity;

@@ -42,13 +42,13 @@ export async function measureAgreement({ onProgress, signal, settings }: BenchCo
     );
   }
   const missing =
-    binary === null ? ['avalanchego was not measured: it is built with Go, and no current Go was found'] : [];
+    binary === null ? ['avalanchego was not measured: it is built with Go, but no recent Go version was found'] : [];
   return {
     metrics,
     notes: [
       ...missing,
-      'queries and rounds are those of a model of sampled polls; a node asks all stake once, and does not run it',
-      `queries: preferences sampled in a second of processor time of one core, the sampling included, with avalanchego's defaults (k 20, α 15, β 20), from an even split until the last node has decided; no messages, no signatures; medians of ${pairs} turns of ${seconds} s each`,
+      'queries and rounds come from a model of sampled polls, which real nodes do not run: they ask all stake once',
+      `queries: preferences sampled per second of CPU time on one core, the sampling included, with avalanchego's defaults (k 20, α 15, β 20), from an even split until the last node has decided; no messages, no signatures; medians of ${pairs} turns of ${seconds} s each`,
       'rounds: in each, every node that has not decided polls once; the median of all agreements',
     ],
   };

@@ -61,7 +61,7 @@ export async function measureSpeed(context: BenchContext): Promise<Findings> {
     metrics: findings.flatMap(({ metrics }) => metrics),
     notes: [
       'transport tls; payloads of 250 bytes; one request for each transaction, timed by k6; all transactions became final',
-      '150 nodes are in 3 processes and 500 in 5; a process does the work of its nodes once, and is what an attacker takes',
+      '150 nodes are in 3 processes and 500 in 5; a process does the work of its nodes once, and an attacker takes over a whole process',
       ...findings.flatMap(({ notes }) => notes),
     ],
   };

@@ -24,7 +24,7 @@ async function overheadWith(exitCode: number) {
 }
 
 test('load and settling are no overhead, and a verdict other than a pass is noted', async () => {
-  expect(await overheadWith(1)).toEqual({ hours: -2, notes: [expect.stringContaining('the exit code 1')] });
+  expect(await overheadWith(1)).toEqual({ hours: -2, notes: [expect.stringContaining('exited with code 1')] });
 });
 
 test('a run that could not run gives no figure', async () => {

@@ -56,7 +56,7 @@ export async function secondsOfNode(
   const started = performance.now();
   await promisify(execFile)('node', words, { cwd, env: environment, signal }).catch((error: ExecFileException) => {
     if (!allowed.includes(Number(error.code))) throw new GamedayError('PROCESS_START', `in ${cwd}: ${error.message}`);
-    notes.push(`in ${cwd}, "${words.join(' ')}" ended with the exit code ${error.code}`);
+    notes.push(`in ${cwd}, "${words.join(' ')}" exited with code ${error.code}`);
   });
   return (performance.now() - started) / 1000;
 }

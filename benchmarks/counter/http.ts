@@ -30,6 +30,6 @@ export async function measureHttp(plan: CounterPlan): Promise<Findings> {
       beside('http_increments_per_second', rate, 'increments/s', 'reference, not durable', PUBLISHED_PER_SECOND),
       alone('http_increment_p99_seconds', median(results.map(({ p99Seconds }) => p99Seconds)), 'seconds'),
     ],
-    notes: [`by HTTP: one node, ${CLIENTS} clients of k6 on the same machine, each with one increment at a time`],
+    notes: [`by HTTP: one node, ${CLIENTS} k6 clients on the same machine, each with one increment at a time`],
   };
 }

@@ -35,7 +35,7 @@ export async function measureOneByOne(plan: CounterPlan, nodes: Nodes, server: s
   return {
     metrics: [metric],
     notes: [
-      `one by one: one client on either side, one increment a message; medians of ${ours.length} turns of ${TURN_SECONDS * 1000} ms, half of which have a ratio of ${middleHalf}. Three nodes in the client's process read each message, and nobody reads JetStream's counters`,
+      `one by one: one client on either side, one increment per message; medians of ${ours.length} turns of ${TURN_SECONDS * 1000} ms, half of which have a ratio of ${middleHalf}. Three nodes in the client's process read each message, and nobody reads JetStream's counters`,
       `one by one: both sides use the node's publisher. With the client library's own publish, JetStream's counters do ${Math.round(median(byLibrary))} a second, a ratio of ${(metric.value / median(byLibrary)).toFixed(2)}`,
     ],
   };
@@ -55,7 +55,7 @@ export async function measureManyAtOnce(plan: CounterPlan, nodes: Nodes, server:
   return {
     metrics: [beside(MANY_AT_ONCE, median(ours), 'increments/s', OWN, median(theirs))],
     notes: [
-      `durable increments: ${CLIENTS} clients on either side, each with one increment under way; Gameday's counters share deltas, JetStream's take one message for each`,
+      `durable increments: ${CLIENTS} clients on either side, each with one increment in flight; Gameday's counters share deltas, JetStream's take one message for each`,
     ],
   };
 }

@@ -58,7 +58,7 @@ export async function measureMemory({ context, pairs, wants }: CounterPlan): Pro
     metrics,
     notes: [
       ...missing,
-      'in the crate, actors are texts and states are trees; merges: a state of 1,000 actors into a fresh copy of another one, without the time for the copy; in_process_sync: 600 increments at three replicas and the exchange of what each lacks; serialise: write and read back',
+      'in the crate, actors are strings and states are trees; merges: a state of 1,000 actors into a fresh copy of another one, without the time for the copy; in_process_sync: 600 increments at three replicas and the exchange of what each is missing; serialise: write and read back',
     ],
   };
 }

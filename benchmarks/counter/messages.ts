@@ -45,7 +45,7 @@ export async function measureMessages(plan: CounterPlan): Promise<Findings> {
   return {
     metrics,
     notes: [
-      'core publish: handed to the client; with flush: the server has it; acknowledgement: on its disk. The reference values are of core publishes',
+      'core publish: handed to the client; with flush: the server has it; acknowledgement: on its disk. The reference values are for core publishes',
       ...increments.flatMap(({ notes }) => notes),
       'convergence: until an increment is visible at three nodes with connections of their own, since its acknowledgement, and since the request',
     ],

@@ -31,7 +31,7 @@ export async function measureBurst(plan: Plan): Promise<Findings> {
       turns.set(side, [...(turns.get(side) ?? []), await measure(plan, side)]);
     } catch (error) {
       if (side === 'graph' || plan.context.signal.aborted) throw error;
-      notes.push(`${TITLES[side]} did not come to the end of a burst: ${messageOf(error)}`);
+      notes.push(`${TITLES[side]} did not finish a burst: ${messageOf(error)}`);
     }
   });
   return {

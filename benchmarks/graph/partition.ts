@@ -90,7 +90,7 @@ export async function measurePartition(plan: Plan): Promise<Findings> {
     return {
       metrics: [alone('partition_healed_seconds', seconds, 'seconds')],
       notes: [
-        `partition: one of three nodes cut off for ${SECONDS} s, ${WRITES.toLocaleString('en')} elements created on each side, from the moment at which connections are possible again until all nodes have the same operations`,
+        `partition: one of three nodes cut off for ${SECONDS} s, ${WRITES.toLocaleString('en')} elements created on each side, timed from the end of the partition until all nodes have the same operations`,
       ],
     };
   } finally {

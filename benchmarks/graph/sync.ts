@@ -26,7 +26,7 @@ export async function measureSync(plan: Plan): Promise<Findings> {
   const notes: string[] = [];
   const leaveOut = (side: SideName, error: unknown) => {
     if (side === 'graph' || plan.context.signal.aborted) throw error;
-    notes.push(`${TITLES[side]} did not come to its end: ${messageOf(error)}`);
+    notes.push(`${TITLES[side]} did not finish: ${messageOf(error)}`);
   };
   // Plain GUN goes on working after its load, which would fall into the turns of others.
   const groups = [sides.filter((side) => side !== 'gun'), sides.filter((side) => side === 'gun')];

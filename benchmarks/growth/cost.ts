@@ -51,7 +51,7 @@ export async function costOf(command: Command): Promise<Cost> {
   const [code] = await once(child, 'close').finally(() => clearInterval(timer));
   if (until === undefined) cost = soFar();
   if (cost !== undefined && VERDICT_CODES.includes(code)) return cost;
-  throw new Error(`${command.arguments.join(' ')} did not do its work (exit code ${code}):\n${printed}`);
+  throw new Error(`${command.arguments.join(' ')} failed (exit code ${code}):\n${printed}`);
 }
 
 interface Usage {

@@ -35,10 +35,10 @@ export async function measureAtPeak(plan: KvPlan, etcdPeak: number): Promise<Fin
   return {
     metrics: [beside('write_p99_seconds', p99(series.kv), 'seconds', 'etcd', p99(series.etcd))],
     notes: [
-      `write_p99_seconds at ${rate} writes/s, etcd's median rate above, and at most ${CLIENTS_MAX} requests under way; ` +
+      `write_p99_seconds at ${rate} writes/s, etcd's median rate above, and at most ${CLIENTS_MAX} requests in flight; ` +
         `by pair: kv ${series.kv.map(milliseconds).join(', ')}; etcd ${series.etcd.map(milliseconds).join(', ')}`,
       `write_p99_seconds, dropped of ${planned} by pair: kv ${dropped(series.kv)}; etcd ${dropped(series.etcd)}`,
-      `write_p99_seconds, cores taken by others by pair: kv ${others(series.kv)}; etcd ${others(series.etcd)}`,
+      `write_p99_seconds, cores used by other programs, by pair: kv ${others(series.kv)}; etcd ${others(series.etcd)}`,
     ],
   };
 }

@@ -17,7 +17,7 @@ const WARM_UP = 4;
 
 export async function measureBesideGrpc(plan: KvPlan): Promise<Findings> {
   const client = await buildGoModule('kv_client');
-  if (client === null) return { metrics: [], notes: [`nothing was measured beside gRPC: ${NO_GO}`] };
+  if (client === null) return { metrics: [], notes: [`the comparison with gRPC was skipped: ${NO_GO}`] };
   const findings: Findings[] = [];
   for (const name of Object.keys(WORKLOADS) as WorkloadName[]) {
     const isWanted = WORKLOADS[name].besideGrpc.some(({ metric }) => plan.wants(metric));

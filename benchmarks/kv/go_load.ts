@@ -9,7 +9,7 @@ import type { Side } from './sides.ts';
 /** Go compiles before it runs: nothing has to be warmed up but the connections. */
 const WARM_UP_SECONDS = 0.5;
 
-export const NO_GO = 'the light client is built with Go, and no current Go was found';
+export const NO_GO = 'the light client is built with Go, but no recent Go version was found';
 
 export function measureGoLoad(binary: string, side: Side, load: Load, programs: Programs): Promise<Measured> {
   const run = randomBytes(4).toString('hex');

@@ -22,7 +22,7 @@ export async function measureIdle(plan: KvPlan): Promise<Findings> {
   await using etcd = await plan.start('etcd');
   const sides = [kv, etcd];
   for (const side of sides) await prefill(side, ENTRIES, signal);
-  onProgress(`${IDLE_SECONDS} s without requests, then as many that are measured`);
+  onProgress(`${IDLE_SECONDS} s without requests, then the same time again for the measurement`);
   await delay(IDLE_SECONDS * 1000, undefined, { signal });
   const before = sides.map(cpuOfNodes);
   const begin = performance.now();

@@ -108,7 +108,7 @@ export function parseSummary(text: string, nodes: number, seconds: number): Clie
   const counted = (name: string) => metrics[name]?.values.count ?? 0;
   const duration = metrics['http_req_duration{scenario:load}']?.values;
   const requests = counted('http_reqs{scenario:load}');
-  if (duration === undefined || requests === 0) throw new Error('k6 has made no request');
+  if (duration === undefined || requests === 0) throw new Error('k6 made no requests');
   const failures = counted('failures{scenario:load}');
   const operations = requests - failures;
   return {

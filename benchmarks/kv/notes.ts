@@ -13,7 +13,7 @@ export function notesOf(name: string, series: Readonly<Record<string, readonly M
   const failures = sides.some(([, each]) => each.some((measured) => measured.failures > 0));
   return [
     `${name}, operations/s by pair: ${byPair(({ perSecond }) => Math.round(perSecond).toLocaleString('en'))}`,
-    `${name}, cores taken by others by pair: ${byPair(({ usage, seconds }) => (usage.others / seconds).toFixed(2))}`,
+    `${name}, cores used by other programs, by pair: ${byPair(({ usage, seconds }) => (usage.others / seconds).toFixed(2))}`,
     `${name}, requests to node 0/1/2 by pair: ${byPair(({ byNode }) => byNode.join('/'))}`,
     ...(failures
       ? [`${name}, operations that failed by pair: ${byPair((measured) => String(measured.failures))}`]
@@ -25,5 +25,5 @@ export function notesOf(name: string, series: Readonly<Record<string, readonly M
 export function disturbance(measured: readonly Measured[]): string[] {
   const cores = medianOf(measured, ({ usage, seconds }) => usage.others / seconds);
   if (!(cores > OTHERS_CORES_MAX)) return [];
-  return [`the machine was not quiet: others took ${cores.toFixed(2)} cores; measure again when they do not`];
+  return [`the machine was busy: other programs used ${cores.toFixed(2)} cores; measure again when it is idle`];
 }

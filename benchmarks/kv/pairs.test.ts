@@ -57,7 +57,7 @@ test('figures are medians beside medians; CPU is for 1,000 operations', () => {
 test('while somebody else uses the machine, the result says so', () => {
   const disturbed = (others: number): Measured => ({ ...measured(1, 1), usage: { nodes: 1, client: 1, others } });
   expect(disturbance([0.1, 3, 0.2].map(disturbed))).toEqual([]);
-  expect(disturbance([0.1, 3, 2].map(disturbed))).toEqual([expect.stringContaining('others took 0.50 cores')]);
+  expect(disturbance([0.1, 3, 2].map(disturbed))).toEqual([expect.stringContaining('other programs used 0.50 cores')]);
   expect(disturbance([disturbed(Number.NaN)])).toEqual([]);
 });
 

@@ -64,7 +64,7 @@ export function summaryOf(profile: CpuProfile, window: Window, root: string): Pr
     }
   });
   const busy = total - idle;
-  if (busy === 0) throw new Error('the profile has no sample in the time of the load');
+  if (busy === 0) throw new Error('the profile has no samples during the load');
   return {
     seconds: total / 1e6,
     idle: idle / total,

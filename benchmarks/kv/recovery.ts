@@ -67,7 +67,7 @@ async function measureMemory(side: Side, handles: readonly string[], plan: KvPla
     metrics: [alone('memory_bytes', Math.max(...each), 'bytes')],
     notes: [
       `memory_bytes: resident memory of the largest node right after ${WRITES.toLocaleString('en')} writes to ` +
-        `${ENTRIES.toLocaleString('en')} entries in ${seconds.toFixed(0)} s, with snapshots and compaction as by default; ` +
+        `${ENTRIES.toLocaleString('en')} entries in ${seconds.toFixed(0)} s, with default snapshot and compaction settings; ` +
         `each: ${each.map(mebibytes).join(', ')}`,
     ],
   };

@@ -37,7 +37,7 @@ export async function oldCheckout(context: BenchContext, registry: ProcessRegist
   const { against } = context.settings;
   if (against !== undefined) {
     if (!existsSync(join(against, 'bin/gameday.mjs')))
-      throw new GamedayError('USAGE', `--against ${against} is no checkout of Gameday: it has no bin/gameday.mjs`);
+      throw new GamedayError('USAGE', `--against ${against} is not a Gameday checkout: it has no bin/gameday.mjs`);
     if (!existsSync(join(against, 'node_modules')))
       throw new GamedayError('USAGE', `--against ${against} has no dependencies: run \`npm ci\` there`);
     return checkoutAt(against);
@@ -55,8 +55,8 @@ async function makeCheckout(path: string, context: BenchContext, registry: Proce
       `the contender "old" is the commit ${OLD_COMMIT}, which git does not find in this clone: ` +
         'run `git fetch --unshallow`, name a checkout of it with --against, or leave it out with --contenders current,random',
     );
-  onProgress(`making a checkout of ${OLD_COMMIT} in ${path}, once`);
-  const onWait = () => onProgress('waiting for another benchmark that makes it');
+  onProgress(`checking out ${OLD_COMMIT} in ${path} (first time only)`);
+  const onWait = () => onProgress('waiting for another benchmark to finish the checkout');
   await using lock = await lockCache({ name: CACHE_NAME, version: OLD_COMMIT }, process.env, signal, onWait);
   if (existsSync(path)) return;
   const draft = join(lock.workDirectory, 'checkout');

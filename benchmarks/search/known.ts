@@ -5,7 +5,7 @@ export const KNOWN: readonly Bug[] = [
   {
     id: 'known-etcd-skipped',
     half: 'known',
-    title: 'A member of etcd skips a write after a kill',
+    title: 'An etcd member skips a write after a kill',
     link: 'https://github.com/etcd-io/etcd/issues/13766',
     manifest: 'examples/etcd/system.ts',
     affected: { version: '3.5.2' },
@@ -17,7 +17,7 @@ export const KNOWN: readonly Bug[] = [
   {
     id: 'known-etcd-lost',
     half: 'known',
-    title: 'A single member of etcd loses an acknowledged write',
+    title: 'A single etcd member loses an acknowledged write',
     link: 'https://github.com/etcd-io/etcd/issues/14370',
     manifest: 'examples/etcd/system.ts',
     affected: { version: '3.5.2' },
@@ -52,7 +52,7 @@ export const KNOWN: readonly Bug[] = [
   {
     id: 'known-redis',
     half: 'known',
-    title: 'Redis with Sentinel loses writes at a fail-over',
+    title: 'Redis with Sentinel loses writes in a failover',
     link: 'https://aphyr.com/posts/283-jepsen-redis',
     manifest: 'examples/redis/system.ts',
     affected: { wait: '0' },

@@ -31,9 +31,9 @@ export async function measureSearches(bugs: readonly Bug[], context: BenchContex
   if (!settings.report && open.length > 0) {
     const minutes = Math.ceil(open.length / (settings.jobs ?? 1)) * open[0]!.minutes;
     const time = minutes < 120 ? `${Math.ceil(minutes)} min` : `${Math.round(minutes / 60)} h`;
-    context.onProgress(`${counted(open.length, 'search', 'searches')} to make, about ${time} if none finds its bug`);
+    context.onProgress(`${counted(open.length, 'search', 'searches')} to run, about ${time} if none finds its bug`);
     context.onProgress(
-      `${file} has ${tasks.length - open.length} of the ${tasks.length} results; the same command goes on from there`,
+      `${file} has ${tasks.length - open.length} of the ${tasks.length} results; run the same command to resume`,
     );
     await searchAll(open, file, context);
   }

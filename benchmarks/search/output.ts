@@ -37,7 +37,7 @@ export interface Failure {
 export function readOutput(output: string): Searched | Failure {
   const text = output.match(/^\{$.*?^\}$/gms)?.at(-1);
   const document = orUndefined(() => JSON.parse(text!) as Document);
-  if (document === undefined) return { problem: 'it ended without a result' };
+  if (document === undefined) return { problem: 'it exited without a result' };
   if (document.error !== undefined) return { problem: document.error.message };
   const { reason, seconds, judgedTrials, loadShare, findings } = document;
   return {

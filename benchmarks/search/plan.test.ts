@@ -18,8 +18,8 @@ test('the new bugs run only if they are named', () => {
 
 test.each([
   [{ half: ['tunin'] }, 'did you mean "tuning"'],
-  [{ bugs: ['z'] }, '--bugs z: expected some of a, b, c, d'],
-  [{ contenders: ['new'] }, 'expected some of current, old, random'],
+  [{ bugs: ['z'] }, '--bugs z: expected one or more of a, b, c, d'],
+  [{ contenders: ['new'] }, 'expected one or more of current, old, random'],
 ])('%j is refused', (settings, message) => {
   expect(() => idsFor(settings)).toThrow(message);
 });

@@ -82,7 +82,7 @@ function chosen<Name extends string>(flag: string, given: readonly string[], kno
   if (wrong === undefined) return known.filter((name) => given.includes(name));
   throw new GamedayError(
     'USAGE',
-    `--${flag} ${wrong}: expected some of ${known.join(', ')}${suggestion(wrong, known)}`,
+    `--${flag} ${wrong}: expected one or more of ${known.join(', ')}${suggestion(wrong, known)}`,
   );
 }
 

@@ -24,7 +24,7 @@ export async function prepare(
   const announce = ({ step }: { readonly step: string }) => {
     if (step === 'ready' || isAnnounced) return;
     isAnnounced = true;
-    onProgress(`obtaining the programs of ${subject.id}`);
+    onProgress(`installing the programs for ${subject.id}`);
   };
   try {
     const { manifest } = await loadManifestFile(subject.manifest, root);

@@ -84,5 +84,5 @@ test('the file of results survives a line that was cut short, and no other file 
   append(result('one', 4));
   expect([...readResults(file).values()]).toEqual([result('one', 4), result('three', 3)]);
   writeFileSync(file, '# Notes\n');
-  expect(() => readResults(file)).toThrow("is no file of this benchmark's results");
+  expect(() => readResults(file)).toThrow('is not a results file of this benchmark');
 });

@@ -140,7 +140,7 @@ function bugTable(rows: readonly BugRow[]): string {
 
 function setTable(rows: readonly SetRow[]): string {
   return columns([
-    ['set', 'contender', 'found', 'median', 'bugs by most seeds', 'by any', 'verdicts/min', ''],
+    ['set', 'contender', 'found', 'median', 'found by most seeds', 'by any', 'verdicts/min', ''],
     ...rows.map((row) => [
       ...[row.set, row.contender, foundText(row), medianText(row)],
       ...[row.bugs_found_by_most, row.bugs_found_by_any].map((count) => `${count} of ${row.bugs}`),
@@ -153,7 +153,7 @@ function setTable(rows: readonly SetRow[]): string {
 function mendedTable(rows: readonly BugRow[]): string {
   const words: Partial<Record<ExitCode, string>> = { [EXIT.pass]: 'no finding', [EXIT.fail]: 'FINDING' };
   return columns([
-    ['mended version of', 'contender', 'result', 'minutes', 'verdicts/min', ''],
+    ['fixed version of', 'contender', 'result', 'minutes', 'verdicts/min', ''],
     ...rows.map((row) => [
       ...[row.id, row.contender, words[verdictOn([row])] ?? 'unknown', row.minutes.toFixed(1)],
       paceText(row),
@@ -165,10 +165,10 @@ function mendedTable(rows: readonly BugRow[]): string {
 function remarks(row: Row & { readonly title?: string }): string {
   const counts = [
     [row.not_run, 'could not run'],
-    [row.pending, 'to come'],
+    [row.pending, 'pending'],
     [row.inconclusive, 'inconclusive'],
     [row.crash_listed, 'only listed the crash'],
-    [row.other_findings, 'with another or a late finding'],
+    [row.other_findings, 'with a different or late finding'],
   ] as const;
   return [...counts.flatMap(([count, text]) => (count === 0 ? [] : `${count} ${text}`)), row.title ?? []]
     .flat()

@@ -57,7 +57,7 @@ export function readResults(file: string): Map<string, Result> {
   const lines = textOf(file).split('\n').filter(Boolean);
   const start = '{"key":"';
   if (lines.some((line) => !line.startsWith(start) && !start.startsWith(line)))
-    throw new GamedayError('USAGE', `${file} is no file of this benchmark's results: name another with --results`);
+    throw new GamedayError('USAGE', `${file} is not a results file of this benchmark: name another with --results`);
   const results = lines.flatMap((line) => orUndefined(() => JSON.parse(line) as Result) ?? []);
   return new Map(results.map((result) => [result.key, result]));
 }

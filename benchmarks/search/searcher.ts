@@ -56,7 +56,7 @@ export function searcherFor(task: Task, setting: Setting): Searcher {
       const giveUpAt = performance.now() + (task.minutes + OVERTIME_MINUTES) * 60_000;
       while (child.status === undefined && !findingsSoFar(data).some(isWanted)) {
         if (performance.now() > giveUpAt)
-          return { problem: `it had not ended ${OVERTIME_MINUTES} minutes after its time` };
+          return { problem: `it was still running ${OVERTIME_MINUTES} minutes after its deadline` };
         await delay(POLL_MS, undefined, { signal });
       }
       await child.stop(STOP_MS);

@@ -40,7 +40,7 @@ export async function measureReal(context: BenchContext): Promise<Findings> {
         const accepted = await network.measure({ ...load, wait: 'accepted' });
         const bytes = (await network.sum('avalanche_sent_bytes_total')) / (bodies.length / RATE) / nodes;
         notes.push(
-          `${nodes} real nodes at ${RATE} a second used these of ${availableParallelism()} cores: ${accepted.cores}`,
+          `${nodes} real nodes at ${RATE} a second, cores used out of ${availableParallelism()}: ${accepted.cores}`,
         );
         return [accepted.p50Seconds, accepted.p95Seconds, final.p50Seconds, final.p95Seconds, bytes];
       },

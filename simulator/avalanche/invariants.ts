@@ -259,6 +259,6 @@ export class Invariants {
       if (snapshot.contested.length > 0) this.#counts['rare.contested'] += 1;
       if (snapshot.contested.some(({ id }) => this.#accepted.has(id))) this.#counts['rare.acceptedContested'] += 1;
     } else if (known !== state && !this.mayFork)
-      violated('equal-states', `node ${node.index} has another state after checkpoint ${height} than others`);
+      violated('equal-states', `node ${node.index} has a different state from other nodes after checkpoint ${height}`);
   }
 }

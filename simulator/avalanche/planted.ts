@@ -70,7 +70,7 @@ export const plantedAvalancheBugs: readonly Bug[] = [
   },
   {
     name: 'signed-and-forgotten',
-    mistake: 'a node that starts again does not know what it had signed',
+    mistake: 'a restarted node forgets what it has signed',
     caughtBy: ['evidence'],
     seedsMax: 50,
     variation: { remembers: false, overlooks: 'argument' },

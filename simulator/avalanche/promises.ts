@@ -41,7 +41,7 @@ export class Promises {
   /** One that is still open, in words; null if there is none. */
   unkept(): string | null {
     for (const [{ index }, { undecided }] of this.#told)
-      for (const id of undecided) return `node ${index} told that ${id} is processing, and no decision`;
+      for (const id of undecided) return `node ${index} reported ${id} as processing, but never reported a decision`;
     return null;
   }
 }

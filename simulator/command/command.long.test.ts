@@ -40,7 +40,7 @@ describe('seeds of the product', () => {
 
 test('no seed at all proves nothing', async () => {
   const { code, stdout } = await simulate(['kv', '--duration', '1ms', '--workers', '1']);
-  expect({ code, stdout }).toEqual({ code: 3, stdout: 'no seed was finished: give it a longer --duration\n' });
+  expect({ code, stdout }).toEqual({ code: 3, stdout: 'no seed finished: use a longer --duration\n' });
 });
 
 describe('a failing seed', () => {
@@ -94,7 +94,7 @@ test.each([
   [['kv', '--trace'], '--trace needs --seed'],
   [['kv', '--seed', '1', '--only-operations', 'x'], 'Expected positions such as 3,7,12-18, or none.'],
   [['kv', '--seed', '1', '--only-operations', '5-99999'], 'the plan of seed 1 has positions 0 to'],
-  [['kv', '--seed', '1', '--calm', 'rain'], 'Expected some of latency, loss'],
+  [['kv', '--seed', '1', '--calm', 'rain'], 'Expected one or more of latency, loss'],
   [['kv', '--duration', '10'], 'Expected a duration such as 10s or 1m30s.'],
   [['kv', '--seeds', '0'], 'Expected a whole number of at least 1.'],
 ])('a mistake on the command line is 2: %p', async (words, message) => {
@@ -114,7 +114,7 @@ describe('--exhaustive', () => {
 
   test('a search that is not finished does not pass', async () => {
     const { code, stdout } = await simulate(['avalanche', '--exhaustive', 'inputs', '--duration', '3s']);
-    expect({ code, stdout }).toEqual({ code: 3, stdout: expect.stringContaining('give it a longer --duration') });
+    expect({ code, stdout }).toEqual({ code: 3, stdout: expect.stringContaining('use a longer --duration') });
   });
 
   test('a counterexample has its moves, and the command that repeats it', async () => {

@@ -221,8 +221,7 @@ class Simulation {
     const { seeds, failures, messages, simulatedUs } = tally;
     const { seedsPerSecond, messagesPerSecond } = rates(tally, elapsedMs);
     const interruption = interruptedBy(this.#context.signals.signal);
-    if (seeds === 0 && interruption === undefined)
-      return colors.yellow('no seed was finished: give it a longer --duration');
+    if (seeds === 0 && interruption === undefined) return colors.yellow('no seed finished: use a longer --duration');
     const verdict =
       failures.length > 0
         ? colors.red(`${failures.length} of ${seeds} seeds failed`)

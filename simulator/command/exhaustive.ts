@@ -72,7 +72,7 @@ export async function searchExhaustively(
     [EXIT.fail]: colors.red(`${broken.length} of ${spaces.length} searches failed`),
     [EXIT.inconclusive]: colors.yellow(`only ${complete} of ${spaces.length} searches were finished`),
   };
-  const advice = concluded === EXIT.inconclusive && !interruption ? '; give it a longer --duration' : '';
+  const advice = concluded === EXIT.inconclusive && !interruption ? '; use a longer --duration' : '';
   print(context, `\n${verdicts[concluded]}: ${states} states in ${seconds.toFixed(1)} s${advice}`);
   if (system.notSearched !== undefined) print(context, `not searched, and tested only by seeds: ${system.notSearched}`);
   return exitCode;

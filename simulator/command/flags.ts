@@ -11,12 +11,12 @@ export function declare(command: Command, cli: Cli): void {
     .argument('<system>', 'Name of the system')
     .option('--seeds <count>', 'Number of seeds to run', integerFrom(1), 1000)
     .option('--from <seed>', 'First seed', integerFrom(0), 1)
-    .option('--duration <duration>', 'Run seeds for this time instead, e.g. 90s or 10m', duration)
+    .option('--duration <duration>', 'Run seeds for this long instead, e.g. 90s or 10m', duration)
     .option('--workers <count>', 'Number of threads (default: one per core)', integerFrom(1))
-    .option('--keep-going', 'Go on after a seed has failed', false)
+    .option('--keep-going', 'Continue after a seed fails', false)
     .option('--coverage', 'List the branches of the core that no seed reaches', false)
-    .option('--no-shrink', 'Show a failing run as it is, without reducing it')
-    .option('--bug <name>', 'Plant a known bug, which must be found; a wrong name lists them')
+    .option('--no-shrink', 'Show a failing run without shrinking it')
+    .option('--bug <name>', 'Plant a known bug, which must be found; an unknown name lists the bugs')
     .addOption(
       new Option('--exhaustive [searches]', 'Visit every state within small bounds, instead of seeds').conflicts([
         'seeds',
@@ -68,6 +68,6 @@ function positions(text: string): number[] {
 function calms(text: string): Calm[] {
   const parts = text.split(',');
   const wrong = parts.find((part) => !CALMS.some((calm) => calm === part));
-  if (wrong !== undefined) throw new InvalidArgumentError(`Expected some of ${CALMS.join(', ')}.`);
+  if (wrong !== undefined) throw new InvalidArgumentError(`Expected one or more of ${CALMS.join(', ')}.`);
   return parts as Calm[];
 }

@@ -8,7 +8,7 @@ export function describeUnreached(branches: readonly Unreached[]): string {
   const rows = (some: readonly Unreached[]) => some.map((each) => `  ${placeOf(each).padEnd(width)}  ${each.text}`);
   const byReason = groupBy(branches, ({ reason }) => reason);
   const explained = [...byReason].flatMap(([reason, some]) =>
-    reason === undefined ? [] : [`out of reach, because ${reason}:`, ...rows(some)],
+    reason === undefined ? [] : [`unreachable, because ${reason}:`, ...rows(some)],
   );
   const open = byReason.get(undefined);
   const rest =

@@ -91,6 +91,6 @@ export class Reference {
       if (times > sent) fail('exactly-once', `operation ${digit} was counted ${times} times`);
       if (times < seen) fail('durability', `operation ${digit} was acknowledged, but is missing`);
     }
-    if (rest !== 0n) fail('exactly-once', `${rest} of it is of no operation`);
+    if (rest !== 0n) fail('exactly-once', `${rest} of it comes from no operation`);
   }
 }

@@ -32,7 +32,7 @@ export const plantedGraphBugs: readonly PlantedBug<GraphVariation>[] = [
   },
   {
     name: 'replaced-too-soon',
-    mistake: 'what was replaced is deleted from the disk before that which has replaced it is there',
+    mistake: 'a superseded operation is deleted from the disk before its replacement is stored',
     caughtBy: ['durability'],
     seedsMax: 200,
     variation: { keeps: false },

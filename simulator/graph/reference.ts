@@ -114,7 +114,7 @@ export class Reference {
     const edges = listAll(replica, 'edge', {}).map((id) => replica.get('edge', id)!);
     const missing = edges.flatMap(({ from, to }) => [from!, to!]).filter((end) => replica.get('node', end) === null);
     if (replica.endsMissing === missing.length) return;
-    const message = `node ${node} counts ${replica.endsMissing} missing ends of edges, not ${missing.length}`;
+    const message = `node ${node} counts ${replica.endsMissing} missing edge endpoints, not ${missing.length}`;
     violated('resolution', message);
   }
 

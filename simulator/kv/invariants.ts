@@ -121,8 +121,8 @@ export class Invariants {
       if (!isSame(known.entry, entry) || known.termBefore !== termBefore) {
         violated(
           'log-matching',
-          `entry ${index} of term ${term} stands behind term ${termBefore} at node ${node.id}, behind term ${known.termBefore} elsewhere, ` +
-            `and ${isSame(known.entry, entry) ? 'holds the same' : 'holds something else'}`,
+          `entry ${index} of term ${term} follows term ${termBefore} at node ${node.id}, but term ${known.termBefore} elsewhere, ` +
+            `and ${isSame(known.entry, entry) ? 'has the same content' : 'has different content'}`,
         );
       }
       return;
@@ -163,7 +163,7 @@ export class Invariants {
       if (log.at(index) !== committed.term && this.#committedIn[index]! < term)
         violated(
           'leader-completeness',
-          `leader ${node.id} of term ${term} lacks entry ${index} of term ${committed.term}, which was committed`,
+          `leader ${node.id} of term ${term} is missing entry ${index} of term ${committed.term}, which was committed`,
         );
     }
   }
@@ -200,7 +200,7 @@ export class Invariants {
     if (holding * 2 <= voters.length)
       violated(
         'durability',
-        `entry ${index} of term ${term} is taken for committed by node ${node.id}, but is on ${holding} disks of the voters ${voters}`,
+        `entry ${index} of term ${term} is considered committed by node ${node.id}, but is on ${holding} disks of the voters ${voters}`,
       );
   }
 

@@ -32,5 +32,6 @@ export function operatorMistakes({ voters, learners, retired, addresses }: Membe
 
 export function assertNoMistakeAccepted(node: NodeId, { accepted }: Output): void {
   const taken = accepted.find(({ id }) => id === ID);
-  if (taken !== undefined) violated('assertion', `node ${node} has put a wrong change of membership at ${taken.index}`);
+  if (taken !== undefined)
+    violated('assertion', `node ${node} appended an invalid membership change at ${taken.index}`);
 }

@@ -12,7 +12,7 @@ export const plantedBugs: readonly PlantedBug<KvVariation>[] = [
   // Forbidden by §3.4 and §3.8: `votedFor` is on stable storage before the vote leaves.
   {
     name: 'vote-not-persisted',
-    mistake: 'a vote is given without being written',
+    mistake: 'a vote is granted without being persisted',
     caughtBy: ['election-safety', 'log-matching', 'durability', 'leader-completeness'],
     seedsMax: 400,
     variation: {
@@ -24,7 +24,7 @@ export const plantedBugs: readonly PlantedBug<KvVariation>[] = [
   // Forbidden by §3.8: `currentTerm` is on stable storage before any message of that term leaves.
   {
     name: 'term-not-persisted',
-    mistake: 'the term is not written, and read off the last entry after a crash',
+    mistake: 'the term is not persisted, and is taken from the last entry after a crash',
     caughtBy: ['election-safety', 'log-matching'],
     seedsMax: 150,
     variation: {
@@ -39,7 +39,7 @@ export const plantedBugs: readonly PlantedBug<KvVariation>[] = [
   // Forbidden by §3.6.2.
   {
     name: 'earlier-term-counted',
-    mistake: 'an entry of an earlier term is committed by counting who stores it',
+    mistake: 'an entry of an earlier term is committed by counting replicas',
     caughtBy: ['leader-completeness', 'durability', 'linearizability', 'state-machine-safety'],
     seedsMax: 1000,
     variation: { rules: { commitsByCounting: () => true } },
@@ -49,7 +49,7 @@ export const plantedBugs: readonly PlantedBug<KvVariation>[] = [
   // Forbidden by §3.5 (Figure 3.1, AppendEntries, step 3: only a conflicting entry and what follows it are deleted).
   {
     name: 'committed-suffix-truncated',
-    mistake: 'an append that arrives late cuts off what follows it',
+    mistake: 'an append that arrives late truncates the entries after it',
     caughtBy: ['durability', 'assertion'],
     seedsMax: 20,
     variation: {
@@ -131,7 +131,7 @@ export const plantedBugs: readonly PlantedBug<KvVariation>[] = [
   // Forbidden by §6.3 (each command takes effect once, by the client's serial numbers).
   {
     name: 'retry-applied-twice',
-    mistake: 'a request that is repeated with its idempotency key is applied again',
+    mistake: 'a request that is retried with its idempotency key is applied again',
     caughtBy: ['exactly-once'],
     seedsMax: 20,
     variation: { command: withoutKey },
@@ -141,7 +141,7 @@ export const plantedBugs: readonly PlantedBug<KvVariation>[] = [
   // Forbidden by §9.6 with §4.2.3 (a node does not consent within the shortest election time-out of hearing from a leader).
   {
     name: 'disturbing-prevote',
-    mistake: 'nodes that hear from a leader consent to a PreVote',
+    mistake: 'nodes that hear from a leader grant a PreVote',
     caughtBy: ['leader-stability'],
     seedsMax: 300,
     variation: {

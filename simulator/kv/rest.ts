@@ -22,7 +22,7 @@ export function whatIsMissing(driver: ClusterView): { readonly invariant: string
   if (driver.clients.open > 0)
     return { invariant: 'operations', message: `${driver.clients.open} requests are not answered` };
   if (!driver.operator.isDone || isJoint(leader.membership))
-    return { invariant: 'membership', message: 'a change of membership is not finished' };
+    return { invariant: 'membership', message: 'a membership change is not finished' };
   const status = leader.engine!.status();
   const nodes = members(leader.membership).map((id) => driver.nodes.get(id)!);
   const behind = nodes.filter((node) => !node.isUp || node.appliedIndex !== status.lastIndex);

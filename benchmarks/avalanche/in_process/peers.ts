@@ -16,7 +16,7 @@ export async function measurePeers(context: BenchContext): Promise<Findings> {
     context.onProgress(name);
     metrics.push(alone(name, await bytesFor(context, name.split('_')[0]!), 'bytes'));
   }
-  return { metrics, notes: ['999 real transports in one further program are the peers; needs Linux'] };
+  return { metrics, notes: ['the peers are 999 real transports in a separate program; needs Linux'] };
 }
 
 async function bytesFor({ directory, signal }: BenchContext, shape: string): Promise<number> {

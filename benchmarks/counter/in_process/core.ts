@@ -83,7 +83,7 @@ export function serialise(actors: number): { readonly seconds: number; readonly 
   const times = Array.from({ length: 21 }, () => {
     const begin = performance.now();
     const again = decodeSnapshot(encodeSnapshot(replica));
-    if (again.hash() !== replica.hash()) throw new Error('a state is another one after it was read back');
+    if (again.hash() !== replica.hash()) throw new Error('a state differs after it was read back');
     return (performance.now() - begin) / 1000;
   });
   return { seconds: median(times), bytes: encodeSnapshot(replica).length };

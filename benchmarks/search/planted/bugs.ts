@@ -115,7 +115,7 @@ const BUGS: readonly Planted[] = [
   {
     id: 'p15',
     half: 'tuning',
-    title: 'Changes of members are skipped when the log is replayed',
+    title: 'Membership changes are skipped when the log is replayed',
     link: 'https://github.com/hyperledger-labs/orion-server/issues/392',
     symptoms: LOST_LOG,
   },

@@ -9,7 +9,7 @@ export const PUBLISHED: readonly Bug[] = [
   {
     id: 'r1',
     half: 'tuning',
-    title: 'A member of etcd does not start after a learner was promoted and removed',
+    title: 'An etcd member does not start after a learner was promoted and removed',
     link: 'https://github.com/etcd-io/etcd/pull/20051',
     manifest: ETCD,
     affected: { version: '3.6.0' },
@@ -21,7 +21,7 @@ export const PUBLISHED: readonly Bug[] = [
   {
     id: 'r2',
     half: 'tuning',
-    title: 'A member of etcd does not start after another was removed',
+    title: 'An etcd member does not start after another was removed',
     link: 'https://github.com/etcd-io/etcd/issues/13119',
     manifest: ETCD,
     affected: { version: '3.5.0' },
@@ -33,7 +33,7 @@ export const PUBLISHED: readonly Bug[] = [
   {
     id: 'r3',
     half: 'unseen',
-    title: 'A leader of ZooKeeper passes on a gap in its cache of the log',
+    title: 'A ZooKeeper leader passes on a gap in its log cache',
     link: 'https://issues.apache.org/jira/browse/ZOOKEEPER-4925',
     manifest: ZOOKEEPER,
     affected: { version: '3.9.3' },
@@ -44,7 +44,7 @@ export const PUBLISHED: readonly Bug[] = [
   {
     id: 'r4',
     half: 'unseen',
-    title: 'A server of ZooKeeper does not start with an empty log file',
+    title: 'A ZooKeeper server does not start with an empty log file',
     link: 'https://issues.apache.org/jira/browse/ZOOKEEPER-2332',
     manifest: ZOOKEEPER,
     affected: { version: '3.9.2' },
@@ -55,7 +55,7 @@ export const PUBLISHED: readonly Bug[] = [
   {
     id: 'r5',
     half: 'tuning',
-    title: 'A member of etcd does not start after it stored a commit index, and not yet its snapshot',
+    title: 'An etcd member does not start after it stored a commit index, but not yet its snapshot',
     link: 'https://github.com/etcd-io/etcd/pull/11888',
     manifest: `${HOME}/etcd_from_conda.ts`,
     affected: { version: '3.4.7' },
@@ -78,7 +78,7 @@ export const PUBLISHED: readonly Bug[] = [
   {
     id: 'r7',
     half: 'tuning',
-    title: 'A member of etcd panics when it installs a snapshot at its start',
+    title: 'An etcd member panics when it installs a snapshot at startup',
     link: 'https://github.com/etcd-io/etcd/pull/13501',
     manifest: ETCD,
     affected: { version: '3.5.0' },
@@ -90,7 +90,7 @@ export const PUBLISHED: readonly Bug[] = [
   {
     id: 'r8',
     half: 'unseen',
-    title: 'A server of ZooKeeper does not start after it stored a snapshot, and not yet its epoch',
+    title: 'A ZooKeeper server does not start after it stored a snapshot, but not yet its epoch',
     link: 'https://issues.apache.org/jira/browse/ZOOKEEPER-4269',
     manifest: ZOOKEEPER,
     affected: { version: '3.6.2' },

@@ -26,7 +26,7 @@ const BUGS: readonly Pick<Bug, 'id' | 'title' | 'link' | 'symptoms'>[] = [
   },
   {
     id: 'n4',
-    title: 'The file of the view is emptied and written again, so a crash leaves a node that does not start',
+    title: 'The view file is emptied and written again, so a crash leaves a node that does not start',
     link: 'https://github.com/MaterializeInc/materialize/pull/7935',
     symptoms: [{ crash: /the file view has no valid record/ }],
   },

@@ -16,7 +16,7 @@ export default {
   parameters: { bug: 'none' },
   start(node, { nodes, parameters }) {
     if (program === null)
-      throw new Error('the store is built with Go: put a current `go`, or `micromamba`, on the PATH');
+      throw new Error('the store is built with Go: put a recent `go`, or `micromamba`, on the PATH');
     const founders = nodes.map((member) => `${idOf(member)}=${peerAddress(member)}`);
     return [
       program,

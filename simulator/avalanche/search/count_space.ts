@@ -112,7 +112,7 @@ export class CountSpace implements Space<State, Move> {
 
   describe(move: Move): string {
     if (move.type === 'network')
-      return `${move.nodes} nodes; ${move.isReversed ? 'U' : 'R'} has the least id; ${move.strong === R ? 'R' : 'T'} gets the votes`;
+      return `${move.nodes} nodes; ${move.isReversed ? 'U' : 'R'} has the lowest id; ${move.strong === R ? 'R' : 'T'} gets the votes`;
     const names = (shown: Shown) => CHAINED.filter((_, index) => (shown >> index) & 1).map(({ id }) => id);
     const reports = move.reports.map((shown) => names(shown).join('+') || 'nothing');
     return `a checkpoint${move.isBeforeVotes ? ' before the votes' : ''} whose reports show ${reports.join(', ')}`;
