@@ -19,7 +19,7 @@ inputs:
     description: With "warn", an inconclusive result does not fail the job.
     default: fail
   root:
-    description: With "true", Gameday runs as root, which faults of disks need. It has no effect outside Linux.
+    description: With "true", Gameday runs as root, which disk faults need. It has no effect outside Linux.
     default: "false"
   artifact:
     description: >-

@@ -327,7 +327,7 @@ groups:
           depends_on_speed: progress
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
           drill: avalanche/drills/growth
-          stays: it fires until the use is within the objective, and that of the drill allows almost none
+          stays: it fires while usage is above the objective, which the drill sets close to zero
 
       - alert: AvalancheResourceGrowing
         # Descriptors rise in one step when clients connect, which is no leak. So they have two paces: that of 40 s, which is shorter than `for`,
@@ -357,5 +357,5 @@ groups:
           depends_on_speed: progress
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
           drill: avalanche/drills/growth
-          stays: it fires until the use is within the objective, and that of the drill allows almost none
+          stays: it fires while usage is above the objective, which the drill sets close to zero
           judged_range: 2m

@@ -103,7 +103,7 @@ groups:
           depends_on_speed: never
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-counter"
           drill: counter/drills/misbehaviour
-          stays: what a node has counted wrongly stays in its state until it starts anew
+          stays: a wrong count stays in the node's state until the node is reset
           # Under load a checkpoint lasts 2 s, and scrapes that are further apart never see the same one. A long checkpoint lasts 5 min.
           export_expr: |
             (max by (job) (counter_checkpoint_hash{job="counter"}) - min by (job) (counter_checkpoint_hash{job="counter"})) != 0

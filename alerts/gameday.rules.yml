@@ -86,7 +86,7 @@ groups:
           depends_on_speed: never
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-soak"
           drill: growth/drills/leak
-          stays: what has leaked is not given back, and the last outlook is kept after the load
+          stays: leaked resources are not released, and the last forecast is kept after the load
 
       # Counters of k6 end with k6: the last value is looked at for 4 s, or the last second of the load would be in no evaluation.
       - alert: LoadIterationsDropped
@@ -104,7 +104,7 @@ groups:
           depends_on_speed: progress
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
           drill: kv/drills/load-silent
-          stays: what was not started is not made up for; the count is kept for the rest of the run
+          stays: dropped operations are not retried; the count is kept for the rest of the run
 
       - alert: LoadMetricsMissing
         expr: (gameday_phase{phase="loading"} == 1) and on () absent_over_time(k6_vus[10s])
@@ -241,7 +241,7 @@ groups:
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/NotLinearizable.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
           drill: kv/drills/lost-writes
-          stays: the load is over, and what was seen does not change
+          stays: the load is over, and the history cannot change
 
       - alert: BalancesWrong
         # The result exists only after the load: see NotLinearizable.
@@ -256,7 +256,7 @@ groups:
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/BalancesWrong.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
           drill: bank/drills/half-seen
-          stays: the load is over, and what was seen does not change
+          stays: the load is over, and the history cannot change
 
       - alert: IsolationViolated
         # The result exists only after the load: see NotLinearizable.
@@ -272,7 +272,7 @@ groups:
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/IsolationViolated.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
           drill: transactions/drills/interleaved
-          stays: the load is over, and what was seen does not change
+          stays: the load is over, and the history cannot change
 
       - alert: ImpossibleRead
         # For systems whose reads may be behind. The result exists only after the load: see NotLinearizable.
@@ -288,7 +288,7 @@ groups:
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ImpossibleRead.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
           drill: counter/drills/misbehaviour
-          stays: the load is over, and what was seen does not change
+          stays: the load is over, and the history cannot change
 
       - alert: StatesDiverged
         # Until the states were compared, the pending checker supplies the healthy value: 1 hash.
@@ -304,7 +304,7 @@ groups:
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/StatesDiverged.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
           drill: kv/drills/lost-writes
-          stays: the load is over, and states that differ stay so
+          stays: the load is over, and the states will not converge
 
       - alert: NotConverged
         # The result exists only after the load: see NotLinearizable.
@@ -320,7 +320,7 @@ groups:
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/NotConverged.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
           drill: graph/drills/stuck
-          stays: the load is over, and the replicas are not looked at again
+          stays: the load is over, and the replicas are not checked again
 
       - alert: OwnCheckerFailed
         # The result exists only after the load: see NotLinearizable.
@@ -336,7 +336,7 @@ groups:
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/OwnCheckerFailed.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
           drill: transactions/drills/lost-append
-          stays: the load is over, and what was seen does not change
+          stays: the load is over, and the history cannot change
 
       - alert: AcknowledgedWriteLost
         # The result exists only after the load: see NotLinearizable.
@@ -352,7 +352,7 @@ groups:
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AcknowledgedWriteLost.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
           drill: kv/drills/lost-writes
-          stays: the load is over, and what is lost does not come back
+          stays: the load is over, and lost data does not come back
 
       - alert: MessageLost
         # The result exists only after the load: see NotLinearizable.
@@ -368,7 +368,7 @@ groups:
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/MessageLost.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
           drill: messages/drills/lost
-          stays: the load is over, and what is lost does not come back
+          stays: the load is over, and lost data does not come back
 
       - alert: MessageUnexpected
         # The result exists only after the load: see NotLinearizable.
@@ -416,7 +416,7 @@ groups:
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/LogsDisagree.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
           drill: messages/drills/diverged
-          stays: the load is over, and copies that differ stay so
+          stays: the load is over, and the copies will not converge
 
       - alert: CheckersMissing
         expr: gameday_checker_pending < 1

@@ -137,7 +137,7 @@ groups:
           depends_on_speed: never
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-graph"
           drill: graph/drills/clock-ahead
-          stays: what was written is ahead until the other clocks are there
+          stays: the stored timestamps stay ahead until the other clocks catch up
 
       - alert: GraphMetricsMissing
         expr: absent_over_time(graph_operations{job="graph"}[10s])

@@ -18,4 +18,4 @@ groups:
           depends_on_speed: progress
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
           drill: kv/drills/no-majority
-          stays: what has failed is not made up for; the count is kept for the rest of the run
+          stays: failed operations stay failed; the count is kept for the rest of the run

@@ -154,7 +154,7 @@ const RUN_BUDGET = {
           '{{ $value | printf "%.0f" }} operations failed or missed their deadline, retries included, so the run can no longer meet its objective. Check when they failed and which fault was active.',
         measures: 'failed operations',
         ...annotationsOf('ErrorBudgetSpent', 'overview'),
-        stays: 'what has failed is not made up for; the count is kept for the rest of the run',
+        stays: 'failed operations stay failed; the count is kept for the rest of the run',
       },
     },
   ],

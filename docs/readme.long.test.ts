@@ -46,10 +46,8 @@ describeWith('docker', canMakeStandIns())('the shop', () => {
       const commands = text.split('\n');
       await reader.expect(['cd ~', ...commands.slice(0, -1)].join('\n'));
       images.useIn(join(reader.home, 'my-shop'));
-      // The widths of the table's columns depend on its figures, so of a row only the result is compared.
-      const lines = shown.slice(1).map((line) => line.replace(/^([✔✘]) {2}(\w+) +(\w+) .*/, '$1  $2 …$3 …'));
-      expect(lines.join('\n')).toMatch(/did not recover after the heal.*no alert would fire/s);
-      await reader.expect(commands.at(-1)!, lines);
+      expect(shown.join('\n')).toMatch(/did not recover after the heal.*no alert would fire/s);
+      await reader.expect(commands.at(-1)!, shown);
     },
     RUN_MS,
   );

@@ -41,7 +41,7 @@ jobs:
       - uses: actions/checkout@v6
         with: { persist-credentials: false }
       - uses: ./.github/actions/setup
-      # Faults of disks need root.
+      # Disk faults need root.
       - run: ci/as_root.sh node bin/gameday.mjs search --system ${{ matrix.system }} --minutes 10
       - if: ${{ failure() }}
         uses: actions/upload-artifact@v6

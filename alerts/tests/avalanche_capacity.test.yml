@@ -309,7 +309,7 @@ tests:
               dashboard_url: d/gameday-avalanche
               description: CPU usage is 100%. More load will add latency but little throughput.
               drill: avalanche/drills/growth
-              stays: it fires until the use is within the objective, and that of the drill allows almost none
+              stays: it fires while usage is above the objective, which the drill sets close to zero
               runbook_url: docs/runbooks/AvalancheProcessorsBusy.md
               depends_on_speed: progress
               summary: CPU usage is above the objective.
@@ -333,7 +333,7 @@ tests:
               dashboard_url: d/gameday-avalanche
               description: At this rate it reaches its limit in 15m 0s. See the soak dashboard.
               drill: avalanche/drills/growth
-              stays: it fires until the use is within the objective, and that of the drill allows almost none
+              stays: it fires while usage is above the objective, which the drill sets close to zero
               judged_range: 2m
               runbook_url: docs/runbooks/AvalancheResourceGrowing.md
               depends_on_speed: progress
@@ -358,7 +358,7 @@ tests:
               dashboard_url: d/gameday-avalanche
               description: At this rate it reaches its limit in 15m 0s. See the soak dashboard.
               drill: avalanche/drills/growth
-              stays: it fires until the use is within the objective, and that of the drill allows almost none
+              stays: it fires while usage is above the objective, which the drill sets close to zero
               judged_range: 2m
               runbook_url: docs/runbooks/AvalancheResourceGrowing.md
               depends_on_speed: progress
@@ -393,7 +393,7 @@ tests:
               dashboard_url: d/gameday-avalanche
               description: At this rate it reaches its limit in 15m 0s. See the soak dashboard.
               drill: avalanche/drills/growth
-              stays: it fires until the use is within the objective, and that of the drill allows almost none
+              stays: it fires while usage is above the objective, which the drill sets close to zero
               judged_range: 2m
               runbook_url: docs/runbooks/AvalancheResourceGrowing.md
               depends_on_speed: progress
@@ -416,7 +416,7 @@ tests:
               dashboard_url: d/gameday-avalanche
               description: At this rate it reaches its limit in 15m 0s. See the soak dashboard.
               drill: avalanche/drills/growth
-              stays: it fires until the use is within the objective, and that of the drill allows almost none
+              stays: it fires while usage is above the objective, which the drill sets close to zero
               judged_range: 2m
               runbook_url: docs/runbooks/AvalancheResourceGrowing.md
               depends_on_speed: progress

@@ -24,7 +24,7 @@ tests:
               dashboard_url: d/gameday-avalanche
               description: At this rate it reaches its limit in 50m 0s. See the soak dashboard.
               drill: avalanche/drills/growth
-              stays: it fires until the use is within the objective, and that of the drill allows almost none
+              stays: it fires while usage is above the objective, which the drill sets close to zero
               judged_range: 2m
               runbook_url: docs/runbooks/AvalancheResourceGrowing.md
               depends_on_speed: progress

@@ -21,7 +21,7 @@ tests:
               runbook_url: docs/runbooks/BalancesWrong.md
               dashboard_url: d/gameday-overview
               drill: bank/drills/half-seen
-              stays: the load is over, and what was seen does not change
+              stays: the load is over, and the history cannot change
 
   - name: BalancesWrong, no wrong read
     interval: 1s

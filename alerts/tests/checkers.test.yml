@@ -25,7 +25,7 @@ tests:
               runbook_url: docs/runbooks/NotLinearizable.md
               dashboard_url: d/gameday-overview
               drill: kv/drills/lost-writes
-              stays: the load is over, and what was seen does not change
+              stays: the load is over, and the history cannot change
 
   - name: NotLinearizable, nothing is wrong
     interval: 1s
@@ -61,7 +61,7 @@ tests:
               runbook_url: docs/runbooks/ImpossibleRead.md
               dashboard_url: d/gameday-overview
               drill: counter/drills/misbehaviour
-              stays: the load is over, and what was seen does not change
+              stays: the load is over, and the history cannot change
 
   - name: StatesDiverged, found when the load is over, at 31 s
     interval: 1s
@@ -81,7 +81,7 @@ tests:
               runbook_url: docs/runbooks/StatesDiverged.md
               dashboard_url: d/gameday-overview
               drill: kv/drills/lost-writes
-              stays: the load is over, and states that differ stay so
+              stays: the load is over, and the states will not converge
 
   - name: StatesDiverged, one state at one index, or no answer at all
     interval: 1s

@@ -245,7 +245,7 @@ tests:
                   (max by (job) (counter_long_checkpoint_hash{job="counter"}) - min by (job) (counter_long_checkpoint_hash{job="counter"})) != 0
                     and on (job) max by (job) (counter_long_checkpoint_sequence{job="counter"}) == min by (job) (counter_long_checkpoint_sequence{job="counter"})
                 )[4s:])
-              stays: what a node has counted wrongly stays in its state until it starts anew
+              stays: a wrong count stays in the node's state until the node is reset
               summary: Nodes hold different counters, although they have applied the same messages.
       - alertname: CounterDiverged
         eval_time: 55s

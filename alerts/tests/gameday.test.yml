@@ -145,7 +145,7 @@ tests:
               depends_on_speed: progress
               dashboard_url: d/gameday-overview
               drill: kv/drills/load-silent
-              stays: what was not started is not made up for; the count is kept for the rest of the run
+              stays: dropped operations are not retried; the count is kept for the rest of the run
       - { alertname: LoadIterationsDropped, eval_time: 50s, exp_alerts: [] }
     promql_expr_test:
       - {
@@ -250,7 +250,7 @@ tests:
               runbook_url: docs/runbooks/AcknowledgedWriteLost.md
               dashboard_url: d/gameday-overview
               drill: kv/drills/lost-writes
-              stays: the load is over, and what is lost does not come back
+              stays: the load is over, and lost data does not come back
 
   - name: AcknowledgedWriteLost, none is gone
     interval: 1s

@@ -281,7 +281,7 @@ tests:
               depends_on_speed: never
               dashboard_url: d/gameday-graph
               drill: graph/drills/clock-ahead
-              stays: what was written is ahead until the other clocks are there
+              stays: the stored timestamps stay ahead until the other clocks catch up
       - alertname: GraphClockAhead
         eval_time: 30s
         exp_alerts: []

@@ -26,7 +26,7 @@ tests:
               depends_on_speed: never
               dashboard_url: d/gameday-soak
               drill: growth/drills/leak
-              stays: what has leaked is not given back, and the last outlook is kept after the load
+              stays: leaked resources are not released, and the last forecast is kept after the load
       - { alertname: ResourceRunningOut, eval_time: 150s, exp_alerts: [] }
 
   - name: ResourceRunningOut, descriptors leak before memory can be told, and the disk fills more slowly than the objective
@@ -47,7 +47,7 @@ tests:
               depends_on_speed: never
               dashboard_url: d/gameday-soak
               drill: growth/drills/leak
-              stays: what has leaked is not given back, and the last outlook is kept after the load
+              stays: leaked resources are not released, and the last forecast is kept after the load
 
   - name: ResourceRunningOut, the scenario has no objective
     interval: 10s

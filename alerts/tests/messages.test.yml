@@ -22,7 +22,7 @@ tests:
               runbook_url: docs/runbooks/MessageLost.md
               dashboard_url: d/gameday-overview
               drill: messages/drills/lost
-              stays: the load is over, and what is lost does not come back
+              stays: the load is over, and lost data does not come back
 
   - name: MessageLost, nothing is found
     interval: 1s
@@ -114,7 +114,7 @@ tests:
               runbook_url: docs/runbooks/LogsDisagree.md
               dashboard_url: d/gameday-overview
               drill: messages/drills/diverged
-              stays: the load is over, and copies that differ stay so
+              stays: the load is over, and the copies will not converge
 
   - name: LogsDisagree, nothing is found
     interval: 1s

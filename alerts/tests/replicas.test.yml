@@ -21,7 +21,7 @@ tests:
               runbook_url: docs/runbooks/NotConverged.md
               dashboard_url: d/gameday-overview
               drill: graph/drills/stuck
-              stays: the load is over, and the replicas are not looked at again
+              stays: the load is over, and the replicas are not checked again
 
   - name: NotConverged, nothing is wrong, or the checker has no result
     interval: 1s
@@ -51,7 +51,7 @@ tests:
               runbook_url: docs/runbooks/OwnCheckerFailed.md
               dashboard_url: d/gameday-overview
               drill: transactions/drills/lost-append
-              stays: the load is over, and what was seen does not change
+              stays: the load is over, and the history cannot change
 
   - name: OwnCheckerFailed, nothing is wrong, or the checker has no result
     interval: 1s

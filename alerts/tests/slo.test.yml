@@ -36,7 +36,7 @@ tests:
               depends_on_speed: progress
               dashboard_url: d/gameday-overview
               drill: kv/drills/no-majority
-              stays: what has failed is not made up for; the count is kept for the rest of the run
+              stays: failed operations stay failed; the count is kept for the rest of the run
       - { alertname: ErrorBudgetSpent, eval_time: 65s, exp_alerts: [] }
 
   - name: ErrorBudgetSpent, exactly the budget of 90 % of 1,000; 999 planned operations have no budget to conclude from

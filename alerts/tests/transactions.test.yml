@@ -21,7 +21,7 @@ tests:
               runbook_url: docs/runbooks/IsolationViolated.md
               dashboard_url: d/gameday-overview
               drill: transactions/drills/interleaved
-              stays: the load is over, and what was seen does not change
+              stays: the load is over, and the history cannot change
 
   - name: IsolationViolated, no anomaly
     interval: 1s

@@ -3,16 +3,12 @@ import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { plan } from './plan.ts';
 import { PROMISES } from './promises.ts';
+import { projectFiles } from './selection.ts';
 
 const root = join(import.meta.dirname, '../..');
 const read = (page: string) => readFileSync(join(root, page), 'utf8');
 const readme = read('README.md');
-const OTHER_PAGES = [
-  'docs/reference/install.md',
-  'docs/reference/systems.md',
-  'docs/reference/commands.md',
-  'docs/compatibility.md',
-];
+const OTHER_PAGES = projectFiles(root, 'docs/*.md', 'docs/guides/*.md', 'docs/reference/*.md');
 const quotes = PROMISES.flatMap((promise) => promise.quotes);
 const isGuarded = (text: string) => quotes.some((quote) => text.includes(quote));
 /** They say what Gameday does not do. */

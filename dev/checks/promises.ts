@@ -11,7 +11,7 @@ export interface Guard {
 }
 
 export interface ReadmePromise {
-  /** The words of the README, or of another page that `promises.test.ts` names. */
+  /** The words of the README, or of the manual. */
   readonly quotes: readonly string[];
   readonly guards: readonly Guard[];
 }
@@ -59,16 +59,15 @@ export const PROMISES: readonly ReadmePromise[] = [
       'gameday init my-shop --from shop',
       'cd my-shop',
       'gameday run --dependencies',
-      'gameday run leader-dies.yaml',
     ],
     guards: long('docs/readme'),
   },
   {
-    quotes: ['`--from postgres` loses commits', '`--from nats` loses messages'],
+    quotes: ['[postgres](', '[nats]('],
     guards: long('tests/examples/failover', 'postgres loses', 'nats loses'),
   },
   {
-    quotes: ['[several kinds of nodes]', '[shards]', '[upgrade it]', '[add, remove or replace a member]'],
+    quotes: ['groups, shards, upgrades and membership'],
     guards: [
       ...long('tests/runs/groups', 'starts each group'),
       ...long('tests/runs/shards', 'a replica is compared with its own shard'),
@@ -87,26 +86,22 @@ export const PROMISES: readonly ReadmePromise[] = [
     guards: long('orchestrator/backends/compose/own_copy', 'changes nothing of the original'),
   },
   {
-    quotes: ['leads to a found loss and a pass'],
-    guards: long(
-      'docs/guides/tutorials',
-      'your-own-system.md says of each block',
-      'your-own-system.md shows no command',
-      'your-own-system.md does what it says from the start',
-    ),
+    quotes: ['Do the same for your store'],
+    guards: long('docs/guides/tutorials', 'replicated-store.md does what it says from the start'),
   },
+  { quotes: ['gameday run --duration 3m'], guards: long('orchestrator/verdict/differences/find') },
   {
     quotes: ['Your monitoring is under test, too'],
     guards: [...long('orchestrator/verdict/dead_ends/find'), ...long('orchestrator/verdict/pushes')],
   },
   { quotes: ['gameday init'], guards: long('orchestrator/init/home') },
-  { quotes: ['The report puts'], guards: long('orchestrator/report/report') },
+  { quotes: ['![A report: '], guards: long('orchestrator/report/report') },
   {
     quotes: ['gameday list', 'gameday report', 'gameday open', 'gameday down'],
     guards: [SMOKE, { path: 'tests/runs/without_load.integration.test.ts' }],
   },
   {
-    quotes: ['Correctness is checked, too'],
+    quotes: ['linearizability, transactions, logs and queues'],
     guards: [
       ...long('tests/systems/kv', 'a leader that is cut off'),
       ...long('tests/runs/workloads', 'set names exactly', 'register fails'),
@@ -114,7 +109,7 @@ export const PROMISES: readonly ReadmePromise[] = [
     ],
   },
   {
-    quotes: ['gameday run kv/soak --observe', 'gameday up'],
+    quotes: ['`--observe` adds Grafana', 'gameday up'],
     guards: long('orchestrator/run/observe/observe', 'run --observe shows the run', 'starts Grafana without'),
   },
   {
@@ -159,14 +154,14 @@ export const PROMISES: readonly ReadmePromise[] = [
   { quotes: ['gameday doctor'], guards: long('orchestrator/commands/doctor') },
   { quotes: ['A pass needs evidence'], guards: long('tests/runs/sabotage', 'checks.js') },
   {
-    quotes: ['Faults from outside need Linux'],
+    quotes: ['Network and disk faults need Linux'],
     guards: [
       ...long('tests/runs/namespaces', 'cuts UDP broadcasts'),
       ...long('tests/runs/disk', 'power_failure: all says'),
     ],
   },
   {
-    quotes: ['The first run obtains k6 and Prometheus'],
+    quotes: ['The first run installs k6 and Prometheus'],
     guards: [...long('tools/obtain'), ...long('tools/k6/self_test')],
   },
   {

@@ -20,5 +20,6 @@ describe.each(['soak.md', 'gate.md', 'on-call.md', 'replicated-store.md'])('%s',
   afterAll(() => reader.remove());
 
   test('does what it says from the start', () => reader.follow(blocksOf(plain)), GUIDE_MS);
-  if (withConda !== undefined) test('does what it says of a server', () => reader.follow(blocksOf(withConda)), GUIDE_MS);
+  if (withConda !== undefined)
+    test('does what it says of a server', () => reader.follow(blocksOf(withConda)), GUIDE_MS);
 });

@@ -31,14 +31,15 @@ export function blocksOf(markdown: string): Block[] {
 
 /** A number with its unit, or a time such as `1 min 2 s`. */
 const FIGURE = /\d(?:[\d,.:]*\d)?(?: ?(?:[µm]?s|min|h|days?)\b(?: \d+ (?:s|min|h)\b)?)?/g;
+const IS_COUNT = /^\d+ (pass|fail|inconclusive)\b/;
 
-/** Figures and the widths of columns differ from run to run. "0 of" does not: it says that nothing went wrong. */
+/** Figures and the widths of columns differ from run to run. "0 of" and the counts of a verdict do not. */
 function withoutFigures(line: string): string {
   return line
     .trimEnd()
     .replaceAll(/ +/g, ' ')
     .replaceAll(/(?<![\d,.])0 of/g, 'none of')
-    .replaceAll(FIGURE, '#');
+    .replaceAll(FIGURE, (figure, at: number, all: string) => (IS_COUNT.test(all.slice(at)) ? figure : '#'));
 }
 
 /** The lines have to be there in this order, others may be between them; `…` stands for anything within a line. */

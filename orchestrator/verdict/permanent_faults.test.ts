@@ -37,7 +37,7 @@ test('a lost node without an address excuses only alerts with its number', () =>
 
 const about = (labels: Record<string, string>, from = 25) => [{ ...during(from, 71), labels }];
 const NAMED = { expect: 'silent', outside: 'kill' } as const;
-const STAYS = { annotations: { stays: 'what is lost does not come back' } };
+const STAYS = { annotations: { stays: 'lost data does not come back' } };
 
 test.each<Row>([
   ['a firing during the recovery', OUTSIDE, { firing: [during(23, 30)] }, 'pass', 'outside the faults'],

@@ -137,7 +137,7 @@ describe.each(VIEWS)('production: $name', (each) => {
     const { tiles } = await open('soak', view);
     expect(tiles).toMatchObject({
       'Memory: time to the limit': expect.any(Number),
-      'Open files: growth in an hour': 0,
+      'Open files: growth per hour': 0,
     });
   });
 
@@ -179,7 +179,7 @@ describe.each(VIEWS)('production: $name', (each) => {
     });
     expect(await shown('relay')).toEqual({
       'Connected nodes': 3,
-      'Messages: passed on': about(6),
+      'Messages: forwarded': about(6),
       'Messages: refused token': about(1),
     });
     expect(await shown('regression')).toEqual({

@@ -52,7 +52,7 @@ test.each<[string, Partial<ScenarioOptions>, RegExp]>([
     /^10,000 processes would need about [\d.]+ GiB: the simulator supports 1 to 2,000/,
   ],
   ['SK-001', {}, /^12,960,000 operations on 4 processes would need about [\d.]+ GiB.*use --sample, or give Node more/],
-  ['beyond-a-third', { simulator: { mode: 'scaled' } }, /only --mode exact follows/],
+  ['beyond-a-third', { simulator: { mode: 'scaled' } }, /only --mode exact simulates/],
   ['smoke', { simulator: { network: 'regoin' } }, /did you mean "region"/],
   ['smoke', { simulator: { network: holes } }, /holes.csv: there is no round trip between Oslo and Lima$/],
 ])('%s with %j is refused', async (name, options, message) => {
@@ -74,7 +74,7 @@ test('a network is looked for beside its scenario', async () => {
 });
 
 test.each([
-  ['5s', /only --mode exact follows/],
+  ['5s', /only --mode exact simulates/],
   ['15s', /^undefined$/],
 ])('a quarter equivocates at 5s, and another quarter at %s', async (at, message) => {
   const fault = (node: number, at: string) =>
