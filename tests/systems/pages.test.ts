@@ -8,7 +8,7 @@ import { folderForEachTest } from '../../tools/testing/folders.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
 
-/** Blocks that are a whole file; the guide for a user's own system is carried out by a test beside it. */
+/** Blocks that are a whole file. Those of the guides have a title, and are carried out by a test beside them. */
 function scenariosIn(page: string): string[] {
   return marked
     .lexer(readFileSync(join(ROOT, page), 'utf8'))
@@ -22,10 +22,8 @@ const directory = folderForEachTest();
 test('every whole scenario that the documentation shows can be run', async () => {
   const loader = scenarioLoader(ROOT, await Systems.project(ROOT));
   const file = join(directory, 'scenario.yaml');
-  const scenarios = ['README.md', 'scenarios/README.md', ...globSync('docs/**/*.md', { cwd: ROOT })].flatMap(
-    scenariosIn,
-  );
-  expect(scenarios.length).toBeGreaterThan(2);
+  const scenarios = ['scenarios/README.md', ...globSync('docs/**/*.md', { cwd: ROOT })].flatMap(scenariosIn);
+  expect(scenarios.length).toBeGreaterThan(1);
   for (const text of scenarios) {
     writeFileSync(file, text);
     expect((await loader.load(file, { ci: false, timeScale: 1 })).warnings).toEqual([]);
