@@ -45,7 +45,7 @@ export interface Claims {
 export interface SearchSpace {
   /** Ready-made workloads. @defaultValue all possible */
   readonly workloads?: readonly string[];
-  /** Fault kinds. @defaultValue all possible */
+  /** Fault kinds. @defaultValue all that a correct system must survive */
   readonly faults?: readonly string[];
   /** The values to try for each parameter. @remarks `--set` fixes a parameter. Those not listed keep their defaults. */
   readonly parameters?: Readonly<Record<string, readonly string[]>>;

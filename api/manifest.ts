@@ -306,7 +306,7 @@ export interface SystemManifest {
   readonly elsewhere?: Elsewhere;
   /** The older form of a group without load. Unlike `groups`, it works with `links`. */
   readonly backing?: BackingService;
-  /** The readiness timeout. @defaultValue `30` */
+  /** The readiness timeout. @defaultValue `30`; with Compose, `120` */
   readonly readyWithinSeconds?: number;
   /**
    * The time from SIGTERM to SIGKILL in `restart` and `upgrade`.
@@ -317,7 +317,7 @@ export interface SystemManifest {
   readonly paths?: {
     /** An older form of `paths.ready`. */
     readonly health?: string;
-    /** Returns 2xx when the node can serve. Without it, an open port counts as ready. */
+    /** Returns 2xx when the node can serve. Without it or `connect`, an open port counts as ready. */
     readonly ready?: string;
     /**
      * A cheap GET that returns 2xx only if the cluster works. Recovery is measured with it.
@@ -351,7 +351,7 @@ export interface SystemManifest {
   /**
    * Nodes dial each other's `port` through the proxies in `plan.links`. Needs `start`.
    *
-   * Unlike network namespaces, proxies work on every machine and can delay traffic. A run is inconclusive if nothing
+   * Unlike network namespaces, proxies work on every machine and support `stall`. A run is inconclusive if nothing
    * was sent over the affected links, or if nodes bypassed the proxies. So do not use `links` for systems that announce
    * their real addresses, such as Redis Sentinel, Kafka and MongoDB.
    */
