@@ -48,7 +48,7 @@ describe('what is wrong is said', () => {
   test.each([
     [
       ['--system', 'kv', '--format', 'prometheus'],
-      /KvFsyncSlow needs the objective write_p99: --objective write_p99=50ms, or --scenario/,
+      /KvFsyncSlow needs the objective write_p99: --objective write_p99=50ms, or use --scenario/,
     ],
     [
       ['--system', 'kv', '--format', 'prometheus', '--objective', 'write_p9=50ms'],
@@ -77,7 +77,7 @@ test("a system's own rules and what all share, and where to look for its scenari
   expect([code, stdout.includes('alert: EtcdNoLeader')]).toEqual([0, true]);
   expect(stdout).not.toMatch(/kv|ErrorBudgetBurn|record: (?!job:cluster_targets)|docs\/runbooks/);
   expect(remarks).toMatch(/no link to a runbook: copy \S+ to examples\/etcd\/runbooks\/ClusterNodeDown.md/);
-  expect(remarks).toContain('`dashboard_url` is only a path, such as d/gameday-etcd: give --dashboard-base URL');
+  expect(remarks).toContain('`dashboard_url` is only a path, such as d/gameday-etcd: pass --dashboard-base URL');
   const { stderr } = await exported('--format', 'prometheus', '--scenario', 'leader-kil', ...system);
   expect(stderr).toBe(
     'unknown scenario "leader-kil" — did you mean "leader-kill"? `npx gameday list --system examples/etcd/system.ts` shows them all',

@@ -228,7 +228,7 @@ describe('up --observe', () => {
     await playground.run('down', '--system', system, '--delete-data');
     const words = ['up', '--system', system, '--observe', '--port', String(portForUp())];
     const ended = await start({ ...WITHOUT_OTHERS, ...environment }, ...words).ended;
-    expect(ended).toMatchObject({ code: 0, stderr: expect.stringContaining('going on without jaeger') });
+    expect(ended).toMatchObject({ code: 0, stderr: expect.stringContaining('continuing without jaeger') });
     const { observers } = JSON.parse((await playground.run('status', '--system', system, '--json')).stdout).systems[0];
     return { ...ended, observers: observers as { name: string; url: string; ready: boolean }[] };
   }
