@@ -31,7 +31,7 @@ export function processFaults(
       await node.kill();
       return () => startAgain(node, nodeState);
     });
-    strike.note({ effect: effectOn(strike, 'killed by SIGKILL') });
+    strike.note({ effect: effectOn(strike, 'received SIGKILL') });
     return heal;
   };
   /** The last pause of each node. */

@@ -67,7 +67,7 @@ describeWith('linux', whyNoCallWatcher() === undefined)('crash points', () => {
     expectToTellApart(
       'order',
       ["name: a, at: 1s, kill: any, before_call: rename, file: '*.tmp', heal_after: 200ms"],
-      /^node 0, before rename of snapshot-\d+\.tmp to snapshot: its 2 processes killed by SIGKILL$/,
+      /^node 0, before rename of snapshot-\d+\.tmp to snapshot: its 2 processes received SIGKILL$/,
     ));
 
   test('a kill before a link finds a snapshot that is replaced in two steps, and a trial learns that call', async () => {
@@ -97,7 +97,7 @@ describeWith('linux', whyNoCallWatcher() === undefined)('crash points', () => {
     const { injections, nodeCalls, loadSeconds, problem, records } = trial!;
     expect({ problem, objectors: trial!.objectors }).toEqual({ problem: undefined, objectors: [] });
     expect(records[1]!.armedAt).toBeLessThanOrEqual(records[0]!.healedAt!);
-    expect(records[1]!.effect).toMatch(/ killed by SIGKILL; the node /);
+    expect(records[1]!.effect).toMatch(/ received SIGKILL; the node /);
     expect(injections![0]!.writesBefore).toBeGreaterThan(0);
     const fromMs = injections![0]!.healedAtMs;
     expect(nodeCalls).toContainEqual({ node: 0, fromMs, call: 'rename', file: 'snapshot', during: 'start', count: 1 });

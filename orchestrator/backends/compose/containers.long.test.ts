@@ -131,7 +131,7 @@ describeWithDocker('containers', () => {
       expect(faults.map(({ effect }) => effect)).toEqual([
         'its container stayed stopped',
         'its container exited after SIGTERM',
-        'its container killed by SIGKILL',
+        'its container received SIGKILL',
       ]);
       const { injectedAt, healedAt, clientsServedAt, recoveredAt } = faults[2]!;
       // Docker has left the cache dead in spite of `restart: always`.

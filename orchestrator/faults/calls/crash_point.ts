@@ -137,7 +137,7 @@ class CrashPoint {
     if (!killsCaller(this.#strike)) return this.#fault.inject({ ...this.#strike, nodes: [node], note });
     process.kill(hit.caller, 'SIGKILL');
     const killedAt = performance.now();
-    const effect = `${hit.caller === hit.pid ? 'its main process' : 'only the calling process'} killed by SIGKILL`;
+    const effect = `${hit.caller === hit.pid ? 'its main process' : 'only the calling process'} received SIGKILL`;
     note({ effect });
     return async () => {
       note({ effect: `${effect}${await this.#bringBack(node, performance.now() - killedAt)}` });
