@@ -40,7 +40,7 @@ export type RunEvent =
       /** The time of the step, if the run has a virtual clock. The default is now. */
       readonly at?: number;
     }
-  | { readonly type: 'notified'; readonly notification: Notification }
+  | { readonly type: 'notified'; readonly notification: Notification; readonly isStretched?: true }
   | { readonly type: 'nodeEnded'; readonly name: string; readonly how: string }
   | { readonly type: 'checking'; readonly what: string }
   | { readonly type: 'checked'; readonly checkers: NonNullable<RunRecord['checkers']> }

@@ -16,7 +16,11 @@ export function deadEndFacts({ sides, mended, wouldHold }: DeadEnd): [label: str
     return [side, `${counted(series, 'series', 'series')}${series === 1 ? ':' : ', such as'} {${labels.join(', ')}}`];
   });
   if (mended !== undefined) facts.push(['try', mended.replaceAll(/\s+/g, ' ')]);
-  if (wouldHold !== undefined) facts.push(['', `its condition ${wouldHold ? 'held' : 'did not hold'} in this run`]);
+  if (wouldHold !== undefined)
+    facts.push([
+      '',
+      `with this fix, the condition ${wouldHold ? 'was true' : 'can be evaluated, and was false'} in this run`,
+    ]);
   return facts;
 }
 

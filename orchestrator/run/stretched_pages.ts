@@ -49,7 +49,7 @@ export async function pageStretched(
     routes,
     registry,
     signal,
-    onNotification: (notification) => emit({ type: 'notified', notification }),
+    onNotification: (notification) => emit({ type: 'notified', notification, isStretched: true }),
   });
   try {
     await rehearsal.start();

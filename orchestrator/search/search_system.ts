@@ -156,13 +156,14 @@ function parametersByPrograms({ programs }: SystemManifest, space: Space): Param
 function openingText(
   system: string,
   capabilities: Capabilities,
-  { set, minutes, jobs, shard }: SearchOptions,
+  { set, minutes, shrinkMinutes, failFast, jobs, shard }: SearchOptions,
   seed: number,
 ): string {
   const given = describeValues(set);
   const loadOnly = capabilities.hasFaults() ? '' : '; no fault can be tried, so only the load varies';
   const parts = [
     `${system}${given && ` with ${given}`} for ${minutes} min`,
+    !failFast && shrinkMinutes > 0 && `and up to ${shrinkMinutes} min more to shrink a finding`,
     `seed ${seed}`,
     shard && `shard ${shard.index}/${shard.count}`,
     jobs !== undefined && jobs > 1 && `${jobs} trials at a time`,

@@ -87,7 +87,7 @@ describe('a driver that is wrong', () => {
     await once(server.listen(0, '127.0.0.1'), 'listening');
     const { port } = server.address() as AddressInfo;
     const started = start(`base.connect({ ...node, ports: { lines: ${port} } })`).finally(() => server.close());
-    await expect(started).rejects.toThrow(`dials 127.0.0.1:${port}, which is not a node of this cluster`);
+    await expect(started).rejects.toThrow(`connects to 127.0.0.1:${port}, which is not a node of this cluster`);
     expect(connections).toBe(0);
   });
 

@@ -15,7 +15,7 @@ import type { SetFlags } from '../cli/flags.ts';
 import type { SystemFlags } from '../cli/system_choice.ts';
 import { columns, headedColumns } from '../cli/terminal.ts';
 import { createEngine } from '../run/engine.ts';
-import { drillTable } from './table.ts';
+import { drillTable, otherFailures } from './table.ts';
 
 export interface DrillFlags extends SystemFlags, SetFlags, BackendFlagValues {
   readonly all: boolean;
@@ -89,6 +89,7 @@ function conclude(context: Context, { outcomes, runs, skipped }: DrillResults, {
   const directories = runs.map(({ id }) => join(context.directories.base, 'runs', id));
   if (json) printJson(context, { exitCode, drills: outcomes, directories });
   else if (outcomes.length > 0) print(context, `\n${drillTable(outcomes, context.terminal.outColors)}`);
+  if (!json) for (const line of otherFailures(outcomes, runs)) note(context, line);
   const cause = context.signals.signal.aborted ? 'interrupted' : '--fail-fast';
   if (skipped > 0 && !json) note(context, `${cause}: not all drills have run`);
   return exitCode;

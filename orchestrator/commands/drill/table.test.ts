@@ -1,7 +1,8 @@
 import { expect, test } from '@jest/globals';
 import { createColors } from '../../../basics/text_stream.ts';
 import type { DrillOutcome } from '../../drill/index.ts';
-import { drillTable } from './table.ts';
+import type { RunRecord } from '../../model/record.ts';
+import { drillTable, otherFailures } from './table.ts';
 
 const NO_LEADER: DrillOutcome = {
   alert: 'NoLeader',
@@ -33,4 +34,14 @@ test('the table says what was done, how fast it was seen and how fast it was ove
     '  Lost: in the run without a fault: fired for 3 s',
     '  * simulated time: the scenario judges the run as if it had lasted longer (`stretch`)',
   ]);
+});
+
+test('a run that fails beside a drill that passes is explained', () => {
+  const run = (result: string) =>
+    ({ id: 'run', scenario: { id: 'outage' }, verdict: { result, reasons: ['k6 crossed'] } }) as unknown as RunRecord;
+  expect(otherFailures([NO_LEADER], [run('fail')])).toEqual([
+    'the report of outage says FAIL for a reason that a drill does not count: k6 crossed',
+  ]);
+  expect(otherFailures([NO_LEADER], [run('pass')])).toEqual([]);
+  expect(otherFailures([{ ...NO_LEADER, result: 'fail' }], [run('fail')])).toEqual([]);
 });

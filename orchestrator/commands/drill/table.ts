@@ -3,6 +3,7 @@
 import { groupBy } from '../../../basics/group_by.ts';
 import { type DrillOutcome, oneLine, stepSentence } from '../../drill/index.ts';
 import { formatDuration } from '../../model/duration.ts';
+import type { RunRecord } from '../../model/record.ts';
 import { type Colors, headedColumns, resultPaints } from '../cli/terminal.ts';
 import { SYMBOL } from '../run/verdict_table.ts';
 
@@ -35,6 +36,15 @@ export function drillTable(outcomes: readonly DrillOutcome[], colors: Colors): s
       : []),
   ];
   return [table, ...(notes.length > 0 ? ['', ...notes] : [])].join('\n');
+}
+
+/** Explains each run whose report says FAIL although its drills have passed. */
+export function otherFailures(outcomes: readonly DrillOutcome[], runs: readonly RunRecord[]): string[] {
+  return runs.flatMap(({ id, scenario, verdict }) => {
+    const drills = outcomes.filter(({ runId }) => runId === id);
+    if (verdict?.result !== 'fail' || drills.length === 0 || drills.some(({ result }) => result !== 'pass')) return [];
+    return `the report of ${scenario.id} says FAIL for a reason that a drill does not count: ${verdict.reasons[0]}`;
+  });
 }
 
 /** Describes an outcome in one line, for `explain`. */

@@ -220,13 +220,14 @@ export class RunProgress {
     }
   }
 
-  #notified({ notification }: RunEvent & { type: 'notified' }): void {
+  #notified({ notification, isStretched }: RunEvent & { type: 'notified' }): void {
     const { receiver, alert, status, since, labels, annotations } = notification;
     // Metrics are missing while nodes start, which is no part of the drill.
     if (since < this.#loadStartedAt) return;
     const { red, green } = this.#terminal.errColors;
     const name = labels.node === undefined ? alert : `${alert} (node ${labels.node})`;
-    const began = `${name} has been firing since ${new Date(since).toISOString().slice(11, 19)} UTC`;
+    const time = new Date(since).toISOString().slice(11, 19);
+    const began = isStretched ? `${name} fires, in simulated time` : `${name} has been firing since ${time} UTC`;
     this.#line(receiver, status === 'firing' ? red(began) : green(`${name} is resolved`));
     if (status === 'resolved') return;
     for (const text of [annotations.summary ?? annotations.description, ...linkLines(annotations, this.#paged)])

@@ -6,6 +6,7 @@ import { counted } from '../../../basics/counted.ts';
 import { printableLine } from '../../../basics/printable.ts';
 import { wrap } from '../../../basics/wrap.ts';
 import type { Statement } from '../../model/evidence.ts';
+import { OTHERS } from '../../model/other_alerts.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { durationLiteral } from '../../model/units.ts';
 import { blindSpotsOf, type CriterionResult, type Result } from '../../model/verdict.ts';
@@ -31,7 +32,7 @@ export function verdictTable(record: RunRecord, width: number, colors: Colors): 
   const table = headedColumns(fitWhy([HEAD, ...rows], width), colors, (cell, column, row) =>
     column === 2 ? paints[shown[row - 1]?.result ?? 'pass'](cell) : cell,
   );
-  const left = blindSpotsOf(verdict).map(({ alert }) => alert);
+  const left = blindSpotsOf(verdict).map(({ alert }) => (alert === OTHERS ? 'all other alerts' : alert));
   const notJudged = left.length === 0 ? [] : [colors.dim(notJudgedLine(left, width))];
   const judged = rows.length === 0 ? [] : [table];
   const below = [...evidence(record, width, colors), ...deadEnds(record, width, colors)];

@@ -1,6 +1,6 @@
 // @needs quiet-machine alertmanager
 
-/** The runbooks of a user's system in one drill: a true one, two wrong ones, and one that was written for production. */
+/** The runbooks of a user's system in one drill: true ones, wrong ones, and one that was written for production. */
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -22,16 +22,19 @@ const RUNBOOKS = {
     fenced('promql drill', 'up{job="bare"}  # the drill shows {node="$NODE"} 0'),
   WrongCommand: fenced('console drill', '$ curl -sm 1 "$NODE_URL/metrics" | cat || echo "no answer"', 'no answer'),
   WrongQuery: fenced('promql drill', 'up{job="bare"}  # the drill shows only 0', 'no_such_metric', 'sum('),
+  LongRight: fenced('console drill', '$ curl -sm 1 "$NODE_URL/metrics" || echo "$NODE: no answer"', '1: no answer'),
+  LongWrong: fenced('console drill', '$ echo "node $NODE"', 'node 2'),
   Unmarked: fenced('bash', `touch ${damage}`),
 };
 const ALERTS = Object.keys(RUNBOOKS);
+const isLong = (alert: string) => alert.startsWith('Long');
 
 let ended: Ended;
 beforeAll(async () => {
   const rules = ALERTS.map((alert) => ({
     alert,
     expr: 'up{job="bare"} == 0',
-    for: '3s',
+    for: isLong(alert) ? '5m' : '3s',
     labels: { severity: 'critical' },
     annotations: { summary: 'Down.', drill: 'drills/paused', runbook_url: `runbooks/${alert}.md` },
   }));
@@ -43,7 +46,12 @@ beforeAll(async () => {
     load: { script: 'steady.ts', rate: '10/s', duration: '24s' },
     faults: [{ name: 'sleeps', at: '2s', pause: 'node:1', heal_after: '18s' }],
     criteria: [
-      ...ALERTS.map((alert) => ({ alert, expect: 'firing', during: 'sleeps' })),
+      ...ALERTS.map((alert) => ({
+        alert,
+        expect: 'firing',
+        during: 'sleeps',
+        stretch: isLong(alert) ? 'auto' : undefined,
+      })),
       { alert: 'others', not_judged: 'a drill is about its own alerts' },
     ],
   };
@@ -74,6 +82,13 @@ test('so does a query with other values, without a result, or with a mistake', (
   expect(ended.stdout).toMatch(/should show only 0, but showed 1 .*0 \(node 1\)/);
   expect(ended.stdout).toContain('`no_such_metric` should show a result, but showed no result');
   expect(ended.stdout).toContain('`sum(` was rejected by Prometheus');
+});
+
+test('the commands of an alert that fires only in stretched time run while it is pending', () => {
+  expect(ended.stdout).toMatch(/^LongRight .* 1 of 1 true +✔ pass$/m);
+  expect(ended.stdout).toMatch(/^LongWrong .* 0 of 1 true +\? inconclusive$/m);
+  expect(ended.stdout).toContain('but printed `node 1`. But the alert was only pending');
+  expect(ended.stderr).toContain('LongRight (node 1) fires, in simulated time');
 });
 
 test('a block without the mark is named and not run, and the drill passes as before', () => {

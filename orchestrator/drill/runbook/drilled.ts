@@ -23,6 +23,7 @@ interface Runbook extends Steps {
   readonly alert: string;
   readonly file: string;
   readonly stays: boolean;
+  readonly forMs: number;
 }
 
 export class DrilledRunbooks {
@@ -40,7 +41,8 @@ export class DrilledRunbooks {
       if (!existsSync(join(home, file))) return [];
       const steps = parseSteps(runbookFor(readFileSync(join(home, file), 'utf8'), [manifest.name]));
       const stays = rules.get(alert)?.some(({ annotations }) => annotations.stays !== undefined) ?? false;
-      return { alert, file, stays, ...steps };
+      const forMs = Math.min(...(rules.get(alert) ?? []).map((rule) => rule.forMs));
+      return { alert, file, stays, forMs, ...steps };
     });
   }
 
@@ -133,6 +135,6 @@ function firedCriterion({ verdict }: RunRecord, alert: string): CriterionResult 
 function missed(text: string, hasFired: boolean): StepResult {
   if (!hasFired) return { text, result: 'not run', reason: 'the alert did not fire' };
   const reason =
-    'was not run, because the alert was not seen firing while the nodes ran: make its fault or `settle` longer. An alert that needs `stretch` can have only queries, not commands';
+    'was not run, because the alert was not seen firing while the nodes ran: make its fault or `settle` longer';
   return { text, result: 'inconclusive', reason };
 }

@@ -1,4 +1,4 @@
-/** Follows a drill's run, and runs the commands of each runbook as soon as its alert fires. */
+/** Follows a drill's run, and runs the commands of each runbook as soon as its alert fires, or is pending if its fault is too short. */
 
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -20,6 +20,8 @@ export interface WatchedAlert {
   readonly commands: readonly Command[];
   /** Whether the alert keeps firing after its fault, as the annotation `stays` says. */
   readonly stays: boolean;
+  /** The shortest `for` of its rules. */
+  readonly forMs: number;
 }
 
 const POLL_MS = 250;
@@ -59,7 +61,8 @@ export class FiringWatch {
       // An alert that is never seen firing makes its drill inconclusive, so a failed request needs no message.
       const active = due.length === 0 ? [] : await api.alerts().catch(() => []);
       for (const watched of due) {
-        const firing = active.find(({ labels, state }) => labels.alertname === watched.alert && state === 'firing');
+        const wanted = this.#staysPending(watched) ? 'pending' : 'firing';
+        const firing = active.find(({ labels, state }) => labels.alertname === watched.alert && state === wanted);
         if (firing !== undefined) this.#started.set(watched.alert, this.#follow(watched, firing));
       }
       await delay(POLL_MS);
@@ -70,6 +73,14 @@ export class FiringWatch {
   #criterion(alert: string): Criterion | undefined {
     const { criteria } = this.#run.options.loaded.scenario;
     return criteria.find((each) => each.alert === alert && each.expect === 'firing');
+  }
+
+  /** Whether the alert fires only in stretched time, because its fault or the load ends before its `for` has passed. */
+  #staysPending({ alert, forMs }: WatchedAlert): boolean {
+    const { faults, load } = this.#run.options.loaded.scenario;
+    const { stretch, during } = this.#criterion(alert) ?? {};
+    const fault = faults.find(({ name, isPermanent }) => name === during && !isPermanent);
+    return stretch !== undefined && forMs > (fault?.healAfterMs ?? load.durationMs);
   }
 
   /**
@@ -104,8 +115,11 @@ export class FiringWatch {
     return steps;
   }
 
-  #whyTooLate({ alert, stays }: WatchedAlert): string | undefined {
+  #whyTooLate(watched: WatchedAlert): string | undefined {
+    const { alert, stays } = watched;
     if (this.#isOver) return 'the nodes were stopped before the command finished: make `settle` longer';
+    if (this.#staysPending(watched))
+      return 'the alert was only pending, so the output may differ once it fires: make the fault outlast its `for`';
     const during = this.#criterion(alert)?.during;
     const last = this.#run.journal.record.faults.findLast(({ name }) => name === during);
     if (stays || last?.healedAt === undefined) return undefined;
