@@ -8,7 +8,7 @@ import { sourcesOf } from '../programs/k6/imports.ts';
 import { STAND_IN } from '../programs/k6/own_load.ts';
 import { namedStatuses } from '../programs/k6/statuses.ts';
 import { type Adoption, unfitAlerts } from './adoption.ts';
-import { type HomeFile, nearestName, quoted } from './home.ts';
+import { argumentText, type HomeFile, nearestName, quoted } from './home.ts';
 
 /** With more criteria on lines of their own, manifest and scenario together would exceed 20 lines. */
 const CRITERION_LINES_MAX = 4;
@@ -60,7 +60,7 @@ function manifestText(name: string, home: string, adoption: Adoption): string {
 
 /** The node learns its port from `PORT`, as with the template. */
 function startText([program = '', ...words]: readonly string[]): string {
-  const fields = `command: ${quoted(program)}, arguments: ${literal(words)}, environment: { PORT: String(node.ports.http) }`;
+  const fields = `command: ${quoted(program)}, arguments: [${words.map(argumentText).join(', ')}], environment: { PORT: String(node.ports.http) }`;
   return `start: (node) => ({ ${fields} })`;
 }
 

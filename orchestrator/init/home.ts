@@ -104,7 +104,18 @@ function manifest(text: string, { command, targets }: HomeOptions): string {
   if (program === undefined) return whole;
   return whole
     .replace(/command: '.*'/, () => `command: ${quoted(program)}`)
-    .replace(/arguments: \[.*\]/, () => `arguments: [${parameters.map(quoted).join(', ')}]`);
+    .replace(/arguments: \[.*\]/, () => `arguments: [${parameters.map(argumentText).join(', ')}]`);
+}
+
+/** Matches the variable by which `--command` names a node's port. */
+export const PORT = /\$PORT\b|\$\{PORT\}/g;
+
+/** Formats an argument of a node's command as TypeScript, with the node's port in place of `$PORT`. */
+export function argumentText(word: string): string {
+  const parts = word.split(PORT);
+  if (parts.length === 1) return quoted(word);
+  const escaped = parts.map((part) => part.replaceAll(/[\\`$]/g, '\\$&'));
+  return `\`${escaped.join(`\${node.ports.http}`)}\``;
 }
 
 /** Formats a text as a string literal of TypeScript. */

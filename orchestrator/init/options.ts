@@ -7,7 +7,7 @@ import { mask } from '../../basics/secrets/mask.ts';
 import { BASE_URL_FORM, duplicateTargets, isBaseUrl } from '../inputs/manifest/targets.ts';
 import { GamedayError } from '../model/error.ts';
 import { pathFrom, shellWord } from '../model/shell_word.ts';
-import { type HomeOptions, nearestName } from './home.ts';
+import { type HomeOptions, nearestName, PORT } from './home.ts';
 
 export interface InitOptions {
   readonly name?: string;
@@ -98,7 +98,7 @@ function commandWords(command: string, workingDirectory: string, home: string): 
     text: double ?? single ?? plain ?? '',
     isPlain: plain !== undefined,
   }));
-  const shellSyntax = words.find(({ text, isPlain }) => isPlain && /[|&;<>$`"']/.test(text));
+  const shellSyntax = words.find(({ text, isPlain }) => isPlain && /[|&;<>$`"']/.test(text.replaceAll(PORT, '')));
   if (shellSyntax !== undefined)
     throw new GamedayError(
       'USAGE',
@@ -106,8 +106,12 @@ function commandWords(command: string, workingDirectory: string, home: string): 
     );
   if (words.length === 0)
     throw new GamedayError('USAGE', "--command is empty: expected a command such as 'node server.mjs'");
-  return words.map(({ text }) => {
+  return words.map(({ text }, index) => {
     const here = resolve(workingDirectory, text);
-    return text.includes('.') && existsSync(here) && statSync(here).isFile() ? relative(home, here) : text;
+    const isProgram = index === 0;
+    if (!(isProgram ? /[./]/ : /\./).test(text) || !existsSync(here) || !statSync(here).isFile()) return text;
+    const path = relative(home, here);
+    // A program without a slash would be looked for on the PATH.
+    return isProgram && !path.includes('/') ? `./${path}` : path;
   });
 }

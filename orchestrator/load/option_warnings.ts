@@ -13,7 +13,7 @@ export function optionWarnings(
   if (hasOwnCore && splitCores() === undefined)
     warnings.push('`own_core` needs Linux and two cores: k6 shares the cores with the nodes here');
   if (durationMs > HOUR_MS && segmentMs === undefined)
-    warnings.push('k6 keeps all samples in memory: give a load of over an hour a `segment`, such as `1h`');
+    warnings.push('k6 keeps all samples in memory: give a load of over an hour a `rate` and a `segment`, such as `1h`');
   const names = ignoredOptions(environment);
   const verb = names.length === 1 ? 'is' : 'are';
   if (names.length > 0) warnings.push(`${names.join(', ')} ${verb} not passed to k6: the scenario defines the load`);

@@ -64,6 +64,19 @@ test('without a directory the home is here', async () => {
   expect(existsSync(join(directory, 'store/system.ts'))).toBe(true);
 });
 
+test.each([
+  ['./start.sh', "command: './start.sh'"],
+  ['gunicorn -b 127.0.0.1:$PORT app:app', `['-b', \`127.0.0.1:\${node.ports.http}\`, 'app:app']`],
+  [
+    `serve "--port=\${PORT}" "\`$PORTS:$PORT"`,
+    `[\`--port=\${node.ports.http}\`, \`\\\`\\$PORTS:\${node.ports.http}\`]`,
+  ],
+])('--command %s starts what a shell would start', async (command, text) => {
+  writeFileSync(join(directory, 'start.sh'), '');
+  expect((await gameday('init', '--name', 'app', '--command', command)).code).toBe(0);
+  expect(readFileSync(join(directory, 'system.ts'), 'utf8')).toContain(text);
+});
+
 test('a file that the command names is found from the home', async () => {
   writeFileSync(join(directory, 'server.mjs'), '');
   expect((await gameday('init', 'tests/store', '--command', 'node server.mjs')).code).toBe(0);

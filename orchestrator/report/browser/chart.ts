@@ -133,8 +133,14 @@ function axisOptions(panel: ChartData, data: PageData): uPlotType.Axis[] {
       splits: (plot, _, from, to) => timeSplits(from, to, data.origin, plot.width),
       size: 24,
     },
-    { ...line, grid, ticks, ...y, size: 66, gap: 4, space: 24 },
+    { ...line, grid, ticks, ...y, size: widthOfLabels, gap: 4, space: 24 },
   ];
+}
+
+/** The axis is wider only for long labels, such as `166 h 40 min`, so that most charts line up. */
+function widthOfLabels(_: uPlotType, labels: readonly (string | null)[] | null): number {
+  const longest = Math.max(0, ...(labels ?? []).map((label) => label?.length ?? 0));
+  return Math.max(66, 7 * longest + 6);
 }
 
 function timeSplits(from: number, to: number, origin: number, width: number): number[] {

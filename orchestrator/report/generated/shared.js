@@ -508,8 +508,14 @@ function axisOptions(panel           , data          )                   {
       splits: (plot, _, from, to) => timeSplits(from, to, data.origin, plot.width),
       size: 24,
     },
-    { ...line, grid, ticks, ...y, size: 66, gap: 4, space: 24 },
+    { ...line, grid, ticks, ...y, size: widthOfLabels, gap: 4, space: 24 },
   ];
+}
+
+/** The axis is wider only for long labels, such as `166 h 40 min`, so that most charts line up. */
+function widthOfLabels(_           , labels                                   )         {
+  const longest = Math.max(0, ...(labels ?? []).map((label) => label?.length ?? 0));
+  return Math.max(66, 7 * longest + 6);
 }
 
 function timeSplits(from        , to        , origin        , width        )           {

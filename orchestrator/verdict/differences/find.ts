@@ -185,13 +185,10 @@ async function countUsers(api: Queries, cells: Cells): Promise<number> {
 function withLimit(signal: Signal, measured: readonly Sampled[]): Level {
   const [resource, name] = LIMITS[signal.title] ?? [];
   const lastOf = (values: readonly number[] = []) => values.findLast((value) => !Number.isNaN(value));
-  const limit = lastOf(
-    measured.find(({ labels }) => labels.__name__ === name && labels.member === signal.owner)?.atEdges,
-  );
+  const stated = measured.find(({ labels }) => labels.__name__ === name && labels.member === signal.owner)?.atEdges;
+  const limit = lastOf(stated);
+  if (resource !== 'disk' || limit === undefined) return { ...signal, resource, limit, limits: stated?.slice(1) };
   // Of a disk, the free space is known.
-  return {
-    ...signal,
-    resource,
-    limit: resource === 'disk' && limit !== undefined ? limit + (lastOf(signal.values) ?? 0) : limit,
-  };
+  const limits = stated!.slice(1).map((free, cell) => free + signal.values[cell]!);
+  return { ...signal, resource, limit: limit + (lastOf(signal.values) ?? 0), limits };
 }

@@ -12,6 +12,15 @@ const LEAK = {
 };
 const WRITES = { requests: { 'POST /items': () => 10 } };
 
+function leakingReplicas(limit: (second: number) => number) {
+  return Object.fromEntries(
+    ['db:0', 'db:1'].flatMap((member) => [
+      [of('memory_bytes', member), LEAK[of('memory_bytes')]!],
+      [of('memory_limit_bytes', member), limit],
+    ]),
+  );
+}
+
 async function growthOf(run: Partial<InventedRun>) {
   const { growth } = await inventedDifferences({ ...SOAK, ...run });
   return growth.map(({ kind, text, isDetail }) => `${kind}${isDetail ? ', folded' : ''} | ${text}`);
@@ -86,7 +95,26 @@ test.each<[string, Partial<InventedRun>, unknown[]]>([
   [
     'replicas',
     { series: { [of('threads', 'db:0')]: (second) => second, [of('threads', 'db:1')]: (second) => 2 * second } },
-    ['growth | db:1: threads grow by 120 a minute, 0.2 a request (and in 1 more)'],
+    ['growth | db:1: threads grow by 120 a minute (also in 1 other replica), 0.3 a request'],
+  ],
+  [
+    "replicas that share the machine's memory",
+    { series: leakingReplicas((second) => (4096 - 2 * second) * MIB) },
+    [
+      expect.stringMatching(
+        /410 KiB a request; together with other members, it will use up the machine's memory in 1[23] min$/,
+      ),
+    ],
+  ],
+  [
+    'replicas with limits of their own',
+    { series: leakingReplicas(() => 4096 * MIB) },
+    [expect.stringMatching(/410 KiB a request; it will reach its limit of 4 GiB in 30 min$/)],
+  ],
+  [
+    'a leak beside another program that takes memory',
+    { series: { ...LEAK, [of('memory_limit_bytes')]: (second) => (4096 - 2 * second) * MIB } },
+    [expect.stringMatching(/it will reach its limit of 3.5\d* GiB in 26 min$/)],
   ],
   [
     'series, a queue and latency',

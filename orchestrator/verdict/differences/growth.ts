@@ -1,5 +1,6 @@
 /** Finds what grows under a steady load, says why where the data show it, and words it. Pure. */
 
+import { counted } from '../../../basics/counted.ts';
 import { groupBy } from '../../../basics/group_by.ts';
 import type { Difference } from '../../model/differences.ts';
 import { formatDuration } from '../../model/duration.ts';
@@ -17,6 +18,8 @@ export interface Level extends Signal {
   readonly resource?: Resource | undefined;
   /** Its limit at the end. */
   readonly limit?: number | undefined;
+  /** Its limit in each cell. It falls if others use up the same memory or disk. */
+  readonly limits?: readonly number[] | undefined;
 }
 
 export interface Watched {
@@ -39,6 +42,8 @@ export interface Growth {
   /** Why the run cannot tell. */
   readonly doubt?: string | undefined;
   readonly secondsToLimit: number;
+  /** Set if the growth of other members brings the limit nearer. */
+  readonly isShared?: boolean;
 }
 
 /** Memory needs longer than a count to show that it is not warming up. */
@@ -56,12 +61,15 @@ const STORED_FACTOR = 4;
 const RISING_LOAD = 1.2;
 /** A level has reached its limit at this share of it. */
 const FULL = 0.97;
+/** A limit is shared if it falls by this share of the level's own growth. */
+const SHARED_MIN = 0.1;
 /** Stored data are worth a line if they reach a limit this soon. */
 const NEAR_SECONDS = 3600;
 
 export function findGrowth(watched: Watched): Growth[] {
   const all = [...watched.levels, ...watched.routes.map(({ latency }) => latency)];
-  const rising = all.flatMap((level) => risingOf(level, watched) ?? []);
+  const alone = all.flatMap((level) => risingOf(level, watched) ?? []);
+  const rising = alone.map((each) => withSharedLimit(each, alone, watched.cells));
   return rising.map((each) => {
     const doubt = doubtOf(each, rising, watched);
     if (isStored(each, rising, watched)) return { ...each, doubt, kind: 'stored' };
@@ -107,6 +115,22 @@ function risingOf(level: Level, watched: Watched): Rising | undefined {
   return { level, range, perSecond, secondsToLimit };
 }
 
+/** Members without limits of their own use up the machine together. Other programs on the machine do not count. */
+function withSharedLimit(own: Rising, all: readonly Rising[], cells: Cells): Rising {
+  const { level, range, perSecond, secondsToLimit } = own;
+  if (level.limits === undefined || level.unit !== 'bytes') return own;
+  const others = all.filter((other) => other !== own && other.level.resource === level.resource);
+  const [early, late] = halves(range).map((half) => meanIn({ ...level, values: level.limits! }, half, cells));
+  const fallPerSecond = (early! - late!) / (cells.secondsOf(range) / 2);
+  const byOthers = Math.min(fallPerSecond, sumOfRates(others));
+  if (!(byOthers > SHARED_MIN * perSecond)) return own;
+  return { ...own, secondsToLimit: (secondsToLimit * perSecond) / (perSecond + byOthers), isShared: true };
+}
+
+function sumOfRates(rising: readonly Rising[]): number {
+  return rising.reduce((sum, { perSecond }) => sum + perSecond, 0);
+}
+
 function secondsNeeded({ unit }: Signal): number {
   return unit === 'count' ? SECONDS_MIN.count : SECONDS_MIN.other;
 }
@@ -131,8 +155,8 @@ function doubtOf({ level, range, perSecond }: Rising, rising: readonly Rising[],
 
 /** Whether the connections of the members that take the load rise, or are not known. */
 function mayUsersConnect(rising: readonly Rising[], { levels, groups }: Watched): boolean {
-  const counted = levels.filter(({ title, owner }) => title === 'connections' && groups.takesLoad(groupOf(owner)));
-  return counted.length === 0 || rising.some(({ level }) => counted.includes(level));
+  const known = levels.filter(({ title, owner }) => title === 'connections' && groups.takesLoad(groupOf(owner)));
+  return known.length === 0 || rising.some(({ level }) => known.includes(level));
 }
 
 function requestRate(routes: readonly RouteSignals[], range: Range, cells: Cells): number {
@@ -166,7 +190,7 @@ export function growthDifferences(found: readonly Growth[], watched: Watched): D
     return {
       kind,
       subject: level.owner,
-      text: growthText(first!, others.length, found, watched),
+      text: growthText(first!, others, found, watched),
       span: watched.cells.spanOf(range),
       ...(!isTold && { isDetail: true as const }),
       chart: chartOf(level, watched.cells),
@@ -180,20 +204,24 @@ function explains(cause: Growth, { level, perSecond, kind }: Growth): boolean {
   return isPair && cause.kind === kind && cause.level.owner === level.owner && cause.perSecond >= 0.75 * perSecond;
 }
 
-function growthText(growth: Growth, others: number, found: readonly Growth[], watched: Watched): string {
+function growthText(growth: Growth, others: readonly Growth[], found: readonly Growth[], watched: Watched): string {
   const { level, range, perSecond, kind, doubt } = growth;
   const { cells, routes } = watched;
   const [time, seconds] = cells.secondsOf(range) < 1800 ? ['a minute', 60] : ['an hour', 3600];
   const verb = /^(open descriptors|threads|connections|series)$/.test(level.title) ? 'grow' : 'grows';
   const rate = `${verb} by ${valueText(perSecond * seconds, level.unit)} ${time}`;
   const start = `${level.owner}: ${level.title}${peerText(growth, watched)} ${rate}`;
-  const alike = others === 0 ? '' : ` (and in ${others} more)`;
+  const alike =
+    others.length === 0
+      ? ''
+      : ` (also in ${counted(others.length, level.source === 'route' ? 'other route' : 'other replica')})`;
   if (kind === 'too short') return `${start}${alike}; ${doubt}`;
-  const perRequest = perSecond / requestRate(routes, range, cells);
+  // The replicas share the requests.
+  const perRequest = sumOfRates([growth, ...others]) / requestRate(routes, range, cells);
   const isTelling = Number.isFinite(perRequest) && perRequest >= (level.unit === 'bytes' ? 1 : 0.01);
   const each = isTelling && level.unit !== 'seconds' ? `, ${valueText(perRequest, level.unit)} a request` : '';
   const limited = found.find((other) => explains(growth, other)) ?? growth;
-  return `${start}${each}${alike}${kind === 'stored' ? ', which matches the amount of data that the load stores' : ''}${limitText(limited, growth)}`;
+  return `${start}${alike}${each}${kind === 'stored' ? ', which matches the amount of data that the load stores' : ''}${limitText(limited, growth)}`;
 }
 
 /** Names the member to which most of the new connections lead. */
@@ -207,12 +235,14 @@ function peerText({ level, range, perSecond }: Growth, { links, cells }: Watched
   return link === undefined ? '' : ` with ${link.peer}`;
 }
 
-function limitText({ level, secondsToLimit }: Growth, told: Growth): string {
+function limitText({ level, secondsToLimit, isShared }: Growth, told: Growth): string {
   if (!Number.isFinite(secondsToLimit)) return '';
   const days = Math.round(secondsToLimit / 86_400);
   const roundedMs = secondsToLimit < 120 ? 1000 * Math.ceil(secondsToLimit) : 60_000 * Math.round(secondsToLimit / 60);
   const when = days > 2 ? `${days} days` : formatDuration(roundedMs);
   const noun = level === told.level ? '' : ' descriptors';
+  if (isShared && secondsToLimit > 0)
+    return `; together with other members, it will use up the machine's ${level.resource} in ${when}`;
   const limit = `its limit of ${valueText(level.limit!, level.unit)}${noun}`;
   return secondsToLimit === 0 ? `; it has reached ${limit}` : `; it will reach ${limit} in ${when}`;
 }
