@@ -99,6 +99,12 @@ describe('an alert is proven', () => {
       { result: 'fail', reason: 'in the run without a fault: fired for 3 s' },
     ],
     [
+      'not by a healthy run that expects it to fire',
+      {},
+      { ...SILENT, expect: 'firing' },
+      { result: 'inconclusive', healthy: 'inconclusive' },
+    ],
+    [
       'red for ever, and the rule does not say why',
       { firing: [{ from: at(16), to: at(41), labels: {}, peak: 1 }] },
       SILENT,

@@ -146,11 +146,14 @@ function judgeAlert(
 }
 
 function healthResult(alert: string, healthy: RunRecord): Result {
-  return healthy.verdict?.criteria.find((each) => each.alert === alert)?.result ?? 'inconclusive';
+  const criterion = healthy.verdict?.criteria.find((each) => each.alert === alert);
+  return criterion?.expect === 'silent' ? criterion.result : 'inconclusive';
 }
 
 function healthReason(alert: string, healthy: RunRecord): string {
   const { criteria = [], notJudged = [] } = healthy.verdict ?? {};
+  if (criteria.some((each) => each.alert === alert && each.expect === 'firing'))
+    return `${healthy.scenarioPath} expects it to fire, so it cannot show that the alert is silent without a fault`;
   const reason = [...criteria, ...notJudged].find((each) => each.alert === alert)?.reason ?? whyNoCriterion(healthy);
   return `in the run without a fault: ${reason}`;
 }

@@ -1,5 +1,6 @@
 import { basename, resolve } from 'node:path';
 import { writeHomeLibrary } from '../files/home_library.ts';
+import { GamedayError } from '../model/error.ts';
 import { initFromExample } from './from_example.ts';
 import { initFromRepository, searchRepository } from './from_repository.ts';
 import { homeFiles } from './home.ts';
@@ -23,9 +24,14 @@ export async function createHome(surroundings: Surroundings, word: string, optio
   checkDirectory(word, destination.directory);
   if (options.from !== undefined) return initFromExample(destination, options.from, options);
   const search = searchRepository(destination, options);
-  return 'repository' in search
-    ? initFromRepository(destination, options, search.repository)
-    : initFromTemplate(destination, options, search.note);
+  if (!('repository' in search)) return initFromTemplate(destination, options, search.note);
+  try {
+    return await initFromRepository(destination, options, search.repository);
+  } catch (error) {
+    if (!search.isOptional || !(error instanceof GamedayError)) throw error;
+    const note = `Your files could not be used, so this is a template: ${error.message}`;
+    return { ...initFromTemplate(destination, options), summary: { rows: [], notes: [note] } };
+  }
 }
 
 /** @param note says why the template is used */

@@ -13,8 +13,8 @@ import { Repository } from './repository.ts';
 import { summarize } from './summary.ts';
 import { type CreatedHome, writeFiles } from './writing.ts';
 
-/** Either the repository to adopt, or a note that says why the template is written instead. */
-type Search = { readonly repository: Repository } | { readonly note?: string };
+/** Either the repository to adopt, or a note that says why the template is written instead. An optional one gives way to the template if it does not fit. */
+type Search = { readonly repository: Repository; readonly isOptional?: true } | { readonly note?: string };
 
 /**
  * Chooses the repository around the files that the flags name, or else the destination if it has a script, and a Compose
@@ -28,7 +28,8 @@ export function searchRepository(destination: Destination, flags: InitOptions): 
     return { repository: new Repository(folderAround(destination.workingDirectory, named)) };
   if (!existsSync(directory)) return {};
   const repository = new Repository(directory);
-  if ((command ?? targets) !== undefined) return repository.scripts().length > 0 ? { repository } : {};
+  if ((command ?? targets) !== undefined)
+    return repository.scripts().length > 0 ? { repository, isOptional: true } : {};
   const [foundFile] = [...repository.listedComposeFiles(), ...repository.composeFiles()].map((file) =>
     pathWord(destination, file),
   );

@@ -1,10 +1,11 @@
 /** The options of `init`, and the checks that all its modes share. */
 
 import { existsSync, lstatSync, statSync } from 'node:fs';
-import { dirname, relative, resolve } from 'node:path';
+import { dirname, isAbsolute, relative, resolve } from 'node:path';
 import { orUndefined } from '../../basics/or_undefined.ts';
 import { mask } from '../../basics/secrets/mask.ts';
 import { BASE_URL_FORM, duplicateTargets, isBaseUrl } from '../inputs/manifest/targets.ts';
+import { isBelow } from '../inputs/system_files.ts';
 import { GamedayError } from '../model/error.ts';
 import { pathFrom, shellWord } from '../model/shell_word.ts';
 import { type HomeOptions, nearestName, PORT } from './home.ts';
@@ -98,7 +99,9 @@ function commandWords(command: string, workingDirectory: string, home: string): 
     text: double ?? single ?? plain ?? '',
     isPlain: plain !== undefined,
   }));
-  const shellSyntax = words.find(({ text, isPlain }) => isPlain && /[|&;<>$`"']/.test(text.replaceAll(PORT, '')));
+  const shellSyntax = words.find(
+    ({ text, isPlain }, index) => isPlain && /[|&;<>$`"']/.test(index === 0 ? text : text.replaceAll(PORT, '')),
+  );
   if (shellSyntax !== undefined)
     throw new GamedayError(
       'USAGE',
@@ -109,6 +112,7 @@ function commandWords(command: string, workingDirectory: string, home: string): 
   return words.map(({ text }, index) => {
     const here = resolve(workingDirectory, text);
     const isProgram = index === 0;
+    if (isProgram && isAbsolute(text) && !isBelow(workingDirectory, text)) return text;
     if (!(isProgram ? /[./]/ : /\./).test(text) || !existsSync(here) || !statSync(here).isFile()) return text;
     const path = relative(home, here);
     // A program without a slash would be looked for on the PATH.

@@ -41,8 +41,9 @@ async function holdingsOf(pids: readonly number[], memoryBytes: number): Promise
     ...(await descriptorsOf(pids)),
     threads: threadsOf(pids),
     maxThreads: softLimit(pids[0]!, 'processes'),
+    memoryLimitBytes: memoryBytes + freemem(),
     // The members are in the control group of this process.
-    memoryLimitBytes: Math.min(memoryLimitBytes(), memoryBytes + freemem()),
+    sharedMemoryBytes: memoryLimitBytes(),
   };
 }
 

@@ -39,6 +39,7 @@ describe('what it refuses is exit code 2, and nothing is written', () => {
     ['an address with a query', ['home', '--targets', 'http://h:1/?a'], '--targets http://h:1/?X: expected'],
     ['an address twice', ['home', '--targets', 'http://h:1,http://h:1'], 'each node once'],
     ['what only a shell does', ['home', '--command', 'cd x && node y'], 'put the command into a script'],
+    ['a variable before the command', ['home', '--command', 'PORT=$PORT node y'], 'put the command into a script'],
     ['no command', ['home', '--command', ' '], "such as 'node server.mjs'"],
     ['another flag', ['home', '--comand', 'x'], 'Did you mean --command?'],
     ['a file in place of the directory', ['file'], 'is a file: choose another directory'],
@@ -66,6 +67,7 @@ test('without a directory the home is here', async () => {
 
 test.each([
   ['./start.sh', "command: './start.sh'"],
+  ['/bin/sh start.sh', "command: '/bin/sh'"],
   ['gunicorn -b 127.0.0.1:$PORT app:app', `['-b', \`127.0.0.1:\${node.ports.http}\`, 'app:app']`],
   [
     `serve "--port=\${PORT}" "\`$PORTS:$PORT"`,

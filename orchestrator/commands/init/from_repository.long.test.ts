@@ -264,6 +264,14 @@ test.each([
   expect(entries()).not.toContain('scenarios/smoke.yaml');
 });
 
+test('with --command alone and a script that cannot be pointed at the nodes, it writes the template', async () => {
+  const fixed = "import http from 'k6/http'; export default function () { http.get('https://shop.example.org/'); }";
+  writeRepository(shop, { 'k6/load.js': fixed });
+  const { code, stdout } = await gameday('init', '--name', 'shop', '--command', 'node server.mjs');
+  expect([code, stdout]).toEqual([0, expect.stringContaining('Your files could not be used, so this is a template')]);
+  expect(entries()).toContain('scenarios/smoke.yaml');
+});
+
 test("a template leaves the project's README alone", async () => {
   writeRepository(shop, { 'k6/load.js': undefined });
   expect((await gameday('init', '--name', 'shop', '--command', 'node server.mjs')).code).toBe(0);

@@ -1,4 +1,4 @@
-/** Follows a drill's run, and runs the commands of each runbook as soon as its alert fires, or is pending if its fault is too short. */
+/** Follows a drill's run, and runs the commands of each runbook as soon as its alert fires, or is pending if the run is too short. */
 
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -75,12 +75,10 @@ export class FiringWatch {
     return criteria.find((each) => each.alert === alert && each.expect === 'firing');
   }
 
-  /** Whether the alert fires only in stretched time, because its fault or the load ends before its `for` has passed. */
+  /** Whether the alert fires only in stretched time, because the run ends before its `for` has passed. */
   #staysPending({ alert, forMs }: WatchedAlert): boolean {
-    const { faults, load } = this.#run.options.loaded.scenario;
-    const { stretch, during } = this.#criterion(alert) ?? {};
-    const fault = faults.find(({ name, isPermanent }) => name === during && !isPermanent);
-    return stretch !== undefined && forMs > (fault?.healAfterMs ?? load.durationMs);
+    const { load, settleMs } = this.#run.options.loaded.scenario;
+    return this.#criterion(alert)?.stretch !== undefined && forMs > load.durationMs + settleMs;
   }
 
   /**

@@ -11,6 +11,8 @@ export interface Holdings {
   readonly threads?: number | undefined;
   readonly maxThreads?: number | undefined;
   readonly memoryLimitBytes?: number | undefined;
+  /** A limit for the memory of all members together. */
+  readonly sharedMemoryBytes?: number | undefined;
 }
 
 /** The descriptors are unknown if those of one process are, as with another user's before Linux 6.2. */

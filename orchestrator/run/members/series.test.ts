@@ -21,6 +21,20 @@ test('a counter goes on over restarts, and a process that ends is no restart', a
   expect(seen).toEqual([5, 7, 7, 16, 16, 18]);
 });
 
+test('of a shared memory limit, each member has what the others leave', async () => {
+  const { metrics, scrape } = scrapedMetrics();
+  const nodes = ['a', 'b'].map((label) => ({
+    label,
+    group: 'node',
+    state: 'running' as NodeState,
+    member: {} as Member,
+  }));
+  const [a, b] = MemberSeries.create(nodes, metrics);
+  a!.noteUsage({ ...usage('a', 1), memoryBytes: 300 }, { memoryLimitBytes: 5000, sharedMemoryBytes: 1000 });
+  b!.noteUsage(usage('b', 1), { memoryLimitBytes: 500, sharedMemoryBytes: 1000 });
+  expect(await scrape('member_memory_limit_bytes')).toEqual({ a: 900, b: 500 });
+});
+
 test('a reading that has failed is not counted twice', async () => {
   const { series, scrape } = sampled();
   series.noteUsage({ ...usage('a', 1), receivedBytes: 10, sentBytes: 5 });

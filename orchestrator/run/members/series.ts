@@ -50,7 +50,7 @@ export class MemberSeries {
   #life: string | undefined;
   /** The last readings in this life. */
   #readings: Partial<Record<keyof Counters, number>> = {};
-  #figures: Figures = {};
+  #figures: Figures & Pick<Holdings, 'sharedMemoryBytes'> = {};
 
   /** Returns the series of each member. */
   static create(nodes: readonly Named[], metrics: Metrics): MemberSeries[] {
@@ -71,7 +71,7 @@ export class MemberSeries {
         collect: (gauge) => {
           gauge.reset();
           for (const series of all) {
-            const value = series.#figures[figure];
+            const value = figure === 'memoryLimitBytes' ? series.#memoryLimit(all) : series.#figures[figure];
             if (value !== undefined && series.#node.state !== 'stopped') gauge.set(labelsOf(series.#node), value);
           }
         },
@@ -105,6 +105,15 @@ export class MemberSeries {
 
   note(figures: Figures): void {
     this.#figures = { ...this.#figures, ...figures };
+  }
+
+  /** Of a shared limit, a member has what the others leave. */
+  #memoryLimit(all: readonly MemberSeries[]): number | undefined {
+    const { memoryLimitBytes, sharedMemoryBytes } = this.#figures;
+    if (memoryLimitBytes === undefined || sharedMemoryBytes === undefined) return memoryLimitBytes;
+    const others = all.filter((other) => other !== this && other.#node.state !== 'stopped');
+    const taken = others.reduce((sum, other) => sum + (other.#figures.memoryBytes ?? 0), 0);
+    return Math.min(memoryLimitBytes, sharedMemoryBytes - taken);
   }
 
   /** A reading goes down without a restart if one of the member's processes ends, or it loses a network. */
