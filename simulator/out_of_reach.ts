@@ -33,6 +33,13 @@ export const OUT_OF_REACH: readonly OutOfReach[] = [
     },
   },
   {
+    reason: 'a real node calls it to turn a known key away early; a simulated one submits every key, which is harder',
+    lines: {
+      'counter/core/author.ts': ['look(key: KeyWords)'],
+      'counter/core/promises.ts': ['look(key: KeyWords)'],
+    },
+  },
+  {
     reason: 'a node does not start on such a disk',
     lines: {
       'graph/core/operation.ts': ['return isOperation(operation) ? {', 'if (!isRecord(it)) return false'],
