@@ -88,10 +88,18 @@ export function exampleNames(): string[] {
 
 /** Returns the `start` script of an example that is a service without a Compose file. */
 function startCommand(example: string): string | undefined {
+  return packageOf(example).scripts?.start;
+}
+
+interface PackageFile {
+  readonly scripts?: { readonly start?: string };
+  readonly dependencies?: Readonly<Record<string, string>>;
+}
+
+/** An example with a Compose file may have no `package.json`. */
+function packageOf(example: string): PackageFile {
   const file = join(EXAMPLES, example, PACKAGE_FILE);
-  if (!existsSync(file)) return undefined;
-  const { scripts } = JSON.parse(readFileSync(file, 'utf8')) as { readonly scripts?: { readonly start?: string } };
-  return scripts?.start;
+  return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as PackageFile) : {};
 }
 
 /** Returns all files of an example that is a team's repository, and so has no manifest. Undefined for the others. */
@@ -131,7 +139,6 @@ function standingAlone(text: string, example: string): string {
 
 /** Returns the packages that an example imports, as arguments for `npm install`. */
 function examplePackages(example: string): string[] {
-  const text = readFileSync(join(EXAMPLES, example, PACKAGE_FILE), 'utf8');
-  const { dependencies = {} } = JSON.parse(text) as { readonly dependencies?: Readonly<Record<string, string>> };
+  const { dependencies = {} } = packageOf(example);
   return Object.entries(dependencies).map(([name, range]) => `${name}@${range}`);
 }
