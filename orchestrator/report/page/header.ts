@@ -101,5 +101,10 @@ function tile(
 ): Markup {
   return html`<li class="tile" data-state="${state}" title="${panel.description}"><span class="value">${text}</span><span class="name">${name}</span>${
     state === 'bad' && html`<span class="flag">${flag}</span>`
-  }${state === 'plain' && panel.caveat !== undefined && html`<span class="caveat">${panel.caveat}</span>`}</li>`;
+  }${state === 'plain' && panel.caveat !== undefined && html`<span class="caveat">${breakable(panel.caveat)}</span>`}</li>`;
+}
+
+/** Lets a long name such as AcknowledgedWriteLost wrap between its words. */
+function breakable(text: string): Markup[] {
+  return text.split(/(?<=[a-z])(?=[A-Z])/).map((part, index) => html`${index > 0 && html`<wbr>`}${part}`);
 }

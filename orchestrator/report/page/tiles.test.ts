@@ -4,6 +4,7 @@ import type { Finding } from '../../model/findings.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { PanelData, Panels } from '../panels.ts';
 import { syntheticRecord } from '../testdata/synthetic.ts';
+import { renderTile } from './header.ts';
 import { tileText, tileValue, topTiles, withFigures } from './tiles.ts';
 
 test('a run that ended before its checkers began has no tile for their missing results', () => {
@@ -46,6 +47,11 @@ test.each([
   [Number.POSITIVE_INFINITY, 'all'],
 ])('%d of the error budget is shown as %s', (used, text) => {
   expect(tileText(tileOf('Error budget used', used, 'percentunit'), syntheticRecord('fail'))).toBe(text);
+});
+
+test('the name of an alert can wrap between its words', () => {
+  const tile = { ...tileOf('Backlog', 0), caveat: 'but QueueStuck failed' };
+  expect(renderTile(tile).text).toContain('but Queue<wbr>Stuck failed');
 });
 
 test('recovery and availability have no more digits than they need', () => {
