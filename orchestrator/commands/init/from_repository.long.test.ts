@@ -300,6 +300,14 @@ test('`check` says what to do about an import that cannot be fetched', async () 
   expect((await gameday('check')).stdout).toContain('k6 fetches https://127.0.0.1:1/more.js at each start');
 });
 
+test('`check` warns of a rate that the script does not read', async () => {
+  await manifestFor({});
+  const scenario = read('scenarios/load.yaml').replace('script: k6/load.js', '$&, rate: 50/s, duration: 30s');
+  writeFileSync(join(shop, 'scenarios/load.yaml'), scenario);
+  const { code, stdout } = await gameday('check');
+  expect([code, stdout]).toEqual([0, expect.stringContaining('warning: k6/load.js does not read `rate`')]);
+});
+
 test('scenarios and scripts may lie in any folder, and faults must fit into the load of the script', async () => {
   const faults = 'faults: [{ name: crash, at: 30s, kill: any, heal_after: 1s }]';
   writeRepository(shop, {

@@ -44,7 +44,8 @@ export async function readScript(
   const script = scriptFile(home, load);
   const unresolved = options.withoutLoad ? [] : await unresolvedImports(home, script);
   const problems = unresolved.map((each): Problem => ({ severity: 'error', ...each }));
-  if (load.own === undefined || unresolved.length > 0) return { load, problems };
+  if (unresolved.length > 0) return { load, problems };
+  if (load.own === undefined) return { load, problems: options.withoutLoad ? [] : unreadRate(load, script, at) };
   const refusal = (message: string) => ({ load, problems: [at.problem(['load'], message)] });
   if (needsRate(script))
     return refusal(`${load.script} takes its load from the scenario: give \`rate\` and \`duration\``);
@@ -56,6 +57,15 @@ export async function readScript(
     const step = `\nk6 fetches ${url} at each start: let it reach that host, or save the file and import it by its path`;
     return refusal(`k6 cannot load ${load.script}: ${error.message}${url === undefined ? '' : step}`);
   }
+}
+
+/** Warns if the scenario sets a rate that its script never reads. */
+function unreadRate(load: LoadPlan, script: string, at: Locator): Problem[] {
+  const isAtRate = load.closed === undefined && load.clients === undefined;
+  if (!isAtRate || sourcesOf(script).some((source) => source.includes('GAMEDAY_LOAD'))) return [];
+  const next = "remove `rate` to keep the script's own options, or take them from `loadOptions`";
+  const message = `${load.script} does not read \`rate\`, so the run is inconclusive unless its own load is the same: ${next}`;
+  return [at.problem(['load', 'rate'], message, 'warning')];
 }
 
 async function withOwnLength(
