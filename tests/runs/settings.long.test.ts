@@ -107,5 +107,5 @@ test('a standing cluster keeps its parameters, and its data refuse others', asyn
   );
   expect(version).toBe('1.2.9');
   await playground.run('down', '--system', manifest);
-  expect(await up()).toMatchObject({ code: 4, stderr: expect.stringContaining('give `--set release=1.2.9`') });
+  expect(await up()).toMatchObject({ code: 4, stderr: expect.stringContaining('pass `--set release=1.2.9`') });
 }, 600_000);
