@@ -61,10 +61,10 @@ export async function scaleCommand(context: Context, flags: ScaleFlags): Promise
     workers,
     signal,
     flags: ['--seed', String(flags.seed), ...(flags.ci ? ['--ci'] : [])],
-    onRun: ({ name, result, wallSeconds }) =>
+    onRun: ({ name, result, wallSeconds, isComparison }) =>
       note(
         context,
-        `${`${++ended}/${plan.length}`.padStart(5)}  ${result.padEnd(12)}  ${name.padEnd(26)}  ${formatSeconds(wallSeconds, 0)}`,
+        `${`${++ended}/${plan.length}`.padStart(5)}  ${result.padEnd(12)}  ${name.padEnd(26)}  ${formatSeconds(wallSeconds, 0)}${isComparison ? '  (only for comparison)' : ''}`,
       ),
   });
   const fits = fitAll(runs);
@@ -102,7 +102,7 @@ function describeComparisons(runs: readonly ScaleRun[]): string {
   const compared = runs.filter(({ isComparison, result }) => isComparison && result !== 'error');
   if (compared.length === 0) return '';
   const failed = compared.filter(({ result }) => result === 'fail').length;
-  return ` Of ${counted(compared.length, 'further run')} on other networks, which are only for comparison, ${failed} failed.`;
+  return ` Of ${counted(compared.length, 'further run')} on other networks or slower CPUs, which are only for comparison, ${failed} failed.`;
 }
 
 function conclude(
