@@ -6,9 +6,9 @@ import { afterEach, beforeEach, describe, expect } from '@jest/globals';
 import { testWithDisks } from '../../orchestrator/programs/disk/testing/needs.ts';
 import { Playground } from '../../orchestrator/testing/cli.ts';
 
-/** The bugs are races. One that shows in half of the runs is missed by all of these once in a thousand times. */
-const RUNS_MAX = 10;
-const TEST_MS = 1_800_000;
+/** The bugs are races. The rarest shows in about one run of ten, so all of these runs miss it once in 200 times. */
+const RUNS_MAX = 50;
+const TEST_MS = 3_600_000;
 
 let playground: Playground;
 beforeEach(() => {
