@@ -302,10 +302,11 @@ test('`check` says what to do about an import that cannot be fetched', async () 
 
 test('`check` warns of a rate that the script does not read', async () => {
   await manifestFor({});
+  writeFileSync(join(shop, 'k6/load.js'), `${SCRIPT}export const { targets } = JSON.parse(__ENV.GAMEDAY_LOAD);`);
   const scenario = read('scenarios/load.yaml').replace('script: k6/load.js', '$&, rate: 50/s, duration: 30s');
   writeFileSync(join(shop, 'scenarios/load.yaml'), scenario);
   const { code, stdout } = await gameday('check');
-  expect([code, stdout]).toEqual([0, expect.stringContaining('warning: k6/load.js does not read `rate`')]);
+  expect([code, stdout]).toEqual([0, expect.stringContaining('warning: k6/load.js ignores `rate`')]);
 });
 
 test('scenarios and scripts may lie in any folder, and faults must fit into the load of the script', async () => {

@@ -62,9 +62,9 @@ export async function readScript(
 /** Warns if the scenario sets a rate that its script never reads. */
 function unreadRate(load: LoadPlan, script: string, at: Locator): Problem[] {
   const isAtRate = load.closed === undefined && load.clients === undefined;
-  if (!isAtRate || sourcesOf(script).some((source) => source.includes('GAMEDAY_LOAD'))) return [];
+  if (!isAtRate || needsRate(script)) return [];
   const next = "remove `rate` to keep the script's own options, or take them from `loadOptions`";
-  const message = `${load.script} does not read \`rate\`, so the run is inconclusive unless its own load is the same: ${next}`;
+  const message = `${load.script} ignores \`rate\`, so the run may be inconclusive: ${next}`;
   return [at.problem(['load', 'rate'], message, 'warning')];
 }
 

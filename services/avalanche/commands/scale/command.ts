@@ -102,7 +102,7 @@ function describeComparisons(runs: readonly ScaleRun[]): string {
   const compared = runs.filter(({ isComparison, result }) => isComparison && result !== 'error');
   if (compared.length === 0) return '';
   const failed = compared.filter(({ result }) => result === 'fail').length;
-  return ` Of ${counted(compared.length, 'further run')} on other networks or slower CPUs, which are only for comparison, ${failed} failed.`;
+  return ` Of ${counted(compared.length, 'further run')} on other networks or with cost factor 2.3, which are only for comparison, ${failed} failed.`;
 }
 
 function conclude(
