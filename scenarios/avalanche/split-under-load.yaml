@@ -9,7 +9,8 @@ nodes: 100
 host_nodes: 25
 cores: 4
 
-load: { script: avalanche/transactions.ts, rate: 100/s, duration: 100s, deadline: 1s }
+# After the slowest recovery that passes, enough load is left to judge AvalancheOverloaded.
+load: { script: avalanche/transactions.ts, rate: 100/s, duration: 115s, deadline: 1s }
 settle: 10s
 
 objectives: { recovery: 30s }
