@@ -1,5 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import { describe, expect, test } from '@jest/globals';
 import { temporaryFolder } from '../../basics/testing/folders.ts';
 import { operation as op } from '../algorithms/testing/operation.ts';
@@ -115,6 +116,15 @@ describe('readHistory', () => {
 
   test('a complaint says what to do', async () => {
     expect(await complaint(`${HEADER}\n{INFO\n`)).toContain('repeat the run, or remove the line');
+  });
+
+  test('an abort while the file is opened rejects with its reason, and throws nothing else', async () => {
+    const controller = new AbortController();
+    const reading = readHistory(await written(`${HEADER}\n`), controller.signal);
+    controller.abort(new Error('interrupted'));
+    await expect(reading).rejects.toThrow('interrupted');
+    // A stream emits its error a tick later.
+    await setImmediate();
   });
 
   test('a file that is not there is named', async () => {

@@ -62,6 +62,8 @@ class FileReader {
     let rest = '';
     try {
       await using handle = await open(this.#file);
+      // Node throws an uncaught error if a file handle's stream gets a signal that is already aborted.
+      signal?.throwIfAborted();
       // The chunks are large, because each one costs a turn of the event loop.
       for await (const piece of handle.createReadStream({ highWaterMark: 1 << 20, signal, autoClose: false })) {
         const lines = (rest + decoder.decode(piece as Buffer, { stream: true })).split('\n');
