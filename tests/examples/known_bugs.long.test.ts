@@ -7,9 +7,8 @@ import { testWithDisks } from '../../orchestrator/programs/disk/testing/needs.ts
 import { Playground } from '../../orchestrator/testing/cli.ts';
 
 /** The bugs are races. One that shows in half of the runs is missed by all of these once in a thousand times. */
-const USUAL = { runsMax: 10, testMs: 1_800_000 };
-/** The lost purge shows in about one run of ten, so all of these runs miss it once in 200 times. */
-const RARE = { runsMax: 50, testMs: 3_600_000 };
+const RUNS_MAX = 10;
+const TEST_MS = 1_800_000;
 
 let playground: Playground;
 beforeEach(() => {
@@ -33,7 +32,6 @@ describe.each([
   ['nats-lost-purge', NATS, 'no node has changed for', undefined],
   ['zookeeper-log-gap', 'benchmarks/search/published/zookeeper', 'Committed proposal cached out of order', undefined],
 ])('%s', (name, home, symptom, mend) => {
-  const { runsMax, testMs } = name === 'nats-lost-purge' ? RARE : USUAL;
   const scenario = join(import.meta.dirname, 'known_bugs', `${name}.yaml`);
   const manifest = join(import.meta.dirname, '../..', home, 'system.ts');
   const run = (...flags: string[]) => playground.run('run', scenario, '--system', manifest, ...flags);
@@ -42,10 +40,10 @@ describe.each([
     `fails with "${symptom}"`,
     async () => {
       let ended = await run();
-      for (let runs = 1; runs < runsMax && ended.code === 0; runs++) ended = await run();
+      for (let runs = 1; runs < RUNS_MAX && ended.code === 0; runs++) ended = await run();
       expect(ended).toMatchObject({ code: 1, stdout: expect.stringContaining(symptom) });
     },
-    testMs,
+    TEST_MS,
   );
 
   if (mend === undefined) return;
@@ -54,6 +52,6 @@ describe.each([
     async () => {
       expect(await run('--set', mend)).toMatchObject({ code: 0 });
     },
-    testMs,
+    TEST_MS,
   );
 });

@@ -11,8 +11,16 @@ nodes: 3
 parameters: { version: "2.14.7", sync_interval: always }
 judge: safety
 
-load: { workload: set, rate: 200/s, duration: 24s, mix: { write: 1, delete: 1 }, send_to: any, deadline: 12s }
+# The race needs purges that wait to be applied when a server stops, so the rate is high.
+load:
+  workload: set
+  rate: 1000/s
+  concurrency: 64
+  duration: 24s
+  mix: { write: 1, delete: 1 }
+  send_to: any
+  deadline: 12s
 settle: 20s
 
 faults:
-  - { name: stops, at: 2s, restart: follower, heal_after: 200ms, every: 3s, count: 7 }
+  - { name: stops, at: 2s, restart: follower, heal_after: 200ms, every: 1s, count: 20 }
