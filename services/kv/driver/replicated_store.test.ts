@@ -1,7 +1,8 @@
-import { expect, test } from '@jest/globals';
+import { afterEach, expect, jest, test } from '@jest/globals';
 import type { SnapshotMeta } from '../core/raft/types.ts';
 import { encodeCommand } from '../core/store/command.ts';
 import { KvStore } from '../core/store/store.ts';
+import { TURN_MS_MAX } from './applier.ts';
 import { Checkpoints } from './checkpoints.ts';
 import { ReplicatedStore } from './replicated_store.ts';
 
@@ -17,16 +18,22 @@ function filled(): KvStore {
   return store;
 }
 
+afterEach(() => {
+  jest.restoreAllMocks();
+});
+
 test('a snapshot is restored in turns: the event loop runs in between, and the old state stays until it is whole', async () => {
   const original = filled();
   const blocks = [...original.snapshot(4096)];
-  let turns = 0;
-  let running = true;
-  const count = () => {
-    turns += 1;
-    if (running) setImmediate(count);
+  // Each block takes a millisecond on this clock, whatever the speed of the machine.
+  let nowMs = 0;
+  jest.spyOn(performance, 'now').mockImplementation(() => nowMs);
+  const turnsAtMs: number[] = [];
+  const noteTurn = () => {
+    turnsAtMs.push(nowMs);
+    nextTurn = setImmediate(noteTurn);
   };
-  setImmediate(count);
+  let nextTurn = setImmediate(noteTurn);
   const seen = new Set<number>();
   const checkpoints = new Checkpoints({ compared: () => {}, diverged: () => {} });
   const store = new ReplicatedStore(
@@ -35,6 +42,7 @@ test('a snapshot is restored in turns: the event loop runs in between, and the o
       async *blocks() {
         for (const block of blocks) {
           seen.add(store.current.size);
+          nowMs += 1;
           yield block;
         }
       },
@@ -42,12 +50,11 @@ test('a snapshot is restored in turns: the event loop runs in between, and the o
     checkpoints,
     { applied: () => {} },
   );
-  await store.restore(META);
-  running = false;
+  await store.restore(META).finally(() => clearImmediate(nextTurn));
   expect([store.current.size, store.current.hash()]).toEqual([10_000, original.hash()]);
   expect([...seen]).toEqual([0]);
-  // It takes more than one turn; with less than that much to do the loop would have had no turn.
-  expect(turns).toBeGreaterThan(0);
+  expect(turnsAtMs.slice(0, 3)).toEqual([TURN_MS_MAX, 2 * TURN_MS_MAX, 3 * TURN_MS_MAX]);
+  expect(turnsAtMs).toHaveLength(Math.floor(blocks.length / TURN_MS_MAX));
 });
 
 test('a snapshot that ends too early leaves the state as it was', async () => {
