@@ -81,8 +81,9 @@ beforeAll(async () => {
   for (const name of Object.keys(env))
     if (/^(npm_(?!config_)|GAMEDAY_|NODE_(ENV|OPTIONS|COMPILE_CACHE)$)/.test(name)) delete env[name];
   Object.assign(env, {
-    // Yarn 1 leaves temporary folders behind.
+    // Yarn 1 leaves temporary folders behind, and pnpm a folder of locks.
     TMPDIR: base,
+    XDG_RUNTIME_DIR: base,
     XDG_DATA_HOME: join(base, 'data'),
     YARN_CACHE_FOLDER: join(base, 'yarn'),
     YARN_GLOBAL_FOLDER: join(base, 'yarn'),

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 const DIFFERENCES = String.raw`
 export K6_AUTO_EXTENSION_RESOLUTION=false K6_PROMETHEUS_RW_TREND_AS_NATIVE_HISTOGRAM=false
 [ "$K6_FEATURES" != native-histograms ] || K6_PROMETHEUS_RW_TREND_AS_NATIVE_HISTOGRAM=true
-input=$(mktemp) script=
+input=$(mktemp "$folder/input.XXXXXX") script=
 for word; do case $word in -|*.js|*.ts) script=$word;; esac; done
 [ "$script" != - ] || cat > "$input"
 if ! tar tf "$input" 2>/dev/null | grep -q metadata.json; then
@@ -31,7 +31,7 @@ rm "$input"
  */
 export function writeNewerK6(folder: string, real: string, defect = ''): string {
   const path = join(folder, 'k6');
-  const head = `#!/bin/sh\nreal='${real}'\n[ "$1" != version ] || { echo 'k6 v2.2.0 (go1.26)'; exit; }\necho "$1" >> '${folder}/calls'`;
+  const head = `#!/bin/sh\nreal='${real}' folder='${folder}'\n[ "$1" != version ] || { echo 'k6 v2.2.0 (go1.26)'; exit; }\necho "$1" >> "$folder/calls"`;
   mkdirSync(folder, { recursive: true });
   writeFileSync(path, `${head}${DIFFERENCES}${defect}\nexec "$real" "$@"\n`, { mode: 0o755 });
   return path;
