@@ -8,7 +8,7 @@ import type { Problem } from '../../model/problems.ts';
 import type { LoadPlan } from '../../model/scenario.ts';
 import { parseRate } from '../../model/units.ts';
 import { addressValues, addressVariables } from '../../programs/k6/address_variables.ts';
-import { sourcesOf, unresolvedImports } from '../../programs/k6/imports.ts';
+import { mayLoadMore, sourcesOf, unresolvedImports } from '../../programs/k6/imports.ts';
 import { fittedLoad, inspect } from '../../programs/k6/own_load.ts';
 import type { Locator } from './document.ts';
 import { findScript } from './folders.ts';
@@ -62,8 +62,8 @@ export async function readScript(
 /** Warns if the scenario sets a rate that its script never reads. */
 function unreadRate(load: LoadPlan, script: string, at: Locator): Problem[] {
   const isAtRate = load.closed === undefined && load.clients === undefined;
-  if (!isAtRate || needsRate(script)) return [];
-  const next = "remove `rate` to keep the script's own options, or take them from `loadOptions`";
+  if (!isAtRate || needsRate(script) || mayLoadMore(script)) return [];
+  const next = "remove `rate`, or set the script's `options` with `loadOptions`";
   const message = `${load.script} ignores \`rate\`, so the run may be inconclusive: ${next}`;
   return [at.problem(['load', 'rate'], message, 'warning')];
 }

@@ -30,6 +30,8 @@ const COMMENT = /"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|`(?:\\.|[^`\\])*`|\/\*[
 /** Matches a file path. Any other import must be a k6 module or a URL, or k6 does not load it. */
 const IS_PATH = /^\.{0,2}\//;
 const K6_MODULE_OR_URL = /^(k6$|k6\/|\w+:\/\/)/;
+/** Matches the import of a URL, and `require`, which may compute one. */
+const URL_OR_REQUIRE = /\b(?:from|import)\s*['"]https:|\brequire\s*\(/;
 
 /** The script of the ready-made workloads does not change, and each trial asks for its many files several times. */
 const OF_WORKLOADS = join(PROJECT_ROOT, 'loadtests/workloads/main.ts');
@@ -61,6 +63,11 @@ export function sourcesOf(script: string): readonly string[] {
   if (script !== OF_WORKLOADS) return read();
   sourcesOfWorkloads ??= read();
   return sourcesOfWorkloads;
+}
+
+/** Returns whether the script may load code that `sourcesOf` does not see. */
+export function mayLoadMore(script: string): boolean {
+  return sourcesOf(script).some((source) => URL_OR_REQUIRE.test(source));
 }
 
 /** Returns the imports of the file and, recursively, of the files that it imports. */

@@ -26,7 +26,7 @@ import { tailOf } from '../process/log_cause.ts';
 import { freePort } from '../process/ports.ts';
 import type { ProcessRegistry } from '../process/registry.ts';
 import { trustForGo } from '../trust.ts';
-import { sourcesOf } from './imports.ts';
+import { mayLoadMore } from './imports.ts';
 import { k6Environment } from './k6_environment.ts';
 import { readJsonLog } from './log.ts';
 import { onOwnCore, pidsExceptK6 } from './own_core.ts';
@@ -86,9 +86,6 @@ const POLL_MS = 25;
 const RESUMED_MS = 2;
 const ANSWER_TIMEOUT_MS = 1000;
 const COLLECTION_TIMEOUT_MS = 30_000;
-
-/** Matches the import of a URL, and `require`, which may compute one. */
-const MAY_FETCH = /\b(?:from|import)\s*['"]https:|\brequire\s*\(/;
 
 interface Script extends Pick<Reading, 'binary' | 'environment' | 'workingDirectory'> {
   readonly script: string;
@@ -344,8 +341,7 @@ export class K6 {
 /** Throws LOAD_FAILED if an archive is needed and k6 cannot make it. */
 async function sourceFor({ script, entry: input, configFile, ...k6 }: Script): Promise<ScriptSource> {
   const word = input === undefined ? script : '-';
-  if (!readsOutside() || !sourcesOf(script).some((source) => MAY_FETCH.test(source)))
-    return { word, input, variables: inputVariables(input) };
+  if (!readsOutside() || !mayLoadMore(script)) return { word, input, variables: inputVariables(input) };
   try {
     const archive = await read({ ...k6, words: [...archiveArguments(configFile, '-'), word], input });
     return { word: '-', input: archive, variables: ARCHIVE_VARIABLES };
