@@ -123,7 +123,7 @@ function targetBlocks(targets: readonly FinishedRun[]): Block[] {
   return [
     'Read each figure together with the number of processes: an attacker takes over a whole process with all its nodes, and messages and signatures are needed per process.',
     'A transaction that is accepted is safe against 15 % of hostile stake, a confirmed one against 30 %, and a final one against less than a third.',
-    'Results in parentheses, on other networks or with cost factor 2.3, are only for comparison. The rule judges the p95 of every 15 s, so a run can fail although the p95 of the whole run is within its target.',
+    'Results in parentheses are only for comparison: those runs use another network than "region", or cost factor 2.3. The rule judges the p95 of every 15 s, so a run can fail although the p95 of the whole run is within its target.',
     {
       head: [
         'Nodes',
