@@ -29,7 +29,7 @@ describe.each([
   ['etcd-lost-rename', ETCD, 'node 0 differs from the majority at index', undefined],
   ['nats-no-leader', NATS, 'catchup aborted, no leader for stream', 'sync_interval=always'],
   ['nats-slow-catch-up', NATS, 'no node has changed for', undefined],
-  ['nats-lost-purge', NATS, 'no node has changed for', undefined],
+  ['nats-lost-purge', NATS, 'failed to purge stream', undefined],
   ['zookeeper-log-gap', 'benchmarks/search/published/zookeeper', 'Committed proposal cached out of order', undefined],
 ])('%s', (name, home, symptom, mend) => {
   const scenario = join(import.meta.dirname, 'known_bugs', `${name}.yaml`);

@@ -3,6 +3,8 @@
 # So it keeps a message that the others have deleted, and serves it once it leads.
 #
 # Expected: a purge that failed is applied again after the start.
+#
+# The bug shows less often with `--set version=2.15.2`.
 version: 2
 id: nats-lost-purge
 title: A replica keeps a message that was purged
