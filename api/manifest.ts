@@ -381,6 +381,11 @@ export interface SystemManifest {
   readonly tools?: readonly SystemTool[];
   /** Variables for the load script's `__ENV`. `GAMEDAY_…` and `K6_…` are reserved. */
   readonly environment?: Readonly<Record<string, string>>;
+  /**
+   * The hosts outside the system that a run may reach: `login.example.com`, `*.example.com`, `10.0.0.5:5432`. All others are blocked.
+   * @see `docs/reference/outside.md`
+   */
+  readonly allow?: readonly string[];
   /** Secrets to mask that Gameday cannot recognise. @see `docs/reference/systems.md#masked-secrets` */
   readonly secrets?: {
     /** Secret variables, parameters, flags, headers and settings. `JOIN_CODE` also covers `--join-code`. */

@@ -20,7 +20,7 @@ interface Params {
 
 type Call = (...parameters: unknown[]) => unknown;
 
-let hosts: Readonly<Record<string, string>> | undefined;
+let hosts: Readonly<Record<string, string>> = {};
 let lacksUrls = false;
 let lacksNames = false;
 const paths = new Set<string>();
@@ -29,7 +29,6 @@ const paths = new Set<string>();
 function addressOf(url: unknown, tags: Params['tags']): string | undefined {
   // setup() and teardown() run as the virtual user 0.
   if (__VU === 0) return OUTSIDE_LOAD;
-  hosts ??= execution.test.options.hosts ?? {};
   const origin = originOf(url, hosts);
   const isNamed = typeof url !== 'string' || (tags?.name ?? execution.vu.metrics.tags.name) !== undefined;
   return isNamed || lacksUrls || origin !== originOf(url, {}) ? origin : undefined;
@@ -77,9 +76,9 @@ calls.batch = (requests) => {
   return batch(Object.fromEntries(named));
 };
 
-/** Leaves k6's option `hosts` out of the tags. A run that sets the option knows itself where each address leads. */
-export function tagAsWritten(): void {
-  hosts = {};
+/** Sets the entries of k6's option `hosts` that the tags follow. */
+export function tagBy(entries: typeof hosts | null | undefined): void {
+  hosts = entries ?? {};
 }
 
 /** A script that chooses its system tags keeps those that say whether a request was served, and why not. */

@@ -29,8 +29,8 @@ export interface Order {
   readonly prepared?: { readonly data?: unknown };
   /** Whether this load does nothing but call teardown(). */
   readonly isTeardown: boolean;
-  /** Whether the gate sets k6's option `hosts`, and so knows itself where each address leads. */
-  readonly setsHosts: boolean;
+  /** Whether the gate knows itself where each address leads. */
+  readonly isRouted: boolean;
 }
 
 type Step = (data?: unknown) => unknown;
@@ -51,7 +51,7 @@ export function inTurns(script: Script, order: Order) {
   const { turns, isSampled } = order;
   const scenarios = scenariosOf(script.options);
   const isAlone = Object.keys(scenarios).length === 1;
-  const requests = isSampled ? watchRequests(order.setsHosts ? {} : script.options?.hosts) : undefined;
+  const requests = isSampled ? watchRequests(order.isRouted ? {} : script.options?.hosts) : undefined;
   // The default export of a CommonJS module is the object with all its exports.
   const functions = typeof script.default === 'object' ? (script.default as Script) : script;
   let calls = 0;

@@ -1,32 +1,64 @@
 /**
- * Merges a script's option `hosts` with that of a run. k6 looks an address up only once, so an entry of the script that names a
- * published port would lead to the user's own containers. This runs inside k6, since a script may compute its options.
+ * Merges a script's options on hosts with those by which a run keeps it to the system under test. k6 looks an address up only once,
+ * so an entry of the script's own `hosts` could lead anywhere. This runs inside k6, since a script may compute its options.
  */
 
 type Hosts = Readonly<Record<string, string>>;
+
+interface Options {
+  readonly hosts?: Hosts | null | undefined;
+  readonly blockHostnames?: readonly string[] | undefined;
+  readonly blacklistIPs?: readonly string[] | undefined;
+}
+
+/** `FenceOptions` in `orchestrator/programs/k6/entry.ts` explains these. */
+interface Fence extends Options {
+  readonly hosts: Hosts;
+  readonly open: readonly string[];
+  readonly sink: string;
+}
 
 /** k6 resolves no name in the target of an entry: it connects to this machine instead. */
 const IP = /^\d+(\.\d+){3}$|:/;
 const LOOPBACK = /^(127\.|0\.0\.0\.0$|[0:]+1?$)/;
 
-/**
- * @param ofRun has a key `*:PORT` or `127.0.0.1:PORT` for each port of this machine that the run redirects
- * @param machineIps the addresses of this machine's network interfaces
- */
-export function mergeHosts(own: Hosts | null | undefined, ofRun: Hosts, machineIps: readonly string[]): Hosts {
-  const redirected = (port: string) => ofRun[`127.0.0.1:${port}`] ?? ofRun[`*:${port}`];
-  const sharedPorts = Object.keys(ofRun).flatMap((key) => /^127\.0\.0\.1:(\d+)$/.exec(key)?.[1] ?? []);
+export function fenced(own: Options | undefined, fence: Fence): Options {
+  const joined = (name: 'blockHostnames' | 'blacklistIPs') => [...(own?.[name] ?? []), ...(fence[name] ?? [])];
+  return {
+    hosts: { ...fence.hosts, ...ownHosts(own?.hosts ?? {}, fence), ...routesOf(fence) },
+    blockHostnames: joined('blockHostnames'),
+    blacklistIPs: joined('blacklistIPs'),
+  };
+}
+
+function routesOf({ hosts }: Fence): Hosts {
+  return Object.fromEntries(Object.entries(hosts).filter(([key]) => key.includes(':')));
+}
+
+/** Each entry goes where the run leads its target. It stays as it is only if its name or its target is open. */
+function ownHosts(own: Hosts, fence: Fence): Hosts {
+  const routes = routesOf(fence);
+  const knownPorts = new Set(['80', '443', ...Object.keys(routes).map((key) => split(key).port!)]);
+  const isOpen = (host: string) =>
+    fence.open.some((each) => (each.startsWith('*') ? host.endsWith(each.slice(1)) : host === each));
   const merged: Record<string, string> = {};
-  for (const [written, target] of Object.entries(own ?? {})) {
+  for (const [written, target] of Object.entries(own)) {
     // k6 ignores case, and would choose at random between two spellings.
-    const key = written.toLowerCase();
-    merged[key] = target;
-    const { host, port = split(key).port } = split(target);
-    if (IP.test(host) && !LOOPBACK.test(host) && !machineIps.includes(host)) continue;
-    if (port !== undefined) merged[key] = redirected(port) ?? target;
-    else for (const shared of sharedPorts) merged[`${key}:${shared}`] ??= redirected(shared)!;
+    const from = split(written.toLowerCase());
+    const to = split(target);
+    const isHere = !IP.test(to.host) || LOOPBACK.test(to.host);
+    const stays = isOpen(from.host) || isOpen(to.host);
+    const route = (port: string) =>
+      routes[`${to.host}:${port}`] ?? (isHere ? routes[`127.0.0.1:${port}`] : undefined) ?? routes[`*:${port}`];
+    if (stays && from.port === undefined) merged[from.host] = (to.port && route(to.port)) || target;
+    for (const port of from.port === undefined ? knownPorts : [from.port]) {
+      const asWritten = to.port === undefined ? `${to.host.includes(':') ? `[${to.host}]` : to.host}:${port}` : target;
+      const led = stays && !isHere ? asWritten : (route(to.port ?? port) ?? (stays ? asWritten : fence.sink));
+      if (from.port === undefined) merged[`${from.host}:${port}`] ??= led;
+      else merged[`${from.host}:${port}`] = led;
+    }
   }
-  return { ...merged, ...ofRun };
+  return merged;
 }
 
 /** To k6, port 0 means the port of the request. An IPv4 address in the notation of IPv6 is returned as IPv4. */

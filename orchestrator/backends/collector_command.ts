@@ -5,7 +5,7 @@ import { type CollectorLeading, leadCollector } from '../inputs/telemetry/collec
 import { collectorSources, readCollector, type Surroundings } from '../inputs/telemetry/collector_sources.ts';
 import type { LedVariables } from '../inputs/telemetry/variables.ts';
 
-export const COLLECTOR_VARIABLE = 'COLLECTOR_CONFIGURATION_OF_RUN';
+const COLLECTOR_VARIABLE = 'COLLECTOR_CONFIGURATION_OF_RUN';
 const FLAG = `--config=env:${COLLECTOR_VARIABLE}`;
 
 export interface LedCommand extends LedVariables {

@@ -32,6 +32,11 @@ export class Journal {
     keepSecretDigests(this.directory.path);
   }
 
+  /** For a count that changes too often to be written each time. The next `update` writes it. */
+  updateLater(change: Partial<RunRecord>): void {
+    this.#record = { ...this.#record, ...change };
+  }
+
   /**
    * Replaces the record of one injection.
    * @returns the previous record
@@ -70,6 +75,7 @@ export function newRecord(directory: RunDirectory, options: NewRecordOptions, st
     system: scenario.system,
     home: loaded.home,
     files: loaded.manifest.files,
+    allow: loaded.manifest.allow,
     manifestFile,
     backend: backend.name,
     arguments: options.arguments,

@@ -89,16 +89,13 @@ async function measureSides(
     const rounds = await measureRounds({ measure, stored: stored?.trials, pairs, onPair });
     runner.finish();
     const outcome = decideOutcome(rounds, await firingMeasures({ system, rounds }, context), runner.answers.routes);
-    return withDoubts(withCause(withFindings({ system, ...outcome, ...about, rounds })), runner.doubts);
+    const result = withCause(withFindings({ system, ...outcome, ...about, rounds }));
+    return runner.excuse(withDoubts(result, runner.doubts));
   } catch (error) {
     if (!(error instanceof MoreErrors)) return resultOfError(system, error, context.signal, soFar);
     const routes = judgeRoutes(mergeRounds([]), [], runner.answers.routes);
-    return withFindings({
-      ...unmeasured(system, 'error', error.message),
-      result: 'fail',
-      answersWrongly: true,
-      routes,
-    });
+    const failed = unmeasured(system, 'error', error.message);
+    return runner.excuse(withFindings({ ...failed, result: 'fail', answersWrongly: true, routes }));
   } finally {
     await runner.close();
   }

@@ -25,14 +25,13 @@ const front = {
   values: [{ BASE_URL: 'http://localhost' }],
   hosts: { 'api:80': '127.0.0.1:3' },
   named: [],
-  refused: [],
   warnings: [],
 };
 
 test('a proxy before the nodes gets all of them', () => {
   expect(addressing(script, {}, {}, { targets, front }, {})).toMatchObject({
     environment: { BASE_URL: 'http://localhost' },
-    changes: { isSpread: false, hosts: front.hosts },
+    changes: { isSpread: false, isRouted: true },
   });
 });
 
@@ -73,25 +72,9 @@ test.each([OWN, { scriptPath: 'k6/load.js' }])("with %j the shell's address is r
   });
 });
 
-test.each<[string, string[]]>([
-  ["__ENV.ORDERS_URL || 'https://orders.test/v1'", ['orders.test']],
-  ["__ENV.ENDPOINT || 'items'", []],
-  ['__ENV.CART', ['cart.test']],
-  ["__ENV.STOCK_HOST || 'stock.test'", ['stock.test']],
-  ["http.get('https://user:secret@Prod.test:8443/a'); client.connect('192.0.2.1:443')", ['prod.test', '192.0.2.1']],
-  ["import a from 'https://jslib.test/a.js'; 'http://localhost:1'; 'http://api:80'; 'https://allowed.test/a'", []],
-  ["[__ENV.TOKEN_URL || 'https://id.test', 'https://login.test']", []],
-])('beside its address, %s has the blocked hosts %j', (source, hosts) => {
-  const other = scriptWith(`__ENV.BASE_URL || 'https://staging.test'; ${source}`);
-  const manifest = { environment: { MINE: 'https://allowed.test' } };
-  const { environment, changes, warnings } = addressing(
-    other,
-    manifest,
-    OWN,
-    { targets, front },
-    { CART: 'http://cart.test' },
+test("the shell's proxy is not used for the names that lead into a copy", () => {
+  const { environment } = addressing(script, {}, OWN, { targets, front }, {});
+  expect(k6Environment({}, environment).NO_PROXY!.split(',')).toEqual(
+    expect.arrayContaining([...LOCAL_DOMAINS, 'api:80']),
   );
-  expect(changes.blocked).toEqual(['staging.test', ...hosts]);
-  expect(k6Environment({}, environment).NO_PROXY).toBe(['staging.test', ...hosts, ...LOCAL_DOMAINS, 'api:80'].join());
-  expect(warnings).toEqual(hosts.length === 0 ? [] : [expect.stringContaining(`also names ${hosts.join(' and ')},`)]);
 });

@@ -7,12 +7,8 @@ export interface Front {
   readonly values: readonly Readonly<Record<string, string>>[];
   /** Additions to k6's option `hosts`: `{ '*:8080': '127.0.0.1:20480' }`. */
   readonly hosts: Readonly<Record<string, string>>;
-  /** The names and addresses of this machine. A proxy would take requests for them to the user's own containers. */
-  readonly machine?: readonly string[];
   /** The host names in the script that lead to the cluster. */
   readonly named: readonly string[];
-  /** The IP addresses to which k6 must not connect. */
-  readonly refused: readonly string[];
   readonly warnings: readonly string[];
   /** Present if a service that the script calls, such as a proxy, may answer without one of the services under test. */
   readonly reception?: Reception | undefined;

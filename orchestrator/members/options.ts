@@ -1,7 +1,6 @@
 /** The options with which a backend starts a cluster. */
 
 import type { ClusterPlan, LinkPlan, SystemManifest } from '../../api/system.ts';
-import type { CodeSearch } from '../inputs/telemetry/in_code.ts';
 import type { LedVariables } from '../inputs/telemetry/variables.ts';
 import type { Exiting } from '../model/exits.ts';
 import type { ClusterSize } from '../model/groups.ts';
@@ -38,8 +37,6 @@ export interface ClusterOptions
   readonly isUntraced?: boolean;
   /** Set for a user's system, whose exporters must not reach their usual addresses. */
   readonly leadsExporters?: boolean;
-  /** Finds the addresses of exporters in the code of a user's programs. */
-  readonly codeSearch?: CodeSearch;
   /** Called with what was changed for a program. Each sentence is shown once. */
   readonly onLed?: (name: string, led: Partial<LedVariables> & Omit<LedVariables, 'variables'>) => void;
   /** Called for each program that may export metrics, with the interval that it has at home. */

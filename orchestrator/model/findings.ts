@@ -19,6 +19,7 @@ export type FindingKind =
 
 /** A cause outside the system, which makes a finding inconclusive. */
 export type Excuse =
+  | 'blocked host'
   | 'scrape timeout'
   | 'left out'
   | 'monitoring gap'

@@ -3,6 +3,7 @@
 import type { SystemManifest } from '../../api/system.ts';
 import type { Program } from '../../tools/programs/types.ts';
 import type { AskedNode } from './asked.ts';
+import type { Blocked } from './blocked.ts';
 import type { Breakdown } from './breakdowns.ts';
 import type { BridgeRecord } from './bridge.ts';
 import type { CheckerName, CheckersRecord } from './checkers.ts';
@@ -230,6 +231,10 @@ export interface RunRecord {
   readonly observed?: ExistingRecord;
   /** Present when the script's addresses led into a copy of a Compose project. Absent in older records. */
   readonly routes?: RoutesRecord;
+  /** The manifest's `allow`. */
+  readonly allow?: readonly string[] | undefined;
+  /** The attempts to reach other hosts; absent if there were none, and in older records. */
+  readonly blocked?: readonly Blocked[];
   /** Present when the manifest has `connect`. */
   readonly bridge?: BridgeRecord;
   /** Present when the manifest has `connect`, and `shardOf` or `routes`. */

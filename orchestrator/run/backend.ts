@@ -47,6 +47,8 @@ export interface Backend<Flags = object> extends Place {
    * @returns a sentence on what was removed or deliberately kept; undefined if there were no leftovers
    */
   cleanUp?(run: StoredRun, host: Host): Promise<string | undefined>;
+  /** Removes the leftovers whose runs are in other folders, or have been deleted. It yields a sentence for each. */
+  cleanUpUnrecorded?(): AsyncIterable<string>;
 }
 
 export interface BackendFlags<Flags> {

@@ -21,6 +21,7 @@ import { ownCheckersOf } from '../inputs/manifest/own_checkers.ts';
 import { toolPaths } from '../inputs/manifest/systems.ts';
 import { scriptFile } from '../inputs/scenario/script_file.ts';
 import { LoadChain } from '../load/chain.ts';
+import { type Fence, openFence } from '../load/fence/fence.ts';
 import { serveMembers } from '../load/member_list.ts';
 import { closeHistories } from '../load/open_operations.ts';
 import { optionWarnings } from '../load/option_warnings.ts';
@@ -31,6 +32,7 @@ import { examineCluster, recordLateBreakdowns } from '../members/examination.ts'
 import { ExitLog } from '../members/exit_log.ts';
 import { assertWatched } from '../members/node_calls.ts';
 import { nodeRecords } from '../members/node_records.ts';
+import { assertNoOutsideConnection } from '../members/outside_connections.ts';
 import { assertInForeground, readyTimeoutMs } from '../members/readiness.ts';
 import type { Cluster, ClusterNode, ClusterOptions } from '../members/types.ts';
 import { givenNodes } from '../model/containers.ts';
@@ -157,12 +159,21 @@ export class Experiment {
     journal.update(paused);
   }
 
+  /** Throws if the driver lacks a method, or if a process of the user's has connected to a host that the manifest does not allow. */
+  async assertReadyForLoad(): Promise<void> {
+    const { options, journal } = this.#context;
+    const { manifestFile, allow } = journal.record;
+    if (manifestFile !== undefined) await assertNoOutsideConnection(this.cluster.all, allow);
+    await assertMethods(this.cluster, options.loaded);
+  }
+
   /** Runs the load, and injects the faults meanwhile. */
   async load(): Promise<void> {
     const { killedRun, loaded, emit } = this.#context.options;
     for (const message of optionWarnings(loaded.scenario.load, process.env)) emit({ type: 'warning', message });
     using members = loaded.scenario.faults.some(changesMembers) ? await serveMembers(this.cluster.nodes) : undefined;
-    const chain = this.#newChain(members?.url);
+    using fence = await openFence(this.#context, this.cluster, [...this.#targets, members?.url ?? []].flat());
+    const chain = this.#newChain(members?.url, fence);
     this.#load = chain;
     await (killedRun === undefined ? this.#beginLoad(chain) : this.#resumeLoad(chain, killedRun));
     this.#loadWatch = this.#watchLoad(chain);
@@ -286,7 +297,7 @@ export class Experiment {
     const { options, journal } = this.#context;
     const { home, scenario } = options.loaded;
     const { script, durationMs } = scenario.load;
-    await assertMethods(this.cluster, options.loaded);
+    await this.assertReadyForLoad();
     const statuses = namedStatuses(scriptFile(home, scenario.load));
     await chain.calibrate();
     await chain.begin(durationMs);
@@ -305,14 +316,19 @@ export class Experiment {
     emit({ type: 'phase', phase: 'loading', expectedMs: leftMs });
   }
 
-  #newChain(membersUrl: string | undefined): LoadChain {
-    const { cluster } = this;
+  get #targets(): string[] {
     const { manifest } = this.#context.options.loaded;
+    return this.cluster.nodes.map((node) => node.bridgeUrl ?? withCredentials(manifest, node.url));
+  }
+
+  #newChain(membersUrl: string | undefined, fence: Fence | undefined): LoadChain {
+    const { cluster } = this;
     let clockSteps = 0;
     return new LoadChain({
       ...this.#context,
-      targets: cluster.nodes.map((node) => node.bridgeUrl ?? withCredentials(manifest, node.url)),
+      targets: this.#targets,
       membersUrl,
+      fence,
       front: cluster.front,
       prometheusUrl: this.#watcher.prometheusUrl?.(),
       onSegment: () => this.#keepState(),

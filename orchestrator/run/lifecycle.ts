@@ -1,5 +1,6 @@
 /** The one place where an experiment starts and ends. Runs, trials, the gate and the runner on Kubernetes all use it. */
 
+import { withBlockedHosts } from '../context/blocked.ts';
 import type { RunContext } from '../context/run_context.ts';
 import type { ClusterOptions } from '../members/types.ts';
 import { type Receiver, startSink } from '../programs/otlp/receiver.ts';
@@ -50,7 +51,8 @@ export async function runExperiment<Result>(
   try {
     await experiment.start();
     return await procedure.steps(experiment);
-  } catch (error) {
+  } catch (caught) {
+    const error = withBlockedHosts(caught, run);
     if (procedure.failed === undefined) throw error;
     return procedure.failed(error);
   } finally {

@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { orUndefined } from '../../basics/or_undefined.ts';
-import { backendOfRun } from '../backends/index.ts';
+import { BACKENDS, backendOfRun } from '../backends/index.ts';
 import { isLocked, readRecord, runsIn } from '../context/directory.ts';
 import { removeGateFolders } from '../context/gate_folders.ts';
 import { errorRecord, errorText } from '../model/error.ts';
@@ -47,6 +47,12 @@ export async function cleanUpKilledRuns(bases: readonly string[], host: Host): P
       failed.push(`could not clean up after ${record.id}: ${errorText(errorRecord(error))}`);
       failed.push(`if nothing of it is left, delete ${directory.path}`);
     }
+  }
+  try {
+    for (const backend of BACKENDS)
+      for await (const sentence of backend.cleanUpUnrecorded?.() ?? []) done.push(sentence);
+  } catch (error) {
+    failed.push(errorText(errorRecord(error)));
   }
   for (const gate of gates) removeGateFolders(gate);
   return { done, failed };

@@ -57,8 +57,15 @@ export class Playground {
   /** Environment variables to add for each command. */
   readonly environment: Record<string, string> = {};
 
+  readonly #prefix: readonly string[];
+
+  /** @param prefix words that execute each command in another namespace */
+  constructor(prefix: readonly string[] = []) {
+    this.#prefix = prefix;
+  }
+
   start(...words: string[]): Gameday {
-    return new Gameday([GAMEDAY, ...words], this.directory, this.environment);
+    return new Gameday([GAMEDAY, ...words], this.directory, this.environment, this.#prefix);
   }
 
   /** With a process in between, as bin/handover.mjs is one where Node is old; signals go to that one. */
@@ -114,9 +121,15 @@ export class Gameday {
   #stdout = '';
   #stderr = '';
 
-  constructor(parameters: readonly string[], directory: string, environment: Readonly<Record<string, string>> = {}) {
+  constructor(
+    parameters: readonly string[],
+    directory: string,
+    environment: Readonly<Record<string, string>> = {},
+    prefix: readonly string[] = [],
+  ) {
+    const [command, ...rest] = [...prefix, process.execPath, ...parameters];
     // Tests run on a current Node, so there is no hand-over and the pid is the orchestrator's.
-    this.#child = spawn(process.execPath, parameters, {
+    this.#child = spawn(command!, rest, {
       cwd: root,
       env: { ...process.env, ...environment, GAMEDAY_DIRECTORY: directory },
     });

@@ -1,5 +1,6 @@
 /** Makes the one list of findings of a run, and derives the verdict from it. Pure. */
 
+import { blockedText, likeliest } from '../model/blocked.ts';
 import { EVIDENCE_KINDS, EVIDENCE_TITLES, type Evidence, type EvidenceKind, isPlaceholder } from '../model/evidence.ts';
 import { type Finding, type FindingKind, resultOf } from '../model/findings.ts';
 import { isReason, reasonsOf } from '../model/reasons.ts';
@@ -15,7 +16,7 @@ import { type EvidenceInput, missing, type RawFinding } from './evidence/inputs.
 import { judgedFindings, runFindings } from './evidence/judged.ts';
 import { scriptFindings, thresholdFindings } from './evidence/k6.ts';
 import { loadFindings } from './evidence/load.ts';
-import { excused, excusedCriterion } from './excuses.ts';
+import { blockedCauses, excused, excusedCriterion } from './excuses.ts';
 import { isTwin } from './thresholds.ts';
 
 type Ranked = Finding & { readonly criterion?: CriterionResult };
@@ -51,7 +52,7 @@ const PRODUCERS_OF_RECORD: readonly Producer[] = [
 export function concludeRun(given: EvidenceInput): Verdict {
   // The alerts pass the excuses first, since other producers ask which of them were judged.
   const input = { ...given, results: given.results.map((criterion) => excusedCriterion(criterion, given)) };
-  const found = find(PRODUCERS, input);
+  const found = withBlockedHosts(find(PRODUCERS, input), input);
   const kinds = Object.keys(EVIDENCE_TITLES) as EvidenceKind[];
   for (const kind of kinds.filter((each) => evidenceOf(each, found).findings.length === 0)) {
     const lacking = PRODUCERS.find(([each]) => EVIDENCE_KINDS[each] === kind)![0];
@@ -70,7 +71,8 @@ export function concludeRun(given: EvidenceInput): Verdict {
 
 /** Returns what the record shows without any rule, for a trial or a run that is under way. */
 export function findingsSoFar(record: RunRecord): Finding[] {
-  return find(PRODUCERS_OF_RECORD, { record, results: [], alerts: [], load: null });
+  const input = { record, results: [], alerts: [], load: null };
+  return withBlockedHosts(find(PRODUCERS_OF_RECORD, input), input);
 }
 
 /** Gives the verdict of an older release its findings, with those of the checkers counted and dated. Its result stays. */
@@ -94,6 +96,15 @@ function find(producers: readonly Producer[], input: EvidenceInput): Found[] {
       if (ignores.includes(finding.kind)) return { ...finding, result: 'not judged' };
       return finding.criterion === undefined ? excused(finding, input) : finding;
     });
+}
+
+/** If blocked hosts may be why the run does not pass, that is said first. */
+function withBlockedHosts(found: Found[], input: EvidenceInput): Found[] {
+  const unclear = found.filter(
+    ({ excuse, kind, result }) => excuse === 'blocked host' || (kind === 'load' && result === 'inconclusive'),
+  );
+  const causes = likeliest([...new Set(unclear.flatMap((finding) => blockedCauses(finding, input)))]);
+  return causes.length === 0 ? found : [{ ...missing(blockedText(causes, input.record.allow)), kind: 'run' }, ...found];
 }
 
 function listed(found: readonly Found[]): Pick<Verdict, 'findings' | 'reasons' | 'failures'> {

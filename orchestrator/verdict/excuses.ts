@@ -3,6 +3,7 @@
  * counts. No excuse turns anything into a pass, and nothing changes a result afterwards. Pure.
  */
 
+import type { Blocked } from '../model/blocked.ts';
 import { LEADER_METRIC } from '../model/bridge.ts';
 import { lackOfCores } from '../model/cores.ts';
 import { endedEarlyAt, wasLoadStopped } from '../model/early_end.ts';
@@ -10,6 +11,7 @@ import type { Excuse } from '../model/findings.ts';
 import type { RunRecord } from '../model/record.ts';
 import { speedDependence } from '../model/speed.ts';
 import type { CriterionResult } from '../model/verdict.ts';
+import { suspects, triedBeforeExit } from './blocked.ts';
 import { type EvidenceInput, type RawFinding, watchesTest } from './evidence/inputs.ts';
 import { faultWindows } from './facts.ts';
 import { machineCause, starvation, starvationOf } from './machine.ts';
@@ -28,6 +30,7 @@ type Cause = (failure: Failure, input: EvidenceInput) => string | boolean | null
 
 const EXCUSES: readonly (readonly [Excuse, Cause])[] = [
   ['monitoring gap', ({ criterion }) => criterion && watchesTest(criterion)],
+  ['blocked host', (failure, input) => blockedCauses(failure, input).length > 0],
   ['bridge', slowBridge],
   ['unattended', unattendedFault],
   ['busy machine', busyMachine],
@@ -69,6 +72,15 @@ export function excusedCriterion(criterion: CriterionResult, input: EvidenceInpu
 const ON_LATENCY = /(^|\bk6_)(operation|http_req|iteration)_(duration|waiting)/;
 /** Matches rules and metrics on failed or dropped operations, and on recoveries. */
 const ON_SERVICE = /(^|\bk6_|\brun:)(operations|attempts|dropped_iterations|http_req|checks)|\bgameday_recover/;
+
+/** Returns the blocked hosts that may be the cause. None explains lost or wrong data, or an alert that should have fired. */
+export function blockedCauses({ kind, subject, criterion }: Failure, { record, load }: EvidenceInput): Blocked[] {
+  const isOnData = kind === 'checker' || kind === 'history' || /\bchecker=/.test(criterion?.expr ?? '');
+  if (isOnData || criterion?.expect === 'firing') return [];
+  const ofExit = kind === 'exit' || kind === 'breakdown' ? triedBeforeExit(record, subject) : [];
+  const isOnRequests = criterion === undefined || ON_SERVICE.test(criterion.expr) || ON_LATENCY.test(criterion.expr);
+  return [...ofExit, ...(load?.seconds ? suspects(record, load.seconds, isOnRequests) : [])];
+}
 
 /** Lost or wrong data always count, since the bridge acknowledges only what the driver has acknowledged. */
 function slowBridge({ kind, criterion, measure }: Failure, { record: { bridge } }: EvidenceInput) {

@@ -20,6 +20,7 @@ import { speedDependence } from '../model/speed.ts';
 import type { CriterionResult, Verdict } from '../model/verdict.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
 import { type SeriesAccess, withStoredSeries } from '../programs/prometheus/stored.ts';
+import { Seconds } from './blocked.ts';
 import { withCheckerReasons } from './checker_reasons.ts';
 import { concludeRun } from './conclusion.ts';
 import { withDeadEnds } from './dead_ends/criteria.ts';
@@ -118,7 +119,13 @@ export async function judge(options: JudgeOptions): Promise<Verdict> {
 async function readLoad(api: PromApi, { record, runDirectory }: JudgeOptions, routes: Routes): Promise<Load | null> {
   if (!hasLoaded(record) || (record.interrupted !== undefined && record.cutShort === undefined)) return null;
   const seen = await readK6Output(runDirectory);
-  return seen && { ...seen, traffic: await readTraffic({ record, runDirectory, api }, seen.summary, routes.add) };
+  if (!seen) return null;
+  const seconds = record.blocked && new Seconds(record);
+  const traffic = await readTraffic({ record, runDirectory, api }, seen.summary, (batch) => {
+    routes.add(batch);
+    seconds?.add(batch);
+  });
+  return { ...seen, traffic, seconds: seconds?.all };
 }
 
 function alertFacts(rules: RuleSet): Promise<AlertFacts[]> {

@@ -38,9 +38,13 @@ func dropIncoming(rules []rule) (names []string, err error) {
 			add(each.Name, others)
 		}
 	}
+	return names, commit(batch)
+}
+
+func commit(batch []byte) error {
 	header := []byte{0, 0, 0, subsystem}
-	_, err = exchange(syscall.NETLINK_NETFILTER, encode(message(batchBegin, 0, header), batch, message(batchEnd, 0, header)))
-	return names, err
+	_, err := exchange(syscall.NETLINK_NETFILTER, encode(message(batchBegin, 0, header), batch, message(batchEnd, 0, header)))
+	return err
 }
 
 // countIncoming adds the table's counters to `met`.

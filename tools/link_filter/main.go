@@ -5,7 +5,8 @@
 // Each line on stdin is a JSON list of the rules that hold from now on. Once they hold, a line on stdout says how many packets
 // each rule has met so far. The filter ends with its stdin, and removes the device and its routes.
 //
-// With the argument `meter`, the program changes nothing and only counts: see meter.go.
+// With the argument `meter`, the program changes nothing and only counts: see meter.go. With `gateway`, it is the router of the
+// copy of a Compose project: see gateway.go.
 package main
 
 import (
@@ -59,6 +60,10 @@ type filter struct {
 func main() {
 	if slices.Contains(os.Args, "meter") {
 		runMeter()
+		return
+	}
+	if slices.Contains(os.Args, "gateway") {
+		runGateway()
 		return
 	}
 	f := &filter{device: openDevice(), peers: map[netip.Addr]*peer{}, met: map[string]int{}}

@@ -11,7 +11,7 @@ import { buildOwn, type OwnProgram } from './own.ts';
 import { fromPath } from './path.ts';
 import { type InstallContext, type Program, Unobtainable } from './types.ts';
 
-export { CALL_WATCHER, isAtHand, LINK_FILTER, type OwnProgram, PORT_REDIRECT } from './own.ts';
+export { CALL_WATCHER, isAtHand, LINK_FILTER, type OwnProgram } from './own.ts';
 export type { Program } from './types.ts';
 
 /** Thrown when a program cannot be had. The message has the reason and the next step. */

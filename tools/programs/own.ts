@@ -20,12 +20,7 @@ export interface OwnProgram {
 export const LINK_FILTER: OwnProgram = {
   name: 'link-filter',
   folder: 'link_filter',
-  text: 'the filter that drops and delays packets',
-};
-export const PORT_REDIRECT: OwnProgram = {
-  name: 'port-redirect',
-  folder: 'port_redirect',
-  text: 'the program that redirects published ports',
+  text: 'the program that filters and relays network traffic',
 };
 export const CALL_WATCHER: OwnProgram = {
   name: 'call-watcher',

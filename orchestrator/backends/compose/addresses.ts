@@ -1,9 +1,9 @@
-/** The ports on loopback through which k6, Prometheus and Gameday reach the containers of a run. */
+/** The ports on loopback through which k6, Prometheus and Gameday reach the containers of a run. The gateway relays them. */
 
 import type { ElsewhereTarget, SystemManifest, SystemMetrics } from '../../../api/system.ts';
 import { isSameReplica, type ReplicaPort } from '../../inputs/compose/hosts.ts';
 import { groupOfService, type Layout, replicaPorts } from '../../inputs/compose/layout.ts';
-import { type Endpoint, healthRequest, tcpPorts } from '../../inputs/compose/services.ts';
+import { type Endpoint, healthRequest, publishedAs, tcpPorts } from '../../inputs/compose/services.ts';
 import type { TargetGroup } from '../../members/scraping.ts';
 import { pathLabels } from '../../model/scrape_targets.ts';
 import { scrapeTimes } from '../../model/scrape_times.ts';
@@ -31,6 +31,16 @@ export function portsToPublish(layout: Layout, called: readonly Endpoint[] = [])
       all.map(({ service, replica, port }) => [`${service} ${replica} ${port}`, { service, replica, port }]),
     ).values(),
   ];
+}
+
+/** A project with Gameday's labels keeps the ports of its file. */
+export function ownPublications({ project, started }: Layout): Publication[] {
+  return started.flatMap((service) =>
+    tcpPorts(project.services[service]!).flatMap((each) => {
+      const [published] = publishedAs(each);
+      return published ? { service, replica: 0, port: each.target, published, host: each.host_ip } : [];
+    }),
+  );
 }
 
 /** Returns the port on loopback that leads to a container's port. */

@@ -5,6 +5,7 @@ import { LABELLED_FILE } from '../../inputs/compose/labels.ts';
 import { each, REAL_MEMBERS } from '../../model/capabilities.ts';
 import { type Backend, liveSource } from '../../run/index.ts';
 import { copyLeftBy } from './copy_place.ts';
+import { leftCopies } from './leftovers.ts';
 import { copyDriver, withContainers } from './named_services.ts';
 import { withNetwork } from './network.ts';
 import { cleanUpOlderRun } from './older_runs.ts';
@@ -45,5 +46,12 @@ export const compose: Backend = {
     if (isLocked(left.folder)) return undefined;
     await removeCopy(left);
     return `removed the Compose project ${left.name}`;
+  },
+
+  async *cleanUpUnrecorded() {
+    for (const left of await leftCopies()) {
+      await removeCopy(left);
+      yield `removed the Compose project ${left.name}`;
+    }
   },
 };

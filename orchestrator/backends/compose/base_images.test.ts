@@ -4,6 +4,7 @@ import { expect, test } from '@jest/globals';
 import { temporaryFolder } from '../../../basics/testing/folders.ts';
 import { layoutOf } from '../../inputs/compose/layout.ts';
 import { withBaseImages } from './base_images.ts';
+import { OutsideNames } from './gateway/names.ts';
 import { OwnMounts } from './mounts/own_mounts.ts';
 import { ownCopy } from './own_copy.ts';
 
@@ -20,7 +21,7 @@ function copied(dockerfile: string, build: object = {}, others: object = {}) {
     ...others,
   };
   const layout = layoutOf({ name: 'shop', services }, undefined, { compose: { file: '', services: ['api'] } });
-  const plain = ownCopy({ name: 'copy', layout, publications: [], mounts: new OwnMounts(layout, folder) });
+  const plain = ownCopy({ name: 'copy', layout, names: new OutsideNames(), mounts: new OwnMounts(layout, folder) });
   const { copy, bases } = withBaseImages(plain, layout, folder);
   const used = readFileSync(copy.services.api!.build!.dockerfile ?? join(folder, 'Dockerfile'), 'utf8');
   return { used, bases, services: copy.services };

@@ -8,8 +8,7 @@ import type { LeftRunning } from '../../context/shared_stack.ts';
 import { tidyAway } from '../../files/housekeeping.ts';
 import type { Cluster, ClusterOptions } from '../../members/types.ts';
 import type { CopyPlace } from './copy_place.ts';
-import { StandIn } from './pushes/stand_in.ts';
-import type { PortRedirect } from './reach/redirect.ts';
+import type { Gateway } from './gateway/gateway.ts';
 import { removeCopy, removeFilters } from './removal.ts';
 import type { RunningCopy } from './running_copy.ts';
 
@@ -19,9 +18,8 @@ const LOGS_MS = { normal: 60_000, interrupted: 1000 };
 export class CopyLifetime implements LeftRunning {
   /** Makes a cluster of the running copy for a further run. It is set once the copy has started. */
   serveAgain: ((options: ClusterOptions, run: RunContext) => Promise<Cluster>) | undefined;
-  readonly standIn = new StandIn();
   readonly #place: CopyPlace;
-  readonly #redirect: PortRedirect;
+  readonly #gateway: Gateway;
   readonly #builds: SharedBuilds | undefined;
   readonly #unlock: () => void;
 
@@ -29,9 +27,9 @@ export class CopyLifetime implements LeftRunning {
    * @param place its folder lies in the first run, and names the copy for `down --all` until that is removed. It is locked
    * meanwhile, since the lock of that run ends sooner.
    */
-  constructor(place: CopyPlace, redirect: PortRedirect, { options }: RunContext) {
+  constructor(place: CopyPlace, gateway: Gateway, { options }: RunContext) {
     this.#place = place;
-    this.#redirect = redirect;
+    this.#gateway = gateway;
     this.#builds = options.builds;
     this.#unlock = lockDirectory(place.folder);
   }
@@ -47,12 +45,11 @@ export class CopyLifetime implements LeftRunning {
     isUsable: boolean,
   ): Promise<void> {
     const { stack, signal } = options;
-    this.#redirect.run = undefined;
+    this.#gateway.endRun();
     copy?.events.close();
     // A container whose log cannot be read must be removed all the same.
     const limitMs = signal.aborted ? LOGS_MS.interrupted : LOGS_MS.normal;
     await within(limitMs, 'saving the logs', async () => copy?.saveLogs()).catch(() => undefined);
-    this.standIn.serve(undefined);
     const mayStay = isUsable && stack !== undefined && !signal.aborted && (await removeFilters(this.#place.name));
     if (folder !== this.#place.folder) tidyAway(folder);
     if (mayStay && !signal.aborted) stack.leave(this);
@@ -61,7 +58,7 @@ export class CopyLifetime implements LeftRunning {
 
   /** The images stay if later runs share them. */
   async remove(isLast = false): Promise<void> {
-    this.#redirect.close();
+    this.#gateway.stop();
     this.#unlock();
     await removeCopy(this.#place, { keepsImages: this.#builds?.kept?.name === this.#place.name && !isLast });
   }

@@ -46,12 +46,25 @@ export function ofCopy(name: string): string[] {
   return ['--filter', `label=com.docker.compose.project=${name}`];
 }
 
+/** The label that says where the copy's folder is, on its gateway's network. */
+export const FOLDER_LABEL = 'gameday.folder';
+
+/** The words that make a network a part of the copy, by which `down --all` finds it. */
+export function labelsOf({ name, folder }: CopyPlace): string[] {
+  return [`--label=com.docker.compose.project=${name}`, `--label=${FOLDER_LABEL}=${folder}`];
+}
+
+/** The name of the copy's gateway, and of the network on which it reaches the outside. */
+export function gatewayName(name: string): string {
+  return `${name}-gateway`;
+}
+
 /** The label of the containers that filter the packets of the copy's containers. They are no part of the Compose project. */
 export function filterLabel(name: string): string {
   return `gameday.filter=${name}`;
 }
 
-/** The label of Gameday's other containers. They are removed after those of the copy. */
+/** The label of the gateway. It is removed after the containers of the copy. */
 export function helperLabel(name: string): string {
   return `gameday.helper=${name}`;
 }

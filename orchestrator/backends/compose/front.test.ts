@@ -6,9 +6,9 @@ import type { Aliases } from '../../inputs/compose/hosts.ts';
 import { layoutOf } from '../../inputs/compose/layout.ts';
 import type { ComposeProject } from '../../inputs/compose/project.ts';
 import { hostPortOf, matchingKey, routeOf } from '../../model/routes.ts';
+import { localAliases } from '../../programs/k6/machine_addresses.ts';
 import { portsToPublish } from './addresses.ts';
 import { callsOf, planFront } from './front.ts';
-import { localAliases } from './host_map.ts';
 import { scriptVariables, type Values } from './script_address.ts';
 
 const ports = (...pairs: string[]) =>
@@ -31,6 +31,7 @@ interface Given {
   readonly environment?: Values;
   readonly shell?: Values;
   readonly hosts?: Aliases;
+  readonly allow?: string[];
 }
 
 function plan(source: string, given: Given = {}) {
@@ -39,7 +40,7 @@ function plan(source: string, given: Given = {}) {
   const layout = layoutOf({ name: 'shop', services } as ComposeProject, undefined, { compose });
   const { shell = {}, hosts: ownHosts = {} } = given;
   const environment = { ...scriptVariables(layout), ...given.environment };
-  const script = { source, environment, shell, ownHosts, aliases: ownHosts };
+  const script = { source, environment, shell, ownHosts, aliases: ownHosts, allow: given.allow };
   const called = callsOf(layout, script).map(({ place }) => place);
   const publications = portsToPublish(layout, called).map((each, index) => ({ ...each, published: 20_000 + index }));
   const { front, routes } = planFront(layout, script, publications);
@@ -48,7 +49,7 @@ function plan(source: string, given: Given = {}) {
     const { host, port } = hostPortOf(url)!;
     const keys = Object.keys(front.hosts);
     const target = front.hosts[matchingKey(keys, `${host}:${port}`) ?? matchingKey(keys, host) ?? ''];
-    if (target === undefined || front.refused.includes(target)) return target ? 'nowhere' : 'outside';
+    if (target === undefined) return 'nowhere';
     const { service, replica, port: inner } = publications.find((each) => target === `127.0.0.1:${each.published}`)!;
     return `${service}${replica > 0 ? `#${replica}` : ''}:${inner}`;
   };
@@ -131,19 +132,10 @@ test("no name leads to the user's own published ports, and a site's name never l
   expect(urls.map(reach)).toEqual(['nginx:443', 'orders:3000', 'nginx:80', 'nowhere']);
 });
 
-test.each<[string, Given, string]>([
-  ["'https://login.example.org/token'", {}, 'https://login.example.org'],
-  ['', { environment: { CART_URL: 'https://cart.example.org' } }, 'https://cart.example.org'],
-  ['', { shell: { HTTPS_PROXY: 'http://proxy.example.org:443' } }, 'proxy.example.org:443'],
-])('with %j and %j, k6 still reaches %s on a port that the project publishes', (source, given, url) => {
-  const { reach } = plan(withDefault('http://localhost') + source, given);
-  expect([url, 'https://localhost', 'https://www.shop.test'].map(reach)).toEqual(['outside', 'nginx:443', 'nginx:443']);
-});
-
-test('IPv6 loopback is refused only if a published port is shared with another machine', () => {
-  const refusedWith = (HTTP_PROXY: string) => plan(withDefault('http://localhost'), { shell: { HTTP_PROXY } }).refused;
-  expect(refusedWith('http://proxy.example.org:8082')).toContain('::1');
-  expect(refusedWith('http://proxy.example.org:3128')).not.toContain('::1');
+test('with an allowed wildcard, the ports of the web lead into the copy only under the names of this machine', () => {
+  const { reach } = plan(withDefault('http://localhost'), { allow: ['*.example.org'] });
+  const urls = ['https://login.example.org', 'https://localhost', 'https://www.shop.test'];
+  expect(urls.map(reach)).toEqual(['nowhere', 'nginx:443', 'nginx:443']);
 });
 
 test.each<Aliases>([
@@ -157,7 +149,7 @@ test.each<Aliases>([
 
 test('/etc/hosts gives the names of this machine', () => {
   const text = '127.0.0.1 localhost Shop.example # mine\n10.0.0.1 other\n#127.0.0.1 old\n::1\tsix';
-  expect(Object.keys(localAliases(text))).toEqual(['localhost', 'shop.example', 'six']);
+  expect(localAliases(text)).toEqual(['localhost', 'shop.example', 'six']);
 });
 
 test('names with underscores that k6 cannot tell apart stay, and get the ports of the copy', () => {

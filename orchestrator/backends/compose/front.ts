@@ -1,21 +1,19 @@
 /** Leads a script into the run's copy of a project. The script keeps its URLs, and k6's option `hosts` changes where it connects. */
 
-import { isIPv6 } from 'node:net';
-import { textOrEmpty } from '../../../basics/or_undefined.ts';
 import type { RunContext } from '../../context/run_context.ts';
 import type { ReplicaPort } from '../../inputs/compose/hosts.ts';
 import { type Layout, replicaPorts } from '../../inputs/compose/layout.ts';
 import { testedOf } from '../../inputs/compose/tested.ts';
 import { scriptFile } from '../../inputs/scenario/script_file.ts';
 import type { Front } from '../../members/front.ts';
-import { type HostPort, hostPortOf, isLoopbackName, type RoutesRecord } from '../../model/routes.ts';
+import { hostPortOf, isLoopbackName, type RoutesRecord } from '../../model/routes.ts';
 import { variablesIn } from '../../programs/k6/address_variables.ts';
 import { sourcesOf } from '../../programs/k6/imports.ts';
-import { machineHosts } from '../../programs/k6/machine_addresses.ts';
-import { hostOf, namedAddresses, namedHosts, variableAddress } from '../../programs/k6/named_hosts.ts';
+import { localAliases } from '../../programs/k6/machine_addresses.ts';
+import { namedAddresses, variableAddress } from '../../programs/k6/named_hosts.ts';
 import { inspect } from '../../programs/k6/own_load.ts';
 import { publishedPort } from './addresses.ts';
-import { type Call, hostMap, K6_HOST, keyOf, localAliases } from './host_map.ts';
+import { type Call, hostMap, keyOf } from './host_map.ts';
 import type { Publication } from './own_copy.ts';
 import { followReception } from './received_bytes.ts';
 import type { RunningCopy } from './running_copy.ts';
@@ -30,9 +28,6 @@ import {
   valuesAt,
 } from './script_address.ts';
 
-/** An address on loopback to which k6 is told never to connect. */
-const NOWHERE = '127.0.0.254';
-const PROXY_VARIABLES = ['HTTP_PROXY', 'HTTPS_PROXY', 'http_proxy', 'https_proxy'];
 /** Matches the import of an extension in a script without k6's own protocols. An extension need not follow `hosts`. */
 const ONLY_EXTENSIONS = /^(?!.*['"]k6\/(http|ws|net\/grpc|(experimental\/)?websockets)['"]).*['"]k6\/x\//s;
 /** Matches a script that names the option `hosts`, or may take its options from a file. */
@@ -42,9 +37,9 @@ const MAY_SET_HOSTS = /\bhosts\b|\bopen\(/;
 export async function readScript(layout: Layout, { options, tools }: RunContext): Promise<Script> {
   const { home, manifest, scenario } = options.loaded;
   const file = scriptFile(home, scenario.load);
-  const { environment = {} } = manifest;
-  const aliases = localAliases(textOrEmpty('/etc/hosts'));
-  const script = { source: sourcesOf(file).join('\n'), environment, shell: process.env, ownHosts: {}, aliases };
+  const { environment = {}, allow } = manifest;
+  const aliases = Object.fromEntries(localAliases().map((name) => [name, '127.0.0.1']));
+  const script = { source: sourcesOf(file).join('\n'), environment, shell: process.env, ownHosts: {}, aliases, allow };
   if (!MAY_SET_HOSTS.test(script.source) || script.source.includes('GAMEDAY_LOAD')) return script;
   // The script may throw if a variable without a default is empty.
   const main = mainAddress(layout, script);
@@ -100,28 +95,20 @@ export function planFront(
   const unmapped = calls.filter((call) => !isLoopbackName(call.host) && keyOf(call, calls) === undefined);
   const moved = movedVariables(layout, script, unmapped, portOf);
   const values = mainValues(layout, script, main, calls, portOf).map((each) => ({ ...moved, ...each }));
-  const sharedPorts = [...outsideAddresses(layout, script, calls), ...unmapped].map(({ port }) => port);
-  const aliases = Object.keys(script.aliases).filter((name) => name !== '*' && isLoopbackName(script.aliases[name]!));
-  const machine = [...machineHosts(), ...aliases];
-  const map = hostMap(layout, { places: publications, calls, ownHosts: script.ownHosts, sharedPorts, machine });
+  // The names under an allowed `*.example.com` cannot have entries of their own.
+  const ofWildcards = script.allow?.some((entry) => entry.startsWith('*')) ? [80, 443] : [];
+  const sharedPorts = [...unmapped.map(({ port }) => port), ...ofWildcards];
+  const map = hostMap(layout, { places: publications, calls, ownHosts: script.ownHosts, sharedPorts });
   for (const place of publications) map.set(`*:${place.published}`, place);
   const named = [...new Set(calls.map(({ host }) => host))];
-  // On a port that the project lacks, a site's name would lead to the real site.
-  const closed = named.filter((host) => K6_HOST.test(host) && !isLoopbackName(host) && !(host in script.ownHosts));
-  const hosts = Object.fromEntries([
-    ...closed.map((host) => [host, NOWHERE]),
-    ...[...map].map(([key, place]) => [key, `127.0.0.1:${portOf(place)}`]),
-  ]);
-  // Only `*` matches an IPv6 address, so on a shared port it would lead to the user's own containers.
-  const isShared = sharedPorts.some((port) => map.has(`127.0.0.1:${port}`));
-  const refused = [NOWHERE, ...(isShared ? new Set(['::1', ...machine.filter(isIPv6)]) : [])];
+  const hosts = Object.fromEntries([...map].map(([key, place]) => [key, `127.0.0.1:${portOf(place)}`]));
   const all = [...map].map(([address, place]) => ({ address, service: place.service, ...nodeOf(layout, place) }));
   const unreached = unmapped.filter(
     ({ host }) => !Object.values(values[0]!).some((value) => hostPortOf(value)?.host === host),
   );
   const warnings = [...warningsOf(layout, script, main), ...new Set(unreached.map(unreachedWarning))];
   return {
-    front: { values, hosts, named, machine, refused, warnings },
+    front: { values, hosts, named, warnings },
     routes: { all, ...testedOf(layout) },
   };
 }
@@ -173,19 +160,6 @@ function movedVariables(
       : [];
   });
   return Object.fromEntries(pairs);
-}
-
-/** Returns the addresses on other machines that k6 may use: login servers, what the manifest allows, and the shell's proxy. */
-function outsideAddresses(layout: Layout, script: Script, calls: readonly Call[]): HostPort[] {
-  const { source, shell, environment } = script;
-  const given = { ...shell, ...environment };
-  const allowed = Object.values(environment).filter((value) => value.includes('://'));
-  const blocked = namedHosts(source, given).filter((host) => !Object.values(environment).map(hostOf).includes(host));
-  const outside = [...namedAddresses(source, given), ...allowed]
-    .filter((address) => callOf(layout, script, address) === undefined)
-    .flatMap((address) => hostPortOf(address) ?? [])
-    .filter(({ host }) => host.includes('.') && !blocked.includes(host) && !calls.some((call) => call.host === host));
-  return [...outside, ...PROXY_VARIABLES.flatMap((name) => hostPortOf(shell[name] ?? '') ?? [])];
 }
 
 function warningsOf(layout: Layout, script: Script, { variables, values, kept }: MainAddress): string[] {

@@ -3,20 +3,14 @@
 import { type Aliases, Hosts, placeAt, type ReplicaPort } from '../../inputs/compose/hosts.ts';
 import type { Layout } from '../../inputs/compose/layout.ts';
 import { hostNamesOf, replicaNames } from '../../inputs/compose/services.ts';
-import { type HostPort, hostPortOf, isLoopbackName, LOCAL_DOMAINS } from '../../model/routes.ts';
+import { type HostPort, hostPortOf, isLoopbackName } from '../../model/routes.ts';
+import { localHosts } from '../../programs/k6/machine_addresses.ts';
 
 /** The host names that k6 accepts in its option `hosts`. Compose also allows underscores. */
-export const K6_HOST = /^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/i;
+const K6_HOST = /^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/i;
 
 export interface Call extends HostPort {
   readonly place: ReplicaPort;
-}
-
-/** Returns the names that a file in the form of /etc/hosts gives to this machine. */
-export function localAliases(text: string): Aliases {
-  const lines = text.split('\n').map((line) => line.replace(/#.*/, '').trim().toLowerCase().split(/\s+/));
-  const names = lines.flatMap(([address = '', ...rest]) => (isLoopbackName(address) ? rest : []));
-  return Object.fromEntries(names.map((name) => [name, '127.0.0.1']));
 }
 
 /**
@@ -38,24 +32,22 @@ export interface MapOptions {
   readonly calls: readonly Call[];
   /** The script's own `hosts`. */
   readonly ownHosts: Aliases;
-  /** The ports on which k6 also has to reach another machine, such as a login server. */
+  /** The ports that are taken only under the names of this machine. */
   readonly sharedPorts: readonly number[];
-  /** The names and addresses of this machine, besides those that every machine has. */
-  readonly machine: readonly string[];
 }
 
 /**
- * Maps keys of `hosts` to the containers' ports. A published port is taken under every host name, so that no redirect and no
- * computed name reaches the user's own containers.
+ * Maps keys of `hosts` to the containers' ports. A published port is taken under every host name, so that redirects and
+ * computed names lead to the copy, too.
  */
 export function hostMap(
   layout: Layout,
-  { places, calls, ownHosts, sharedPorts, machine }: MapOptions,
+  { places, calls, ownHosts, sharedPorts }: MapOptions,
 ): Map<string, ReplicaPort> {
   const { project, started, entry } = layout;
-  const local = ['127.0.0.1', '0.0.0.0', ...LOCAL_DOMAINS.flatMap((domain) => [domain, `*.${domain}`])];
-  local.push(...machine.filter((host) => K6_HOST.test(host)));
-  const ofHost = new Hosts(project, started).published
+  const local = localHosts().filter((host) => K6_HOST.test(host.replace('*.', '')));
+  const ofHost = new Hosts(project, started)
+    .published()
     .toReversed()
     .flatMap(([port, place]) =>
       (sharedPorts.includes(port) ? local : ['*']).map((host) => [`${host}:${port}`, place] as const),

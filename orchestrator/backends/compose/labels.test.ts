@@ -6,7 +6,9 @@ import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
 import type { SystemManifest } from '../../../api/system.ts';
 import { labelledTargets, readLabelledLayout } from '../../inputs/compose/labels.ts';
 import { dockerError } from '../../programs/docker.ts';
+import { ownPublications } from './addresses.ts';
 import { ContainerNode, type ContainerOptions } from './container_node.ts';
+import { OutsideNames } from './gateway/names.ts';
 import { OwnMounts } from './mounts/own_mounts.ts';
 import { withContainers } from './named_services.ts';
 import { ownCopy } from './own_copy.ts';
@@ -41,7 +43,7 @@ function describe(services: object): void {
 async function copyOf(services: object) {
   describe(services);
   const layout = await readLabelledLayout(manifest, directory);
-  return ownCopy({ name: 'copy', layout, publications: [], mounts: new OwnMounts(layout, directory) });
+  return ownCopy({ name: 'copy', layout, names: new OutsideNames(), mounts: new OwnMounts(layout, directory) });
 }
 
 beforeEach(() => {
@@ -75,8 +77,11 @@ test('the copy keeps ports and addresses, and has an observer only if a node nee
   const node = { ...labelled('node', '0', '8080'), depends_on: { image: {} } };
   const { services, networks } = await copyOf({ 'kv-a': node, image: observer, grafana: observer });
   expect(Object.keys(services)).toEqual(['kv-a', 'image']);
-  expect(services['kv-a']).toMatchObject({ ports: node.ports, networks: { peers: { ipv4_address: '10.9.0.10' } } });
-  expect(networks.peers).toMatchObject({ name: undefined, ipam: { config: [{ subnet: '10.9.0.0/24' }] } });
+  expect(services['kv-a']).toMatchObject({ networks: { peers: { ipv4_address: '10.9.0.10' } } });
+  expect(ownPublications(await readLabelledLayout(manifest, directory))).toEqual([
+    { service: 'kv-a', replica: 0, port: 8080, published: 8080, host: '127.0.0.1' },
+  ]);
+  expect(networks.peers).toEqual({ driver_opts: expect.anything(), ipam: { config: [{ subnet: '10.9.0.0/24' }] } });
 });
 
 test('what is missing is said: a system, a port, Docker itself', async () => {

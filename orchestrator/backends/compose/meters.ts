@@ -14,7 +14,6 @@ interface Inspected {
   readonly HostConfig: { readonly NetworkMode: string };
 }
 
-/** The copy must have the image of the link filter. */
 export function meterPlaces({ all }: Cluster, copy: string): MeterPlaces {
   const ask = engineAsker();
   const program = ['--label', filterLabel(copy), helperImage(copy, LINK_FILTER.name), `/${LINK_FILTER.name}`, 'meter'];

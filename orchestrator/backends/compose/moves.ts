@@ -17,7 +17,6 @@ import { docker } from '../../programs/docker.ts';
 import { type FilterRule, LinkFilter } from '../../programs/link_filter.ts';
 import type { ContainerNode } from './container_node.ts';
 import { filterLabel, helperImage } from './copy_place.ts';
-import { importHelper, obtainHelper } from './program_image.ts';
 
 const COMMAND_MS = 30_000;
 const DROP_ALL: FilterRule = { name: 'held', to: [], fromAllBut: ['0.0.0.0'] };
@@ -28,7 +27,6 @@ const REMEDY = 'Docker must allow containers the NET_ADMIN and NET_RAW capabilit
 /** A container's place on one network, as Docker describes it. */
 interface Endpoint {
   readonly IPAddress: string;
-  readonly GlobalIPv6Address: string;
   readonly Aliases: readonly string[] | null;
   readonly Links: readonly string[] | null;
   readonly DriverOpts: Readonly<Record<string, string>> | null;
@@ -50,7 +48,6 @@ export async function withMoves(cluster: Cluster, copy: string, run: RunContext,
   if (plans.length === 0) return cluster;
   const moves = new ContainerMoves(copy, (member) => (cluster.all[member]!.member as ContainerNode).id);
   try {
-    await importHelper(copy, await obtainHelper(LINK_FILTER, run, signal), signal);
     await moves.prepare(plans.flatMap(({ containers = [0] }) => containers));
   } catch (error) {
     await cluster.stop(0);
@@ -143,11 +140,7 @@ class ContainerMoves implements Moves {
   }
 
   async #attachments(members: readonly number[]): Promise<Attachment[]> {
-    const found = (await forAll(members, (member) => attachmentsOf(this.#idOf(member)))).flat();
-    if (found.every(({ GlobalIPv6Address }) => !GlobalIPv6Address)) return found;
-    throw new GamedayError('COMPOSE', 'its target has an IPv6 address, which cannot be held', {
-      hint: "switch off IPv6 for new networks in Docker's settings (`default-network-opts`)",
-    });
+    return (await forAll(members, (member) => attachmentsOf(this.#idOf(member)))).flat();
   }
 }
 

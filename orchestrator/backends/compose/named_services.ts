@@ -11,7 +11,6 @@ import { LABELLED_FILE, readLabelledLayout } from '../../inputs/compose/labels.t
 import { groupOfService, type Layout, readLayout, replicaPorts } from '../../inputs/compose/layout.ts';
 import { containersOf } from '../../inputs/compose/members.ts';
 import { healthRequest } from '../../inputs/compose/services.ts';
-import { receiversOf } from '../../inputs/compose/telemetry.ts';
 import { systemTools } from '../../inputs/manifest/systems.ts';
 import { serviceTargets } from '../../inputs/scenario/check_services.ts';
 import { ensureSecret, storedSecret } from '../../members/stored_secret.ts';
@@ -19,9 +18,9 @@ import type { Cluster, ClusterOptions } from '../../members/types.ts';
 import { serviceTarget, type WithContainers } from '../../model/containers.ts';
 import type { WithDependencies } from '../../model/dependencies.ts';
 import { readyPath } from '../../model/older_forms.ts';
-import { freePort, reservePorts } from '../../programs/process/ports.ts';
+import { reservePorts } from '../../programs/process/ports.ts';
 import type { ClusterDriver } from '../../run/index.ts';
-import { Addresses, portsToPublish } from './addresses.ts';
+import { Addresses, ownPublications, portsToPublish } from './addresses.ts';
 import { withBaseImages } from './base_images.ts';
 import { containerCluster, labelledCluster } from './container_cluster.ts';
 import { containerCommands } from './container_commands.ts';
@@ -29,6 +28,7 @@ import { CopyLifetime } from './copy_lifetime.ts';
 import { type CopyPlace, claimCopy, placeInCache } from './copy_place.ts';
 import { assertLocalDocker } from './engine.ts';
 import { callsOf, openFront, readScript } from './front.ts';
+import { Gateway } from './gateway/gateway.ts';
 import { obtainImages, useFirstImages } from './images.ts';
 import { ingredientsOf } from './ingredients.ts';
 import { copySources } from './mounts/host_copies.ts';
@@ -36,11 +36,10 @@ import { isMounted, OwnMounts } from './mounts/own_mounts.ts';
 import { withMoves } from './moves.ts';
 import { type OwnCopy, ownCopy, type Publication, serviceOfReplica } from './own_copy.ts';
 import { OwnNetworks } from './own_networks.ts';
-import { leadPushes, type Pushes } from './pushes/lead.ts';
-import type { StandIn } from './pushes/stand_in.ts';
-import { assertBuildsStayApart, outsideReach } from './reach/outside.ts';
-import { PortRedirect } from './reach/redirect.ts';
-import { assertOffHostNetwork, runningContainers, withRunningPorts } from './reach/running_original.ts';
+import { leadPushes } from './pushes/lead.ts';
+import { assertBuildsStayApart } from './reach/builds.ts';
+import { privilegeWarnings } from './reach/privileges.ts';
+import { runningContainers, withRunningPorts } from './reach/running_original.ts';
 import { expectationsOf, mustRun, type Needed, succeeds, untilContainersReady } from './readiness.ts';
 import { dockerTime, RunningCopy } from './running_copy.ts';
 import { answersAnywhere, withScrapedContainers } from './scraped_containers.ts';
@@ -60,9 +59,10 @@ interface Started {
   readonly publications: readonly Publication[];
   readonly projectDirectory: string;
   readonly place: CopyPlace;
-  readonly redirect: PortRedirect;
+  readonly gateway: Gateway;
   readonly lifetime: CopyLifetime;
-  readonly pushes: Pushes | undefined;
+  /** For each service that may push, the interval that it has at home. */
+  readonly intervalsMs: readonly number[];
 }
 
 /** Returns the manifest against which scenarios are checked. Throws USAGE. */
@@ -134,21 +134,23 @@ async function startCopy(
   );
   const wanted = called ? portsToPublish(exposed, [...called, ...ofGroups]) : [];
   const reservation = await reservePorts(wanted.length);
-  const publications = wanted.map((each, index) => ({ ...each, published: reservation.ports[index]! }));
+  const publications = layout.labelled
+    ? ownPublications(layout)
+    : wanted.map((each, index) => ({ ...each, published: reservation.ports[index]! }));
   const place = claimCopy(run.journal.directory.path);
-  const redirect = new PortRedirect({ name: place.name, layout: exposed, publications, running, run, signal });
-  const lifetime = new CopyLifetime(place, redirect, run);
+  const gateway = new Gateway(place, exposed, publications);
+  const lifetime = new CopyLifetime(place, gateway, run);
   let copy: RunningCopy | undefined;
   try {
     const filesPlace = isMounted(layout, place.folder) ? placeInCache(place) : place;
-    const mounts = new OwnMounts(layout, filesPlace.folder);
-    const plain = ownCopy({ name: place.name, layout, publications, mounts });
+    const mounts = new OwnMounts(layout, filesPlace.folder, options.manifest.allow);
+    const plain = ownCopy({ name: place.name, layout, names: gateway.names, mounts });
     const { copy: buildable, bases } = withBaseImages(plain, layout, place.folder);
     const project = withSecret(buildable, options.dataDirectory);
     copy = new RunningCopy(project, place, { ...options, projectDirectory, onEventsLost: () => noteEventsLost(run) });
     const built = Object.keys(project.services).filter((name) => project.services[name]!.build !== undefined);
-    assertOffHostNetwork(running, layout);
-    assertBuildsStayApart(exposed, built, running);
+    assertBuildsStayApart(layout, running);
+    await gateway.start(run, () => reservation.release(), signal);
     if (built.length > 0)
       await obtainImages(place, run.options.builds, async () => {
         say(`building ${listText(built)}`);
@@ -156,17 +158,17 @@ async function startCopy(
         await copy!.compose('build');
       });
     await useFirstImages(copy, layout, options);
-    const pushes = await leadPushes(exposed, copy, filesPlace.folder, run);
-    for (const message of outsideReach(pushes?.layout ?? exposed, mounts))
+    const intervalsMs = await leadPushes(exposed, copy, filesPlace.folder, run);
+    for (const message of [...privilegeWarnings(layout), ...mounts.warnings])
       run.options.emit({ type: 'warning', message });
     say(`starting ${listText(layout.started)} as the project ${place.name}`);
     for (const folder of await copySources(mounts, filesPlace, signal)) say(`the copy of ${folder} starts empty`);
-    lifetime.standIn.serve({ run, intake: options.otlpEndpoint });
-    await startHelpers(copy, redirect, pushes && lifetime.standIn, exposed, signal);
-    await reservation.release();
+    await copy.compose('create', '--no-build');
+    gateway.serve(run, options.otlpEndpoint);
+    await gateway.join(copy.project, signal);
     await copy.compose('up', '--detach', '--no-build', '--no-recreate');
     const secret = storedSecret(options.dataDirectory);
-    const started = { layout, exposed, script, publications, projectDirectory, place, redirect, lifetime, pushes };
+    const started = { layout, exposed, script, publications, projectDirectory, place, gateway, lifetime, intervalsMs };
     lifetime.serveAgain = (...next) => serveAgain(started, copy!.project, secret, ...next);
     return await serve(started, copy, place.folder, options, run);
   } catch (error) {
@@ -174,23 +176,6 @@ async function startCopy(
     await lifetime.endRun(run, copy, place.folder, false);
     throw error;
   }
-}
-
-/** Starts the redirect, and the stand-in if something pushes. Both need the copy's networks. */
-async function startHelpers(
-  copy: RunningCopy,
-  redirect: PortRedirect,
-  standIn: StandIn | undefined,
-  layout: Layout,
-  signal: AbortSignal,
-): Promise<void> {
-  const createNetworks = () => copy.compose('create', '--no-build');
-  if (standIn === undefined) return redirect.start(createNetworks);
-  await createNetworks();
-  const published = await freePort();
-  await standIn.start(copy.project, layout, published, signal);
-  redirect.leadPushes(receiversOf(layout), published);
-  await redirect.start(async () => undefined);
 }
 
 /** Gives a run the containers that an earlier one has left. It gets only the logs and the events from now on. */
@@ -201,7 +186,7 @@ async function serveAgain(
   options: ClusterOptions,
   run: RunContext,
 ): Promise<Cluster> {
-  const { place, projectDirectory, redirect, lifetime } = started;
+  const { place, projectDirectory, gateway, lifetime } = started;
   let { folder } = place;
   let copy: RunningCopy | undefined;
   try {
@@ -212,8 +197,7 @@ async function serveAgain(
     });
     folder = claimCopy(run.journal.directory.path, place.name).folder;
     ensureSecret(options.dataDirectory, secret);
-    redirect.run = run;
-    lifetime.standIn.serve({ run, intake: options.otlpEndpoint });
+    gateway.serve(run, options.otlpEndpoint);
     const own = { projectDirectory, onEventsLost: () => noteEventsLost(run), since: await dockerTime() };
     copy = new RunningCopy(project, place, { ...options, ...own });
     return await serve(started, copy, folder, options, run);
@@ -225,14 +209,14 @@ async function serveAgain(
 
 /** Makes the run's cluster of a copy that has started. @param folder the run's own folder for the copy */
 async function serve(
-  { layout, exposed, script, publications, place, lifetime, pushes }: Started,
+  { layout, exposed, script, publications, place, lifetime, intervalsMs }: Started,
   copy: RunningCopy,
   folder: string,
   options: ClusterOptions,
   run: RunContext,
 ): Promise<Cluster> {
   for (const command of await containerCommands(copy.project)) options.registry.commands.add(command);
-  for (const intervalMs of pushes?.intervalsMs ?? []) options.onShortened?.(intervalMs);
+  for (const intervalMs of intervalsMs) options.onShortened?.(intervalMs);
   const front = script && (await openFront(exposed, script, publications, copy, run));
   const cluster = layout.labelled
     ? await labelledCluster(layout, copy, options, run)

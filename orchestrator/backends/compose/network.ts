@@ -3,8 +3,6 @@
 import { messageOf } from '../../../basics/message_of.ts';
 import { within } from '../../../basics/within.ts';
 import { LINK_FILTER } from '../../../tools/programs/obtain.ts';
-import type { RunContext } from '../../context/run_context.ts';
-import type { Cluster } from '../../members/types.ts';
 import type { WithContainers } from '../../model/containers.ts';
 import { GamedayError } from '../../model/error.ts';
 import { NAMESPACE_FAULTS } from '../../model/isolation.ts';
@@ -17,7 +15,6 @@ import type { ContainerNode } from './container_node.ts';
 import { copyLeftBy, filterLabel, helperImage, helperLabel, ofCopy } from './copy_place.ts';
 import { meterPlaces } from './meters.ts';
 import { serviceOfReplica } from './own_copy.ts';
-import { importHelper, obtainHelper } from './program_image.ts';
 
 const START_MS = 120_000;
 const REMEDY = 'Docker must allow containers the NET_ADMIN and NET_RAW capabilities; otherwise use `pause` or `kill`';
@@ -25,22 +22,20 @@ const REMEDY = 'Docker must allow containers the NET_ADMIN and NET_RAW capabilit
 const RUN =
   'docker run -i --rm --pull never --log-driver none --read-only --cap-drop ALL --cap-add NET_ADMIN --cap-add NET_RAW';
 
-type Attachment = Readonly<Record<'IPAddress' | 'GlobalIPv6Address', string>>;
-
 interface Inspected {
   readonly Id: string;
   readonly Config: { readonly Labels: Readonly<Record<string, string>> };
   readonly State: { readonly Running: boolean; readonly Restarting: boolean; readonly StartedAt: string };
-  readonly NetworkSettings: { readonly Networks: Readonly<Record<string, Attachment>> };
+  readonly NetworkSettings: { readonly Networks: Readonly<Record<string, { readonly IPAddress: string }>> };
 }
 
 export function withNetwork(driver: ClusterDriver): ClusterDriver {
   const start: ClusterDriver['start'] = async (options, run) => {
     const plans = run.options.loaded.scenario.faults.filter(({ kind }) => NAMESPACE_FAULTS.includes(kind));
-    if (plans.length === 0) return withMeters(await driver.start(options, run), run);
-    const program = await obtainHelper(LINK_FILTER, run, options.signal);
     const cluster = await driver.start(options, run);
     const copy = copyLeftBy(run.journal.directory.path)!.name;
+    const openMeters = async () => meterPlaces(cluster, copy);
+    if (plans.length === 0) return { ...cluster, openMeters };
     const services = (options.manifest as WithContainers).containers!.members.map(serviceOfReplica);
     const members = cluster.all.map(({ index, name }) => ({ name, service: services[index]! }));
     const network = new FilterNetwork(placeFinder(copy, members, plans));
@@ -52,7 +47,6 @@ export function withNetwork(driver: ClusterDriver): ClusterDriver {
       return cluster.stop(graceMs);
     };
     try {
-      await importHelper(copy, program, options.signal);
       await within(START_MS, 'starting the filters', () => network.update(), options.signal);
     } catch (error) {
       await stop(0);
@@ -67,21 +61,12 @@ export function withNetwork(driver: ClusterDriver): ClusterDriver {
         if (action === 'start' || action === 'die') network.follow(member, action === 'start');
       });
     for (const { member } of cluster.all) (member as ContainerNode).admit = (start) => network.admit(start);
-    return { ...cluster, network, stop, openMeters: async () => meterPlaces(cluster, copy) };
+    return { ...cluster, network, stop, openMeters };
   };
   return { ...driver, start };
 }
 
-function withMeters(cluster: Cluster, run: RunContext): Cluster {
-  const openMeters = async (signal: AbortSignal) => {
-    const copy = copyLeftBy(run.journal.directory.path)!.name;
-    await importHelper(copy, await obtainHelper(LINK_FILTER, run, signal), signal);
-    return meterPlaces(cluster, copy);
-  };
-  return { ...cluster, openMeters };
-}
-
-/** Returns the function that asks Docker for the places. It throws if traffic would go past the filters by IPv6. */
+/** Returns the function that asks Docker for the places. */
 function placeFinder(copy: string, members: readonly { name: string; service: string }[], plans: readonly FaultPlan[]) {
   const lastAddresses = members.map((): string[] => []);
   const filter = ['--label', filterLabel(copy), helperImage(copy, LINK_FILTER.name), `/${LINK_FILTER.name}`];
@@ -97,10 +82,6 @@ function placeFinder(copy: string, members: readonly { name: string; service: st
       }
       const addresses = addressesOf(container);
       lastAddresses[member] = addresses;
-      if (addresses.some((address) => address.includes(':')) && plans.some(({ kind }) => kind !== 'partition'))
-        throw new GamedayError('COMPOSE', `${name} has an IPv6 address, on which only a partition works`, {
-          hint: "switch off IPv6 for new networks in Docker's settings (`default-network-opts`)",
-        });
       const isInvolved = plans.some(
         ({ containers = [], peers }) => !peers || [...containers, ...peers].includes(member),
       );
@@ -112,7 +93,7 @@ function placeFinder(copy: string, members: readonly { name: string; service: st
   };
 }
 
-/** Lists the helpers, too: the stand-in has addresses that no filter may take for those of a member. */
+/** Lists the gateway, too, whose addresses no filter may take for those of a member. */
 async function runningContainers(copy: string): Promise<Inspected[]> {
   const filters = [ofCopy(copy), ['--filter', `label=${helperLabel(copy)}`]];
   const listed = await Promise.all(filters.map((filter) => docker(['ps', '--quiet', ...filter])));
@@ -122,12 +103,10 @@ async function runningContainers(copy: string): Promise<Inspected[]> {
 }
 
 function addressesOf({ NetworkSettings: { Networks } }: Inspected): string[] {
-  return Object.values(Networks).flatMap(({ IPAddress, GlobalIPv6Address }) =>
-    [IPAddress, GlobalIPv6Address].filter(Boolean),
-  );
+  return Object.values(Networks).flatMap(({ IPAddress }) => IPAddress || []);
 }
 
-/** A container comes back with its fixed address, or with the lowest free one after the gateway's. */
+/** A container comes back with its fixed address, or with the lowest free one after the router's. */
 function nextAddresses(last: string, containers: number): string[] {
   return [
     last,

@@ -13,7 +13,7 @@ import { freePort } from '../../programs/process/ports.ts';
 import { Playground } from '../../testing/cli.ts';
 import { placeInCache } from './copy_place.ts';
 import { writeBusyProject } from './testing/busy_project.ts';
-import { describeWithDocker, docker, importEmptyImage, SYSTEM_MOUNTS, works } from './testing/docker.ts';
+import { describeWithDocker, docker, importEmptyImage, works } from './testing/docker.ts';
 import { specifiedKeys } from './testing/specification.ts';
 
 const NAME = `busy-${randomBytes(4).toString('hex')}`;
@@ -36,7 +36,7 @@ function filesIn(folder: string): string[] {
 function settingsOf(container: string): object {
   const { Config, HostConfig } = inspect(container);
   const differing = ['Image', 'Labels', 'Binds', 'Mounts', 'NetworkMode', 'ExposedPorts', 'PortBindings', 'Links'];
-  const all = { ...Config, ...HostConfig, Env: Config.Env.sort(), ExtraHosts: HostConfig.ExtraHosts.sort() };
+  const all = { ...Config, ...HostConfig, Env: Config.Env.sort(), ExtraHosts: HostConfig.ExtraHosts.length };
   return Object.fromEntries(Object.entries(all).filter(([key]) => !differing.includes(key)));
 }
 
@@ -79,8 +79,7 @@ describeWithDocker('the copy of a project', () => {
 
     function expectNothingLeft(said: string): void {
       const listings = [['ps', '--all'], ['network', 'ls'], ['volume', 'ls'], ['images']].map((words) => docker(words));
-      const tables = execFileSync('/usr/sbin/nft', ['list', 'tables'], { encoding: 'utf8' });
-      expect([...listings, tables].join()).not.toContain(copyIn(said));
+      expect(listings.join()).not.toContain(copyIn(said));
       expect(fs.existsSync(join(playground.runDirectory, 'compose'))).toBe(false);
       expect(fs.existsSync(placeInCache({ name: copyIn(said), folder: '' }).folder)).toBe(false);
       expect(original()).toEqual(before);
@@ -131,13 +130,11 @@ describeWithDocker('the copy of a project', () => {
       expectNothingLeft(stderr);
       expect(stdout + stderr).toContain('✔ PASS');
       expect(code).toBe(0);
-      expect(waysIn(logOf('db'))).toEqual(WAYS);
+      expect(waysIn(logOf('db'))).toEqual([...WAYS, 'udp']);
       expect(logOf('api')).toContain(/view .*/.exec(docker(['logs', `${NAME}-api-1`]))![0]);
       const said = stderr.replaceAll(/\s+/g, ' ');
-      expect(said).toMatch(/api can reach .*mail\.shop\.invalid \(MAIL_HOST\).* starting /);
       expect(said).toContain('is redirected to the copy of db');
       expect(said).toContain('does not start prometheus, so the connection is reset');
-      expect(said).toContain('sends UDP');
     });
 
     test('has the settings of the original, and restarts as Compose does', async () => {
@@ -158,7 +155,10 @@ describeWithDocker('the copy of a project', () => {
       await run.says('running for', RUN_MS);
       run.signal('SIGKILL');
       await run.ended;
-      expect(order(`${copyIn(run.said)}-api-1`)).toContain('true');
+      await until(() => docker(['ps', '--quiet', '--filter', `name=${copyIn(run.said)}-gateway`]) === '', {
+        everyMs: 250,
+      });
+      expect(order(`${copyIn(run.said)}-api-1`)).toContain('false');
       expect(original()).toEqual(before);
       fs.truncateSync(join(shop, 'pg/rows'));
       order(`${NAME}-api-1`);
@@ -168,13 +168,13 @@ describeWithDocker('the copy of a project', () => {
       expectNothingLeft(run.said);
     });
 
-    test('is refused if the ports cannot be redirected', async () => {
+    test('is refused if it cannot be sealed', async () => {
       const real = execFileSync('sh', ['-c', 'command -v docker'], { env: process.env, encoding: 'utf8' }).trim();
       const script = `#!/bin/bash\nexec ${real} "\${@/NET_ADMIN/CHOWN}"`;
       fs.writeFileSync(join(playground.directory, 'docker'), script, { mode: 0o755 });
       playground.environment.PATH = `${playground.directory}:${process.env.PATH}`;
       const { code, stdout, stderr } = await playground.run('run', ...scenario('load'));
-      expect((stdout + stderr).replaceAll(/\s+/g, ' ')).toMatch(/cannot redirect.*not permitted.*docker compose stop/);
+      expect((stdout + stderr).replaceAll(/\s+/g, ' ')).toMatch(/gateway.*not permitted.*NET_ADMIN/);
       expect(code).toBe(4);
       expectNothingLeft(stderr);
     });
@@ -189,24 +189,13 @@ describeWithDocker('the copy of a project', () => {
       expect(code).toBe(4);
     });
 
-    test("is refused while a service of the original runs in the host's network", async () => {
-      const labels = [`project=${NAME}`, 'service=queue'].map((label) => `--label=com.docker.compose.${label}`);
-      const mounts = SYSTEM_MOUNTS.map((mount) => `--volume=${mount}`);
-      const container = docker(['run', '-d', '--network=host', ...labels, ...mounts, NAME, '/usr/bin/sleep', '300']);
-      const { code, stdout, stderr } = await playground.run('run', ...scenario('load'));
-      docker(['rm', '--force', container.trim()]);
-      expect((stdout + stderr).replaceAll(/\s+/g, ' ')).toMatch(/runs with `network_mode: host`.*docker compose stop/);
-      expect(code).toBe(4);
-    });
-
-    test('is killed if the redirect ends', async () => {
+    test('does not pass if its gateway ends', async () => {
       const run = playground.start('run', ...scenario('restart'));
       await run.says('running for', RUN_MS);
       const listed = (label: string) => docker(['ps', '--quiet', '--filter', `label=${label}=${copyIn(run.said)}`]);
       docker(['kill', listed('gameday.helper').trim()]);
-      await until(() => listed('com.docker.compose.project') === '', { everyMs: 250 });
       expect((await run.ended).code).not.toBe(0);
-      expect(playground.record().inconclusive.join()).toContain('the port redirect exited');
+      expect(playground.record().inconclusive.join()).toContain("the copy's gateway exited");
     });
   });
 });

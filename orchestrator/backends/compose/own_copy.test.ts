@@ -7,9 +7,10 @@ import { hostsIn } from '../../inputs/compose/named_hosts.ts';
 import type { ComposeProject } from '../../inputs/compose/project.ts';
 import { Addresses, portsToPublish } from './addresses.ts';
 import { claimCopy, copyLeftBy } from './copy_place.ts';
+import { OutsideNames } from './gateway/names.ts';
 import { OwnMounts } from './mounts/own_mounts.ts';
 import { ownCopy } from './own_copy.ts';
-import { outsideReach } from './reach/outside.ts';
+import { privilegeWarnings } from './reach/privileges.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'own-copy-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -67,33 +68,41 @@ const project = {
   volumes: { files: { name: 'shop-files', external: true } },
 } as ComposeProject;
 
+const SEALED = {
+  driver_opts: { 'com.docker.network.bridge.inhibit_ipv4': 'true', 'com.docker.network.enable_ipv6': 'false' },
+};
 const described = { compose: { file: '', services: ['api'] }, metrics: { path: '/metrics' } };
 const layout = layoutOf(project, join(folder, 'prometheus.yml'), described);
 const publications = portsToPublish(layout).map((each) => ({ ...each, published: 20_000 + each.port + each.replica }));
 const mounts = new OwnMounts(layout, join(folder, 'copies'));
-const copy = JSON.parse(JSON.stringify(ownCopy({ name: 'copy', layout, publications, mounts })));
+const copy = JSON.parse(JSON.stringify(ownCopy({ name: 'copy', layout, names: new OutsideNames(), mounts })));
 
 test('the copy has a service for each replica, and none that watches, controls Docker or is in a profile', () => {
   expect(Object.keys(copy.services)).toEqual(['api', 'api-replica-2', 'worker', 'db']);
   expect(copy.services.api.depends_on).toEqual({ db: { condition: 'service_healthy' } });
   expect(Object.keys(copy.services.worker.depends_on)).toEqual(['api', 'api-replica-2']);
-  expect(copy.services['api-replica-2'].networks.back.aliases).toEqual(['api', 'shop-api-2', 'shop_api_2', 'backend']);
-  expect(copy.services.db.networks.default.aliases).toEqual(['db', 'shop-db']);
+  expect(copy.services['api-replica-2'].networks.back.aliases).toEqual([
+    'api',
+    'shop-api-2',
+    'shop_api_2',
+    'backend',
+    'gameday-member-0-1',
+  ]);
+  expect(copy.services.db.networks.default.aliases).toEqual(['db', 'shop-db', 'gameday-member-2-0']);
 });
 
 test("the copy names none of the user's containers, networks, volumes, tags and ports", () => {
   expect(JSON.stringify(copy)).not.toMatch(
-    /container_name|shop-back|shop-files|shop:|external|172\.29|traefik|replicas/,
+    /container_name|shop-back|shop-files|shop:|external|172\.29|traefik|replicas|ports/,
   );
-  expect(copy.services.db.ports).toEqual([{ target: 5432, published: '25432', host_ip: '127.0.0.1' }]);
   expect(copy.services.worker).toMatchObject({ image: 'copy-api', pull_policy: 'never' });
-  expect(copy.networks).toEqual({ back: { internal: true }, default: {}, 'gameday-door-api': {} });
+  expect(copy.networks).toEqual({ back: { internal: true, ...SEALED }, default: SEALED });
 });
 
 function copyWith(api: object, more: object = {}) {
   const changed = { name: 'shop', services: { api: { expose: ['80'], ...api } }, ...more };
   const own = layoutOf(changed, undefined, described);
-  return ownCopy({ name: 'copy', layout: own, publications: [], mounts: new OwnMounts(own, folder) });
+  return ownCopy({ name: 'copy', layout: own, names: new OutsideNames(), mounts: new OwnMounts(own, folder) });
 }
 
 test('nothing is passed on that moves a tag, ships logs or shares a limit', () => {
@@ -105,7 +114,7 @@ test('nothing is passed on that moves a tag, ships logs or shares a limit', () =
 test("a service on Docker's default bridge gets a bridge of the copy", () => {
   const { services: copied, networks } = copyWith({ network_mode: 'bridge' });
   expect(copied.api!.network_mode).toBeUndefined();
-  expect(networks).toEqual({ 'gameday-bridge': {} });
+  expect(networks).toEqual({ 'gameday-bridge': SEALED });
 });
 
 test('only the first replica runs `pre_start`, and the others wait for it', () => {
@@ -128,19 +137,16 @@ test('a fixed address is kept if a setting names it, and refused on a network th
   expect(() => copyWith(naming, { networks: { back: { ipam, driver: 'macvlan' } } })).toThrow('names 10.9.0.5');
 });
 
-test('what leads outside the copy is named, without passwords', () => {
-  writeFileSync(join(folder, 'site.conf'), '# see http://nginx.example\nproxy_pass http://pay.example:81;');
-  const environment = {
-    DATABASE_URL: 'postgres://me:p.w/d:12@x@db.example:5432/shop',
-    MAIL_HOST: 'host.docker.internal',
-    MAIL_PORT: '25',
-    OWN: 'http://db:5432,http://host.docker.internal:5432,http://localhost:80',
-  };
-  const api = { ...services.api, environment, privileged: true, volumes: [bind('site.conf', '/site.conf')] };
-  const own = layoutOf({ ...project, services: { api, db: { ...services.db, volumes: [] } } }, undefined, described);
-  expect(outsideReach(own, mounts)).toEqual([
-    'the copy of api can reach db.example:5432 (DATABASE_URL), host.docker.internal:25 (MAIL_HOST), ' +
-      "pay.example:81 (site.conf) and this machine's kernel and devices (`privileged`)",
+test('the gateway gets all outside names, also those of `extra_hosts`', () => {
+  const { api } = copyWith({ extra_hosts: ['db=10.0.0.5', 'here:host-gateway', 'ads=0.0.0.0'] }).services;
+  expect(api).toMatchObject({ dns: ['198.19.255.53'], dns_search: ['.'] });
+  expect(api!.extra_hosts).toEqual(['db=198.19.0.1', 'here=198.19.0.2', 'ads=0.0.0.0']);
+});
+
+test('a privileged container is named', () => {
+  const own = layoutOf({ name: 'shop', services: { api: { expose: ['80'], privileged: true } } }, undefined, described);
+  expect(privilegeWarnings(own)).toEqual([
+    "the copy of api can reach this machine's kernel and devices (`privileged`)",
   ]);
 });
 
@@ -158,11 +164,7 @@ test.each([
 });
 
 test('each port that prometheus.yml scrapes is published, also one that the Compose file does not name', () => {
-  expect(copy.services['api-replica-2'].ports).toContainEqual({
-    target: 9100,
-    published: '29101',
-    host_ip: '127.0.0.1',
-  });
+  expect(publications).toContainEqual({ service: 'api', replica: 1, port: 9100, published: 29_101 });
 });
 
 test('without a prometheus.yml, nodes are scraped under the job of their service, with their numbers', () => {

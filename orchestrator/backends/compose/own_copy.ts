@@ -1,27 +1,32 @@
 /**
  * Derives the run's own copy of a user's Compose project. The copy shares no name, port, network, volume, image tag or
- * writable file with the original, so both can run at the same time. Only a project with Gameday's labels keeps its
- * ports and addresses. `inputs/compose/keys.ts` says which keys are kept as they are.
+ * writable file with the original, so both can run at the same time. Its ports are published by its
+ * gateway. `inputs/compose/keys.ts` says which keys are kept as they are.
  */
 
-import type { ReplicaPort } from '../../inputs/compose/hosts.ts';
+import { Hosts, type ReplicaPort } from '../../inputs/compose/hosts.ts';
 import { harmlessPart } from '../../inputs/compose/keys.ts';
 import type { Layout } from '../../inputs/compose/layout.ts';
 import type { ComposeProject, Service, Volume } from '../../inputs/compose/project.ts';
 import { replicasOf } from '../../inputs/compose/services.ts';
+import { isLoopbackName } from '../../model/routes.ts';
+import { DNS_SERVER, type OutsideNames } from './gateway/names.ts';
 import type { OwnMounts } from './mounts/own_mounts.ts';
 import { OwnNetworks } from './own_networks.ts';
+import { pairsOf } from './reach/machine.ts';
 
 /** A container's port with the port on loopback that leads to it. */
 export interface Publication extends ReplicaPort {
   readonly published: number;
+  /** The address on which it is published, if that is not 127.0.0.1. */
+  readonly host?: string | undefined;
 }
 
 export interface CopyOptions {
   /** The name of the copy. It is the prefix of the names of its containers, networks and volumes. */
   readonly name: string;
   readonly layout: Layout;
-  readonly publications: readonly Publication[];
+  readonly names: OutsideNames;
   readonly mounts: OwnMounts;
 }
 
@@ -72,21 +77,19 @@ function copyOfVolume(key: string, { layout, mounts }: CopyOptions): Volume {
 }
 
 function copyOfService(name: string, replica: number, networks: OwnNetworks, options: CopyOptions): Service {
-  const { layout, publications, mounts } = options;
+  const { layout, mounts } = options;
   const service = layout.project.services[name]!;
   const kept = harmlessPart('service', name, service);
-  const ports = publications
-    .filter((each) => networkOwner(layout.project, each.service) === name && each.replica === replica)
-    .map(({ port, published }) => ({ target: port, published: String(published), host_ip: '127.0.0.1' }));
+  const attached = networks.attach(name, replica);
   // Compose runs `pre_start` once for a service, before any replica starts. So the first replica has it, and the others wait.
   const waitsForFirst = replica > 0 && kept.pre_start !== undefined;
   return {
     ...kept,
     pull_policy: service.pull_policy === 'never' ? 'never' : undefined,
     ...imageOf(name, replica, options),
-    ...networks.attach(name, replica, ports.length > 0),
+    ...attached,
+    ...(attached.networks && resolverOf(service, options)),
     labels: Object.fromEntries(Object.entries(service.labels ?? {}).filter(([key]) => key.startsWith('gameday.'))),
-    ports: layout.labelled === undefined ? ports : service.ports,
     volumes: kept.volumes && mounts.replace(kept.volumes),
     pre_start: kept.pre_start?.filter((hook) => replica === 0 || hook.per_replica),
     depends_on: {
@@ -97,9 +100,17 @@ function copyOfService(name: string, replica: number, networks: OwnNetworks, opt
   };
 }
 
-/** Returns the service that publishes this one's ports. With `network_mode: service:…` that is another service. */
-export function networkOwner({ services }: ComposeProject, name: string): string {
-  return /^service:(.+)/.exec(services[name]!.network_mode ?? '')?.[1] ?? name;
+/** Leaves all outside names to the gateway. Docker would otherwise ask this machine's DNS servers, with its search domains. */
+function resolverOf(service: Service, { layout, names }: CopyOptions): Service {
+  const hosts = new Hosts(layout.project, layout.started);
+  const isInside = (address: string) => isLoopbackName(address) || hosts.named(address).length > 0;
+  return {
+    dns: service.dns?.length ? service.dns : [DNS_SERVER],
+    dns_search: service.dns_search?.length ? service.dns_search : ['.'],
+    extra_hosts: pairsOf(service.extra_hosts).map(
+      ([name, address]) => `${name}=${isInside(address) ? address : names.addressOf(name)}`,
+    ),
+  };
 }
 
 /** An image that the project builds gets a tag of the copy, also in the services that only use it. */

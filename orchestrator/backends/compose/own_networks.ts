@@ -1,17 +1,31 @@
-/** The networks of a project's copy. They are new, and keep their subnets only if the services rely on fixed addresses. */
+/**
+ * The networks of a project's copy. They are new, and keep their subnets only if the services rely on fixed addresses. The Docker
+ * host has no address on them, so the containers reach only each other and the gateway.
+ */
 
 import { BlockList, isIPv4 } from 'node:net';
+import type { Replica } from '../../inputs/compose/hosts.ts';
 import { harmlessPart, SECOND_FILE } from '../../inputs/compose/keys.ts';
 import type { Layout } from '../../inputs/compose/layout.ts';
 import { settingsOf } from '../../inputs/compose/named_hosts.ts';
-import type { Attachment, Network, Service } from '../../inputs/compose/project.ts';
+import type { Attachment, ComposeProject, Network, Service } from '../../inputs/compose/project.ts';
 import { replicaNames } from '../../inputs/compose/services.ts';
 import { GamedayError } from '../../model/error.ts';
 
 /** Takes the place of Docker's default bridge, on which the user's containers may be. */
 const OWN_BRIDGE = 'gameday-bridge';
-/** Matches the options of a bridge that concern only its own traffic. */
-const HARMLESS_OPTION = /^com\.docker\.network\.(driver\.mtu|bridge\.enable_(icc|ip_masquerade))$/;
+const MTU = 'com.docker.network.driver.mtu';
+const SEALED = { 'com.docker.network.bridge.inhibit_ipv4': 'true', 'com.docker.network.enable_ipv6': 'false' };
+
+/** Returns the name by which the gateway finds a container. A replica has no other that is its own and surely short enough. */
+export function memberName({ project, started }: Layout, { service, replica }: Replica): string {
+  return `gameday-member-${started.indexOf(networkOwner(project, service))}-${replica}`;
+}
+
+/** Returns the service in whose network namespace this one runs. With `network_mode: service:…` that is another service. */
+export function networkOwner({ services }: ComposeProject, name: string): string {
+  return /^service:(.+)/.exec(services[name]!.network_mode ?? '')?.[1] ?? name;
+}
 
 export class OwnNetworks {
   readonly #layout: Layout;
@@ -27,12 +41,12 @@ export class OwnNetworks {
 
   definition(key: string): Network {
     const network = this.#layout.project.networks?.[key] ?? {};
-    if (this.#layout.labelled) return network.external ? network : { ...network, name: undefined };
-    const options = Object.entries(network.driver_opts ?? {}).filter(([name]) => HARMLESS_OPTION.test(name));
+    const mtu = network.driver_opts?.[MTU];
+    const config = network.ipam?.config?.filter(({ subnet = '' }) => !subnet.includes(':'));
     return {
       ...harmlessPart('network', key, network),
-      ...(options.length > 0 && { driver_opts: Object.fromEntries(options) }),
-      ...(this.#fixed.includes(key) && { ipam: { config: network.ipam?.config }, enable_ipv6: network.enable_ipv6 }),
+      driver_opts: { ...SEALED, ...(mtu && { [MTU]: mtu }) },
+      ...(this.#fixed.includes(key) && config && { ipam: { config } }),
     };
   }
 
@@ -41,21 +55,18 @@ export class OwnNetworks {
     const { started } = this.#layout;
     const reasons = new Map<string, string>();
     for (const name of started) {
-      const { network_mode: mode, networks = {} } = this.attach(name, 0, false);
+      const { network_mode: mode, networks = {} } = this.attach(name, 0);
       const owner = /^service:(.+)/.exec(mode ?? '')?.[1];
       if (mode !== undefined) reasons.set(name, `it has \`network_mode: ${mode}\`, and so no address of its own`);
       if (owner !== undefined) reasons.set(owner, `${name} shares its network, and would be left behind`);
-      for (const [key, settings] of Object.entries(networks)) {
-        const address = settings?.ipv4_address ?? settings?.ipv6_address;
-        if (address) reasons.set(name, `it has the fixed address ${address}`);
-        if (this.definition(key).external) reasons.set(name, `it is on the external network ${key}`);
-      }
+      const address = Object.values(networks).find((settings) => settings?.ipv4_address)?.ipv4_address;
+      if (address) reasons.set(name, `it has the fixed address ${address}`);
     }
     return reasons;
   }
 
   /** Returns the keys that put a replica on its networks, under the names that it has in the original. */
-  attach(name: string, replica: number, isPublished: boolean): Pick<Service, 'networks' | 'network_mode'> {
+  attach(name: string, replica: number): Pick<Service, 'networks' | 'network_mode'> {
     const { project } = this.#layout;
     const service = project.services[name]!;
     const { network_mode: mode, networks: kept } = harmlessPart('service', name, service);
@@ -63,16 +74,20 @@ export class OwnNetworks {
     const own = mode === undefined ? (service.networks ?? { default: null }) : { [OWN_BRIDGE]: null };
     const networks: Record<string, Attachment> = {};
     for (const [key, settings] of Object.entries<Attachment | null>(own)) {
-      const { aliases = [], ipv4_address, ipv6_address } = settings ?? {};
+      const { aliases = [], ipv4_address } = settings ?? {};
       networks[key] = {
         ...kept?.[key],
-        ...(this.#fixed.includes(key) && { ipv4_address, ipv6_address }),
-        aliases: [...new Set([name, ...replicaNames(project, name, replica), ...aliases])],
+        ...(this.#fixed.includes(key) && { ipv4_address }),
+        aliases: [
+          ...new Set([
+            name,
+            ...replicaNames(project, name, replica),
+            ...aliases,
+            memberName(this.#layout, { service: name, replica }),
+          ]),
+        ],
       };
     }
-    // Docker publishes no port of a container that is only on internal networks.
-    if (isPublished && Object.keys(own).every((key) => project.networks?.[key]?.internal))
-      networks[`gameday-door-${name}`] = {};
     return { network_mode: undefined, networks };
   }
 }

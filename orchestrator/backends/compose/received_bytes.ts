@@ -6,7 +6,8 @@ import { orUndefined } from '../../../basics/or_undefined.ts';
 import type { Layout } from '../../inputs/compose/layout.ts';
 import { replicasOf } from '../../inputs/compose/services.ts';
 import type { Reception, Step } from '../../members/front.ts';
-import { networkOwner, serviceOfReplica } from './own_copy.ts';
+import { serviceOfReplica } from './own_copy.ts';
+import { networkOwner } from './own_networks.ts';
 import { engineAddress, receivedBytes, type Stats } from './stats.ts';
 
 const REPLACED_SECONDS_MAX = 30;

@@ -25,6 +25,8 @@ export interface Script {
   readonly ownHosts: Aliases;
   /** That option together with the names of /etc/hosts. */
   readonly aliases: Aliases;
+  /** The manifest's `allow`. */
+  readonly allow?: readonly string[] | undefined;
 }
 
 export interface MainAddress {

@@ -9,11 +9,11 @@ import { hasFamily } from '../../model/fault_kinds.ts';
 import { obtainCallWatcher } from '../../programs/call_watcher/availability.ts';
 import { type Backend, type ClusterDriver, liveSource, type Source } from '../../run/index.ts';
 import { ProcessCluster } from './cluster.ts';
-import { withExportersInCode } from './exporters_in_code.ts';
 import { inNamespaces, isIsolated, obtainFilter } from './isolated.ts';
 import { onLoopback } from './network/loopback.ts';
 import { conflictOfNetworks, diskObstacle, isolationObstacle } from './obstacles.ts';
 import { Orphan } from './orphan.ts';
+import { withOtlpPorts } from './otlp_ports.ts';
 import { assertOwnMounts, ownDiskBytes, removeDisksOf } from './own_disks.ts';
 import { callObstacle, needsCallWatcher } from './watched_calls.ts';
 
@@ -50,10 +50,7 @@ function processSource(loaded: LoadedScenario): Source {
   };
   return {
     ...liveSource(
-      withExportersInCode(
-        hasOwnNetwork ? inNamespaces(driver) : onLoopback(driver, hasFamily(scenario.faults, 'link')),
-        hasOwnNetwork,
-      ),
+      hasOwnNetwork ? inNamespaces(driver) : withOtlpPorts(onLoopback(driver, hasFamily(scenario.faults, 'link'))),
     ),
     async obtain(options) {
       // A search asks for all its kinds at once, and its trials without `stall` may have namespaces.

@@ -1,16 +1,16 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterAll, expect, test } from '@jest/globals';
 import type { ClusterPlan, NodeCommand } from '../../../api/system.ts';
 import type { RunContext } from '../../context/run_context.ts';
-import { CodeSearch } from '../../inputs/telemetry/in_code.ts';
 import type { Cluster, ClusterOptions } from '../../members/types.ts';
+import { freePort } from '../../programs/process/ports.ts';
 import { openEntrance } from '../../programs/relay.ts';
 import { type ExporterOptions, leadCommand } from './exporters.ts';
-import { withExportersInCode } from './exporters_in_code.ts';
+import { withOtlpPorts } from './otlp_ports.ts';
 
 const INTAKE = 'http://127.0.0.1:7';
 const ENDPOINT = 'OTEL_EXPORTER_OTLP_ENDPOINT';
@@ -72,58 +72,19 @@ test.each([
   expect(JSON.stringify(led)).not.toMatch(/vendor.invalid|otel.yaml/);
 });
 
-function homeWith(files: Record<string, string>) {
-  const own = mkdtempSync(join(home, 'code-'));
-  for (const [name, text] of Object.entries(files)) {
-    mkdirSync(dirname(join(own, name)), { recursive: true });
-    writeFileSync(join(own, name), text);
-  }
-  return { home: own, codeSearch: new CodeSearch() };
-}
-
-test.each([
-  ['shop.toml', 'url = "https://vendor.invalid/api/v1/write"'],
-  ['src/otel.ts', "new OTLPMetricExporter({ url: 'https://vendor.invalid/v1/metrics' })"],
-  ['app.py', 'OTLPSpanExporter(\n  insecure=False, endpoint="https://vendor.invalid")'],
-  ['src/application.yml', 'otel:\n  exporter:\n    otlp:\n      endpoint: https://vendor.invalid'],
-])('an outside address in %s stops the start', (name, text) => {
-  const start = () => lead({ arguments: ['--settings=shop.toml'] }, homeWith({ [name]: text }));
-  expect(start).toThrow(/:\d has an exporter to vendor.invalid:443/);
-});
-
-test('tests, libraries, comments, messages and marked lines stop nothing, and a default is replaced', () => {
-  const line = "new OTLPTraceExporter({ url: 'https://vendor.invalid/v1/traces' })";
-  const options = homeWith({
-    ...Object.fromEntries(['a.test.js', 'tests/a.js', 'docs/a.js', 'node_modules/a/a.js'].map((name) => [name, line])),
-    'comments.js': `// ${line}\n/*\n${line}\n*/\nstart(); // ${line}\n${line} // gameday-ignore`,
-    'texts.py': `"""\n${line}\n"""\nprint("see https://vendor.invalid/docs/otlp")`,
-    'default.py': 'OTLPSpanExporter(endpoint=os.environ.get("SPANS", "https://vendor.invalid/v1/traces"))',
-    'default.js': "new OTLPMetricExporter({ url: process.env.SUMS ?? 'https://vendor.invalid/v1/metrics' })",
-    'in_compose.js': "new OTLPTraceExporter({ url: 'http://collector:4318' })",
-    'application-prod.yml': 'otlp.endpoint: https://vendor.invalid',
-  });
-  const said: string[] = [];
-  const { environment } = lead({}, { ...options, onLed: (_, { warnings }) => said.push(...warnings) });
-  expect(environment).toMatchObject({ SPANS: `${INTAKE}/v1/traces`, SUMS: `${INTAKE}/v1/metrics` });
-  expect(said.map((text) => /as (\S+) says/.exec(text)![1]).sort()).toEqual([
-    'application-prod.yml:1',
-    'in_compose.js:1',
-  ]);
-});
-
-test('a port of loopback in the code leads to the run, and stops it if another program has the port', async () => {
+test("a usual port of OTLP leads to the run, but only for the run's members", async () => {
   const intake = await openEntrance('127.0.0.1', 0, (socket) => socket.end('the run'));
-  const other = await openEntrance('127.0.0.1', 0, (socket) => socket.destroy());
-  const { home } = homeWith({ 'app.py': `OTLPSpanExporter(endpoint="http://localhost:${other.port}")` });
-  const otlpEndpoint = `http://127.0.0.1:${intake.port}`;
-  const options = { home, otlpEndpoint, leadsExporters: true, manifest: {}, onLed: () => undefined };
-  const driver = withExportersInCode({ start: async () => ({}) as Cluster }, false);
-  const start = () => driver.start(options as unknown as ClusterOptions, {} as RunContext);
+  const port = await freePort();
+  let ids = [process.pid];
+  const cluster = { all: [{ member: { processes: { ids: () => ids } } }] } as unknown as Cluster;
+  const options = { otlpEndpoint: `http://127.0.0.1:${intake.port}`, leadsExporters: true, onLed: () => undefined };
+  // A port that another program has is left to it.
+  const driver = withOtlpPorts({ start: async () => cluster }, [intake.port, port]);
   try {
-    await expect(start()).rejects.toThrow(/app.py:1 has an exporter to localhost/);
-    other.close();
-    await start();
-    expect(await text(connect(other.port, '127.0.0.1'))).toBe('the run');
+    await driver.start(options as unknown as ClusterOptions, {} as RunContext);
+    expect(await text(connect(port, '127.0.0.1'))).toBe('the run');
+    ids = [];
+    expect(await text(connect(port, '127.0.0.1'))).toBe('');
   } finally {
     intake.close();
     await driver.close!();

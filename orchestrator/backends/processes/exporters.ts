@@ -10,11 +10,10 @@ import { intervalAtHomeMs, type Leading, leadVariables, type Variables } from '.
 import type { ClusterOptions } from '../../members/types.ts';
 import { type HostPort, isLoopbackName } from '../../model/routes.ts';
 import { type LedCommand, leadCollectorCommand } from '../collector_command.ts';
-import { leadCode } from './exporters_in_code.ts';
 
 export type ExporterOptions = Pick<
   ClusterOptions,
-  'home' | 'leadsExporters' | 'otlpEndpoint' | 'onShortened' | 'onLed' | 'codeSearch'
+  'home' | 'leadsExporters' | 'otlpEndpoint' | 'onShortened' | 'onLed'
 > & {
   readonly plan: ClusterPlan;
 };
@@ -48,7 +47,7 @@ export function leadCommand(command: NodeCommand, sender: Sender, options: Expor
       isScraped: (port) => stays({ host: 'localhost', port }),
     },
   );
-  const led = collector ?? leadProgram(command, environment, { intake, stays }, options);
+  const led = collector ?? leadProgram(command, environment, { intake, stays });
   options.onLed?.(sender.name, led);
   if (collector === undefined) options.onShortened?.(intervalAtHomeMs(environment));
   return {
@@ -63,29 +62,17 @@ export function leadCommand(command: NodeCommand, sender: Sender, options: Expor
   };
 }
 
-function leadProgram(
-  command: NodeCommand,
-  environment: Variables,
-  leading: Leading,
-  options: ExporterOptions,
-): LedCommand {
+function leadProgram(command: NodeCommand, environment: Variables, leading: Leading): LedCommand {
   const words = command.arguments;
   const inWords = Object.fromEntries([...words.join('\0').matchAll(SETTING)].map(([value, name]) => [name!, value]));
   const [led, ofWords] = [leadVariables(environment, leading), leadVariables(inWords, leading)];
   const newValue = (value: string, name: string) => ofWords.variables[name] ?? value;
-  const isToldWhere = led.notes.length + ofWords.notes.length > 0;
-  const program = { paths: pathsIn(words), environment, isToldWhere };
-  const ofCode = leadCode(program, leading, options);
   return {
-    variables: { ...led.variables, ...ofCode.variables },
+    variables: led.variables,
     words: (old) => old.join('\0').replaceAll(SETTING, newValue).split('\0', old.length),
-    notes: [...new Set([...led.notes, ...ofWords.notes, ...ofCode.notes])],
-    warnings: [...led.warnings, ...ofWords.warnings, ...ofCode.warnings],
+    notes: [...new Set([...led.notes, ...ofWords.notes])],
+    warnings: [...led.warnings, ...ofWords.warnings],
   };
-}
-
-function pathsIn(words: readonly string[]): string[] {
-  return words.flatMap((word) => word.split(/[\s=;"']+/));
 }
 
 /** An exporter may send to a member, such as the team's collector. */
@@ -102,7 +89,7 @@ function isOfCluster(
 /** Returns the variables of the files that the program may load itself. Loaders leave alone what is set already. */
 function fromFiles({ arguments: words, environment }: NodeCommand, home: string): Variables {
   const mode = environment.NODE_ENV ?? process.env.NODE_ENV ?? 'development';
-  const named = pathsIn(words).filter(isEnvironmentFile);
+  const named = words.flatMap((word) => word.split(/[\s=;"']+/)).filter(isEnvironmentFile);
   const files = ['.env', `.env.${mode}`, '.env.local', `.env.${mode}.local`, ...named].map((file) =>
     resolve(home, file),
   );

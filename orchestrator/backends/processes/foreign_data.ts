@@ -6,8 +6,8 @@ import { globSync } from 'tinyglobby';
 import type { NodeCommand } from '../../../api/system.ts';
 import { orUndefined, textOrEmpty } from '../../../basics/or_undefined.ts';
 import { GamedayError } from '../../model/error.ts';
+import { listeningPorts } from '../../programs/process/listening.ts';
 import { markOf } from '../../programs/process/mark.ts';
-import { listeningPorts } from './listening.ts';
 
 const ABSOLUTE_PATH = /(?<![\w./:])\/[^\s"',;:]+/g;
 /** Interpreters run many different servers, so their name does not identify one. */

@@ -9,8 +9,8 @@ import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import type { System } from '../../../api/system.ts';
 import { describeOnLinux } from '../../../basics/testing/needs.ts';
 import { until } from '../../../basics/until.ts';
+import { listeningPorts } from '../../programs/process/listening.ts';
 import { ProcessCluster } from './cluster.ts';
-import { listeningPorts } from './listening.ts';
 import { ShortClusters, server } from './testing/short_cluster.ts';
 
 let clusters: ShortClusters;

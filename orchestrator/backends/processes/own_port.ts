@@ -1,7 +1,7 @@
 /** Finds a node whose command ignores the port that it was given. */
 
 import type { NodePlace } from '../../../api/system.ts';
-import { listeningPorts } from './listening.ts';
+import { listeningPorts } from '../../programs/process/listening.ts';
 
 export interface StrayPort {
   readonly reason: string;

@@ -1,6 +1,7 @@
 /** The clusters of all sides, which start and stop together. Any error of a side becomes GATE_FAILED with that side's name. */
 
 import { messageOf } from '../../../basics/message_of.ts';
+import { type Blocked, blockedText, countText } from '../../model/blocked.ts';
 import { givenNodes } from '../../model/containers.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { PlannedRun } from '../../run/index.ts';
@@ -51,10 +52,31 @@ export class Clusters {
   }
 
   failure(side: Side, why: string): GamedayError {
-    return new GamedayError(
-      'GATE_FAILED',
-      `the ${side} could not be measured: ${why}\nIts logs are in ${this.#contender(side).logs}`,
+    const { blocked, logs } = this.#contender(side);
+    const causes = [...(blocked.length > 0 ? [this.#blockedText(side, blocked)] : []), why, `Its logs are in ${logs}`];
+    return new GamedayError('GATE_FAILED', `the ${side} could not be measured: ${causes.join('\n')}`);
+  }
+
+  /** Lists what was blocked. */
+  get blocked(): string[] {
+    return this.#contenders.flatMap(({ side, blocked }) =>
+      blocked.map((each) => `${countText(each)} with the ${side}`),
     );
+  }
+
+  /** Names the hosts that only the head has tried, and at least this often. */
+  blockedOnlyForHead(countMin: number): string | undefined {
+    const [base = [], head = []] = ['base', 'head'].map(
+      (side) => this.#contenders.find((each) => each.side === side)?.blocked,
+    );
+    const own = head.filter(
+      ({ host, port, count }) => count >= countMin && !base.some((each) => each.host === host && each.port === port),
+    );
+    return own.length === 0 ? undefined : `with the head, ${this.#blockedText('head', own)}`;
+  }
+
+  #blockedText(side: Side, blocked: readonly Blocked[]): string {
+    return blockedText(blocked, this.#plans.get(side)!.loaded.manifest.allow);
   }
 
   async stop(): Promise<void> {

@@ -4,15 +4,17 @@ import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ParameterValues } from '../../../api/system.ts';
 import { deferred } from '../../../basics/deferred.ts';
+import { groupBy } from '../../../basics/group_by.ts';
 import { runId } from '../../context/directory.ts';
 import type { RunEvent } from '../../context/events.ts';
-import { newRecord } from '../../context/journal.ts';
+import { type Journal, newRecord } from '../../context/journal.ts';
 import type { RunContext } from '../../context/run_context.ts';
 import { SharedBuilds } from '../../context/shared_builds.ts';
 import { tidyAway } from '../../files/housekeeping.ts';
+import { type Fence, openFence } from '../../load/fence/fence.ts';
 import { openConnections, routeWorkload } from '../../load/workload_start.ts';
-import { assertMethods } from '../../members/bridge/in_run.ts';
 import type { Cluster, ClusterOptions } from '../../members/types.ts';
+import type { Blocked } from '../../model/blocked.ts';
 import { mayExit } from '../../model/exits.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { ProcessRegistry } from '../../programs/process/registry.ts';
@@ -26,6 +28,7 @@ export interface Running {
   readonly run: RunContext;
   /** Where the load goes. */
   readonly targets: readonly string[];
+  readonly fence: Fence | undefined;
   /** A folder that is removed with the cluster. */
   readonly scratch: string;
   readonly logs: string;
@@ -44,6 +47,8 @@ export class Contender {
   readonly #builds = new SharedBuilds();
   /** The folders by which `down --all` finds what a killed gate has left. */
   readonly #folders: string[] = [];
+  /** Those of the side's clusters, the last at the end. */
+  readonly #journals: Journal[] = [];
   #stop: (() => Promise<void>) | undefined;
 
   constructor(side: Side, plan: PlannedRun, context: GateContext, warn: (text: string) => void) {
@@ -68,6 +73,15 @@ export class Contender {
         return ended;
       };
     });
+  }
+
+  /** What the side has tried to reach, over all its clusters. */
+  get blocked(): Blocked[] {
+    const all = this.#journals.flatMap(({ record }) => record.blocked ?? []);
+    return [...groupBy(all, ({ by, host, port }) => `${by} ${host} ${port}`).values()].map((same) => ({
+      ...same[0]!,
+      count: same.reduce((sum, { count }) => sum + count, 0),
+    }));
   }
 
   async stop(): Promise<void> {
@@ -107,17 +121,20 @@ export class Contender {
       emit,
     };
     using opened = openRun(options, directory, newRecord(directory, options));
+    this.#journals.push(opened.journal);
     const file = join(scratch, RUN_FILES.processes);
     const registry = new ProcessRegistry({ file, runId: gate.id, runDirectory: gate.path, parent });
     const run = { ...opened, registry, tools: await obtainRunTools(opened, this.#plan) };
     const { programs = [] } = run.journal.record;
     await runExperiment(run, source.driver!, {
-      async steps({ cluster }) {
+      async steps(experiment) {
+        const { cluster } = experiment;
         const targets = cluster.nodes.map(({ bridgeUrl, url }) => bridgeUrl ?? url);
-        await assertMethods(cluster, loaded);
+        await experiment.assertReadyForLoad();
+        using fence = await openFence(run, cluster, targets);
         await routeWorkload({ ...run, targets });
         await openConnections({ ...run, targets });
-        await use({ side, cluster, run, targets, scratch, logs, loads: 0 });
+        await use({ side, cluster, run, targets, fence, scratch, logs, loads: 0 });
       },
       failed,
       discards: true,

@@ -94,9 +94,13 @@ export class Loader {
     };
   }
 
-  #addressing({ cluster, targets, run }: Running): Addressing {
+  #addressing({ cluster, targets, fence, run }: Running): Addressing {
     const { manifest, scenario } = run.options.loaded;
-    return addressing(this.#script, manifest, scenario.load, { targets: targets.slice(0, 1), front: cluster.front });
+    return addressing(this.#script, manifest, scenario.load, {
+      targets: targets.slice(0, 1),
+      front: cluster.front,
+      fence,
+    });
   }
 
   async #runK6(running: Running, shape: Shape, request: LoadRequest, files: Files) {
@@ -159,7 +163,7 @@ export class Loader {
       executors: Object.fromEntries(executors),
       ...request,
       prepared: this.#setups.get(running),
-      setsHosts: changes.hosts !== undefined,
+      isRouted: changes.isRouted === true,
     };
     return [
       addressImports(changes, this.#context.root),

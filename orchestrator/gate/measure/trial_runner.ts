@@ -26,6 +26,7 @@ import { closed, FIRST_LOAD_SECONDS_MAX, fixed, type Shape } from './shapes.ts';
 
 /** CPU times below this are too coarse to compare, because the kernel counts in steps of 10 ms. */
 const CPU_SECONDS_MIN = 0.3;
+const SLOWING_ATTEMPTS_MIN = 50;
 const DROPPED_SHARE_MAX = 0.05;
 /** Clusters that take longer to start serve two pairs. */
 const SLOW_START_MS = 10_000;
@@ -80,8 +81,17 @@ export class TrialRunner {
     return [...this.#evidence.doubts, ...this.answers.doubts];
   }
 
+  /** Makes a failure inconclusive if a blocked host may be its cause. One attempt can explain errors, but not a slower head. */
+  excuse(found: SystemResult): SystemResult {
+    const cause = this.#clusters.blockedOnlyForHead(found.answersWrongly ? 1 : SLOWING_ATTEMPTS_MIN);
+    if (found.result !== 'fail' || cause === undefined) return found;
+    const reason = `${cause}. As it is, ${found.reason}`;
+    return { ...found, result: 'inconclusive', reason, doubts: [reason] };
+  }
+
   get findings(): Pick<SystemResult, 'notes' | 'differences' | 'costs'> {
-    return { notes: this.#evidence.notes, differences: this.#differences, costs: compareCosts(this.#bills) };
+    const notes = [...this.#evidence.notes, ...this.#clusters.blocked];
+    return { notes, differences: this.#differences, costs: compareCosts(this.#bills) };
   }
 
   /**

@@ -5,10 +5,10 @@ import type { ComposeProject } from './project.ts';
 import {
   type Endpoint,
   hostNamesOf,
+  portsOf,
   publishedAs,
   replicaNames,
   replicasOf,
-  tcpPorts,
   usualServices,
 } from './services.ts';
 import { isFields } from './yaml_file.ts';
@@ -74,10 +74,10 @@ export class Hosts {
   }
 
   /** Lists the ports of the machine that the project publishes. A started service comes before one that is left out. */
-  get published(): (readonly [number, ReplicaPort])[] {
+  published(protocol = 'tcp'): (readonly [number, ReplicaPort])[] {
     const { services } = this.project;
     return [...new Set([...this.started, ...Object.keys(services)])].flatMap((service) =>
-      tcpPorts(services[service]!).flatMap((each) =>
+      portsOf(services[service]!, protocol).flatMap((each) =>
         // Replicas take the ports of a range one after the other.
         publishedAs(each).map((number, position) => {
           const replica = position < replicasOf(services[service]!) ? position : 0;
@@ -93,7 +93,7 @@ export class Hosts {
    */
   behind({ host, port }: HostPort, onMachine?: number): ReplicaPort[] {
     const wanted = onMachine ?? (isLoopbackName(host) || MACHINE.includes(host) ? port : undefined);
-    const [, published] = this.published.find(([number]) => number === wanted) ?? [];
+    const [, published] = this.published().find(([number]) => number === wanted) ?? [];
     const named = isLoopbackName(host) ? [] : this.named(host);
     if (named.some(({ service }) => service !== published?.service)) return named.map((each) => ({ ...each, port }));
     return published === undefined ? [] : [published];

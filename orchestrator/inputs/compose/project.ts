@@ -85,6 +85,7 @@ export interface Service {
   /** Entries such as `db=10.0.0.5`. */
   readonly extra_hosts?: readonly string[];
   readonly dns?: readonly string[];
+  readonly dns_search?: readonly string[];
   readonly privileged?: boolean;
   readonly cap_add?: readonly string[];
   readonly device_cgroup_rules?: readonly string[];

@@ -55,8 +55,12 @@ export function replicasOf({ deploy, scale }: Service): number {
   return Number(deploy?.replicas ?? scale ?? 1);
 }
 
-export function tcpPorts({ ports = [] }: Service): Port[] {
-  return ports.filter(({ protocol = 'tcp' }) => protocol === 'tcp');
+export function portsOf({ ports = [] }: Service, wanted: string): Port[] {
+  return ports.filter(({ protocol = 'tcp' }) => protocol === wanted);
+}
+
+export function tcpPorts(service: Service): Port[] {
+  return portsOf(service, 'tcp');
 }
 
 /** Returns the ports of the host on which a port is published. */

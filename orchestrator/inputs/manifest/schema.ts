@@ -19,6 +19,7 @@ import { mask } from '../../../basics/secrets/mask.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
 import { callable, list, object, oneOf, record, schemaMistakes, text, whole } from '../../../basics/zod_messages.ts';
 import { catalogue } from '../../../tools/catalogue.ts';
+import { placeOf } from '../../model/allow.ts';
 import { readyPath } from '../../model/older_forms.ts';
 import { parseExpression, selectorsOf } from '../rules/expression.ts';
 import { missingHooks } from '../scenario/fault_support.ts';
@@ -203,6 +204,13 @@ const FIELDS = {
   ),
   tools: optional(list(oneOf(catalogue.flatMap(({ tools }) => Object.keys(tools))))),
   environment: optional(record(text('a text', /^/), 'a variable of its own', /^(?!GAMEDAY_|K6_)[A-Za-z_]\w*$/)),
+  allow: optional(
+    list(
+      text('a host such as "pay.example.com", "*.example.com" or "10.0.0.5:5432", without a scheme or a path', {
+        test: (entry) => placeOf(entry) !== undefined || entry.startsWith('/'),
+      }),
+    ),
+  ),
   secrets: optional(
     object({
       names: optional(list(text('the name of a variable, parameter, flag or setting', /^-*\w[\w.-]*$/))),

@@ -53,7 +53,7 @@ const PUSH_URL = /^https?:\/\/\S+\/api\/v1\/(push|receive)\/?$/;
 const METRICS_WORD = /metric|prometheus|mimir|cortex|thanos|loki|remote.?write/i;
 /** Matches what comes before the address of an exporter in code, such as `new OTLPTraceExporter({ url: '`, or in YAML. */
 const BEFORE_ADDRESS = /(otlp\w*(exporter\b[^;)]*|\.with|:\s+)(endpoint|url)+|otlp\w*exporter)["']?[\s:=(]+["'`]?$/i;
-export const ABOUT_EXPORTS = /otlp|(?<![a-z])otel|opentelemetry|remote.?write/i;
+const ABOUT_EXPORTS = /otlp|(?<![a-z])otel|opentelemetry|remote.?write/i;
 /** Matches the names of addresses at which a program listens, and the values of switches. */
 const NO_DESTINATION = /(^|_)(LISTEN|BIND|EXPORTER_PROMETHEUS)_.*=|=(true|false|yes|no|on|off|none|\d+)$/i;
 /** Matches the addresses of exporters whose protocols the intake does not take. */
@@ -130,12 +130,8 @@ export function writtenAddresses(text: string): WrittenAddress[] {
 }
 
 /** Returns the text with the run in place of these addresses, and the hosts that it no longer names. */
-export function leadText(
-  text: string,
-  { intake, stays = () => false }: Leading,
-  found: readonly WrittenAddress[] = writtenAddresses(text),
-) {
-  const led = found.filter(({ address }) => !stays(address, true));
+export function leadText(text: string, { intake, stays = () => false }: Leading) {
+  const led = writtenAddresses(text).filter(({ address }) => !stays(address, true));
   const leadOne = (rest: string, each: WrittenAddress) => {
     const address = ledAddress({ ...each, isTaken: !each.value.includes('/loki/') }, intake);
     return rest.slice(0, each.place) + address + rest.slice(each.place + each.value.length);

@@ -66,7 +66,7 @@ describe.each(['real', 'newer'] as const)('on the %s k6', (kind) => {
       const home = homeWith(name, FILES);
       const script = join(home, 'k6/load.ts');
       chmodSync(join(home, 'k6'), 0o555);
-      const entry = entryFor(script, root, home, { blocked: ['shop.test'] });
+      const entry = entryFor(script, root, home, { isRouted: true });
       const printed = await run(binaries[kind], home, script, entry).finally(() => chmodSync(join(home, 'k6'), 0o755));
       expect(printed).toBe('imported opened 1\n');
       expect(readFileSync(join(home, 'handled.txt'), 'utf8')).toBe('handled');

@@ -22,21 +22,12 @@ test.each([
   "export const options = { systemTags: ['status'] }",
   "export const options = { hosts: { 'shop.test': '127.0.0.1' } }",
   "import { Httpx } from 'https://example.org/httpx.js'",
-])('a script that imports %s is run through an entry', (source) =>
-  expect(entryOf(source)).toContain(`export * from "${pathToFileURL(home)}/loadtests/load.js";`),
-);
-
-test("blocked hosts are added to the script's own", () => {
-  const entry = entryFor(join(home, 'loadtests/load.js'), root, home, { blocked: ['shop.test', '192.0.2.1'] })!;
-  const optionsOf = new Function('script', `return ${/export const options = (.*)/.exec(entry)![1]}`);
-  expect(optionsOf({ options: { vus: 2, blockHostnames: ['mine.test'] } })).toEqual({
-    vus: 2,
-    blockHostnames: ['mine.test', 'shop.test'],
-    blacklistIPs: ['192.0.2.1/32'],
-  });
+])('a script that imports %s gets its addresses as tags', (source) => {
+  expect(entryOf(source)).toContain(`export * from "${pathToFileURL(home)}/loadtests/load.js";`);
+  expect(entryOf(source)).toContain('addresses.ts');
 });
 
-test("a script whose URLs k6 records runs as it is, and so do Gameday's own", () => {
-  expect(entryOf('http.get(url)')).toBeUndefined();
+test("a script whose URLs k6 records gets no tags, and Gameday's own run as they are", () => {
+  expect(entryOf('http.get(url)')).not.toContain('addresses.ts');
   expect(entryFor(join(root, 'loadtests/kv/steady.ts'), root, root)).toBeUndefined();
 });

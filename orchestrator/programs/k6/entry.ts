@@ -1,12 +1,10 @@
 /**
- * Generates a wrapper module that k6 runs in place of a user's script if the script's metrics would not show the
- * addresses of its requests, or if the run changes where or for how long it sends them.
+ * Generates the wrapper module that k6 runs in place of a user's script. It keeps the script to the system under test, shows the
+ * addresses of its requests in the metrics, and changes where and for how long it sends them.
  */
 import { join, sep } from 'node:path';
 import { importSpecifier } from '../../../tools/k6/interface.ts';
 import { sourcesOf } from './imports.ts';
-import { machineIps } from './machine_addresses.ts';
-import { blockingOptions } from './named_hosts.ts';
 
 /**
  * Matches source that may hide addresses: request names, disabled tags, host overrides, and modules that are not
@@ -17,14 +15,24 @@ const HIDES_ADDRESSES = /\bname\b|\bsystemTags\b|\bhosts\b|\bhttp\.url\b|\burl`|
 /** The default export of a CommonJS module is the object with all its exports. */
 const DEFAULT_EXPORT = "export default typeof script.default === 'object' ? script.default?.default : script.default;";
 
+/** Additions to k6's options of the same names. */
+export interface FenceOptions {
+  readonly hosts: Readonly<Record<string, string>>;
+  readonly blockHostnames?: readonly string[];
+  readonly blacklistIPs?: readonly string[];
+  /** The hosts that k6 may reach on all ports. */
+  readonly open: readonly string[];
+  /** The address that stands for all that it may not reach. */
+  readonly sink: string;
+}
+
 /** What a run changes in a script, without editing it. */
 export interface ScriptChanges {
   /** Whether each virtual user gets one of the addresses in `GAMEDAY_ADDRESSES`. */
   readonly isSpread?: boolean;
-  /** Additions to k6's option `hosts`. The requests are then counted under the addresses that the script wrote. */
-  readonly hosts?: Readonly<Record<string, string>> | undefined;
-  /** Hosts to which k6 refuses to connect. */
-  readonly blocked?: readonly string[];
+  readonly fence?: FenceOptions | undefined;
+  /** Set if the run knows itself where each address leads. The requests are then counted under those that the script wrote. */
+  readonly isRouted?: boolean;
   /** The value of the tag `segment`, which keeps apart the series of k6 processes that overlap. */
   readonly segment?: string | undefined;
   /** Set if the run will end the load, and judge the script's thresholds and teardown() itself. */
@@ -33,9 +41,13 @@ export interface ScriptChanges {
   readonly scenarios?: Readonly<Record<string, object>> | undefined;
 }
 
+/** Gameday's own scripts call only the nodes, and count their requests by node. */
+export function isOwnScript(script: string, root: string): boolean {
+  return script.startsWith(join(root, 'loadtests') + sep);
+}
+
 /**
- * Returns the source of the wrapper, or undefined if the script can run as it is. Gameday's own scripts need none, since they
- * count their requests by node.
+ * Returns the source of the wrapper, or undefined for one of Gameday's own scripts.
  * @param root Gameday's folder
  * @param workingDirectory the folder for the files that `handleSummary` writes
  */
@@ -45,17 +57,18 @@ export function entryFor(
   workingDirectory: string,
   changes: ScriptChanges = {},
 ): string | undefined {
+  if (isOwnScript(script, root)) return undefined;
   const own = join(root, 'loadtests');
-  if (script.startsWith(own + sep)) return undefined;
-  const isChanged = Object.values(changes).some(Boolean);
-  if (!isChanged && !sourcesOf(script).some((source) => HIDES_ADDRESSES.test(source))) return undefined;
-  const tagger = importSpecifier(join(own, 'addresses.ts'));
   const itself = importSpecifier(script);
-  return `${addressImports(changes, root)}import { keepOutcomeTags, tagAsWritten } from ${tagger};
-import * as script from ${itself};
+  const { fence: _, ...others } = changes;
+  // Tags cost k6 time with each request.
+  const isTagged =
+    Object.values(others).some(Boolean) || sourcesOf(script).some((source) => HIDES_ADDRESSES.test(source));
+  const tagger = `import { keepOutcomeTags, tagBy } from ${importSpecifier(join(own, 'addresses.ts'))};\n`;
+  const tagging = `keepOutcomeTags(script.options);\ntagBy(${changes.isRouted ? '{}' : 'script.options?.hosts'});\n`;
+  return `${addressImports(changes, root)}${isTagged ? tagger : ''}import * as script from ${itself};
 ${changes.endsAtRecovery ? ownChecks(own) : ''}
-keepOutcomeTags(script.options);
-${changes.hosts ? 'tagAsWritten();\n' : ''}${changedOptions(changes)}
+${isTagged ? tagging : ''}${changedOptions(changes)}
 export * from ${itself};
 ${DEFAULT_EXPORT}
 
@@ -87,17 +100,15 @@ ${DEFAULT_EXPORT}
 }
 
 /** Returns the imports with which a wrapper leads the module `script` to the cluster. They must come before the script's. */
-export function addressImports({ isSpread, hosts }: ScriptChanges, root: string): string {
+export function addressImports({ isSpread, fence }: ScriptChanges, root: string): string {
   const module = (name: string) => importSpecifier(join(root, 'loadtests', name));
   const spreader = isSpread ? `import ${module('spread.ts')};\n` : '';
-  return spreader + (hosts ? `import { mergeHosts } from ${module('hosts.ts')};\n` : '');
+  return spreader + (fence ? `import { fenced } from ${module('hosts.ts')};\n` : '');
 }
 
-/** Returns the source of the options that go with `addressImports`. */
-export function addressOptions({ hosts, blocked }: ScriptChanges): string[] {
-  const merged =
-    hosts && `hosts: mergeHosts(script.options?.hosts, ${JSON.stringify(hosts)}, ${JSON.stringify(machineIps())})`;
-  return [...blockingOptions(blocked), ...(merged ? [merged] : [])];
+/** Returns the source of the options that go with `addressImports`. k6 takes them from its first reading, which has no virtual user. */
+export function addressOptions({ fence }: ScriptChanges): string[] {
+  return fence ? [`...(__VU === 0 && fenced(script.options, ${JSON.stringify(fence)}))`] : [];
 }
 
 function changedOptions(changes: ScriptChanges): string {

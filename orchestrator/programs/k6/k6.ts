@@ -5,7 +5,7 @@ import { request } from 'node:http';
 import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { orUndefined } from '../../../basics/or_undefined.ts';
-import { knownSecrets } from '../../../basics/secrets/mask.ts';
+import { knownSecrets, mask } from '../../../basics/secrets/mask.ts';
 import {
   ARCHIVE_VARIABLES,
   archiveArguments,
@@ -294,7 +294,7 @@ export class K6 {
   logTail(): string {
     if (this.#start.logFormat !== 'json') return tailOf(this.#logFile, LOG_TAIL_LINES);
     const entries = readJsonLog(this.#logFile).slice(-LOG_TAIL_LINES);
-    return entries.map(({ msg }) => msg).join('\n');
+    return mask(entries.map(({ msg }) => msg).join('\n'), 'message');
   }
 
   async #status(): Promise<number | undefined> {

@@ -42,7 +42,7 @@ function rareCollections({ GOGC, GOMEMLIMIT }: NodeJS.ProcessEnv): Record<string
 
 /**
  * Makes k6 bypass the shell's proxy for the nodes, as readiness checks, scrapes and checkers do. It also bypasses it for the hosts
- * that a run blocks or redirects, since the proxy would connect to the real ones. A manifest's `NO_PROXY` replaces only the nodes.
+ * that a run redirects, since the proxy would connect to the real ones. A manifest's `NO_PROXY` replaces only the nodes.
  */
 function proxyBypass(
   shell: NodeJS.ProcessEnv,

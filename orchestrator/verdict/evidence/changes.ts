@@ -4,6 +4,7 @@
  */
 
 import { listText } from '../../../basics/list_text.ts';
+import { countText } from '../../model/blocked.ts';
 import { PLACEHOLDERS } from '../../model/evidence.ts';
 import { injectionName } from '../../model/record.ts';
 import { ADDRESS_TAG } from '../../model/traffic.ts';
@@ -14,6 +15,8 @@ export function changeFindings({ record, results, load }: EvidenceInput): RawFin
   const isAsked = (name: string) => results.some(({ alert }) => alert === name);
   const byFactor = results.filter(({ stretch, stretched }) => stretch !== undefined && stretched === undefined);
   const texts = [
+    ...(record.blocked ?? []).map(countText),
+    ...(record.allow?.length ? [`the manifest allows ${listText(record.allow)}`] : []),
     ...record.faults.flatMap((fault) => (fault.deviation ? [`${injectionName(fault)}: ${fault.deviation}`] : [])),
     ...(record.observed?.renamed ?? []),
     ...(record.observed?.notJudged ?? []).map((criterion) => `${criterion} was skipped: no fault was injected`),

@@ -6,6 +6,7 @@ import type { RunRecord } from '../../model/record.ts';
 import { objectiveMetricName } from '../../model/scenario.ts';
 import type { SpeedDependence } from '../../model/speed.ts';
 import type { CriterionResult, Span } from '../../model/verdict.ts';
+import type { Seconds } from '../blocked.ts';
 import type { Found } from '../differences/find.ts';
 import type { MachineSeries } from '../inputs.ts';
 import type { K6Output } from '../k6_output.ts';
@@ -23,6 +24,8 @@ export interface AlertFacts {
 /** Everything that k6 reported about a completed load. */
 export interface Load extends K6Output {
   readonly traffic: Traffic;
+  /** Present if the run has blocked something. */
+  readonly seconds?: Seconds['all'] | undefined;
 }
 
 export interface EvidenceInput {

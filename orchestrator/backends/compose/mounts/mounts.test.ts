@@ -31,13 +31,13 @@ function create(...paths: string[]): void {
   }
 }
 
-async function copy(byService: Record<string, object[]>, volumes = {}) {
+async function copy(byService: Record<string, object[]>, volumes = {}, allow: string[] = []) {
   const services = Object.fromEntries(Object.entries(byService).map(([name, each]) => [name, { volumes: each }]));
   const started = Object.keys(services).filter((name) => name !== 'stopped');
   const layout = { project: { services, volumes }, started, nodes: [], servers: [], entry: {} } as unknown as Layout;
-  const mounts = new OwnMounts(layout, folder);
+  const mounts = new OwnMounts(layout, folder, allow);
   const emptied = await copySources(mounts, { name: 'copy', folder }, new AbortController().signal);
-  return { mounts, emptied, sockets: mounts.sockets, api: mounts.replace(layout.project.services.api!.volumes!) };
+  return { mounts, emptied, api: mounts.replace(layout.project.services.api!.volumes!) };
 }
 
 test('a copy has the modes, times and links of its source, and neither Git, itself, nor what is covered', async () => {
@@ -122,13 +122,17 @@ test('a folder that is too large is refused before anything is copied, unless it
   expect((await copy({ api: [writes('large', '/data')] })).emptied).toEqual([join(home, 'large')]);
 });
 
-test('a socket is refused if it may be of the original, and else named', async () => {
+test('a socket is refused if it may be of the original, and else hidden unless it is allowed', async () => {
   create('s/a');
   await using server = createServer().listen(join(home, 's/db'));
   await once(server, 'listening');
-  expect((await copy({ api: [reads('.')] })).sockets).toEqual([{ service: 'api', path: join(home, 's/db') }]);
+  const sources = async (path: string, allow?: string[]) =>
+    (await copy({ api: [reads(path, '/app')] }, {}, allow)).api.map(({ source, target }) => `${source} ${target}`);
+  expect((await sources('.')).slice(1)).toEqual(['/dev/null /app/s/db']);
+  expect(await sources('s/db')).toEqual(['/dev/null /app']);
+  expect(await sources('.', [join(home, 's/db')])).toHaveLength(1);
   await expect(copy({ api: [reads('s')], stopped: [writes('s')] })).rejects.toThrow('socket of your running stack');
   await expect(copy({ api: [reads('s/db')], db: [writes('s')] })).rejects.toThrow('cannot be copied');
-  expect((await copy({ api: [reads('s')], db: [writes('s')] })).sockets).toEqual([]);
+  expect((await copy({ api: [reads('s')], db: [writes('s')] })).mounts.warnings).toEqual([]);
   expect(listed('s')).toEqual(['a']);
 });

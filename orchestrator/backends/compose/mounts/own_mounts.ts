@@ -11,9 +11,11 @@ import { SECOND_FILE } from '../../../inputs/compose/keys.ts';
 import type { Layout } from '../../../inputs/compose/layout.ts';
 import type { ComposeProject, Mount } from '../../../inputs/compose/project.ts';
 import { isBelow } from '../../../inputs/system_files.ts';
+import { blockedText } from '../../../model/blocked.ts';
 import { GamedayError } from '../../../model/error.ts';
 import { type Bind, bindsOf, coveredPaths, hasDatabaseFiles, hostPathOf, isMissing, socketsAt } from './binds.ts';
 
+const NOTHING = '/dev/null';
 const KERNEL_FILES = /^\/(proc|sys|dev(?!\/shm))(\/|$)/;
 const ENGINE_SOCKET = /\/(docker|podman|containerd|crio)[\w.-]*\.sock$/;
 
@@ -33,16 +35,18 @@ export class OwnMounts {
   readonly copied: readonly Bind[];
   /** The folders that are empty in the copy, also where they lie within another source. */
   readonly emptied: readonly string[];
-  /** The sockets of the host that services can use. `:ro` does not prevent that. */
-  readonly sockets: readonly { readonly service: string; readonly path: string }[];
+  readonly warnings: readonly string[];
+  /** The sockets of the host that the copy must not see. `:ro` would not keep it from using them. */
+  readonly #hidden: readonly string[];
   readonly #project: ComposeProject;
   readonly #root: string;
 
   /**
    * @param folder the folder of the project's copy
+   * @param allow the manifest's `allow`
    * @throws COMPOSE for a mount that cannot be kept apart from the original
    */
-  constructor(layout: Layout, folder: string) {
+  constructor(layout: Layout, folder: string, allow: readonly string[] = []) {
     const { project, started } = layout;
     this.#project = project;
     this.#root = copiesIn(folder);
@@ -52,16 +56,19 @@ export class OwnMounts {
     this.copied = used.filter((bind) => needsCopy(bind, written));
     this.emptied = all.filter((bind) => startsEmpty(bind, used)).map(({ path }) => path);
     for (const bind of this.copied) assertCopyable(bind);
-    this.sockets = used
+    const sockets = used
       .filter((bind) => !this.copied.includes(bind))
       .flatMap(({ service, path }) => socketsAt(path).map((socket) => ({ service, path: socket })))
       .filter((socket) => !this.copied.some(({ path }) => isBelow(path, socket.path)));
-    for (const socket of this.sockets) {
+    for (const socket of sockets) {
       if (ENGINE_SOCKET.test(socket.path))
         throw mountRefusal(socket, 'which gives control of your other containers: remove the mount');
       if (all.some(({ path, isWritable }) => isWritable && isBelow(path, socket.path)))
         throw mountRefusal(socket, 'which may be a socket of your running stack: share it through a volume');
     }
+    const hidden = sockets.filter(({ path }) => !allow.includes(path));
+    this.#hidden = [...new Set(hidden.map(({ path }) => path))];
+    this.warnings = hidden.map(({ service, path }) => blockedText([{ by: service, host: path }], allow));
   }
 
   /** Returns the mounts of a service for the copy. A service that only reads a source sees what others write to its copy. */
@@ -70,12 +77,18 @@ export class OwnMounts {
       if (mount.type !== 'bind') return mount;
       const path = hostPathOf(this.#project, mount)!;
       if (this.copied.some((bind) => bind.path === path)) return { ...mount, source: this.#copyOf(path) };
+      if (this.#hidden.includes(path)) return { ...mount, source: NOTHING };
       const covered = coveredPaths(path, mount, mounts);
-      const inner = new Set(this.copied.map((bind) => bind.path).filter((other) => isBelow(path, other)));
+      const inner = new Set(
+        this.copied
+          .map((bind) => bind.path)
+          .concat(this.#hidden)
+          .filter((other) => isBelow(path, other)),
+      );
       const visible = [...inner].filter((other) => !isMissing(other) && !covered.some((each) => isBelow(each, other)));
       const overlays = visible.map((other) => ({
         ...mount,
-        source: this.#copyOf(other),
+        source: this.#hidden.includes(other) ? NOTHING : this.#copyOf(other),
         target: posix.join(mount.target, escaped(relative(path, other))),
       }));
       return [mount, ...overlays];

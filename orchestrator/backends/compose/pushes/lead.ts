@@ -9,43 +9,30 @@ import type { Layout } from '../../../inputs/compose/layout.ts';
 import { containersOf } from '../../../inputs/compose/members.ts';
 import { isBacking } from '../../../inputs/compose/roles.ts';
 import { mayPush } from '../../../inputs/compose/telemetry.ts';
-import { CodeSearch } from '../../../inputs/telemetry/in_code.ts';
 import { exportsMetrics, intervalAtHomeMs, type Variables } from '../../../inputs/telemetry/variables.ts';
 import { docker } from '../../../programs/docker.ts';
 import { copiesIn } from '../mounts/own_mounts.ts';
 import { serviceOfReplica } from '../own_copy.ts';
 import type { RunningCopy } from '../running_copy.ts';
-import { leadCode } from './led_code.ts';
 import { changesOf, leadService } from './led_service.ts';
 import { lostAtHome } from './lost_at_home.ts';
-
-export interface Pushes {
-  /** The layout with the changed services. */
-  readonly layout: Layout;
-  /** For each service that may push, the interval that it has at home. */
-  readonly intervalsMs: readonly number[];
-}
 
 /**
  * Call it when the images are built, and before a container is created.
  * @param folder takes the changed files, and is removed with the copy
- * @returns undefined if nothing in the project pushes
+ * @returns for each service that may push, the interval that it has at home
  */
 export async function leadPushes(layout: Layout, copy: RunningCopy, folder: string, run: RunContext) {
   const { project, started, replaced = [] } = layout;
   const ofImages = await imageVariables(copy, started);
-  const code = { search: new CodeSearch(), hasOtherImages: run.journal.record.upgrades !== undefined };
-  const all = started.map((name) => ({
-    name,
-    ...leadService(layout, name, ofImages.get(name), leadCode(layout, name, ofImages.get(name), code)),
-  }));
+  const all = started.map((name) => ({ name, ...leadService(layout, name, ofImages.get(name)) }));
   for (const { name, warnings } of all)
     for (const warning of warnings) run.options.emit({ type: 'warning', message: `${name} ${warning}` });
-  const losses = lostAtHome(layout, code.search);
+  const losses = lostAtHome(layout);
   for (const message of losses) run.options.emit({ type: 'warning', message });
   if (losses.length > 0)
     run.journal.update({ changes: [...(run.journal.record.changes ?? []), ...losses.map((text) => ({ text }))] });
-  if (!mayPush(layout) && all.every(({ notes, blocked }) => notes.length + blocked.length === 0)) return undefined;
+  if (!mayPush(layout) && all.every(({ notes }) => notes.length === 0)) return [];
   const say = (text: string) => run.options.emit({ type: 'backend', label: 'compose', text });
   for (const [name, reason] of replaced)
     say(`${name} is not started, since ${reason}; the run receives its pushes instead`);
@@ -54,22 +41,19 @@ export async function leadPushes(layout: Layout, copy: RunningCopy, folder: stri
     say(`${names.length > 1 ? 'each of ' : ''}${listText(names)} ${note}`);
   }
   const write = (name: string, text: string) => writeOverlay(folder, name, text);
-  const services = { ...project.services };
   const environments: Variables[] = [];
   for (const led of all) {
     const service = project.services[led.name]!;
     const isSdk = !isCollector(service, project);
-    if (isSdk && isBacking(service) && led.notes.length + led.blocked.length === 0) continue;
+    if (isSdk && isBacking(service) && led.notes.length === 0) continue;
     const environment = { ...ofImages.get(led.name), ...variablesOf(service) };
     if (isSdk) environments.push(environment);
-    services[led.name] = { ...service, ...changesOf(service, led, write) };
     for (const container of containersOf(layout).members.filter((each) => each.service === led.name))
       copy.change(serviceOfReplica(container), (own) => changesOf(own, led, write));
   }
   // If no variable shows which service pushes, any may.
   const pushing = environments.some(exportsMetrics) ? environments.filter(exportsMetrics) : environments;
-  const intervalsMs = pushing.map(intervalAtHomeMs);
-  return { layout: { ...layout, project: { ...project, services } }, intervalsMs } satisfies Pushes;
+  return pushing.map(intervalAtHomeMs);
 }
 
 /** An image may name a vendor in `ENV`. One that cannot be pulled is reported by the start. */

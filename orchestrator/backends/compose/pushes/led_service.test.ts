@@ -1,15 +1,10 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
-import { afterAll, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
 import { dependenciesOf } from '../../../inputs/compose/dependencies.ts';
 import { layoutOf } from '../../../inputs/compose/layout.ts';
 import { containersOf } from '../../../inputs/compose/members.ts';
 import type { ComposeProject, Service } from '../../../inputs/compose/project.ts';
 import { pushesMetrics } from '../../../inputs/compose/pushing.ts';
 import { INTAKE, mayPush, receiversOf } from '../../../inputs/compose/telemetry.ts';
-import { CodeSearch } from '../../../inputs/telemetry/in_code.ts';
-import { leadCode } from './led_code.ts';
 import { changesOf, leadService } from './led_service.ts';
 import { lostAtHome } from './lost_at_home.ts';
 
@@ -107,37 +102,5 @@ test.each([
 ])('pushes to "%s" of a Prometheus 3 with %j: %s', (path, command, said) => {
   const api = { image: 'api', environment: { OTEL_EXPORTER_OTLP_ENDPOINT: `http://prometheus:9090${path}` } };
   const layout = layoutWith({ api, prometheus: { image: 'prom/prometheus:v3.5.0', command } });
-  expect(lostAtHome(layout, new CodeSearch()).join()).toMatch(said);
-});
-
-const folder = mkdtempSync(join(tmpdir(), 'gameday-led-code-'));
-afterAll(() => rmSync(folder, { recursive: true }));
-
-function ledBuild(files: Record<string, string>) {
-  const context = mkdtempSync(join(folder, 'context-'));
-  for (const [name, text] of Object.entries({ Dockerfile: 'FROM base\nWORKDIR /app\nCOPY . .', ...files })) {
-    mkdirSync(dirname(join(context, name)), { recursive: true });
-    writeFileSync(join(context, name), text);
-  }
-  const layout = layoutWith({ api: { build: { context }, extra_hosts: ['go.example=10.0.0.1'] } });
-  const led = leadService(
-    layout,
-    'api',
-    {},
-    leadCode(layout, 'api', {}, { search: new CodeSearch(), hasOtherImages: false }),
-  );
-  return { ...led, changes: changesOf(layout.project.services.api!, led, () => '/copy') };
-}
-
-test('in an image, a script is covered, a default is set, and what is compiled loses its host', () => {
-  const { files, variables, changes, warnings } = ledBuild({
-    'src/otel.js': "new OTLPMetricExporter({\n  url: 'https://js.example/v1/metrics' })",
-    'main.go': 'otlptracegrpc.New(ctx, otlptracegrpc.WithEndpoint("go.example:443"))',
-    'application.yml': `otlp:\n  url: \${METRICS:https://java.example/v1/metrics}`,
-  });
-  expect(files).toEqual({ '/app/src/otel.js': `new OTLPMetricExporter({\n  url: '${INTAKE.url}/v1/metrics' })` });
-  expect(variables.METRICS).toBe(`${INTAKE.url}/v1/metrics`);
-  expect(changes.extra_hosts?.toSorted()).toEqual(['go.example=0.0.0.0', 'js.example=0.0.0.0']);
-  expect(warnings).toEqual([expect.stringContaining('cannot reach go.example in the run, an address from main.go:1')]);
-  expect(() => ledBuild({ 'main.go': 'otlptracegrpc.WithEndpoint("192.0.2.1:4317")' })).toThrow(/main.go:1/);
+  expect(lostAtHome(layout).join()).toMatch(said);
 });

@@ -12,7 +12,6 @@ import { destinationOf, INTAKE } from '../../../inputs/compose/telemetry.ts';
 import { leadCollector } from '../../../inputs/telemetry/collector.ts';
 import { providerOf } from '../../../inputs/telemetry/collector_sources.ts';
 import { type Leading, leadText, leadVariables, type Variables } from '../../../inputs/telemetry/variables.ts';
-import { type LedCode, NO_CODE } from './led_code.ts';
 
 export interface LedService {
   /** The variables to set. */
@@ -21,19 +20,12 @@ export interface LedService {
   readonly files: Readonly<Record<string, string>>;
   /** Returns the new words of its command or its entry point. */
   readonly words: (old: readonly string[]) => string[];
-  /** The host names that are to lead nowhere. */
-  readonly blocked: readonly string[];
   readonly notes: readonly string[];
   readonly warnings: readonly string[];
 }
 
 /** @param ofImage the variables that the service's image sets */
-export function leadService(
-  layout: Layout,
-  name: string,
-  ofImage: Variables = {},
-  code: LedCode = NO_CODE,
-): LedService {
+export function leadService(layout: Layout, name: string, ofImage: Variables = {}): LedService {
   const { project } = layout;
   const service = project.services[name]!;
   const collector = collectorOf(project, service);
@@ -45,22 +37,17 @@ export function leadService(
   const leading = { intake: INTAKE.url, stays };
   const { variables, notes, warnings } = leadVariables({ ...ofImage, ...variablesOf(service) }, leading);
   const mounted = configurationFiles(project, service).map((file) => ({ ...file, ...leadText(file.text, leading) }));
-  const files = [
-    ...mounted,
-    ...code.files.filter(({ target }) => !mounted.some((each) => each.target === target)),
-  ].filter(({ hosts }) => hosts.length > 0);
+  const files = mounted.filter(({ hosts }) => hosts.length > 0);
   const words = [...(service.entrypoint ?? []), ...(service.command ?? [])];
   const places = [...files, { where: 'its command', ...leadText(words.join('\n'), leading) }].flatMap((each) =>
     each.hosts.map((host) => `${host} (${each.where})`),
   );
-  const all = [...new Set([...notes, ...code.notes])];
   return {
-    variables: { ...code.variables, ...variables },
+    variables,
     files: Object.fromEntries(files.map(({ target, text }) => [target, text])),
     words: (old) => old.map((word) => leadText(word, leading).text),
-    blocked: code.blocked,
-    notes: places.length === 0 ? all : [...all, `sends its telemetry to the run instead of ${listText(places)}`],
-    warnings: [...warnings, ...code.warnings],
+    notes: places.length === 0 ? notes : [...notes, `sends its telemetry to the run instead of ${listText(places)}`],
+    warnings,
   };
 }
 
@@ -88,7 +75,6 @@ function ledCollector(collector: Collector, name: string, layout: Layout): LedSe
       old
         .filter((word, place) => !/^--set(=|$)/.test(word) && old[place - 1] !== '--set')
         .map((word) => word.replace(/(?<=^(--config=)?)yaml:.*/s, () => inline)),
-    blocked: [],
     notes,
     warnings: [],
   };
@@ -108,9 +94,7 @@ export function changesOf(service: Service, led: LedService, write: (name: strin
     bind: { selinux: 'z' },
   }));
   const variables = Object.entries(led.variables).map(([name, value]) => [name, escaped(value)]);
-  const hosts = (service.extra_hosts ?? []).filter((entry) => !led.blocked.includes(entry.split(/[=:]/)[0]!));
   return {
-    extra_hosts: [...hosts, ...led.blocked.map((host) => `${host}=0.0.0.0`)],
     environment: { ...service.environment, ...Object.fromEntries(variables) },
     entrypoint: service.entrypoint && led.words(service.entrypoint),
     command: service.command && led.words(service.command),

@@ -1,32 +1,25 @@
 /** Finds the pushes that the run takes, but that the team's own Prometheus would refuse. */
 
 import { listText } from '../../../../basics/list_text.ts';
-import { mountedIn } from '../../../inputs/compose/container_files.ts';
 import { Hosts } from '../../../inputs/compose/hosts.ts';
 import type { Layout } from '../../../inputs/compose/layout.ts';
 import { settingsOf } from '../../../inputs/compose/named_hosts.ts';
 import { PrometheusContainer } from '../../../inputs/compose/scrape_container.ts';
 import { programsOf } from '../../../inputs/compose/services.ts';
-import type { CodeSearch } from '../../../inputs/telemetry/in_code.ts';
 import { type WrittenAddress, writtenAddresses } from '../../../inputs/telemetry/variables.ts';
 
 /** Returns a sentence for each reason. */
-export function lostAtHome({ project, started, scrapeSources }: Layout, search: CodeSearch): string[] {
+export function lostAtHome({ project, started, scrapeSources }: Layout): string[] {
   const prometheus = scrapeSources.file?.container ?? new PrometheusContainer(project);
   // Another program under that name, such as VictoriaMetrics, has other flags.
   if (prometheus.service === undefined || !programsOf(prometheus.service).includes('prometheus')) return [];
   const hosts = new Hosts(project, started);
-  const losses = started.flatMap((name) => {
-    const service = project.services[name]!;
-    const folders = [service.build?.context, ...mountedIn(service).map(({ source }) => source)];
-    const inCode = folders.flatMap((path) => (path === undefined ? [] : search.below(path)));
-    return [
-      ...settingsOf(project, service).flatMap(({ text }) => writtenAddresses(text)),
-      ...inCode.flatMap(({ addresses }) => addresses.filter(({ variable }) => variable === undefined)),
-    ]
+  const losses = started.flatMap((name) =>
+    settingsOf(project, project.services[name]!)
+      .flatMap(({ text }) => writtenAddresses(text))
       .filter(({ address }) => project.services[hosts.behind(address)[0]?.service ?? ''] === prometheus.service)
-      .flatMap((found) => ({ name, reason: whyRefused(found, prometheus) }));
-  });
+      .flatMap((found) => ({ name, reason: whyRefused(found, prometheus) })),
+  );
   return [...new Set(losses.flatMap(({ reason }) => reason ?? []))].map((reason) => {
     const names = new Set(losses.filter((each) => each.reason === reason).map(({ name }) => name));
     return `the run receives the pushes of ${listText([...names])}, but in your own stack they are lost, and no alert on them can fire: your Prometheus ${reason}`;

@@ -1,52 +1,21 @@
-/** The names and addresses under which a container reaches the user's machine, and the ports that the original has there. */
+/** The names and addresses under which a container reaches the user's machine. */
 
-import { hostname, networkInterfaces } from 'node:os';
-import type { ComposeProject } from '../../../inputs/compose/project.ts';
-import { publishedAs } from '../../../inputs/compose/services.ts';
 import { isLoopbackName } from '../../../model/routes.ts';
+import { machineHosts } from '../../../programs/k6/machine_addresses.ts';
 
-/** Where Docker runs in a virtual machine, these names lead out of it, also to the user's loopback. */
-export const DESKTOP_NAMES = ['host.docker.internal', 'gateway.docker.internal'];
+export const DOCKER_HOST = 'host.docker.internal';
+const NAMES = [DOCKER_HOST, 'gateway.docker.internal', 'host-gateway', '172.17.0.1'];
 
-/** A port or a range that the user's project publishes. */
-export interface OriginalPort {
-  readonly service: string;
-  readonly protocol: string;
-  readonly first: number;
-  readonly last: number;
-  readonly isOnLoopback: boolean;
+export function isMachine(host: string): boolean {
+  return !isLoopbackName(host) && (NAMES.includes(host) || machineHosts().includes(host));
 }
 
-export function originalPorts({ services }: ComposeProject): OriginalPort[] {
-  return Object.entries(services).flatMap(([service, { ports = [] }]) =>
-    ports.flatMap((port) => {
-      const numbers = publishedAs(port).filter((number) => number > 0);
-      if (numbers.length === 0) return [];
-      const { protocol = 'tcp', host_ip: address = '' } = port;
-      const isOnLoopback = /^(127\.|::1$)/.test(address);
-      return { service, protocol, first: numbers[0]!, last: numbers.at(-1)!, isOnLoopback };
-    }),
-  );
-}
-
-/** Returns the service that publishes a TCP port. */
-export function publisherOf(ports: readonly OriginalPort[], port: number): string | undefined {
-  return ports.find(({ protocol, first, last }) => protocol === 'tcp' && first <= port && port <= last)?.service;
-}
-
-export function machineAddresses(): string[] {
-  const all = Object.values(networkInterfaces()).flatMap((addresses) => addresses ?? []);
-  return all.filter(({ internal }) => !internal).map(({ address }) => address);
-}
-
-/** @param extraHosts the `extra_hosts` of the service or the build that names the host */
-export function isMachine(host: string, extraHosts: readonly string[] = []): boolean {
-  const names = [...DESKTOP_NAMES, 'host-gateway', '172.17.0.1', hostname().toLowerCase(), ...machineAddresses()];
-  return !isLoopbackName(host) && names.includes(addressOf(host, extraHosts));
+/** Reads entries such as `db=10.0.0.5`. */
+export function pairsOf(extraHosts: readonly string[] = []): (readonly [name: string, address: string])[] {
+  return extraHosts.map((entry) => entry.toLowerCase().split(/[=:](.*)/, 2) as [string, string]);
 }
 
 /** Returns the address that `extra_hosts` gives to a name, or else the name. */
-export function addressOf(host: string, extraHosts: readonly string[] = []): string {
-  const pairs = extraHosts.map((entry) => entry.toLowerCase().split(/[=:](.*)/));
-  return pairs.find(([name]) => name === host)?.[1] ?? host;
+export function addressOf(host: string, extraHosts?: readonly string[]): string {
+  return pairsOf(extraHosts).find(([name]) => name === host)?.[1] ?? host;
 }

@@ -191,7 +191,7 @@ export function writeBusyProject(folder: string, project: BusyProject): void {
   const texts = ['uploads/old', 'data/products', 'bound/old', 'one.txt', 'key.txt', 'motto.txt'];
   writeRepository(folder, {
     ...Object.fromEntries(texts.map((path) => [path, `text of ${path}`])),
-    'api.env': 'MAIL_HOST=mail.shop.invalid',
+    'api.env': 'TEAM=shop',
     'programs/Dockerfile': `FROM ${project.name}\nENV VERSION=1\n`,
     'programs/migrates': `FROM ${project.name}\nRUN migrate\n`,
     'programs/api.cjs': API,

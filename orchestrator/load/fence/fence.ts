@@ -1,0 +1,117 @@
+/**
+ * Keeps a user's k6 script to the system under test, and to what the manifest allows. k6 looks each connection up in its option
+ * `hosts`, so this holds wherever the script has an address from. Modules that it imports by URL are fetched on another way.
+ */
+
+import { lookup } from 'node:dns/promises';
+import { isIPv4, isIPv6 } from 'node:net';
+import { noteBlocked } from '../../context/blocked.ts';
+import type { RunContext } from '../../context/run_context.ts';
+import { scriptFile } from '../../inputs/scenario/script_file.ts';
+import type { Cluster } from '../../members/types.ts';
+import { covers, type Place, placesOf, placeText, plainHost } from '../../model/allow.ts';
+import { hostPortOf, isLoopbackName } from '../../model/routes.ts';
+import { type FenceOptions, isOwnScript } from '../../programs/k6/entry.ts';
+import { sourcesOf } from '../../programs/k6/imports.ts';
+import { localHosts } from '../../programs/k6/machine_addresses.ts';
+import { listeningPorts } from '../../programs/process/listening.ts';
+import { fenceOptions } from './patterns.ts';
+import { openSink } from './sink.ts';
+
+export interface Fence extends Disposable {
+  readonly options: FenceOptions;
+}
+
+type Routes = Record<string, string>;
+
+/**
+ * Returns undefined for Gameday's own scripts, which call only the nodes.
+ * @param urls what the script is given besides the members' addresses
+ */
+export async function openFence(
+  run: RunContext,
+  cluster: Cluster,
+  urls: readonly string[],
+): Promise<Fence | undefined> {
+  const { home, manifest, scenario } = run.options.loaded;
+  const script = scriptFile(home, scenario.load);
+  if (isOwnScript(script, run.options.root)) return undefined;
+  const allowed = placesOf(manifest.allow);
+  const system = placesOfSystem(cluster, [...urls, ...(scenario.load.via ?? [])]);
+  // A browser takes the first entry of `hosts` that matches, and not the closest. So no pattern may cover the system.
+  const hasBrowser = sourcesOf(script).some((source) => source.includes('k6/browser'));
+  // The address of a name may change during the run, as that of a pod does.
+  const isOpen = ({ host }: Place) => hasBrowser || !(isIPv4(host) || host === 'localhost');
+  const ofBrowser = hasBrowser ? ['localhost', ...(cluster.front?.named ?? [])] : [];
+  const wholeHosts = [...allowed.filter(({ port }) => port === undefined), ...system.filter(isOpen)];
+  const open = [...new Set([...wholeHosts.map(({ host }) => host), ...ofBrowser])];
+  const variables = { ...process.env, ...manifest.environment };
+  const proxyIn = (name: string) => hostPortOf(variables[name] || variables[name.toLowerCase()] || '');
+  const [proxy, secureProxy] = [proxyIn('HTTP_PROXY'), proxyIn('HTTPS_PROXY')];
+  const mayReach = (place: Place) => covers([...allowed, ...system], place);
+  const sink = await openSink({
+    block: (place) => noteBlocked(run, { by: 'k6', ...place }),
+    proxyFor: (place, isTunnel) => (mayReach(place) ? (isTunnel && secureProxy) || proxy : undefined),
+  });
+  const nowhere = `127.0.0.1:${sink.port}`;
+  const proxies = [proxy, secureProxy].flatMap((each) => (each && !mayReach(each) ? placeText(each) : []));
+  const routes = {
+    ...Object.fromEntries(proxies.map((key) => [key, nowhere])),
+    ...(await routesOfAllowed(allowed, cluster.front?.hosts)),
+    ...routesOfSystem(system),
+    ...cluster.front?.hosts,
+  };
+  const needsIPv6 = (await Promise.all(open.map(hasOnlyIPv6))).includes(true);
+  return {
+    options: fenceOptions({ routes: expressible(routes), open, needsIPv6, sink: nowhere }),
+    [Symbol.dispose]: sink.close,
+  };
+}
+
+/** A process may listen on more ports than the manifest names. */
+function placesOfSystem({ all }: Cluster, urls: readonly string[]): Place[] {
+  const ofMembers = all.flatMap(({ member: { address, processes } }) => {
+    const { host = '127.0.0.1', ports = {} } = address?.place ?? {};
+    const listened = listeningPorts(processes?.ids() ?? []) ?? [];
+    return [...Object.values(ports), ...listened].map((port) => ({ host, port }));
+  });
+  const named = [...urls, ...all.flatMap(({ member }) => member.address?.url ?? [])].flatMap(
+    (url) => hostPortOf(url) ?? [],
+  );
+  return [...ofMembers, ...named].map(({ host, port }) => ({ host: plainHost(host), port }));
+}
+
+/** A port on loopback is reached under all names of this machine. */
+function routesOfSystem(system: readonly Place[]): Routes {
+  const local = localHosts();
+  const fixed = system.filter(({ host }) => isIPv4(host) || host === 'localhost');
+  const to = ({ host, port }: Place) => `${isIPv4(host) ? host : '127.0.0.1'}:${port}`;
+  const ofNames = fixed.flatMap((place) =>
+    isLoopbackName(place.host) ? local.map((host) => [`${host}:${place.port}`, to(place)]) : [],
+  );
+  return Object.fromEntries([...ofNames, ...fixed.map((place) => [placeText(place), to(place)])]);
+}
+
+/** A host that is allowed on one port needs an entry. So does one on a port that leads into the cluster under all other names. */
+async function routesOfAllowed(allowed: readonly Place[], ofCluster: Readonly<Routes> = {}): Promise<Routes> {
+  const taken = Object.keys(ofCluster).flatMap((key) => (key.startsWith('*:') ? Number(key.slice(2)) : []));
+  const local = localHosts();
+  const entries = allowed.map(async ({ host, port }) => {
+    const found = await lookup(host, { order: 'ipv4first' }).catch(() => undefined);
+    const isHere = found !== undefined && (isLoopbackName(found.address) || local.includes(found.address));
+    // On this machine, those ports are the ones of the user's own stack.
+    const ports = (port === undefined ? taken : [port]).filter((each) => !(isHere && taken.includes(each)));
+    return found ? ports.map((each) => [`${host}:${each}`, placeText({ host: found.address, port: each })]) : [];
+  });
+  return Object.fromEntries((await Promise.all(entries)).flat());
+}
+
+/** k6 refuses a key with an underscore or an IPv6 address. */
+function expressible(routes: Routes): Routes {
+  return Object.fromEntries(Object.entries(routes).filter(([key]) => /^[a-z\d*.-]+:\d+$/.test(key)));
+}
+
+async function hasOnlyIPv6(host: string): Promise<boolean> {
+  const found = await lookup(host, { order: 'ipv4first' }).catch(() => undefined);
+  return isIPv6(found?.address ?? '');
+}

@@ -1,3 +1,0 @@
-module gameday/port_redirect
-
-go 1.21
