@@ -1,4 +1,5 @@
 /** The forms in which a program may write a secret. Pure. */
+import { unescape as decoded } from 'node:querystring';
 import { looksRandom } from './secret_patterns.ts';
 
 /** A shorter piece of Base64 would match by chance. */
@@ -6,11 +7,8 @@ const BASE64_LENGTH_MIN = 7;
 
 /** Returns the value itself and its encoded forms, without repeats. */
 export function encodingsOf(value: string): string[] {
-  const decoded = value.replace(/(%[\da-f]{2})+/gi, (codes) =>
-    Buffer.from(codes.replaceAll('%', ''), 'hex').toString(),
-  );
   // The value may come from a URL, from a string with escapes, or from a Compose file.
-  const plain = new Set([value, decoded, value.replace(/\\([\\"':])/g, '$1'), value.replaceAll('$$', '$')]);
+  const plain = new Set([value, decoded(value), value.replace(/\\([\\"':])/g, '$1'), value.replaceAll('$$', '$')]);
   const lines = value.split(/\n|\\n/).map((line) => line.trim());
   const forms = [...plain].flatMap((text) => [text, ...inBase64(text), ...(/\W/.test(text) ? escaped(text) : [])]);
   // Files are masked as Latin-1, in which a character is a byte.

@@ -48,7 +48,7 @@ export function hasMask(name: string, value: string): boolean {
 /** An object that occurs twice has one copy, since it may also be the key of a map. */
 function maskValue(data: unknown, kind: MaskKind, name: string, copies: Map<object, object>): unknown {
   if (typeof data === 'string') return maskText(data, kind, name);
-  if (typeof data === 'number' && kind === 'message' && /passw(or)?d$/i.test(name) && /^\d+$/.test(`${data}`))
+  if (typeof data === 'number' && /record|message/.test(kind) && /passw(or)?d$/i.test(name) && /^\d+$/.test(`${data}`))
     return Number(maskText(String(data), kind, name));
   if (typeof data !== 'object' || data === null) return data;
   if (Array.isArray(data))

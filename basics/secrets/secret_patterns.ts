@@ -1,15 +1,17 @@
 /** Recognises secrets in a text by what stands around them. Pure. */
+import { addressesIn, IN_ADDRESS, loginOf, privatePartsOf } from './addresses.ts';
 
 /**
  * The kind of a text decides which forms count as a secret, besides the values that are known.
  * - `values`: none. This is for data, in which any text may be a value.
  * - `output`: only those that leave no doubt, such as a password in a URL. This is for Gameday's own text.
  * - `code`: also settings with a quoted value. A word without quotes is a variable.
- * - `message`: also `password=…`. This is for what other programs log.
+ * - `record`: also `password=…`. This is for data that quote other programs, and whose own addresses must still work.
+ * - `message`: also the credentials and the query of every URL. This is for what other programs log.
  * - `text`: every setting. This is for configuration files.
  * - `address`: all before an `@`, and the query. This is for one address, which need not be a valid URL.
  */
-export type TextKind = 'values' | 'output' | 'code' | 'message' | 'text' | 'address';
+export type TextKind = 'values' | 'output' | 'code' | 'record' | 'message' | 'text' | 'address';
 
 export interface FoundSecret {
   /** What the text calls it, such as `DB_PASSWORD`. */
@@ -61,7 +63,6 @@ function variablePattern(source: string, name?: string): Pattern {
 }
 
 const WITHOUT_DOUBT: readonly Pattern[] = [
-  pattern(String.raw`://[^\s/:@"']{0,200}:(?<value>[^\s/"']{1,500})@`, 'a password in a URL'),
   pattern(String.raw`(?<=[?&])(?:[\w-]{0,40}${NAME}|sig|signature)=(?<value>[^\s&"'\x60\\,;<>)}]+)`),
   pattern(
     String.raw`authorization\W{1,8}(?:Bearer|Basic|Token|ApiKey) (?<value>[\w.~+/=-]+)`,
@@ -138,7 +139,6 @@ const IN_CODE: readonly Pattern[] = [
     String.raw`(?:b64encode|btoa|Buffer\.from(?=[^\n]{1,200}base64))\(b?["'\x60][\w.@-]+:${BARE}`,
     'an Authorization header',
   ),
-  pattern(`(?:https?|nats)://${GENERATED}(?<=//[^/]+)@`, 'a token in a URL'),
   pattern(String.raw`cookie: (?<value>[\w.-]+=[^\s"';]*(?:; [\w.-]+=[^\s"';]*)+)`),
   pattern(String.raw`NEO4J_AUTH\W{1,4}neo4j/${BARE}`),
   variablePattern(String.raw`(?:mysql|mariadb)[^\n]{0,120}?[ "']-p${BARE}`),
@@ -179,6 +179,7 @@ const PATTERNS: Readonly<Record<TextKind, readonly Pattern[]>> = {
   values: [],
   output: [...WITHOUT_DOUBT, ASSIGNMENT],
   code: IN_CODE,
+  record: IN_MESSAGE,
   message: IN_MESSAGE,
   text: IN_TEXT,
   address: [
@@ -187,6 +188,9 @@ const PATTERNS: Readonly<Record<TextKind, readonly Pattern[]>> = {
     pattern(String.raw`(?:https?:|//)[^\s?"]*\?(?<value>[^\s"]+)`, 'a query'),
   ],
 };
+
+/** The query of a request that is logged without its host, as in `GET /geocode?key=…`. */
+const QUERY = pattern(String.raw`\?(?<=[\w/]\?)(?<value>[\w.%[\]-]+=${IN_ADDRESS}*(?<![.,:;)\]}>=]))`, 'a query');
 
 /** Every match of a pattern has one of these. Most lines have none, and one search is much quicker than fifty. */
 const HINT = new RegExp(
@@ -213,8 +217,8 @@ const NO_SECRETS = [
   /^(enabled|disabled|always|never|auto|required|optional|strict|lax)$/,
   // The values of `typeof token`, and of `credentials` in a call of `fetch`.
   /^(string|object|function|number|include|omit|same-origin)$/,
-  // The path of a file that holds the secret.
-  /^\.{0,2}\/[a-z.][a-z\d_./-]*$/,
+  // The path of a file that holds the secret. Base64 may begin with a slash too, but hardly with a word between two.
+  /^\/[a-z.][a-z\d_./-]*$|^(\.\.?|~|\/[A-Za-z][a-z]{2,})\//,
   // The version of a package, such as `jsonwebtoken`.
   /^[\^~]\d[\d.x|^ ]*$|^[\^~]?\d+\.\d+\.[\dx]|^latest$/,
   // A mask.
@@ -233,7 +237,12 @@ export function mayBeSecret(value: string): boolean {
   return value.trim() !== '' && !NO_SECRETS.some((form) => form.test(value));
 }
 
-/** Whether a value looks generated, whatever its name. */
+/** Whether a value may be a secret itself, and is no variable or template that stands for one. */
+export function isLiteral({ value }: Pick<FoundSecret, 'value'>): boolean {
+  return mayBeSecret(value) && !REFERENCE.test(value);
+}
+
+/** Whether a value may be generated, whatever its name. */
 export function looksRandom(value: string): boolean {
   return /^[\w+=-][\w+/=-]{11,}$/.test(value) && /\d/.test(value) && /[a-z]/i.test(value);
 }
@@ -252,7 +261,13 @@ export function patternsOfSetting(name: string): Pattern[] {
 export function findSecrets(text: string, kind: TextKind, declared: readonly Pattern[] = []): FoundSecret[] {
   if (kind === 'values' || kind === 'address') return search(text, PATTERNS[kind]);
   const found = hintedParts(text).flatMap(({ from, to }) => search(text.slice(from, to), PATTERNS[kind], from));
-  return declared.length === 0 ? found : found.concat(search(text, declared));
+  const inAddresses =
+    kind === 'message'
+      ? addressesIn(text)
+          .flatMap(privatePartsOf)
+          .concat(search(text, [QUERY]))
+      : addressesIn(text).flatMap(loginOf).filter(isLiteral);
+  return found.concat(inAddresses, search(text, declared));
 }
 
 /** Returns the runs of whole lines in which a pattern may match. */
@@ -280,7 +295,7 @@ function search(text: string, patterns: readonly Pattern[], offset = 0): FoundSe
       if (/^\s*[+,)]\s|^\s.*\s$|^[}\]]*,[{[]*$/.test(value)) continue;
       const at = match.indices!.groups!.value![0];
       if (!looksRandom(value) && LABEL_MATCHER.test(text.slice(Math.max(0, at - SELECTOR_LENGTH_MAX), at))) continue;
-      if (!mayBeSecret(value) || REFERENCE.test(value) || value.startsWith(match.groups!.quote ?? '\n')) continue;
+      if (!isLiteral({ value }) || value.startsWith(match.groups!.quote ?? '\n')) continue;
       found.push({ name: name ?? wordAt(text, match.index), value, at: offset + at });
     }
   return found;

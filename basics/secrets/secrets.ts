@@ -1,8 +1,10 @@
 /** Learns secrets, and finds them in a text. `mask.ts` hides what it finds. */
+import { addressesIn, looksGenerated, secretsOf, settingsOfConnection } from './addresses.ts';
 import { encodingsOf } from './encodings.ts';
 import {
   type FoundSecret,
   findSecrets,
+  isLiteral,
   isSecretName,
   looksRandom,
   mayBeSecret,
@@ -31,6 +33,10 @@ const NAMING_VARIABLE = /(^|_|PG)(USER(NAME)?|DB|DATABASE|DB_?NAME|HOST(NAME)?)$
 /** The value of such a variable may look generated, and is no secret. */
 const PLAIN_VARIABLE =
   /(^|_)(SHA|COMMIT|REF|BRANCH|VERSION|TAG|IMAGE|NAME|REGION|ZONE|DIR|PATH|FILE|TOPIC|QUEUE|BUCKET)$/;
+/** In a file, these settings are addresses that a program calls. Other addresses are links or data, whose paths have ids and commits. */
+const CALLED = /(hook\w*|dsn|endpoint|(?<!(runbook|dashboard)_?)ur[il])s?\W{1,9}[\w+]+\W+$/i;
+/** An address without a scheme, as Go's MySQL driver takes it. */
+const BARE_ADDRESS = /^[\w.-]*:[^\s/]\S*@[\w.-]+(\(|:\d+\b|\/)|^[\w-]+\.[\w.:/-]+\?\w+=/;
 const DEPTH_MAX = 12;
 
 export class Secrets {
@@ -106,19 +112,28 @@ export class Secrets {
       const isBasic = /basic $/i.test(text.slice(Math.max(0, at - 6), at));
       this.#addPasswordOf(name, isBasic ? Buffer.from(value, 'base64').toString() : value);
     }
+    for (const address of addressesIn(text)) {
+      const setting = CALLED.exec(text.slice(Math.max(0, address.at - 80), address.at))?.[0] ?? '';
+      this.#addAll(secretsOf(address, kind === 'text' ? setting !== '' : /hook/i.test(setting)));
+    }
   }
 
   /** @param isPrivate whether any value that looks generated is a secret, as in `.env` */
   learnVariables(variables: Readonly<Record<string, string | null | undefined>>, isPrivate = false): void {
     for (const [name, value] of Object.entries(variables)) {
       if (typeof value !== 'string') continue;
-      const isGenerated = isPrivate && looksRandom(value) && !PLAIN_VARIABLE.test(name);
+      // Base64 has slashes and plus signs, and so has the name of a folder.
+      const isFolder = /[/+]/.test(value) && !looksGenerated(value);
+      const isGenerated = isPrivate && looksRandom(value) && !isFolder && !PLAIN_VARIABLE.test(name);
       if (this.#isDeclared(name)) this.declareValue(name, value);
       else if (isSecretName(name)) this.#addSetting(name, value);
       else if (NAMING_VARIABLE.test(name) && /^[\w.-]+$/.test(value)) this.keepReadable([value]);
+      // `pwd` is also short for password.
+      else if (name === 'PWD' && value.startsWith('/')) this.keepReadable([value]);
       else if (isGenerated) this.add(name, value);
       else this.learnText(`${name}: ${JSON.stringify(value)}`, 'code');
       this.learnText(value);
+      this.#learnAddresses(name, value);
     }
   }
 
@@ -164,7 +179,7 @@ export class Secrets {
     };
     for (const search of this.#searches) addLearnt(search.find(text));
     if (text.includes('…')) addLearnt(this.#cutOff(text));
-    return kind === 'output' ? found.concat(findSecrets(text, 'message').filter(({ value }) => isTaken(value))) : found;
+    return kind === 'output' ? found.concat(findSecrets(text, 'record').filter(({ value }) => isTaken(value))) : found;
   }
 
   /** Numbers the values in the order in which they are first asked for. */
@@ -185,7 +200,7 @@ export class Secrets {
   #isHarmless(match: FoundSecret, text: string, kind: TextKind): boolean {
     const { name, value } = match;
     if (this.#values.has(value)) return false;
-    if (!this.#isDeclared(name)) return (kind === 'output' || kind === 'message') && isFencingToken(match, text);
+    if (!this.#isDeclared(name)) return ['output', 'record', 'message'].includes(kind) && isFencingToken(match, text);
     return (kind === 'output' || kind === 'values') && OWN_NAMES.includes(settingOf(name)) && !looksRandom(value);
   }
 
@@ -201,6 +216,17 @@ export class Secrets {
     this.add(name, value.trim());
     this.#addPasswordOf(name, value);
     if (/passwords$/i.test(name)) for (const each of value.split(',')) this.add(name, each);
+  }
+
+  #learnAddresses(variable: string, value: string): void {
+    const text = BARE_ADDRESS.test(value) ? `sql://${value}` : value;
+    const isLink = /description|runbook|dashboard/.test(variable);
+    this.#addAll(addressesIn(text, /^[\w+:]+:\/\//.test(text)).flatMap((address) => secretsOf(address, !isLink)));
+    this.#addAll(settingsOfConnection(value).filter(({ name }) => isSecretName(name) || /^pwd$/i.test(name)));
+  }
+
+  #addAll(found: readonly Omit<FoundSecret, 'at'>[]): void {
+    for (const { name, value } of found.filter(isLiteral)) this.add(name, value);
   }
 
   /** Adds the second part of `user:password`. */

@@ -98,8 +98,8 @@ function kindOfRunFile(file: string): MaskKind {
   const [top] = file.split('/');
   if (top === RUN_FILES.history) return 'history';
   if (file === `${RUN_FILES.logs}/marks.ndjson`) return 'values';
-  if (top === RUN_FILES.logs || file.endsWith('.ndjson')) return 'message';
+  if (top === RUN_FILES.logs || file === RUN_FILES.spans) return 'message';
   // k6's summary has what the script's `setup` returned, which is often the token of a login.
-  if (file.startsWith('k6-summary')) return 'message';
+  if (file.startsWith('k6-summary') || file.endsWith('.ndjson')) return 'record';
   return file === RUN_FILES.kubernetes ? 'text' : 'output';
 }

@@ -44,7 +44,7 @@ export async function writeBundle(options: BundleOptions): Promise<Bundle> {
   const found = kept ?? presentFiles(options)?.finish(directory.path, []);
   // An earlier release may have kept a secret that this one knows. `leftOut` only has reasons, under names like those of secrets.
   const setup = found && { ...mask(withShortPaths(found, directory.path), 'values'), leftOut: found.leftOut };
-  const masked = mask(original, 'message');
+  const masked = mask(original, 'record');
   const repetition = repetitionOf(masked, setup);
   const copy = { ...masked, repeat: repetition?.run ?? masked.repeat };
   return writeWhole(path, signal, async (folder) => {

@@ -4,6 +4,7 @@ import { createReadStream } from 'node:fs';
 import { basename, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { parseJson, textOrEmpty } from '../../basics/or_undefined.ts';
+import { mask } from '../../basics/secrets/mask.ts';
 import { readLogMarks } from '../files/log_marks.ts';
 import { readLogLines } from '../inputs/logs/lines.ts';
 import type { SampledThreshold } from '../model/k6_thresholds.ts';
@@ -62,7 +63,7 @@ async function readLogs(logFiles: readonly string[]): Promise<Omit<K6Output, 'su
     for await (const line of createInterface({ input: createReadStream(file), crlfDelay: Number.POSITIVE_INFINITY })) {
       if (line.startsWith('\tat ') && !before.startsWith('\tat ')) {
         thrown += 1;
-        exception ??= before.trim();
+        exception ??= mask(before.trim(), 'message');
       }
       if (/^Stopped after \d+ redirects/.test(line)) redirectLoops += 1;
       // `handleSummary` runs once, at the end.

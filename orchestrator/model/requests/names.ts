@@ -30,7 +30,7 @@ const LENGTH_MAX = 120;
 
 /** Makes a text of the script fit for one line of a report or a terminal. */
 export function shown(text: string): string {
-  const line = printableLine(mask(withBareUrls(text)));
+  const line = printableLine(withBareUrls(mask(text)));
   return line.length > LENGTH_MAX ? `${line.slice(0, LENGTH_MAX - 1)}…` : line;
 }
 

@@ -28,7 +28,7 @@ export function tailOf(file: string, lines: number, start = 0): string {
  * empty log gives undefined.
  */
 export function causeIn(log: string): string | undefined {
-  const lines = withoutColors(log)
+  const lines = mask(withoutColors(log), 'message')
     .split(/[\r\n]/)
     .filter((line) => line.trim() !== '');
   const records = lines.map(parseRecord);

@@ -7,7 +7,11 @@ import { findFailureTimes } from './failure_times.ts';
 const directory = folderForEachTest();
 
 test.each([
-  ['cannot reach postgres://app:tr0ub4dor@db', 'cannot reach postgres://app:REDACTEDX@db'],
+  ['cannot reach postgres://app:tr0ub4dor@db', 'cannot reach postgres://REDACTEDXXXXX@db'],
+  [
+    '{"msg":"GET https:\\/\\/maps\\/at?a=1\\u0026k=tr0ub4dor failed"}',
+    'GET https://maps/at?REDACTEDXXXXXXXXXXXX failed',
+  ],
   ['{"msg":"no login","password":"tr0ub4dor"}', 'no login  password=REDACTEDX'],
   ['cannot refresh token: connection refused', 'cannot refresh token: connection refused'],
 ])('the clue of %j has no password', async (line, text) => {

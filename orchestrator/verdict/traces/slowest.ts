@@ -171,7 +171,7 @@ export function buildWaterfall(spans: readonly TraceSpan[], { from, to }: Span):
 }
 
 function shownText(text: string): string {
-  return mask(text).slice(0, TEXT_MAX);
+  return mask(text, 'message').slice(0, TEXT_MAX);
 }
 
 /** Orders the spans so that those of one node stay together. */

@@ -115,7 +115,10 @@ export const STORE = {
   'app.conf': 'user app on ~* >Planted7Acl\npassword_file second.txt',
   'second.txt': 'Planted7Second\n',
   'seal.txt': 'Planted7Seal\n',
-  '.env': 'SMTP_PASSWORD=Planted7Dotenv',
+  '.env': `SMTP_PASSWORD=Planted7Dotenv
+    MAPS=https://maps.invalid/geocode?k=Planted7Query9xK2qZ
+    CHAT=https://chat.invalid/12/Planted7Path9xK2qZ
+    DATABASE=postgres://app:a/Planted7Slash@db/orders`,
   'scenarios/smoke.yaml': `{
     version: 2, id: smoke, system: store, settle: 2s, title: The node dies, parameters: { admin_token: Planted7Scenario },
     load: { workload: set, rate: 10/s, duration: 6s },
