@@ -100,7 +100,7 @@ export function secretsOf(address: Address, isCalled: boolean): Named[] {
     const [, name = '', value = part] = /^([\w.%[\]-]+)=([^=].*)/.exec(part) ?? [];
     if (/^(key|auth)$/i.test(name) && (isCalled || looksGenerated(value))) return [{ name, value }];
     // A key may have a prefix or an ending, as in `bot12:KEY` and `KEY.json`.
-    const pieces = isCalled ? [value, ...value.split(/[.:,/]/)] : [];
+    const pieces = isCalled ? [value, ...value.split(/[\s.:,/]/)] : [];
     return pieces.filter((piece) => looksGenerated(decoded(piece))).map((value) => ({ name: 'a key in a URL', value }));
   });
   return [...login, ...keys];

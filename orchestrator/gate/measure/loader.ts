@@ -2,6 +2,7 @@
 
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { mask } from '../../../basics/secrets/mask.ts';
 import { plannedOperations } from '../../../loadtests/profiles.ts';
 import { importSpecifier } from '../../../tools/k6/interface.ts';
 import { toolPaths } from '../../inputs/manifest/systems.ts';
@@ -88,7 +89,9 @@ export class Loader {
       samples: request.isSampled ? await Samples.read(files.samples, serviceFinder(running)) : undefined,
       startCpuSeconds: outcome.startCpuSeconds,
       errors: readJsonLog(files.log).flatMap(({ level, scenario, msg }) =>
-        level === 'error' && scenario !== undefined ? [{ scenario, message: msg.split('\n')[0]! }] : [],
+        level === 'error' && scenario !== undefined
+          ? [{ scenario, message: mask(msg.split('\n')[0]!, 'message') }]
+          : [],
       ),
       isCutShort: summary.count('gate_begun') > summary.iterations || (isClosed && summary.droppedShare > 0),
     };
