@@ -26,12 +26,22 @@ const { exitCode, error, runs = [], drills = [], dependencies: rows, record: gat
 const overview = rows && (await load('commands/run/dependencies/table')).dependencyMarkdown(rows);
 
 mkdirSync(reports, { recursive: true });
-const directories = printed.directories ?? (gate ? [printed] : runs).map((each) => each.directory);
+const directories = [...(gate ? [printed] : runs).map((each) => each.directory), ...(printed.directories ?? [])];
 const copies = new Map();
-for (const path of directories.filter(existsSync)) copies.set(basename(path), await copyRun(path, reports));
+const missing = [];
+for (const path of new Set(directories)) {
+  try {
+    copies.set(basename(path), await copyRun(path, reports));
+  } catch (cause) {
+    const why = existsSync(path) ? cause.message : `${path} was deleted`;
+    missing.push(resultOf('command', 'artifact', 'error', `it lacks ${basename(path)}: ${why}`));
+  }
+}
+// After an error the command has printed no results, but the runs that it made before have theirs.
+const ended = [...copies].flatMap(([directory, { record }]) => (record ? [{ directory, record }] : []));
 
 const results = sorted([
-  ...runs.map(({ directory, record: { id, scenario, verdict, error } }, index) => {
+  ...(error ? ended : runs).map(({ directory, record: { id, scenario, verdict, error } }, index) => {
     const findings = rows?.find(({ run }) => run === id)?.findings.join('; ');
     const reason = error?.message ?? (findings || verdict?.reasons[0]);
     return {
@@ -50,6 +60,7 @@ const results = sorted([
     ),
   ),
   ...(error ? [resultOf('command', 'gameday', 'error', error.message)] : []),
+  ...missing,
 ]);
 
 // A job may call gameday.sh several times.

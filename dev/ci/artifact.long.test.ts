@@ -62,6 +62,25 @@ test('the index and the summary have failures first, also of several commands', 
   expect(read('reports/summary.md').match(/(?<=### The report of )\w+/g)).toEqual(['broken', 'unsure', 'calm']);
 });
 
+test('a run that cannot be copied is an error in the log and on every page', () => {
+  const gone = { ...run('gone', 'fail'), directory: join(folder, 'nowhere/gone') };
+  write('reports/blocked');
+  const { status, stdout } = gather({ exitCode: 1, runs: [gone, run('blocked', 'pass'), run('calm', 'pass')] });
+  expect(status).toBe(1);
+  for (const text of [stdout, ...['index.html', 'summary.md', 'comment.md'].map((page) => read(`reports/${page}`))])
+    expect(text.match(/(?<=it lacks )\w+/g)?.sort()).toEqual(['blocked', 'gone']);
+  expect(read('reports/calm/report.md')).toContain('calm');
+});
+
+test('the runs before an error are listed, and a run that was repeated is copied', () => {
+  const [first, second] = [run('first', 'fail', 'it fired'), run('second', 'pass')];
+  const { stdout } = gather({ exitCode: 4, error: { message: 'it broke' }, directories: [first.directory] });
+  expect(stdout).toBe('ERROR gameday: it broke\nFAIL first: it fired\n');
+  gather({ exitCode: 0, runs: [second], directories: [first.directory, second.directory] }, 'rows');
+  expect(read('rows/first/report.md')).toContain('first');
+  expect(read('rows/index.html')).not.toContain('FAIL');
+});
+
 test('a drill links to its run', () => {
   const { directory } = run('pause', 'pass');
   gather({ exitCode: 1, drills: [{ alert: 'NoLeader', result: 'fail', runId: 'pause' }], directories: [directory] });

@@ -38,7 +38,12 @@ import type { Explored } from '../../simulator/space.ts';
 export interface Documents {
   record: RunRecord;
   error: ErrorDocument;
-  run: { exitCode: ExitCode; runs: (StoredRun & { report: string })[]; dependencies?: DependencyRow[] };
+  run: {
+    exitCode: ExitCode;
+    runs: (StoredRun & { report: string })[];
+    dependencies?: DependencyRow[];
+    directories?: string[];
+  };
   recheck: StoredRun;
   comparison: {
     a: string;
@@ -57,7 +62,13 @@ export interface Documents {
   status: { systems: SystemStatus[] };
   doctor: { findings: MachineFinding[] };
   faults: { faults: ListedFault[] };
-  gate: { exitCode: ExitCode; directory: string; record: GateRecord; error?: ErrorDocument['error'] };
+  gate: {
+    exitCode: ExitCode;
+    directory: string;
+    record: GateRecord;
+    directories?: string[];
+    error?: ErrorDocument['error'];
+  };
   simulate: Simulation;
   exhaustive: SimulatorOutcome & { spaces: Explored[] };
   bench: BenchResult;

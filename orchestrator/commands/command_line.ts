@@ -6,6 +6,7 @@ import { printable } from '../../basics/printable.ts';
 import { mask } from '../../basics/secrets/mask.ts';
 import { VERSION } from '../../basics/version.ts';
 import { EXIT, type ExitCode, QuietExit } from '../model/exit_code.ts';
+import type { Context } from './cli/context.ts';
 import type { Cli } from './cli/flags.ts';
 import { createTerminal } from './cli/terminal.ts';
 
@@ -22,6 +23,7 @@ export async function runCommandLine(createProgram: CreateProgram): Promise<Exit
     (await import('./cli/sudo_user.ts')).giveFilesAtExit(ROOT, process.env);
   const flags = { isVerbose: hasFlag('--verbose'), isJson: hasFlag('--json') };
   let exitCode: ExitCode = EXIT.pass;
+  let context: Context | undefined;
   const cli: Cli = {
     root: ROOT,
     workingDirectory: process.cwd(),
@@ -31,7 +33,8 @@ export async function runCommandLine(createProgram: CreateProgram): Promise<Exit
     environment: process.env,
     async run(command) {
       const { openContext } = await import('./cli/open_context.ts');
-      exitCode = await command(await openContext(cli, flags.isVerbose));
+      context = await openContext(cli, flags.isVerbose);
+      exitCode = await command(context);
     },
     done(code) {
       exitCode = code;
@@ -48,7 +51,7 @@ export async function runCommandLine(createProgram: CreateProgram): Promise<Exit
     if (error instanceof CommanderError && error.exitCode === 0) return EXIT.pass;
     if (error instanceof QuietExit) return error.exitCode;
     if (lacksDependency(error)) throw error;
-    return (await import('./cli/error_document.ts')).showError(cli, error, flags);
+    return (await import('./cli/error_document.ts')).showError(cli, error, flags, context?.directories);
   }
 }
 

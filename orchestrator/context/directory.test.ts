@@ -124,19 +124,6 @@ describe('a lock', () => {
   });
 });
 
-test('the oldest runs go, but never one that is kept or in use', () => {
-  const minutesAgo = (minutes: number) => new Date(at.getTime() - minutes * 60_000);
-  const kept = directories.create('kept', minutesAgo(100), true);
-  const used = directories.create('used', minutesAgo(99), false);
-  const unlock = lockDirectory(used.path);
-  const old = directories.create('old', minutesAgo(98), false);
-  for (let i = 0; i < 30; i += 1) directories.create('x', minutesAgo(i), false);
-  directories.prune();
-  unlock();
-  expect([kept, used, old].map(({ path }) => existsSync(path))).toEqual([true, true, false]);
-  expect(directories.list()).toHaveLength(32);
-});
-
 const withFullDevice = testWith('linux', existsSync('/dev/full'));
 withFullDevice('a full disk is named by what was to be written on it', () => {
   const { path } = directories.create('x', at, false);

@@ -14,14 +14,14 @@ import { GamedayError } from '../model/error.ts';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
 import { withTerms } from '../model/terms.ts';
 import { identify, isRunning, type ProcessIdentity } from '../programs/process/process_tree.ts';
+import { claimRun, ofThisCommand, pruneRuns } from './retention.ts';
 
 /** `ci/summary.mjs` writes this file beside the runs. */
 const RESULTS_FILE = 'results.json';
 const ORDER: readonly (string | undefined)[] = ['fail', undefined, 'inconclusive', 'pass'];
 
-const KEEP_FILE = 'keep';
-/** Older runs are deleted unless they were started with `--keep`. One run of a minute is about 5 MB. */
-const RUNS_MAX = 30;
+/** At least this many runs stay. One run of a minute is about 5 MB. */
+const RUNS_MIN = 30;
 
 /** Returns an id such as `20251121T093045Z-kv-leader-kill-1f0c`. */
 export function runId(scenarioId: string, startedAt: Date, random: string): string {
@@ -67,14 +67,15 @@ export class RunDirectories {
       if (!tryMakeDirectory(path)) continue;
       for (const part of [RUN_FILES.logs, RUN_FILES.nodes, RUN_FILES.load, RUN_FILES.prometheus, RUN_FILES.history])
         mkdirSync(join(path, part));
-      if (keep) writeFileSync(join(path, KEEP_FILE), '');
+      if (keep) writeFileSync(join(path, RUN_FILES.keep), '');
+      claimRun(path);
       return { id, path };
     }
   }
 
   /** Exempts a run from pruning, as `--keep` does. Ignores runs in other data directories. */
   keep(id: string): void {
-    const file = join(this.#runs, id, KEEP_FILE);
+    const file = join(this.#runs, id, RUN_FILES.keep);
     if (this.list().includes(id) && !existsSync(file)) tidy(`write ${file}`, () => replaceFile(file, ''));
   }
 
@@ -94,6 +95,11 @@ export class RunDirectories {
       (run) => !known.has(run.path) && this.data.isOwn(readManifestPath(run)),
     );
     return [...here, ...before];
+  }
+
+  /** Returns the paths of all runs that this command has made so far, oldest first. */
+  ofCommand(): string[] {
+    return ofThisCommand(newestFirst(this.#bases()).reverse()).map(({ path }) => path);
   }
 
   last(): RunDirectory | undefined {
@@ -143,13 +149,10 @@ export class RunDirectories {
     return { id: basename(path), path, ...(others.length > 0 && { others }), ...(!isKnown && { isOutside: true }) };
   }
 
-  /** Deletes the oldest runs beyond the limit, never one that is kept, is in use, or still names a Compose project. */
+  /** Deletes the runs of old commands, but never one that is in use, or still names a Compose project. */
   prune(): void {
-    tidy(`list the runs in ${this.#runs}`, () => {
-      const old = runsIn(this.base).slice(RUNS_MAX);
-      const isNeeded = (path: string) => [KEEP_FILE, RUN_FILES.compose].some((name) => existsSync(join(path, name)));
-      tidyAway(...old.map(({ path }) => path).filter((path) => !isNeeded(path) && !isLocked(path)));
-    });
+    const isNeeded = (path: string) => isLocked(path) || existsSync(join(path, RUN_FILES.compose));
+    tidy(`list the runs in ${this.#runs}`, () => pruneRuns(runsIn(this.base), RUNS_MIN, isNeeded));
   }
 }
 
@@ -160,9 +163,13 @@ function newestFirst(bases: readonly string[]): RunDirectory[] {
 }
 
 export function runsIn(base: string): RunDirectory[] {
-  const folder = join(base, 'runs');
+  return datedFoldersIn(join(base, 'runs'));
+}
+
+/** Returns the folders that are named as runs are, newest first. */
+export function datedFoldersIn(folder: string): RunDirectory[] {
   if (!existsSync(folder)) return [];
-  const ids = readdirSync(folder).filter((name) => /^\d{8}T\d{6}Z-/.test(name));
+  const ids = readdirSync(folder).filter((id) => /^\d{8}T\d{6}Z-/.test(id));
   return ids
     .sort()
     .reverse()

@@ -269,6 +269,11 @@ export const VARIABLES: readonly Variable[] = [
   },
   { names: ['GAMEDAY_LAUNCHER'], group: 'internal', meaning: 'The id of the process with which this one must end.' },
   {
+    names: ['GAMEDAY_COMMAND'],
+    group: 'internal',
+    meaning: 'The process of the command for which this one makes runs.',
+  },
+  {
     names: ['GAMEDAY_ENCLOSED_SCENARIO'],
     group: 'internal',
     meaning: 'The scenario that a process in namespaces of its own is to run.',

@@ -57,10 +57,19 @@ export const RUN_FILES = {
   kubernetes: 'kubernetes.yaml',
   processes: 'processes.json',
   lock: 'lock',
+  /** Names the command that made the run. */
+  command: 'command.json',
+  /** If this file exists, the run is never pruned. */
+  keep: 'keep',
   reportHtml: 'report.html',
   reportMarkdown: 'report.md',
   junit: 'junit.xml',
 } as const;
+
+/** Names the page, in the folder of a run, that compares it with the run `id`. */
+export function comparisonFile(id: string): string {
+  return `against-${id}.html`;
+}
 
 export type PhaseName = 'starting' | 'loading' | 'settling' | 'stopping' | 'judging' | 'done';
 

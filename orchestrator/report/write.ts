@@ -8,7 +8,7 @@ import { messageOf } from '../../basics/message_of.ts';
 import { mask } from '../../basics/secrets/mask.ts';
 import { replaceFile } from '../files/replace_file.ts';
 import type { PushQueries } from '../inputs/requests/pushed.ts';
-import { RUN_FILES, type RunRecord } from '../model/record.ts';
+import { comparisonFile, RUN_FILES, type RunRecord } from '../model/record.ts';
 import { readLoadSummary } from '../programs/k6/summary.ts';
 import { withShortValues } from './checkers.ts';
 import type { Comparison } from './comparison.ts';
@@ -231,7 +231,7 @@ export async function writeReports(options: ReportOptions): Promise<WrittenRepor
 
 /** Writes a page with two runs side by side into the directory of the first, and returns its absolute path. */
 export async function writeComparison(comparison: Comparison, runDirectory: string): Promise<string> {
-  const file = path.join(runDirectory, `against-${path.basename(comparison.b.record.id)}.html`);
+  const file = path.join(runDirectory, comparisonFile(path.basename(comparison.b.record.id)));
   replaceFile(file, renderComparison(mask(comparison), await loadAssets()));
   return file;
 }

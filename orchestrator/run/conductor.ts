@@ -11,6 +11,7 @@ import { obtainPrograms } from '../../tools/programs/obtain.ts';
 import type { RunEvent } from '../context/events.ts';
 import { newRecord } from '../context/journal.ts';
 import type { RunOptions, StageInput } from '../context/options.ts';
+import { claimRun } from '../context/retention.ts';
 import type { RunContext } from '../context/run_context.ts';
 import { programsOf } from '../inputs/manifest/programs.ts';
 import type { Systems } from '../inputs/manifest/systems.ts';
@@ -89,6 +90,8 @@ export async function conduct(options: ConductOptions): Promise<StoredRun> {
     return { record: mask(run.journal.record), directory };
   } finally {
     await view?.stop();
+    // The run's age counts from its end, or a long one would be old before anybody has seen it.
+    claimRun(directory.path);
     run[Symbol.dispose]();
     directories.prune();
   }

@@ -2,6 +2,8 @@
 
 import { CommanderError } from 'commander';
 import { messageOf } from '../../../basics/message_of.ts';
+import { orUndefined } from '../../../basics/or_undefined.ts';
+import type { RunDirectories } from '../../context/directory.ts';
 import { type ErrorRecord, errorRecord, errorText, GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import type { Problem } from '../../model/problems.ts';
@@ -18,6 +20,8 @@ export interface ErrorDocument {
     /** The mistakes in a scenario or rule file, each with its position. */
     readonly problems?: readonly Problem[];
   };
+  /** The runs that the command had made by then, if any. */
+  readonly directories?: readonly string[];
 }
 
 /** Shows the error that ended a command, and returns its exit code. */
@@ -25,6 +29,7 @@ export function showError(
   cli: Cli,
   error: unknown,
   flags: { readonly isVerbose: boolean; readonly isJson: boolean },
+  runs?: RunDirectories,
 ): ExitCode {
   const { stdout, stderr } = cli.terminal;
   // Commander has written its own message.
@@ -33,7 +38,8 @@ export function showError(
   // No command throws after it has printed its document.
   if (flags.isJson && code !== EXIT.pass) {
     const document = errorDocument(error, code, (message) => withProgramNames(cli, message));
-    stdout.writeJson(document);
+    const directories = orUndefined(() => runs?.ofCommand());
+    stdout.writeJson(directories?.length ? { ...document, directories } : document);
   }
   return code;
 }

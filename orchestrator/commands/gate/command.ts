@@ -40,7 +40,9 @@ export async function gateCommand(command: Context, flags: GateFlags): Promise<E
   });
   const exitCode = worstExitCode(exitCodes(record, flags), signal);
   const ending = signal.aborted ? errorDocument(signal.reason, exitCode) : { exitCode };
-  if (flags.json) printJson(context, { ...ending, directory: directory.path, record });
+  // Against a stored run, the head makes runs. One that did not pass stays, and the gate's reason names it.
+  const directories = context.directories.ofCommand();
+  if (flags.json) printJson(context, { ...ending, directory: directory.path, directories, record });
   else printResult(context, record, directory.path);
   return exitCode;
 }

@@ -1,10 +1,10 @@
 /** The work of one call of a system's own command, in a folder of its own: `.gameday/<command>/<id>/`. */
 import { randomBytes } from 'node:crypto';
-import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { programCommand } from '../../../basics/program_command.ts';
-import { runId } from '../../context/directory.ts';
+import { datedFoldersIn, runId } from '../../context/directory.ts';
 import type { Tools } from '../../context/options.ts';
+import { claimRun, pruneRuns } from '../../context/retention.ts';
 import { makeFolder } from '../../files/data_directory.ts';
 import { tidyAway } from '../../files/housekeeping.ts';
 import { RUN_FILES } from '../../model/record.ts';
@@ -21,7 +21,7 @@ export interface JobOptions {
   readonly name: string;
   /** The programs that the job will start. They are obtained before it begins. */
   readonly tools: readonly ('k6' | 'prometheus')[];
-  /** How many of the command's folders are kept; all when absent. */
+  /** How many of the command's folders stay at least; all when absent. */
   readonly kept?: number;
 }
 
@@ -44,7 +44,8 @@ export async function startJob(context: Context, options: JobOptions): Promise<J
   const directory = join(parent, id);
   directories.data.make();
   makeFolder(directory);
-  if (options.kept !== undefined) deleteOldFolders(parent, options.kept);
+  claimRun(directory);
+  if (options.kept !== undefined) pruneRuns(datedFoldersIn(parent), options.kept);
   signals.watch(directory);
   const place = { root, tools, signal: signals.signal, registry: runRegistry({ id, path: directory }) };
   return {
@@ -61,14 +62,6 @@ export async function startJob(context: Context, options: JobOptions): Promise<J
       return firingRules(rules, series, { ...place, scratch }).finally(() => tidyAway(scratch));
     },
   };
-}
-
-function deleteOldFolders(parent: string, kept: number): void {
-  const newestFirst = readdirSync(parent)
-    .filter((name) => /^\d{8}T\d{6}Z-/.test(name))
-    .sort()
-    .reverse();
-  tidyAway(...newestFirst.slice(kept).map((id) => join(parent, id)));
 }
 
 /** Returns the command that starts `gameday` as a child process. */

@@ -108,7 +108,7 @@ function withRunFlags(command: Command): Command {
     .option('--remote-write <url>', 'Send a copy of all samples to this URL, with the label run_id')
     .option('--observe', 'Show the run in Grafana; in a terminal, Grafana runs until Ctrl-C', false)
     .option('--json', JSON_ONLY, false)
-    .option('--keep', 'Never delete this run; without it, only the last 30 runs are kept', false)
+    .option('--keep', 'Never delete this run; without it, the runs of old commands are deleted', false)
     .addOption(inconclusiveOption());
 }
 

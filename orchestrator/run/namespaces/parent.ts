@@ -10,6 +10,7 @@ import type { Server } from 'node:http';
 import module from 'node:module';
 import type { Socket } from 'node:net';
 import type { RunEvent } from '../../context/events.ts';
+import { commandEnvironment } from '../../context/retention.ts';
 import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode, QuietExit } from '../../model/exit_code.ts';
 import { answerReading, type ReadingRequest } from '../../programs/k6/reading.ts';
@@ -36,7 +37,7 @@ export function startAgain(engine: Engine, namespaces: readonly Namespace[], opt
   if (command === undefined) throw new Error('a command that does not run in its own process cannot be restarted');
   const { words, environment } =
     namespaces.length === 0 ? { words: command, environment: process.env } : inOwn(namespaces, command);
-  const env = { ...environment, ...childEnvironment, ...options.env };
+  const env = { ...environment, ...childEnvironment, ...commandEnvironment(), ...options.env };
   // Node writes its compile cache at exit, which is too late for the child.
   module.flushCompileCache?.();
   return spawn(words[0]!, words.slice(1), { ...options, serialization: 'advanced', env });

@@ -1,5 +1,4 @@
 /** With `run --observe`, one Grafana follows all runs of the command. */
-import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { RunEvent } from '../../context/events.ts';
 import type { StageInput } from '../../context/options.ts';
@@ -64,8 +63,7 @@ export class RunObserver implements AsyncDisposable {
   /** Returns the run to show at the end: the first that did not pass, or else the last. Without Grafana there is none. */
   runToShow(results: readonly StoredRun[]): StoredRun | undefined {
     if (this.#isLive && this.#grafanaUrl === undefined) return undefined;
-    // The first runs of a long suite may have been pruned.
-    const judged = results.filter(({ record, directory }) => record.verdict && existsSync(directory.path));
+    const judged = results.filter(({ record }) => record.verdict);
     return judged.find(({ record }) => record.verdict?.result !== 'pass') ?? judged.at(-1);
   }
 

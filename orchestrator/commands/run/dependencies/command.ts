@@ -38,8 +38,10 @@ export async function dependenciesCommand(
   const exitCode = worstExitCode([...codes, ...ofUnrun], context.signals.signal);
   const { stream, ...page } = outputPage(context, flags);
   stream.write(`\n${dependencyTable(rows, page)}\n${nextSteps(context, rows, runs[0]?.record.arguments)}`);
-  if (flags.json)
-    printJson(context, { exitCode, runs: runs.map((run, index) => summary(run, codes[index]!)), dependencies: rows });
+  const counted = runs.map((run, index) => summary(run, codes[index]!));
+  // A row may have been run several times, and its findings may name an earlier run.
+  const directories = context.directories.ofCommand();
+  if (flags.json) printJson(context, { exitCode, runs: counted, dependencies: rows, directories });
   return exitCode;
 }
 
