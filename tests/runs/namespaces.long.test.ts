@@ -67,6 +67,9 @@ describeWithNamespaces('a run in namespaces', () => {
     receiver.close();
     const { exitCode, runs } = JSON.parse(stdout);
     expect([code, exitCode, runs.length]).toEqual([0, 0, 2]);
+    // Each run had a process of its own, but they are pruned as those of one command.
+    const commandOf = (directory: string) => JSON.parse(readFileSync(join(directory, 'command.json'), 'utf8')).pid;
+    expect(commandOf(runs[0].directory)).toBe(commandOf(runs[1].directory));
     const { faults, nodes, remoteWrite } = playground.record();
     expect(nodes[0]!.url).toBe('http://10.77.0.10:20000');
     expect(faults[0]!.effect).toMatch(/^\d{3} packets were dropped$/);
@@ -150,8 +153,9 @@ describeWithNamespaces('a run in namespaces', () => {
   });
 
   test('cannot be resumed after a SIGKILL, and `down --all` leaves nothing', async () => {
-    const { run, networks, orchestrator } = await underAllFaults();
+    const { run, networks, orchestrator } = await underAllFaults('--json');
     process.kill(orchestrator, 'SIGKILL');
+    expect(JSON.parse((await run.ended).stdout).directories).toEqual([playground.runDirectory]);
     expect(await run.ended).toMatchObject({ code: 4, stderr: expect.stringContaining('down --all') });
     expect(processesIn(networks)).not.toEqual([]);
     const refusal = expect.stringContaining('it ran in namespaces of its own');
