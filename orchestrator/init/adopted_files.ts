@@ -69,7 +69,13 @@ function literal(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(literal).join(', ')}]`;
   if (typeof value !== 'object' || value === null) return String(value);
   const fields = Object.entries(value).filter(([, field]) => field !== undefined);
-  return `{ ${fields.map(([key, field]) => `${/^[a-z]\w*$/i.test(key) ? key : quoted(key)}: ${literal(field)}`).join(', ')} }`;
+  return `{ ${fields.map(([key, field]) => `${keyText(key)}: ${literal(field)}`).join(', ')} }`;
+}
+
+function keyText(key: string): string {
+  // Without brackets, this key would set the prototype.
+  if (key === '__proto__') return `[${quoted(key)}]`;
+  return /^[a-z]\w*$/i.test(key) ? key : quoted(key);
 }
 
 function pathFromHome(home: string, file: string): string {

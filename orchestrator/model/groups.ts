@@ -2,7 +2,9 @@
  * The groups of a cluster, and the positions of their members. Those that take load are the nodes, and come first. The others
  * are servers, and are named after their group.
  */
+
 import type { NodeGroup, NodePlace, SystemManifest } from '../../api/system.ts';
+import { byName } from '../../basics/by_name.ts';
 import { processesOf } from './hosting.ts';
 import { groupOfBacking } from './older_forms.ts';
 import type { Scenario } from './scenario.ts';
@@ -57,13 +59,13 @@ export function sizeOfScenario(scenario: Pick<Scenario, 'nodes' | 'hostNodes' | 
 export function defaultNodes(manifest: SystemManifest, groups: ClusterSize['groups']): number {
   return groupsOf(manifest)
     .filter(({ takesLoad }) => takesLoad)
-    .reduce((sum, { name, nodes }) => sum + (groups?.[name] ?? nodes.default), 0);
+    .reduce((sum, { name, nodes }) => sum + (byName(groups)[name] ?? nodes.default), 0);
 }
 
 /** Returns the number of members of each group. The last group of nodes may get less than one. */
 export function groupCounts(manifest: SystemManifest, { count, groups, backing }: ClusterSize): Map<string, number> {
   const all = groupsOf(manifest);
-  const given = (name: string) => (name === manifest.backing?.name ? backing : undefined) ?? groups?.[name];
+  const given = (name: string) => (name === manifest.backing?.name ? backing : undefined) ?? byName(groups)[name];
   const counts = new Map(all.map(({ name, nodes }) => [name, given(name) ?? nodes.default]));
   const [last, ...others] = all.filter(({ takesLoad }) => takesLoad).reverse();
   return counts.set(last!.name, count - others.reduce((sum, { name }) => sum + counts.get(name)!, 0));

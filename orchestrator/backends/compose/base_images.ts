@@ -5,6 +5,7 @@
 
 import { copyFileSync, existsSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { byName } from '../../../basics/by_name.ts';
 import { textOrEmpty } from '../../../basics/or_undefined.ts';
 import { unescaped } from '../../inputs/compose/dollars.ts';
 import type { Layout } from '../../inputs/compose/layout.ts';
@@ -22,7 +23,7 @@ const SOURCE = /(?<=^[ \t]*FROM[ \t]+(?:--\S+[ \t]+)*)(?!--)\S+|(?<=(?:--|[, ]|=
  * @returns the copy, and the services whose images others need, in the order in which to build them
  */
 export function withBaseImages(copy: OwnCopy, layout: Layout, folder: string): { copy: OwnCopy; bases: string[] } {
-  const services = { ...copy.services };
+  const services = byName(copy.services);
   const builders = buildersByTag(layout);
   const seen = new Set<string>();
   const bases = new Set<string>();

@@ -1,9 +1,11 @@
 /** The images of a run: those that `compose.images` names, upgrades between them, and those that several runs share. */
 
 import type { ParameterValues, SystemManifest } from '../../../api/system.ts';
+import { byName } from '../../../basics/by_name.ts';
 import type { SharedBuilds } from '../../context/shared_builds.ts';
 import type { Layout } from '../../inputs/compose/layout.ts';
 import { containersOf } from '../../inputs/compose/members.ts';
+import { isFields } from '../../inputs/compose/yaml_file.ts';
 import type { NodeUpgrades, RunningVersion } from '../../members/running_version.ts';
 import type { ClusterOptions } from '../../members/types.ts';
 import type { ContainerName } from '../../model/containers.ts';
@@ -20,7 +22,8 @@ function imagesFor({ compose }: SystemManifest, parameters: ParameterValues = {}
   const images = compose?.images === undefined ? {} : compose.images(parameters);
   const isImage = (image: unknown) =>
     image === undefined || (typeof image === 'string' && /^\w[\w./:@-]*$/.test(image));
-  if (images?.constructor?.name === 'Object' && Object.values(images).every(isImage)) return images;
+  const isPlain = isFields(images) && (Object.getPrototypeOf(images)?.constructor.name ?? 'Object') === 'Object';
+  if (isPlain && Object.values(images).every(isImage)) return byName(images);
   const expected = "expected images by service, such as { api: 'shop:1.2' }";
   throw new GamedayError('MANIFEST_ANSWER', `\`compose.images\` returned ${JSON.stringify(images)}: ${expected}`);
 }

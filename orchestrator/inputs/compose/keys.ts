@@ -3,6 +3,7 @@
  * could tie the copy to the original.
  */
 
+import { byName } from '../../../basics/by_name.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { Device, Network, Service, Volume } from './project.ts';
 import { isFields } from './yaml_file.ts';
@@ -175,9 +176,9 @@ function decided(value: unknown, decision: Decision | undefined, owner: string, 
   }
   const entries = Object.entries(value).map(([name, item]) => {
     const forExtension = name.startsWith('x-') ? 'drop' : undefined;
-    return [name, decided(item, decision['*'] ?? decision[name] ?? forExtension, owner, [...path, name])];
+    return [name, decided(item, decision['*'] ?? byName(decision)[name] ?? forExtension, owner, [...path, name])];
   });
-  return Object.fromEntries(entries.filter(([, item]) => item !== undefined));
+  return byName(Object.fromEntries(entries.filter(([, item]) => item !== undefined)));
 }
 
 function refusal(reason: string): GamedayError {

@@ -8,6 +8,7 @@ import type { SystemManifest } from '../../../api/system.ts';
 import { IS_CLONE, PROJECT_ROOT } from '../../../basics/installation.ts';
 import { GamedayError } from '../../model/error.ts';
 import { docker } from '../../programs/docker.ts';
+import { readConfig } from './config_output.ts';
 import type { ReplicaPort } from './hosts.ts';
 import type { Layout } from './layout.ts';
 import type { ComposeProject } from './project.ts';
@@ -30,8 +31,8 @@ export async function readLabelledLayout(manifest: SystemManifest, home: string)
       'COMPOSE',
       `the containers of ${manifest.name} are built from Gameday's source: run this in a clone of Gameday, or without --backend compose`,
     );
-  const config = await labelledCompose(manifest.name, home, ['config', '--format', 'json']);
-  return labelledLayout({ services: {}, ...JSON.parse(config) }, manifest);
+  const project = await readConfig((flags) => labelledCompose(manifest.name, home, ['config', ...flags]));
+  return labelledLayout(project, manifest);
 }
 
 /**

@@ -2,6 +2,7 @@
 
 import { resolve } from 'node:path';
 import type { ComposeNodes, SystemManifest, SystemMetrics } from '../../../api/system.ts';
+import { byName } from '../../../basics/by_name.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
 import { GamedayError } from '../../model/error.ts';
 import { NODE_GROUP } from '../../model/groups.ts';
@@ -60,7 +61,8 @@ export function layoutOf(written: ComposeProject, prometheus: string | undefined
   const twice = names.find((name, place) => names.indexOf(name) < place);
   if (twice !== undefined) throw mistake(`\`compose.services\` has ${twice} twice`);
   const entry = entryWord === undefined ? endpoints[0]! : namedEndpoint(written, entryWord);
-  const { project, replaced } = withReplaced(written, [...names, entry.service, ...(tested ?? [])]);
+  const { project: marked, replaced } = withReplaced(written, [...names, entry.service, ...(tested ?? [])]);
+  const project = { ...marked, services: byName(marked.services) };
   const started = startedServices(project, [...names, entry.service]);
   // This throws for a key that the copy refuses, so that `init` and `check` report it, too.
   for (const name of started) harmlessPart('service', name, project.services[name]);
@@ -71,7 +73,7 @@ export function layoutOf(written: ComposeProject, prometheus: string | undefined
     );
   const nodes = endpoints.flatMap((endpoint) => replicaPorts(project, endpoint));
   const file = prometheus === undefined ? undefined : readPrometheusFile(prometheus, project);
-  const scrapeSources = { file, metrics: described.metrics, jobs: described.compose.jobs };
+  const scrapeSources = { file, metrics: described.metrics, jobs: byName(described.compose.jobs) };
   return {
     project,
     started,

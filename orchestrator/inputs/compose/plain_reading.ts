@@ -5,6 +5,7 @@
 
 import { basename, dirname, join, resolve } from 'node:path';
 import { parseEnv } from 'node:util';
+import { byName } from '../../../basics/by_name.ts';
 import { readText } from '../../files/read_text.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { ComposeProject, Mount, Port, Service } from './project.ts';
@@ -35,7 +36,7 @@ export function variablesOf(folder: string): Variables {
 export function readPlainly(files: readonly string[], calledIn: string): Reading {
   const folder = dirname(files[0]!);
   const variables = { ...variablesOf(folder), ...variablesOf(calledIn) };
-  const services: Record<string, Service> = {};
+  const services = byName<Service>();
   let name = basename(folder).toLowerCase();
   let isPartial = false;
   for (const file of files) {
@@ -78,8 +79,9 @@ const ADDED = ['ports', 'expose', 'volumes'];
 function merged(base: unknown, override: unknown, key = ''): unknown {
   if (Array.isArray(base) && Array.isArray(override) && ADDED.includes(key)) return [...base, ...override];
   if (!isFields(base) || !isFields(override)) return override ?? base;
-  const keys = new Set([...Object.keys(base), ...Object.keys(override)]);
-  return Object.fromEntries([...keys].map((each) => [each, merged(base[each], override[each], each)]));
+  const all = byName(base);
+  for (const [each, value] of Object.entries(override)) all[each] = merged(all[each], value, each);
+  return all;
 }
 
 function longSyntax(service: Fields, folder: string): Service {
@@ -120,7 +122,7 @@ function asMapping(value: unknown): Record<string, string> | undefined {
 /** Reads a mapping, or a list of its keys. */
 function keyed(value: unknown): Record<string, object> | undefined {
   const pairs = isFields(value) ? Object.entries(value) : asList(value)?.map((key) => [key, {}]);
-  return pairs && Object.fromEntries(pairs);
+  return pairs && byName(Object.fromEntries(pairs));
 }
 
 function parsePort(port: unknown): Port {

@@ -1,4 +1,7 @@
-/** A user's Compose project, in the long syntax that `docker compose config` writes. Only the fields that Gameday reads are typed. */
+/**
+ * A user's Compose project, in the long syntax that `docker compose config` writes. Only the fields that Gameday reads are typed.
+ * Its mappings of services, networks and volumes inherit nothing: wrap a changed one in `byName` again.
+ */
 
 type Texts = Readonly<Record<string, string>>;
 
@@ -54,6 +57,7 @@ export interface Service {
     readonly dockerfile?: string;
     readonly dockerfile_inline?: string;
     readonly args?: Readonly<Record<string, string | null>>;
+    readonly platforms?: readonly string[];
     readonly tags?: readonly string[];
     readonly additional_contexts?: Texts;
     readonly network?: string;

@@ -2,11 +2,13 @@
 
 import { existsSync } from 'node:fs';
 import { basename, delimiter, dirname, join, resolve } from 'node:path';
+import { byName } from '../../../basics/by_name.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { readText } from '../../files/read_text.ts';
 import { GamedayError, hasCode } from '../../model/error.ts';
 import { COMPOSE_SECRET } from '../../model/secret.ts';
 import { docker, NOT_INSTALLED } from '../../programs/docker.ts';
+import { readConfig } from './config_output.ts';
 import { type Reading, readPlainly, variablesOf } from './plain_reading.ts';
 import type { ComposeProject, Service } from './project.ts';
 import { replicasOf } from './services.ts';
@@ -36,7 +38,7 @@ interface Call {
 export async function readProject(files: readonly string[], needed: readonly string[] = []): Promise<Reading> {
   const call = callFor(files);
   try {
-    return withSharedBuilds(await askCompose(call, needed));
+    return withBuildsOfUp(await askCompose(call, needed));
   } catch (error) {
     if (!hasCode(error, 'COMPOSE')) throw error;
     if (error.details.reason === NOT_INSTALLED) return readPlainly(call.files, call.folder);
@@ -91,30 +93,34 @@ function combined(usual: ComposeProject, others: readonly (ComposeProject | unde
   const started = Object.entries(usual.services).map(([name, service]): [string, Service] => {
     // An optional dependency does not start a service of another profile.
     const needed = Object.entries(service.depends_on ?? {}).filter(([other]) => other in usual.services);
-    return [name, { ...service, profiles: [], depends_on: Object.fromEntries(needed) }];
+    return [name, { ...service, profiles: [], depends_on: byName(Object.fromEntries(needed)) }];
   });
   const all = [...others, { ...usual, services: Object.fromEntries(started) }];
   const sections = ['services', 'networks', 'volumes', 'secrets', 'configs'].map((key) => [
     key,
-    Object.assign({}, ...all.map((project) => project?.[key as keyof ComposeProject])),
+    Object.assign(byName(), ...all.map((project) => project?.[key as keyof ComposeProject])),
   ]);
   return { ...usual, ...Object.fromEntries(sections) };
 }
 
-/** Compose also builds a service without replicas. A run leaves that out, so the services with its image get its build. */
-function withSharedBuilds(project: ComposeProject): ComposeProject {
+/**
+ * Makes `docker compose build` build what `up` does. That builds for only one of several platforms: the service's, or else
+ * Docker's. It also builds a service without replicas. A run leaves that out, so the services with its image get its build.
+ */
+function withBuildsOfUp(project: ComposeProject): ComposeProject {
   const builders = Object.values(project.services).filter(
     (service) => service.build && service.image && replicasOf(service) === 0 && !service.profiles?.length,
   );
   const services = Object.entries(project.services).map(([name, service]) => {
     const build = service.build ?? builders.find(({ image }) => image === service.image)?.build;
-    return [name, { ...service, build }];
+    const { platforms = [], ...forOnePlatform } = build ?? {};
+    return [name, { ...service, build: platforms.length > 1 ? forOnePlatform : build }];
   });
-  return { ...project, services: Object.fromEntries(services) };
+  return { ...project, services: byName(Object.fromEntries(services)) };
 }
 
-async function configuration(call: Call, before: string[] = [], after: string[] = []): Promise<ComposeProject> {
-  return { services: {}, ...JSON.parse(await compose(call, [...before, 'config', '--format', 'json', ...after])) };
+function configuration(call: Call, before: string[] = [], after: string[] = []): Promise<ComposeProject> {
+  return readConfig((flags) => compose(call, [...before, 'config', ...flags, ...after]));
 }
 
 function compose({ flags, folder }: Call, words: readonly string[]): Promise<string> {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 import type { System } from '../../../api/system.ts';
-import { membersOf } from '../../model/groups.ts';
+import { defaultNodes, groupCounts, membersOf } from '../../model/groups.ts';
 import { completeManifest } from './complete.ts';
 import { manifestProblems } from './schema.ts';
 
@@ -30,6 +30,13 @@ describe('the nodes are', () => {
     expect(names({ a: one, b: one })).toEqual(['node 0 (b)', 'a 0 (a)']);
     expect(names({ a: one }, one)).toEqual(['node 0 (node)', 'a 0 (a)']);
   });
+});
+
+test('a group may be named `constructor`, and has its default size if a scenario gives only that of another', () => {
+  const manifest = completeManifest(system({ constructor: group({ connect }), b: group({ connect }) }), HOME);
+  expect(defaultNodes(manifest, { b: 3 })).toBe(5);
+  expect([...groupCounts(manifest, { count: 5, groups: { b: 3 } }).values()]).toEqual([2, 3]);
+  expect(manifest.groups!['toString' as string]).toBeUndefined();
 });
 
 test('each number of nodes that the manifest allows leaves the last group within its range', () => {

@@ -1,6 +1,7 @@
 /** Completes a manifest's `groups`, and derives from them the fields that describe all its nodes. */
 
 import type { Connection, Group, NodeGroup, NodePlace, System, SystemManifest } from '../../../api/system.ts';
+import { byName } from '../../../basics/by_name.ts';
 import { NODE_GROUP } from '../../model/groups.ts';
 import { connectTo, wrapNodeFunctions } from './functions.ts';
 import { COUNT_MAX, completePorts, completeRange } from './sizes.ts';
@@ -39,7 +40,7 @@ export function loadedGroups({ groups = {}, start }: System): string[] {
 function completeGroups(top: SystemManifest, system: System): Record<string, NodeGroup> {
   const { nodes, ports, start, setUp, sidecars, connect, membership, paths, metrics } = top;
   const loaded = loadedGroups(system);
-  const groups: Record<string, NodeGroup> = {};
+  const groups = byName<NodeGroup>();
   let portsBefore = start === undefined ? 0 : ports.length;
   for (const [name, group] of Object.entries<Group>(system.groups!)) {
     const takesLoad = loaded.includes(name);
@@ -59,9 +60,7 @@ function completeGroups(top: SystemManifest, system: System): Record<string, Nod
     };
     portsBefore += group.ports.length;
   }
-  if (start === undefined) return groups;
-  return {
-    ...groups,
-    [NODE_GROUP]: { takesLoad: true, nodes, ports, start, setUp, sidecars, connect, membership, paths, metrics },
-  };
+  if (start !== undefined)
+    groups[NODE_GROUP] = { takesLoad: true, nodes, ports, start, setUp, sidecars, connect, membership, paths, metrics };
+  return groups;
 }

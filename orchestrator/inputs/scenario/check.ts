@@ -3,6 +3,7 @@
  * problems, so that all mistakes in a file are reported at once.
  */
 
+import { byName } from '../../../basics/by_name.ts';
 import { messageOf } from '../../../basics/message_of.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
 import { PROFILES, plannedOperations } from '../../../loadtests/profiles.ts';
@@ -290,7 +291,7 @@ function* groupSizes({ scenario, manifest, at }: CheckInput): Iterable<Problem> 
   for (const { name, nodes, takesLoad } of groupsOf(manifest)) {
     if (takesLoad && manifest.groups === undefined) continue;
     const count = counts.get(name)!;
-    const given = scenario.groups?.[name];
+    const given = byName(scenario.groups)[name];
     const path = given === count ? ['groups', name] : [takesLoad ? 'nodes' : 'backing'];
     const kind = takesLoad ? 'nodes' : 'servers';
     if (given !== undefined && given !== count)

@@ -2,7 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { docker } from './docker.ts';
 
-interface Schema {
+export interface Schema {
+  readonly type?: string | readonly string[];
+  readonly enum?: readonly unknown[];
+  readonly minimum?: number;
+  readonly required?: readonly string[];
   readonly $ref?: string;
   readonly properties?: Readonly<Record<string, Schema>>;
   readonly patternProperties?: Readonly<Record<string, Schema>>;
@@ -11,13 +15,18 @@ interface Schema {
   readonly allOf?: readonly Schema[];
 }
 
-/** Lists the keys of services, networks and volumes, such as `service.build.args` or `service.networks.*.aliases`. */
-export function specifiedKeys(): string[] {
+/** Returns the schemas of `service`, `network` and the other definitions. */
+export function specification(): Record<string, Schema> {
   const format = '{{range .ClientInfo.Plugins}}{{if eq .Name "compose"}}{{.Path}}{{end}}{{end}}';
   const binary = readFileSync(docker(['info', '--format', format]).trim());
   const id = binary.indexOf('id": "compose_spec.json"');
   const whole = JSON.parse(binary.toString('utf8', binary.lastIndexOf('{', id), binary.indexOf('\n}', id) + 2));
-  const definitions: Record<string, Schema> = whole.$defs ?? whole.definitions;
+  return whole.$defs ?? whole.definitions;
+}
+
+/** Lists the keys of services, networks and volumes, such as `service.build.args` or `service.networks.*.aliases`. */
+export function specifiedKeys(): string[] {
+  const definitions = specification();
   const keysOf = (schema: Schema | undefined, path: string): string[] => {
     if (schema === undefined) return [];
     const { $ref = '', properties = {}, patternProperties = {}, items, oneOf = [], allOf = [] } = schema;
