@@ -63,6 +63,7 @@ test('each run of an older release, or with a damaged file, counts as a command'
   const [oldest, newest] = [stored(5), stored(30)];
   for (const [index, text] of ['{"pid": 1', '7', '{}'].entries())
     writeFileSync(join(oldest[index]!, 'command.json'), text);
+  writeFileSync(join(newest[0]!, 'command.json'), '{}');
   expect(left(oldest, newest)).toEqual([0, 30]);
 });
 
