@@ -5,8 +5,8 @@ import { GamedayError, hasCode } from '../model/error.ts';
 import type { RunContext } from './run_context.ts';
 
 export function noteBlocked({ journal, options }: Pick<RunContext, 'journal' | 'options'>, attempt: Attempt): void {
-  const { blocked: before = [], load, allow } = journal.record;
-  const blocked = withAttempt(before, attempt, Date.now(), load !== null);
+  const { blocked: before = [], phases, allow } = journal.record;
+  const blocked = withAttempt(before, attempt, Date.now(), phases.at(-1)?.name === 'loading');
   journal.updateLater({ blocked });
   if (blocked.length === before.length) return;
   journal.update({});

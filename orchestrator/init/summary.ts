@@ -12,6 +12,9 @@ import { calledEntries } from './entry_choice.ts';
 import { pathWord, type Surroundings } from './options.ts';
 import type { Summary } from './writing.ts';
 
+const OUTSIDE_COPY = "a run starts a copy, which reaches only the hosts that the manifest's `allow` names";
+const OUTSIDE_PROCESSES = 'processes are not a copy: they use the databases and services that their settings name';
+
 export function summarize(surroundings: Surroundings, system: string, adoption: Adoption): Summary {
   const { compose, layout, metrics, pushes, script, ruleFiles, rules, dashboards, notes } = adoption;
   const paths = (files: readonly string[]) => listText(files.map((file) => pathWord(surroundings, file)));
@@ -40,6 +43,7 @@ export function summarize(surroundings: Surroundings, system: string, adoption: 
   }
   const breakable = layout?.started.filter((name) => !isJob(name, layout));
   if (breakable !== undefined) rows.push(['faults', `can target ${listText(breakable)}`]);
+  if (adoption.targets === undefined) rows.push(['outside', layout === undefined ? OUTSIDE_PROCESSES : OUTSIDE_COPY]);
   const targets = scrapes.map(({ labels }) => labels);
   const scrapeConfigs = layout?.scrapes.flatMap(({ target }) => (target ? [target.job] : [])) ?? [];
   // Pushed series bring their own job, as those of a job with `honor_labels` do.

@@ -13,7 +13,7 @@ export interface Attempt extends Partial<Place> {
 /** All attempts of one service on one port of one host. The host is absent if the attempts did not name it. */
 export interface Blocked extends Attempt {
   readonly count: number;
-  /** Those that were made once the load had begun. */
+  /** Those that were made during the load. */
   readonly countInLoad: number;
   readonly firstAt: EpochMs;
   readonly lastAt: EpochMs;

@@ -62,7 +62,7 @@ describeWithDocker('the copy of a project', () => {
         container,
         '/node',
         '-e',
-        'fetch("http://127.0.0.1:3000/orders").then((r) => console.log(r.ok))',
+        'fetch("http://127.0.0.1:3000/orders", { signal: AbortSignal.timeout(10000) }).then((r) => r.ok, () => false).then(console.log)',
       ]);
     let before: object;
 
@@ -107,7 +107,7 @@ describeWithDocker('the copy of a project', () => {
       fs.rmdirSync(join(shop, 'missing'));
       // Only Docker knows from now on that the original has this port.
       const file = JSON.parse(fs.readFileSync(join(shop, 'compose.yaml'), 'utf8'));
-      file.services.prometheus.ports = [];
+      file.services.grafana.ports = [];
       fs.writeFileSync(join(shop, 'compose.yaml'), JSON.stringify(file));
       before = original();
     });
@@ -134,7 +134,7 @@ describeWithDocker('the copy of a project', () => {
       expect(logOf('api')).toContain(/view .*/.exec(docker(['logs', `${NAME}-api-1`]))![0]);
       const said = stderr.replaceAll(/\s+/g, ' ');
       expect(said).toContain('is redirected to the copy of db');
-      expect(said).toContain('does not start prometheus, so the connection is reset');
+      expect(said).toContain('does not start grafana, so the connection is reset');
     });
 
     test('has the settings of the original, and restarts as Compose does', async () => {

@@ -143,6 +143,14 @@ test('the gateway gets all outside names, also those of `extra_hosts`', () => {
   expect(api!.extra_hosts).toEqual(['db=198.19.0.1', 'here=198.19.0.2', 'ads=0.0.0.0']);
 });
 
+test('a built service and a network may be named `__proto__`', () => {
+  const odd = JSON.parse(`{ "__proto__": { "build": { "context": "." }, "networks": { "__proto__": null } } }`);
+  const own = layoutOf({ name: 'shop', services: { api: { expose: ['80'] }, ...odd } }, undefined, described);
+  const copied = ownCopy({ name: 'copy', layout: own, names: new OutsideNames(), mounts: new OwnMounts(own, folder) });
+  expect(Object.keys(copied.networks)).toEqual(['default', '__proto__']);
+  expect(Object.values(copied.services)[1]!.image).toBe('copy-00proto00');
+});
+
 test('a privileged container is named', () => {
   const own = layoutOf({ name: 'shop', services: { api: { expose: ['80'], privileged: true } } }, undefined, described);
   expect(privilegeWarnings(own)).toEqual([

@@ -122,7 +122,8 @@ export function imageOf(name: string, replica: number, { layout, name: copy }: P
       ? layout.started.find((other) => services[other]!.build && services[other]!.image === image)
       : name;
   if (builder === undefined) return {};
-  const tag = `${copy}-${builder.toLowerCase()}`;
+  // In the name of an image, `_` and `.` must stand between letters or digits.
+  const tag = `${copy}-${builder.toLowerCase().replace(/(?<![a-z\d])[_.]|[_.](?![a-z\d])|-$/g, '0')}`;
   if (builder !== name || replica > 0) return { image: tag, build: undefined, pull_policy: 'never' };
   return { image: tag, ...harmlessPart('service', name, { build }) };
 }

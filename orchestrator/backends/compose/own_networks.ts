@@ -4,6 +4,7 @@
  */
 
 import { BlockList, isIPv4 } from 'node:net';
+import { byName } from '../../../basics/by_name.ts';
 import type { Replica } from '../../inputs/compose/hosts.ts';
 import { harmlessPart, SECOND_FILE } from '../../inputs/compose/keys.ts';
 import type { Layout } from '../../inputs/compose/layout.ts';
@@ -72,7 +73,7 @@ export class OwnNetworks {
     const { network_mode: mode, networks: kept } = harmlessPart('service', name, service);
     if (mode === 'none' || mode?.startsWith('service:')) return { network_mode: mode, networks: undefined };
     const own = mode === undefined ? (service.networks ?? { default: null }) : { [OWN_BRIDGE]: null };
-    const networks: Record<string, Attachment> = {};
+    const networks = byName<Attachment>();
     for (const [key, settings] of Object.entries<Attachment | null>(own)) {
       const { aliases = [], ipv4_address } = settings ?? {};
       networks[key] = {

@@ -85,7 +85,7 @@ async function call(urls: string[], { hosts, shell = {}, environment = {}, allow
   const publications = [{ service: 'api', replica: 0, port: 80, published: node! }];
   const front = isCopy ? planFront(layout, script, publications).front : undefined;
   const journal = {
-    record: { load: null } as RunRecord,
+    record: { phases: [] } as unknown as RunRecord,
     update: () => {},
     updateLater: (change: object) => Object.assign(journal.record, change),
   };

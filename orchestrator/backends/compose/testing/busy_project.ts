@@ -162,13 +162,13 @@ function composeFile(folder: string, { name, port, leftOutPort, bridge, hasPreSt
     network_mode: 'bridge',
     depends_on: { db: { condition: 'service_healthy' } },
   };
-  const prometheus = {
+  const grafana = {
     ...service('db', ['./series:/var/lib/postgresql/data', '/sockets']),
     ports: [`${leftOutPort}:5432`],
   };
   return {
     name,
-    services: { api, db, migrate, prometheus },
+    services: { api, db, migrate, grafana },
     networks: {
       default: { name: `${name}-net`, driver_opts: { 'com.docker.network.driver.mtu': 1400 } },
       outer: { name, external: true },
