@@ -1,18 +1,32 @@
 import { expect, test } from '@jest/globals';
-import { mergeHosts } from './hosts.ts';
+import { fenced } from './hosts.ts';
 
-const OF_RUN = { '*:8080': '127.0.0.1:20000', '127.0.0.1:443': '127.0.0.1:20001' };
-const merged = (target: string) => mergeHosts({ 'Shop.test': target }, OF_RUN, ['192.0.2.7', '2001:db8::7']);
+const COPY = '127.0.0.1:20000';
+const fence = { hosts: { '*': 'sink', '*:8080': COPY, '192.0.2.7:8080': COPY }, open: [], sink: 'sink' };
+const led = (target: string, open: string[] = []) =>
+  fenced({ hosts: { 'Shop.test': target } }, { ...fence, open }).hosts!;
 
-test.each(['127.0.0.2', '0.0.0.0', '[::]', '[::1]', '[::ffff:127.0.0.1]', '192.0.2.7', '[2001:DB8::7]', 'name', ''])(
-  'a published port at "%s" is replaced by that of the copy',
-  (host) => expect(merged(`${host}:8080`)).toEqual({ ...OF_RUN, 'shop.test': '127.0.0.1:20000' }),
+test.each(['127.0.0.2', '0.0.0.0', '[::]', '[::1]', '[::ffff:127.0.0.1]', '192.0.2.7', 'name', ''])(
+  'a published port at "%s" is replaced by that of the copy, also under an allowed name',
+  (host) => {
+    for (const open of [[], ['shop.test']]) expect(led(`${host}:8080`, open)['shop.test:80']).toBe(COPY);
+  },
 );
 
-test.each(['192.0.2.8:8080', '[2001:db8::8]:8080', '192.0.2.8', '127.0.0.1:9000'])('%s stays', (target) =>
-  expect(merged(target)).toEqual({ ...OF_RUN, 'shop.test': target }),
+test.each(['192.0.2.8:81', '[2001:db8::8]:81', '127.0.0.1:9000'])('%s stays only under an allowed name', (target) => {
+  expect(led(target)).toMatchObject({ 'shop.test:80': 'sink', 'shop.test:443': 'sink' });
+  expect(led(target)['shop.test']).toBeUndefined();
+  expect(led(target, ['*.test'])).toMatchObject({ 'shop.test': target, 'shop.test:443': target });
+});
+
+test.each(['127.0.0.1', '::1', '127.0.0.1:0'])('a name for %s gets the ports that the run leads', (target) =>
+  expect(led(target)).toMatchObject({ 'shop.test:8080': COPY, 'shop.test:80': 'sink' }),
 );
 
-test.each(['127.0.0.1', '::1', '127.0.0.1:0'])('a name for %s gets the ports that have no pattern', (target) =>
-  expect(merged(target)).toEqual({ ...OF_RUN, 'shop.test': target, 'shop.test:443': '127.0.0.1:20001' }),
-);
+test("the script's own blocks stay", () => {
+  const own = { blockHostnames: ['mine.test'], blacklistIPs: ['192.0.2.0/24'] };
+  expect(fenced(own, { ...fence, blockHostnames: ['*1'] })).toMatchObject({
+    ...own,
+    blockHostnames: ['mine.test', '*1'],
+  });
+});

@@ -48,12 +48,14 @@ function ownHosts(own: Hosts, fence: Fence): Hosts {
     const to = split(target);
     const isHere = !IP.test(to.host) || LOOPBACK.test(to.host);
     const stays = isOpen(from.host) || isOpen(to.host);
-    const route = (port: string) =>
-      routes[`${to.host}:${port}`] ?? (isHere ? routes[`127.0.0.1:${port}`] : undefined) ?? routes[`*:${port}`];
+    const route = (port: string) => {
+      const ofAllNames = isHere || !stays ? routes[`*:${port}`] : undefined;
+      return routes[`${to.host}:${port}`] ?? (isHere ? routes[`127.0.0.1:${port}`] : undefined) ?? ofAllNames;
+    };
     if (stays && from.port === undefined) merged[from.host] = (to.port && route(to.port)) || target;
     for (const port of from.port === undefined ? knownPorts : [from.port]) {
       const asWritten = to.port === undefined ? `${to.host.includes(':') ? `[${to.host}]` : to.host}:${port}` : target;
-      const led = stays && !isHere ? asWritten : (route(to.port ?? port) ?? (stays ? asWritten : fence.sink));
+      const led = route(to.port ?? port) ?? (stays ? asWritten : fence.sink);
       if (from.port === undefined) merged[`${from.host}:${port}`] ??= led;
       else merged[`${from.host}:${port}`] = led;
     }

@@ -86,6 +86,10 @@ export const PROMISES: readonly ReadmePromise[] = [
     guards: long('orchestrator/backends/compose/own_copy', 'changes nothing of the original'),
   },
   {
+    quotes: ['reaches no other host'],
+    guards: long('orchestrator/backends/compose/seal'),
+  },
+  {
     quotes: ['Do the same for your store'],
     guards: long('docs/guides/tutorials', 'replicated-store.md does what it says from the start'),
   },

@@ -14,6 +14,8 @@ import {
 } from './options.ts';
 import { type CreatedHome, writeFiles } from './writing.ts';
 
+const NO_COPY = 'Processes are not a copy: they use the databases and services that their settings name.';
+
 /**
  * Writes a home for a user's system: from an example, from the files of the user's repository, or from the template.
  * @param word the folder, as the user has typed it
@@ -43,6 +45,10 @@ function initFromTemplate(destination: Destination, flags: InitOptions, note?: s
   writeHomeLibrary(directory);
   const isStartGiven = flags.command !== undefined || flags.targets !== undefined;
   const start = 'system.ts starts each node with `node server.mjs`: change that to your own command.';
-  const summary = isStartGiven ? undefined : { rows: [], notes: [...(note === undefined ? [] : [note]), start] };
+  const notes = [
+    ...(isStartGiven ? [] : [note ?? [], start].flat()),
+    ...(flags.targets === undefined ? [NO_COPY] : []),
+  ];
+  const summary = notes.length === 0 ? undefined : { rows: [], notes };
   return { ...written, summary, commands: ['check', 'run', 'drill --all'] };
 }

@@ -80,6 +80,8 @@ export interface TrialResult {
   readonly problem?: string;
   /** A sentence for each node that ended by itself, or was not ready again, and one for `no service`. They are also in `problem`. */
   readonly casualties?: readonly string[];
+  /** A sentence for each host that was blocked. */
+  readonly blocked?: readonly string[];
   /** Set if the cluster did not come back, and neither a breakdown nor damage to data explains that. */
   readonly isLeftBroken?: true;
   /** Only if the trial was asked to keep the data, and has an objection. */

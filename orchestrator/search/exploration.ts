@@ -66,6 +66,8 @@ export class Exploration {
   readonly #unproven = new Set<string>();
   readonly #toStartAlone: Task[] = [];
   readonly #errors: unknown[] = [];
+  /** What the user has been told of blocked hosts. */
+  readonly #blocked = new Set<string>();
   #jobsMax = Number.POSITIVE_INFINITY;
   #failedStarts = 0;
   #startedAt = 0;
@@ -269,6 +271,10 @@ export class Exploration {
   #take(ended: Ended, repeats?: Reproduction): void {
     const { task, design, result } = ended;
     const { objections, casualties = [] } = result;
+    for (const text of result.blocked?.filter((each) => !this.#blocked.has(each)) ?? []) {
+      this.#blocked.add(text);
+      this.#context.progress.note?.(text);
+    }
     this.coverage.add(design, result);
     this.agenda.ended(task, result);
     const directory = objections.length > 0 ? this.#findings.add(ended, repeats) : undefined;

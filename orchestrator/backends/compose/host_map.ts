@@ -1,5 +1,6 @@
 /** Maps all addresses that lead into the user's own project to the ports of the run's copy. */
 
+import { isIPv4 } from 'node:net';
 import { type Aliases, Hosts, placeAt, type ReplicaPort } from '../../inputs/compose/hosts.ts';
 import type { Layout } from '../../inputs/compose/layout.ts';
 import { hostNamesOf, replicaNames } from '../../inputs/compose/services.ts';
@@ -50,7 +51,9 @@ export function hostMap(
     .published()
     .toReversed()
     .flatMap(([port, place]) =>
-      (sharedPorts.includes(port) ? local : ['*']).map((host) => [`${host}:${port}`, place] as const),
+      (sharedPorts.includes(port) ? local : ['*', ...local.filter(isIPv4)]).map(
+        (host) => [`${host}:${port}`, place] as const,
+      ),
     );
   const ofNetwork = places.flatMap((place) => {
     const { service, replica, port } = place;

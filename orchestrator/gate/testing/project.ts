@@ -31,8 +31,8 @@ export class Project extends Playground {
   readonly repository = join(this.directory, 'repository');
   readonly manifest = join(this.repository, 'my home/system.ts');
 
-  constructor(files: Record<string, string> = FILES) {
-    super();
+  constructor(files: Record<string, string> = FILES, prefix?: readonly string[]) {
+    super(prefix);
     this.write(files);
     this.git('init', '--initial-branch=main');
     this.commit('Begin');

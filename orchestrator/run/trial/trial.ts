@@ -17,6 +17,7 @@ import { CHECKER_NAMES } from '../../inputs/checkers/list.ts';
 import { recordLateBreakdowns } from '../../members/examination.ts';
 import { recordCalls } from '../../members/node_calls.ts';
 import type { Cluster } from '../../members/types.ts';
+import { blockedText, likeliest } from '../../model/blocked.ts';
 import { type ConnectionMethods, LEADER } from '../../model/bridge.ts';
 import { errorRecord, errorText } from '../../model/error.ts';
 import { isReason } from '../../model/reasons.ts';
@@ -179,7 +180,7 @@ export function trialResult(
   record: RunRecord,
   notAsked: ReadonlySet<string>,
 ): Omit<TrialResult, 'seconds' | 'directory' | 'methods' | 'hasLeader'> {
-  const { casualties, error } = record;
+  const { casualties, error, blocked, allow } = record;
   // The checkers may have read through a bridge that had failed. An ordinary run has no verdict then, either.
   const findings = findingsSoFar(record).filter(({ kind }) => kind !== 'checker' || error === undefined);
   const checkers = findings.filter(({ kind }) => kind === 'checker');
@@ -187,7 +188,9 @@ export function trialResult(
   const others = findings.filter((finding) => finding.kind !== 'checker' && isReason(finding));
   // A trial that broke off gave its members no time to come back.
   const texts = others.filter(({ kind }) => kind !== 'breakdown' || error === undefined).map(({ text }) => text);
-  const problems = error === undefined ? texts : [errorText(error), ...texts];
+  const cause =
+    error === undefined ? blocked && record.servesNobody && blockedText(likeliest(blocked), allow) : errorText(error);
+  const problems = [...new Set(cause ? [cause, ...texts] : texts)];
   const byKind = groupBy(record.faults.filter(tookEffect), ({ kind }) => kind);
   return {
     objections: findings.filter(({ result }) => result === 'fail').map((failure) => objectionOf(failure, record)),
@@ -197,6 +200,7 @@ export function trialResult(
     faults: Object.fromEntries([...byKind].map(([kind, faults]) => [kind, faults.length])),
     ...(problems.length > 0 && { problem: problems.join('; ') }),
     ...(casualties && { casualties }),
+    ...(blocked && { blocked: blocked.map((each) => blockedText([each], allow)) }),
     ...(record.isLeftBroken && { isLeftBroken: true }),
   };
 }

@@ -48,9 +48,12 @@ setInterval(() => {
   udp.send('udp', ${PORT}, 'stats.example.test', () => {});
 }, 500);
 process.on('SIGTERM', () => process.exit());
+const stored = {};
 http.createServer(async ({ url }, response) => {
-  if (url === '/orders' && !(await get('orders.example.test', '/orders'))) response.statusCode = 500;
-  response.end();
+  const { pathname, searchParams } = new URL(url, 'http://api');
+  if (pathname === '/orders' && !(await get('orders.example.test', '/orders'))) response.statusCode = 500;
+  else if (searchParams.has('key')) stored[searchParams.get('key')] = searchParams.get('value');
+  response.end(pathname === '/all' ? JSON.stringify(stored) : '');
 }).listen(3000);`;
 
 const JOB = `require('node:http').get('http://db.example.test:${PORT}/job', (answer) => answer.resume()).on('error', () => {});`;
@@ -76,7 +79,7 @@ export function manifest(allow: readonly string[] = [], more = ''): string {
   return `export default { version: 1, name: 'shop', compose: { file: 'compose.yaml', services: ['api'] }, allow: ${JSON.stringify(allow)}, ${more} };`;
 }
 
-export function leakyFiles(api: object = {}): Record<string, string> {
+export function leakyFiles(api: object = {}) {
   const service = (program: string) => ({
     build: 'api',
     command: ['/node', `/${program}.cjs`],
