@@ -191,6 +191,11 @@ test('the words of an address stay, there and elsewhere', () => {
   fc.assert(stay, RUNS);
 });
 
+test('a short segment of a path is no key', () => {
+  knownSecrets().learnVariables({ API: 'http://api:3000/apis/v1alpha1/l10n-i18n' }, true);
+  expect(mask('GET /apis/v1alpha1/l10n-i18n is slow')).toBe('GET /apis/v1alpha1/l10n-i18n is slow');
+});
+
 test('the piece of a password that a parser quotes is masked', () => {
   knownSecrets().learnVariables({ DATABASE: 'postgres://app:u8Jq2Lx/Tz5Wn7@srv/orders' });
   expect(mask('invalid port ":u8Jq2Lx" after host')).toBe('invalid port ":XXXXXXX" after host');

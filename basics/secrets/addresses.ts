@@ -96,7 +96,9 @@ export function secretsOf(address: Address, isCalled: boolean): Named[] {
       value,
     })),
   );
-  const keys = [...(hasNames ? [] : path.split(/\\*\//)), ...parameters.split(/[?&;#]/)].flatMap((part) => {
+  // Short segments such as `v1alpha1` name routes.
+  const segments = hasNames ? [] : path.split(/\\*\//).filter(({ length }) => length >= 12);
+  const keys = [...segments, ...parameters.split(/[?&;#]/)].flatMap((part) => {
     const [, name = '', value = part] = /^([\w.%[\]-]+)=([^=].*)/.exec(part) ?? [];
     if (/^(key|auth)$/i.test(name) && (isCalled || looksGenerated(value))) return [{ name, value }];
     // A key may have a prefix or an ending, as in `bot12:KEY` and `KEY.json`.

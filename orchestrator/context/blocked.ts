@@ -1,6 +1,6 @@
 /** Records what a run has blocked, and tells the user at once. */
 
-import { type Attempt, blockedText, likeliest, withAttempt } from '../model/blocked.ts';
+import { type Attempt, blockedText, likeliest, mayBeNeeded, withAttempt } from '../model/blocked.ts';
 import { GamedayError, hasCode } from '../model/error.ts';
 import type { RunContext } from './run_context.ts';
 
@@ -15,9 +15,10 @@ export function noteBlocked({ journal, options }: Pick<RunContext, 'journal' | '
 
 /** Puts the blocked hosts first in an error that they may have caused. */
 export function withBlockedHosts(error: unknown, { journal }: Pick<RunContext, 'journal'>): unknown {
-  const { blocked, allow } = journal.record;
+  const { allow } = journal.record;
+  const blocked = journal.record.blocked?.filter(mayBeNeeded) ?? [];
   const isOfSystem = hasCode(error, 'COMPOSE', 'CLUSTER_START', 'LOAD_FAILED', 'TELEMETRY_MISSING', 'NO_LEADER');
-  if (blocked === undefined || !isOfSystem) return error;
+  if (blocked.length === 0 || !isOfSystem) return error;
   // If the error names a service, the hosts of the others are not the cause.
   const words = error.message.split(/[\s:,]+/);
   const ofNamed = blocked.filter(({ by }) => words.includes(by));

@@ -1,5 +1,6 @@
 /** What a backend with addresses of its own, such as Compose, tells the load. */
 
+import type { HostPort } from '../model/routes.ts';
 import type { Span } from '../model/verdict.ts';
 
 export interface Front {
@@ -9,6 +10,8 @@ export interface Front {
   readonly hosts: Readonly<Record<string, string>>;
   /** The host names in the script that lead to the cluster. */
   readonly named: readonly string[];
+  /** The other addresses in the script. They are blocked, and not redirected, also on a port that `hosts` has for all names. */
+  readonly others?: readonly HostPort[];
   readonly warnings: readonly string[];
   /** Present if a service that the script calls, such as a proxy, may answer without one of the services under test. */
   readonly reception?: Reception | undefined;

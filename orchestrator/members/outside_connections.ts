@@ -21,7 +21,7 @@ export async function assertNoOutsideConnection(all: readonly ClusterNode[], all
   const here = [...machineHosts(), ...all.flatMap(({ member }) => member.address?.place.host ?? [])].map(plainHost);
   const held = [...(await readSockets([...owners.keys()])).values()]
     .map((socket) => ({ ...socket, host: plainHost(socket.peerHost) }))
-    .filter(({ pid, host }) => pid !== undefined && !isLoopbackName(host) && !here.includes(host))
+    .filter(({ pid, isOpen, host }) => pid !== undefined && isOpen && !isLoopbackName(host) && !here.includes(host))
     // Another machine may be the member's client.
     .filter(({ pid, port }) => !listeningPorts([pid!], port)?.includes(port));
   if (held.length === 0) return;

@@ -22,6 +22,8 @@ export interface Blocked extends Attempt {
 /** A script may compute any number of names. Further ones count together. */
 const HOSTS_MAX = 100;
 const NAMED_MAX = 5;
+const ERROR_TRACKER =
+  /(^|\.)(sentry|glitchtip|bugsnag|rollbar|honeybadger|airbrake|raygun|datadoghq|newrelic|nr-data)\./;
 
 export function withAttempt(all: readonly Blocked[], given: Attempt, at: EpochMs, isInLoad: boolean): Blocked[] {
   const placeOf = ({ by, host, port }: Attempt) =>
@@ -35,13 +37,22 @@ export function withAttempt(all: readonly Blocked[], given: Attempt, at: EpochMs
 
 /** Returns `blocked 81 attempts of api to reach pay.example.com:443`. */
 export function countText(blocked: Blocked): string {
+  if (blocked.host?.startsWith('/')) return `hid the socket ${blocked.host} from ${blocked.by}`;
   return `blocked ${counted(blocked.count, 'attempt')} of ${blocked.by} to reach ${hostText(blocked)}`;
 }
 
-/** Keeps the hosts that the load has led to most. Nobody should be told to allow a database that only a seed job has tried. */
+/** A service calls an error tracker because something has failed, so that is never the cause. */
+export function mayBeNeeded({ host = '' }: Attempt): boolean {
+  return !ERROR_TRACKER.test(host);
+}
+
+/** Keeps the hosts that were tried most. Nobody should be told to allow a database that only a seed job has tried. */
 export function likeliest(blocked: readonly Blocked[]): Blocked[] {
-  const most = Math.max(...blocked.map(({ countInLoad }) => countInLoad));
-  return blocked.filter(({ countInLoad }) => 2 * countInLoad >= most);
+  const mostInLoad = Math.max(...blocked.map(({ countInLoad }) => countInLoad));
+  const most = Math.max(...blocked.map(({ count }) => count));
+  return blocked.filter(({ count, countInLoad }) =>
+    mostInLoad > 0 ? 2 * countInLoad >= mostInLoad : 20 * count >= most,
+  );
 }
 
 /** Names the hosts, and the line that allows them, in one sentence. */

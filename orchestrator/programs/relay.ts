@@ -20,7 +20,7 @@ export async function openEntrance(host: string, port: number, take: (socket: So
 export function relayTo(port: number, socket: Duplex): void {
   const server = connect({ port, host: '127.0.0.1', noDelay: true });
   if (socket instanceof Socket) socket.setNoDelay();
-  socket.on('error', () => server.destroy());
+  socket.on('error', () => server.destroy()).on('close', () => server.end());
   server.on('error', () => socket.destroy());
   socket.pipe(server).pipe(socket);
 }

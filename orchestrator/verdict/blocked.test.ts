@@ -1,6 +1,8 @@
 import { expect, test } from '@jest/globals';
 import type { RunRecord } from '../model/record.ts';
 import { suspects, triedBeforeExit } from './blocked.ts';
+import type { EvidenceInput } from './evidence/inputs.ts';
+import { excused } from './excuses.ts';
 
 /** Each digit is the number of failures among the nine requests of a second. */
 const secondsOf = (failures: string) =>
@@ -14,22 +16,38 @@ test.each<[string, object, string, number | undefined, boolean]>([
   ['the same for one route in five', AT_START, '0213021202', undefined, true],
   ['a provider that each request needs', WITH_EACH, '9999999999', undefined, true],
   ['a provider whose retries delay the failures', WITH_EACH, '0000009999', undefined, true],
-  ['a provider whose retries make the requests slow', WITH_EACH, '0000000000', undefined, true],
+  ['a rare route after a stray failure', { firstAt: 6500, countInLoad: 2 }, '0100001010', undefined, true],
   ['a provider that one rare request needs', { firstAt: 6500, countInLoad: 1 }, '0000001000', undefined, true],
   ['a fallback that only the fault brings out', { firstAt: 4100, countInLoad: 50 }, '0000999999', 4000, true],
   ['an update check, and a bug that shows later', AT_START, '0009999999', undefined, false],
-  ['an update check, and slow requests', AT_START, '0000000000', undefined, false],
+  ['analytics for each request, and a late bug', WITH_EACH, `${'0'.repeat(40)}999`, undefined, false],
   ['an update check after the failure', { firstAt: 8000, countInLoad: 1 }, '0002222222', undefined, false],
   ['an update check, and no recovery', AT_START, '0000999999', 4000, false],
   ['analytics for each request, and no recovery', WITH_EACH, '0000999999', 4000, false],
 ])('%s', (_, attempts, failures, injectedAt, isSuspect) => {
   const record = { blocked: [attempts], faults: [{ injectedAt }] } as unknown as RunRecord;
-  expect(suspects(record, secondsOf(failures), true)).toHaveLength(Number(isSuspect));
+  expect(suspects(record, secondsOf(failures), 'errors')).toHaveLength(Number(isSuspect));
 });
 
-test("analytics for each request may explain the team's alert, also in a run with a fault", () => {
-  const record = { blocked: [WITH_EACH], faults: [{ injectedAt: 4000 }] } as unknown as RunRecord;
-  expect(suspects(record, secondsOf('0000000000'), false)).toHaveLength(1);
+test.each(['slowness', 'other'] as const)(
+  'only a host that follows the load explains %s, also with a fault',
+  (symptom) => {
+    const record = { blocked: [AT_START, WITH_EACH], faults: [{ injectedAt: 4000 }] } as unknown as RunRecord;
+    expect(suspects(record, secondsOf('0000000010'), symptom)).toEqual([WITH_EACH]);
+  },
+);
+
+test.each([
+  ['pay.example', { kind: 'threshold', subject: 'http_req_failed' }, 'inconclusive'],
+  ['o1.ingest.sentry.io', { kind: 'threshold', subject: 'http_req_failed' }, 'fail'],
+  ['pay.example', { kind: 'threshold', subject: 'http_req_duration' }, 'fail'],
+  ['pay.example', { kind: 'threshold', subject: 'stale_reads' }, 'fail'],
+  ['pay.example', { kind: 'checker', subject: 'durability' }, 'fail'],
+  ['pay.example', { kind: 'exit', subject: 'worker' }, 'fail'],
+] as const)('after %s was blocked at the start, %j is %s', (host, finding, result) => {
+  const record = { blocked: [{ by: 'api', host, ...AT_START }], faults: [], scenario: {}, runtime: {} };
+  const input = { record, load: { seconds: secondsOf('5555555555') } } as unknown as EvidenceInput;
+  expect(excused({ ...finding, result: 'fail', text: '' }, input).result).toBe(result);
 });
 
 test('an exit is put down only to what that service has just tried', () => {

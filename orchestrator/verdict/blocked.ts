@@ -10,6 +10,8 @@ const SECOND_MS = 1000;
 const STRAY_SHARE = 0.01;
 /** A failure has begun later than the load if chance explains the successes before it less often than this. */
 const CHANCE = 0.001;
+/** A client may retry for this long before a request fails. */
+const RETRIES_MS = 30_000;
 /** A member that exits for want of a host has tried it this shortly before. */
 const BEFORE_EXIT_MS = 5000;
 
@@ -43,43 +45,48 @@ export class Seconds {
   }
 }
 
-/**
- * Returns the hosts that the run cannot rule out.
- * @param isOnRequests whether the failure is one of the load's requests or of a recovery, and not, say, an alert of the team
- */
-export function suspects(
-  { blocked = [], faults }: RunRecord,
-  seconds: readonly Second[],
-  isOnRequests: boolean,
-): Blocked[] {
+/** What has gone wrong: requests or a recovery have failed, requests were slow, or an alert on something else has fired. */
+export type Symptom = 'errors' | 'slowness' | 'other';
+
+/** Returns the hosts that the run cannot rule out. */
+export function suspects({ blocked = [], faults }: RunRecord, seconds: readonly Second[], symptom: Symptom): Blocked[] {
+  const during = (isWanted: (at: number) => boolean) => totalOf(seconds.filter(({ at }) => isWanted(at)));
+  const all = totalOf(seconds);
   const faultAt = Math.min(...faults.flatMap(({ injectedAt }) => injectedAt ?? []));
-  const calm = totalOf(seconds.filter(({ at }) => at <= faultAt));
-  const workedUntilFault = faultAt < Number.POSITIVE_INFINITY && calm.served > 0 && calm.failedShare <= STRAY_SHARE;
-  const onset = seconds.find(({ at, failed }) => failed > 0 && !(workedUntilFault && at <= faultAt))?.at;
-  const { served, failed } = totalOf(seconds);
-  return blocked.filter(({ firstAt, countInLoad }) => {
-    if (served === 0) return true;
-    const isExcludedByFault = workedUntilFault && isOnRequests;
-    if (!isExcludedByFault && countInLoad >= Math.max(3, STRAY_SHARE * (served + failed))) return true;
+  const calm = during((at) => at <= faultAt);
+  const workedUntilFault = faultAt < Number.POSITIVE_INFINITY && calm.served > 0 && !calm.isFailing;
+  const followsLoad = ({ countInLoad }: Blocked) => countInLoad >= Math.max(3, STRAY_SHARE * (all.served + all.failed));
+  const explainsErrors = (host: Blocked) => {
+    const { firstAt } = host;
+    const onset = seconds.find(({ at, failed }) => failed > 0 && at >= firstAt - SECOND_MS)?.at;
+    if (onset === undefined || (workedUntilFault && firstAt < faultAt)) return false;
+    if (followsLoad(host)) return onset - Math.max(firstAt, seconds[0]!.at) <= RETRIES_MS;
     // A cause comes before its effect.
-    if (onset === undefined || firstAt > onset + SECOND_MS) return false;
-    if (workedUntilFault) return firstAt >= faultAt;
-    const before = totalOf(seconds.filter(({ at }) => firstAt <= at - SECOND_MS && at < onset));
-    return (1 - totalOf(seconds.filter(({ at }) => at >= onset)).failedShare) ** before.served > CHANCE;
+    if (during((at) => at < firstAt - SECOND_MS).isFailing) return false;
+    const { served } = during((at) => firstAt <= at - SECOND_MS && at < onset);
+    return (1 - during((at) => at >= onset).failedShare) ** served > CHANCE;
+  };
+  return blocked.filter((host) => {
+    if (all.served === 0) return true;
+    if (symptom === 'errors') return explainsErrors(host);
+    return followsLoad(host) || (symptom === 'other' && all.isFailing && explainsErrors(host));
   });
 }
 
-/** Returns the hosts that the member of this name was trying when it exited. */
-export function triedBeforeExit({ blocked = [], exits = [] }: RunRecord, subject: string | undefined): Blocked[] {
+/** Returns the hosts that the member of this name tried shortly before it exited, or before the load that it did not survive. */
+export function triedBeforeExit({ blocked = [], exits = [], load }: RunRecord, subject: string | undefined): Blocked[] {
   const exit = exits.find(({ name }) => name === subject);
+  if (exit === undefined) return [];
+  const isSoon = (after: number) => exit.at <= after + BEFORE_EXIT_MS;
   return blocked.filter(
     ({ by, firstAt, lastAt }) =>
-      exit?.name.split(':')[0] === by && firstAt <= exit.at && lastAt >= exit.at - BEFORE_EXIT_MS,
+      exit.name.split(':')[0] === by && firstAt <= exit.at && (isSoon(lastAt) || isSoon(load?.from ?? 0)),
   );
 }
 
 function totalOf(seconds: readonly Second[]) {
   const served = seconds.reduce((sum, second) => sum + second.served, 0);
   const failed = seconds.reduce((sum, second) => sum + second.failed, 0);
-  return { served, failed, failedShare: failed / (served + failed + 1) };
+  const failedShare = failed / (served + failed + 1);
+  return { served, failed, failedShare, isFailing: failed > 2 && failedShare > STRAY_SHARE };
 }

@@ -3,12 +3,13 @@
  * counts. No excuse turns anything into a pass, and nothing changes a result afterwards. Pure.
  */
 
-import type { Blocked } from '../model/blocked.ts';
+import { type Blocked, mayBeNeeded } from '../model/blocked.ts';
 import { LEADER_METRIC } from '../model/bridge.ts';
 import { lackOfCores } from '../model/cores.ts';
 import { endedEarlyAt, wasLoadStopped } from '../model/early_end.ts';
 import type { Excuse } from '../model/findings.ts';
 import type { RunRecord } from '../model/record.ts';
+import { LATENCY_OBJECTIVE } from '../model/scenario.ts';
 import { speedDependence } from '../model/speed.ts';
 import type { CriterionResult } from '../model/verdict.ts';
 import { suspects, triedBeforeExit } from './blocked.ts';
@@ -73,13 +74,18 @@ const ON_LATENCY = /(^|\bk6_)(operation|http_req|iteration)_(duration|waiting)/;
 /** Matches rules and metrics on failed or dropped operations, and on recoveries. */
 const ON_SERVICE = /(^|\bk6_|\brun:)(operations|attempts|dropped_iterations|http_req|checks)|\bgameday_recover/;
 
+/** Matches rules and metrics on lost or wrong data. */
+const ON_DATA = /\bchecker=|stale_reads|duplicate_writes/;
+
 /** Returns the blocked hosts that may be the cause. None explains lost or wrong data, or an alert that should have fired. */
-export function blockedCauses({ kind, subject, criterion }: Failure, { record, load }: EvidenceInput): Blocked[] {
-  const isOnData = kind === 'checker' || kind === 'history' || /\bchecker=/.test(criterion?.expr ?? '');
-  if (isOnData || criterion?.expect === 'firing') return [];
-  const ofExit = kind === 'exit' || kind === 'breakdown' ? triedBeforeExit(record, subject) : [];
-  const isOnRequests = criterion === undefined || ON_SERVICE.test(criterion.expr) || ON_LATENCY.test(criterion.expr);
-  return [...ofExit, ...(load?.seconds ? suspects(record, load.seconds, isOnRequests) : [])];
+export function blockedCauses(failure: Failure, { record, load }: EvidenceInput): Blocked[] {
+  const { kind, subject, criterion, measure } = failure;
+  const read = criterion?.expr ?? measure?.metric ?? subject ?? '';
+  if (kind === 'checker' || kind === 'history' || ON_DATA.test(read) || criterion?.expect === 'firing') return [];
+  if (kind === 'exit' || kind === 'breakdown') return triedBeforeExit(record, subject).filter(mayBeNeeded);
+  const isSlow = ON_LATENCY.test(read) || (kind === 'objective' && LATENCY_OBJECTIVE.test(subject ?? ''));
+  const symptom = isSlow ? 'slowness' : criterion === undefined || ON_SERVICE.test(read) ? 'errors' : 'other';
+  return load?.seconds ? suspects(record, load.seconds, symptom).filter(mayBeNeeded) : [];
 }
 
 /** Lost or wrong data always count, since the bridge acknowledges only what the driver has acknowledged. */

@@ -59,7 +59,7 @@ export class CopyLifetime implements LeftRunning {
   /** The images stay if later runs share them. */
   async remove(isLast = false): Promise<void> {
     this.#gateway.stop();
-    this.#unlock();
-    await removeCopy(this.#place, { keepsImages: this.#builds?.kept?.name === this.#place.name && !isLast });
+    const keepsImages = this.#builds?.kept?.name === this.#place.name && !isLast;
+    await removeCopy(this.#place, { keepsImages }).finally(this.#unlock);
   }
 }

@@ -132,6 +132,11 @@ test("no name leads to the user's own published ports, and a site's name never l
   expect(urls.map(reach)).toEqual(['nginx:443', 'orders:3000', 'nginx:80', 'nowhere']);
 });
 
+test('a login server that the script names is not taken for a site of the project', () => {
+  const source = `${withDefault('http://shop.example.org')} 'https://login.example.org/token'; 'https://www.shop.test'`;
+  expect(plan(source).others).toEqual([{ host: 'login.example.org', port: 443 }]);
+});
+
 test('with an allowed wildcard, the ports of the web lead into the copy only under the names of this machine', () => {
   const { reach } = plan(withDefault('http://localhost'), { allow: ['*.example.org'] });
   const urls = ['https://login.example.org', 'https://localhost', 'https://www.shop.test'];

@@ -6,7 +6,7 @@ import { type Layout, replicaPorts } from '../../inputs/compose/layout.ts';
 import { testedOf } from '../../inputs/compose/tested.ts';
 import { scriptFile } from '../../inputs/scenario/script_file.ts';
 import type { Front } from '../../members/front.ts';
-import { hostPortOf, isLoopbackName, type RoutesRecord } from '../../model/routes.ts';
+import { hostPortOf, isLocalName, isLoopbackName, type RoutesRecord } from '../../model/routes.ts';
 import { variablesIn } from '../../programs/k6/address_variables.ts';
 import { sourcesOf } from '../../programs/k6/imports.ts';
 import { localAliases } from '../../programs/k6/machine_addresses.ts';
@@ -101,6 +101,9 @@ export function planFront(
   const map = hostMap(layout, { places: publications, calls, ownHosts: script.ownHosts, sharedPorts });
   for (const place of publications) map.set(`*:${place.published}`, place);
   const named = [...new Set(calls.map(({ host }) => host))];
+  const others = namedAddresses(script.source, { ...script.shell, ...script.environment })
+    .flatMap((address) => hostPortOf(address) ?? [])
+    .filter(({ host }) => !named.includes(host) && !isLocalName(host) && !Object.hasOwn(script.aliases, host));
   const hosts = Object.fromEntries([...map].map(([key, place]) => [key, `127.0.0.1:${portOf(place)}`]));
   const all = [...map].map(([address, place]) => ({ address, service: place.service, ...nodeOf(layout, place) }));
   const unreached = unmapped.filter(
@@ -108,7 +111,7 @@ export function planFront(
   );
   const warnings = [...warningsOf(layout, script, main), ...new Set(unreached.map(unreachedWarning))];
   return {
-    front: { values, hosts, named, warnings },
+    front: { values, hosts, named, others, warnings },
     routes: { all, ...testedOf(layout) },
   };
 }

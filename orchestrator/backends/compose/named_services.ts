@@ -4,6 +4,7 @@ import { dirname, relative, resolve } from 'node:path';
 import type { SystemManifest } from '../../../api/system.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { orUndefined } from '../../../basics/or_undefined.ts';
+import { noteBlocked } from '../../context/blocked.ts';
 import type { RunContext } from '../../context/run_context.ts';
 import { dependenciesOf } from '../../inputs/compose/dependencies.ts';
 import { isSameReplica, type ReplicaPort } from '../../inputs/compose/hosts.ts';
@@ -159,8 +160,8 @@ async function startCopy(
       });
     await useFirstImages(copy, layout, options);
     const intervalsMs = await leadPushes(exposed, copy, filesPlace.folder, run);
-    for (const message of [...privilegeWarnings(layout), ...mounts.warnings])
-      run.options.emit({ type: 'warning', message });
+    for (const message of privilegeWarnings(layout)) run.options.emit({ type: 'warning', message });
+    for (const { service, path } of mounts.hidden) noteBlocked(run, { by: service, host: path });
     say(`starting ${listText(layout.started)} as the project ${place.name}`);
     for (const folder of await copySources(mounts, filesPlace, signal)) say(`the copy of ${folder} starts empty`);
     await copy.compose('create', '--no-build');

@@ -290,6 +290,7 @@ describeWithDocker('faults between services', () => {
   test('a Docker that gives the filters no NET_ADMIN ends the run before the load', async () => {
     const real = execFileSync('sh', ['-c', 'command -v docker'], { env: process.env, encoding: 'utf8' }).trim();
     const withoutCapability = `#!/bin/sh
+case "$*" in *gateway) exec '${real}' "$@" ;; esac
 for word; do shift; case $word in NET_ADMIN) set -- "$@" NET_RAW ;; *) set -- "$@" "$word" ;; esac; done
 exec '${real}' "$@"
 `;

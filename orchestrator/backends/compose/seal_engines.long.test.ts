@@ -60,7 +60,7 @@ describeWithOwnDaemon('a sealed copy', () => {
     'lets nothing out in a search of a store that %s',
     async (_, path, text, codes) => {
       const driver = DRIVER.replace('PATH', `'${path}'`);
-      project.write({ ...leakyFiles(), 'system.ts': manifest([], driver) });
+      project.write({ ...leakyFiles(), 'system.ts': manifest([], `readyWithinSeconds: 20, ${driver}`) });
       const { code, said } = await run('search', '--faults', 'pause', '--minutes', '0.5');
       expect(said).toMatch(text);
       expect(codes).toContain(code);

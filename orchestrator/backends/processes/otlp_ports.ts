@@ -1,6 +1,7 @@
 /** Takes OTLP's usual ports on loopback for the run, if they are free. An exporter whose address is in the code often has one. */
 
 import type { Socket } from 'node:net';
+import { portOwner } from '../../../basics/port_owner.ts';
 import { OTLP_PORTS } from '../../inputs/telemetry/variables.ts';
 import { readSockets, socketName } from '../../programs/process/connections.ts';
 import { type Entrance, openEntrance, relayTo } from '../../programs/relay.ts';
@@ -20,7 +21,9 @@ export function withOtlpPorts(driver: ClusterDriver, ports: readonly number[] = 
       if (sender?.pid === undefined) socket.destroy();
       else relayTo(Number(new URL(options.otlpEndpoint!).port), socket);
     };
-    const opened = await Promise.all(ports.map((port) => openEntrance('127.0.0.1', port, take).catch(() => [])));
+    // macOS would let the run listen beside a collector that has the port on all addresses.
+    const free = ports.filter((port) => portOwner(port) === undefined);
+    const opened = await Promise.all(free.map((port) => openEntrance('127.0.0.1', port, take).catch(() => [])));
     entrances.push(...opened.flat());
     return cluster;
   };

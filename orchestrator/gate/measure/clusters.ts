@@ -1,7 +1,7 @@
 /** The clusters of all sides, which start and stop together. Any error of a side becomes GATE_FAILED with that side's name. */
 
 import { messageOf } from '../../../basics/message_of.ts';
-import { type Blocked, blockedText, countText } from '../../model/blocked.ts';
+import { type Blocked, blockedText, countText, likeliest, mayBeNeeded } from '../../model/blocked.ts';
 import { givenNodes } from '../../model/containers.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { PlannedRun } from '../../run/index.ts';
@@ -69,14 +69,16 @@ export class Clusters {
     const [base = [], head = []] = ['base', 'head'].map(
       (side) => this.#contenders.find((each) => each.side === side)?.blocked,
     );
-    const own = head.filter(
-      ({ host, port, count }) => count >= countMin && !base.some((each) => each.host === host && each.port === port),
-    );
+    const own = head
+      .filter(mayBeNeeded)
+      .filter(
+        ({ host, port, count }) => count >= countMin && !base.some((each) => each.host === host && each.port === port),
+      );
     return own.length === 0 ? undefined : `with the head, ${this.#blockedText('head', own)}`;
   }
 
   #blockedText(side: Side, blocked: readonly Blocked[]): string {
-    return blockedText(blocked, this.#plans.get(side)!.loaded.manifest.allow);
+    return blockedText(likeliest(blocked), this.#plans.get(side)!.loaded.manifest.allow);
   }
 
   async stop(): Promise<void> {

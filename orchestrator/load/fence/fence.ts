@@ -22,6 +22,9 @@ export interface Fence extends Disposable {
   readonly options: FenceOptions;
 }
 
+/** Matches the hosts that can have no entry for a single port: wildcards, IPv6 addresses, and names with an underscore. */
+const NO_ENTRY = /[*:_]/;
+
 type Routes = Record<string, string>;
 
 /**
@@ -43,7 +46,10 @@ export async function openFence(
   // The address of a name may change during the run, as that of a pod does.
   const isOpen = ({ host }: Place) => hasBrowser || !(isIPv4(host) || host === 'localhost');
   const ofBrowser = hasBrowser ? ['localhost', ...(cluster.front?.named ?? [])] : [];
-  const wholeHosts = [...allowed.filter(({ port }) => port === undefined), ...system.filter(isOpen)];
+  const wholeHosts = [
+    ...allowed.filter(({ host, port }) => port === undefined || NO_ENTRY.test(host)),
+    ...system.filter(isOpen),
+  ];
   const open = [...new Set([...wholeHosts.map(({ host }) => host), ...ofBrowser])];
   const variables = { ...process.env, ...manifest.environment };
   const proxyIn = (name: string) => hostPortOf(variables[name] || variables[name.toLowerCase()] || '');
@@ -54,9 +60,11 @@ export async function openFence(
     proxyFor: (place, isTunnel) => (mayReach(place) ? (isTunnel && secureProxy) || proxy : undefined),
   });
   const nowhere = `127.0.0.1:${sink.port}`;
-  const proxies = [proxy, secureProxy].flatMap((each) => (each && !mayReach(each) ? placeText(each) : []));
+  const refused = [proxy ?? [], secureProxy ?? [], cluster.front?.others ?? []]
+    .flat()
+    .filter((each) => !mayReach(each));
   const routes = {
-    ...Object.fromEntries(proxies.map((key) => [key, nowhere])),
+    ...Object.fromEntries(refused.map((each) => [placeText(each), nowhere])),
     ...(await routesOfAllowed(allowed, cluster.front?.hosts)),
     ...routesOfSystem(system),
     ...cluster.front?.hosts,

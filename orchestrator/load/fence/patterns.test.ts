@@ -23,7 +23,7 @@ test('k6 looks up exactly the open hosts itself, on any port', () => {
   const property = fc.property(...cases, (open, others) => {
     const { hosts, blockHostnames = [] } = fenceOptions({ routes: {}, open, needsIPv6: false, sink: 'sink' });
     const keys = Object.keys(hosts);
-    const near = open.flatMap((each) => ['', 'a', 'a-', 'a.'].map((before) => before + each.replace('*', 'b')));
+    const near = open.flatMap((each) => ['', 'a', 'a-', 'a--', 'a.'].map((before) => before + each.replace('*', 'b')));
     for (const called of [...open, ...near, ...others].filter((each) => !/^\*|[a-z].*\.\d+$/.test(each))) {
       const isName = !/^\d+(\.\d+){3}$/.test(called);
       const isBlocked = isName && matchingKey(blockHostnames, called) !== undefined;

@@ -8,8 +8,8 @@ const ALPHANUMERIC = [...'abcdefghijklmnopqrstuvwxyz0123456789'];
 /** Matches the patterns that k6 accepts. A label neither begins nor ends with a dash, and has no underscore. */
 const PATTERN = /^(\*\.?)?([a-z\d]([a-z\d-]*[a-z\d])?\.)*[a-z\d]([a-z\d-]*[a-z\d])?$/;
 const ENDS_IN_DIGIT = /\d$/;
-/** k6 has no pattern that begins with a dash, so each dash needs one more character before it. */
-const LETTERS_BEFORE = ['.', ...ALPHANUMERIC, ...ALPHANUMERIC.map((letter) => `${letter}-`)];
+/** k6 has no pattern that begins with a dash, so one or two dashes need a letter before them. */
+const LETTERS_BEFORE = ['.', ...ALPHANUMERIC, ...ALPHANUMERIC.flatMap((letter) => [`${letter}-`, `${letter}--`])];
 
 export interface Reach {
   /** Entries of `hosts` that give a host and port an IP address and port. */

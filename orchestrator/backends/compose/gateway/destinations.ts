@@ -125,7 +125,7 @@ export class Destinations {
         Buffer.concat([Buffer.from([response.length >> 8, response.length]), response]).subarray(2 - lengthBytes),
       );
     };
-    stream.on('data', (query) => respond(query).catch(() => stream.destroy())).on('end', () => stream.end());
+    stream.on('data', (query) => respond(query).catch(() => stream.destroy()));
   }
 
   #lookUp(by: string, name: string, type: string): Lookup {

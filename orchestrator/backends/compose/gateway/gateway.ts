@@ -52,9 +52,9 @@ export class Gateway {
   async start(run: RunContext, freePorts: () => Promise<void>, signal: AbortSignal): Promise<void> {
     const { name } = this.#place;
     const own = gatewayName(name);
+    await importHelper(name, run, signal);
     // Docker takes the default route from the network whose name sorts first, and `-` comes before the `_` of the copy's.
     await docker(['network', 'create', ...labelsOf(this.#place), own], { signal });
-    await importHelper(name, run, signal);
     await freePorts();
     const ports = this.#publications.map(
       ({ host = '127.0.0.1', published }, place) => `--publish=${host}:${published}:${FIRST_ENTRANCE + place}`,

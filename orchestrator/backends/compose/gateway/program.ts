@@ -51,7 +51,7 @@ export class GatewayProgram {
     this.#child.stdin.on('error', () => undefined);
     this.#lines = createInterface(this.#child.stdout);
     this.ended = Promise.all([text(this.#child.stderr), once(this.#child, 'close')]).then(([complaints]) => {
-      throw dockerError("the copy's gateway", complaints);
+      throw dockerError("the copy's gateway", complaints.replaceAll(/^WARNING: .*/gm, ''));
     });
     this.ended.catch(() => undefined);
   }
@@ -86,6 +86,7 @@ export class GatewayProgram {
   #openTunnel(id: number): Duplex {
     const tunnel = new Duplex({
       readableObjectMode: true,
+      allowHalfOpen: false,
       read: () => undefined,
       write: (data: Buffer, _, done) => done(void this.#send({ id, data: data.toString('base64') })),
     });

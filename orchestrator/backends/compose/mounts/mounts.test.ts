@@ -133,6 +133,6 @@ test('a socket is refused if it may be of the original, and else hidden unless i
   expect(await sources('.', [join(home, 's/db')])).toHaveLength(1);
   await expect(copy({ api: [reads('s')], stopped: [writes('s')] })).rejects.toThrow('socket of your running stack');
   await expect(copy({ api: [reads('s/db')], db: [writes('s')] })).rejects.toThrow('cannot be copied');
-  expect((await copy({ api: [reads('s')], db: [writes('s')] })).mounts.warnings).toEqual([]);
+  expect((await copy({ api: [reads('s')], db: [writes('s')] })).mounts.hidden).toEqual([]);
   expect(listed('s')).toEqual(['a']);
 });

@@ -11,7 +11,6 @@ import { SECOND_FILE } from '../../../inputs/compose/keys.ts';
 import type { Layout } from '../../../inputs/compose/layout.ts';
 import type { ComposeProject, Mount } from '../../../inputs/compose/project.ts';
 import { isBelow } from '../../../inputs/system_files.ts';
-import { blockedText } from '../../../model/blocked.ts';
 import { GamedayError } from '../../../model/error.ts';
 import { type Bind, bindsOf, coveredPaths, hasDatabaseFiles, hostPathOf, isMissing, socketsAt } from './binds.ts';
 
@@ -35,9 +34,8 @@ export class OwnMounts {
   readonly copied: readonly Bind[];
   /** The folders that are empty in the copy, also where they lie within another source. */
   readonly emptied: readonly string[];
-  readonly warnings: readonly string[];
   /** The sockets of the host that the copy must not see. `:ro` would not keep it from using them. */
-  readonly #hidden: readonly string[];
+  readonly hidden: readonly { readonly service: string; readonly path: string }[];
   readonly #project: ComposeProject;
   readonly #root: string;
 
@@ -66,29 +64,28 @@ export class OwnMounts {
       if (all.some(({ path, isWritable }) => isWritable && isBelow(path, socket.path)))
         throw mountRefusal(socket, 'which may be a socket of your running stack: share it through a volume');
     }
-    const hidden = sockets.filter(({ path }) => !allow.includes(path));
-    this.#hidden = [...new Set(hidden.map(({ path }) => path))];
-    this.warnings = hidden.map(({ service, path }) => blockedText([{ by: service, host: path }], allow));
+    this.hidden = sockets.filter(({ path }) => !allow.includes(path));
   }
 
   /** Returns the mounts of a service for the copy. A service that only reads a source sees what others write to its copy. */
   replace(mounts: readonly Mount[]): Mount[] {
+    const hidden = this.hidden.map(({ path }) => path);
     return mounts.flatMap((mount) => {
       if (mount.type !== 'bind') return mount;
       const path = hostPathOf(this.#project, mount)!;
       if (this.copied.some((bind) => bind.path === path)) return { ...mount, source: this.#copyOf(path) };
-      if (this.#hidden.includes(path)) return { ...mount, source: NOTHING };
+      if (hidden.includes(path)) return { ...mount, source: NOTHING };
       const covered = coveredPaths(path, mount, mounts);
       const inner = new Set(
         this.copied
           .map((bind) => bind.path)
-          .concat(this.#hidden)
+          .concat(hidden)
           .filter((other) => isBelow(path, other)),
       );
       const visible = [...inner].filter((other) => !isMissing(other) && !covered.some((each) => isBelow(each, other)));
       const overlays = visible.map((other) => ({
         ...mount,
-        source: this.#hidden.includes(other) ? NOTHING : this.#copyOf(other),
+        source: hidden.includes(other) ? NOTHING : this.#copyOf(other),
         target: posix.join(mount.target, escaped(relative(path, other))),
       }));
       return [mount, ...overlays];
