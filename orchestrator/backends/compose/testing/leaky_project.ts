@@ -13,13 +13,12 @@ require('node:http').createServer(({ url }, response) => response.end(console.lo
 const { createSocket } = require('node:dgram');
 const udp = createSocket('udp6').bind(${PORT});
 udp.on('message', (text, { port, address }) => udp.send('ok', port, address, () => console.log('hit ' + text)));
-const dns = createSocket('udp4').bind(53, '${MACHINE}');
-dns.on('message', (query, { port, address }) => {
+for (const host of ['127.0.0.1', '${MACHINE}']) createSocket('udp4').bind(53, host).on('message', function (query, { port, address }) {
   const question = query.subarray(12, query.indexOf(0, 12) + 5);
   const isA = question.at(-3) === 1;
   console.log('hit query-' + question.subarray(1, 1 + question[0]));
   const record = isA ? [192, 12, 0, 1, 0, 1, 0, 0, 0, 0, 0, 4, ...'${MACHINE}'.split('.')] : [];
-  dns.send(Buffer.from([query[0], query[1], 129, 128, 0, 1, 0, Number(isA), 0, 0, 0, 0, ...question, ...record]), port, address);
+  this.send(Buffer.from([query[0], query[1], 129, 128, 0, 1, 0, Number(isA), 0, 0, 0, 0, ...question, ...record]), port, address);
 });
 process.on('SIGTERM', () => process.exit());`;
 
@@ -84,12 +83,12 @@ export function leakyFiles(api: object = {}) {
     build: 'api',
     command: ['/node', `/${program}.cjs`],
     volumes: SYSTEM_MOUNTS,
-    dns: [MACHINE],
   });
   const services = {
     job: service('job'),
     api: {
       ...service('api'),
+      dns: [MACHINE],
       restart: 'always',
       expose: [3000],
       env_file: '.env',

@@ -1,7 +1,7 @@
 /** A Docker daemon in namespaces of its own, which a test may restart. Nothing there has a route to another machine. */
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readlinkSync, rmSync } from 'node:fs';
+import { mkdtempSync, readlinkSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { orUndefined } from '../../../../basics/or_undefined.ts';
@@ -33,8 +33,15 @@ export class OwnDaemon {
   async start(): Promise<void> {
     await until(() => readlinkSync(`/proc/${this.#holder.pid}/exe`).endsWith('cat'));
     const enter = ['--target', String(this.#holder.pid), '--net', '--mount'];
-    // The daemon would use a containerd that runs already, outside these namespaces.
-    const setUp = `mount -t tmpfs tmpfs /run && ip link set lo up && ip link add lan up type bridge && ip address add ${MACHINE} dev lan`;
+    const resolver = join(this.#folder, 'resolv.conf');
+    // Docker asks a server on loopback from the host's network, as with systemd-resolved.
+    writeFileSync(resolver, 'nameserver 127.0.0.1\n');
+    const setUp = [
+      `mount --bind ${resolver} /etc/resolv.conf`,
+      // The daemon would use a containerd that runs already, outside these namespaces.
+      'mount -t tmpfs tmpfs /run',
+      `ip link set lo up && ip link add lan up type bridge && ip address add ${MACHINE} dev lan`,
+    ].join(' && ');
     if (this.#daemon === undefined) execFileSync('nsenter', [...enter, 'sh', '-c', setUp], { env: { PATH } });
     const words = ['--host', this.environment.DOCKER_HOST, '--data-root', join(this.#folder, 'data')];
     this.#daemon = spawn('nsenter', [...enter, 'dockerd', ...words, '--shutdown-timeout', '1'], {
