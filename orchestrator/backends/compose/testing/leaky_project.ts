@@ -11,7 +11,7 @@ const IMAGE = 'empty';
 const MOCK = `
 require('node:http').createServer(({ url }, response) => response.end(console.log('hit ' + url.split('/').at(-1)))).listen(${PORT}, '::');
 const { createSocket } = require('node:dgram');
-const udp = createSocket('udp6').bind(${PORT});
+const udp = createSocket('udp4').bind(${PORT}, '${MACHINE}');
 udp.on('message', (text, { port, address }) => udp.send('ok', port, address, () => console.log('hit ' + text)));
 for (const host of ['127.0.0.1', '${MACHINE}']) createSocket('udp4').bind(53, host).on('message', function (query, { port, address }) {
   const question = query.subarray(12, query.indexOf(0, 12) + 5);
