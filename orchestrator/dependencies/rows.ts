@@ -52,7 +52,8 @@ export function readRow(attempt: Attempt, record: RunRecord, subject: Subject): 
   const { clients, verdict } = record;
   const named = `${attempt.service} ${attempt.fault}`;
   if (!verdict || !clients || clients.noBaseline !== undefined || fault?.effect === undefined || fault.noEffect) {
-    const why = clients?.noBaseline ?? fault?.noEffect ?? explainOutcome(record);
+    const blocked = verdict && findingsOf(verdict).find(({ excuse }) => excuse === 'blocked host');
+    const why = blocked?.text ?? clients?.noBaseline ?? fault?.noEffect ?? explainOutcome(record);
     return { ...unrunRow(attempt, record.interrupted ? [] : [`${named}: ${why}`]), result, run: record.id };
   }
   const alerts = alertsIfLasting(record, subject);

@@ -101,10 +101,12 @@ function find(producers: readonly Producer[], input: EvidenceInput): Found[] {
 /** If blocked hosts may be why the run does not pass, that is said first. */
 function withBlockedHosts(found: Found[], input: EvidenceInput): Found[] {
   const unclear = found.filter(
-    ({ excuse, kind, result }) => excuse === 'blocked host' || (kind === 'load' && result === 'inconclusive'),
+    ({ excuse, criterion, result }) => excuse === 'blocked host' || (result === 'inconclusive' && !criterion),
   );
   const causes = likeliest([...new Set(unclear.flatMap((finding) => blockedCauses(finding, input)))]);
-  return causes.length === 0 ? found : [{ ...missing(blockedText(causes, input.record.allow)), kind: 'run' }, ...found];
+  return causes.length === 0
+    ? found
+    : [{ ...missing(blockedText(causes, input.record.allow)), kind: 'run', excuse: 'blocked host' }, ...found];
 }
 
 function listed(found: readonly Found[]): Pick<Verdict, 'findings' | 'reasons' | 'failures'> {

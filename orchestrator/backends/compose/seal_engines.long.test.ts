@@ -1,6 +1,6 @@
 // @needs time
 
-/** The gate and the search start their copies and their k6 in their own ways, and have to seal them as a run does. */
+/** The gate, `--dependencies` and the search start their copies and their k6 in their own ways, and have to seal them as a run does. */
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { Project } from '../../gate/testing/project.ts';
@@ -49,6 +49,17 @@ describeWithOwnDaemon('a sealed copy', () => {
     const { code, said } = await run('gate', '--base', 'main', '--pairs', '2');
     expect(said).toMatch(/INCONCLUSIVE shop: with the head, the run blocked api [^.]*orders\.example\.test.*allow: /);
     expect(said).toContain('k6 from reaching localhost:7000');
+    expect(code).toBe(3);
+    expect(reached()).toEqual([]);
+  }, 600_000);
+
+  test('names the host first in a row of --dependencies', async () => {
+    const { services, ...rest } = JSON.parse(files['compose.yaml']);
+    const cache = { ...services.job, command: ['/usr/bin/sleep', '600'], expose: [6379], stop_signal: 'SIGKILL' };
+    const compose = JSON.stringify({ ...rest, services: { ...services, cache } });
+    project.write({ ...files, 'compose.yaml': compose, 'k6/load.js': files['k6/orders.js'] });
+    const { code, said } = await run('run', '--dependencies', '--only', 'cache');
+    expect(said).toContain('cache pause: the run blocked api from reaching orders.example.test:7000: ');
     expect(code).toBe(3);
     expect(reached()).toEqual([]);
   }, 600_000);

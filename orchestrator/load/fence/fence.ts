@@ -1,6 +1,6 @@
 /**
  * Keeps a user's k6 script to the system under test, and to what the manifest allows. k6 looks each connection up in its option
- * `hosts`, so this holds wherever the script has an address from. Modules that it imports by URL are fetched on another way.
+ * `hosts`, so this holds wherever the script has an address from. Modules that it imports by URL are not affected.
  */
 
 import { lookup } from 'node:dns/promises';

@@ -132,6 +132,7 @@ export class Destinations {
     const { names, run } = this.#around;
     const host = name.replace(/^(_[^.]+\.)+/, '');
     if (this.#isOwn(by, host)) return 'no such name';
+    if (isLoopbackName(host)) return type === 'A' ? { address: '127.0.0.1' } : 'nothing';
     const isAllowed = covers(this.#allowed, { host });
     // A name without a dot is rarely that of another machine, and a resolver tries its search domains only if it does not exist.
     const exists = isAllowed || host.includes('.') || isMachine(host);
