@@ -119,6 +119,7 @@ const ELSEWHERE = [
   `grpc://b.localhost:${staging}`,
   `https://c.localhost:${staging}`,
   `http://127.0.0.1:${node}/to/http://d.localhost:${staging}`,
+  `http://e.localhost.:${staging}`,
 ];
 const OF_ELSEWHERE = ['127.0.0.1', 'localhost', 'a.localhost', 'b.localhost'].map((host) => `${host}:${staging}`);
 
@@ -127,9 +128,14 @@ test.each([[[]], [['login.invalid', '*.okta.invalid', '127.0.0.7']]])(
   async (allow) => {
     const odd = [`http://[::ffff:127.0.0.1]:${staging}`, `http://0.0.0.0:${staging}`, `http://[::1]:${staging}`];
     const { answers, blocked } = await call([`http://localhost:${node}`, ...ELSEWHERE, ...odd], { allow });
-    expect(answers).toEqual(['node', ...Array(9).fill('nobody')]);
+    expect(answers).toEqual(['node', ...Array(10).fill('nobody')]);
     expect(heard).not.toContain('staging');
-    expect(blocked.slice(0, 6)).toEqual([...OF_ELSEWHERE, 'c.localhost', `d.localhost:${staging}`]);
+    expect(blocked.slice(0, 7)).toEqual([
+      ...OF_ELSEWHERE,
+      'c.localhost',
+      `d.localhost:${staging}`,
+      `e.localhost:${staging}`,
+    ]);
   },
 );
 

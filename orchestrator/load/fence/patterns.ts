@@ -31,6 +31,8 @@ export function fenceOptions({ routes, open, needsIPv6, sink }: Reach): FenceOpt
   const routed = Object.keys(routes).map((key) => key.replace(/:\d+$/, ''));
   const names = open.filter((host) => !isIPv4(host));
   const closed = [
+    // A name may end in a dot.
+    '*.',
     ...allBut(names).filter((pattern) => !ENDS_IN_DIGIT.test(pattern)),
     ...Array.from({ length: 256 }, (_, last) => String(last)).flatMap((last) => addressesEndingIn(last, open)),
   ];
