@@ -26,8 +26,6 @@ setInterval(() => peers.forEach((peer) => fetch('http://' + peer).then((answer) 
 const RULES = `groups: [{ name: store, rules: [{ alert: StoreNodeDown, expr: 'up{job="store"} == 0', for: 5s }] }]`;
 const SCENARIO = `{ version: 2, id: cut, title: Cut, system: store, load: { script: load.js }, settle: 1s,
   faults: [{ name: cut, at: 1s, partition: "node:0", heal_after: 2s }] }`;
-/** k6's code for a refused connection. */
-const REFUSED = 1212;
 
 let playground: Playground;
 let servers: Server[];
@@ -67,7 +65,7 @@ beforeEach(async () => {
 import { far, near } from '${library}/utils/index.js';
 const opened = open('./data.txt');
 export const options = { scenarios: { shop: { executor: 'constant-arrival-rate', rate: 10, duration: '5s', preAllocatedVUs: 10 } } };
-export const setup = () => console.log(near, far, opened, http.get('${library}/escape').error_code);
+export const setup = () => console.log(near, far, opened, http.get('${library}/escape').status);
 export default () => http.get(__ENV.BASE_URL + '/items/' + __ITER, { tags: { name: 'item' } });`;
   const files = { 'system.ts': SYSTEM, 'server.mjs': SERVER, 'rules.yml': RULES, 'scenarios/cut.yaml': SCENARIO };
   for (const [path, text] of Object.entries({ ...files, 'loadtests/load.js': script, 'loadtests/data.txt': 'opened' }))
@@ -81,7 +79,10 @@ afterEach(async () => {
 const words = () => ['--system', file('system.ts'), file('scenarios/cut.yaml')];
 
 function expectModulesAndNoWayOut(runDirectory: string): void {
-  expect(readFileSync(join(runDirectory, 'history/0.ndjson'), 'utf8')).toBe(`near far opened ${REFUSED}\n`);
+  expect(readFileSync(join(runDirectory, 'history/0.ndjson'), 'utf8')).toBe('near far opened 0\n');
+  expect(JSON.parse(readFileSync(join(runDirectory, 'run.json'), 'utf8')).blocked).toMatchObject([
+    { by: 'k6', count: 1 },
+  ]);
   expect(asked).not.toContain('/escape');
 }
 
