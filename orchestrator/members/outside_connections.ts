@@ -2,7 +2,7 @@
 
 import { lookup, lookupService } from 'node:dns/promises';
 import { listText } from '../../basics/list_text.ts';
-import { allowLine, covers, type Place, placesOf, placeText, plainHost } from '../model/allow.ts';
+import { allowAdvice, covers, type Place, placesOf, placeText, plainHost } from '../model/allow.ts';
 import { GamedayError } from '../model/error.ts';
 import { isLoopbackName } from '../model/routes.ts';
 import { machineHosts } from '../programs/k6/machine_addresses.ts';
@@ -36,11 +36,9 @@ export async function assertNoOutsideConnection(all: readonly ClusterNode[], all
     ({ pid, name, ...place }) =>
       `${owners.get(pid!)} is connected to ${placeText(place)}${name === place.host ? '' : ` (${name})`}`,
   );
-  throw new GamedayError(
-    'OUTSIDE_CONNECTION',
-    `${listText(clauses)}: if the test may use ${outside.length > 1 ? 'them' : 'it'}, put \`${allowLine(allow, outside)}\` in the manifest`,
-    { hint: 'no load was sent. Processes are not a copy, so Gameday cannot block their connections' },
-  );
+  throw new GamedayError('OUTSIDE_CONNECTION', `${listText(clauses)}: ${allowAdvice(allow, outside)}`, {
+    hint: 'no load was sent. Processes are not a copy, so Gameday cannot block their connections',
+  });
 }
 
 async function withAddresses(places: readonly Place[]): Promise<Place[]> {

@@ -49,3 +49,8 @@ export function allowLine(allow: readonly string[] = [], wanted: readonly Place[
   const added = wanted.map((place) => (needsPort(place.host) ? placeText(place) : place.host));
   return `allow: [${[...new Set([...allow, ...added])].map((entry) => `'${entry}'`).join(', ')}]`;
 }
+
+/** Tells the user how to allow places that the same sentence has just named. */
+export function allowAdvice(allow: readonly string[] | undefined, wanted: readonly Place[]): string {
+  return `if the test may use ${wanted.length > 1 ? 'them' : 'it'}, put \`${allowLine(allow, wanted)}\` in the manifest`;
+}

@@ -2,7 +2,7 @@
 
 import { counted } from '../../basics/counted.ts';
 import { listText } from '../../basics/list_text.ts';
-import { allowLine, type Place, placeText } from './allow.ts';
+import { allowAdvice, type Place, placeText } from './allow.ts';
 import type { EpochMs } from './verdict.ts';
 
 export interface Attempt extends Partial<Place> {
@@ -26,13 +26,13 @@ const ERROR_TRACKER =
   /(^|\.)(sentry|glitchtip|bugsnag|rollbar|honeybadger|airbrake|raygun|datadoghq|newrelic|nr-data)\./;
 
 export function withAttempt(all: readonly Blocked[], given: Attempt, at: EpochMs, isInLoad: boolean): Blocked[] {
-  const placeOf = ({ by, host, port }: Attempt) =>
+  const indexOf = ({ by, host, port }: Attempt) =>
     all.findIndex((each) => each.by === by && each.host === host && each.port === port);
-  const attempt = placeOf(given) < 0 && all.length >= HOSTS_MAX ? { by: given.by } : given;
-  const place = placeOf(attempt);
-  const { count = 0, countInLoad = 0, firstAt = at } = all[place] ?? {};
+  const attempt = indexOf(given) < 0 && all.length >= HOSTS_MAX ? { by: given.by } : given;
+  const index = indexOf(attempt);
+  const { count = 0, countInLoad = 0, firstAt = at } = all[index] ?? {};
   const now = { ...attempt, count: count + 1, countInLoad: countInLoad + Number(isInLoad), firstAt, lastAt: at };
-  return place < 0 ? [...all, now] : all.with(place, now);
+  return index < 0 ? [...all, now] : all.with(index, now);
 }
 
 /** Returns `blocked 81 attempts of api to reach pay.example.com:443`. */
@@ -62,7 +62,7 @@ export function blockedText(blocked: readonly Attempt[], allow: readonly string[
   const clauses = [...new Set(named.map(({ by }) => by))].map((by) => `${by} from reaching ${hostsOf(by)}`);
   const more = blocked.length > NAMED_MAX ? ` (and ${blocked.length - NAMED_MAX} more)` : '';
   const places = named.map(({ host = 'HOST', port }) => ({ host, port }));
-  return `the run blocked ${listText(clauses)}${more}: if the test may use ${places.length > 1 ? 'them' : 'it'}, put \`${allowLine(allow, places)}\` in the manifest`;
+  return `the run blocked ${listText(clauses)}${more}: ${allowAdvice(allow, places)}`;
 }
 
 function hostText({ host, port }: Attempt): string {

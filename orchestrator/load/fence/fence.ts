@@ -43,8 +43,7 @@ export async function openFence(
   const system = placesOfSystem(cluster, [...urls, ...(scenario.load.via ?? [])]);
   // A browser takes the first entry of `hosts` that matches, and not the closest. So no pattern may cover the system.
   const hasBrowser = sourcesOf(script).some((source) => source.includes('k6/browser'));
-  // The address of a name may change during the run, as that of a pod does.
-  const isOpen = ({ host }: Place) => hasBrowser || !(isIPv4(host) || host === 'localhost');
+  const isOpen = ({ host }: Place) => hasBrowser || !hasFixedAddress(host);
   const ofBrowser = hasBrowser ? ['localhost', ...(cluster.front?.named ?? [])] : [];
   const wholeHosts = [
     ...allowed.filter(({ host, port }) => port === undefined || NO_ENTRY.test(host)),
@@ -69,7 +68,7 @@ export async function openFence(
     ...routesOfSystem(system),
     ...cluster.front?.hosts,
   };
-  const needsIPv6 = (await Promise.all(open.map(hasOnlyIPv6))).includes(true);
+  const needsIPv6 = (await Promise.all(open.map(addressOf))).some((address = '') => isIPv6(address));
   return {
     options: fenceOptions({ routes: expressible(routes), open, needsIPv6, sink: nowhere }),
     [Symbol.dispose]: sink.close,
@@ -92,7 +91,7 @@ function placesOfSystem({ all }: Cluster, urls: readonly string[]): Place[] {
 /** A port on loopback is reached under all names of this machine. */
 function routesOfSystem(system: readonly Place[]): Routes {
   const local = localHosts();
-  const fixed = system.filter(({ host }) => isIPv4(host) || host === 'localhost');
+  const fixed = system.filter(({ host }) => hasFixedAddress(host));
   const to = ({ host, port }: Place) => `${isIPv4(host) ? host : '127.0.0.1'}:${port}`;
   const ofNames = fixed.flatMap((place) =>
     isLoopbackName(place.host) ? local.map((host) => [`${host}:${place.port}`, to(place)]) : [],
@@ -105,11 +104,12 @@ async function routesOfAllowed(allowed: readonly Place[], ofCluster: Readonly<Ro
   const taken = Object.keys(ofCluster).flatMap((key) => (key.startsWith('*:') ? Number(key.slice(2)) : []));
   const local = localHosts();
   const entries = allowed.map(async ({ host, port }) => {
-    const found = await lookup(host, { order: 'ipv4first' }).catch(() => undefined);
-    const isHere = found !== undefined && (isLoopbackName(found.address) || local.includes(found.address));
+    const address = await addressOf(host);
+    if (address === undefined) return [];
+    const isHere = isLoopbackName(address) || local.includes(address);
     // On this machine, those ports are the ones of the user's own stack.
     const ports = (port === undefined ? taken : [port]).filter((each) => !(isHere && taken.includes(each)));
-    return found ? ports.map((each) => [`${host}:${each}`, placeText({ host: found.address, port: each })]) : [];
+    return ports.map((each) => [`${host}:${each}`, placeText({ host: address, port: each })]);
   });
   return Object.fromEntries((await Promise.all(entries)).flat());
 }
@@ -119,7 +119,13 @@ function expressible(routes: Routes): Routes {
   return Object.fromEntries(Object.entries(routes).filter(([key]) => /^[a-z\d*.-]+:\d+$/.test(key)));
 }
 
-async function hasOnlyIPv6(host: string): Promise<boolean> {
+/** The address of any other name may change during the run, as that of a pod does. */
+function hasFixedAddress(host: string): boolean {
+  return isIPv4(host) || host === 'localhost';
+}
+
+/** Returns an IPv6 address only if the host has no other, and undefined if the host is unknown. */
+async function addressOf(host: string): Promise<string | undefined> {
   const found = await lookup(host, { order: 'ipv4first' }).catch(() => undefined);
-  return isIPv6(found?.address ?? '');
+  return found?.address;
 }
