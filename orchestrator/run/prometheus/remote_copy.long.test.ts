@@ -81,9 +81,10 @@ scrape_configs: [{ job_name: node, static_configs: [{ targets: ['${new URL(targe
   const logFile = join(path, 'logs/prometheus.log');
   const own = await startPrometheus({ binary, configFile, logFile, directory: join(path, 'tsdb'), mode: 'run' });
   try {
-    await own.api.write(encodeWriteRequest([latency(id)]));
     await until(async () => (await own.api.query('ALERTS')).length > 0);
     await until(async () => ((await own.api.query('sum(count_over_time(x[1m]))'))[0]?.value ?? 0) >= 200);
+    // Remote write skips samples from before its own start, which can be later than readiness. A run's k6 starts after the first scrapes, too.
+    await own.api.write(encodeWriteRequest([latency(id)]));
     const stored = (await own.api.query('sum(count_over_time(x[1m]))'))[0]!.value;
     // The queue drains what is stored by now. A later scrape may still be under way afterwards.
     const lastScrape = (await own.api.query('max(timestamp(x))'))[0]!.value;
