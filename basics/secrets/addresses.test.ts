@@ -191,6 +191,41 @@ test('the words of an address stay, there and elsewhere', () => {
   fc.assert(stay, RUNS);
 });
 
+test('a long segment of a path is masked in a log, whatever it reads like', () => {
+  const word = fc.constantFrom('correct', 'horse', 'battery', 'staple', 'Orange', 'window');
+  const words = fc.tuple(fc.array(word, { minLength: 4, maxLength: 6 }), fc.constantFrom('', '-', '_'));
+  const long = fc.oneof(
+    words.map(([each, separator]) => each.join(separator)),
+    randomText(LOWER, 20, 32),
+  );
+  const source = fc.constantFrom(...Object.values(SOURCES));
+  const shapes = ['https://srv/§', 'https://srv.example.com/v2/§/send?a=b'];
+  const isMasked = fc.property(planted(shapes, long), source, logged, ({ address, secret }, learn, log) => {
+    forgetSecrets();
+    learn(address);
+    for (const text of [address, secret]) assertHidden(secret, log(text), mask(log(text), 'message'));
+  });
+  fc.assert(isMasked, RUNS);
+});
+
+test.each([
+  ['NOTIFY', 'https://hooks.example.com', '/catch/bqakete', '/REDACTEDXXXXX'],
+  ['CHAT_HOOK', 'http://chat:8080', '/in/open-sesame/', '/REDACTEDXXXXXX/'],
+  ['CHAT_HOOK', 'http://chat:8080', '/failed', '/failed'],
+  ['HEARTBEAT', 'https://ping.example.com', '/api/push/c2354d53', '/api/push/REDACTED'],
+  ['PAY', 'https://pay.example.com', '/v1beta1/oauth2/charges', '/v1beta1/oauth2/charges'],
+])('of %s=%s%s, a log shows %s, and a report the whole path', (name, origin, path, shown) => {
+  knownSecrets().learnVariables({ [name]: origin + path });
+  expect(mask(`POST ${origin}${path} failed: ${path}`, 'message')).toBe(`POST ${origin}${shown} failed: ${shown}`);
+  expect(mask(`POST ${path}`)).toBe(`POST ${path}`);
+});
+
+test('a segment of a path that is also a password is masked everywhere', () => {
+  const secret = 'correct-horse-battery-staple';
+  knownSecrets().learnVariables({ FEED: `https://srv/${secret}`, DB_PASSWORD: secret });
+  expect(mask(secret)).toMatch(/^REDACTEDX+$/);
+});
+
 test('a short segment of a path is no key', () => {
   knownSecrets().learnVariables({ API: 'http://api:3000/apis/v1alpha1/l10n-i18n' }, true);
   expect(mask('GET /apis/v1alpha1/l10n-i18n is slow')).toBe('GET /apis/v1alpha1/l10n-i18n is slow');

@@ -108,6 +108,24 @@ export function secretsOf(address: Address, isCalled: boolean): Named[] {
   return [...login, ...keys];
 }
 
+/** The name of a secret that may as well be a route. It is masked only in what programs log, so that reports keep their routes. */
+export const POSSIBLE_KEY = 'a path in a URL';
+
+/**
+ * Returns the parts of a path that may be a key, though they do not look generated: a long segment, a short code at a provider,
+ * and the whole path of a webhook.
+ * @param variable the name of the setting that has the address
+ */
+export function possibleKeysOf({ host, path, hasNames }: Address, variable: string): Named[] {
+  if (hasNames) return [];
+  const hasDomain = /\.[a-z]{2,}(:\d+)?$/i.test(host);
+  const isCode = (segment: string) => hasDomain && /\d[a-z]|\d{6}/i.test(segment) && !/^v\d+(alpha|beta)/.test(segment);
+  const segments = path.split('/').filter((segment) => segment.length >= 20 || isCode(segment));
+  // A short path, such as `notify`, is an ordinary word.
+  const ofWebhook = /hook/i.test(variable + host + path) && path.length > 12 ? [path.replace(/^\/|\/$/g, '')] : [];
+  return [...segments, ...ofWebhook].map((value) => ({ name: POSSIBLE_KEY, value }));
+}
+
 /** Returns the settings in a connection string of ADO.NET, ODBC, JDBC or libpq. */
 export function settingsOfConnection(text: string): Named[] {
   if (!/^[\w ]+=.*[; ]\w+ ?=|^\S+:\/\/\S*;/.test(text)) return [];

@@ -1,5 +1,12 @@
 /** Learns secrets, and finds them in a text. `mask.ts` hides what it finds. */
-import { addressesIn, looksGenerated, secretsOf, settingsOfConnection } from './addresses.ts';
+import {
+  addressesIn,
+  looksGenerated,
+  POSSIBLE_KEY,
+  possibleKeysOf,
+  secretsOf,
+  settingsOfConnection,
+} from './addresses.ts';
 import { encodingsOf } from './encodings.ts';
 import {
   type FoundSecret,
@@ -83,9 +90,11 @@ export class Secrets {
   /** Adds a value that is certainly a secret, whatever it looks like. */
   declareValue(name: string, value: string): void {
     this.#values.add(value);
-    if (this.known.has(value) || value.trim().length < PREFIX_LENGTH) return;
+    // What was only a possible key may turn out to be a certain one.
+    const isKnown = (form: string) => this.known.has(form) && this.known.get(form) !== POSSIBLE_KEY;
+    if (isKnown(value) || value.trim().length < PREFIX_LENGTH) return;
     for (const form of encodingsOf(value)) {
-      if (this.known.has(form) || form.length < Math.min(value.length, SEARCHED_LENGTH_MIN)) continue;
+      if (isKnown(form) || form.length < Math.min(value.length, SEARCHED_LENGTH_MIN)) continue;
       this.known.set(form, name);
       this.#search.add(this.#search.entryOf(form, name));
     }
@@ -174,8 +183,10 @@ export class Secrets {
       .filter((match) => !this.#isHarmless(match, text, kind))
       .concat(clusterSecrets(text));
     const addLearnt = (matches: Iterable<FoundSecret>) => {
-      for (const match of matches)
+      for (const match of matches) {
+        if (match.name === POSSIBLE_KEY && kind !== 'message') continue;
         if (standsAlone(match, text, kind) && !this.#isReadable(match.value)) found.push(match);
+      }
     };
     for (const search of this.#searches) addLearnt(search.find(text));
     if (text.includes('…')) addLearnt(this.#cutOff(text));
@@ -221,7 +232,10 @@ export class Secrets {
   #learnAddresses(variable: string, value: string): void {
     const text = BARE_ADDRESS.test(value) ? `sql://${value}` : value;
     const isLink = /description|runbook|dashboard/.test(variable);
-    this.#addAll(addressesIn(text, /^[\w+:]+:\/\//.test(text)).flatMap((address) => secretsOf(address, !isLink)));
+    for (const address of addressesIn(text, /^[\w+:]+:\/\//.test(text))) {
+      this.#addAll(secretsOf(address, !isLink));
+      if (!isLink) this.#addAll(possibleKeysOf(address, variable));
+    }
     this.#addAll(settingsOfConnection(value).filter(({ name }) => isSecretName(name) || /^pwd$/i.test(name)));
   }
 
