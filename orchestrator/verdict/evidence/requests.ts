@@ -98,7 +98,7 @@ export function addressFindings(record: RunRecord, traffic: Traffic): RawFinding
     ([, rows]) => !rows.some((row) => own.has(row)),
   );
   if (misdirected.length === 0)
-    return [shown(`${counted(sum(elsewhere), 'request')} were for ${where}, which is not a node`)];
+    return [shown(`${counted(sum(elsewhere), 'request')} went to ${where}, which is not a node`)];
   return misdirected.map(([scenario, rows]) =>
     missing(`no request of k6's scenario "${scenario}" reached a node: all went to ${destinationsText(rows)}; ${next}`),
   );
