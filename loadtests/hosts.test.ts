@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import { fenced } from './hosts.ts';
 
 const COPY = '127.0.0.1:20000';
-const fence = { hosts: { '*': 'sink', '*:8080': COPY, '192.0.2.7:8080': COPY }, open: [], sink: 'sink' };
+const fence = { hosts: { '*': 'sink', '*:8080': COPY, '192.0.2.7:8080': COPY }, open: [], openPorts: [], sink: 'sink' };
 const led = (target: string, open: string[] = []) =>
   fenced({ hosts: { 'Shop.test': target } }, { ...fence, open }).hosts!;
 
@@ -22,6 +22,19 @@ test.each(['192.0.2.8:81', '[2001:db8::8]:81', '127.0.0.1:9000'])('%s stays only
 test.each(['127.0.0.1', '::1', '127.0.0.1:0'])('a name for %s gets the ports that the run leads', (target) =>
   expect(led(target)).toMatchObject({ 'shop.test:8080': COPY, 'shop.test:80': 'sink' }),
 );
+
+test("the script's address for a host that is allowed on one port replaces its usual one", () => {
+  const hosts = { ...fence.hosts, 'shop.test:443': '192.0.2.1:443' };
+  const merged = fenced({ hosts: { 'shop.test': '192.0.2.8' } }, { ...fence, hosts, openPorts: ['shop.test:443'] });
+  expect(merged.hosts).toMatchObject({ 'shop.test:443': '192.0.2.8:443', 'shop.test:80': 'sink' });
+});
+
+test('a browser is not sent to the real host of a name that the script redirects', () => {
+  const merge = (name) =>
+    fenced({ hosts: { [name]: '192.0.2.8' } }, { ...fence, open: ['*.shop.test'], hasBrowser: true });
+  expect(() => merge('www.shop.test')).toThrow('from www.shop.test while *.shop.test is allowed');
+  expect(() => merge('www.workshop.test')).not.toThrow();
+});
 
 test("the script's own blocks stay", () => {
   const own = { blockHostnames: ['mine.test'], blacklistIPs: ['192.0.2.0/24'] };

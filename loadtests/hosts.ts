@@ -15,6 +15,8 @@ interface Options {
 interface Fence extends Options {
   readonly hosts: Hosts;
   readonly open: readonly string[];
+  readonly openPorts: readonly string[];
+  readonly hasBrowser: boolean;
   readonly sink: string;
 }
 
@@ -24,21 +26,39 @@ const LOOPBACK = /^(127\.|0\.0\.0\.0$|[0:]+1?$)/;
 
 export function fenced(own: Options | undefined, fence: Fence): Options {
   const joined = (name: 'blockHostnames' | 'blacklistIPs') => [...(own?.[name] ?? []), ...(fence[name] ?? [])];
+  const intoRun = Object.entries(routesOf(fence)).filter(([key]) => !fence.openPorts.includes(key));
+  const changed = { ...ownHosts(own?.hosts ?? {}, fence), ...Object.fromEntries(intoRun) };
+  if (fence.hasBrowser) assertBrowserFollows(Object.keys(changed), fence);
   return {
-    hosts: { ...fence.hosts, ...ownHosts(own?.hosts ?? {}, fence), ...routesOf(fence) },
+    hosts: { ...fence.hosts, ...changed },
     blockHostnames: joined('blockHostnames'),
     blacklistIPs: joined('blacklistIPs'),
   };
+}
+
+/** A browser looks up all names under an allowed wildcard itself, and would so go to the real host. */
+function assertBrowserFollows(keys: readonly string[], { open }: Fence): void {
+  for (const wildcard of open.filter((host) => host.startsWith('*'))) {
+    const host = keys.map((key) => split(key).host).find((each) => each.endsWith(wildcard.slice(1)));
+    if (host !== undefined)
+      throw new Error(
+        `a browser cannot be redirected from ${host} while ${wildcard} is allowed: allow its hosts by name`,
+      );
+  }
 }
 
 function routesOf({ hosts }: Fence): Hosts {
   return Object.fromEntries(Object.entries(hosts).filter(([key]) => key.includes(':')));
 }
 
-/** Each entry goes where the run leads its target. It stays as it is only if its name or its target is open. */
+/** Each entry goes where the run leads its target. It stays as it is only if its name or its target is allowed. */
 function ownHosts(own: Hosts, fence: Fence): Hosts {
   const routes = routesOf(fence);
-  const knownPorts = new Set(['80', '443', ...Object.keys(routes).map((key) => split(key).port!)]);
+  const knownPorts = new Set([
+    '80',
+    '443',
+    ...[...Object.keys(routes), ...fence.openPorts].map((key) => split(key).port!),
+  ]);
   const isOpen = (host: string) =>
     fence.open.some((each) => (each.startsWith('*') ? host.endsWith(each.slice(1)) : host === each));
   const merged: Record<string, string> = {};
@@ -47,15 +67,16 @@ function ownHosts(own: Hosts, fence: Fence): Hosts {
     const from = split(written.toLowerCase());
     const to = split(target);
     const isHere = !IP.test(to.host) || LOOPBACK.test(to.host);
-    const stays = isOpen(from.host) || isOpen(to.host);
-    const route = (port: string) => {
+    const isWhollyOpen = isOpen(from.host) || isOpen(to.host);
+    const route = (port: string, stays: boolean) => {
       const ofAllNames = isHere || !stays ? routes[`*:${port}`] : undefined;
       return routes[`${to.host}:${port}`] ?? (isHere ? routes[`127.0.0.1:${port}`] : undefined) ?? ofAllNames;
     };
-    if (stays && from.port === undefined) merged[from.host] = (to.port && route(to.port)) || target;
+    if (isWhollyOpen && from.port === undefined) merged[from.host] = (to.port && route(to.port, true)) || target;
     for (const port of from.port === undefined ? knownPorts : [from.port]) {
       const asWritten = to.port === undefined ? `${to.host.includes(':') ? `[${to.host}]` : to.host}:${port}` : target;
-      const led = route(to.port ?? port) ?? (stays ? asWritten : fence.sink);
+      const stays = isWhollyOpen || fence.openPorts.includes(`${from.host}:${port}`);
+      const led = route(to.port ?? port, stays) ?? (stays ? asWritten : fence.sink);
       if (from.port === undefined) merged[`${from.host}:${port}`] ??= led;
       else merged[`${from.host}:${port}`] = led;
     }

@@ -50,7 +50,11 @@ export function addressing(
   const isForGameday = own === undefined && scriptPath === undefined && front === undefined;
   const namesNode = () => journal !== undefined && writtenAddresses(script).some(nodeFinder(journal.record));
   if (isForGameday && (variables.length === 0 || ofShell.length > 0 || namesNode()))
-    return { environment: {}, changes: { fence: fence?.options }, warnings: ofShell.map(keptWarning) };
+    return {
+      environment: { ...fence?.environment },
+      changes: { fence: fence?.options },
+      warnings: ofShell.map(keptWarning),
+    };
 
   const values = front?.values ?? (variables.length === 0 ? [] : urls.map((url) => addressValues(variables, url)));
   const isSpread = values.length > 1;
@@ -60,6 +64,7 @@ export function addressing(
   return {
     environment: {
       ...values[0],
+      ...fence?.environment,
       ...(isSpread && { GAMEDAY_ADDRESSES: JSON.stringify(values) }),
       ...(direct.length > 0 && { GAMEDAY_DIRECT_HOSTS: direct.join(',') }),
     },

@@ -17,6 +17,7 @@ import type { RunRecord } from '../../model/record.ts';
 import { entryFor } from '../../programs/k6/entry.ts';
 import { runK6 } from '../../programs/k6/run.ts';
 import { ProcessRegistry } from '../../programs/process/registry.ts';
+import { withBrowser } from '../../report/testing/chromium.ts';
 import { addressing } from '../addressing.ts';
 import { openFence } from './fence.ts';
 
@@ -36,6 +37,27 @@ function call(url) {
 export default () => given.urls.forEach((url) => {
   try { console.log(call(url) || 'nobody'); } catch { console.log('nobody'); }
 });`;
+
+/** Asks with the browser, or with k6 itself for a URL after `k6 `. */
+const BROWSER_SOURCE = `import { browser } from 'k6/browser';
+import http from 'k6/http';
+const given = JSON.parse(open('./given.json'));
+const scenario = { executor: 'shared-iterations', options: { browser: { type: 'chromium' } } };
+export const options = { ...given.options, scenarios: { scenario } };
+async function call(url) {
+  if (url.startsWith('k6 ')) return http.get(url.slice(3)).body;
+  const page = await browser.newPage();
+  try {
+    await page.goto(url);
+    return await page.textContent('body');
+  } catch {
+  } finally {
+    await page.context().close();
+  }
+}
+export default async function () {
+  for (const url of given.urls) console.log((await call(url)) || 'nobody');
+}`;
 
 const root = join(import.meta.dirname, '../../..');
 const top = mkdtempSync(join(tmpdir(), 'gameday-fence-'));
@@ -69,19 +91,23 @@ interface Given {
   readonly allow?: string[];
   /** Makes the node the copy of a project, whose original publishes the port of staging. */
   readonly isCopy?: boolean;
+  readonly source?: string;
 }
 
 /** Returns who answers each URL, and what the run records as blocked. */
-async function call(urls: string[], { hosts, shell = {}, environment = {}, allow, isCopy }: Given = {}) {
+async function call(
+  urls: string[],
+  { hosts, shell = {}, environment = {}, allow, isCopy, source = SOURCE }: Given = {},
+) {
   const home = mkdtempSync(join(top, 'home-'));
   const file = (name: string) => join(home, name);
-  writeFileSync(file('load.js'), SOURCE);
+  writeFileSync(file('load.js'), source);
   writeFileSync(file('given.json'), JSON.stringify({ options: { hosts }, urls }));
   jest.replaceProperty(process, 'env', { ...process.env, ...shell });
   const services = { api: { image: 'api', ports: [{ target: 80, published: String(staging) }] } };
   const compose = { file: '', services: ['api'], entry: 'api' };
   const layout = layoutOf({ name: 'shop', services } as ComposeProject, undefined, { compose });
-  const script = { source: SOURCE, environment, shell, ownHosts: {}, aliases: {}, allow };
+  const script = { source, environment, shell, ownHosts: {}, aliases: {}, allow };
   const publications = [{ service: 'api', replica: 0, port: 80, published: node! }];
   const front = isCopy ? planFront(layout, script, publications).front : undefined;
   const journal = {
@@ -150,13 +176,13 @@ test.each([
   expect(answers).toEqual(expected);
 });
 
-test.each([[[]], [['login.invalid']], [['away.invalid']]])(
+test.each([[[]], [['login.invalid']], [['away.invalid']], [[`away.invalid:${staging}`]]])(
   "with %j allowed, the script's own `hosts` lead to the node, and elsewhere only under an allowed name",
   async (allow) => {
     const hosts = { 'shop.invalid': '127.0.0.1', 'web.invalid': `127.0.0.1:${node}`, 'away.invalid': '127.0.0.1' };
     const urls = [`http://shop.invalid:${node}`, 'http://web.invalid', `http://away.invalid:${staging}`];
     const { answers } = await call(urls, { hosts, allow });
-    expect(answers).toEqual(['node', 'node', allow[0] === 'away.invalid' ? 'staging' : 'nobody']);
+    expect(answers).toEqual(['node', 'node', allow[0]?.startsWith('away') ? 'staging' : 'nobody']);
   },
 );
 
@@ -206,4 +232,36 @@ test("k6's variables and configuration files change nothing", async () => {
   writeFileSync(config, JSON.stringify({ hosts }));
   const shell = { XDG_CONFIG_HOME: top, K6_CONFIG: config, K6_HOSTS: JSON.stringify(hosts) };
   expect((await call([`http://localhost:${staging}`], { shell })).answers).toEqual(['nobody']);
+});
+
+withBrowser('a browser', () => {
+  const asRoot = process.getuid?.() === 0 ? ['no-sandbox'] : [];
+  const browse = (urls: string[], given: Given = {}, flags: string[] = []) =>
+    call(urls, { ...given, source: BROWSER_SOURCE, shell: { K6_BROWSER_ARGS: [...asRoot, ...flags].join(',') } });
+
+  test('reaches the node and no other port of this machine, whatever its flags say', async () => {
+    const others = ['localhost', '127.0.0.1', '[::ffff:127.0.0.1]', 'a.localhost'].map(
+      (host) => `http://${host}:${staging}`,
+    );
+    const urls = [`http://localhost:${node}`, `k6 http://localhost:${node}`, ...others, `k6 ${others[0]}`];
+    const { answers, blocked } = await browse(urls, {}, ['host-resolver-rules=EXCLUDE localhost']);
+    expect(answers).toEqual(['node', 'node', ...Array(5).fill('nobody')]);
+    expect(heard).not.toContain('staging');
+    expect(blocked).toEqual(['localhost', '127.0.0.1', 'a.localhost'].map((host) => `${host}:${staging}`));
+  });
+
+  test('reaches what is allowed, however long the list', async () => {
+    const many = Array.from({ length: 20 }, (_, number) => `a-long-name-of-a-host.domain${number}.invalid`);
+    const allow = ['a.localhost', '*.b.localhost', `my_c.localhost:${staging}`, 'd.localhost:1', ...many];
+    const urls = ['a', 'www.b', 'my_c', 'd', 'my_a', 'b'].map((name) => `http://${name}.localhost:${staging}`);
+    const { answers } = await browse(urls, { allow });
+    expect(answers).toEqual([...Array(3).fill('staging'), ...Array(3).fill('nobody')]);
+  });
+
+  test("follows the script's `hosts`, and goes from a published port to the copy", async () => {
+    const hosts = { 'shop.test': `127.0.0.1:${staging}` };
+    const urls = ['http://shop.test', `http://localhost:${staging}`, `http://127.0.0.1:${staging}`];
+    const { answers } = await browse(urls, { hosts, isCopy: true, allow: ['localhost'] });
+    expect(answers).toEqual(Array(3).fill('node'));
+  });
 });

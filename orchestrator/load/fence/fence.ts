@@ -15,15 +15,20 @@ import { type FenceOptions, isOwnScript } from '../../programs/k6/entry.ts';
 import { sourcesOf } from '../../programs/k6/imports.ts';
 import { localHosts } from '../../programs/k6/machine_addresses.ts';
 import { listeningPorts } from '../../programs/process/listening.ts';
+import { browserVariables, isCallOfBrowser } from './browser.ts';
 import { fenceOptions } from './patterns.ts';
 import { openSink } from './sink.ts';
 
 export interface Fence extends Disposable {
   readonly options: FenceOptions;
+  /** Variables for k6. */
+  readonly environment: Readonly<Record<string, string>>;
 }
 
 /** Matches the hosts that can have no entry for a single port: wildcards, IPv6 addresses, and names with an underscore. */
 const NO_ENTRY = /[*:_]/;
+const BROWSER = /k6\/(experimental\/)?browser/;
+const WEB_PORTS = [80, 443];
 
 type Routes = Record<string, string>;
 
@@ -41,37 +46,38 @@ export async function openFence(
   if (isOwnScript(script, run.options.root)) return undefined;
   const allowed = placesOf(manifest.allow);
   const system = placesOfSystem(cluster, [...urls, ...(scenario.load.via ?? [])]);
-  // A browser takes the first entry of `hosts` that matches, and not the closest. So no pattern may cover the system.
-  const hasBrowser = sourcesOf(script).some((source) => source.includes('k6/browser'));
-  const isOpen = ({ host }: Place) => hasBrowser || !hasFixedAddress(host);
-  const ofBrowser = hasBrowser ? ['localhost', ...(cluster.front?.named ?? [])] : [];
-  const wholeHosts = [
-    ...allowed.filter(({ host, port }) => port === undefined || NO_ENTRY.test(host)),
-    ...system.filter(isOpen),
-  ];
-  const open = [...new Set([...wholeHosts.map(({ host }) => host), ...ofBrowser])];
+  const ofNames = system.filter(({ host }) => !hasFixedAddress(host));
+  const wholeHosts = [...allowed.filter(({ host, port }) => port === undefined || NO_ENTRY.test(host)), ...ofNames];
+  const open = [...new Set(wholeHosts.map(({ host }) => host))];
+  const hasBrowser = sourcesOf(script).some((source) => BROWSER.test(source));
   const variables = { ...process.env, ...manifest.environment };
   const proxyIn = (name: string) => hostPortOf(variables[name] || variables[name.toLowerCase()] || '');
   const [proxy, secureProxy] = [proxyIn('HTTP_PROXY'), proxyIn('HTTPS_PROXY')];
   const mayReach = (place: Place) => covers([...allowed, ...system], place);
-  const sink = await openSink({
-    block: (place) => noteBlocked(run, { by: 'k6', ...place }),
+  const server = await openSink({
+    block: (place) => {
+      if (!(hasBrowser && place && isCallOfBrowser(place))) noteBlocked(run, { by: 'k6', ...place });
+    },
     proxyFor: (place, isTunnel) => (mayReach(place) ? (isTunnel && secureProxy) || proxy : undefined),
   });
-  const nowhere = `127.0.0.1:${sink.port}`;
+  const sink = `127.0.0.1:${server.port}`;
   const refused = [proxy ?? [], secureProxy ?? [], cluster.front?.others ?? []]
     .flat()
     .filter((each) => !mayReach(each));
-  const routes = {
-    ...Object.fromEntries(refused.map((each) => [placeText(each), nowhere])),
-    ...(await routesOfAllowed(allowed, cluster.front?.hosts)),
-    ...routesOfSystem(system),
-    ...cluster.front?.hosts,
-  };
+  const intoRun = { ...routesOfSystem(system), ...cluster.front?.hosts };
+  // The patterns that leave whole hosts open do not fit on a browser's command line. Those hosts then get entries, too.
+  const outwards = await (hasBrowser
+    ? routesOfAllowed([...allowed, ...ofNames], WEB_PORTS, cluster.front?.hosts)
+    : routesOfAllowed(allowed, [], cluster.front?.hosts));
+  const routes = { ...Object.fromEntries(refused.map((each) => [placeText(each), sink])), ...outwards, ...intoRun };
   const needsIPv6 = (await Promise.all(open.map(addressOf))).some((address = '') => isIPv6(address));
+  const patterns = fenceOptions({ routes: expressible(routes), open: hasBrowser ? [] : open, needsIPv6, sink });
+  const withPort = allowed.filter(({ port }) => port !== undefined).map(placeText);
+  const openPorts = [...Object.keys(outwards), ...withPort].filter((key) => !(key in intoRun));
   return {
-    options: fenceOptions({ routes: expressible(routes), open, needsIPv6, sink: nowhere }),
-    [Symbol.dispose]: sink.close,
+    options: { ...patterns, open, openPorts, hasBrowser, sink },
+    environment: hasBrowser ? browserVariables(wholeHosts, sink, variables) : {},
+    [Symbol.dispose]: server.close,
   };
 }
 
@@ -99,16 +105,25 @@ function routesOfSystem(system: readonly Place[]): Routes {
   return Object.fromEntries([...ofNames, ...fixed.map((place) => [placeText(place), to(place)])]);
 }
 
-/** A host that is allowed on one port needs an entry. So does one on a port that leads into the cluster under all other names. */
-async function routesOfAllowed(allowed: readonly Place[], ofCluster: Readonly<Routes> = {}): Promise<Routes> {
+/**
+ * A host that is allowed on one port needs an entry. So does one on a port that leads into the cluster under all other names.
+ * @param further more ports for which a host that is allowed on all needs one
+ */
+async function routesOfAllowed(
+  allowed: readonly Place[],
+  further: readonly number[],
+  ofCluster: Readonly<Routes> = {},
+): Promise<Routes> {
   const taken = Object.keys(ofCluster).flatMap((key) => (key.startsWith('*:') ? Number(key.slice(2)) : []));
   const local = localHosts();
   const entries = allowed.map(async ({ host, port }) => {
-    const address = await addressOf(host);
+    const address = NO_ENTRY.test(host) ? undefined : await addressOf(host);
     if (address === undefined) return [];
     const isHere = isLoopbackName(address) || local.includes(address);
     // On this machine, those ports are the ones of the user's own stack.
-    const ports = (port === undefined ? taken : [port]).filter((each) => !(isHere && taken.includes(each)));
+    const ports = (port === undefined ? [...taken, ...further] : [port]).filter(
+      (each) => !(isHere && taken.includes(each)),
+    );
     return ports.map((each) => [`${host}:${each}`, placeText({ host: address, port: each })]);
   });
   return Object.fromEntries((await Promise.all(entries)).flat());

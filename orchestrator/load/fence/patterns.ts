@@ -26,8 +26,13 @@ export interface Reach {
  * k6 matches `hosts` first against `host:port`, and then against the host alone. `*` matches both, and so leaves no host open on all
  * ports. Nor does any pattern that ends in a digit, so those go into `blockHostnames`, which applies only to names.
  */
-export function fenceOptions({ routes, open, needsIPv6, sink }: Reach): FenceOptions {
-  if (open.length === 0) return { hosts: { '*': sink, ...routes }, open, sink };
+export function fenceOptions({
+  routes,
+  open,
+  needsIPv6,
+  sink,
+}: Reach): Pick<FenceOptions, 'hosts' | 'blockHostnames' | 'blacklistIPs'> {
+  if (open.length === 0) return { hosts: { '*': sink, ...routes } };
   const routed = Object.keys(routes).map((key) => key.replace(/:\d+$/, ''));
   const names = open.filter((host) => !isIPv4(host));
   const closed = [
@@ -42,8 +47,6 @@ export function fenceOptions({ routes, open, needsIPv6, sink }: Reach): FenceOpt
       ENDS_IN_DIGIT.test(pattern),
     ),
     blacklistIPs: needsIPv6 ? [] : ['::/0'],
-    open,
-    sink,
   };
 }
 

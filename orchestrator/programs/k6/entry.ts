@@ -22,6 +22,9 @@ export interface FenceOptions {
   readonly blacklistIPs?: readonly string[];
   /** The hosts that k6 may reach on all ports. */
   readonly open: readonly string[];
+  /** Each `host:port` outside the run that it may reach. For these, the script's own `hosts` come first. */
+  readonly openPorts: readonly string[];
+  readonly hasBrowser: boolean;
   /** The address that stands for all that it may not reach. */
   readonly sink: string;
 }
