@@ -203,7 +203,8 @@ test('a long segment of a path is masked in a log, whatever it reads like', () =
   const isMasked = fc.property(planted(shapes, long), source, logged, ({ address, secret }, learn, log) => {
     forgetSecrets();
     learn(address);
-    for (const text of [address, secret]) assertHidden(secret, log(text), mask(log(text), 'message'));
+    for (const text of [address, new URL(address).pathname])
+      assertHidden(secret, log(text), mask(log(text), 'message'));
   });
   fc.assert(isMasked, RUNS);
 });
@@ -211,13 +212,30 @@ test('a long segment of a path is masked in a log, whatever it reads like', () =
 test.each([
   ['NOTIFY', 'https://hooks.example.com', '/catch/bqakete', '/REDACTEDXXXXX'],
   ['CHAT_HOOK', 'http://chat:8080', '/in/open-sesame/', '/REDACTEDXXXXXX/'],
-  ['CHAT_HOOK', 'http://chat:8080', '/failed', '/failed'],
-  ['HEARTBEAT', 'https://ping.example.com', '/api/push/c2354d53', '/api/push/REDACTED'],
+  ['CHAT_HOOK', 'http://chat:8080', '/in/sesame', '/REDACTEDX'],
+  ['HEARTBEAT', 'https://ping.example.com', '/api/push/c2354d53', '/REDACTEDXXXXXXXXX'],
   ['PAY', 'https://pay.example.com', '/v1beta1/oauth2/charges', '/v1beta1/oauth2/charges'],
 ])('of %s=%s%s, a log shows %s, and a report the whole path', (name, origin, path, shown) => {
   knownSecrets().learnVariables({ [name]: origin + path });
   expect(mask(`POST ${origin}${path} failed: ${path}`, 'message')).toBe(`POST ${origin}${shown} failed: ${shown}`);
   expect(mask(`POST ${path}`)).toBe(`POST ${path}`);
+});
+
+test("a webhook's path in a configuration file is masked in a log", () => {
+  learnFileText('app.yml', 'webhook_url: https://chat.example.com/in/open-sesame');
+  expect(mask('retries exceeded with url: /in/open-sesame', 'message')).toBe(
+    'retries exceeded with url: /REDACTEDXXXXXX',
+  );
+});
+
+test.each([
+  ['http://api:3000/notifications', 'relation "notifications" does not exist: GET /api/notifications'],
+  ['https://shop.example.com/webhooks/stripe', 'at handle (/app/src/webhooks/stripe.ts:12:3), /webhooks/stripe-test'],
+  ['https://git.example.com/acme/payment-gateway-service', '{"service":"payment-gateway-service"}'],
+  ['https://s3.example.com/k8s-logs/20240101', 'k8s-logs has app-20240101.log'],
+])('the words of the webhook %s stay in the log line %j', (address, line) => {
+  knownSecrets().learnVariables({ WEBHOOK: address });
+  expect(mask(line, 'message')).toBe(line);
 });
 
 test('a segment of a path that is also a password is masked everywhere', () => {

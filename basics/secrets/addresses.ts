@@ -20,6 +20,7 @@ export interface Address {
   readonly parameters: string;
   /** Whether the user and the path are the names of an account and of a database or file. */
   readonly hasNames: boolean;
+  readonly isWeb: boolean;
 }
 
 /** A character of an address in a text. The end of a string, a line or an element ends the address. */
@@ -40,16 +41,19 @@ const PARAMETER_OR_DOMAIN = new RegExp(String.raw`${PARAMETER.source}|@[a-z\d.-]
 /** No user has such a beginning: a domain that is followed by more, or a path without a host. */
 const DOMAIN_OR_ROOT = new RegExp(String.raw`^(?:(?=[\w-]+\.|\[)${HOSTS}(?:[\s?#,;)|]|\\*/)|\\*/)`);
 const HOST_AND_PATH = /^[\w-]+(:\d{1,5})?\\*\/[a-z\d_.+%@/\\-]*$/;
+/** Shorter segments of a path, such as `v1alpha1`, name routes. */
+const KEY_LENGTH_MIN = 12;
 
 /** @param isValue whether the text has only addresses, so that spaces and quotes belong to them */
 export function addressesIn(text: string, isValue = false): Address[] {
   return [...text.matchAll(isValue ? IN_VALUE : IN_TEXT)].map(({ 0: slashes, 1: scheme = '', 2: rest = '', index }) => {
-    const credentials = credentialsOf(rest, /(http|ws)s?$/i.test(scheme));
+    const isWeb = /(http|ws)s?$/i.test(scheme);
+    const credentials = credentialsOf(rest, isWeb);
     const [, host = '', path = '', parameters = ''] = /^(@?[^/?;#]*)([^?;#]*)(.*)/s.exec(
       rest.slice(credentials.length),
     )!;
     const hasNames = /sql|jdbc|postgres|maria|mongo|amqp|file/i.test(scheme);
-    return { at: index + slashes.length, credentials, host, path, parameters, hasNames };
+    return { at: index + slashes.length, credentials, host, path, parameters, hasNames, isWeb };
   });
 }
 
@@ -96,8 +100,7 @@ export function secretsOf(address: Address, isCalled: boolean): Named[] {
       value,
     })),
   );
-  // Short segments such as `v1alpha1` name routes.
-  const segments = hasNames ? [] : path.split(/\\*\//).filter(({ length }) => length >= 12);
+  const segments = hasNames ? [] : path.split(/\\*\//).filter(({ length }) => length >= KEY_LENGTH_MIN);
   const keys = [...segments, ...parameters.split(/[?&;#]/)].flatMap((part) => {
     const [, name = '', value = part] = /^([\w.%[\]-]+)=([^=].*)/.exec(part) ?? [];
     if (/^(key|auth)$/i.test(name) && (isCalled || looksGenerated(value))) return [{ name, value }];
@@ -108,22 +111,21 @@ export function secretsOf(address: Address, isCalled: boolean): Named[] {
   return [...login, ...keys];
 }
 
-/** The name of a secret that may as well be a route. It is masked only in what programs log, so that reports keep their routes. */
-export const POSSIBLE_KEY = 'a path in a URL';
-
 /**
- * Returns the parts of a path that may be a key, though they do not look generated: a long segment, a short code at a provider,
- * and the whole path of a webhook.
- * @param variable the name of the setting that has the address
+ * Returns the beginning of a path, up to the last part that may be a key though it does not look generated: a long segment, a code
+ * at a provider, or the end of a webhook's path. It may as well be a route.
+ * @param setting the name under which the address was found
  */
-export function possibleKeysOf({ host, path, hasNames }: Address, variable: string): Named[] {
-  if (hasNames) return [];
+export function privatePathOf({ host, path, isWeb }: Address, setting: string): string {
+  if (!isWeb) return '';
   const hasDomain = /\.[a-z]{2,}(:\d+)?$/i.test(host);
-  const isCode = (segment: string) => hasDomain && /\d[a-z]|\d{6}/i.test(segment) && !/^v\d+(alpha|beta)/.test(segment);
-  const segments = path.split('/').filter((segment) => segment.length >= 20 || isCode(segment));
-  // A short path, such as `notify`, is an ordinary word.
-  const ofWebhook = /hook/i.test(variable + host + path) && path.length > 12 ? [path.replace(/^\/|\/$/g, '')] : [];
-  return [...segments, ...ofWebhook].map((value) => ({ name: POSSIBLE_KEY, value }));
+  const isWebhook = /hook/i.test(setting + host + path);
+  const isCode = (segment: string) => hasDomain && /^(?!v\d+(alpha|beta))(?=.*\d)[a-z\d]{8,}$/i.test(segment);
+  const mayBeKey = (segment: string) => (isWebhook ? segment !== '' : segment.length >= 20 || isCode(segment));
+  const segments = path.split('/');
+  // A key that looks generated is masked by itself, and the rest of its path stays.
+  if (segments.some((segment) => segment.length >= KEY_LENGTH_MIN && looksGenerated(segment))) return '';
+  return segments.slice(0, segments.findLastIndex(mayBeKey) + 1).join('/');
 }
 
 /** Returns the settings in a connection string of ADO.NET, ODBC, JDBC or libpq. */

@@ -1,9 +1,9 @@
 /** Learns secrets, and finds them in a text. `mask.ts` hides what it finds. */
 import {
+  type Address,
   addressesIn,
   looksGenerated,
-  POSSIBLE_KEY,
-  possibleKeysOf,
+  privatePathOf,
   secretsOf,
   settingsOfConnection,
 } from './addresses.ts';
@@ -45,6 +45,10 @@ const CALLED = /(hook\w*|dsn|endpoint|(?<!(runbook|dashboard)_?)ur[il])s?\W{1,9}
 /** An address without a scheme, as Go's MySQL driver takes it. */
 const BARE_ADDRESS = /^[\w.-]*:[^\s/]\S*@[\w.-]+(\(|:\d+\b|\/)|^[\w-]+\.[\w.:/-]+\?\w+=/;
 const DEPTH_MAX = 12;
+/** The name of a path that may be a key or a route. It is masked only in logs, so that reports keep their routes. Stored runs have it. */
+const PRIVATE_PATH = 'a path in a URL';
+/** A URL's path follows a host, or begins a word. */
+const BEFORE_PATH = /(?:(?:\/\\*\/|%2F%2F)[^/\s]*|\.[a-z]+(?::\d+)?|(?<![\w/.-]))$/i;
 
 export class Secrets {
   /** The names of the secrets that were masked. */
@@ -90,11 +94,9 @@ export class Secrets {
   /** Adds a value that is certainly a secret, whatever it looks like. */
   declareValue(name: string, value: string): void {
     this.#values.add(value);
-    // What was only a possible key may turn out to be a certain one.
-    const isKnown = (form: string) => this.known.has(form) && this.known.get(form) !== POSSIBLE_KEY;
-    if (isKnown(value) || value.trim().length < PREFIX_LENGTH) return;
+    if (this.known.has(value) || value.trim().length < PREFIX_LENGTH) return;
     for (const form of encodingsOf(value)) {
-      if (isKnown(form) || form.length < Math.min(value.length, SEARCHED_LENGTH_MIN)) continue;
+      if (this.known.has(form) || form.length < Math.min(value.length, SEARCHED_LENGTH_MIN)) continue;
       this.known.set(form, name);
       this.#search.add(this.#search.entryOf(form, name));
     }
@@ -123,7 +125,7 @@ export class Secrets {
     }
     for (const address of addressesIn(text)) {
       const setting = CALLED.exec(text.slice(Math.max(0, address.at - 80), address.at))?.[0] ?? '';
-      this.#addAll(secretsOf(address, kind === 'text' ? setting !== '' : /hook/i.test(setting)));
+      this.#learnAddress(address, setting, kind === 'text' ? setting !== '' : /hook/i.test(setting));
     }
   }
 
@@ -184,8 +186,8 @@ export class Secrets {
       .concat(clusterSecrets(text));
     const addLearnt = (matches: Iterable<FoundSecret>) => {
       for (const match of matches) {
-        if (match.name === POSSIBLE_KEY && kind !== 'message') continue;
-        if (standsAlone(match, text, kind) && !this.#isReadable(match.value)) found.push(match);
+        if (match.name === PRIVATE_PATH) found.push(...(kind === 'message' ? asPathOfUrl(match, text) : []));
+        else if (standsAlone(match, text, kind) && !this.#isReadable(match.value)) found.push(match);
       }
     };
     for (const search of this.#searches) addLearnt(search.find(text));
@@ -232,11 +234,14 @@ export class Secrets {
   #learnAddresses(variable: string, value: string): void {
     const text = BARE_ADDRESS.test(value) ? `sql://${value}` : value;
     const isLink = /description|runbook|dashboard/.test(variable);
-    for (const address of addressesIn(text, /^[\w+:]+:\/\//.test(text))) {
-      this.#addAll(secretsOf(address, !isLink));
-      if (!isLink) this.#addAll(possibleKeysOf(address, variable));
-    }
+    for (const address of addressesIn(text, /^[\w+:]+:\/\//.test(text))) this.#learnAddress(address, variable, !isLink);
     this.#addAll(settingsOfConnection(value).filter(({ name }) => isSecretName(name) || /^pwd$/i.test(name)));
+  }
+
+  #learnAddress(address: Address, setting: string, isCalled: boolean): void {
+    this.#addAll(secretsOf(address, isCalled));
+    const path = isCalled ? privatePathOf(address, setting) : '';
+    if (path.length > SEARCHED_LENGTH_MIN) this.declareValue(PRIVATE_PATH, path);
   }
 
   #addAll(found: readonly Omit<FoundSecret, 'at'>[]): void {
@@ -288,6 +293,14 @@ function isFencingToken({ name, value, at }: FoundSecret, text: string): boolean
 function clusterSecrets(text: string): FoundSecret[] {
   if (!text.includes('gdsecret')) return [];
   return [...text.matchAll(CLUSTER_SECRET)].map((match) => ({ name: '', value: match[0], at: match.index }));
+}
+
+/** Returns the match without its first slash, or nothing if it is a part of a file's name or of another word. */
+function asPathOfUrl({ name, value, at }: FoundSecret, text: string): FoundSecret[] {
+  const end = at + value.length;
+  if (!BEFORE_PATH.test(text.slice(Math.max(0, at - 100), at)) || /^\.?[\w-]/.test(text.slice(end, end + 2))) return [];
+  const rest = value.replace(/^\\*\//, '');
+  return [{ name, value: rest, at: end - rest.length }];
 }
 
 /** A plain word or number is a secret only as a whole, and never as the name of a field, a number in data or a threshold. */
