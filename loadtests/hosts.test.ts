@@ -30,9 +30,10 @@ test("the script's address for a host that is allowed on one port replaces its u
 });
 
 test('a browser is not sent to the real host of a name that the script redirects', () => {
-  const merge = (name) =>
-    fenced({ hosts: { [name]: '192.0.2.8' } }, { ...fence, open: ['*.shop.test'], hasBrowser: true });
-  expect(() => merge('www.shop.test')).toThrow('from www.shop.test while *.shop.test is allowed');
+  const merge = (name: string) =>
+    fenced({ hosts: { [name]: '192.0.2.8' } }, { ...fence, open: ['*.shop.test'], exempt: ['*.shop.test'] });
+  expect(() => merge('www.shop.test')).toThrow('www.shop.test in `hosts` while *.shop.test is allowed');
+  expect(() => merge('*.test:443')).toThrow('*.test in `hosts`');
   expect(() => merge('www.workshop.test')).not.toThrow();
 });
 

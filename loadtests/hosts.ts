@@ -16,7 +16,7 @@ interface Fence extends Options {
   readonly hosts: Hosts;
   readonly open: readonly string[];
   readonly openPorts: readonly string[];
-  readonly hasBrowser: boolean;
+  readonly exempt?: readonly string[];
   readonly sink: string;
 }
 
@@ -27,24 +27,20 @@ const LOOPBACK = /^(127\.|0\.0\.0\.0$|[0:]+1?$)/;
 export function fenced(own: Options | undefined, fence: Fence): Options {
   const joined = (name: 'blockHostnames' | 'blacklistIPs') => [...(own?.[name] ?? []), ...(fence[name] ?? [])];
   const intoRun = Object.entries(routesOf(fence)).filter(([key]) => !fence.openPorts.includes(key));
-  const changed = { ...ownHosts(own?.hosts ?? {}, fence), ...Object.fromEntries(intoRun) };
-  if (fence.hasBrowser) assertBrowserFollows(Object.keys(changed), fence);
+  for (const wildcard of fence.exempt ?? []) assertNotExempt(Object.keys(own?.hosts ?? {}), wildcard);
   return {
-    hosts: { ...fence.hosts, ...changed },
+    hosts: { ...fence.hosts, ...ownHosts(own?.hosts ?? {}, fence), ...Object.fromEntries(intoRun) },
     blockHostnames: joined('blockHostnames'),
     blacklistIPs: joined('blacklistIPs'),
   };
 }
 
-/** A browser looks up all names under an allowed wildcard itself, and would so go to the real host. */
-function assertBrowserFollows(keys: readonly string[], { open }: Fence): void {
-  for (const wildcard of open.filter((host) => host.startsWith('*'))) {
-    const host = keys.map((key) => split(key).host).find((each) => each.endsWith(wildcard.slice(1)));
-    if (host !== undefined)
-      throw new Error(
-        `a browser cannot be redirected from ${host} while ${wildcard} is allowed: allow its hosts by name`,
-      );
-  }
+/** A browser would go to the real host of a name that the script redirects. */
+function assertNotExempt(keys: readonly string[], wildcard: string): void {
+  const matches = (pattern: string, name: string) => pattern.startsWith('*') && name.endsWith(pattern.slice(1));
+  const host = keys.map((key) => split(key).host).find((each) => matches(wildcard, each) || matches(each, wildcard));
+  if (host === undefined) return;
+  throw new Error(`a browser ignores ${host} in \`hosts\` while ${wildcard} is allowed: allow its hosts by name`);
 }
 
 function routesOf({ hosts }: Fence): Hosts {

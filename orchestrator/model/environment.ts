@@ -295,6 +295,11 @@ export const VARIABLES: readonly Variable[] = [
     meaning: "The hosts besides the nodes for which k6 must not use the shell's proxy.",
   },
   {
+    names: ['GAMEDAY_BROWSER', 'GAMEDAY_BROWSER_RULES', 'GAMEDAY_BROWSER_SKIPS'],
+    group: 'internal',
+    meaning: "The browser of a k6 script, and the rules on hosts that a run adds to k6's or takes from them.",
+  },
+  {
     names: ['GAMEDAY_GATE_HANDOVER'],
     group: 'internal',
     meaning: 'The file that names the builds of a gate, for its process in a network namespace.',

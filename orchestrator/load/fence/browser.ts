@@ -2,8 +2,10 @@
 
 import { isIPv6 } from 'node:net';
 import { join } from 'node:path';
-import { type Place, placeText } from '../../model/allow.ts';
+import { covers, type Place } from '../../model/allow.ts';
+import { isLoopbackName } from '../../model/routes.ts';
 import { findProgram } from '../../programs/process/mark.ts';
+import { addressOf, isThisMachine } from './addresses.ts';
 
 /** Where k6 looks for a browser. */
 const BROWSERS = [
@@ -25,41 +27,70 @@ const OWN_HOST_FLAGS = ['gaia-url', 'google-base-url'].map((flag) => `${flag}=ht
 const OWN_HOSTS = [
   /^browser\.invalid$/,
   /\.gvt\d\.com$|^connectivitycheck\.gstatic\.com$/,
-  /(^|\.)(clients\d*|dl|(alt\d-)?mtalk)\.google\.com$/,
-  /^(update|clientservices|content-autofill|safebrowsing|[\w-]+-pa)\.googleapis\.com$/,
+  /(^|\.)(clients[1-4]?|dl|(alt\d-)?mtalk)\.google\.com$/,
+  /^(update|clientservices|content-autofill|safebrowsing)\.googleapis\.com$/,
+  /^(optimizationguide|passwordsleakcheck|chrome\w*)-pa\.googleapis\.com$/,
 ];
 
-/** Whether the browser calls a host for itself, and not for a page. That is blocked too, but no request fails for it. */
-export function isCallOfBrowser({ host }: Place): boolean {
-  return OWN_HOSTS.some((pattern) => pattern.test(host));
+export interface BrowserReach {
+  /** What the browser may reach, and looks up itself if `hosts` has no entry. */
+  readonly open: readonly Place[];
+  /** The entries of `hosts` that only k6 itself needs. They would keep the browser on an address after that has changed. */
+  readonly lookedUp: Readonly<Record<string, string>>;
+  /** The keys of the entries that lead into a copy. */
+  readonly ofCopy: readonly string[];
+  /** Where all other connections go. */
+  readonly sink: string;
 }
 
-/**
- * Returns variables for k6. There are none if no browser is found, which k6 then reports.
- * @param reached what the browser may reach, and looks up itself if `hosts` has no entry
- * @param sink where all its other connections go
- */
-export function browserVariables(
-  reached: readonly Place[],
-  sink: string,
-  shell: NodeJS.ProcessEnv,
-): Record<string, string> {
+export interface BrowserFence {
+  /** Variables for k6. */
+  readonly environment: Readonly<Record<string, string>>;
+  /** The wildcards for whose names the browser ignores `hosts`. */
+  readonly exempt: readonly string[];
+}
+
+/** Whether the browser calls a host for itself, and not for a page. That is blocked too, but no request fails for it. */
+export function isCallOfBrowser({ host }: Place, source: string): boolean {
+  return OWN_HOSTS.some((pattern) => pattern.test(host)) && !source.includes(host);
+}
+
+/** Returns undefined if no browser is found, which k6 then reports. */
+export async function fenceBrowser(reach: BrowserReach, shell: NodeJS.ProcessEnv): Promise<BrowserFence | undefined> {
   const { K6_BROWSER_EXECUTABLE_PATH: chosen, K6_BROWSER_ARGS = '', PATH = '' } = shell;
-  const browser = chosen || BROWSERS.map((name) => findProgram(name, PATH, '/')).find(Boolean);
-  if (browser === undefined) return {};
+  const names = chosen ? [chosen] : BROWSERS;
+  const browser = names.map((name) => findProgram(name, PATH, process.cwd())).find(Boolean);
+  if (browser === undefined) return undefined;
   // A rule of the user's could lead anywhere.
-  const flags = K6_BROWSER_ARGS.split(',').filter((flag) => !/^\s*host-(resolver-)?rules\b/.test(flag));
+  const flags = K6_BROWSER_ARGS.split(',').filter((flag) => !/^\s*($|host-(resolver-)?rules\b)/.test(flag));
+  const rules = (await Promise.all(reach.open.map((place) => rulesOf(place, reach)))).flat();
+  const skipped = Object.entries({ ...reach.lookedUp, '*': reach.sink }).map(([key, to]) => `MAP ${key} ${to}`);
   return {
-    K6_BROWSER_EXECUTABLE_PATH: join(import.meta.dirname, 'start_browser.sh'),
-    K6_BROWSER_ARGS: [...OWN_HOST_FLAGS, ...flags.filter(Boolean)].join(','),
-    GAMEDAY_BROWSER: browser,
-    GAMEDAY_BROWSER_RULES: [...reached.map(ruleOf), `MAP * ${sink}`].join(','),
+    environment: {
+      K6_BROWSER_EXECUTABLE_PATH: join(import.meta.dirname, 'start_browser.sh'),
+      K6_BROWSER_ARGS: [...OWN_HOST_FLAGS, ...flags].join(','),
+      GAMEDAY_BROWSER: browser,
+      GAMEDAY_BROWSER_SKIPS: skipped.join('\n'),
+      GAMEDAY_BROWSER_RULES: [...rules, `MAP * ${reach.sink}`].join(','),
+    },
+    exempt: rules.flatMap((rule) => /^EXCLUDE (.+)/.exec(rule)?.[1] ?? []),
   };
 }
 
-/** A wildcard cannot be mapped to itself. Its exclusion overrides all other rules. */
-function ruleOf({ host, port }: Place): string {
-  if (host.startsWith('*')) return `EXCLUDE ${host}`;
-  const name = isIPv6(host) ? `[${host}]` : host;
-  return `MAP ${port === undefined ? `${name}:*` : placeText({ host, port })} ${name}`;
+/**
+ * A wildcard cannot be mapped to itself, and its exclusion overrides all other rules. So it is excluded only if that cannot lead to the
+ * user's own stack.
+ */
+async function rulesOf({ host, port }: Place, { ofCopy }: BrowserReach): Promise<string[]> {
+  const mapTo = (address: string) => [`MAP ${inUrl(host)}:${port ?? '*'} ${inUrl(address)}`];
+  if (!host.startsWith('*')) return mapTo(host);
+  const name = host.replace('*', 'any');
+  const address = isLoopbackName(name) ? '127.0.0.1' : await addressOf(name);
+  if (address !== undefined && isThisMachine(address)) return mapTo(address);
+  const leadsIntoCopy = ofCopy.some((key) => covers([{ host }], { host: key.replace(/:\d+$/, '') }));
+  return leadsIntoCopy ? [] : [`EXCLUDE ${host}`];
+}
+
+function inUrl(host: string): string {
+  return isIPv6(host) ? `[${host}]` : host;
 }

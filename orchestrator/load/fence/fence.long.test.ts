@@ -237,7 +237,7 @@ test("k6's variables and configuration files change nothing", async () => {
 withBrowser('a browser', () => {
   const asRoot = process.getuid?.() === 0 ? ['no-sandbox'] : [];
   const browse = (urls: string[], given: Given = {}, flags: string[] = []) =>
-    call(urls, { ...given, source: BROWSER_SOURCE, shell: { K6_BROWSER_ARGS: [...asRoot, ...flags].join(',') } });
+    call(urls, { source: BROWSER_SOURCE, ...given, shell: { K6_BROWSER_ARGS: [...asRoot, ...flags].join(',') } });
 
   test('reaches the node and no other port of this machine, whatever its flags say', async () => {
     const others = ['localhost', '127.0.0.1', '[::ffff:127.0.0.1]', 'a.localhost'].map(
@@ -258,10 +258,25 @@ withBrowser('a browser', () => {
     expect(answers).toEqual([...Array(3).fill('staging'), ...Array(3).fill('nobody')]);
   });
 
+  test('leaves k6 itself a port of an allowed host that the script names', async () => {
+    const url = `http://localhost:${staging}`;
+    const source = `${BROWSER_SOURCE}\nconst named = '${url}';`;
+    expect((await browse([`k6 ${url}`], { source, allow: ['localhost'] })).answers).toEqual(['staging']);
+  });
+
+  test("takes the closest pattern of the script's `hosts`", async () => {
+    const hosts = { '*.a.shop.test': `127.0.0.1:${node}`, '*.shop.test': `127.0.0.1:${staging}` };
+    const { answers } = await browse(['http://x.a.shop.test', 'http://x.shop.test'], { hosts, allow: ['*.localhost'] });
+    expect(answers).toEqual(['node', 'nobody']);
+  });
+
   test("follows the script's `hosts`, and goes from a published port to the copy", async () => {
     const hosts = { 'shop.test': `127.0.0.1:${staging}` };
-    const urls = ['http://shop.test', `http://localhost:${staging}`, `http://127.0.0.1:${staging}`];
-    const { answers } = await browse(urls, { hosts, isCopy: true, allow: ['localhost'] });
-    expect(answers).toEqual(Array(3).fill('node'));
+    const urls = [
+      'http://shop.test',
+      ...['localhost', '127.0.0.1', 'a.b.localhost'].map((host) => `http://${host}:${staging}`),
+    ];
+    const { answers } = await browse(urls, { hosts, isCopy: true, allow: ['localhost', '*.b.localhost'] });
+    expect(answers).toEqual(Array(4).fill('node'));
   });
 });

@@ -3,7 +3,6 @@
  * `hosts`, so this holds wherever the script has an address from. Modules that it imports by URL are not affected.
  */
 
-import { lookup } from 'node:dns/promises';
 import { isIPv4, isIPv6 } from 'node:net';
 import { noteBlocked } from '../../context/blocked.ts';
 import type { RunContext } from '../../context/run_context.ts';
@@ -14,15 +13,29 @@ import { hostPortOf, isLoopbackName } from '../../model/routes.ts';
 import { type FenceOptions, isOwnScript } from '../../programs/k6/entry.ts';
 import { sourcesOf } from '../../programs/k6/imports.ts';
 import { localHosts } from '../../programs/k6/machine_addresses.ts';
+import { namedAddresses } from '../../programs/k6/named_hosts.ts';
 import { listeningPorts } from '../../programs/process/listening.ts';
-import { browserVariables, isCallOfBrowser } from './browser.ts';
+import { addressOf, isThisMachine } from './addresses.ts';
+import { fenceBrowser, isCallOfBrowser } from './browser.ts';
 import { fenceOptions } from './patterns.ts';
 import { openSink } from './sink.ts';
 
-export interface Fence extends Disposable {
+interface Settings {
   readonly options: FenceOptions;
   /** Variables for k6. */
   readonly environment: Readonly<Record<string, string>>;
+}
+
+export interface Fence extends Settings, Disposable {}
+
+interface Places {
+  readonly allowed: readonly Place[];
+  readonly system: readonly Place[];
+  /** These need an entry that leads to the sink, since another would match them. */
+  readonly refused: readonly Place[];
+  /** The entries that lead into a copy. */
+  readonly ofCopy: Readonly<Routes>;
+  readonly sink: string;
 }
 
 /** Matches the hosts that can have no entry for a single port: wildcards, IPv6 addresses, and names with an underscore. */
@@ -44,41 +57,71 @@ export async function openFence(
   const { home, manifest, scenario } = run.options.loaded;
   const script = scriptFile(home, scenario.load);
   if (isOwnScript(script, run.options.root)) return undefined;
+  const source = sourcesOf(script).join('\n');
+  const hasBrowser = BROWSER.test(source);
   const allowed = placesOf(manifest.allow);
   const system = placesOfSystem(cluster, [...urls, ...(scenario.load.via ?? [])]);
-  const ofNames = system.filter(({ host }) => !hasFixedAddress(host));
-  const wholeHosts = [...allowed.filter(({ host, port }) => port === undefined || NO_ENTRY.test(host)), ...ofNames];
-  const open = [...new Set(wholeHosts.map(({ host }) => host))];
-  const hasBrowser = sourcesOf(script).some((source) => BROWSER.test(source));
   const variables = { ...process.env, ...manifest.environment };
   const proxyIn = (name: string) => hostPortOf(variables[name] || variables[name.toLowerCase()] || '');
   const [proxy, secureProxy] = [proxyIn('HTTP_PROXY'), proxyIn('HTTPS_PROXY')];
   const mayReach = (place: Place) => covers([...allowed, ...system], place);
   const server = await openSink({
     block: (place) => {
-      if (!(hasBrowser && place && isCallOfBrowser(place))) noteBlocked(run, { by: 'k6', ...place });
+      if (!(hasBrowser && place && isCallOfBrowser(place, source))) noteBlocked(run, { by: 'k6', ...place });
     },
     proxyFor: (place, isTunnel) => (mayReach(place) ? (isTunnel && secureProxy) || proxy : undefined),
   });
-  const sink = `127.0.0.1:${server.port}`;
   const refused = [proxy ?? [], secureProxy ?? [], cluster.front?.others ?? []]
     .flat()
     .filter((each) => !mayReach(each));
-  const intoRun = { ...routesOfSystem(system), ...cluster.front?.hosts };
-  // The patterns that leave whole hosts open do not fit on a browser's command line. Those hosts then get entries, too.
-  const outwards = await (hasBrowser
-    ? routesOfAllowed([...allowed, ...ofNames], WEB_PORTS, cluster.front?.hosts)
-    : routesOfAllowed(allowed, [], cluster.front?.hosts));
-  const routes = { ...Object.fromEntries(refused.map((each) => [placeText(each), sink])), ...outwards, ...intoRun };
-  const needsIPv6 = (await Promise.all(open.map(addressOf))).some((address = '') => isIPv6(address));
-  const patterns = fenceOptions({ routes: expressible(routes), open: hasBrowser ? [] : open, needsIPv6, sink });
-  const withPort = allowed.filter(({ port }) => port !== undefined).map(placeText);
-  const openPorts = [...Object.keys(outwards), ...withPort].filter((key) => !(key in intoRun));
+  const places = { allowed, system, refused, ofCopy: cluster.front?.hosts ?? {}, sink: `127.0.0.1:${server.port}` };
+  const settings = await (hasBrowser ? settingsWithBrowser(places, source, variables) : settingsOf(places));
+  return { ...settings, [Symbol.dispose]: server.close };
+}
+
+async function settingsOf(places: Places): Promise<Settings> {
+  const { routes, ...options } = routesOf(places, await routesOfAllowed(places.allowed, places.ofCopy));
+  const needsIPv6 = (await Promise.all(options.open.map(addressOf))).some((address = '') => isIPv6(address));
+  return { options: { ...options, ...fenceOptions({ ...options, routes, needsIPv6 }) }, environment: {} };
+}
+
+/** The patterns that leave whole hosts open do not fit on a browser's command line. So k6 itself gets entries for their likely ports. */
+async function settingsWithBrowser(places: Places, source: string, variables: NodeJS.ProcessEnv): Promise<Settings> {
+  const { allowed, ofCopy, sink } = places;
+  const open = openPlaces(places);
+  const ports = [...WEB_PORTS, ...namedAddresses(source, variables).flatMap((each) => hostPortOf(each)?.port ?? [])];
+  const withPorts = open.flatMap((place) => (place.port ? place : ports.map((port) => ({ ...place, port }))));
+  const [lookedUp, ofAllowed] = [await routesOfAllowed(withPorts, ofCopy), await routesOfAllowed(allowed, ofCopy)];
+  const { routes, ...options } = routesOf(places, { ...lookedUp, ...ofAllowed });
+  const isSkipped = ([key]: [string, string]) => options.openPorts.includes(key) && !(key in ofAllowed);
+  const skipped = Object.fromEntries(Object.entries(lookedUp).filter(isSkipped));
+  const browser = await fenceBrowser({ open, lookedUp: skipped, ofCopy: Object.keys(ofCopy), sink }, variables);
   return {
-    options: { ...patterns, open, openPorts, hasBrowser, sink },
-    environment: hasBrowser ? browserVariables(wholeHosts, sink, variables) : {},
-    [Symbol.dispose]: server.close,
+    options: { ...options, hosts: { '*': sink, ...routes }, exempt: browser?.exempt },
+    environment: browser?.environment ?? {},
   };
+}
+
+/** @param outwards the entries for hosts outside the run */
+function routesOf(places: Places, outwards: Routes) {
+  const { allowed, system, refused, ofCopy, sink } = places;
+  const intoRun = { ...routesOfSystem(system), ...ofCopy };
+  const toSink = Object.fromEntries(refused.map((each) => [placeText(each), sink]));
+  const withPort = allowed.filter(({ port }) => port !== undefined).map(placeText);
+  return {
+    routes: expressible({ ...toSink, ...outwards, ...intoRun }),
+    open: [...new Set(openPlaces(places).map(({ host }) => host))],
+    openPorts: [...Object.keys(outwards), ...withPort].filter((key) => !(key in intoRun)),
+    sink,
+  };
+}
+
+/** Returns the places that no single entry with a fixed address stands for. */
+function openPlaces({ allowed, system }: Places): Place[] {
+  return [
+    ...allowed.filter(({ host, port }) => port === undefined || NO_ENTRY.test(host)),
+    ...system.filter(({ host }) => !hasFixedAddress(host)),
+  ];
 }
 
 /** A process may listen on more ports than the manifest names. */
@@ -105,24 +148,15 @@ function routesOfSystem(system: readonly Place[]): Routes {
   return Object.fromEntries([...ofNames, ...fixed.map((place) => [placeText(place), to(place)])]);
 }
 
-/**
- * A host that is allowed on one port needs an entry. So does one on a port that leads into the cluster under all other names.
- * @param further more ports for which a host that is allowed on all needs one
- */
-async function routesOfAllowed(
-  allowed: readonly Place[],
-  further: readonly number[],
-  ofCluster: Readonly<Routes> = {},
-): Promise<Routes> {
-  const taken = Object.keys(ofCluster).flatMap((key) => (key.startsWith('*:') ? Number(key.slice(2)) : []));
-  const local = localHosts();
+/** A host that is allowed on one port needs an entry. So does one on a port that leads into the cluster under all other names. */
+async function routesOfAllowed(allowed: readonly Place[], ofCopy: Readonly<Routes>): Promise<Routes> {
+  const taken = Object.keys(ofCopy).flatMap((key) => (key.startsWith('*:') ? Number(key.slice(2)) : []));
   const entries = allowed.map(async ({ host, port }) => {
     const address = NO_ENTRY.test(host) ? undefined : await addressOf(host);
     if (address === undefined) return [];
-    const isHere = isLoopbackName(address) || local.includes(address);
     // On this machine, those ports are the ones of the user's own stack.
-    const ports = (port === undefined ? [...taken, ...further] : [port]).filter(
-      (each) => !(isHere && taken.includes(each)),
+    const ports = (port === undefined ? taken : [port]).filter(
+      (each) => !(isThisMachine(address) && taken.includes(each)),
     );
     return ports.map((each) => [`${host}:${each}`, placeText({ host: address, port: each })]);
   });
@@ -137,10 +171,4 @@ function expressible(routes: Routes): Routes {
 /** The address of any other name may change during the run, as that of a pod does. */
 function hasFixedAddress(host: string): boolean {
   return isIPv4(host) || host === 'localhost';
-}
-
-/** Returns an IPv6 address only if the host has no other, and undefined if the host is unknown. */
-async function addressOf(host: string): Promise<string | undefined> {
-  const found = await lookup(host, { order: 'ipv4first' }).catch(() => undefined);
-  return found?.address;
 }

@@ -24,7 +24,8 @@ export interface FenceOptions {
   readonly open: readonly string[];
   /** Each `host:port` outside the run that it may reach. For these, the script's own `hosts` come first. */
   readonly openPorts: readonly string[];
-  readonly hasBrowser: boolean;
+  /** The wildcards for whose names a browser ignores `hosts`. */
+  readonly exempt?: readonly string[] | undefined;
   /** The address that stands for all that it may not reach. */
   readonly sink: string;
 }
