@@ -214,6 +214,7 @@ test.each([
   ['CHAT_HOOK', 'http://chat:8080', '/in/open-sesame/', '/REDACTEDXXXXXX/'],
   ['CHAT_HOOK', 'http://chat:8080', '/in/sesame', '/REDACTEDX'],
   ['HEARTBEAT', 'https://ping.example.com', '/api/push/c2354d53', '/REDACTEDXXXXXXXXX'],
+  ['ISSUER', 'http://login', '/.well-known/openid-configuration', '/.well-known/openid-configuration'],
   ['PAY', 'https://pay.example.com', '/v1beta1/oauth2/charges', '/v1beta1/oauth2/charges'],
 ])('of %s=%s%s, a log shows %s, and a report the whole path', (name, origin, path, shown) => {
   knownSecrets().learnVariables({ [name]: origin + path });

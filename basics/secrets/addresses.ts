@@ -117,7 +117,7 @@ export function secretsOf(address: Address, isCalled: boolean): Named[] {
  * @param setting the name under which the address was found
  */
 export function privatePathOf({ host, path, isWeb }: Address, setting: string): string {
-  if (!isWeb) return '';
+  if (!isWeb || path.includes('/.well-known/')) return '';
   const hasDomain = /\.[a-z]{2,}(:\d+)?$/i.test(host);
   const isWebhook = /hook/i.test(setting + host + path);
   const isCode = (segment: string) => hasDomain && /^(?!v\d+(alpha|beta))(?=.*\d)[a-z\d]{8,}$/i.test(segment);
