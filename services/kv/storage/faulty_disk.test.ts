@@ -24,7 +24,8 @@ beforeEach(async () => {
   deaths = 0;
   disk = new FaultyDisk({
     faults: () => faults,
-    below: (observer) => new FileSystemDisk(observer),
+    // The real disk reports a fixed time, since a busy one is as slow as the fault.
+    below: (observer) => new FileSystemDisk({ ...observer, synced: (path) => observer.synced(path, 0.001) }),
     observer: { wrote: () => {}, synced: (_, seconds) => synced.push(seconds) },
     random: new Prng(1),
     die: () => {
