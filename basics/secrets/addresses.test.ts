@@ -199,7 +199,7 @@ test('a long segment of a path is masked in a log, whatever it reads like', () =
     randomText(LOWER, 20, 32),
   );
   const source = fc.constantFrom(...Object.values(SOURCES));
-  const shapes = ['https://srv/§', 'https://srv.example.com/v2/§/send?a=b'];
+  const shapes = ['https://srv/§', 'https://srv.example.com/v2/§/send?a=b', 'https://srv/3f8b1c7e9d2a4f60/§'];
   const isMasked = fc.property(planted(shapes, long), source, logged, ({ address, secret }, learn, log) => {
     forgetSecrets();
     learn(address);

@@ -119,12 +119,13 @@ export function secretsOf(address: Address, isCalled: boolean): Named[] {
 export function privatePathOf({ host, path, isWeb }: Address, setting: string): string {
   if (!isWeb || path.includes('/.well-known/')) return '';
   const hasDomain = /\.[a-z]{2,}(:\d+)?$/i.test(host);
-  const isWebhook = /hook/i.test(setting + host + path);
   const isCode = (segment: string) => hasDomain && /^(?!v\d+(alpha|beta))(?=.*\d)[a-z\d]{8,}$/i.test(segment);
-  const mayBeKey = (segment: string) => (isWebhook ? segment !== '' : segment.length >= 20 || isCode(segment));
   const segments = path.split('/');
-  // A key that looks generated is masked by itself, and the rest of its path stays.
-  if (segments.some((segment) => segment.length >= KEY_LENGTH_MIN && looksGenerated(segment))) return '';
+  // These are masked by themselves. A webhook that has one needs no other key.
+  const keys = segments.filter((segment) => segment.length >= KEY_LENGTH_MIN && looksGenerated(segment));
+  const isWebhook = keys.length === 0 && /hook/i.test(setting + host + path);
+  const mayBeKey = (segment: string) =>
+    isWebhook ? segment !== '' : !keys.includes(segment) && (segment.length >= 20 || isCode(segment));
   return segments.slice(0, segments.findLastIndex(mayBeKey) + 1).join('/');
 }
 
