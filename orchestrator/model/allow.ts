@@ -40,7 +40,11 @@ export function covers(places: readonly Place[], wanted: Place): boolean {
 }
 
 export function placeText({ host, port }: Place): string {
-  return port === undefined ? host : `${isIPv6(host) ? `[${host}]` : host}:${port}`;
+  return port === undefined ? host : `${hostInUrl(host)}:${port}`;
+}
+
+export function hostInUrl(host: string): string {
+  return isIPv6(host) ? `[${host}]` : host;
 }
 
 /** Returns the line of the manifest that allows these places, too. An address or this machine may serve much else, so it keeps its port. */

@@ -1,8 +1,7 @@
 /** Makes the browser of a k6 script follow the option `hosts` as k6 itself does, by starting it through `start_browser.sh`. */
 
-import { isIPv6 } from 'node:net';
 import { join } from 'node:path';
-import { covers, type Place } from '../../model/allow.ts';
+import { covers, hostInUrl, type Place } from '../../model/allow.ts';
 import { isLoopbackName } from '../../model/routes.ts';
 import { findProgram } from '../../programs/process/mark.ts';
 import { addressOf, isThisMachine } from './addresses.ts';
@@ -82,15 +81,11 @@ export async function fenceBrowser(reach: BrowserReach, shell: NodeJS.ProcessEnv
  * user's own stack.
  */
 async function rulesOf({ host, port }: Place, { ofCopy }: BrowserReach): Promise<string[]> {
-  const mapTo = (address: string) => [`MAP ${inUrl(host)}:${port ?? '*'} ${inUrl(address)}`];
+  const mapTo = (address: string) => [`MAP ${hostInUrl(host)}:${port ?? '*'} ${hostInUrl(address)}`];
   if (!host.startsWith('*')) return mapTo(host);
   const name = host.replace('*', 'any');
   const address = isLoopbackName(name) ? '127.0.0.1' : await addressOf(name);
   if (address !== undefined && isThisMachine(address)) return mapTo(address);
   const leadsIntoCopy = ofCopy.some((key) => covers([{ host }], { host: key.replace(/:\d+$/, '') }));
   return leadsIntoCopy ? [] : [`EXCLUDE ${host}`];
-}
-
-function inUrl(host: string): string {
-  return isIPv6(host) ? `[${host}]` : host;
 }

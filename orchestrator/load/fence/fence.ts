@@ -90,14 +90,14 @@ async function settingsWithBrowser(places: Places, source: string, variables: No
   const { allowed, ofCopy, sink } = places;
   const open = openPlaces(places);
   const ports = [...WEB_PORTS, ...namedAddresses(source, variables).flatMap((each) => hostPortOf(each)?.port ?? [])];
-  const withPorts = open.flatMap((place) => (place.port ? place : ports.map((port) => ({ ...place, port }))));
-  const [lookedUp, ofAllowed] = [await routesOfAllowed(withPorts, ofCopy), await routesOfAllowed(allowed, ofCopy)];
+  const lookedUp = await routesOfAllowed(open, ofCopy, ports);
+  const ofAllowed = await routesOfAllowed(allowed, ofCopy);
   const { routes, ...options } = routesOf(places, { ...lookedUp, ...ofAllowed });
   const isSkipped = ([key]: [string, string]) => options.openPorts.includes(key) && !(key in ofAllowed);
   const skipped = Object.fromEntries(Object.entries(lookedUp).filter(isSkipped));
   const browser = await fenceBrowser({ open, lookedUp: skipped, ofCopy: Object.keys(ofCopy), sink }, variables);
   return {
-    options: { ...options, hosts: { '*': sink, ...routes }, exempt: browser?.exempt },
+    options: { ...options, ...fenceOptions({ routes, open: [], needsIPv6: false, sink }), exempt: browser?.exempt },
     environment: browser?.environment ?? {},
   };
 }
@@ -148,16 +148,22 @@ function routesOfSystem(system: readonly Place[]): Routes {
   return Object.fromEntries([...ofNames, ...fixed.map((place) => [placeText(place), to(place)])]);
 }
 
-/** A host that is allowed on one port needs an entry. So does one on a port that leads into the cluster under all other names. */
-async function routesOfAllowed(allowed: readonly Place[], ofCopy: Readonly<Routes>): Promise<Routes> {
+/**
+ * A host that is allowed on one port needs an entry. So does one on a port that leads into the cluster under all other names.
+ * @param ofWholeHost other ports for a host that is allowed on all
+ */
+async function routesOfAllowed(
+  allowed: readonly Place[],
+  ofCopy: Readonly<Routes>,
+  ofWholeHost?: readonly number[],
+): Promise<Routes> {
   const taken = Object.keys(ofCopy).flatMap((key) => (key.startsWith('*:') ? Number(key.slice(2)) : []));
   const entries = allowed.map(async ({ host, port }) => {
     const address = NO_ENTRY.test(host) ? undefined : await addressOf(host);
     if (address === undefined) return [];
     // On this machine, those ports are the ones of the user's own stack.
-    const ports = (port === undefined ? taken : [port]).filter(
-      (each) => !(isThisMachine(address) && taken.includes(each)),
-    );
+    const closed = isThisMachine(address) ? taken : [];
+    const ports = (port === undefined ? (ofWholeHost ?? taken) : [port]).filter((each) => !closed.includes(each));
     return ports.map((each) => [`${host}:${each}`, placeText({ host: address, port: each })]);
   });
   return Object.fromEntries((await Promise.all(entries)).flat());
