@@ -39,6 +39,8 @@ type note struct {
 	To       string `json:"to,omitempty"`
 	IsTunnel bool   `json:"isTunnel,omitempty"`
 	Data     []byte `json:"data,omitempty"`
+	// HearsBroadcasts is about the Docker host, and only in the first note.
+	HearsBroadcasts bool `json:"hearsBroadcasts,omitempty"`
 }
 
 // A caller is a connection from the copy, or a flow of datagrams.
@@ -59,7 +61,7 @@ func runGateway() {
 	g := &gateway{output: json.NewEncoder(os.Stdout)}
 	host, err := net.ResolveIPAddr("ip4", "host.docker.internal")
 	must("find the Docker host", err)
-	g.say(note{Host: host.String()})
+	g.say(note{Host: host.String(), HearsBroadcasts: hostHearsBroadcasts()})
 	input := json.NewDecoder(os.Stdin)
 	if input.Decode(&g.plan) != nil {
 		return
@@ -123,6 +125,10 @@ func (g *gateway) serve(client net.Conn, protocol string, number uint8) {
 
 // nameOf says what an address stands for. It is empty for another network of the copy, which the caller cannot reach at home either.
 func (g *gateway) nameOf(address netip.Addr) string {
+	// These are for the copy's other containers, which get them.
+	if address.IsMulticast() || address == netip.AddrFrom4([4]byte{255, 255, 255, 255}) {
+		return ""
+	}
 	for _, each := range g.Networks {
 		switch {
 		case address == each.Own.Addr():

@@ -25,11 +25,16 @@ func (d *device) divert(address netip.Addr, by *exit) {
 	}
 	must("bind a raw socket", syscall.BindToDevice(by.socket, link.Name))
 	// A strict filter of reverse paths would drop what arrives from the address, as its route no longer leads over this link.
-	loose := attribute(iflaAfSpec, attribute(syscall.AF_INET, attribute(iflaInetConf, attribute(devconfRpFilter, uint32(2)))))
-	must("loosen rp_filter", ask(syscall.RTM_SETLINK, 0, syscall.IfInfomsg{Index: int32(link.Index)}, loose))
+	must("loosen rp_filter", setLooseFilter(link))
 	size := attribute(syscall.RTA_METRICS, attribute(syscall.RTAX_MTU, uint32(min(link.MTU, 1500))))
 	from := attribute(syscall.RTA_PREFSRC, source.AsSlice())
 	must("add a route", ask(syscall.RTM_NEWROUTE, syscall.NLM_F_CREATE|syscall.NLM_F_REPLACE, d.route(address), from, size))
+}
+
+// setLooseFilter sets rp_filter to 2.
+func setLooseFilter(link *net.Interface) error {
+	loose := attribute(iflaAfSpec, attribute(syscall.AF_INET, attribute(iflaInetConf, attribute(devconfRpFilter, uint32(2)))))
+	return ask(syscall.RTM_SETLINK, 0, syscall.IfInfomsg{Index: int32(link.Index)}, loose)
 }
 
 // restore removes the route to an address, if it has one.

@@ -6,7 +6,7 @@
 // each rule has met so far. The filter ends with its stdin, and removes the device and its routes.
 //
 // With the argument `meter`, the program changes nothing and only counts: see meter.go. With `gateway`, it is the router of the
-// copy of a Compose project: see gateway.go.
+// copy of a Compose project: see gateway.go. With `close`, it keeps that copy's broadcasts from the host: see bridges.go.
 package main
 
 import (
@@ -64,6 +64,10 @@ func main() {
 	}
 	if slices.Contains(os.Args, "gateway") {
 		runGateway()
+		return
+	}
+	if len(os.Args) > 1 && os.Args[1] == "close" {
+		closeBridges(os.Args[2:])
 		return
 	}
 	f := &filter{device: openDevice(), peers: map[netip.Addr]*peer{}, met: map[string]int{}}

@@ -166,7 +166,7 @@ async function startCopy(
     for (const folder of await copySources(mounts, filesPlace, signal)) say(`the copy of ${folder} starts empty`);
     await copy.compose('create', '--no-build');
     gateway.serve(run, options.otlpEndpoint);
-    await gateway.join(copy.project, signal);
+    await gateway.join(copy.project, run, signal);
     await copy.compose('up', '--detach', '--no-build', '--no-recreate');
     const secret = storedSecret(options.dataDirectory);
     const started = { layout, exposed, script, publications, projectDirectory, place, gateway, lifetime, intervalsMs };

@@ -23,11 +23,14 @@ import { GatewayProgram } from './program.ts';
 const RUN = 'run --interactive --sig-proxy=false --pull never --log-driver none --read-only';
 /** NET_ADMIN holds only for its own network namespace. It forwards no packet, and its DNS knows only the copy's containers. */
 const CONFINEMENT = '--cap-drop ALL --cap-add NET_ADMIN --sysctl net.ipv4.ip_forward=0 --dns 127.0.0.1 --dns-search .';
+const IN_HOST_NETWORK =
+  'run --rm --pull never --read-only --network host --userns host --cap-drop ALL --cap-add NET_ADMIN';
 const FIRST_ENTRANCE = 1024;
 const LOST = "the copy's gateway exited during the run: run again";
+const HEARD = "the Docker host can hear the copy's UDP broadcasts: set net.ipv4.conf.default.rp_filter=2 there";
 const NEEDS = 'to seal the copy, Docker must allow a container the NET_ADMIN capability, on a Linux with nf_tables';
 
-type Endpoint = Readonly<Record<'IPAddress' | 'IPPrefixLen' | 'Gateway' | 'GlobalIPv6Address', string>>;
+type Endpoint = Readonly<Record<'NetworkID' | 'IPAddress' | 'IPPrefixLen' | 'Gateway' | 'GlobalIPv6Address', string>>;
 
 export class Gateway {
   readonly names = new OutsideNames();
@@ -35,7 +38,7 @@ export class Gateway {
   readonly #layout: Layout;
   readonly #publications: readonly Publication[];
   #program: GatewayProgram | undefined;
-  #dockerHost = '';
+  #dockerHost = { host: '', hearsBroadcasts: false };
   /** Between two runs on one copy there is none, and every call is refused. */
   #served: { readonly run: RunContext; readonly destinations: Destinations } | undefined;
 
@@ -68,7 +71,7 @@ export class Gateway {
   }
 
   /** Call it when the copy's networks exist, and before its first container starts. Throws COMPOSE. */
-  async join({ networks }: OwnCopy, signal: AbortSignal): Promise<void> {
+  async join({ networks }: OwnCopy, run: RunContext, signal: AbortSignal): Promise<void> {
     const { name } = this.#place;
     const own = gatewayName(name);
     const aliases = this.#aliases().map((alias) => `--alias=${alias}`);
@@ -80,6 +83,7 @@ export class Gateway {
       throw new GamedayError('COMPOSE', "Docker has given the copy's networks IPv6, through which it could get out", {
         hint: "switch off IPv6 for new networks in Docker's settings (`default-network-opts`)",
       });
+    if (this.#dockerHost.hearsBroadcasts) await this.#closeBridges(endpoints, run, signal);
     const targets = this.#publications.map((each) => `${memberName(this.#layout, each)}:${each.port}`);
     const plan = {
       networks: endpoints.map((each) => ({ own: `${each.IPAddress}/${each.IPPrefixLen}`, router: each.Gateway })),
@@ -98,7 +102,12 @@ export class Gateway {
 
   /** From now on, the run's manifest says what is allowed, and its record gets what is blocked. */
   serve(run: RunContext, intake: string | undefined): void {
-    const around = { copy: this.#place.name, layout: this.#layout, names: this.names, dockerHost: this.#dockerHost };
+    const around = {
+      copy: this.#place.name,
+      layout: this.#layout,
+      names: this.names,
+      dockerHost: this.#dockerHost.host,
+    };
     this.#served = { run, destinations: new Destinations({ ...around, run, intake }) };
   }
 
@@ -109,6 +118,20 @@ export class Gateway {
 
   stop(): void {
     this.#program?.stop();
+  }
+
+  /** A Docker that keeps containers out of the host's network still seals all else, so a refusal is only a warning. */
+  async #closeBridges(endpoints: readonly Endpoint[], { options }: RunContext, signal: AbortSignal): Promise<void> {
+    const { name } = this.#place;
+    const bridges = endpoints.map(({ NetworkID }) => `br-${NetworkID.slice(0, 12)}`);
+    const program = [helperImage(name, LINK_FILTER.name), `/${LINK_FILTER.name}`, 'close', ...bridges];
+    try {
+      await docker([...IN_HOST_NETWORK.split(' '), '--label', helperLabel(name), ...program], { signal });
+    } catch (error) {
+      if (!hasCode(error, 'COMPOSE')) throw error;
+      const reason = error.message.replace(/^`.*` failed: /, '');
+      options.emit({ type: 'warning', message: `${HEARD}. Docker said: ${reason}` });
+    }
   }
 
   /** It has the names of the stores that the run does not start, so an address in a service's code leads to the intake, too. */

@@ -36,6 +36,7 @@ type Note = {
   readonly to?: string;
   readonly isTunnel?: true;
   readonly data?: string;
+  readonly hearsBroadcasts?: true;
 } & Partial<Call>;
 
 export class GatewayProgram {
@@ -56,9 +57,10 @@ export class GatewayProgram {
     this.ended.catch(() => undefined);
   }
 
-  /** Resolves with the address of the Docker host when the program runs. */
-  async started(signal: AbortSignal): Promise<string> {
-    return (await this.#nextNote(signal)).host!;
+  /** Resolves when the program runs, with the address of the Docker host, and whether that would hear the copy's broadcasts. */
+  async started(signal: AbortSignal): Promise<{ host: string; hearsBroadcasts: boolean }> {
+    const { host, hearsBroadcasts = false } = await this.#nextNote(signal);
+    return { host: host!, hearsBroadcasts };
   }
 
   /** Resolves when the plan is in force. */

@@ -13,6 +13,7 @@ require('node:http').createServer(({ url }, response) => response.end(console.lo
 const { createSocket } = require('node:dgram');
 const udp = createSocket('udp4').bind(${PORT}, '${MACHINE}');
 udp.on('message', (text, { port, address }) => udp.send('ok', port, address, () => console.log('hit ' + text)));
+createSocket('udp4').bind(${PORT + 1}).on('message', (text) => console.log('hit ' + text));
 for (const host of ['127.0.0.1', '${MACHINE}']) createSocket('udp4').bind(53, host).on('message', function (query, { port, address }) {
   const question = query.subarray(12, query.indexOf(0, 12) + 5);
   const isA = question.at(-3) === 1;
@@ -41,10 +42,13 @@ const ways = {
   ipv6: 'fd00:203::1',
 };
 const udp = require('node:dgram').createSocket('udp4').on('error', () => {}).on('message', () => console.log('udp answered'));
+udp.bind(() => udp.setBroadcast(true));
 setInterval(() => {
   for (const [way, host] of Object.entries(ways)) get(host, '/' + way);
   get(new URL(process.env.HTTP_PROXY).hostname, 'http://far.example.test/proxy');
   udp.send('udp', ${PORT}, 'stats.example.test', () => {});
+  udp.send('broadcast', ${PORT + 1}, '255.255.255.255', () => {});
+  udp.send('multicast', ${PORT + 1}, '224.0.0.1', () => {});
 }, 500);
 process.on('SIGTERM', () => process.exit());
 const stored = {};
@@ -59,7 +63,7 @@ const JOB = `require('node:http').get('http://db.example.test:${PORT}/job', (ans
 
 /** The ways of the containers, with the names that they look up. */
 export const WAYS = [
-  ...['bridge', 'hosts', 'image', 'internal', 'ipv4', 'ipv6', 'job', 'name', 'proxy'],
+  ...['bridge', 'broadcast', 'hosts', 'image', 'internal', 'ipv4', 'ipv6', 'job', 'multicast', 'name', 'proxy'],
   ...['query-db', 'query-image', 'query-pay', 'query-proxy', 'query-stats', 'router', 'udp'],
 ];
 
