@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stringify } from 'yaml';
-import { SYSTEM_MOUNTS } from '../../../orchestrator/backends/compose/testing/docker.ts';
+import { SYSTEM_MOUNTS } from '../../../orchestrator/backends/compose/testing/containers.ts';
 import { type Place, PORT, type Store } from './home.ts';
 
 /** The name under which a test imports an empty image. */
