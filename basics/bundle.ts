@@ -1,4 +1,4 @@
-/** The systems and commands that come with Gameday. Like a user's manifest, they are loaded by path, so no room imports them. */
+/** The systems, commands and backends that come with Gameday. Like a user's manifest, they are loaded by path, so no room imports them. */
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { CommandModule } from '../api/commands.ts';
@@ -18,6 +18,8 @@ export interface BundledCommand {
 export interface Bundle {
   readonly systems: Readonly<Record<string, () => Promise<{ readonly default: SystemManifest }>>>;
   readonly commands: Readonly<Record<string, BundledCommand>>;
+  /** Each resolves with a `Backend` of `orchestrator/run/backend.ts`. */
+  readonly backends: readonly (() => Promise<object>)[];
 }
 
 /** Loads the bundle of this installation. */

@@ -25,7 +25,6 @@ export { describeNodes, hostingMistake, processesOf } from './model/hosting.ts';
 export { shareOf } from './model/process_share.ts';
 export { injectionName, RUN_FILES, type RunRecord, sampledText } from './model/record.ts';
 export type { LoadPlan, Scenario } from './model/scenario.ts';
-export type { Resource, SimulationFigures } from './model/simulation.ts';
 export { mean } from './model/statistics.ts';
 export { durationLiteral, parseRate } from './model/units.ts';
 export type { Result } from './model/verdict.ts';

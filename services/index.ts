@@ -1,4 +1,4 @@
-/** The systems and commands that come with Gameday. The orchestrator loads this file by its path. */
+/** The systems, commands and backends that come with Gameday. The orchestrator loads this file by its path. */
 import type { Bundle, BundledCommand } from '../basics/bundle.ts';
 
 /** The manifests by the names of their systems. `npm start` runs the first one. */
@@ -33,6 +33,8 @@ export const commands: Bundle['commands'] = {
     load: fromManifest('kv'),
   },
 };
+
+export const backends: Bundle['backends'] = [async () => (await import('../simulator/backend/backend.ts')).simulator];
 
 function fromManifest(system: string): BundledCommand['load'] {
   return async (name) => (await systems[system]!()).default.commands![name]!();

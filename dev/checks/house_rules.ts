@@ -107,7 +107,7 @@ function tooLong(path: string, source: string): string[] {
 }
 
 function impure(path: string, { uses }: SourceFacts): string[] {
-  const isSimulated = /^(simulator\/(?!command\/)|services\/\w+\/model\/)/.test(path);
+  const isSimulated = /^(simulator\/(?!command\/|backend\/)|services\/\w+\/model\/)/.test(path);
   const who = path.includes('/core/') ? 'a core' : isSimulated ? 'the simulator' : null;
   if (who === null || isTest(path) || IMPURE_FILES[path]) return [];
   const allowed = WITH_PROMISES.test(path) ? ['async', 'await', 'Promise'] : [];

@@ -50,10 +50,11 @@ export const ORCHESTRATOR_ENTRIES = ['orchestrator/index.ts', 'orchestrator/flag
 const CORE_BASICS = ['basics/assert.ts', 'basics/binary.ts', 'basics/hash.ts', 'basics/prng.ts'];
 const SHARED = ['api/', 'basics/'];
 
-function roomLayer(room: string, folder = `${room}/`, more: readonly string[] = []): Layer {
+/** @param files those that may import what the room may, by default the room's own */
+function roomLayer(room: string, files = `orchestrator/${room}/`): Layer {
   const others = ROOMS[room]!;
   return {
-    files: `orchestrator/${folder}`,
+    files,
     may: [
       `orchestrator/${room}/`,
       ...others.map((other) => `orchestrator/${other}/${LOWER_ROOMS.includes(other) ? '' : 'index.ts'}`),
@@ -63,7 +64,6 @@ function roomLayer(room: string, folder = `${room}/`, more: readonly string[] = 
       'tools/',
       'loadtests/profiles.ts',
       'loadtests/workloads/list.ts',
-      ...more,
     ],
     testsMay: ['orchestrator/', 'checkers/', 'services/', 'package.json'],
     packages: 'all',
@@ -100,7 +100,12 @@ const LAYERS: readonly Layer[] = [
   },
   {
     files: 'services/index.ts',
-    may: ['services/<name>/system.ts', 'simulator/command/flags.ts', 'basics/bundle.ts'],
+    may: [
+      'services/<name>/system.ts',
+      'simulator/command/flags.ts',
+      'simulator/backend/backend.ts',
+      'basics/bundle.ts',
+    ],
     packages: /^$/,
     why: 'the registry knows manifests only',
   },
@@ -242,6 +247,12 @@ const LAYERS: readonly Layer[] = [
     why: '`gameday simulate` uses the orchestrator through its entry files',
   },
   {
+    ...roomLayer('backends', 'simulator/backend/'),
+    // `backends/list.ts` waits for this folder to load, so an import of that room would never finish.
+    may: [...roomLayer('backends').may.filter((path) => path !== 'orchestrator/backends/'), 'simulator/cluster/'],
+    why: "the simulator's backend imports the simulated machines, and the rooms below `backends/`",
+  },
+  {
     files: 'simulator/<name>/',
     may: [...CORE_BASICS, 'simulator/', 'services/<name>/core/'],
     packages: /^$/,
@@ -279,9 +290,8 @@ const LAYERS: readonly Layer[] = [
     packages: 'all',
     why: "a page's script is bundled, and cannot load a room",
   },
-  roomLayer('backends', 'backends/simulator/', ['simulator/cluster/']),
   ...Object.keys(ROOMS).map((room) => roomLayer(room)),
-  ...ORCHESTRATOR_ENTRIES.map((entry) => roomLayer('commands', posix.basename(entry))),
+  ...ORCHESTRATOR_ENTRIES.map((entry) => roomLayer('commands', entry)),
   {
     files: 'orchestrator/testing/',
     may: [

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import type { SimulationFigures } from '../../../../orchestrator/model/simulation.ts';
+import type { SimulationFigures } from '../../../../simulator/cluster/figures.ts';
 import { findPeak, fitLine, linearRSquared, relativeGrowth } from './findings.ts';
 
 test('a line by least squares, of three points or more', () => {

@@ -1,12 +1,7 @@
 /** Computes results across runs: peaks, fits, and the series that the rules judge. */
 
-import {
-  mean,
-  processesOf,
-  type Resource,
-  type SimulationFigures,
-  type WrittenSeries,
-} from '../../../../orchestrator/index.ts';
+import { mean, processesOf, type WrittenSeries } from '../../../../orchestrator/index.ts';
+import type { Resource, SimulationFigures } from '../../../../simulator/cluster/figures.ts';
 import { HARDWARE } from '../../../../simulator/cluster/hardware.ts';
 import type { FinishedRun, ScaleRun } from './runs.ts';
 

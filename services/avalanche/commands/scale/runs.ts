@@ -5,13 +5,8 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { mapConcurrently } from '../../../../basics/map_concurrently.ts';
 import { parseJson } from '../../../../basics/or_undefined.ts';
-import {
-  gamedayCommand,
-  type Result,
-  RUN_FILES,
-  type RunRecord,
-  type SimulationFigures,
-} from '../../../../orchestrator/index.ts';
+import { gamedayCommand, type Result, RUN_FILES, type RunRecord } from '../../../../orchestrator/index.ts';
+import type { SimulationFigures } from '../../../../simulator/cluster/figures.ts';
 import type { Planned } from './catalogue.ts';
 
 export interface ScaleRun extends Planned {

@@ -2,24 +2,19 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Prng } from '../../../basics/prng.ts';
-import { HARDWARE, type Hardware } from '../../../simulator/cluster/hardware.ts';
-import { Machines } from '../../../simulator/cluster/machines.ts';
-import type { NetworkProfile } from '../../../simulator/cluster/profiles.ts';
-import { START_SPREAD_US } from '../../../simulator/cluster/steady.ts';
-import type { ClusterModel, ModelSystem } from '../../../simulator/cluster/types.ts';
-import { expectedCheckers, runCheckers } from '../../checking/stage.ts';
-import { faultStep } from '../../context/events.ts';
-import type { Journal } from '../../context/journal.ts';
-import type { RunOptions } from '../../context/options.ts';
-import { FaultScheduler } from '../../faults/scheduler.ts';
-import { formatSeconds } from '../../model/format.ts';
-import { describeNodes, processesOf } from '../../model/hosting.ts';
-import { remainingNodes } from '../../model/permanent_faults.ts';
-import { type FaultRecord, RUN_FILES, sampledText } from '../../model/record.ts';
-import type { Scenario } from '../../model/scenario.ts';
-import { loadFiles, segmentFiles } from '../../model/segment.ts';
-import type { WrittenSeries } from '../../programs/prometheus/remote_write.ts';
+import { Prng } from '../../basics/prng.ts';
+import { expectedCheckers, runCheckers } from '../../orchestrator/checking/stage.ts';
+import { faultStep } from '../../orchestrator/context/events.ts';
+import type { Journal } from '../../orchestrator/context/journal.ts';
+import type { RunOptions } from '../../orchestrator/context/options.ts';
+import { FaultScheduler } from '../../orchestrator/faults/scheduler.ts';
+import { formatSeconds } from '../../orchestrator/model/format.ts';
+import { describeNodes, processesOf } from '../../orchestrator/model/hosting.ts';
+import { remainingNodes } from '../../orchestrator/model/permanent_faults.ts';
+import { type FaultRecord, RUN_FILES, sampledText } from '../../orchestrator/model/record.ts';
+import type { Scenario } from '../../orchestrator/model/scenario.ts';
+import { loadFiles, segmentFiles } from '../../orchestrator/model/segment.ts';
+import type { WrittenSeries } from '../../orchestrator/programs/prometheus/remote_write.ts';
 import {
   backfill,
   createRunMetrics,
@@ -27,7 +22,12 @@ import {
   type RunMetrics,
   type Source,
   writeRules,
-} from '../../run/index.ts';
+} from '../../orchestrator/run/index.ts';
+import { HARDWARE, type Hardware } from '../cluster/hardware.ts';
+import { Machines } from '../cluster/machines.ts';
+import type { NetworkProfile } from '../cluster/profiles.ts';
+import { START_SPREAD_US } from '../cluster/steady.ts';
+import type { ClusterModel, ModelSystem } from '../cluster/types.ts';
 import { VirtualClock } from './clock.ts';
 import { SimulatedCluster } from './cluster.ts';
 import { Figures } from './figures.ts';

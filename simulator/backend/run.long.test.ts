@@ -3,7 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { Playground } from '../../testing/cli.ts';
+import { Playground } from '../../orchestrator/testing/cli.ts';
 
 const playground = new Playground();
 afterAll(() => playground.remove());

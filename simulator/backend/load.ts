@@ -1,17 +1,17 @@
 /** Takes the place of k6: begins iterations when the profile says so, and leaves the same metrics, history and summary. */
 import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Operation } from '../../../checkers/index.ts';
-import { type LoadSize, plannedOperations, rateAt } from '../../../loadtests/profiles.ts';
-import type { Machines } from '../../../simulator/cluster/machines.ts';
-import type { ModelClients } from '../../../simulator/cluster/types.ts';
-import type { RunDirectory } from '../../context/directory.ts';
-import { isTimedLine, timedLine } from '../../inputs/history/timings.ts';
-import { RUN_FILES } from '../../model/record.ts';
-import type { LoadPlan } from '../../model/scenario.ts';
-import { historyFile } from '../../model/segment.ts';
-import type { Second } from '../../model/simulation.ts';
-import type { ExponentialHistogram } from '../../programs/prometheus/histogram.ts';
+import type { Operation } from '../../checkers/index.ts';
+import { type LoadSize, plannedOperations, rateAt } from '../../loadtests/profiles.ts';
+import type { RunDirectory } from '../../orchestrator/context/directory.ts';
+import { isTimedLine, timedLine } from '../../orchestrator/inputs/history/timings.ts';
+import { RUN_FILES } from '../../orchestrator/model/record.ts';
+import type { LoadPlan } from '../../orchestrator/model/scenario.ts';
+import { historyFile } from '../../orchestrator/model/segment.ts';
+import type { ExponentialHistogram } from '../../orchestrator/programs/prometheus/histogram.ts';
+import type { Second } from '../cluster/figures.ts';
+import type { Machines } from '../cluster/machines.ts';
+import type { ModelClients } from '../cluster/types.ts';
 import type { Page } from './scraper.ts';
 
 /** The schema of k6's native histograms: each bucket is 9 % wider than the one before. */

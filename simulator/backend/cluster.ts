@@ -1,17 +1,17 @@
 /** A `Cluster` of simulated nodes. */
 
-import type { NodeFaultSet, SystemCheckers, SystemManifest } from '../../../api/system.ts';
-import type { Machines } from '../../../simulator/cluster/machines.ts';
-import { START_SPREAD_US } from '../../../simulator/cluster/steady.ts';
-import type { ModelProcess } from '../../../simulator/cluster/types.ts';
-import { createFaults } from '../../faults/injectors.ts';
-import type { Faults } from '../../faults/types.ts';
-import { assemble } from '../../members/cluster.ts';
-import type { Address, Member } from '../../members/member.ts';
-import type { Network } from '../../members/network.ts';
-import type { Cluster, ClusterNode, NodeState } from '../../members/types.ts';
-import { NODE_GROUP } from '../../model/groups.ts';
-import type { Ending } from '../../programs/process/process_tree.ts';
+import type { NodeFaultSet, SystemCheckers, SystemManifest } from '../../api/system.ts';
+import { createFaults } from '../../orchestrator/faults/injectors.ts';
+import type { Faults } from '../../orchestrator/faults/types.ts';
+import { assemble } from '../../orchestrator/members/cluster.ts';
+import type { Address, Member } from '../../orchestrator/members/member.ts';
+import type { Network } from '../../orchestrator/members/network.ts';
+import type { Cluster, ClusterNode, NodeState } from '../../orchestrator/members/types.ts';
+import { NODE_GROUP } from '../../orchestrator/model/groups.ts';
+import type { Ending } from '../../orchestrator/programs/process/process_tree.ts';
+import type { Machines } from '../cluster/machines.ts';
+import { START_SPREAD_US } from '../cluster/steady.ts';
+import type { ModelProcess } from '../cluster/types.ts';
 import type { Page } from './scraper.ts';
 
 const NOT_SIMULATED = 'the simulator cannot do this';

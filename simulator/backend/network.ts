@@ -1,13 +1,13 @@
 /** The network of a simulated run. */
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { listText } from '../../../basics/list_text.ts';
-import { messageOf } from '../../../basics/message_of.ts';
-import { suggestion } from '../../../basics/suggestion.ts';
-import { type NetworkProfile, PROFILES, parseMatrix } from '../../../simulator/cluster/profiles.ts';
-import { readText } from '../../files/read_text.ts';
-import { YAML_LIMITS } from '../../files/yaml_limits.ts';
-import type { LoadedScenario } from '../../inputs/scenario/load.ts';
+import { listText } from '../../basics/list_text.ts';
+import { messageOf } from '../../basics/message_of.ts';
+import { suggestion } from '../../basics/suggestion.ts';
+import { readText } from '../../orchestrator/files/read_text.ts';
+import { YAML_LIMITS } from '../../orchestrator/files/yaml_limits.ts';
+import type { LoadedScenario } from '../../orchestrator/inputs/scenario/load.ts';
+import { type NetworkProfile, PROFILES, parseMatrix } from '../cluster/profiles.ts';
 
 /** The profile that the scenario names, or that of a file beside the scenario. Returns a message if there is none. */
 export function networkOf(loaded: LoadedScenario): NetworkProfile | string {

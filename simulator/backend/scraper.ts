@@ -1,8 +1,8 @@
 /** Turns pages of metrics into samples as Prometheus would: with the target's labels, `up`, and a stale marker where a series ends. */
 
-import type { ExponentialHistogram } from '../../programs/prometheus/histogram.ts';
-import type { WrittenSample, WrittenSeries } from '../../programs/prometheus/remote_write.ts';
-import { labelsOf, samplesOf } from '../../programs/prometheus/text_format.ts';
+import type { ExponentialHistogram } from '../../orchestrator/programs/prometheus/histogram.ts';
+import type { WrittenSample, WrittenSeries } from '../../orchestrator/programs/prometheus/remote_write.ts';
+import { labelsOf, samplesOf } from '../../orchestrator/programs/prometheus/text_format.ts';
 
 type Labels = Readonly<Record<string, string>>;
 /** Values by series. A series is written as in the text format: `name{label="value"}`. */

@@ -3,10 +3,10 @@
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { Option } from 'commander';
-import type { SimulatorOptions } from '../../inputs/scenario/virtual_time.ts';
-import { ABILITIES, each } from '../../model/capabilities.ts';
-import { share } from '../../model/flag_values.ts';
-import type { Backend, Host } from '../../run/index.ts';
+import type { SimulatorOptions } from '../../orchestrator/inputs/scenario/virtual_time.ts';
+import { ABILITIES, each } from '../../orchestrator/model/capabilities.ts';
+import { share } from '../../orchestrator/model/flag_values.ts';
+import type { Backend, Host } from '../../orchestrator/run/index.ts';
 
 type SimulatorFlags = Pick<SimulatorOptions, 'network' | 'mode' | 'sample'>;
 

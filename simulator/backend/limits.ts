@@ -1,19 +1,19 @@
 /** Which scenarios the simulator can run. */
 
 import { getHeapStatistics } from 'node:v8';
-import { freeBytes } from '../../../basics/free_bytes.ts';
-import { listText } from '../../../basics/list_text.ts';
-import { plannedOperations } from '../../../loadtests/profiles.ts';
-import { MACHINES_MAX } from '../../../simulator/cluster/machines.ts';
-import type { ClusterModel } from '../../../simulator/cluster/types.ts';
-import type { LoadedScenario } from '../../inputs/scenario/load.ts';
-import { lastHealMs } from '../../inputs/scenario/planned_faults.ts';
-import { GamedayError } from '../../model/error.ts';
-import { formatValue } from '../../model/format.ts';
-import { processesOf } from '../../model/hosting.ts';
-import { processesIn } from '../../model/process_share.ts';
-import type { FaultPlan, Scenario } from '../../model/scenario.ts';
-import { meansSame, quorumOf, quorumSize } from '../../model/targets.ts';
+import { freeBytes } from '../../basics/free_bytes.ts';
+import { listText } from '../../basics/list_text.ts';
+import { plannedOperations } from '../../loadtests/profiles.ts';
+import type { LoadedScenario } from '../../orchestrator/inputs/scenario/load.ts';
+import { lastHealMs } from '../../orchestrator/inputs/scenario/planned_faults.ts';
+import { GamedayError } from '../../orchestrator/model/error.ts';
+import { formatValue } from '../../orchestrator/model/format.ts';
+import { processesOf } from '../../orchestrator/model/hosting.ts';
+import { processesIn } from '../../orchestrator/model/process_share.ts';
+import type { FaultPlan, Scenario } from '../../orchestrator/model/scenario.ts';
+import { meansSame, quorumOf, quorumSize } from '../../orchestrator/model/targets.ts';
+import { MACHINES_MAX } from '../cluster/machines.ts';
+import type { ClusterModel } from '../cluster/types.ts';
 import { sizeOf } from './load.ts';
 import { networkOf } from './network.ts';
 

@@ -1,6 +1,6 @@
 import { setImmediate as turn } from 'node:timers/promises';
-import type { Machines } from '../../../simulator/cluster/machines.ts';
-import type { Clock } from '../../context/clock.ts';
+import type { Clock } from '../../orchestrator/context/clock.ts';
+import type { Machines } from '../cluster/machines.ts';
 
 /** The time of the simulation, for code that was written for a real clock. That code must wait for nothing else. */
 export class VirtualClock implements Clock {

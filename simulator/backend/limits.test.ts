@@ -2,11 +2,11 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { Systems } from '../../inputs/manifest/systems.ts';
-import { scenarioLoader } from '../../inputs/project.ts';
-import { ScenarioCatalogue } from '../../inputs/scenario/catalogue.ts';
-import type { ScenarioOptions } from '../../inputs/scenario/resolve.ts';
-import { root } from '../../testing/cli.ts';
+import { Systems } from '../../orchestrator/inputs/manifest/systems.ts';
+import { scenarioLoader } from '../../orchestrator/inputs/project.ts';
+import { ScenarioCatalogue } from '../../orchestrator/inputs/scenario/catalogue.ts';
+import type { ScenarioOptions } from '../../orchestrator/inputs/scenario/resolve.ts';
+import { root } from '../../orchestrator/testing/cli.ts';
 import { refuseFullDisk, whyNotSimulated } from './limits.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'gameday-limits-'));

@@ -1,7 +1,8 @@
 /** Gathers the figures of a simulated run, second by second. */
-import type { Machines } from '../../../simulator/cluster/machines.ts';
-import type { ModelSystem } from '../../../simulator/cluster/types.ts';
-import type { Second, SimulationFigures } from '../../model/simulation.ts';
+
+import type { Second, SimulationFigures } from '../cluster/figures.ts';
+import type { Machines } from '../cluster/machines.ts';
+import type { ModelSystem } from '../cluster/types.ts';
 import type { SimulatedLoad } from './load.ts';
 
 const sum = (values: Iterable<number>) => [...values].reduce((all, value) => all + value, 0);
