@@ -111,7 +111,7 @@ export interface BackingService {
   /** Returns a server's command. */
   start(server: NodePlace, plan: ClusterPlan): NodeCommand;
   /** HTTP paths on the first port. */
-  readonly paths?: { readonly health?: string; readonly ready?: string };
+  readonly paths?: { readonly ready?: string };
   /** The ports that nodes and other servers dial through proxies. */
   readonly links?: { readonly nodes: string; readonly servers?: string };
 }
@@ -267,7 +267,7 @@ export interface SystemManifest {
   /** Connects to a node with any npm driver. @see `docs/reference/systems.md#systems-that-speak-no-http` */
   connect?(node: NodePlace, plan: ClusterPlan): Connection | Promise<Connection>;
   /**
-   * With `workloads`, only workloads and `search` use `connect`; scripts, `checkers` and `up` use HTTP.
+   * With `workloads`, only workloads and `search` use `connect`; scripts, `checkers`, `roles.leader` and `up` use HTTP.
    * @defaultValue `everything`
    */
   readonly connectFor?: 'everything' | 'workloads';
@@ -315,8 +315,6 @@ export interface SystemManifest {
   readonly stopWithinSeconds?: number;
   /** HTTP paths on the first port. */
   readonly paths?: {
-    /** An older form of `paths.ready`. */
-    readonly health?: string;
     /** Returns 2xx when the node can serve. Without it or `connect`, an open port counts as ready. */
     readonly ready?: string;
     /**
@@ -339,13 +337,13 @@ export interface SystemManifest {
   readonly metrics?: SystemMetrics;
   /**
    * Fault targets, each true for a node with that role. `leader` also defines `follower` and `followers`.
+   * With `connect`, the connection's `role` finds the leader instead.
    * @remarks A role selects the first node for which its function returns true.
    */
   readonly roles?: Readonly<Record<string, (nodeUrl: string) => Promise<boolean>>>;
   /**
    * The allowed process faults: `kill`, `pause`, `restart`, `upgrade`. `restart` implies `upgrade`.
    * @defaultValue all, or those that `elsewhere` has hooks for
-   * @remarks A manifest in the long form allows only the faults that it lists.
    */
   readonly faults?: readonly ProcessFaultKind[];
   /**

@@ -13,7 +13,7 @@ export function etcdManifest(binary: string): SystemManifest {
       { name: 'peer', first: 2479 },
     ],
     start: (node, plan) => ({ command: binary, arguments: flagsOf(node, plan), environment: {} }),
-    paths: { health: '/livez', ready: '/readyz', probe: '/health' },
+    paths: { ready: '/readyz', probe: '/health' },
     metrics: { path: '/metrics' },
     roles: {},
     faults: ['kill', 'restart'],

@@ -25,7 +25,7 @@ export function cometManifest(binary: string, flags: CometFlags): SystemManifest
       const words = Object.entries(all).map(([name, value]) => `-${name}=${value}`);
       return { command: binary, arguments: words, environment: {} };
     },
-    paths: { health: '/metrics', ready: '/ready', probe: '/ready' },
+    paths: { ready: '/ready', probe: '/ready' },
     metrics: { path: '/metrics' },
     roles: {},
     faults: [],

@@ -37,7 +37,7 @@ export function peerManifest(peer: Peer): SystemManifest {
       ports: [{ name: 'socket', first: 8765 }],
       start: (server) => program('server', port(server), port(server), server.dataDirectory),
     },
-    paths: { health: '/health', ready: '/health' },
+    paths: { ready: '/health' },
     defaultScenario: '',
     files: { rules: [] },
   };

@@ -19,7 +19,7 @@ export function bareManifest(directory: string): SystemManifest {
       arguments: [join(import.meta.dirname, 'bare_server.ts'), `${ports.http}`, `${ports.tls}`, key, certificate],
       environment: {},
     }),
-    paths: { health: '/', ready: '/', probe: '/' },
+    paths: { ready: '/', probe: '/' },
     metrics: { path: '/metrics' },
     roles: {},
     faults: [],

@@ -22,10 +22,6 @@ const INTRODUCTION = `Every field of \`system.ts\`, as your editor shows it. [De
 
 An invalid manifest gives exit code 2. A node that does not start or cannot be scraped gives 4.`;
 
-const OLDER_FORMS = `\`backing\`, \`paths.health\`, and \`roles.leader\` in place of the connection's \`role\` remain valid. So does the long form (the type
-\`SystemManifest\`), which has \`title\`, \`defaultScenario\`, \`files.rules\`, and objects in \`nodes\` and \`ports\`. The long form allows only the
-\`faults\` that it lists.`;
-
 export function manifestPage(): string {
   const fields = manifestFields();
   const starts = fields.flatMap(({ path }, index) => (Object.hasOwn(HEADINGS, path) ? [index] : []));
@@ -37,8 +33,6 @@ export function manifestPage(): string {
       table(['Field', 'Type', 'Meaning'], section.map(row)),
       ...section.flatMap(notes),
     ]),
-    '## Older forms',
-    OLDER_FORMS,
   ]);
 }
 

@@ -115,7 +115,7 @@ export default {
   // The scripts in `loadtests/` talk to the gateway themselves.
   connectFor: 'workloads',
   // `/health` makes a linearizable read. A member whose quota is full still serves reads, so it is ready.
-  paths: { health: '/version', ready: '/health?exclude=NOSPACE', probe: '/health' },
+  paths: { ready: '/health?exclude=NOSPACE', probe: '/health' },
   metrics: {
     path: '/metrics',
     job: 'etcd',

@@ -5,7 +5,6 @@ import { messageOf } from '../../basics/message_of.ts';
 import { within } from '../../basics/within.ts';
 import { LEADER } from '../model/bridge.ts';
 import { withCredentials } from '../model/node_address.ts';
-import { readyPath } from '../model/older_forms.ts';
 import { askBridge, isLeaderAtBridge } from '../programs/bridge_api.ts';
 import { httpAnswer, isSuccess } from '../programs/http_answer.ts';
 import { tlsMistake } from '../programs/trust.ts';
@@ -39,7 +38,7 @@ export class NodeClient {
 
   /** Returns true, or the reason why the node is not ready. */
   async readiness(): Promise<true | string> {
-    const path = readyPath(this.#manifest);
+    const path = this.#manifest.paths?.ready;
     const byPath = path === undefined ? undefined : await this.#answersAt(path);
     if (typeof byPath === 'string') return byPath;
     // A driver that routes may get its answer from another node.

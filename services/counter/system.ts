@@ -91,10 +91,10 @@ export default {
       { name: 'route', first: 6222 },
     ],
     start: startNats,
-    paths: { health: '/healthz?js-server-only=true', ready: '/healthz?js-enabled-only=true' },
+    paths: { ready: '/healthz?js-enabled-only=true' },
     links: { nodes: 'client', servers: 'route' },
   },
-  paths: { health: '/health', ready: '/ready', probe: '/ready' },
+  paths: { ready: '/ready', probe: '/ready' },
   // All nodes are alike.
   roles: {},
   metrics: {

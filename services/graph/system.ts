@@ -72,10 +72,10 @@ export default {
     count: { default: 1, min: 1, max: 3 },
     ports: [{ name: 'gun', first: 8765 }],
     start: startRelay,
-    paths: { health: '/health', ready: '/ready' },
+    paths: { ready: '/ready' },
     links: { nodes: 'gun' },
   },
-  paths: { health: '/health', ready: '/ready', probe: '/nodes?limit=1' },
+  paths: { ready: '/ready', probe: '/nodes?limit=1' },
   // The store is the SQLite that comes with Node.
   tools: ['node'],
   // All nodes are alike.

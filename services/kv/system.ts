@@ -109,7 +109,7 @@ export default {
   ],
   start,
   share,
-  paths: { health: '/health', ready: '/ready', probe: '/api/kv?limit=1' },
+  paths: { ready: '/ready', probe: '/api/kv?limit=1' },
   metrics: {
     path: '/metrics',
     // The lag is the number of entries that a follower lacks.

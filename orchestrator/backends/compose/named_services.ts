@@ -18,7 +18,6 @@ import { ensureSecret, storedSecret } from '../../members/stored_secret.ts';
 import type { Cluster, ClusterOptions } from '../../members/types.ts';
 import { serviceTarget, type WithContainers } from '../../model/containers.ts';
 import type { WithDependencies } from '../../model/dependencies.ts';
-import { readyPath } from '../../model/older_forms.ts';
 import { reservePorts } from '../../programs/process/ports.ts';
 import type { ClusterDriver } from '../../run/index.ts';
 import { Addresses, ownPublications, portsToPublish } from './addresses.ts';
@@ -247,7 +246,7 @@ async function readyCluster(
   // With `connect`, the bridge says when a node is ready.
   const probed = manifest.connect === undefined ? layout.nodes : [];
   const ofNodes = probed.map((node) =>
-    neededAt(node, layout, addresses, readyPath(groups?.[node.service] ?? manifest)),
+    neededAt(node, layout, addresses, (groups?.[node.service] ?? manifest).paths?.ready),
   );
   const isNode = (place: ReplicaPort) => targets.some(({ url }) => url === `http://${addresses.of(place)}`);
   const proxies = replicaPorts(layout.project, layout.entry).filter((place) => !isNode(place));

@@ -20,7 +20,6 @@ import { moveDataAside, type Roster } from '../../members/roster.ts';
 import type { ClusterNode, ClusterOptions } from '../../members/types.ts';
 import { fileNameOf, manifestOfGroup, type Member as PlannedMember, urlOfPlace } from '../../model/groups.ts';
 import { sidecarName } from '../../model/members.ts';
-import { readyPath } from '../../model/older_forms.ts';
 import { hasSecret } from '../../model/secret.ts';
 import { REMAINS_GRACE_MS } from '../../model/stop_timeout.ts';
 import { CallWatcher } from '../../programs/call_watcher/watcher.ts';
@@ -360,7 +359,7 @@ export class ProcessMember implements Member, LocalProcesses, MemberData {
     const port = this.address.place.ports[ports[0]!.name]!;
     // `portOwner` does not see into a node's network namespace.
     if (listeningPorts(this.ids(), port)?.includes(port)) return true;
-    if (readyPath({ paths }) !== undefined) return false;
+    if (paths?.ready !== undefined) return false;
     const owner = portOwner(port);
     return owner !== undefined && this.ids().includes(owner.pid);
   }

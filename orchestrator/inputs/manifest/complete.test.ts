@@ -51,7 +51,7 @@ describe('a short manifest', () => {
     const hook = async () => {};
     const elsewhere = { targets: ['http://127.0.0.1:1'], kill: hook, start: hook, pause: hook, resume: hook };
     expect(complete({ start: undefined, elsewhere })).toMatchObject({ nodes: { default: 1 }, faults: ['kill'] });
-    expect(complete({ start: undefined, elsewhere, paths: { health: '/' } }).faults).toEqual(['kill', 'pause']);
+    expect(complete({ start: undefined, elsewhere, paths: { ready: '/' } }).faults).toEqual(['kill', 'pause']);
   });
 
   test('with `connect` is not told to add HTTP paths or roles', () => {
@@ -74,10 +74,10 @@ describe('a short manifest', () => {
   });
 });
 
-test('a manifest in the long form stays as it is, and gets no faults', () => {
+test('a manifest that spells out the other defaults gets the usual faults, too', () => {
   const { faults: _, ...long } = bare;
   const manifest = completeManifest(long, top);
-  expect(manifest).toEqual({ ...long, start: expect.any(Function) });
+  expect(manifest).toEqual({ ...long, faults: ['kill', 'pause', 'restart'], start: expect.any(Function) });
   expect(manifest.start!(NODE, PLAN)).toEqual(long.start(NODE));
 });
 

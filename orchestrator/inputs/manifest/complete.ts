@@ -1,7 +1,6 @@
 /** Completes a user's manifest with its defaults. All other code sees only the complete `SystemManifest`. */
 
 import type { System, SystemManifest } from '../../../api/system.ts';
-import { readyPath, takesUnlistedFaults } from '../../model/older_forms.ts';
 import { isDrill, ScenarioCatalogue } from '../scenario/catalogue.ts';
 import { missingHooks } from '../scenario/fault_support.ts';
 import { scenarioFolder } from '../scenario/folders.ts';
@@ -43,7 +42,7 @@ export function completeManifest(system: System, home: string): SystemManifest {
     title: system.title ?? system.name,
     nodes: completeCount(system),
     ports: completePorts(system.ports ?? ['http']),
-    ...(system.faults === undefined && takesUnlistedFaults(system) && { faults: usualFaults(system) }),
+    faults: system.faults ?? usualFaults(system),
     defaultScenario: system.defaultScenario ?? defaultScenarioIn(home, scenarioFolder(system.files)),
     files: { ...system.files, rules: system.files?.rules ?? [] },
   };
@@ -59,7 +58,7 @@ function completeCount({ nodes, compose, elsewhere }: System): SystemManifest['n
 /** Returns those of `USUAL_FAULTS` that Gameday can inject into the system's nodes. */
 function usualFaults({ start, compose, elsewhere, paths, connect }: System): SystemManifest['faults'] {
   if ((start ?? compose) !== undefined || elsewhere === undefined) return USUAL_FAULTS;
-  const showsPause = (readyPath({ paths }) ?? connect) !== undefined;
+  const showsPause = (paths?.ready ?? connect) !== undefined;
   return USUAL_FAULTS.filter((kind) => missingHooks(kind, elsewhere)?.length === 0 && (kind !== 'pause' || showsPause));
 }
 

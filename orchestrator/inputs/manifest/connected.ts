@@ -1,7 +1,6 @@
 /** What a manifest gets from its `connect`: the role `leader`, checkers and a probe. */
 
 import type { SystemManifest } from '../../../api/system.ts';
-import { roleTests } from '../../model/older_forms.ts';
 import { entriesAtBridge, isLeaderAtBridge } from '../../programs/bridge_api.ts';
 
 /** `connect` with the file from which the bridge, a process of its own, imports it again. */
@@ -10,7 +9,7 @@ type ConnectInFile = NonNullable<SystemManifest['connect']> & { readonly file?: 
 /** A manifest with `connectFor: 'workloads'`. It has no `connect` until a workload asks for it. */
 type Deferring = SystemManifest & { readonly deferredConnect?: ConnectInFile };
 
-/** Adds the defaults. The manifest's own `roles` and `checkers` take precedence. @param file the manifest's absolute path */
+/** Adds the defaults. The manifest's own `checkers` take precedence. @param file the manifest's absolute path */
 export function withConnection(manifest: SystemManifest, file: string): Deferring {
   const { connect, ...others } = manifest;
   if (connect === undefined) return manifest;
@@ -18,7 +17,7 @@ export function withConnection(manifest: SystemManifest, file: string): Deferrin
   return manifest.connectFor === 'workloads' ? { ...others, deferredConnect: inFile } : connected(others, inFile);
 }
 
-/** Returns the manifest as a ready-made workload sees it. With `connectFor: 'workloads'`, `checkers` belong to the scripts. */
+/** Returns the manifest as a ready-made workload sees it. With `connectFor: 'workloads'`, `checkers` and `roles.leader` belong to the scripts. */
 export function forWorkloads(manifest: Deferring): SystemManifest {
   const { deferredConnect, checkers, ...others } = manifest;
   return deferredConnect === undefined ? manifest : connected(others, deferredConnect);
@@ -28,7 +27,7 @@ function connected(manifest: SystemManifest, connect: ConnectInFile): SystemMani
   return {
     ...manifest,
     connect,
-    roles: roleTests(manifest, isLeaderAtBridge),
+    roles: { ...manifest.roles, leader: isLeaderAtBridge },
     checkers: manifest.checkers ?? { model: 'register', readAll: entriesAtBridge },
   };
 }

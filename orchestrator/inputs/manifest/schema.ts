@@ -20,7 +20,6 @@ import { suggestion } from '../../../basics/suggestion.ts';
 import { callable, list, object, oneOf, record, schemaMistakes, text, whole } from '../../../basics/zod_messages.ts';
 import { catalogue } from '../../../tools/catalogue.ts';
 import { placeOf } from '../../model/allow.ts';
-import { readyPath } from '../../model/older_forms.ts';
 import { parseExpression, selectorsOf } from '../rules/expression.ts';
 import { missingHooks } from '../scenario/fault_support.ts';
 import { completeManifest } from './complete.ts';
@@ -64,7 +63,7 @@ const SET_UP_CLUSTER = optional(callable('(plan) => commands, or a promise'));
 const SIDECARS = optional(record(START, 'a name of lower-case letters, digits and dashes', NAME));
 const USER = optional(text('the name of an account'));
 const CONNECT = optional(callable('(node, plan) => { write, read, readAll, role }'));
-const PATHS = optional(object({ health: optional(URL_PATH), ready: optional(URL_PATH), probe: optional(URL_PATH) }));
+const PATHS = optional(object({ ready: optional(URL_PATH), probe: optional(URL_PATH) }));
 
 /** A schema for each field. The compiler checks that none is missing, and that each has the type in `System`. */
 const FIELDS = {
@@ -141,7 +140,7 @@ const FIELDS = {
       count: count(COUNT_MAX),
       ports: list(PORT_PLAN, 1),
       start: callable(`(server, plan) ${COMMAND}`),
-      paths: optional(object({ health: optional(URL_PATH), ready: optional(URL_PATH) })),
+      paths: optional(object({ ready: optional(URL_PATH) })),
       links: optional(object({ nodes: text(), servers: optional(text()) })),
     }),
   ),
@@ -269,6 +268,8 @@ function* dependencyMistakes(system: System, { start, connect }: SystemManifest)
   if (system.start !== undefined && system.ports === undefined)
     yield "it has `start` but no `ports`: name the ports that a node listens on, such as `ports: ['client']`";
   if (system.connectFor !== undefined && connect === undefined) yield 'it has `connectFor`, which needs `connect`';
+  if (system.roles?.leader !== undefined && connect !== undefined && system.connectFor !== 'workloads')
+    yield 'it has both `connect` and `roles.leader`: remove `roles.leader`, and let `role()` of the connection return "leader"';
   if (system.ownCheckers !== undefined && (system.checkers ?? connect) === undefined)
     yield 'it has `ownCheckers`, which need `connect` or `checkers` to read the entries';
   if (system.model !== undefined && (system.checkers ?? connect) === undefined)
@@ -323,7 +324,7 @@ function* hookMistakes(kind: ProcessFaultKind, manifest: SystemManifest): Iterab
   if (missing === null) yield `\`faults\` has "${kind}", which needs \`start\``;
   else if (missing.length > 0)
     yield `\`faults\` has "${kind}", which needs ${listText(missing.map((name) => `\`elsewhere.${name}\``))}`;
-  else if (kind === 'pause' && (readyPath(manifest) ?? manifest.connect) === undefined)
+  else if (kind === 'pause' && (manifest.paths?.ready ?? manifest.connect) === undefined)
     yield '`faults` has "pause", which needs `paths.ready` for nodes that Gameday does not start: a paused node still accepts connections';
 }
 

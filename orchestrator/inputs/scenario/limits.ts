@@ -8,7 +8,6 @@ import { appliesTo } from '../../../checkers/index.ts';
 import { LEADER_METRIC } from '../../model/bridge.ts';
 import type { WithContainers } from '../../model/containers.ts';
 import { baseUrl, urlOf } from '../../model/node_address.ts';
-import { readyPath } from '../../model/older_forms.ts';
 import { CHECKERS, type Checker, missingHook } from '../checkers/list.ts';
 
 /** An alerting rule and the metrics without which it cannot be decided. */
@@ -82,7 +81,7 @@ export function limitsOf(manifest: WithContainers, alerts: Iterable<JudgedRule>)
       `no \`metrics\`: nothing is scraped, so alerts on the nodes have only what is pushed${alertsNeeding(isNodeMetric)}`,
     ],
     [
-      hasOnlyHttp && manifest.compose === undefined && readyPath(manifest) === undefined,
+      hasOnlyHttp && manifest.compose === undefined && manifest.paths?.ready === undefined,
       'no `paths.ready`: a node counts as ready when it accepts a TCP connection',
     ],
     [

@@ -1,18 +1,16 @@
 import { expect, test } from '@jest/globals';
-import { isLeaderAtBridge } from '../../programs/bridge_api.ts';
 import { lackOf } from './in_run.ts';
 
-const manifest = { roles: { leader: isLeaderAtBridge } };
+const manifest = {};
 const bare = { calls: [], state: false, role: false, operations: [] };
 const full = { calls: [], state: false, role: true, operations: ['promote'] };
 const kill = (target: string) => ({ name: 'x', kind: 'kill' as const, target, parameters: {} });
 const operate = (as: string) => ({ name: 'x', kind: 'operate' as const, target: 'any', parameters: { as } });
 
-test('a fault that targets a role needs `role`, unless the manifest has its own', () => {
+test('a fault that targets a role needs `role`', () => {
   expect(lackOf(kill('followers'), manifest, [bare])).toMatch('targets followers, but the connection has no `role`');
   expect(lackOf(kill('leader'), manifest, [full])).toBeUndefined();
   expect(lackOf(kill('any'), manifest, [bare])).toBeUndefined();
-  expect(lackOf(kill('leader'), { roles: { leader: async () => true } }, [bare])).toBeUndefined();
 });
 
 test('an operation must be one of a connection, or of the manifest', () => {

@@ -13,7 +13,7 @@ import { type ConnectionMethods, LEADER, LEADER_METRIC } from '../../model/bridg
 import { GamedayError } from '../../model/error.ts';
 import { remainingNodes } from '../../model/permanent_faults.ts';
 import { type FaultPlan, LATENCY_OBJECTIVE } from '../../model/scenario.ts';
-import { isLeaderAtBridge, methodsAtBridge } from '../../programs/bridge_api.ts';
+import { methodsAtBridge } from '../../programs/bridge_api.ts';
 import type { Cluster } from '../types.ts';
 import { bottleneckOf, delayOf, isOnlyFull } from './bottleneck.ts';
 import type { Bridge } from './bridge.ts';
@@ -75,11 +75,10 @@ async function fetchMethods(bridge: Bridge, index: number): Promise<ConnectionMe
 /** Returns what the connections lack for the fault, in a sentence. */
 export function lackOf(
   { name, kind, target, parameters }: Pick<FaultPlan, 'name' | 'kind' | 'target' | 'parameters'>,
-  manifest: Pick<SystemManifest, 'roles' | 'operations'>,
+  manifest: Pick<SystemManifest, 'operations'>,
   methods: readonly ConnectionMethods[],
 ): string | undefined {
-  const needsRole = ROLE_TARGETS.includes(target) && manifest.roles?.[LEADER] === isLeaderAtBridge;
-  if (needsRole && !methods.some(({ role }) => role))
+  if (ROLE_TARGETS.includes(target) && !methods.some(({ role }) => role))
     return `the fault "${name}" targets ${target}, but the connection has no \`role\`: add it in the manifest's \`connect\``;
   const known = new Set([...Object.keys(manifest.operations ?? {}), ...methods.flatMap((each) => each.operations)]);
   const { as = '' } = parameters;

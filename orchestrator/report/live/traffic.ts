@@ -105,9 +105,7 @@ export function trafficOfLoad(runDirectory: string): TrafficSource {
 
 /** Counts the nodes' HTTP requests, without scrapes and health checks. */
 export function trafficOfNodes({ metrics, paths }: Pick<SystemManifest, 'metrics' | 'paths'>): TrafficSource {
-  const own = [metrics?.path, paths?.health, paths?.ready].flatMap((path) =>
-    path ? `route!=${JSON.stringify(path)}` : [],
-  );
+  const own = [metrics?.path, paths?.ready].flatMap((path) => (path ? `route!=${JSON.stringify(path)}` : []));
   const rates: Traffic['rates'] = async (api, grid, windowMs) => {
     const rate = (metric: string, ...more: string[]) => `(rate(${metric}{${[...own, ...more]}}[${windowMs}ms]))`;
     const requests = (matcher: string) =>

@@ -17,7 +17,7 @@ export function stubSystem(modes: readonly string[] = [], marker = ''): SystemMa
       ],
       environment: {},
     }),
-    paths: { health: '/', ready: '/', probe: '/' },
+    paths: { ready: '/', probe: '/' },
     roles: { leader: async (url) => (await (await fetch(`${url}/role`)).text()) === 'leader' },
     faults: ['kill', 'pause', 'restart'],
     defaultScenario: 'stub/none',

@@ -19,7 +19,7 @@ export const manifest: SystemManifest = {
   nodes: { default: 3, min: 1, max: 7 },
   ports: [{ name: 'http', first: 8080 }],
   start: () => ({ command: '', arguments: [], environment: {} }),
-  paths: { health: '/health', ready: '/ready', probe: '/probe' },
+  paths: { ready: '/ready', probe: '/probe' },
   metrics: { path: '/metrics' },
   roles: { leader: async () => true },
   faults: ['kill', 'pause'],
