@@ -27,6 +27,11 @@ export function loadBundle(): Promise<Bundle> {
   return import(pathToFileURL(join(PROJECT_ROOT, `services/index${MODULE_ENDING}`)).href);
 }
 
+/** Returns the absolute path of the manifest of a system that comes with this installation. */
+export function bundledManifest(name: string): string {
+  return join(PROJECT_ROOT, 'services', name, `system${MODULE_ENDING}`);
+}
+
 /** Loads the systems of a checkout of Gameday, which may be of an earlier release. */
 export async function loadSystemsIn(checkout: string): Promise<Bundle['systems']> {
   return (await import(pathToFileURL(join(checkout, 'services/index.ts')).href)).systems;

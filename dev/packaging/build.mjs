@@ -44,8 +44,8 @@ const DESCRIBED = ['benchmarks', 'deploy', 'grafana', 'simulator'];
 const KEPT_TYPESCRIPT = ['examples', 'loadtests', 'orchestrator/init/templates'];
 const LEFT_OUT =
   /(^|\/)(testing|testdata|tests|\.gameday|node_modules|browser)(\/|$)|\.test\.\w+$|tsconfig[\w.]*\.json$|^examples\/[^/]+\/dashboard\.ts$/;
-/** `gameday init` writes these into a home, so they stay although their names are those of tests. */
-const OF_A_HOME = /^orchestrator\/init\/templates|^examples\/[^/]+\/rules\//;
+/** These belong to a home, whose manifest lists them, so they stay although their names are those of tests. */
+const OF_A_HOME = /^alerts\/tests($|\/\w+\.test\.yml$)|^orchestrator\/init\/templates|^examples\/[^/]+\/rules\//;
 
 const event = process.env.npm_lifecycle_event;
 // `npm ci --omit=dev` in a clone: it runs from source.

@@ -115,14 +115,14 @@ function loadManifests({ systems }: Context, names: readonly string[]): Promise<
 
 /** Reports a `defaultScenario` that does not exist. */
 function missingDefaultScenario(
-  { root, systems }: Context,
+  { systems }: Context,
   manifest: SystemManifest,
   checkScenarioName: ScenarioCheck,
 ): Problem[] {
   const { name, defaultScenario } = manifest;
   const mistake = checkScenarioName(defaultScenario);
   if (mistake === undefined) return [];
-  const path = systems.manifestFile ?? join(root, 'services', name, MANIFEST);
+  const path = systems.fileOf(name);
   const place = { file: relative(systems.home, path), line: lineContaining(path, 'defaultScenario'), column: 1 };
   return [{ severity: 'error', ...place, message: `\`defaultScenario\`: ${mistake}` }];
 }

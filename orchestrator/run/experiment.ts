@@ -159,11 +159,10 @@ export class Experiment {
     journal.update(paused);
   }
 
-  /** Throws if the driver lacks a method, or if a process of the user's has connected to a host that the manifest does not allow. */
+  /** Throws if the driver lacks a method, or if a member's process has connected to a host that the manifest does not allow. */
   async assertReadyForLoad(): Promise<void> {
     const { options, journal } = this.#context;
-    const { manifestFile, allow } = journal.record;
-    if (manifestFile !== undefined) await assertNoOutsideConnection(this.cluster.all, allow);
+    await assertNoOutsideConnection(this.cluster.all, journal.record.allow);
     await assertMethods(this.cluster, options.loaded);
   }
 

@@ -53,7 +53,7 @@ async function reasonOf(expr: string, { firedFor, beside = 'jobs_total > 9', lab
     { alert: 'A', byDefault: true, firing: [], annotations: {}, ...own },
     { alert: 'B', result: 'pass', firing: [] },
   ] as unknown as CriterionResult[];
-  const run = { manifestFile: 'system.ts', startedAt: 0, phases: [], scenario: {}, ...record } as RunRecord;
+  const run = { startedAt: 0, phases: [], scenario: {}, ...record } as RunRecord;
   const lacks = await findLacks(api, run, rules, results, idle);
   const result = excusedCriterion(results[0]!, { ...inputOf(), lacks });
   if (result.excuse === undefined) return undefined;
@@ -119,7 +119,7 @@ test('a firing stands unless the lack has caused it', async () => {
   expect(await reasonOf('absent(orders_open)', { firedFor: {} })).toBeUndefined();
 });
 
-test("shared alerts and the project's own systems keep their results", async () => {
+test('shared alerts and existing systems keep their results', async () => {
   expect(await reasonOf('pg_up == 0', { labels: { system: 'gameday' } })).toBeUndefined();
-  expect(await reasonOf('pg_up == 0', { record: { manifestFile: undefined } })).toBeUndefined();
+  expect(await reasonOf('pg_up == 0', { record: { observed: {} as RunRecord['observed'] } })).toBeUndefined();
 });

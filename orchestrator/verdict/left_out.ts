@@ -68,8 +68,8 @@ export async function findLacks(
   idle: readonly string[],
 ): Promise<ReadonlyMap<CriterionResult, string>> {
   const reasons = new Map<CriterionResult, string>();
-  // A run leaves nothing out of the project's own systems, nor of an existing system.
-  if (record.manifestFile === undefined || record.observed !== undefined) return reasons;
+  // A run leaves nothing out of an existing system.
+  if (record.observed !== undefined) return reasons;
   const ownRules = ({ alert }: CriterionResult) => (rules.alerts.get(alert) ?? []).filter(isOwnRule);
   if (!results.some((result) => ownRules(result).length > 0)) return reasons;
   const readsMetrics = (rule: AlertingRule) =>

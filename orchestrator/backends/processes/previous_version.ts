@@ -7,7 +7,7 @@ import { pipeline } from 'node:stream/promises';
 import { promisify } from 'node:util';
 import { extract } from 'tar';
 import type { SystemManifest } from '../../../api/system.ts';
-import { loadSystemsIn } from '../../../basics/bundle.ts';
+import { Systems } from '../../inputs/manifest/systems.ts';
 import { GamedayError } from '../../model/error.ts';
 
 export interface PreviousVersion {
@@ -45,13 +45,13 @@ export async function obtainVersion(root: string, base: string, ref: string): Pr
 
 /** The earlier version's own manifest of a system, which says how to start its nodes. */
 export async function manifestOf(previous: PreviousVersion, system: string): Promise<SystemManifest> {
-  const load = (await loadSystemsIn(previous.root))[system];
-  if (load === undefined)
+  const systems = await Systems.checkout(previous.root);
+  if (!systems.names().includes(system))
     throw new GamedayError(
       'PREVIOUS_VERSION',
       `version ${previous.version} (${previous.ref}) does not have the system "${system}"`,
     );
-  return (await load()).default;
+  return systems.manifest(system);
 }
 
 async function previousRef(root: string, present: string): Promise<string> {

@@ -5,7 +5,6 @@ import { existsSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { basename, dirname, join, relative, sep } from 'node:path';
 import type { SystemManifest } from '../../../api/system.ts';
-import { loadSystemsIn } from '../../../basics/bundle.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { messageOf } from '../../../basics/message_of.ts';
 import { textOrEmpty } from '../../../basics/or_undefined.ts';
@@ -65,9 +64,7 @@ export async function build(
       const warning = missingText(submodule, tree, changed);
       if (warning !== undefined) context.say('warning', `${side}: ${warning}`);
     }
-    if (systems.manifestFile === undefined) {
-      return { systems: new Systems(await loadSystemsIn(home), home), borrowed: [] };
-    }
+    if (systems.manifestFile === undefined) return { systems: await Systems.checkout(home), borrowed: [] };
     const file = basename(systems.manifestFile);
     const lacking = existsSync(join(home, file)) ? [] : await filesOfHome(repository, systems, manifest);
     if (lacking.length > 0)

@@ -1,4 +1,4 @@
-/** Imports, validates and completes the manifest that `--system` names. */
+/** Imports, validates and completes a manifest. */
 
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path';
@@ -11,6 +11,7 @@ import { completeManifest } from './complete.ts';
 import { withConnection } from './connected.ts';
 import { withHookFile } from './hooks.ts';
 import { withOwnCheckers } from './own_checkers.ts';
+import { manifestProblems } from './schema.ts';
 import { importUserModule } from './user_module.ts';
 
 /** The error for a file that is no manifest, or an incomplete one. Each problem is one sentence. */
@@ -20,10 +21,15 @@ export function manifestError(file: string, problems: readonly string[]): Gameda
 
 const REFERENCE = join(import.meta.dirname, '../../../docs/reference/manifest.md');
 
-/** @param word as on the command line, relative to the working directory. @throws MANIFEST_INVALID */
+/**
+ * @param word as on the command line, relative to the working directory
+ * @param home by default the folder of the file
+ * @throws MANIFEST_INVALID
+ */
 export async function loadManifestFile(
   word: string,
   workingDirectory: string,
+  home = dirname(resolve(workingDirectory, word)),
 ): Promise<{ readonly file: string; readonly manifest: SystemManifest }> {
   const file = resolve(workingDirectory, word);
   if (!existsSync(file)) throw manifestError(word, ['it does not exist; `gameday init` writes a manifest']);
@@ -43,11 +49,9 @@ export async function loadManifestFile(
       `has no default export (${has}): write \`export default { version: 1, … }\`; ${reference}`,
     ]);
   }
-  // Zod is slow to load, and Gameday's own manifests do not need it.
-  const { manifestProblems } = await import('./schema.ts');
-  const problems = manifestProblems(module.default, dirname(file));
+  const problems = manifestProblems(module.default, home);
   if (problems.length > 0) throw manifestError(word, [...problems.slice(0, -1), `${problems.at(-1)}; ${reference}`]);
-  const complete = completeManifest(module.default as System, dirname(file));
+  const complete = completeManifest(module.default as System, home);
   return { file, manifest: withConnection(withOwnCheckers(withHookFile(complete, file), file), file) };
 }
 

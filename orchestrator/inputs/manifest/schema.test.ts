@@ -2,16 +2,15 @@ import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
 import type { SystemManifest } from '../../../api/system.ts';
+import kv from '../../../services/kv/system.ts';
 import bare from '../../testing/bare/system.ts';
 import { MANIFEST_SHAPE, manifestProblems } from './schema.ts';
-import { Systems } from './systems.ts';
 
 const root = resolve(import.meta.dirname, '../../..');
 const HOME = join(root, 'orchestrator/testing/bare');
 const problems = (change: object) => manifestProblems({ ...bare, ...change }, HOME);
 
-test('a manifest that is right has no problems, whatever it leaves out', async () => {
-  const [kv] = await (await Systems.project(root)).manifests();
+test('a manifest that is right has no problems, whatever it leaves out', () => {
   expect(manifestProblems(kv, root)).toEqual([]);
   expect(manifestProblems(bare, HOME)).toEqual([]);
   const { version, name, title, nodes, ports, defaultScenario } = bare;

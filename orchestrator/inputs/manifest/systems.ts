@@ -3,7 +3,7 @@
 import { dirname, join, relative } from 'node:path';
 import { globSync } from 'tinyglobby';
 import type { SystemManifest } from '../../../api/system.ts';
-import { loadBundle } from '../../../basics/bundle.ts';
+import { bundledManifest, loadBundle, loadSystemsIn } from '../../../basics/bundle.ts';
 import { orUndefined } from '../../../basics/or_undefined.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
 import type { ObtainedTool, ToolName } from '../../../tools/obtain.ts';
@@ -35,7 +35,7 @@ export const NODE_RULES = 'alerts/nodes.rules.yml';
 export class Systems {
   /** The folder with `scenarios/`, `loadtests/` and what the manifests' `files` name; absolute. */
   readonly home: string;
-  /** The absolute path of a user's manifest. Undefined for the systems that come with Gameday. */
+  /** The absolute path by which commands name the system. Undefined for systems that they name by their names. */
   readonly manifestFile: string | undefined;
   /** The folder of the scenarios, from the home. */
   readonly scenarioFolder: string;
@@ -51,7 +51,21 @@ export class Systems {
   /** The systems that come with Gameday. Their home is its root. */
   static async project(root: string): Promise<Systems> {
     const { systems } = await loadBundle();
-    return new Systems(systems, root);
+    const registry = Object.keys(systems).map((name) => {
+      let loading: Promise<{ readonly manifest: SystemManifest }> | undefined;
+      const load = async () => {
+        loading ??= (await import('./file.ts')).loadManifestFile(bundledManifest(name), root, root);
+        return { default: (await loading).manifest };
+      };
+      return [name, load] as const;
+    });
+    return new Systems(Object.fromEntries(registry), root);
+  }
+
+  /** The systems in a checkout of Gameday. They are not validated, since an earlier release had other fields. */
+  static async checkout(root: string): Promise<Systems> {
+    const { completeManifest } = await import('./complete.ts');
+    return new Systems(await loadSystemsIn(root), root).map((manifest) => completeManifest(manifest, root));
   }
 
   /** The system that a manifest file describes, with the file's folder as its home. @throws MANIFEST_INVALID */
@@ -71,6 +85,11 @@ export class Systems {
     const load = Object.hasOwn(this.#registry, name) ? this.#registry[name] : undefined;
     if (load === undefined) throw unknownSystem(name, this.names());
     return (await load()).default;
+  }
+
+  /** The absolute path of a system's manifest. */
+  fileOf(name: string): string {
+    return this.manifestFile ?? bundledManifest(name);
   }
 
   /** Every manifest, in the order of the names. */

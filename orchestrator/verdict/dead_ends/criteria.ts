@@ -27,8 +27,6 @@ export async function withDeadEnds(
   record: RunRecord,
   teamRules: () => RuleSet,
 ): Promise<readonly CriterionResult[]> {
-  // Each alert of the project's own systems has a drill in which it fires.
-  if (record.manifestFile === undefined) return results;
   const { api, rules, run } = reader.options;
   const rulesOf = ({ alert, result, firing }: CriterionResult) => {
     const applies = !record.scenario.inapplicable?.some((each) => each.alert === alert);

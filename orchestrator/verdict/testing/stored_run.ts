@@ -92,7 +92,7 @@ function pushFacts({ series }: StoredRun): Partial<RunRecord> {
     const { job = '', instance = '' } = first!.labels;
     return { job, instance, lateMs: 0 };
   });
-  return sources.length === 0 ? {} : { manifestFile: 'system.ts', pushed: { sources, intervalAtHomeMs: 60_000 } };
+  return sources.length === 0 ? {} : { pushed: { sources, intervalAtHomeMs: 60_000 } };
 }
 
 async function storeSeries(run: StoredRun, directory: string): Promise<void> {
