@@ -4,7 +4,7 @@ import { parse, relative, sep } from 'node:path';
 import { stringify } from 'yaml';
 import { needsRate } from '../inputs/scenario/script_load.ts';
 import type { AlertNotJudged } from '../model/scenario.ts';
-import { sourcesOf } from '../programs/k6/imports.ts';
+import { codeOf } from '../programs/k6/imports.ts';
 import { STAND_IN } from '../programs/k6/own_load.ts';
 import { namedStatuses } from '../programs/k6/statuses.ts';
 import { type Adoption, unfitAlerts } from './adoption.ts';
@@ -120,5 +120,5 @@ function flow(value: unknown): string {
 
 /** Whether the script says how many requests may fail, or provokes failures on purpose. */
 function judgesOwnFailures(script: string): boolean {
-  return sourcesOf(script).some((source) => /\bhttp_req_failed\b/.test(source)) || namedStatuses(script).length > 0;
+  return codeOf(script).lines.flat().includes('http_req_failed') || namedStatuses(script).length > 0;
 }

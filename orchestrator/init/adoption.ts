@@ -65,7 +65,7 @@ export async function adopt(request: AdoptionRequest, repository: Repository): P
   const { command, targets, service, home, workingDirectory } = request;
   const files = (command ?? targets) === undefined ? await chooseComposeFiles(request, repository) : undefined;
   const project = files && (await readProject(files, service === undefined ? [] : [service]));
-  const scripts = await rankScripts(repository.scripts(), { project, targets }, home);
+  const scripts = rankScripts(repository.scripts(), { project, targets }, home);
   const script = request.script ?? scripts[0]?.file;
   if (script === undefined)
     throw new GamedayError(
@@ -82,7 +82,7 @@ export async function adopt(request: AdoptionRequest, repository: Repository): P
       ? { command, targets, ...metricsOutside(request, repository, common), notes: [] }
       : await inCompose(files, project, common, request, repository);
   assertAddressable(script, { project, targets }, workingDirectory);
-  const defect = request.script === undefined ? await whyUnusable(script, home) : undefined;
+  const defect = request.script === undefined ? whyUnusable(script, home) : undefined;
   const ofScript = defect === undefined ? [] : [`Before you run it: ${relative(workingDirectory, script)} ${defect}.`];
   return { ...common, ...nodes, notes: [...ofScript, ...nodes.notes, ...unusedRules(request, repository, ruleFiles)] };
 }
@@ -147,7 +147,7 @@ async function chooseComposeFiles(request: AdoptionRequest, repository: Reposito
       'found no Compose file: name one with `gameday init --compose FILE`, or running nodes with --targets URL,…',
     );
   const word = (file: string) => shellWord(relative(workingDirectory, file));
-  const script = request.script ?? (await rankScripts(repository.scripts(), {}, home))[0]?.file;
+  const script = request.script ?? rankScripts(repository.scripts(), {}, home)[0]?.file;
   const likeliest = script === undefined ? undefined : await filesWithApplication(found, found.slice(0, 1), script);
   const flags = (likeliest ?? found.slice(0, 1)).map((file) => `--compose ${word(file)}`).join(' ');
   throw new GamedayError(

@@ -4,9 +4,10 @@ import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join, sep } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { orUndefined } from '../../basics/or_undefined.ts';
+import { readCode } from '../files/javascript/code.ts';
 import { readText } from '../files/read_text.ts';
 import { DEFAULT_FILES, listedFiles } from '../inputs/compose/reading.ts';
-import { filesOf, sourcesOf } from '../programs/k6/imports.ts';
+import { codeOf, filesOf, importsModule } from '../programs/k6/imports.ts';
 
 /** The search skips third-party code, build output and the folders of tools. */
 const SKIPPED =
@@ -21,8 +22,7 @@ const OTEL_SDK = /opentelemetry|registry-otlp/i;
 const PROMETHEUS_CLIENT = /prom[-_](client|bundle)|fastify-metrics|prometheus/i;
 
 const COMPOSE_NAME = /^(docker-)?compose([.-].+)?\.ya?ml$|[.-]compose\.ya?ml$/;
-const IMPORTS_K6 = /(from\s*|require\()['"]k6(\/[\w/-]+)?['"]/;
-const IS_ENTRY = /\bexport\s+(default\b|(const|let|var)\s+options\b|\{[^}]*\b(default|options)\b)|\bexports\.default\b/;
+const K6_MODULE = /^k6(\/|$)/;
 const HAS_GROUPS = /^[\s{]*"?groups"?:/m;
 const HAS_RULE = /(^[\s-]*|[{,]\s*)"?(alert|record)"?:/m;
 /**
@@ -69,12 +69,9 @@ export class Repository {
   /** Returns the scripts that k6 can run, without the modules that they import. */
   scripts(): string[] {
     const modules = this.#files.filter((file) => /\.(js|mjs|ts)$/.test(file) && !file.endsWith('.d.ts'));
-    const texts = new Map(modules.map((file) => [file, readOrEmpty(file)]));
-    // Following the imports of every module of a large repository would take long.
-    const likely = modules.filter(
-      (file) => IMPORTS_K6.test(texts.get(file)!) || /\bexport .*\boptions\b/.test(texts.get(file)!),
-    );
-    const entries = likely.filter((file) => IS_ENTRY.test(texts.get(file)!) && isK6Script(file));
+    // Parsing every module of a large repository would take long.
+    const likely = modules.filter((file) => /['"]k6['"/]|\bexport .*\boptions\b/.test(readOrEmpty(file)));
+    const entries = likely.filter((file) => orUndefined(() => isK6Script(file)));
     const imported = new Set(entries.flatMap((file) => filesOf(file).slice(1)));
     return entries.filter((file) => !imported.has(file));
   }
@@ -115,9 +112,11 @@ export function isDashboard(file: string): boolean {
   return /"(panels|elements)"\s*:/.test(text) && /"expr"\s*:/.test(text);
 }
 
+/** A broken script counts, so that its mistake is reported. Throws if a file cannot be read. */
 function isK6Script(file: string): boolean {
-  // `sourcesOf` throws if the file imports a folder, which k6 cannot do.
-  return orUndefined(() => sourcesOf(file).some((source) => IMPORTS_K6.test(source))) ?? false;
+  const { exports, syntaxErrors } = readCode(file);
+  if (syntaxErrors.length > 0) return /['"]k6['"/]/.test(readOrEmpty(file));
+  return exports.some(({ name }) => name === 'default' || name === 'options') && importsModule(codeOf(file), K6_MODULE);
 }
 
 function depthOf(file: string): number {

@@ -5,9 +5,8 @@ import type { Front } from '../members/front.ts';
 import { nodeFinder } from '../model/node_finder.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { LoadPlan } from '../model/scenario.ts';
-import { addressValues, addressVariablesIn, writtenAddresses } from '../programs/k6/address_variables.ts';
+import { addressValues, addressVariables, writtenAddresses } from '../programs/k6/address_variables.ts';
 import type { ScriptChanges } from '../programs/k6/entry.ts';
-import { sourcesOf } from '../programs/k6/imports.ts';
 import { localHosts } from '../programs/k6/machine_addresses.ts';
 import type { Fence } from './fence/fence.ts';
 
@@ -39,11 +38,10 @@ export function addressing(
   { targets, front, fence, journal }: Destination,
   shell: NodeJS.ProcessEnv = process.env,
 ): Addressing {
-  const source = sourcesOf(script).join('\n');
   const urls = via === undefined ? targets : [];
   const isSet = (name: string) =>
     front === undefined ? urls.length > 0 && environment[name] === undefined : name in front.values[0]!;
-  const variables = addressVariablesIn(source).filter(({ name }) => isSet(name));
+  const variables = addressVariables(script).filter(({ name }) => isSet(name));
   const ofShell = variables
     .map(({ name }) => name)
     .filter((name) => shell[name] && shell[name] !== front?.values[0]?.[name]);

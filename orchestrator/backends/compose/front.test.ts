@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
+import { parseCode } from '../../files/javascript/code.ts';
 import type { Aliases } from '../../inputs/compose/hosts.ts';
 import { layoutOf } from '../../inputs/compose/layout.ts';
 import type { ComposeProject } from '../../inputs/compose/project.ts';
@@ -40,7 +41,14 @@ function plan(source: string, given: Given = {}) {
   const layout = layoutOf({ name: 'shop', services } as ComposeProject, undefined, { compose });
   const { shell = {}, hosts: ownHosts = {} } = given;
   const environment = { ...scriptVariables(layout), ...given.environment };
-  const script = { source, environment, shell, ownHosts, aliases: ownHosts, allow: given.allow };
+  const script = {
+    code: parseCode(source, 'load.js'),
+    environment,
+    shell,
+    ownHosts,
+    aliases: ownHosts,
+    allow: given.allow,
+  };
   const called = callsOf(layout, script).map(({ place }) => place);
   const publications = portsToPublish(layout, called).map((each, index) => ({ ...each, published: 20_000 + index }));
   const { front, routes } = planFront(layout, script, publications);

@@ -8,9 +8,9 @@ import { scriptFile } from '../../inputs/scenario/script_file.ts';
 import type { Front } from '../../members/front.ts';
 import { hostPortOf, isLocalName, isLoopbackName, type RoutesRecord } from '../../model/routes.ts';
 import { variablesIn } from '../../programs/k6/address_variables.ts';
-import { sourcesOf } from '../../programs/k6/imports.ts';
+import { codeOf, importsModule } from '../../programs/k6/imports.ts';
 import { localAliases } from '../../programs/k6/machine_addresses.ts';
-import { namedAddresses, variableAddress } from '../../programs/k6/named_hosts.ts';
+import { fixedPort, namedAddresses, variableAddress } from '../../programs/k6/named_hosts.ts';
 import { inspect } from '../../programs/k6/own_load.ts';
 import { publishedPort } from './addresses.ts';
 import { type Call, hostMap, keyOf } from './host_map.ts';
@@ -28,10 +28,7 @@ import {
   valuesAt,
 } from './script_address.ts';
 
-/** Matches the import of an extension in a script without k6's own protocols. An extension need not follow `hosts`. */
-const ONLY_EXTENSIONS = /^(?!.*['"]k6\/(http|ws|net\/grpc|(experimental\/)?websockets)['"]).*['"]k6\/x\//s;
-/** Matches a script that names the option `hosts`, or may take its options from a file. */
-const MAY_SET_HOSTS = /\bhosts\b|\bopen\(/;
+const OWN_PROTOCOLS = /^k6\/(http|ws|net\/grpc|(experimental\/)?websockets)$/;
 
 /** Reads the script of the run. Throws LOAD_FAILED. */
 export async function readScript(layout: Layout, { options, tools }: RunContext): Promise<Script> {
@@ -39,8 +36,11 @@ export async function readScript(layout: Layout, { options, tools }: RunContext)
   const file = scriptFile(home, scenario.load);
   const { environment = {}, allow } = manifest;
   const aliases = Object.fromEntries(localAliases().map((name) => [name, '127.0.0.1']));
-  const script = { source: sourcesOf(file).join('\n'), environment, shell: process.env, ownHosts: {}, aliases, allow };
-  if (!MAY_SET_HOSTS.test(script.source) || script.source.includes('GAMEDAY_LOAD')) return script;
+  const code = codeOf(file);
+  const script = { code, environment, shell: process.env, ownHosts: {}, aliases, allow };
+  // A script may also take its options from a file.
+  const maySetHosts = code.lines.flat().includes('hosts') || code.calls.some(({ name }) => name === 'open');
+  if (!maySetHosts || code.names.includes('GAMEDAY_LOAD')) return script;
   // The script may throw if a variable without a default is empty.
   const main = mainAddress(layout, script);
   const empty = Object.entries(valuesAt(main, entryOrigin(layout, script, 80))).filter(([name]) => !main.values[name]);
@@ -56,8 +56,8 @@ export async function readScript(layout: Layout, { options, tools }: RunContext)
 
 /** Returns the addresses in the project that the script names, in its text or through its variables. */
 export function callsOf(layout: Layout, script: Script): Call[] {
-  const { source, shell, environment } = script;
-  const named = [...namedAddresses(source, { ...shell, ...environment }), ...namedAddresses(source, {})];
+  const { code, shell, environment } = script;
+  const named = [...namedAddresses(code, { ...shell, ...environment }), ...namedAddresses(code, {})];
   const { kept } = mainAddress(layout, script);
   return [...named.flatMap((address) => callOf(layout, script, address) ?? []), ...(kept ? [kept] : [])];
 }
@@ -101,7 +101,7 @@ export function planFront(
   const map = hostMap(layout, { places: publications, calls, ownHosts: script.ownHosts, sharedPorts });
   for (const place of publications) map.set(`*:${place.published}`, place);
   const named = [...new Set(calls.map(({ host }) => host))];
-  const others = namedAddresses(script.source, { ...script.shell, ...script.environment })
+  const others = namedAddresses(script.code, { ...script.shell, ...script.environment })
     .flatMap((address) => hostPortOf(address) ?? [])
     .filter(({ host }) => !named.includes(host) && !isLocalName(host) && !Object.hasOwn(script.aliases, host));
   const hosts = Object.fromEntries([...map].map(([key, place]) => [key, `127.0.0.1:${portOf(place)}`]));
@@ -124,26 +124,26 @@ function mainValues(
   calls: readonly Call[],
   portOf: (place: ReplicaPort) => number,
 ): Values[] {
-  const { source } = script;
+  const { code } = script;
   const { kept, variables } = main;
   if (variables.length === 0) return [{}];
   const place = kept?.place ?? { ...layout.entry, replica: 0 };
   const value = main.values[variables[0]!.name]!;
-  const scheme = /^(https|wss):/.test(variableAddress(source, variables[0]!.name, main.values) ?? '')
-    ? 'https'
-    : 'http';
+  const scheme = /^(https|wss):/.test(variableAddress(code, variables[0]!.name, main.values) ?? '') ? 'https' : 'http';
   const origin = new URL(kept ? `${scheme}://${kept.host}:${kept.port}` : entryOrigin(layout, script, portOf(place)));
   const path = isEntry(layout, place) ? layout.entry.path : '';
   const atPort = (each: ReplicaPort, host = origin.hostname) =>
     valuesAt(main, `${origin.protocol}//${host}:${portOf(each)}${path}`);
   const replicas = isEntry(layout, place) ? replicaPorts(layout.project, place) : [place];
-  if (ONLY_EXTENSIONS.test(source)) return replicas.map((each) => atPort(each, '127.0.0.1'));
+  // An extension need not follow `hosts`.
+  if (importsModule(code, /^k6\/x\//) && !importsModule(code, OWN_PROTOCOLS))
+    return replicas.map((each) => atPort(each, '127.0.0.1'));
   if (kept && !isLoopbackName(kept.host) && keyOf(kept, calls) === undefined)
     return replicas.map((each) => atPort(each));
   const first = kept && value.replace(/\/+$/, '').endsWith(path) ? main.values : valuesAt(main, origin.origin + path);
   // `hosts` is the same for all virtual users, so the other replicas differ by their ports.
   const choosesReplicas = calls.some((call) => call.place.service === place.service && call.place.replica > 0);
-  const hasFixedPort = variables[0]!.form === 'address' && !value.includes(':') && /\}:\d/.test(source);
+  const hasFixedPort = variables[0]!.form === 'address' && !value.includes(':') && fixedPort(code) !== undefined;
   return [first, ...(choosesReplicas || hasFixedPort ? [] : replicas.slice(1).map((each) => atPort(each)))];
 }
 
@@ -153,7 +153,7 @@ function movedVariables(
   unmapped: readonly Call[],
   portOf: (place: ReplicaPort) => number,
 ): Values {
-  const pairs = [...variablesIn(script.source)].flatMap(([name, fallback = '']) => {
+  const pairs = [...variablesIn(script.code)].flatMap(([name, fallback = '']) => {
     const value = script.environment[name] || script.shell[name] || fallback;
     const call = callOf(layout, script, value);
     if (call === undefined || !layout.started.includes(call.place.service)) return [];
@@ -167,7 +167,7 @@ function movedVariables(
 
 function warningsOf(layout: Layout, script: Script, { variables, values, kept }: MainAddress): string[] {
   const name = variables[0]?.name ?? '';
-  const address = kept ? undefined : variableAddress(script.source, name, values);
+  const address = kept ? undefined : variableAddress(script.code, name, values);
   const service = callOf(layout, script, address ?? '')?.place.service;
   if (service === undefined) return [];
   const next = layout.started.includes(service)

@@ -1,5 +1,6 @@
 /** Decides the value of the variable from which a script takes its address. The team's own value stays if it fits the run. */
 
+import type { Code } from '../../files/javascript/code.ts';
 import { type Aliases, placeAt, type ReplicaPort } from '../../inputs/compose/hosts.ts';
 import type { Layout } from '../../inputs/compose/layout.ts';
 import { mainPort, publishedAs, runsK6, tcpPorts } from '../../inputs/compose/services.ts';
@@ -16,8 +17,8 @@ import type { Call } from './host_map.ts';
 export type Values = Readonly<Record<string, string>>;
 
 export interface Script {
-  /** The script and its modules, without comments. */
-  readonly source: string;
+  /** The script and its modules. */
+  readonly code: Code;
   /** The manifest's `environment`, which includes `scriptVariables`. */
   readonly environment: Values;
   readonly shell: NodeJS.ProcessEnv;
@@ -66,9 +67,9 @@ export function isEntry({ project, entry }: Layout, place: ReplicaPort | undefin
 
 /** Takes the values of the shell, of the project's k6 service, or the defaults: the first that fit the run. */
 export function mainAddress(layout: Layout, script: Script): MainAddress {
-  const { source, environment, shell } = script;
+  const { code, environment, shell } = script;
   const ofService = scriptVariables(layout);
-  const variables = addressVariablesIn(source).filter(({ name }) => environment[name] === ofService[name]);
+  const variables = addressVariablesIn(code).filter(({ name }) => environment[name] === ofService[name]);
   const valuesOf = (given: NodeJS.ProcessEnv): Values =>
     Object.fromEntries(variables.map(({ name, fallback = '' }) => [name, given[name] || fallback]));
   const defaults = valuesOf({});
@@ -76,9 +77,9 @@ export function mainAddress(layout: Layout, script: Script): MainAddress {
   // A script with several services keeps all its addresses, whichever of them is the entry.
   const serverOf = (address = '') => JSON.stringify(hostPortOf(address));
   const addressesIn = (values: Values) =>
-    variables.filter(({ form }) => form !== 'port').map(({ name }) => variableAddress(source, name, values));
+    variables.filter(({ form }) => form !== 'port').map(({ name }) => variableAddress(code, name, values));
   const own = [defaults, ofTeam].flatMap(addressesIn).map(serverOf);
-  const others = namedAddresses(source, environment).filter((each) => !own.includes(serverOf(each)));
+  const others = namedAddresses(code, environment).filter((each) => !own.includes(serverOf(each)));
   const callsEntry = others.some((each) => isEntry(layout, callOf(layout, script, each)?.place));
   for (const values of [valuesOf({ ...ofService, ...shell }), ofTeam, defaults]) {
     const isTeams = variables.every(({ name }) => values[name] === ofTeam[name]);
@@ -102,7 +103,7 @@ function virtualHost(layout: Layout, written: string): Call | undefined {
 /** Returns the URL at which the team reaches the entry: one that the script names, or else its published port. */
 export function entryOrigin(layout: Layout, script: Script, portInCopy: number): string {
   const { project, entry } = layout;
-  const written = namedAddresses(script.source, script.environment).find((address) => {
+  const written = namedAddresses(script.code, script.environment).find((address) => {
     const place = /^https?:/.test(address) ? callOf(layout, script, address)?.place : undefined;
     return place?.service === entry.service && place.port === entry.port;
   });

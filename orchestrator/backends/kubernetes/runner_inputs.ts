@@ -8,6 +8,7 @@ import { dirname, join, resolve } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { orUndefined } from '../../../basics/or_undefined.ts';
 import { K6_LIBRARY } from '../../files/home_library.ts';
+import { readCode } from '../../files/javascript/code.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { scriptFile } from '../../inputs/scenario/script_file.ts';
 
@@ -15,12 +16,10 @@ const OF_GAMEDAY = ['alerts/*.yml', 'prometheus/**/*.yml', 'loadtests/**'];
 /** Code may compute the names of these, so all are sent. */
 const OF_HOME = ['**/*.{ts,mts,cts,js,mjs,cjs}', 'loadtests/**', `${K6_LIBRARY}/*`];
 const ENDINGS = ['', '.js', '.ts', '.mjs', '.cjs', '.json', '/index.js', '/index.ts'];
-const WITHOUT_EFFECT = /^\s*(\/\/|\/?\*|(import|export) type ).*/gm;
-const IMPORT = /\b(?:from|import|require)\s*\(?\s*["']([^"'\n]+)["']/g;
-const FILE_NAME = /(?:["'`]|\}\/)([\p{L}\w ./@-]*\.\w+)["'`]/gu;
+/** Matches a text that is a file's name, or has one in quotes or after a computed folder. */
+const FILE_NAME = /(?:^|["']|\}\/?)([\p{L}\w ./@-]*\.\w+)(?:["']|$)/gu;
 /** An absolute path, or a hidden file such as `.env`, which a manifest may name only to start processes or containers. */
 const NOT_SENT = /^\/|(^|\/)\.[^./]/;
-const VARIABLE = /\b(?:env|__ENV)(?:\.|\[["'])(\w+)|\{([^{}]*)\}\s*=\s*(?:process\.env|__ENV)\b/g;
 /** These describe this machine, and would mislead the runner's programs. */
 const OF_MACHINE = /^(PATH|HOME|PWD|TMPDIR|NODE_OPTIONS|KUBECONFIG|\w+_PROXY)$/i;
 
@@ -63,18 +62,19 @@ export class RunnerInputs {
     if (file === undefined || this.#followed.has(file)) return;
     this.#followed.add(file);
     const folder = dirname(file);
-    const code = readFileSync(file, 'utf8').replace(WITHOUT_EFFECT, '');
-    const names = [...code.matchAll(FILE_NAME)].map(([, name]) => name!).filter((name) => !NOT_SENT.test(name));
+    const { texts, imports, variables } = readCode(file);
+    const found = [...imports.map(({ path }) => path), ...texts].flatMap((text) => [...text.matchAll(FILE_NAME)]);
+    const names = found.map(([, name]) => name!).filter((name) => !NOT_SENT.test(name));
     const named = names.flatMap((name) => [resolve(folder, name), resolve(this.#home, name)]).filter(isFile);
     for (const path of named) if (!this.files.has(path) && !/\.[cm]?[jt]s$/.test(path)) this.quoted.add(path);
     // The nearest package.json says which kind of module the file is.
     for (const path of [file, nearest(folder, 'package.json') ?? file, ...named]) this.files.add(path);
-    for (const [, name = ''] of code.matchAll(IMPORT)) {
+    for (const { path: name } of imports) {
       const spellings = [...ENDINGS.map((ending) => name + ending), name.replace(/js$/, 'ts')];
       if (name.startsWith('.')) this.#followModule(spellings.map((each) => resolve(folder, each)).find(isFile));
       else this.#followPackage(folder, name.split('/', name.startsWith('@') ? 2 : 1).join('/'));
     }
-    for (const name of [...code.matchAll(VARIABLE)].flatMap(([, one, several]) => one ?? several!.split(/\W+/))) {
+    for (const { name } of variables) {
       const value = this.#environment[name];
       if (typeof value === 'string' && !OF_MACHINE.test(name)) this.variables[name] = value;
     }

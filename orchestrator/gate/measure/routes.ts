@@ -20,9 +20,9 @@ export class RouteNames {
   readonly #seen = new Map<string, Route>();
   readonly #written: ReadonlySet<string>;
 
-  /** @param source the script. A word that it has after a slash is no id. */
-  constructor(source: string) {
-    this.#written = new Set(source.match(/(?<=\/)[\w.-]+/g));
+  /** @param texts the script's strings. A word that they have after a slash is no id. */
+  constructor(texts: string) {
+    this.#written = new Set(texts.match(/(?<=\/)[\w.-]+/g));
   }
 
   /** Returns the routes of each of these loads. */

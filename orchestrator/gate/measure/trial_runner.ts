@@ -3,7 +3,7 @@
 import { listText } from '../../../basics/list_text.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { scriptFile } from '../../inputs/scenario/script_file.ts';
-import { sourcesOf } from '../../programs/k6/imports.ts';
+import { codeOf } from '../../programs/k6/imports.ts';
 import { TICKS_PER_SECOND } from '../../programs/process/usage.ts';
 import type { PlannedRun } from '../../run/index.ts';
 import type { GateContext } from '../context.ts';
@@ -72,7 +72,7 @@ export class TrialRunner {
     this.#loader = new Loader(loaded, context);
     this.#evidence = new Evidence((text) => context.say('warning', text));
     this.#clusters = new Clusters(plans, context, (text) => this.#evidence.note(text));
-    this.#names = new RouteNames(sourcesOf(scriptFile(loaded.home, loaded.scenario.load)).join('\n'));
+    this.#names = new RouteNames(codeOf(scriptFile(loaded.home, loaded.scenario.load)).texts.join('\n'));
     this.#hasBridge = loaded.manifest.connect !== undefined;
   }
 

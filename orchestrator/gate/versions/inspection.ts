@@ -4,7 +4,7 @@ import { realpathSync } from 'node:fs';
 import { listText } from '../../../basics/list_text.ts';
 import { groupsOf } from '../../model/groups.ts';
 import { changedParameters } from '../../model/parameters.ts';
-import { sourcesOf } from '../../programs/k6/imports.ts';
+import { codeOf } from '../../programs/k6/imports.ts';
 import { installationOf } from '../../programs/process/installation.ts';
 import type { GateContext } from '../context.ts';
 import type { Running } from '../measure/contender.ts';
@@ -65,9 +65,9 @@ function compareValues(base: Running, head: Running, { systems }: GateContext): 
   const names = Object.keys(changedParameters({ name: manifest.name, parameters }, scenario.parameters));
   const text = `both values of ${listText(names)} start the same programs in the same way`;
   // What a driver or a set-up does with a value cannot be seen. The manifest must at least name it again after its default.
-  const words = sourcesOf(systems.manifestFile ?? '')
-    .join('\n')
-    .split(/[^\w-]+/);
+  const code = codeOf(systems.manifestFile ?? '');
+  const phrases = code.texts.filter((text) => !code.names.includes(text));
+  const words = [...code.names, ...phrases.flatMap((text) => text.split(/[^\w-]+/))];
   const isRead = names.some((name) => words.indexOf(name) < words.lastIndexOf(name));
   if (isRead && (manifest.connect ?? manifest.setUp) !== undefined)
     return { note: `${text}, so only the driver or the set-up can differ` };

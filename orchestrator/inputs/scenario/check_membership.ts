@@ -6,7 +6,7 @@ import { canChange, changesMembers } from '../../model/membership.ts';
 import type { Problem } from '../../model/problems.ts';
 import type { FaultPlan } from '../../model/scenario.ts';
 import { meansSame, parseGroupTarget } from '../../model/targets.ts';
-import { sourcesOf } from '../../programs/k6/imports.ts';
+import { codeOf } from '../../programs/k6/imports.ts';
 import { groupToGrow } from './added_nodes.ts';
 import type { CheckInput } from './check_input.ts';
 import { missingFor } from './fault_support.ts';
@@ -39,8 +39,8 @@ export function* scriptThatCannotFollow(
     (fault) => (fault.kind === 'add' || fault.kind === 'remove') && placesMeant(fault, input)[0]?.group.takesLoad,
   );
   if (index < 0 || load.workload !== undefined || load.via !== undefined) return;
-  const sources = sourcesOf(scriptFile(home, load));
-  if (sources.length === 0 || sources.some((text) => text.includes('membersUrl'))) return;
+  const { names } = codeOf(scriptFile(home, load));
+  if (names.length === 0 || names.includes('membersUrl')) return;
   yield at.problemOfName(
     ['faults', index, faults[index]!.kind],
     `${load.script} would send to nodes that are not members: use a \`workload\` or Gameday's k6 library, or let it ask \`membersUrl\` of GAMEDAY_LOAD`,

@@ -8,7 +8,7 @@ import type { Problem } from '../../model/problems.ts';
 import type { LoadPlan } from '../../model/scenario.ts';
 import { parseRate } from '../../model/units.ts';
 import { addressValues, addressVariables } from '../../programs/k6/address_variables.ts';
-import { mayLoadMore, sourcesOf, unresolvedImports } from '../../programs/k6/imports.ts';
+import { codeOf, mayLoadMore, scriptProblems } from '../../programs/k6/imports.ts';
 import { fittedLoad, inspect } from '../../programs/k6/own_load.ts';
 import type { Locator } from './document.ts';
 import { findScript } from './folders.ts';
@@ -25,8 +25,8 @@ export interface ScriptLoad {
 
 /** Returns whether the script takes its executors from the scenario, as those with Gameday's library do. */
 export function needsRate(script: string): boolean {
-  const source = sourcesOf(script).join('\n');
-  return /\bGAMEDAY_LOAD\b/.test(source) && /\bratePerSecond\b/.test(source);
+  const { names } = codeOf(script);
+  return names.includes('GAMEDAY_LOAD') && names.includes('ratePerSecond');
 }
 
 /** Reads the load's script, and completes the plan from it. A missing script is reported by the checks of the scenario. */
@@ -42,9 +42,8 @@ export async function readScript(
   const isUsual = !written.script.includes('..') && scriptPath === join('loadtests', written.script);
   const load = isUsual ? written : { ...written, scriptPath };
   const script = scriptFile(home, load);
-  const unresolved = options.withoutLoad ? [] : await unresolvedImports(home, script);
-  const problems = unresolved.map((each): Problem => ({ severity: 'error', ...each }));
-  if (unresolved.length > 0) return { load, problems };
+  const problems = options.withoutLoad ? [] : scriptProblems(home, script);
+  if (problems.length > 0) return { load, problems };
   if (load.own === undefined) return { load, problems: options.withoutLoad ? [] : unreadRate(load, script, at) };
   const refusal = (message: string) => ({ load, problems: [at.problem(['load'], message)] });
   if (needsRate(script))

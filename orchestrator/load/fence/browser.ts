@@ -50,8 +50,8 @@ export interface BrowserFence {
 }
 
 /** Whether the browser calls a host for itself, and not for a page. That is blocked too, but no request fails for it. */
-export function isCallOfBrowser({ host }: Place, source: string): boolean {
-  return OWN_HOSTS.some((pattern) => pattern.test(host)) && !source.includes(host);
+export function isCallOfBrowser({ host }: Place, scriptTexts: string): boolean {
+  return OWN_HOSTS.some((pattern) => pattern.test(host)) && !scriptTexts.includes(host);
 }
 
 /** Returns undefined if no browser is found, which k6 then reports. */

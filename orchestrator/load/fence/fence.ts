@@ -6,12 +6,13 @@
 import { isIPv4, isIPv6 } from 'node:net';
 import { noteBlocked } from '../../context/blocked.ts';
 import type { RunContext } from '../../context/run_context.ts';
+import type { Code } from '../../files/javascript/code.ts';
 import { scriptFile } from '../../inputs/scenario/script_file.ts';
 import type { Cluster } from '../../members/types.ts';
 import { covers, type Place, placesOf, placeText, plainHost } from '../../model/allow.ts';
 import { hostPortOf, isLoopbackName } from '../../model/routes.ts';
 import { type FenceOptions, isOwnScript } from '../../programs/k6/entry.ts';
-import { sourcesOf } from '../../programs/k6/imports.ts';
+import { codeOf, importsModule } from '../../programs/k6/imports.ts';
 import { localHosts } from '../../programs/k6/machine_addresses.ts';
 import { namedAddresses } from '../../programs/k6/named_hosts.ts';
 import { listeningPorts } from '../../programs/process/listening.ts';
@@ -40,7 +41,7 @@ interface Places {
 
 /** Matches the hosts that can have no entry for a single port: wildcards, IPv6 addresses, and names with an underscore. */
 const NO_ENTRY = /[*:_]/;
-const BROWSER = /k6\/(experimental\/)?browser/;
+const BROWSER = /^k6\/(experimental\/)?browser/;
 const WEB_PORTS = [80, 443];
 
 type Routes = Record<string, string>;
@@ -57,8 +58,9 @@ export async function openFence(
   const { home, manifest, scenario } = run.options.loaded;
   const script = scriptFile(home, scenario.load);
   if (isOwnScript(script, run.options.root)) return undefined;
-  const source = sourcesOf(script).join('\n');
-  const hasBrowser = BROWSER.test(source);
+  const code = codeOf(script);
+  const texts = code.texts.join('\n');
+  const hasBrowser = importsModule(code, BROWSER);
   const allowed = placesOf(manifest.allow);
   const system = placesOfSystem(cluster, [...urls, ...(scenario.load.via ?? [])]);
   const variables = { ...process.env, ...manifest.environment };
@@ -67,7 +69,7 @@ export async function openFence(
   const mayReach = (place: Place) => covers([...allowed, ...system], place);
   const server = await openSink({
     block: (place) => {
-      if (!(hasBrowser && place && isCallOfBrowser(place, source))) noteBlocked(run, { by: 'k6', ...place });
+      if (!(hasBrowser && place && isCallOfBrowser(place, texts))) noteBlocked(run, { by: 'k6', ...place });
     },
     proxyFor: (place, isTunnel) => (mayReach(place) ? (isTunnel && secureProxy) || proxy : undefined),
   });
@@ -75,7 +77,7 @@ export async function openFence(
     .flat()
     .filter((each) => !mayReach(each));
   const places = { allowed, system, refused, ofCopy: cluster.front?.hosts ?? {}, sink: `127.0.0.1:${server.port}` };
-  const settings = await (hasBrowser ? settingsWithBrowser(places, source, variables) : settingsOf(places));
+  const settings = await (hasBrowser ? settingsWithBrowser(places, code, variables) : settingsOf(places));
   return { ...settings, [Symbol.dispose]: server.close };
 }
 
@@ -86,10 +88,10 @@ async function settingsOf(places: Places): Promise<Settings> {
 }
 
 /** The patterns that leave whole hosts open do not fit on a browser's command line. So k6 itself gets entries for their likely ports. */
-async function settingsWithBrowser(places: Places, source: string, variables: NodeJS.ProcessEnv): Promise<Settings> {
+async function settingsWithBrowser(places: Places, code: Code, variables: NodeJS.ProcessEnv): Promise<Settings> {
   const { allowed, ofCopy, sink } = places;
   const open = openPlaces(places);
-  const ports = [...WEB_PORTS, ...namedAddresses(source, variables).flatMap((each) => hostPortOf(each)?.port ?? [])];
+  const ports = [...WEB_PORTS, ...namedAddresses(code, variables).flatMap((each) => hostPortOf(each)?.port ?? [])];
   const lookedUp = await routesOfAllowed(open, ofCopy, ports);
   const ofAllowed = await routesOfAllowed(allowed, ofCopy);
   const { routes, ...options } = routesOf(places, { ...lookedUp, ...ofAllowed });

@@ -1,8 +1,9 @@
 import { expect, test } from '@jest/globals';
+import { parseCode } from '../../files/javascript/code.ts';
 import { addressValues, addressVariablesIn } from './address_variables.ts';
 
 const NODE = 'http://127.0.0.1:20480';
-const valuesFor = (source: string, url = NODE) => addressValues(addressVariablesIn(source), url);
+const valuesFor = (source: string, url = NODE) => addressValues(addressVariablesIn(parseCode(source, 'load.ts')), url);
 /** An expression in a template literal. */
 const put = (expression: string) => `$\{${expression}}`;
 
@@ -28,6 +29,11 @@ test.each<[string, Record<string, string>]>([
   ["[__ENV.TARGET || '100', __ENV.ENDPOINT || '/items', __ENV.SERVER]", { SERVER: NODE }],
   ['[Number(__ENV.TARGET) || 100, __ENV.HOST]', { HOST: NODE }],
   ['[__ENV.API_HOST || "localhost", __ENV.API_PORT || 80]', { API_HOST: '127.0.0.1', API_PORT: '20480' }],
+  ["const host = __ENV.HOST!; http.get('http://' + host.trim() + '/')", { HOST: '127.0.0.1:20480' }],
+  ["const base = (__ENV.BASE_URL as string) || 'http://api' + '/v1';", { BASE_URL: `${NODE}/v1` }],
+  ["__ENV.BASE_URL || origin + '/v1'", { BASE_URL: `${NODE}/v1` }],
+  ["fail('set __ENV.BASE_URL'); http.get(__ENV.SHOP_URL)", { SHOP_URL: NODE }],
+  ['const base = path.replace(/^\\//, __ENV.BASE_URL);', { BASE_URL: NODE }],
   ['[__ENV.SLACK_WEBHOOK_URL, __ENV.VUS]', {}],
   ['__ENV.BASE_URL || JSON.parse(__ENV.GAMEDAY_LOAD).targets[0]', {}],
 ])('%s', (source, values) => {

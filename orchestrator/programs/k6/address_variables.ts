@@ -1,6 +1,7 @@
 /** Finds, from a script's source, the variables in which it expects the address of its system, such as `BASE_URL`. */
 
-import { sourcesOf } from './imports.ts';
+import type { Code } from '../../files/javascript/code.ts';
+import { codeOf, importsModule } from './imports.ts';
 
 export interface AddressVariable {
   readonly name: string;
@@ -18,24 +19,15 @@ const PORT_NAME = /(^|_)PORT$/i;
 /** Matches the names of other servers that a script may use besides the one under test. */
 const OTHER_SERVER =
   /AUTH|TOKEN|LOGIN|ISSUER|KEYCLOAK|SLACK|HOOK|CALLBACK|REDIRECT|PROXY|REPORT|INFLUX|PROM|GRAFANA|OTEL|DATABASE|(^|_)(DB|K6|CI)_/i;
-
-const TEXT = '[\'"`]([^\'"`\\n]*)[\'"`]';
-/** Matches `__ENV.NAME` or `__ENV['NAME']`, with the text or number that follows `||`, `??` or the colon of a condition. */
-const READ = new RegExp(
-  `__ENV(?:\\??\\.(\\w+)|\\[['"](\\w+)['"]\\])(?=(?:(?:\\s*\\|\\|\\s*__ENV\\.\\w+)*[\\s)]*(?:\\|\\||\\?\\?|:)\\s*(?:${TEXT}|(\\d+)))?)`,
-  'g',
-);
-const DESTRUCTURED = /\{([^{}]*)\}\s*=\s*__ENV\b(?![.[?])/g;
-const DESTRUCTURED_NAME = new RegExp(`^\\s*(\\w+)(?:\\s*:\\s*\\w+)?(?:\\s*=\\s*${TEXT})?`);
+const WRITTEN_ORIGIN = /\b(?:https?|wss?):\/\/[\w.-]+(?::\d+)?(?=[/'"]|\$\{|$)/g;
 
 /** Returns the variables that hold the address. A script that takes its addresses from `GAMEDAY_LOAD` has none. */
 export function addressVariables(script: string): AddressVariable[] {
-  return addressVariablesIn(sourcesOf(script).join('\n'));
+  return addressVariablesIn(codeOf(script));
 }
 
-/** Like `addressVariables`, for a source without comments. */
-export function addressVariablesIn(source: string): AddressVariable[] {
-  const read = variablesIn(source);
+export function addressVariablesIn(code: Code): AddressVariable[] {
+  const read = variablesIn(code);
   if (read.has('GAMEDAY_LOAD')) return [];
   const main = mainVariable(read);
   if (main === undefined) return [];
@@ -46,25 +38,18 @@ export function addressVariablesIn(source: string): AddressVariable[] {
   const port = [...read.keys()].find((name) => PORT_NAME.test(name) && [prefix, ''].includes(name.slice(0, -4)));
   const variables = [...new Set([main, ...alike])].map((name): AddressVariable => {
     const fallback = read.get(name);
-    if (isUrl(name, fallback, source)) return { name, form: 'url', fallback };
+    if (isUrl(name, fallback, code)) return { name, form: 'url', fallback };
     return { name, form: port === undefined || /:\d+/.test(fallback ?? '') ? 'address' : 'host', fallback };
   });
   const needsPort = variables.some(({ form }) => form === 'host');
   return needsPort ? [...variables, { name: port!, form: 'port', fallback: read.get(port!) }] : variables;
 }
 
-/** Returns the variables that the source reads, with their defaults. */
-export function variablesIn(source: string): Map<string, string | undefined> {
-  const direct = [...source.matchAll(READ)].map(([, dotted, quoted, text, number]) => [
-    dotted ?? quoted,
-    text ?? number,
-  ]);
-  const destructured = [...source.matchAll(DESTRUCTURED)].flatMap(([, list]) =>
-    list!.split(',').map((part) => DESTRUCTURED_NAME.exec(part)?.slice(1) ?? []),
-  );
+/** Returns the variables that the code reads from `__ENV`, with their defaults. */
+export function variablesIn({ variables }: Code): Map<string, string | undefined> {
   const read = new Map<string, string | undefined>();
-  for (const [name, fallback] of [...direct, ...destructured])
-    if (name !== undefined) read.set(name, read.get(name) || fallback || undefined);
+  for (const { name, from, fallback } of variables)
+    if (from === '__ENV') read.set(name, read.get(name) || fallback || undefined);
   return read;
 }
 
@@ -90,11 +75,12 @@ function hostAndPort(fallback: string | undefined): string | undefined {
 }
 
 /** Whether the variable holds the scheme, too. It does not where the script puts one before it, or speaks only gRPC. */
-function isUrl(name: string, fallback: string | undefined, source: string): boolean {
-  if (fallback !== undefined) return fallback.includes('://');
-  const alias = new RegExp(`(\\w+)\\s*=\\s*__ENV\\W+${name}\\b`).exec(source)?.[1] ?? name;
-  const followsScheme = new RegExp(`://(\\$\\{|['"]\\s*\\+)\\s*(__ENV\\W+)?(${name}|${alias})\\b`).test(source);
-  const isGrpc = source.includes('k6/net/grpc') && !source.includes('k6/http');
+function isUrl(name: string, fallback: string | undefined, code: Code): boolean {
+  // A default such as `${base}/v1` does not show it.
+  if (fallback !== undefined && !/^\$\{\w*\}(\/|$)/.test(fallback)) return fallback.includes('://');
+  const aliases = code.variables.flatMap((each) => (each.name === name ? (each.alias ?? []) : []));
+  const followsScheme = [name, ...aliases].some((each) => code.texts.some((text) => text.includes(`://\${${each}}`)));
+  const isGrpc = importsModule(code, /^k6\/net\/grpc$/) && !importsModule(code, /^k6\/http$/);
   return !followsScheme && !isGrpc;
 }
 
@@ -114,12 +100,12 @@ export function addressValues(variables: readonly AddressVariable[], baseUrl: st
 
 /** Returns the addresses that are written in the script, those of its defaults first. */
 export function writtenAddresses(script: string): string[] {
-  const source = sourcesOf(script).join('\n');
-  const variables = addressVariablesIn(source);
+  const code = codeOf(script);
+  const variables = addressVariablesIn(code);
   const port = variables.find(({ form }) => form === 'port')?.fallback;
   const defaults = variables.flatMap(({ form, fallback }) => {
     if (fallback === undefined || form === 'port') return [];
     return form === 'host' && port !== undefined ? `${fallback}:${port}` : fallback;
   });
-  return [...defaults, ...(source.match(/\b(?:https?|wss?):\/\/[\w.-]+(?::\d+)?(?=[/'"`])/g) ?? [])];
+  return [...defaults, ...code.texts.flatMap((text) => text.match(WRITTEN_ORIGIN) ?? [])];
 }

@@ -4,13 +4,7 @@
  */
 import { join, sep } from 'node:path';
 import { importSpecifier } from '../../../tools/k6/interface.ts';
-import { sourcesOf } from './imports.ts';
-
-/**
- * Matches source that may hide addresses: request names, disabled tags, host overrides, and modules that are not
- * inspected here and may do any of these.
- */
-const HIDES_ADDRESSES = /\bname\b|\bsystemTags\b|\bhosts\b|\bhttp\.url\b|\burl`|require\(|from\s*['"]https?:/;
+import { codeOf, mayLoadMore } from './imports.ts';
 
 /** The default export of a CommonJS module is the object with all its exports. */
 const DEFAULT_EXPORT = "export default typeof script.default === 'object' ? script.default?.default : script.default;";
@@ -66,8 +60,7 @@ export function entryFor(
   const itself = importSpecifier(script);
   const { fence: _, ...others } = changes;
   // Tags cost k6 time with each request.
-  const isTagged =
-    Object.values(others).some(Boolean) || sourcesOf(script).some((source) => HIDES_ADDRESSES.test(source));
+  const isTagged = Object.values(others).some(Boolean) || mayHideAddresses(script);
   const tagger = `import { keepOutcomeTags, tagBy } from ${importSpecifier(join(own, 'addresses.ts'))};\n`;
   const tagging = `keepOutcomeTags(script.options);\ntagBy(${changes.isRouted ? '{}' : 'script.options?.hosts'});\n`;
   return `${addressImports(changes, root)}${isTagged ? tagger : ''}import * as script from ${itself};
@@ -83,6 +76,13 @@ export async function handleSummary(data) {
   return files && Object.fromEntries(Object.entries(files).map(([path, content]) => [placed(path), content]));
 }
 `;
+}
+
+/** Request names, disabled tags and host overrides hide addresses, and modules that are not read here may use any of these. */
+function mayHideAddresses(script: string): boolean {
+  const { lines, calls } = codeOf(script);
+  const hasOption = lines.flat().some((word) => ['name', 'systemTags', 'hosts'].includes(word));
+  return hasOption || calls.some(({ name }) => name === 'url') || mayLoadMore(script);
 }
 
 function ownChecks(loadtests: string): string {

@@ -1,5 +1,5 @@
 /** Finds, from a script's source, the statuses from 400 to 499 that it provokes on purpose. */
-import { sourcesOf } from './imports.ts';
+import { codeOf } from './imports.ts';
 
 const ALL = Array.from({ length: 100 }, (_, offset) => 400 + offset);
 
@@ -8,9 +8,10 @@ const ALL = Array.from({ length: 100 }, (_, offset) => 400 + offset);
  * mentions a status.
  */
 export function namedStatuses(script: string): number[] {
-  const source = sourcesOf(script).join('\n');
-  if (/status\s*<\s*500\b/.test(source)) return ALL;
-  const named = new Set(source.match(/\b4\d\d\b/g)?.map(Number));
-  if (!/status.*\b400\b|\b400\b.*status/i.test(source)) named.delete(400);
-  return [...named];
+  const { comparisons, lines } = codeOf(script);
+  if (comparisons.some((comparison) => comparison.endsWith('status < 500'))) return ALL;
+  const named = lines.flatMap((words) =>
+    words.filter((word) => (word === '400' ? words.some((other) => /status/i.test(other)) : /^4\d\d$/.test(word))),
+  );
+  return [...new Set(named.map(Number))];
 }
