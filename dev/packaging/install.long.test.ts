@@ -110,6 +110,7 @@ test('installed in an empty folder it is small, warns of nothing, and tests a cl
   expect((await run('node', ['--version'], project)).stdout).toBe(`v${oldest}\n`);
   const { stdout, stderr } = await run('npm', ['install', archive], project);
   // npm warns of install scripts unless they are bundled. OpenTelemetry's SDK brings one, so package.json bundles it.
+  // It also bundles @exodus/bytes, which runs on the oldest Node but asks for 20.19.
   expect(`${stdout}${stderr}`).not.toMatch(/warn/i);
   expect(bytesOf(join(project, 'node_modules'))).toBeLessThan(120e6);
 

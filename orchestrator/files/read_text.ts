@@ -1,6 +1,8 @@
-/** Reads text files in UTF-8 or UTF-16, with or without a byte order mark. */
+/** Reads text files in UTF-8, or in UTF-16 with a byte order mark. */
 
+import { isUtf8 } from 'node:buffer';
 import { closeSync, openSync, readSync } from 'node:fs';
+import { decodeText } from '../../basics/text_encoding.ts';
 import { GamedayError } from '../model/error.ts';
 import { sizeText } from './yaml_limits.ts';
 
@@ -17,7 +19,7 @@ export function readText(path: string, bytesMax = Number.POSITIVE_INFINITY): str
     for (let bytes = 0; bytes <= bytesMax; ) {
       const chunk = Buffer.allocUnsafe(CHUNK_BYTES);
       const length = readSync(file, chunk);
-      if (length === 0) return decodeText(Buffer.concat(chunks));
+      if (length === 0) return checkedText(Buffer.concat(chunks));
       chunks.push(chunk.subarray(0, length));
       bytes += length;
     }
@@ -31,24 +33,12 @@ export function readText(path: string, bytesMax = Number.POSITIVE_INFINITY): str
   }
 }
 
-/** Decodes the bytes and drops a byte order mark. Throws ENCODING_UNKNOWN. */
-export function decodeText(bytes: Uint8Array): string {
-  try {
-    return new TextDecoder(detectEncoding(bytes), { fatal: true }).decode(bytes);
-  } catch {
-    const text = new TextDecoder().decode(bytes);
-    const line = text.split('\ufffd', 1)[0]!.split('\n').length;
-    throw new GamedayError(
-      'ENCODING_UNKNOWN',
-      `line ${line} has a character that is not UTF-8: save the file as UTF-8`,
-      { line, text },
-    );
-  }
-}
-
-/** Detects the encoding. Gameday's inputs begin with an ASCII character, which in UTF-16 has one zero byte. */
-function detectEncoding([first, second]: Uint8Array): string {
-  if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'utf-16le';
-  if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0)) return 'utf-16be';
-  return 'utf-8';
+/** Refuses other encodings. UTF-16 without a byte order mark shows by its zeros. */
+function checkedText(bytes: Uint8Array): string {
+  const text = decodeText(bytes);
+  const at = text.indexOf(isUtf8(bytes) ? '\0' : '\ufffd');
+  if (at < 0) return text;
+  const line = text.slice(0, at).split('\n').length;
+  const message = `line ${line} has a character that is not UTF-8: save the file as UTF-8`;
+  throw new GamedayError('ENCODING_UNKNOWN', message, { line, text });
 }

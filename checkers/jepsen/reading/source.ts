@@ -3,6 +3,7 @@
 import { createReadStream, existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { constants, gunzipSync } from 'node:zlib';
+import { asUtf8 } from '../../../basics/text_encoding.ts';
 import { type Input, type Judgement, unjudged } from '../judge.ts';
 
 /** The path of a file or of a folder in Jepsen's store, or a stream of bytes. */
@@ -31,7 +32,7 @@ export async function readInput(source: Source, memoryBytes: number): Promise<In
     const isPacked = bytes?.[0] === 0x1f && bytes[1] === 0x8b;
     const input = isPacked ? unpacked(bytes, bytesMax) : bytes && { bytes, isCutOff: false };
     if (input === undefined) return tooLarge(bytesMax);
-    const text = asUtf8(input.bytes);
+    const text = withNewlines(asUtf8(input.bytes));
     if (text.subarray(0, HEAD_BYTES).includes(0))
       return unjudged(null, 'the file is not text: pass the history.edn that Jepsen writes beside its binary files');
     return { ...input, bytes: text };
@@ -87,12 +88,8 @@ function unpacked(packed: Buffer, maxOutputLength: number): Input | undefined {
   return unpack(false);
 }
 
-/** Converts the text to UTF-8 without a byte order mark, in which lines end with a newline. */
-function asUtf8(bytes: Buffer): Buffer {
-  const mark = bytes.toString('hex', 0, 3);
-  const encoding = mark.startsWith('fffe') ? 'utf-16le' : mark.startsWith('feff') ? 'utf-16be' : undefined;
-  const unmarked = mark === 'efbbbf' ? bytes.subarray(3) : bytes;
-  const text = encoding === undefined ? unmarked : Buffer.from(new TextDecoder(encoding).decode(bytes));
+/** Turns carriage returns into newlines, if the text has none. */
+function withNewlines(text: Buffer): Buffer {
   if (text.includes(NEWLINE)) return text;
   for (let at = text.indexOf(RETURN); at >= 0; at = text.indexOf(RETURN, at)) text[at] = NEWLINE;
   return text;
