@@ -6,14 +6,6 @@ export { type Colors, columns, resultPaints, shorten, type Terminal, widthOf } f
 export { openCluster } from './commands/operations/cluster.ts';
 export { readYamlFile, scenarioReader } from './commands/operations/input_files.ts';
 export { gamedayCommand, startJob } from './commands/operations/job.ts';
-export {
-  type Block,
-  type Cell,
-  type Headline,
-  type Picture,
-  type Section,
-  writeSummaryReport,
-} from './commands/operations/summary_report.ts';
 export { printVerification, verdictLine } from './commands/verify/output.ts';
 export { keepWatching } from './commands/watch/loop.ts';
 export { makeFolder } from './files/data_directory.ts';
@@ -32,5 +24,6 @@ export type { LoadInput } from './programs/k6/environment.ts';
 export type { LoadSummary } from './programs/k6/summary.ts';
 export type { WrittenSeries } from './programs/prometheus/remote_write.ts';
 export { samplesOf, sumOf } from './programs/prometheus/text_format.ts';
+export { loadAssets, OUTCOMES, renderFrame, renderTable } from './report/index.ts';
 export type { Firing } from './run/index.ts';
 export { compareStates, recordState, type StandingNodes, StateAgreement, type Verification } from './standing/index.ts';

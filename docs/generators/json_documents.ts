@@ -6,7 +6,6 @@ import type { Occurrences } from '../../checkers/index.ts';
 import type { ErrorDocument } from '../../orchestrator/commands/cli/error_document.ts';
 import type { ClusterState } from '../../orchestrator/commands/explain/clusters.ts';
 import type { FileJudgement } from '../../orchestrator/commands/history/check.ts';
-import type { Headline } from '../../orchestrator/commands/operations/summary_report.ts';
 import type { ListedRun } from '../../orchestrator/commands/runs/list.ts';
 import type { DependencyRow } from '../../orchestrator/dependencies/rows.ts';
 import type { DrillOutcome } from '../../orchestrator/drill/index.ts';
@@ -25,6 +24,7 @@ import type { SystemStatus, Verification } from '../../orchestrator/standing/ind
 import type { Bill } from '../../services/avalanche/commands/plan/bill.ts';
 import type { Plan } from '../../services/avalanche/commands/plan/plan.ts';
 import type { Fit, Fits } from '../../services/avalanche/commands/scale/findings.ts';
+import type { Headline } from '../../services/avalanche/commands/scale/report.ts';
 import type { ScaleRun } from '../../services/avalanche/commands/scale/runs.ts';
 import type { ResyncAccepted, SyncStatus } from '../../services/kv/api.ts';
 import type { ChaosEvent } from '../../services/kv/commands/load/chaos.ts';

@@ -41,11 +41,10 @@ export async function listScenariosCommand(command: Context, flags: ListFlags): 
   return EXIT.pass;
 }
 
-/** Returns the user's own scenarios, then those of Gameday's systems in the order of the bundle, folder by folder. */
+/** Returns the scenarios folder by folder. Folders that are named after a system come last, in the order of the systems. */
 function scenariosOf({ catalogue, systems, workingDirectory }: Context): CatalogueEntry[] {
   const names = systems.names();
-  const bundled = systems.manifestFile === undefined ? names : [];
-  const rank = (folder: string) => bundled.indexOf(folder.split('/')[0]!);
+  const rank = (folder: string) => names.indexOf(folder.split('/')[0]!);
   const here = catalogue.foundIn(workingDirectory).filter(({ system }) => names.includes(system));
   return [...groupBy([...here, ...catalogue.list()], folderOf)]
     .sort(([a], [b]) => rank(a) - rank(b) || (a < b ? -1 : 1))

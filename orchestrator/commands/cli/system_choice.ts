@@ -54,15 +54,14 @@ export function manifestHere({
   return LOOKS_LIKE_A_MANIFEST.test(readFileSync(file, 'utf8')) ? file : undefined;
 }
 
-/** Returns a context for other systems, with the scenarios and data directory of their home. */
-function withSystems(context: Context, systems: Systems): Context {
-  const { home, manifestFile } = systems;
-  const { data } = context.directories;
-  const directories =
-    manifestFile === undefined ? context.directories : new RunDirectories(data.ofManifest(manifestFile));
+/** Returns a context for a manifest's system, with the scenarios and data directory of its home. */
+async function withManifest(context: Context, word: string): Promise<Context> {
+  const { workingDirectory } = context;
+  const systems = await Systems.file(word, workingDirectory);
+  const directories = new RunDirectories(context.directories.data.ofManifest(resolve(workingDirectory, word)));
   const chosen = { ...context, systems, directories };
   const options = { folder: systems.scenarioFolder, listing: commandFor(chosen, 'list', '') };
-  return { ...chosen, catalogue: new ScenarioCatalogue(home, options) };
+  return { ...chosen, catalogue: new ScenarioCatalogue(systems.home, options) };
 }
 
 /** Returns the context of the chosen systems. Throws MANIFEST_INVALID and SYSTEM_UNKNOWN. */
@@ -70,15 +69,15 @@ export async function contextOf(context: Context, { system }: SystemFlags, named
   return system === undefined ? contextHere(context, named) : (await oneSystem(context, system)).context;
 }
 
-/** Whether the flags choose the system. Gameday's own systems share their home, and so their scenarios and runs. */
+/** Whether the flags choose the system. Systems that share a home also share their scenarios and runs. */
 export function isChosen({ systems }: Context, flags: SystemFlags, system: string | null): boolean {
-  return flags.system === undefined || systems.manifestFile !== undefined || system === flags.system;
+  return flags.system === undefined || systems.names().length === 1 || system === flags.system;
 }
 
 async function contextHere(context: Context, { scenarios = [], alerts = [] }: Named): Promise<Context> {
   const file = manifestHere(context);
   if (file === undefined || (scenarios.length > 0 && areOwnScenarios(context, file, scenarios))) return context;
-  const here = withSystems(context, await Systems.file(MANIFEST, context.workingDirectory));
+  const here = await withManifest(context, MANIFEST);
   return alerts.length > 0 && (await areOwnAlerts(context, here, alerts)) ? context : here;
 }
 
@@ -124,7 +123,7 @@ export async function oneSystem(context: Context, word: string): Promise<ChosenS
 async function loadSystem(context: Context, manifestFile: string): Promise<ChosenSystem> {
   const { workingDirectory } = context;
   const word = pathFrom(workingDirectory, resolve(workingDirectory, manifestFile));
-  const chosen = withSystems(context, await Systems.file(word, workingDirectory));
+  const chosen = await withManifest(context, word);
   return { context: chosen, name: chosen.systems.names()[0]! };
 }
 

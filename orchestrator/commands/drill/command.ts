@@ -38,15 +38,15 @@ export async function drillCommand(command: Context, names: readonly string[], f
     throw new GamedayError('USAGE', `name alerts, or pass --all: \`${programName(command)} drill --list\` shows them`);
   if (names.length > 0 && flags.all) throw new GamedayError('USAGE', 'pass either alert names or --all');
   const { context, choice } = await chooseBackend(command, flags, { alerts: names });
-  const isBuiltIn = context.systems.manifestFile === undefined;
+  const { systems, root } = context;
   const { set, seed, keep } = flags;
   const needs = { realNodes: 'drills', paging: flags.page ? '--page' : undefined };
   const drills = await Drills.find(createEngine(context, choice, { ci: true, set, seed, keep }, needs), {
     alerts: names,
     // A manifest's file brings a home of its own, while a name chooses among the systems of one home.
-    system: isBuiltIn && names.length === 0 ? flags.system : undefined,
-    // `lines` belongs to Gameday's own systems, and has no image.
-    withLines: isBuiltIn && (flags.backend ?? 'processes') === 'processes',
+    system: systems.names().length > 1 && names.length === 0 ? flags.system : undefined,
+    // `lines` drills alerts of Gameday's own home, and has no image.
+    withLines: systems.home === root && (flags.backend ?? 'processes') === 'processes',
   });
   if (flags.list) return list(context, drills, flags);
   if (drills.list().length === 0) {

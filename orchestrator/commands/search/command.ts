@@ -7,7 +7,7 @@ import { flagWords } from '../../model/repetition.ts';
 import { shellWord } from '../../model/shell_word.ts';
 import { type SearchHost, type SearchOptions, type SearchResult, searchSystem } from '../../search/index.ts';
 import { chooseBackend } from '../cli/backend_choice.ts';
-import { type Context, commandOn, pathWord, printJson, programName } from '../cli/context.ts';
+import { type Context, commandFor, pathWord, printJson, programName } from '../cli/context.ts';
 import { manifestHere, type SystemFlags } from '../cli/system_choice.ts';
 import { outputPage } from '../run/command.ts';
 import { createEngine } from '../run/engine.ts';
@@ -39,13 +39,8 @@ export async function searchCommand(called: Context, flags: SearchFlags): Promis
 }
 
 function show(context: Context, result: SearchResult, flags: SearchFlags): void {
-  const { manifestFile } = context.systems;
-  const own = (command: string, rest: string) => `${programName(context)} ${command}${rest}`;
-  const runCommand = manifestFile === undefined ? own('run', '') : commandOn(context, 'run', manifestFile);
-  const again =
-    manifestFile === undefined
-      ? own('search', ` --system ${result.system}`)
-      : commandOn(context, 'search', manifestFile);
+  const runCommand = commandFor(context, 'run', '');
+  const again = commandFor(context, 'search', `--system ${result.system}`);
   const { nodes, minutes, faults, workloads, jobs, strategy, keepGoing, shard } = flags;
   const narrowed = {
     nodes,
@@ -62,7 +57,8 @@ function show(context: Context, result: SearchResult, flags: SearchFlags): void 
   const words = {
     path: (path: string) => pathWord(context, path),
     run: (file: string) => `${runCommand} ${pathWord(context, file)}`,
-    bundle: (directory: string) => own('report', ` ${pathWord(context, directory)} --bundle finding.zip`),
+    bundle: (directory: string) =>
+      `${programName(context)} report ${pathWord(context, directory)} --bundle finding.zip`,
     repeat: flags.continue ? undefined : [again, ...given.map(shellWord)].join(' '),
   };
   const { stream, ...page } = outputPage(context, flags);

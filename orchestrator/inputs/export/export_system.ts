@@ -164,7 +164,7 @@ function nodeAlert(
       ? 'as many as in the last day: without --nodes, it is silent if your Prometheus has no such job'
       : `${nodes.count} of them`;
   const remarks = [`${NODE_ALERT} watches the targets with job="${nodes.job}" (--job), and expects ${expected}`];
-  const runbook = systems.manifestFile === undefined ? RUNBOOK : posix.join(runbookFolder(own), `${NODE_ALERT}.md`);
+  const runbook = posix.join(runbookFolder(own), `${NODE_ALERT}.md`);
   if (isInRepository(runbook, systems.home)) return { source: nodeRules(root, nodes, runbook), remarks };
   const advice = `${NODE_ALERT} has no link to a runbook: copy ${join(root, RUNBOOK)} to ${runbook}, and export again`;
   return { source: nodeRules(root, nodes, null), remarks: [...remarks, advice] };

@@ -4,7 +4,7 @@ import { type DependencyRow, sweepDependencies } from '../../../dependencies/ind
 import { GamedayError } from '../../../model/error.ts';
 import { EXIT, type ExitCode } from '../../../model/exit_code.ts';
 import { shellWord } from '../../../model/shell_word.ts';
-import { type Context, commandOn, pathWord, printJson, programName } from '../../cli/context.ts';
+import { type Context, commandFor, pathWord, printJson, programName } from '../../cli/context.ts';
 import { exitCodeOfRun, worstExitCode } from '../../cli/exit_code.ts';
 import { remoteWriteOf } from '../../cli/remote_write.ts';
 import { findScenarios, outputPage, summary, warnOfLeftovers } from '../command.ts';
@@ -51,8 +51,7 @@ function nextSteps(context: Context, rows: readonly DependencyRow[], words: read
   const row = ran.find(({ result }) => result === 'fail') ?? ran.find(({ findings }) => findings.length > 0) ?? ran[0];
   if (row === undefined) return '';
   const file = pathWord(context, row.scenario!);
-  const { manifestFile } = context.systems;
-  const run = manifestFile === undefined ? `${programName(context)} run` : commandOn(context, 'run', manifestFile);
+  const run = commandFor(context, 'run', '');
   return [
     '\nEach row is a run with a report, and a scenario file that you can keep:',
     `open    ${programName(context)} open ${row.run}`,

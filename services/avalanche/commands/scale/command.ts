@@ -14,7 +14,6 @@ import {
   type Firing,
   formatSeconds,
   GamedayError,
-  type Headline,
   note,
   pathWord,
   print,
@@ -23,10 +22,10 @@ import {
   resultPaints,
   startJob,
   widthOf,
-  writeSummaryReport,
 } from '../../../../orchestrator/index.ts';
 import { CATALOGUE, type Planned } from './catalogue.ts';
 import { fitAll, toSeries } from './findings.ts';
+import { type Headline, writeSummaryReport } from './report.ts';
 import { runAll, type ScaleRun } from './runs.ts';
 import { buildSections, describeFiring } from './sections.ts';
 

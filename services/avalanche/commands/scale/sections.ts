@@ -1,17 +1,9 @@
 /** The report as headings, sentences, tables and pictures. */
 import { relative } from 'node:path';
-import {
-  type Block,
-  type Cell,
-  type Firing,
-  formatValue,
-  processesOf,
-  RUN_FILES,
-  type Section,
-  sampledText,
-} from '../../../../orchestrator/index.ts';
+import { type Firing, formatValue, processesOf, RUN_FILES, sampledText } from '../../../../orchestrator/index.ts';
 import { coresOf, type Fit, type Fits, findPeak, finishedRuns, linearRSquared, relativeGrowth } from './findings.ts';
 import { acceptedOverTime, latencyFit, latencyHeatMap, safeRegionPicture, throughputFit } from './pictures.ts';
+import type { Block, Cell, Section } from './report.ts';
 import type { FinishedRun, ScaleRun } from './runs.ts';
 
 const SYMBOLS = { pass: '✔', fail: '✘', error: '✘', inconclusive: '?' };

@@ -1,11 +1,16 @@
 /** Writes a report on many runs as HTML and as Markdown, and its pictures as files. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { asWritten } from '../../../basics/markdown_text.ts';
-import { html, type Markup } from '../../../basics/markup.ts';
-import { RUN_FILES } from '../../model/record.ts';
-import type { Result } from '../../model/verdict.ts';
-import { loadAssets, OUTCOMES, renderFrame, renderTable } from '../../report/index.ts';
+import { asWritten } from '../../../../basics/markdown_text.ts';
+import { html, type Markup } from '../../../../basics/markup.ts';
+import {
+  loadAssets,
+  OUTCOMES,
+  type Result,
+  RUN_FILES,
+  renderFrame,
+  renderTable,
+} from '../../../../orchestrator/index.ts';
 
 /** Cells of up to this many characters stay on one line. */
 const UNBROKEN_MAX = 14;
