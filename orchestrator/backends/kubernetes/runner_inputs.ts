@@ -36,7 +36,7 @@ export class RunnerInputs {
   readonly #environment: NodeJS.ProcessEnv;
   readonly #followed = new Set<string>();
 
-  /** @param manifestFile undefined for Gameday's own systems, which are in the image */
+  /** @param manifestFile undefined for Gameday's own systems, whose code is in the image */
   constructor(
     root: string,
     { home, manifest, scenario }: LoadedScenario,
@@ -47,9 +47,9 @@ export class RunnerInputs {
     this.#environment = environment;
     this.#addMatches(root, OF_GAMEDAY);
     if (scenario.load.workload === undefined) this.#followModule(scriptFile(home, scenario.load));
+    for (const path of Object.values(manifest.files).flat()) if (path) this.files.add(join(home, path));
     if (manifestFile === undefined) return;
     this.#addMatches(home, OF_HOME);
-    for (const path of Object.values(manifest.files).flat()) if (path) this.files.add(join(home, path));
     this.#followModule(manifestFile);
   }
 
