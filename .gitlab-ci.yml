@@ -20,7 +20,7 @@ default:
 checks:
   rules: [{ if: $CI_PIPELINE_SOURCE == "merge_request_event" }]
   timeout: 2h
-  script: dev/ci/pull_request.sh "$CI_MERGE_REQUEST_DIFF_BASE_SHA" --without compose --without docker --without namespaces --without loop-devices
+  script: dev/ci/pull_request.sh "$CI_MERGE_REQUEST_DIFF_BASE_SHA" --turn "$CI_PIPELINE_IID" --without compose --without docker --without namespaces --without loop-devices
 
 nightly:
   rules: [{ if: $SCHEDULE == "nightly" }]

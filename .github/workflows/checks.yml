@@ -51,9 +51,9 @@ jobs:
         with: { fetch-depth: 0, persist-credentials: false }
       - uses: ./.github/actions/setup
       - if: matrix.account == 'runner'
-        run: npm run test:ci -- --strict --without root --without loop-devices
+        run: npm run test:ci -- --strict --turn "$GITHUB_RUN_NUMBER" --without root --without loop-devices
       - if: matrix.account == 'root'
-        run: ci/as_root.sh npm run test:ci -- --strict
+        run: ci/as_root.sh npm run test:ci -- --strict --turn "$GITHUB_RUN_NUMBER"
 
   newest-k6:
     runs-on: ubuntu-latest

@@ -1,4 +1,4 @@
-/** Skips tests whose needs the machine does not meet. `dev/checks/skips.ts` reads the need from the title of a skipped test. */
+/** Skips tests whose needs the machine does not meet. `dev/checks/test_tree.ts` reads the need from the title of a skipped test. */
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { describe, test } from '@jest/globals';

@@ -4,32 +4,26 @@ import { join } from 'node:path';
 import { afterAll, describe, jest, test } from '@jest/globals';
 import { forgetSecrets } from '../../basics/secrets/mask.ts';
 
-export interface Suite {
-  readonly root: string;
-  /** The test files, from the root. */
-  readonly paths: readonly string[];
-  /** The title of the placeholder for a file that cannot run in a suite. */
-  readonly postponedTitle: string;
-}
-
 /** These modules have a top-level `await`, and most tests of commands import them. */
 const COMMAND_MODULES = ['orchestrator/commands/cli/context.ts', 'orchestrator/commands/command_list.ts'];
 
 const require = createRequire(import.meta.url);
 
 /** Declares a group for each file, with the file's path as its title. So a file's hooks apply only to its own tests. */
-export async function declareSuite({ root, paths, postponedTitle }: Suite): Promise<void> {
+export async function declareSuite(root: string, paths: readonly string[]): Promise<void> {
   if (paths.some((path) => path.includes('/commands'))) {
     for (const path of COMMAND_MODULES) await preload(join(root, path));
   }
+  // Jest refuses a file without tests.
+  test.todo('the files that cannot run in a suite');
   for (const path of paths) {
     describe(path, () => {
       try {
         require(join(root, path));
       } catch (error) {
-        // `describe` cannot wait for a module that has a top-level `await`.
-        if ((error as NodeJS.ErrnoException).code === 'ERR_REQUIRE_ASYNC_MODULE') test.todo(postponedTitle);
-        else test('can be loaded', () => Promise.reject(error));
+        // `describe` cannot wait for a module that has a top-level `await`, so that file runs by itself later.
+        if ((error as NodeJS.ErrnoException).code === 'ERR_REQUIRE_ASYNC_MODULE') return;
+        test('can be loaded', () => Promise.reject(error));
       }
       afterAll(() => {
         jest.restoreAllMocks();

@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
 import { parse } from 'yaml';
-import { allTestFiles } from './modes.ts';
 import { plan } from './plan.ts';
 import { projectFiles } from './selection.ts';
 
@@ -24,9 +23,9 @@ describe.each([
   ['GitLab', read('.gitlab-ci.yml') + read('dev/ci/pull_request.sh'), read('dev/ci/pull_request.sh')],
 ])('%s', (_, allJobs, pullRequest) => {
   test('runs every test file whole in some job', () => {
-    const files = testCommands(allJobs).flatMap((words) => plan(root, words).files);
-    const whole = new Set(files.filter(({ titles }) => titles === undefined).map(({ path }) => path));
-    expect(allTestFiles(root).filter(({ path }) => !whole.has(path))).toEqual([]);
+    const files = testCommands(allJobs).flatMap((words) => plan(root, [...words, '--turn', '0']).files);
+    const whole = new Set(files.filter(({ titles, stage }) => !titles && stage !== 'turn').map(({ path }) => path));
+    expect(projectFiles(root, '**/*.test.ts').filter((path) => !whole.has(path))).toEqual([]);
   });
 
   test('lets no test be skipped without a word', () => {

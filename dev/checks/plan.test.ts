@@ -1,9 +1,11 @@
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
+import { readDurations } from './durations.ts';
 import { plan } from './plan.ts';
+import { turnsOf } from './turns.ts';
 
 const root = join(import.meta.dirname, '../..');
-const ofPullRequest = plan(root, ['ci']).files;
+const ofPullRequest = plan(root, ['ci', '--turn', '0']).files.filter(({ stage }) => stage !== 'turn');
 const stagesOf = (...words: string[]) =>
   plan(root, words)
     .phases.flat()
@@ -28,8 +30,14 @@ test('a file that needs no program gets none', () => {
   expect(stagesOf('test', join(root, 'services/kv/node.integration.test.ts'))).toEqual([['integration']]);
 });
 
-test('a test that needs a quiet machine runs alone, after all others', () => {
-  expect(stagesOf('ci').at(-1)).toEqual(['runs', 'long', 'alone']);
+test('a word chooses the quick tests that have it in their path', () => {
+  const paths = plan(root, ['test', 'counter']).files.map(({ path }) => path);
+  expect(paths).toContain('services/counter/app.test.ts');
+  expect(paths.filter((path) => !path.includes('counter') || path.includes('.long.'))).toEqual([]);
+});
+
+test('tests that need a quiet machine run after all others', () => {
+  expect(stagesOf('ci').at(-1)).toEqual(['runs', 'long', 'guards', 'alone', 'turn']);
   expect(stagesOf('test', join(root, 'tests/runs/sabotage.long.test.ts'))).toEqual([['tools'], ['alone']]);
 });
 
@@ -49,6 +57,17 @@ test.each([
 ])('a pull request runs %s, for which `npm test` has no substitute', (name, titles) => {
   const runs = ofPullRequest.filter(({ path }) => path === `${name}.long.test.ts`);
   expect(runs.map((file) => file.titles)).toEqual([titles]);
+});
+
+test('one round of turns has every file that a pull request does not run whole, except those on Kubernetes', () => {
+  const planOf = (turn: number) => plan(root, ['ci', '--only', 'turn', '--turn', String(turn)]);
+  const count = Number(/^Turn 0 of (\d+)/.exec(planOf(0).notes[0]!)![1]);
+  const whole = ofPullRequest.filter(({ titles }) => titles === undefined).map(({ path }) => path);
+  const others = plan(root, ['full']).files.filter(({ path }) => !whole.includes(path));
+  const turns = turnsOf(others, readDurations());
+  const pathsOf = (files: readonly { path: string }[] = []) => files.map(({ path }) => path);
+  expect(turns).toHaveLength(count);
+  expect(pathsOf(planOf(count + 1).files)).toEqual(pathsOf(turns[1]));
 });
 
 test('--without leaves out the files that have the need, and says so', () => {

@@ -1,21 +1,30 @@
 /** From the command line of `npm test` to the stages that it runs. */
+import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { relative } from 'node:path';
+import { join, relative } from 'node:path';
 import { parseArgs } from 'node:util';
-import { closest } from 'fastest-levenshtein';
 import { counted } from '../../basics/counted.ts';
-import { systems } from '../../services/index.ts';
-import { allTestFiles, MODES, type Mode, type TestFile } from './modes.ts';
-import { PROGRAMS } from './needs.ts';
-import { isSelected, type Selection } from './selection.ts';
-import type { SkipPolicy } from './skips.ts';
+import { readDurations, type Timing } from './durations.ts';
+import { type JestFile, runJest } from './jest.ts';
+import { type Kind, type Needs, PROGRAMS, readNeeds, testKind } from './needs.ts';
+import { PROMISES } from './promises.ts';
+import { projectFiles } from './selection.ts';
 import type { Stage } from './stage.ts';
-import { alone, inSuites, kubernetes, lint, rules, together, tools, types } from './stages.ts';
+import { inCluster, lint, rules, type TestStage, tests, tools, types } from './stages.ts';
+import { runInSuites } from './suites.ts';
+import type { SkipPolicy } from './test_tree.ts';
+import { turnsOf } from './turns.ts';
 
-export const USAGE = `usage: npm test [-- SYSTEM…] [-- FILE…] [-- --only STAGE] [-- --strict] [-- --without NEED]\nsystems: ${Object.keys(systems).join(', ')}`;
+export const USAGE =
+  'usage: npm test -- [FILE | FOLDER | WORD]… [--only STAGE] [--strict] [--without NEED] [--turn N] [--store-durations]';
 
 export class UsageError extends Error {}
+
+interface TestFile extends JestFile, Needs {
+  readonly kind: Kind;
+  readonly stage: keyof typeof TEST_STAGES;
+}
 
 /** Stages that run one after the other. The lanes of a phase run at the same time. */
 type Lane = readonly Stage[];
@@ -25,70 +34,126 @@ export interface Plan {
   readonly phases: readonly Phase[];
   /** The test files that the phases run. */
   readonly files: readonly TestFile[];
-  readonly selection: Selection;
   readonly skipPolicy: SkipPolicy;
-  /** Lines for the end of the output: what `--without` has left out. */
+  /** Lines for the end of the output: whose turn it was, and what `--without` has left out. */
   readonly notes: readonly string[];
 }
+
+/** Jest ends the worker after each file, so no file leaves a timer or a socket to the next. */
+const ONE_BY_ONE = ['--maxWorkers=1', '--workerIdleMemoryLimit=1KB', '--maxConcurrency=1'];
+
+const TEST_STAGES = {
+  unit: { runner: runInSuites, flags: [`--maxWorkers=${availableParallelism()}`] },
+  integration: { runner: runInSuites, flags: ['--maxWorkers=3'] },
+  runs: { runner: runInSuites, flags: ['--maxWorkers=2'] },
+  long: { runner: runJest, flags: ['--maxWorkers=4'] },
+  guards: { runner: runJest, flags: ['--maxWorkers=3', '--maxConcurrency=1'] },
+  alone: { runner: runJest, flags: ONE_BY_ONE },
+  turn: { runner: runJest, flags: ONE_BY_ONE },
+  kubernetes: { runner: runJest, flags: ONE_BY_ONE },
+} satisfies Record<string, Omit<TestStage, 'name'>>;
+
+const CHECKS = [lint, types, rules];
+
+/** What each command of package.json runs. */
+const MODES: Readonly<Record<string, { checks: readonly Stage[]; has: (file: TestFile) => boolean }>> = {
+  check: { checks: [lint, types], has: ({ kind }) => kind === 'unit' },
+  test: { checks: CHECKS, has: ({ kind }) => kind !== 'long' },
+  ci: { checks: CHECKS, has: ({ machine }) => machine !== 'kubernetes' },
+  // The tests on Kubernetes need root, or somebody's cluster.
+  full: { checks: CHECKS, has: ({ machine }) => machine !== 'kubernetes' },
+  timed: { checks: [], has: ({ machine }) => machine === 'fast-machine' },
+  kubernetes: { checks: [], has: ({ machine }) => machine === 'kubernetes' },
+};
 
 /** @param parameters the mode, and what followed `--` */
 export function plan(root: string, parameters: readonly string[]): Plan {
   const { values, positionals } = parse(parameters);
   const { only, strict = false, without = [] } = values;
   const [modeName = 'test', ...named] = positionals;
-  const mode = MODES[known('mode', modeName, Object.keys(MODES))]!;
-  const selection = select(root, named);
-  const hasPaths = selection.paths.length > 0;
+  const mode = MODES[modeName]!;
 
-  // A file that is named runs whatever its kind. Only its own command starts a Kubernetes cluster.
-  const candidates = (hasPaths && modeName !== 'kubernetes' ? MODES.full! : mode).choose(allTestFiles(root));
-  // The tests in dev/checks/ look at the whole tree, so they concern every system.
-  const isOfEverySystem = ({ path }: TestFile) => selection.chosen.length > 0 && path.startsWith('dev/checks/');
-  const selected = candidates.filter((file) => isOfEverySystem(file) || isSelected(root, file.path, selection));
-  const wanted = selected.filter(({ machine }) => machine === undefined || !without.includes(machine));
-  if (wanted.length === 0)
-    throw new UsageError(`no tests${named.length > 0 ? ` in ${named.join(', ')}` : ' are left'}`);
+  // A file or folder that is named runs whatever its kind. Only its own command starts a Kubernetes cluster.
+  const paths = named.filter((name) => existsSync(name)).map((path) => relative(root, path));
+  const words = named.filter((name) => !existsSync(name));
+  const { has } = paths.length > 0 && modeName !== 'kubernetes' ? MODES.full! : mode;
+  const isNamed = ({ path }: TestFile) =>
+    named.length === 0 ||
+    paths.some((each) => path === each || path.startsWith(`${each}/`)) ||
+    words.some((word) => path.includes(word));
+  const selected = allTestFiles(root).filter((file) => has(file) && isNamed(file));
+  let wanted = selected.filter(({ machine }) => machine === undefined || !without.includes(machine));
   const notes = without.flatMap((need) => {
     const count = selected.filter(({ machine }) => machine === need).length;
     return count > 0 ? `left out by --without ${need}: ${counted(count, 'file')}` : [];
   });
+  if (modeName === 'ci') {
+    const turn = named.length === 0 ? chooseTurn(root, wanted, values.turn) : undefined;
+    wanted = [...wanted.flatMap(partOfEveryRun), ...(turn?.files ?? [])];
+    if (turn !== undefined && (only?.includes('turn') ?? true)) notes.push(turn.note);
+  }
+  if (wanted.length === 0) throw new UsageError(named.length > 0 ? `no tests in ${named.join(', ')}` : 'no tests left');
 
-  const all = arrange(wanted, hasPaths ? [] : mode.checks);
+  const files = wanted.filter(({ stage }) => only?.includes(stage) ?? true);
+  const timing = values['store-durations'] ? 'store' : modeName === 'ci' ? 'budget' : 'ignore';
+  const all = arrange(wanted, named.length > 0 ? [] : mode.checks, timing);
   const names = all.flat(2).map(({ name }) => name);
-  for (const name of only ?? []) known('stage', name, names);
-  const isAskedFor = (name: string) => only?.includes(name) ?? true;
-  const phases = all.map((lanes) => lanes.map((lane) => lane.filter(({ name }) => isAskedFor(name))));
-  const files = wanted.filter((file) => isAskedFor(stageName(file)));
-  return { phases, files, selection, skipPolicy: { strict, without }, notes };
+  const unknown = only?.find((name) => !names.includes(name));
+  if (unknown !== undefined) throw new UsageError(`unknown stage "${unknown}". There are: ${names.join(', ')}.`);
+  const phases = all.map((lanes) => lanes.map((lane) => lane.filter(({ name }) => only?.includes(name) ?? true)));
+  return { phases, files, skipPolicy: { strict, without }, notes };
 }
 
-function stageName({ kind, machine, programs, titles }: TestFile): string {
+function allTestFiles(root: string): TestFile[] {
+  return projectFiles(root, '**/*.test.ts').map((path) => {
+    const [kind, needs] = [testKind(path), readNeeds(join(root, path))];
+    return { path, kind, ...needs, stage: stageOf(kind, needs) };
+  });
+}
+
+function stageOf(kind: Kind, { machine, programs }: Needs): TestFile['stage'] {
   if (machine === 'kubernetes') return 'kubernetes';
-  if (kind === 'integration' && programs.length > 0) return 'runs';
-  const isAlone = machine === 'quiet-machine' || machine === 'fast-machine' || titles !== undefined;
-  return isAlone ? 'alone' : kind;
+  if (machine === 'quiet-machine' || machine === 'fast-machine') return 'alone';
+  return kind === 'integration' && programs.length > 0 ? 'runs' : kind;
 }
 
-function arrange(files: readonly TestFile[], checks: Mode['checks']): Phase[] {
-  const tests = (name: string, create: (files: readonly TestFile[]) => Stage): Lane => {
-    const own = files.filter((file) => stageName(file) === name);
-    return own.length > 0 ? [create(own)] : [];
-  };
-  const needed = [...files.flatMap(({ programs }) => programs), ...(checks.includes('rules') ? ['promtool'] : [])];
+/** The whole file if it asks nothing of the machine; otherwise its tests that guard a promise of the README. */
+function partOfEveryRun(file: TestFile): TestFile[] {
+  if (file.machine === undefined) return [file];
+  const guards = PROMISES.flatMap((promise) => promise.guards).filter(({ path }) => path === file.path);
+  if (guards.length === 0) return [];
+  const isWhole = guards.some(({ title }) => title === undefined);
+  const titles = isWhole ? undefined : guards.flatMap(({ title }) => title ?? []);
+  return [{ ...file, titles, stage: file.machine === 'fast-machine' ? 'alone' : 'guards' }];
+}
+
+/** Without `--turn`, the number of commits decides, so that a commit always gets the same turn. */
+function chooseTurn(root: string, files: readonly TestFile[], given: string | undefined) {
+  const text = given ?? execFileSync('git', ['rev-list', '--count', 'HEAD'], { cwd: root, encoding: 'utf8' }).trim();
+  if (!/^\d+$/.test(text)) throw new UsageError(`--turn takes a whole number, and not "${text}"`);
+  const leftOut = files.filter((file) => !partOfEveryRun(file).some(({ titles }) => titles === undefined));
+  const turns = turnsOf(leftOut, readDurations());
+  const index = Number(text) % turns.length;
+  const own = (turns[index] ?? []).map((file): TestFile => ({ ...file, stage: 'turn' }));
+  const names = own.map(({ path, slice }) => (slice ? `${path} (slice ${slice.index + 1} of ${slice.count})` : path));
+  const title = `Turn ${index} of ${turns.length}. To repeat it: npm run test:ci -- --only turn --turn ${index}`;
+  return { files: own, note: [title, ...names].join('\n  ') };
+}
+
+function arrange(files: readonly TestFile[], checks: readonly Stage[], timing: Timing): Phase[] {
+  const stagesOf = (...names: TestFile['stage'][]): Lane =>
+    names.flatMap((name) => {
+      const own = files.filter(({ stage }) => stage === name);
+      return own.length > 0 ? tests({ name, ...TEST_STAGES[name] }, own, timing) : [];
+    });
+  const needed = [...files.flatMap(({ programs }) => programs), ...(checks.includes(rules) ? ['promtool'] : [])];
   const programs = PROGRAMS.filter((program) => needed.includes(program));
-  const check = (stage: Stage): Lane => (checks.some((name) => name === stage.name) ? [stage] : []);
-  const integration = tests('integration', (own) => inSuites('integration', own, 3));
-  const unit = tests('unit', (own) => inSuites('unit', own, availableParallelism()));
   const builds = programs.length > 0 ? [tools(programs)] : [];
+  const checked = (...stages: Stage[]) => stages.filter((stage) => checks.includes(stage));
   // The stages that need no program come first. Tests wait much of the time, so it takes three lanes to keep the cores busy.
-  const short: Phase = [[...check(lint), ...check(types)], unit, [...integration, ...builds, ...check(rules)]];
+  const short = [checked(lint, types), stagesOf('unit'), [...stagesOf('integration'), ...builds, ...checked(rules)]];
   // A run that waits for the processors is inconclusive, so runs begin when the builds and the unit tests have ended.
-  const later: Lane = [
-    ...tests('runs', (own) => inSuites('runs', own, 2)),
-    ...tests('long', (own) => together('long', own, 4)),
-    ...tests('alone', (own) => alone('alone', own)),
-    ...tests('kubernetes', kubernetes),
-  ];
+  const later = [...stagesOf('runs', 'long', 'guards', 'alone', 'turn'), ...stagesOf('kubernetes').map(inCluster)];
   return [short, [later]];
 }
 
@@ -97,27 +162,12 @@ function parse(parameters: readonly string[]) {
     only: { type: 'string', multiple: true },
     strict: { type: 'boolean' },
     without: { type: 'string', multiple: true },
+    turn: { type: 'string' },
+    'store-durations': { type: 'boolean' },
   } as const;
   try {
     return parseArgs({ args: [...parameters], options, allowPositionals: true });
   } catch (error) {
     throw new UsageError((error as Error).message);
   }
-}
-
-function select(root: string, named: readonly string[]): Selection {
-  const names = Object.keys(systems);
-  const isFile = (name: string) => !names.includes(name) && existsSync(name);
-  const paths = named.filter(isFile).map((path) => relative(root, path));
-  const chosen = named.filter((name) => !isFile(name));
-  for (const system of chosen) known('system', system, names);
-  if (paths.length > 0 && chosen.length > 0) throw new UsageError('name either systems or files');
-  return { systems: names, chosen, paths };
-}
-
-function known(kind: string, name: string, names: readonly string[]): string {
-  if (names.includes(name)) return name;
-  throw new UsageError(
-    `unknown ${kind} "${name}": did you mean "${closest(name, names)}"? There are: ${names.join(', ')}.`,
-  );
 }

@@ -31,7 +31,7 @@ test('each bold claim of the README has a guard', () => {
 });
 
 test('a pull request runs every guard', () => {
-  const { files } = plan(root, ['ci']);
+  const { files } = plan(root, ['ci', '--turn', '0']);
   const guards = PROMISES.flatMap((promise) => promise.guards);
   const isRun = ({ path, title }: (typeof guards)[number]) =>
     files.some((file) => file.path === path && (file.titles?.some((each) => each === title) ?? true));

@@ -11,24 +11,15 @@ async function check(...parameters: string[]): Promise<{ code: number | null; ou
   return new Processes(root).run(process.execPath, [join(root, 'bin/checks.mjs'), 'test', ...parameters]);
 }
 
-test('an unknown system is refused with the nearest name', async () => {
-  const { code, output } = await check('kb');
-  expect(output).toContain('unknown system "kb": did you mean "kv"?');
-  expect(output).toContain('usage: npm test');
-  expect(code).toBe(2);
-});
-
-test('an unknown stage is refused with the nearest name', async () => {
+test('an unknown stage is refused with the list of stages', async () => {
   const { code, output } = await check('--only', 'lnt');
-  expect(output).toContain(
-    'unknown stage "lnt": did you mean "lint"? There are: lint, types, unit, integration, tools, rules,',
-  );
+  expect(output).toContain('unknown stage "lnt". There are: lint, types, unit, integration, tools, rules,');
   expect(code).toBe(2);
 });
 
 test('a file that is named runs alone, in the stage that it belongs to', async () => {
-  const { code, output } = await check('dev/checks/selection.test.ts');
-  expect(output).toMatch(/✓ passed {2}unit +\d+\.\d s {2}7 passed, 0 failed/);
+  const { code, output } = await check('dev/checks/time_limits.test.ts');
+  expect(output).toMatch(/✓ passed {2}unit +\d+\.\d s {2}1 passed, 0 failed in 1 file/);
   expect(output).not.toMatch(/types|lint|integration/);
   expect(code).toBe(0);
 });
@@ -36,13 +27,13 @@ test('a file that is named runs alone, in the stage that it belongs to', async (
 test('a folder without tests is refused', async () => {
   const { code, output } = await check('docs/adr');
   expect(output).toContain('no tests in docs/adr');
+  expect(output).toContain('usage: npm test');
   expect(code).toBe(2);
 });
 
-test('one stage alone ends with its line, the table and the totals', async () => {
+test('one stage alone ends with its line', async () => {
   const { code, output } = await check('--only', 'tools');
   expect(output).toMatch(/✓ passed {2}tools +\d+\.\d s {2}k6 \d.*prometheus \d.*promtool \d/);
-  expect(output.split('\n')).toContain('0 passed, 0 failed');
   expect(code).toBe(0);
 });
 

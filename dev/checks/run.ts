@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import pc from 'picocolors';
 import { plan, USAGE, UsageError } from './plan.ts';
 import { Processes } from './processes.ts';
-import { addTallies, describeTally, type Stage, type StageContext, type StageResult } from './stage.ts';
+import type { Stage, StageContext, StageResult } from './stage.ts';
 
 const root = join(import.meta.dirname, '../..');
 const colour = pc.createColors(process.stdout.isTTY === true && !process.env.NO_COLOR);
@@ -36,7 +36,7 @@ function showProgress(): void {
   }
 }
 
-async function runStage(stage: Stage, context: Omit<StageContext, 'onStep' | 'onLine'>): Promise<Outcome> {
+async function runStage(stage: Stage, context: Omit<StageContext, 'onStep' | 'print'>): Promise<Outcome> {
   const started = performance.now();
   const seconds = () => (performance.now() - started) / 1000;
   let step = '';
@@ -46,11 +46,11 @@ async function runStage(stage: Stage, context: Omit<StageContext, 'onStep' | 'on
   running.set(stage, () => `${stage.name} ${seconds().toFixed(0)} s ${step}`);
   if (!process.stdout.isTTY) print(`  ${stage.name} …`);
   try {
-    const result = await stage.run({ ...context, onStep, onLine: (text) => print(`  ${text}`) });
+    const result = await stage.run({ ...context, onStep, print });
     return { ...result, name: stage.name, seconds: seconds() };
   } catch (error) {
-    const output = (error as Error).stack ?? String(error);
-    return { ok: false, summary: 'could not run', output, name: stage.name, seconds: seconds() };
+    print((error as Error).stack ?? String(error));
+    return { ok: false, summary: 'could not run', name: stage.name, seconds: seconds() };
   } finally {
     running.delete(stage);
   }
@@ -62,7 +62,7 @@ function line({ name, ok, seconds, summary }: Outcome): string {
 }
 
 async function main(): Promise<number> {
-  const { phases, selection, skipPolicy, notes } = plan(root, process.argv.slice(2));
+  const { phases, skipPolicy, notes } = plan(root, process.argv.slice(2));
   const processes = new Processes(root);
   const controller = new AbortController();
   let clearing: Promise<unknown> | undefined;
@@ -83,14 +83,12 @@ async function main(): Promise<number> {
   const outcomes: Outcome[] = [];
   const runLane = async (lane: readonly Stage[]) => {
     for (const stage of lane) {
-      const ending = runStage(stage, { root, processes, selection, skipPolicy, signal: controller.signal });
+      const ending = runStage(stage, { root, processes, skipPolicy, signal: controller.signal });
       if (stage.cleansUp) clearing = ending;
       const outcome = await ending;
       // The handler of the signal is about to end this process; a stage that was cut short has no result.
       if (controller.signal.aborted) await new Promise(() => {});
-      if (!outcome.ok) print(`${outcome.output.trim()}\n`);
       print(line(outcome));
-      for (const note of outcome.notes ?? []) print(`  ${note}`);
       outcomes.push(outcome);
     }
   };
@@ -103,7 +101,6 @@ async function main(): Promise<number> {
   const total = `${((performance.now() - started) / 1000).toFixed(1)} s`;
   print(`\n${outcomes.map(line).join('\n')}\n${''.padEnd(23)}${total.padStart(8)}`);
   for (const note of notes) print(note);
-  print(describeTally(addTallies(outcomes.map(({ tally }) => tally))));
   return outcomes.every(({ ok }) => ok) ? 0 : 1;
 }
 

@@ -1,11 +1,9 @@
-// Orders test files so that results show early, and no long file starts last.
+// Starts the longest test files first, so that none of them runs by itself at the end. Jest's own record is empty on a fresh machine.
 const { default: Sequencer } = require('@jest/test-sequencer');
 
 module.exports = class extends Sequencer {
   sort(tests) {
-    // Jest would start with the largest suites, and show no result for a long time.
-    if (tests.every(({ path }) => path.endsWith('.suite.mjs')))
-      return tests.toSorted((a, b) => a.path.localeCompare(b.path));
-    return super.sort(tests);
+    const { order = [] } = tests[0]?.context.config.testEnvironmentOptions ?? {};
+    return super.sort(tests).toSorted((a, b) => order.indexOf(a.path) - order.indexOf(b.path));
   }
 };

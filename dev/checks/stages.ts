@@ -8,38 +8,36 @@ import {
   type ToolProgress,
   ToolUnavailableError,
 } from '../../tools/obtain.ts';
-import { runJest } from './jest.ts';
+import { keyOf, overBudget, readDurations, storeDurations, type Timing } from './durations.ts';
+import type { JestFile, runJest, TestResult } from './jest.ts';
 import { ClusterError } from './kubernetes/command.ts';
 import { openSession } from './kubernetes/session.ts';
-import type { TestFile } from './modes.ts';
 import { PROGRAMS_OF_A_RUN } from './needs.ts';
-import { isSelected, projectFiles, systemOf } from './selection.ts';
-import { addResults, type Stage, type StageResult } from './stage.ts';
-import { runInSuites } from './suites.ts';
+import { projectFiles } from './selection.ts';
+import type { Stage, StageContext } from './stage.ts';
 
 export const types: Stage = {
   name: 'types',
-  async run({ root, processes, onStep }) {
-    const all = projectFiles(root, 'tsconfig.json', '*/tsconfig*.json', 'examples/*/loadtests/tsconfig.json');
+  async run(context) {
+    const all = projectFiles(context.root, 'tsconfig.json', '*/tsconfig*.json', 'examples/*/loadtests/tsconfig.json');
     // The package's files are all in the root project. Its build checks them again, against an older standard library.
     const projects = all.filter((project) => project !== 'dev/packaging/tsconfig.json');
-    const outputs: string[] = [];
+    let ok = true;
     for (const project of projects) {
-      onStep(project);
+      context.onStep(project);
       // Each further checker repeats much of the work, and the unit tests keep the other cores busy.
       const words = ['--noEmit', '--checkers', '1', '-p', project];
-      const { code, output } = await processes.run(bin(root, 'tsc'), words, undefined, { GOGC: '400' });
-      if (code !== 0) outputs.push(output);
+      if (!(await succeeds(join(context.root, 'node_modules/.bin/tsc'), words, context))) ok = false;
     }
-    return { ok: outputs.length === 0, summary: counted(projects.length, 'project'), output: outputs.join('\n') };
+    return { ok, summary: counted(projects.length, 'project') };
   },
 };
 
 export const lint: Stage = {
   name: 'lint',
-  async run({ root, processes }) {
-    const { code, output } = await processes.run(bin(root, 'biome'), ['check', '--error-on-warnings', '.']);
-    return { ok: code === 0, summary: /Checked (\d+ files)/.exec(output)?.[1] ?? '', output };
+  async run(context) {
+    const biome = join(context.root, 'node_modules/.bin/biome');
+    return { ok: await succeeds(biome, ['check', '--error-on-warnings', '.'], context), summary: '' };
   },
 };
 
@@ -49,16 +47,17 @@ export function tools(programs: readonly ToolName[]): Stage {
   const others = programs.filter((name) => !first.includes(name));
   return {
     name: 'tools',
-    async run({ signal, onStep }) {
+    async run({ signal, onStep, print }) {
       const onProgress = ({ label, step, detail }: ToolProgress) => onStep(`${label}: ${step} ${detail}`);
       const obtained: ObtainedTool[] = [];
       try {
         for (const names of [first, others]) obtained.push(...(await obtain(names, { onProgress, signal })).values());
       } catch (error) {
-        return { ok: false, summary: 'not obtained', output: (error as Error).message };
+        print((error as Error).message);
+        return { ok: false, summary: 'not obtained' };
       }
       const summary = obtained.map(({ name, version, source }) => `${name} ${version} (${source})`);
-      return { ok: true, summary: summary.join(', '), output: '' };
+      return { ok: true, summary: summary.join(', ') };
     },
   };
 }
@@ -66,85 +65,82 @@ export function tools(programs: readonly ToolName[]): Stage {
 export const rules: Stage = {
   name: 'rules',
   async run(context) {
-    const { root, processes, selection, onStep } = context;
-    // Alerts and recording rules without a system are needed by every system.
-    const isShared = (path: string) => systemOf(path, selection.systems) === undefined;
-    const selected = (...patterns: string[]) =>
-      projectFiles(root, ...patterns).filter((path) => isShared(path) || isSelected(root, path, selection));
-    const ruleFiles = selected('{alerts,prometheus,examples}/**/*.rules.{yml,yaml}');
-    const testFiles = selected('{alerts,prometheus,examples}/**/*.test.{yml,yaml}', 'alerts/tests/**/*.{yml,yaml}');
-    if (ruleFiles.length === 0 || testFiles.length === 0) {
-      const output = `found ${ruleFiles.length} rule files and ${testFiles.length} rule tests in alerts/, prometheus/ and examples/`;
-      return { ok: false, summary: 'nothing to test', output };
-    }
+    const { root, signal, onStep } = context;
+    const ruleFiles = projectFiles(root, '{alerts,prometheus,examples}/**/*.rules.{yml,yaml}');
+    const tests = projectFiles(
+      root,
+      '{alerts,prometheus,examples}/**/*.test.{yml,yaml}',
+      'alerts/tests/**/*.{yml,yaml}',
+    );
     onStep('waiting for promtool');
-    const promtool = (await obtain(['promtool'], { signal: context.signal })).get('promtool')!.path;
+    const promtool = (await obtain(['promtool'], { signal })).get('promtool')!.path;
     onStep('promtool');
     const commands = [
       ['check', 'rules', '--lint=all', '--lint-fatal', ...ruleFiles],
       // One promtool uses one core.
-      ...[...new Set(testFiles)].map((file) => ['test', 'rules', file]),
+      ...[...new Set(tests)].map((file) => ['test', 'rules', file]),
     ];
-    // Collecting garbage less often saves promtool much of its time.
-    const run = (parameters: string[]) => processes.run(promtool, parameters, undefined, { GOGC: '400' });
-    const ended = await Promise.all(commands.map(run));
-    const outputs = ended.filter(({ code }) => code !== 0).map(({ output }) => output);
-    const summary = `${counted(ruleFiles.length, 'rule file')}, ${counted(new Set(testFiles).size, 'rule test')}`;
-    return { ok: outputs.length === 0, summary, output: outputs.join('\n') };
+    const passed = await Promise.all(commands.map((words) => succeeds(promtool, words, context)));
+    const summary = `${counted(ruleFiles.length, 'rule file')}, ${counted(new Set(tests).size, 'rule test')}`;
+    return { ok: ruleFiles.length > 0 && tests.length > 0 && passed.every(Boolean), summary };
   },
 };
 
-/** Runs suites of test files beside each other. */
-export function inSuites(name: string, files: readonly TestFile[], workers: number): Stage {
-  const paths = files.map(({ path }) => path);
-  return { name, run: (context) => runInSuites(paths, [`--maxWorkers=${workers}`], context) };
+export interface TestStage {
+  readonly name: string;
+  readonly runner: typeof runJest;
+  readonly flags: readonly string[];
 }
 
-/** Runs test files beside each other. */
-export function together(name: string, files: readonly TestFile[], workers: number): Stage {
-  const paths = files.map(({ path }) => path);
-  return { name, run: (context) => runJest({ paths, flags: [`--maxWorkers=${workers}`] }, context) };
-}
-
-/** Runs one test at a time: runs side by side disturb each other's verdicts. */
-export function alone(name: string, files: readonly TestFile[]): Stage {
+/** Runs test files, the longest first. */
+export function tests({ name, runner, flags }: TestStage, files: readonly JestFile[], timing: Timing): Stage {
   return {
     name,
     async run(context) {
-      const results: StageResult[] = [];
-      for (const { path, titles } of files) {
-        context.signal.throwIfAborted();
-        context.onStep(`${results.length} of ${files.length} files, running ${path}`);
-        const run = { paths: [path], titles, flags: ['--runInBand', '--maxConcurrency=1'] };
-        const started = performance.now();
-        const result = await runJest(run, { ...context, onStep: () => {} });
-        const seconds = ((performance.now() - started) / 1000).toFixed(0);
-        context.onLine(`${result.ok ? '✓' : '✗'} ${path}: ${result.summary} in ${seconds} s`);
-        results.push(result);
-      }
-      return addResults(results);
+      const stored = readDurations();
+      const secondsOf = (file: JestFile) => stored[keyOf(file)] ?? 0;
+      const ordered = files.toSorted((a, b) => secondsOf(b) - secondsOf(a));
+      const { ok, files: results } = await runner(ordered, flags, context);
+      const timed = results.map(({ path, seconds }) => ({ ...files.find((file) => file.path === path)!, seconds }));
+      if (timing === 'store' && ok) storeDurations(timed);
+      const late = timing === 'budget' ? overBudget(timed, stored) : [];
+      for (const line of late) context.print(line);
+      const summary = `${describeTests(results.flatMap((file) => file.tests))} in ${counted(files.length, 'file')}`;
+      return { ok: ok && late.length === 0, summary: late.length > 0 ? `${summary}, over budget` : summary };
     },
   };
 }
 
-/** Starts or finds a cluster, and runs the tests in it. */
-export function kubernetes(files: readonly TestFile[]): Stage {
+/** Starts or finds a cluster, and runs a stage in it. */
+export function inCluster(stage: Stage): Stage {
   return {
-    name: 'kubernetes',
+    name: stage.name,
     cleansUp: true,
     async run(context) {
       try {
         await using session = await openSession(process.env, context);
-        const result = await alone('kubernetes', files).run({ ...context, variables: session.variables });
-        return { ...result, summary: `${result.summary}; ${session.summary}` };
+        const { ok, summary } = await stage.run({ ...context, variables: session.variables });
+        return { ok, summary: `${summary}; ${session.summary}` };
       } catch (error) {
         if (!(error instanceof ClusterError || error instanceof ToolUnavailableError)) throw error;
-        return { ok: false, summary: 'no cluster', output: error.message };
+        context.print(error.message);
+        return { ok: false, summary: 'no cluster' };
       }
     },
   };
 }
 
-function bin(root: string, name: string): string {
-  return join(root, 'node_modules/.bin', name);
+/** `12 passed, 0 failed, 1 skipped` */
+function describeTests(results: readonly TestResult[]): string {
+  const [passed, failed] = ['passed', 'failed'].map((word) => results.filter(({ status }) => status === word).length);
+  const skipped = results.length - passed! - failed!;
+  return `${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`;
+}
+
+/** Runs a program, and prints its output if it fails. */
+async function succeeds(program: string, words: readonly string[], { processes, print }: StageContext) {
+  // Collecting garbage less often saves tsc and promtool much of their time.
+  const { code, output } = await processes.run(program, words, undefined, { GOGC: '400' });
+  if (code !== 0) print(output);
+  return code === 0;
 }

@@ -1,5 +1,5 @@
 #!/bin/sh
-# What a change to this repository has to pass, on any CI. Usage: dev/ci/pull_request.sh [BASE [--without NEED]...]
+# What a change to this repository has to pass, on any CI. Usage: dev/ci/pull_request.sh [BASE [--turn N] [--without NEED]...]
 set -eu
 cd "$(dirname "$0")/../.."
 base=${1:-origin/main}

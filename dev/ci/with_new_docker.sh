@@ -6,33 +6,14 @@
 set -euo pipefail
 PATH=$PATH:/usr/sbin:/sbin
 
-unpack_docker() {
-  local mirror options package
-  # shellcheck disable=SC2016
-  mirror=$(apt-get indextargets --no-release-info --format '$(REPO_URI)' | grep '/debian/$' | sed -n 1p)
-  echo "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $mirror trixie main" >sources.list
-  mkdir -p lists/partial
-  options=(-qq -o "Dir::Etc::SourceList=$PWD/sources.list" -o Dir::Etc::SourceParts=-)
-  options+=(-o "Dir::State::Lists=$PWD/lists" -o "Dir::Cache=$PWD" -o APT::Sandbox::User=root)
-  apt-get "${options[@]}" update
-  apt-get "${options[@]}" download docker.io docker-cli
-  for package in *.deb; do dpkg --extract "$package" .; done
-}
-
-install_compose() {
-  micromamba create --yes --quiet --prefix "$PWD/compose" --override-channels -c conda-forge docker-compose=5
-  mkdir cli-plugins
-  ln -s "$PWD/compose/bin/docker-compose" cli-plugins
-}
-
 if [ "${1:?name a command}" != --inside ]; then
   work=$(mktemp -d)
   trap 'rm -rf "$work"' EXIT
   chmod 755 "$work"
-  cd "$work"
-  unpack_docker
-  install_compose
-  cd "$OLDPWD"
+  "$(dirname "$0")/unpack_debian.sh" "$work" trixie docker.io docker-cli
+  micromamba create --yes --quiet --prefix "$work/compose" --override-channels -c conda-forge docker-compose=5
+  mkdir "$work/cli-plugins"
+  ln -s "$work/compose/bin/docker-compose" "$work/cli-plugins"
   unshare --net --mount "$0" --inside "$work" "$@"
   exit
 fi

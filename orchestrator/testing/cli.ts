@@ -85,7 +85,6 @@ export class Playground {
     const first = await this.run('run', ...words);
     const verdict = first.code === INCONCLUSIVE ? this.record().verdict : undefined;
     if (verdict === undefined || !isDecidedByMachine(verdict)) return first;
-    // `dev/checks/jest.ts` shows this line.
     process.stderr.write(`\nrepeated: ${words.join(' ')}: ${verdict.reasons.join('; ')}\n`);
     rmSync(this.runDirectory, { recursive: true });
     return this.run('run', ...words);

@@ -1,0 +1,38 @@
+import { expect, test } from '@jest/globals';
+import fc from 'fast-check';
+import { keepPart } from './test_tree.ts';
+import { turnsOf } from './turns.ts';
+
+const someFiles = fc.array(
+  fc.record({
+    seconds: fc.option(fc.integer({ min: 1, max: 2000 }), { nil: undefined }),
+    tests: fc.integer({ min: 1, max: 12 }),
+  }),
+);
+
+test('one round runs every test, and no turn has more than four minutes of them', () => {
+  const property = fc.property(someFiles, (drawn) => {
+    const files = drawn.map((file, index) => ({ ...file, path: `file ${index}` }));
+    const namesOf = ({ path, tests }: (typeof files)[number]) =>
+      Array.from({ length: tests }, (_, index) => `${path}, test ${index}`);
+    const stored = Object.fromEntries(files.flatMap(({ path, seconds }) => (seconds ? [[path, seconds]] : [])));
+    const run = new Set();
+    for (const turn of turnsOf(files, stored)) {
+      const seconds = turn.reduce((sum, file) => sum + (file.seconds ?? 240) / (file.slice?.count ?? 1), 0);
+      expect(seconds).toBeLessThanOrEqual(240.001);
+      for (const file of turn) {
+        const root = { children: namesOf(file).map((name) => ({ type: 'test', name })) };
+        keepPart(root as never, file);
+        expect(root.children).not.toEqual([]);
+        for (const { name } of root.children) run.add(name);
+      }
+    }
+    expect([...run].sort()).toEqual(files.flatMap(namesOf).sort());
+  });
+  fc.assert(property, { seed: 1 });
+});
+
+test('short files share a turn', () => {
+  const files = ['a', 'b', 'c'].map((path) => ({ path }));
+  expect(turnsOf(files, { a: 100, b: 200, c: 100 })).toEqual([[{ path: 'b' }], [{ path: 'a' }, { path: 'c' }]]);
+});
