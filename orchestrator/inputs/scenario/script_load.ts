@@ -8,7 +8,7 @@ import type { Problem } from '../../model/problems.ts';
 import type { LoadPlan } from '../../model/scenario.ts';
 import { parseRate } from '../../model/units.ts';
 import { addressValues, addressVariables } from '../../programs/k6/address_variables.ts';
-import { codeOf, mayLoadMore, scriptProblems } from '../../programs/k6/imports.ts';
+import { mayLoadMore, scriptProblems, usesName } from '../../programs/k6/imports.ts';
 import { fittedLoad, inspect } from '../../programs/k6/own_load.ts';
 import type { Locator } from './document.ts';
 import { findScript } from './folders.ts';
@@ -25,8 +25,7 @@ export interface ScriptLoad {
 
 /** Returns whether the script takes its executors from the scenario, as those with Gameday's library do. */
 export function needsRate(script: string): boolean {
-  const { names } = codeOf(script);
-  return names.includes('GAMEDAY_LOAD') && names.includes('ratePerSecond');
+  return usesName(script, 'GAMEDAY_LOAD') && usesName(script, 'ratePerSecond');
 }
 
 /** Reads the load's script, and completes the plan from it. A missing script is reported by the checks of the scenario. */

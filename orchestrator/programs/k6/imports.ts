@@ -3,6 +3,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { dirname, join, parse, relative, resolve, sep } from 'node:path';
 import { globSync } from 'tinyglobby';
+import { PROJECT_ROOT } from '../../../basics/installation.ts';
 import { orUndefined } from '../../../basics/or_undefined.ts';
 import { nearest } from '../../../basics/suggestion.ts';
 import { K6_LIBRARY, k6Library, writeHomeLibrary } from '../../files/home_library.ts';
@@ -12,14 +13,17 @@ import type { Problem } from '../../model/problems.ts';
 /** Matches a file path. Any other import must be a k6 module or a URL, or k6 does not load it. */
 const IS_PATH = /^\.{0,2}\//;
 const K6_MODULE_OR_URL = /^(k6$|k6\/|\w+:\/\/)/;
+const LIBRARY_SOURCE = join(PROJECT_ROOT, 'loadtests/lib') + sep;
 
 /**
  * Returns the syntax errors and the unresolved imports of the script and of the files that it imports. It writes the home's k6
  * library if one of them needs it.
  */
 export function scriptProblems(home: string, script: string): Problem[] {
-  const { imports, syntaxErrors } = codeOf(script);
   const library = join(home, K6_LIBRARY) + sep;
+  // Gameday's library has no such mistakes, and parsing it would delay the command.
+  const isLibrary = (file: string) => file.startsWith(library) || file.startsWith(LIBRARY_SOURCE);
+  const { imports, syntaxErrors } = joinCode([...follow(script, isLibrary)].map(readCode));
   if (imports.some((each) => resolveImport(each).startsWith(library))) writeHomeLibrary(home);
   const broken = syntaxErrors.map((each) => ({ ...each, message: `syntax error: ${each.message}` }));
   const lost = imports
@@ -36,14 +40,21 @@ export function scriptProblems(home: string, script: string): Problem[] {
 
 /** Returns the script, and each file that it imports. */
 export function filesOf(script: string): string[] {
-  const files = new Set<string>();
-  const follow = (file: string) => {
-    if (files.has(file) || !isFile(file)) return;
-    files.add(file);
-    for (const each of readCode(file).imports) if (IS_PATH.test(each.path)) follow(resolveImport(each));
-  };
-  follow(script);
-  return [...files];
+  return [...follow(script)];
+}
+
+/** Whether the script or a file that it imports has this name. It parses no more files than it must. */
+export function usesName(script: string, name: string): boolean {
+  for (const file of follow(script)) if (readCode(file).names.includes(name)) return true;
+  return false;
+}
+
+function* follow(file: string, isSkipped?: (file: string) => boolean, seen = new Set<string>()): Iterable<string> {
+  if (seen.has(file) || !isFile(file) || isSkipped?.(file)) return;
+  seen.add(file);
+  yield file;
+  for (const each of readCode(file).imports)
+    if (IS_PATH.test(each.path)) yield* follow(resolveImport(each), isSkipped, seen);
 }
 
 /** Returns what the script and the files that it imports hold. */
