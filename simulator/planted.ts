@@ -9,8 +9,3 @@ export interface PlantedBug<Variation> {
   readonly seedsMax: number;
   readonly variation: Variation;
 }
-
-/** The others take hundreds of seeds, for which `npm test` has no time. */
-export function isSoonNoticed({ seedsMax }: Pick<PlantedBug<unknown>, 'seedsMax'>): boolean {
-  return seedsMax < 400;
-}

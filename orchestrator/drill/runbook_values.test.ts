@@ -5,7 +5,12 @@ import { PROJECT_ROOT, RUNBOOKS } from '../inputs/project.ts';
 import { runbookFor } from '../model/runbook_text.ts';
 import { valuesText } from './runbook/queries.ts';
 import { parseSteps } from './runbook/steps.ts';
-import { queriesInTable } from './runbook_values.ts';
+
+/** Returns the queries in the table of what the drill showed. */
+function queriesInTable(runbook: string): string[] {
+  const table = runbook.split('| Query | Before | While it fired |')[1] ?? '';
+  return [...table.matchAll(/^\| `(.*)` \|/gm)].map(([, query]) => query!.replaceAll('\\|', '|'));
+}
 
 test.each(readdirSync(join(PROJECT_ROOT, RUNBOOKS)))('%s has queries, and what each showed in the drill', (file) => {
   const runbook = readFileSync(join(PROJECT_ROOT, RUNBOOKS, file), 'utf8');

@@ -20,13 +20,6 @@ import { parseSteps } from './runbook/steps.ts';
 
 const HEAD = '| Query | Before | While it fired |\n|---|---|---|';
 
-/** Returns the queries in a runbook's table of values. */
-export function queriesInTable(runbook: string): string[] {
-  return [...(runbook.split(HEAD)[1] ?? '').matchAll(/^\| `(.*)` \|/gm)].map(([, query]) =>
-    query!.replaceAll('\\|', '|'),
-  );
-}
-
 async function writeValues(alert: string, record: RunRecord, api: PromApi): Promise<void> {
   const file = join(PROJECT_ROOT, RUNBOOKS, `${alert}.md`);
   const runbook = readFileSync(file, 'utf8').split(HEAD)[0]!.trimEnd();

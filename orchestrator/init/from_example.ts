@@ -82,7 +82,7 @@ export async function initFromExample(
 }
 
 /** The examples that `init --from` copies: the folders of `examples/` that stand alone, by a `package.json` or a Compose file. */
-export function exampleNames(): string[] {
+function exampleNames(): string[] {
   return globSync(`*/{${PACKAGE_FILE},${COMPOSE_FILE}}`, { cwd: EXAMPLES }).map(dirname).sort();
 }
 

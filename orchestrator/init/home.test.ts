@@ -2,7 +2,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
 import { folderForEachTest } from '../../basics/testing/folders.ts';
-import { alertPrefix, existingFiles, homeFiles, nearestName, writeHome } from './home.ts';
+import { existingFiles, homeFiles, nearestName, writeHome } from './home.ts';
 
 const directory = folderForEachTest();
 
@@ -76,5 +76,5 @@ test.each([
 });
 
 test('alerts begin with the name, as names of alerts are written', () => {
-  expect(alertPrefix('my-store-2')).toBe('MyStore2');
+  expect(fileOf({ name: 'my-store-2' }, 'rules/my-store-2.rules.yml')).toContain('alert: MyStore2NodeDown');
 });

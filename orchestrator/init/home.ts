@@ -64,7 +64,7 @@ export function writeHome(directory: string, files: readonly HomeFile[]): void {
 }
 
 /** Returns the prefix of a system's alert names: `MySystem` for `my-system`. */
-export function alertPrefix(name: string): string {
+function alertPrefix(name: string): string {
   return name.replaceAll(/(^|-)([a-z0-9])/g, (_, _dash, letter: string) => letter.toUpperCase());
 }
 

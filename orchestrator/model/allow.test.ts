@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { allowLine, covers, placeOf, placesOf, plainHost } from './allow.ts';
+import { allowAdvice, covers, placeOf, placesOf, plainHost } from './allow.ts';
 
 test.each([
   'https://pay.example',
@@ -29,7 +29,7 @@ test.each([
 
 test('the line keeps what is allowed, and opens only one port of an address or of this machine', () => {
   const wanted = ['pay.example', '10.0.0.5', 'localhost', 'fd00::5'].map((host) => ({ host, port: 81 }));
-  expect(allowLine(['a.example'], wanted)).toBe(
-    "allow: ['a.example', 'pay.example', '10.0.0.5:81', 'localhost:81', '[fd00::5]:81']",
+  expect(allowAdvice(['a.example'], wanted)).toContain(
+    "`allow: ['a.example', 'pay.example', '10.0.0.5:81', 'localhost:81', '[fd00::5]:81']`",
   );
 });

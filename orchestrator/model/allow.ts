@@ -48,7 +48,7 @@ export function hostInUrl(host: string): string {
 }
 
 /** Returns the line of the manifest that allows these places, too. An address or this machine may serve much else, so it keeps its port. */
-export function allowLine(allow: readonly string[] = [], wanted: readonly Place[]): string {
+function allowLine(allow: readonly string[] = [], wanted: readonly Place[]): string {
   const needsPort = (host: string) => isIP(host) !== 0 || isLoopbackName(host) || host.endsWith('.docker.internal');
   const added = wanted.map((place) => (needsPort(place.host) ? placeText(place) : place.host));
   return `allow: [${[...new Set([...allow, ...added])].map((entry) => `'${entry}'`).join(', ')}]`;

@@ -66,9 +66,6 @@ const UNITS: Readonly<Record<string, Formatter>> = {
   none: (value, decimals) => plain(value, decimals),
 };
 
-/** The units that {@link formatValue} knows. */
-export const KNOWN_UNITS: readonly string[] = Object.keys(UNITS);
-
 /**
  * Formats a value with one of Grafana's units, and a missing value as `–`. An unknown unit is printed after the number.
  */

@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from '@jest/globals';
 import { parser } from '@prometheus-io/lezer-promql';
-import { KNOWN_UNITS } from '../model/format.ts';
+import { formatValue } from '../model/format.ts';
 import type { Grid } from '../model/verdict.ts';
 import type { MatrixSeries } from '../programs/prometheus/api.ts';
 import { loadDashboards, parseDashboard } from './dashboards.ts';
@@ -182,7 +182,8 @@ describe('the dashboards of the project', () => {
     const panels = await collectPanels(dashboards, api, WINDOW);
     expect(panels.unsupported).toEqual([]);
     const all = panels.dashboards.flatMap((dashboard) => dashboard.rows.flatMap((row) => row.panels));
-    for (const panel of all) expect(KNOWN_UNITS).toContain(panel.unit);
+    // An unknown unit would be printed as it is.
+    for (const { unit } of all) expect(formatValue(2048, unit)).not.toBe(formatValue(2048, '?').replace('?', unit));
     for (const expr of api.asked) {
       expect(expr).not.toMatch(/\$/);
       const errors: number[] = [];

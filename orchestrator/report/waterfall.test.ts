@@ -2,7 +2,12 @@ import { expect, test } from '@jest/globals';
 import type { Waterfall } from '../model/traces.ts';
 import { renderTraces } from './page/traces.ts';
 import { syntheticRecord } from './testdata/synthetic.ts';
-import { slowSpanText, waterfallLines } from './waterfall.ts';
+import { describeSlowTraces, slowSpanText } from './waterfall.ts';
+
+function waterfallLines(waterfall: Waterfall, width: number): string[] {
+  const record = { load: { from: 0 }, verdict: { slowTraces: [{ alerts: [], faults: [], traces: [waterfall] }] } };
+  return describeSlowTraces(record as never, width)[0]!.waterfalls[0]!.lines;
+}
 
 type Row = readonly [depth: number, name: string, from: number, to: number, error?: string];
 

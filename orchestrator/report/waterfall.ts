@@ -81,7 +81,7 @@ export function waterfallRows(waterfall: Waterfall) {
 }
 
 /** Returns a line for each span, one for the axis, and one for each long error. */
-export function waterfallLines(waterfall: Waterfall, width: number): string[] {
+function waterfallLines(waterfall: Waterfall, width: number): string[] {
   const rows = waterfallRows(waterfall).map((row) => ({
     ...row,
     name: (' '.repeat(row.depth) + row.name).slice(0, NAME_MAX),

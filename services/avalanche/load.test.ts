@@ -6,7 +6,7 @@ import { SEQUENCE_WINDOW } from './core/types.ts';
 import { prepareLoad } from './load.ts';
 import { operationsMaxOf, prepareLoad as prepareElsewhere } from './load_command.ts';
 import { Verifier } from './signatures/verifier.ts';
-import { transactionId } from './wire/digest.ts';
+import { transactionId } from './wire/testing/samples.ts';
 
 const directory = temporaryFolder();
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import { type ConfigurationSchema, helpText, parseConfiguration } from './configuration.ts';
+import { type ConfigurationSchema, parseConfiguration } from './configuration.ts';
 
 const schema = {
   command: 'demo',
@@ -97,12 +97,12 @@ describe('parseConfiguration', () => {
 
   test('--help and --version win over everything that is missing', () => {
     expect(parse(['--version'])).toEqual({ kind: 'version' });
-    expect(parse(['--help'])).toEqual({ kind: 'help', text: helpText(schema) });
+    expect(parse(['--help'])).toEqual({ kind: 'help', text: expect.stringContaining('Usage: demo') });
   });
 });
 
 test('the help shows every flag with its values, default and variables', () => {
-  expect(helpText(schema)).toMatchInlineSnapshot(`
+  expect((parse(['--help']) as { text: string }).text).toMatchInlineSnapshot(`
 "demo: a demonstration
 
 Usage: demo --port PORT [flags]

@@ -92,7 +92,7 @@ export function parseConfiguration<S extends ConfigurationSchema>(
   return message === null ? { kind: 'values', values: values as Values<S> } : invalid(message);
 }
 
-export function helpText(schema: ConfigurationSchema): string {
+function helpText(schema: ConfigurationSchema): string {
   const settings = Object.entries(schema.settings);
   const flags = settings.map(
     ([name, setting]): Row => [`${flagOf(name)}${formatPlaceholder(setting)}`, remarks(setting)],

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { Prng } from '../../basics/prng.ts';
-import { DEPTH_MAX, findFlaw } from './exact_json.ts';
+import { findFlaw } from './exact_json.ts';
 
 const flaw = (text: string) => findFlaw(text, JSON.parse(text));
 const nested = (depth: number) => '['.repeat(depth) + ']'.repeat(depth);
@@ -9,7 +9,7 @@ test.each([
   ['colons, digits and quotes in strings', String.raw`{"a:\"1e999":"\\","b\\\"":"9007199254740993:"}`],
   ['one name in two objects', '{"a":{"a":1},"b":[{"a":1},{"a":2}]}'],
   ['a surrogate pair', String.raw`"\ud83d\ude00"`],
-  ['the deepest list', nested(DEPTH_MAX)],
+  ['the deepest list', nested(32)],
   ['usual numbers', '[0,-0,1.50,-1E+3,0e999,9007199254740991,100000000000000000000,1e308,5e-324,true,false]'],
   ['a double with 17 digits', '0.10000000000000001'],
 ])('%s: no flaw', (_, text) => {
@@ -37,7 +37,7 @@ test.each([
   ['half of a pair', String.raw`{"a":{"b":["\ud800"]}}`, 'body.a.b holds half of a surrogate pair'],
   ['half of a pair in a name', String.raw`{"\udc00":1}`, 'body has a name with half of a surrogate pair'],
   ['a field twice', String.raw`{"a":1,"\u0061":2}`, 'body has a duplicate field'],
-  ['one level too many', nested(DEPTH_MAX + 1), 'body is nested too deeply: requires at most 32 levels'],
+  ['one level too many', nested(33), 'body is nested too deeply: requires at most 32 levels'],
   ['more levels than the stack has', `{"a":${nested(100_000)}}`, 'body.a is nested too deeply'],
   ['those levels in a field that comes twice', `{"a":${nested(100_000)},"a":{"b":1,"b":1}}`, 'a duplicate field'],
 ])('%s is a flaw', (_, text, sentence) => {

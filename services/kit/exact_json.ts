@@ -5,7 +5,7 @@
 import { abbreviateText } from './schema.ts';
 
 /** No schema needs more than five levels. `JSON.stringify` runs out of stack after a few thousand. */
-export const DEPTH_MAX = 32;
+const DEPTH_MAX = 32;
 
 /** A double holds every number that has at most this many characters and no exponent. */
 const EXACT_CHARACTERS_MAX = 15;

@@ -4,9 +4,13 @@ import { pollParameters } from '../../services/avalanche/core/parameters.ts';
 import { CALMS, reduce } from '../reduction.ts';
 import { USUAL_HOST_SETUP } from './limits.ts';
 import { generateAvalanchePlan, steerer } from './plan.ts';
-import { askingASample, thresholdTooLow } from './planted.ts';
+import { plantedAvalancheBugs } from './planted.ts';
 import { runAvalanche } from './system.ts';
 import type { AvalanchePlan, AvalancheVariation } from './types.ts';
+
+const thresholdTooLow = plantedAvalancheBugs.find(({ name }) => name === 'threshold-too-low')!;
+
+const askingASample = plantedAvalancheBugs.find(({ name }) => name === 'asking-a-sample')!;
 
 const NODES = 40;
 const SEEDS = [1, 2, 3];

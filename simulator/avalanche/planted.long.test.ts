@@ -1,5 +1,4 @@
-import { isSoonNoticed } from '../planted.ts';
-import { testPlantedBugs } from '../testing/seeds.ts';
+import { isSoonNoticed, testPlantedBugs } from '../testing/seeds.ts';
 import { plantedAvalancheBugs } from './planted.ts';
 
 testPlantedBugs('avalanche', plantedAvalancheBugs.filter(isSoonNoticed));

@@ -13,7 +13,7 @@ import type { AvalancheVariation } from './types.ts';
 
 type Bug = PlantedBug<AvalancheVariation>;
 
-export const quorumOfTwoThirds: Bug = {
+const quorumOfTwoThirds: Bug = {
   name: 'quorum-of-two-thirds',
   mistake: 'two thirds of the stake decide, not more than two thirds',
   caughtBy: ['agreement', 'quorum'],
@@ -35,7 +35,7 @@ function weightsOfNames(stakes: readonly number[]): number[] {
   return stakes.map(() => average);
 }
 
-export const askingASample: Bug = {
+const askingASample: Bug = {
   name: 'asking-a-sample',
   mistake: 'a poll asks a sample of the stake',
   caughtBy: ['acceptance', 'confirmation'],
@@ -43,7 +43,7 @@ export const askingASample: Bug = {
   variation: { rules: { weightsInPoll: weightsOfSample }, overlooks: 'argument' },
 };
 
-export const thresholdTooLow: Bug = {
+const thresholdTooLow: Bug = {
   name: 'threshold-too-low',
   mistake: 'a poll accepts with one unit of stake less',
   caughtBy: ['acceptance', 'confirmation'],

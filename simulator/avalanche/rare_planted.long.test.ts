@@ -1,7 +1,6 @@
 // @needs time
 
-import { isSoonNoticed } from '../planted.ts';
-import { testPlantedBugs } from '../testing/seeds.ts';
+import { isSoonNoticed, testPlantedBugs } from '../testing/seeds.ts';
 import { plantedAvalancheBugs } from './planted.ts';
 
 testPlantedBugs(

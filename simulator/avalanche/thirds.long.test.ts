@@ -3,9 +3,11 @@ import { LIMITS } from '../../services/avalanche/core/limits.ts';
 import { CALMS, reduce } from '../reduction.ts';
 import { USUAL_HOST_SETUP } from './limits.ts';
 import { generateAvalanchePlan } from './plan.ts';
-import { quorumOfTwoThirds } from './planted.ts';
+import { plantedAvalancheBugs } from './planted.ts';
 import { runAvalanche } from './system.ts';
 import type { AvalanchePlan } from './types.ts';
+
+const quorumOfTwoThirds = plantedAvalancheBugs.find(({ name }) => name === 'quorum-of-two-thirds')!;
 
 /** 99 nodes, of which 33 show one half of the others one thing and the other half another. */
 function ninetyNine(): AvalanchePlan {

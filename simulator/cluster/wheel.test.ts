@@ -1,6 +1,9 @@
 import { expect, test } from '@jest/globals';
 import { Prng } from '../../basics/prng.ts';
-import { SLOT_US, Wheel } from './wheel.ts';
+import { Wheel } from './wheel.ts';
+
+/** The length of a slot of the wheel. */
+const SLOT_US = 32;
 
 test('every event comes once, within a slot of its time: in crowded slots, and many laps ahead', () => {
   const wheel = new Wheel();

@@ -3,7 +3,7 @@ import type { Micros } from '../types.ts';
 const SLOT_BITS = 5;
 const BLOCK_BITS = 4;
 /** Events within so many microseconds share a slot, and come in the order in which they were added. */
-export const SLOT_US = 1 << SLOT_BITS;
+const SLOT_US = 1 << SLOT_BITS;
 const SLOTS = 1 << 15;
 const LAP_US = SLOTS * SLOT_US;
 /** The events of a slot lie side by side in blocks of this many, so that taking them seldom waits for memory. */

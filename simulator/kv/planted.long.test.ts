@@ -1,6 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { isSoonNoticed } from '../planted.ts';
-import { testPlantedBugs } from '../testing/seeds.ts';
+import { isSoonNoticed, testPlantedBugs } from '../testing/seeds.ts';
 import { generateKvPlan } from './plan.ts';
 import { plantedBugs } from './planted.ts';
 import { kvSystem } from './system.ts';

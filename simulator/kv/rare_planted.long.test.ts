@@ -1,9 +1,8 @@
 // @needs time
 
 import { expect, test } from '@jest/globals';
-import { isSoonNoticed } from '../planted.ts';
 import { shrink } from '../shrink.ts';
-import { firstCatch, testPlantedBugs } from '../testing/seeds.ts';
+import { firstCatch, isSoonNoticed, testPlantedBugs } from '../testing/seeds.ts';
 import { generateKvPlan } from './plan.ts';
 import { plantedBugs } from './planted.ts';
 import { runKv } from './run.ts';

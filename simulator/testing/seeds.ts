@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os';
 import { describe, expect, test } from '@jest/globals';
 import { unreachedBranches } from '../coverage.ts';
 import { EMPTY_TALLY, type Found, runFleet } from '../fleet.ts';
-import { isSoonNoticed, type PlantedBug } from '../planted.ts';
+import type { PlantedBug } from '../planted.ts';
 import { formatRepetition } from '../repetition.ts';
 import { simulatedSystem } from '../systems.ts';
 import type { Failure } from '../types.ts';
@@ -113,4 +113,9 @@ export function testPlantedBugs(system: string, bugs: readonly Bug[]): void {
     const { plan, run } = simulatedSystem(system);
     expect((await run(plan(seed), { bug: null })).failure).toBeNull();
   });
+}
+
+/** The others take hundreds of seeds, for which `npm test` has no time. */
+export function isSoonNoticed({ seedsMax }: Pick<PlantedBug<unknown>, 'seedsMax'>): boolean {
+  return seedsMax < 400;
 }

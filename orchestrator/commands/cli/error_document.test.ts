@@ -2,9 +2,13 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { CommanderError } from 'commander';
+import { createColors } from '../../../basics/text_stream.ts';
 import { GamedayError, problemsError } from '../../model/error.ts';
-import { describeError, errorDocument } from './error_document.ts';
+import { complaint, errorDocument } from './error_document.ts';
 import { commandLineOf } from './verbose.ts';
+
+const cli = { root: '/opt/gameday', workingDirectory: '/', terminal: { errColors: createColors(false) } };
+const describeError = (error: unknown, isVerbose: boolean) => complaint(cli as never, error, isVerbose);
 
 const problem = { severity: 'error', file: 'x.yaml', line: 7, column: 1, message: 'unknown field "node"' } as const;
 

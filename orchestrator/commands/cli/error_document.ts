@@ -68,7 +68,7 @@ export function errorDocument(
 }
 
 /** A bug always shows its stack. With `--verbose` every error does, and so do its causes. */
-export function describeError(error: unknown, isVerbose: boolean): string {
+function describeError(error: unknown, isVerbose: boolean): string {
   const record = errorRecord(error);
   if (!isVerbose) return errorText(record);
   const stacks: string[] = [];

@@ -4,7 +4,6 @@ import { expect, test } from '@jest/globals';
 import { satisfies } from 'semver';
 import { globSync } from 'tinyglobby';
 import { folderForEachTest } from '../../../basics/testing/folders.ts';
-import { exampleNames } from '../../init/from_example.ts';
 import { commandLine, root } from '../testing/command_line.ts';
 
 const folder = folderForEachTest();
@@ -13,12 +12,15 @@ const init = (...words: string[]) => commandLine(['init', ...words], { workingDi
 const read = (path: string) => readFileSync(join(folder, path), 'utf8');
 
 const textsIn = (pattern: string) => globSync(pattern, { cwd: folder }).map((path) => [path, read(path)] as const);
-const homes = exampleNames().filter((example) => existsSync(join(root, 'examples', example, 'system.ts')));
+const EXAMPLES = globSync('*/{package.json,compose.yaml}', { cwd: join(root, 'examples') })
+  .map(dirname)
+  .sort();
+const homes = EXAMPLES.filter((example) => existsSync(join(root, 'examples', example, 'system.ts')));
 
 test('the help names every example', async () => {
   const [, list = ''] =
     /Copy an example: (.*)'/.exec(readFileSync(join(import.meta.dirname, 'flags.ts'), 'utf8')) ?? [];
-  expect(list.split(/, | or /)).toEqual(exampleNames());
+  expect(list.split(/, | or /)).toEqual(EXAMPLES);
 });
 
 test('the READMEs say how long the files are', () => {
@@ -92,7 +94,7 @@ test.each([
 test('an unknown example, and a second copy, are refused', async () => {
   expect(await init('--from', 'postgresql')).toMatchObject({
     code: 2,
-    stderr: expect.stringContaining(`expected ${exampleNames().join(', ')} — did you mean "postgres"?`),
+    stderr: expect.stringContaining(`expected ${EXAMPLES.join(', ')} — did you mean "postgres"?`),
   });
   expect(existsSync(join(folder, 'system.ts'))).toBe(false);
   await init('--from', 'redis');

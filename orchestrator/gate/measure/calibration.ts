@@ -38,7 +38,7 @@ const SATURATED_SHARE = 0.8;
 export const FIRST_LOAD: GateLoad = { operations: CLIENTS, ratePerSecond: 0, turnMs: TURN.msMin };
 
 /** @param known a load that says which scenarios have think time */
-export function fittingLoad(result: LoadResult, known?: GateLoad): GateLoad {
+function fittingLoad(result: LoadResult, known?: GateLoad): GateLoad {
   const { summary, samples } = result;
   const throughputs = scenarioThroughputs(result);
   const clients = clientsPerScenario(throughputs.size);

@@ -2,12 +2,14 @@
 import { expect, test } from '@jest/globals';
 import { parseLoadSummary } from '../../programs/k6/summary.ts';
 import { Answers } from './answers.ts';
-import { fittingLoad, isComparable } from './calibration.ts';
+import { commonLoad, isComparable } from './calibration.ts';
 import { Evidence, fewerAnswers, whyUnusable, wrongAnswers } from './evidence.ts';
 import { type LoadResult, latencyFigures, overallThroughput } from './figures.ts';
 import { RouteNames } from './routes.ts';
 import { Samples } from './samples.ts';
 import { Summary } from './summary.ts';
+
+const fittingLoad = (result: LoadResult) => commonLoad([result]);
 
 const NODE = '127.0.0.1:4000';
 

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { mergeLoadSummaries, parseLoadSummary } from './summary.ts';
+import { mergeSummaryTexts, parseLoadSummary } from './summary.ts';
 
 test("reads handleSummary's data", () => {
   const summary = parseLoadSummary(
@@ -33,24 +33,22 @@ test.each(['', '{', '[]', '{"metrics":3}', 'null'])('%j is no summary', (text) =
 
 test('a chain of k6 processes: counts of all, times of the worst, a threshold that one has crossed', () => {
   const summary = (count: number, p99: number, ok: boolean) =>
-    parseLoadSummary(
-      JSON.stringify({
-        metrics: {
-          operations: { type: 'counter', values: { count }, thresholds: { 'count>1': { ok } } },
-          waiting: { type: 'trend', contains: 'time', values: { min: p99 - 5, 'p(99)': p99 } },
-        },
-      }),
-    )!;
-  const merged = mergeLoadSummaries([summary(5, 30, true), summary(7, 80, false), summary(1, 10, true)]);
+    JSON.stringify({
+      metrics: {
+        operations: { type: 'counter', values: { count }, thresholds: { 'count>1': { ok } } },
+        waiting: { type: 'trend', contains: 'time', values: { min: p99 - 5, 'p(99)': p99 } },
+      },
+    });
+  const merged = mergeSummaryTexts([summary(5, 30, true), summary(7, 80, false), summary(1, 10, true)]);
   expect(merged?.metrics.map(({ values }) => values)).toEqual([{ count: 13 }, { min: 5, 'p(99)': 80 }]);
   expect(merged?.thresholds).toEqual([{ metric: 'operations', expression: 'count>1', ok: false }]);
-  expect(mergeLoadSummaries([])).toBeNull();
+  expect(mergeSummaryTexts([])).toBeNull();
 });
 
 test('a metric that only a later process has, since k6 writes none without a value', () => {
-  const summary = (metrics: object) => parseLoadSummary(JSON.stringify({ metrics }))!;
+  const summary = (metrics: object) => JSON.stringify({ metrics });
   const iterations = { count: 5 };
-  const merged = mergeLoadSummaries([
+  const merged = mergeSummaryTexts([
     summary({ iterations }),
     summary({ dropped_iterations: { count: 2 }, iterations }),
   ]);

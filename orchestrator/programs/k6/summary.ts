@@ -104,7 +104,7 @@ export function parseLoadSummary(text: string): LoadSummary | null {
  * Merges the summaries of consecutive k6 processes. Counts are added. Durations and rates take the worst value, since
  * quantiles cannot be added. A threshold is met only if every process met it.
  */
-export function mergeLoadSummaries(summaries: readonly LoadSummary[]): LoadSummary | null {
+function mergeLoadSummaries(summaries: readonly LoadSummary[]): LoadSummary | null {
   if (summaries.length === 0) return null;
   // k6 omits metrics without values, so the processes may have different metrics.
   const metrics = new Map<string, LoadMetric>();

@@ -1,5 +1,8 @@
 import { expect, test } from '@jest/globals';
-import { PACE, PACE_MIN, Pacer } from './pacer.ts';
+import { PACE_MIN, Pacer } from './pacer.ts';
+
+/** Messages in a tick. */
+const PACE = 16;
 
 function create(processes: number) {
   const sent: string[] = [];

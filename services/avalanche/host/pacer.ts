@@ -1,7 +1,7 @@
 import { Queue } from '../../kit/queue.ts';
 
 /** Messages in a tick. With 500 processes a statement takes a third of a second, and a third of a main thread meanwhile. */
-export const PACE = 16;
+const PACE = 16;
 /** Minimum number of messages in a tick, however busy the process is. */
 export const PACE_MIN = 8;
 /** The ticks of an overloaded process are slow. At least one statement still reaches all within this time, or nothing would become final. */

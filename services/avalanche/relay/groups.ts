@@ -4,7 +4,7 @@ import type { Id } from '../core/types.ts';
 /** With no more processes than this, a vertex reaches all sooner if its issuer sends it to each. */
 export const DIRECT_MAX = 32;
 /** After this many ticks, an issuer that is not busy sends its vertex directly to every process whose votes it lacks. */
-export const RELAY_TIMEOUT_TICKS = 15;
+const RELAY_TIMEOUT_TICKS = 15;
 /** For how long a group is sent to directly after its relay has failed. It doubles with each failure in a row. */
 const DIRECT_TICKS = { first: 1000, most: 16_000 };
 

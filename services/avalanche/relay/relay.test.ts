@@ -2,11 +2,14 @@ import { expect, test } from '@jest/globals';
 import type { Input, Vertex } from '../core/types.ts';
 import { decodeEnvelope, type Envelope, encodeEnvelope } from '../wire/envelope.ts';
 import { Samples } from '../wire/testing/samples.ts';
-import { DIRECT_MAX, Groups, RELAY_TIMEOUT_TICKS } from './groups.ts';
+import { DIRECT_MAX, Groups } from './groups.ts';
 import type { RelayParts } from './parts.ts';
 import { Relay } from './relay.ts';
 import { Seals } from './seals.ts';
 import { Spreader } from './spreader.ts';
+
+/** After this many ticks, an issuer sends its vertex directly. */
+const RELAY_TIMEOUT_TICKS = 15;
 
 const HOST_NODES = 2;
 const samples = new Samples(3);

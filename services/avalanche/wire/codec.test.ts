@@ -3,10 +3,10 @@ import { describe, expect, test } from '@jest/globals';
 import { BinaryWriter, MalformedError } from '../../../basics/binary.ts';
 import { PARENTS_MAX, PAYLOAD_BYTES_MAX, type Transaction, type Vertex } from '../core/types.ts';
 import * as codec from './codec.ts';
-import { accountOf, digest, transactionId } from './digest.ts';
+import { accountOf, digest } from './digest.ts';
 import { allCases } from './testing/cases.ts';
 import { refusals } from './testing/mutations.ts';
-import { Samples } from './testing/samples.ts';
+import { Samples, transactionId } from './testing/samples.ts';
 
 const samples = new Samples(2);
 const transaction = samples.transaction();

@@ -39,11 +39,6 @@ export const digest: Digest = {
   ballot: (content) => digestOf('ballot', (w) => writeBallotContent(w, content), content.signers),
 };
 
-/** The id of a transaction, which is the value that a client signs. */
-export function transactionId(content: Omit<Transaction, 'id' | 'signature' | 'account'>): Id {
-  return transactionIdOf(accountOf(content.publicKey), content);
-}
-
 export function accountOf(publicKey: Uint8Array): Id {
   return digestOf('account', (w) => w.bytes(publicKey));
 }

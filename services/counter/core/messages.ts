@@ -8,7 +8,7 @@ import type { KeyWords } from './key_table.ts';
 import type { Count } from './totals.ts';
 
 /** Version of the format of messages and snapshots. A node refuses a greater version, which it cannot interpret. */
-export const FORMAT_VERSION = 1;
+const FORMAT_VERSION = 1;
 
 /**
  * A node begins a new life. The sequence of this message becomes its actor id, and its previous actor is folded into

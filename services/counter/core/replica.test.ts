@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { Inbox } from './inbox.ts';
 import { KeyTable, type KeyWords } from './key_table.ts';
-import { type Change, type Delta, decodeMessage, encodeMessage, FORMAT_VERSION, type Message } from './messages.ts';
+import { type Change, type Delta, decodeMessage, encodeMessage, type Message } from './messages.ts';
 import { Replica } from './replica.ts';
 import { decodeSnapshot, encodeSnapshot } from './snapshot.ts';
 
@@ -143,7 +143,7 @@ describe('bytes', () => {
     }
     for (let length = 0; length < bytes.length; length++)
       expect(() => decodeMessage(bytes.subarray(0, length))).toThrow();
-    expect(() => decodeMessage(bytes.with(0, FORMAT_VERSION + 1))).toThrow(
+    expect(() => decodeMessage(bytes.with(0, 2))).toThrow(
       'written in format 2, but this node reads 1: upgrade this node',
     );
     const snapshot = new Uint8Array(encodeSnapshot(new Replica()));

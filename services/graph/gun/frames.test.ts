@@ -1,5 +1,7 @@
 import { expect, test } from '@jest/globals';
-import { graphOf, readFrames, soulOf } from './frames.ts';
+import { graphOf, readFrames } from './frames.ts';
+
+const soulOf = (text: string) => Object.keys(graphOf(text))[0]!;
 
 const frame = (put: unknown) => ({ '#': 'id', put });
 const good = frame(graphOf('a text'));

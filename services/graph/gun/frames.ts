@@ -24,7 +24,7 @@ const ID = /^[A-Za-z0-9]{1,64}$/;
 const STATE = 1;
 
 /** The only key under which GUN may keep a text. */
-export function soulOf(text: string): string {
+function soulOf(text: string): string {
   return PREFIX + hash('sha256', text);
 }
 

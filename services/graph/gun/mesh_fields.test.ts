@@ -1,8 +1,10 @@
 /** Names each private field of GUN that `mesh.ts` uses, and shows that GUN itself still has or reads it. */
 import { expect, jest, test } from '@jest/globals';
 import { createLogger } from '../../kit/logger.ts';
-import { graphOf, soulOf } from './frames.ts';
+import { graphOf } from './frames.ts';
 import { greeted } from './greeting.ts';
+
+const soulOf = (text: string) => Object.keys(graphOf(text))[0]!;
 
 const { gun } = await greeted(createLogger({ level: 'fatal', bindings: {} }), () => import('./mesh.ts'));
 

@@ -1,6 +1,12 @@
 import { describe, expect, test } from '@jest/globals';
+import { Command } from 'commander';
 import { millisecondsFrom, secondsFrom } from '../../../orchestrator/commands/cli/duration_flags.ts';
-import { nodeAddress, nodeUrl, nodeUrls } from './flags.ts';
+import { nodeAddress, nodeUrl, withNodes } from './flags.ts';
+
+function nodeUrls(text: string): readonly string[] {
+  const command = withNodes(new Command().exitOverride().configureOutput({ writeErr: () => undefined }));
+  return command.parse(['--nodes', text], { from: 'user' }).opts().nodes;
+}
 
 describe("a node's URL", () => {
   test.each([

@@ -26,7 +26,7 @@ function notUrl(text: string): string {
 }
 
 /** Parses comma-separated URLs, and refuses duplicates. */
-export function nodeUrls(text: string): readonly string[] {
+function nodeUrls(text: string): readonly string[] {
   const urls = text.split(',').map((part) => nodeUrl(part.trim()));
   const twice = urls.find((url, index) => urls.indexOf(url) !== index);
   if (twice !== undefined) throw new InvalidArgumentError(`${twice} is given twice.`);

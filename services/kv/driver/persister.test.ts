@@ -1,7 +1,7 @@
 import { beforeEach, expect, test } from '@jest/globals';
 import type { Entry, Message, Persist } from '../core/raft/types.ts';
-import { MemoryDisk } from '../storage/memory_disk.ts';
 import { openStorage, type Storage } from '../storage/storage.ts';
+import { MemoryDisk } from '../storage/testing/memory_disk.ts';
 import { Persister } from './persister.ts';
 
 const OPTIONS = { clusterId: 'c', nodeId: 0, segmentBytes: 1e6, keptEntries: 0, newInstanceId: () => 'i' };

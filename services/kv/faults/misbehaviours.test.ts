@@ -4,7 +4,7 @@ import { FakeNode } from '../testing/fake_node.ts';
 import type { TransportEvents } from '../transport/transport.ts';
 import type { Misbehaviour } from './fault_set.ts';
 import { misbehaving } from './misbehaving_node.ts';
-import { EarlyLog, ForgetfulState, SKIPPED_COMMANDS, uncounted, withoutCheckpoints } from './misbehaviours.ts';
+import { EarlyLog, ForgetfulState, uncounted, withoutCheckpoints } from './misbehaviours.ts';
 
 const turn = () => new Promise((resolve) => setImmediate(resolve));
 
@@ -67,7 +67,7 @@ test('skip-apply leaves out some commands each time it begins, and no other kind
   expect(apply(1)).toEqual(['command 1']);
   active = true;
   expect(apply(1, 'membership')).toEqual(['membership 1']);
-  expect(apply(SKIPPED_COMMANDS + 2)).toEqual([...times(SKIPPED_COMMANDS, 'noop 0'), ...times(2, 'command 1')]);
+  expect(apply(22)).toEqual([...times(20, 'noop 0'), ...times(2, 'command 1')]);
   active = false;
   expect(apply(1)).toEqual(['command 1']);
   active = true;

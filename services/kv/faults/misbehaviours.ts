@@ -36,7 +36,7 @@ export class EarlyLog implements LogWriter {
 }
 
 /** Later commands may hide the effect of one skipped command. With this many the state stays different. */
-export const SKIPPED_COMMANDS = 20;
+const SKIPPED_COMMANDS = 20;
 
 /** `skip-apply`: each time it begins, the next commands have no effect on the state; their places in the log are passed as usual. */
 export class ForgetfulState implements StateMachine {

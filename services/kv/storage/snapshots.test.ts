@@ -2,8 +2,8 @@ import { deepStrictEqual } from 'node:assert';
 import { describe, expect, test } from '@jest/globals';
 import type { SnapshotMeta } from '../core/raft/types.ts';
 import { DiskFullError, StorageCorruptError } from './errors.ts';
-import { MemoryDisk } from './memory_disk.ts';
 import { SnapshotStore } from './snapshots.ts';
+import { MemoryDisk } from './testing/memory_disk.ts';
 
 const DIRECTORY = '/node/snapshots';
 const MEMBERSHIP = {

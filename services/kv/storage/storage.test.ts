@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { expect, test } from '@jest/globals';
 import { DirectoryLock } from '../../kit/directory_lock.ts';
 import type { Entry, SnapshotMeta } from '../core/raft/types.ts';
-import { MemoryDisk } from './memory_disk.ts';
 import { openStorage } from './storage.ts';
+import { MemoryDisk } from './testing/memory_disk.ts';
 
 const OPTIONS = {
   clusterId: 'cluster-a',

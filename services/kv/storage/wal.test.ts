@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 import type { Entry, HardState } from '../core/raft/types.ts';
 import { DataDirectoryError, DiskFullError, StorageCorruptError } from './errors.ts';
-import { MemoryDisk } from './memory_disk.ts';
+import { MemoryDisk } from './testing/memory_disk.ts';
 import { WriteAheadLog } from './wal.ts';
 
 const DIRECTORY = '/node/wal';

@@ -1,6 +1,6 @@
 import type { Prng } from '../../../basics/prng.ts';
 import { PollingNetwork } from './network.ts';
-import type { Side, SnowflakeParameters } from './snowflake.ts';
+import type { SnowflakeParameters } from './snowflake.ts';
 
 /** Who takes part. */
 export interface Cast {
@@ -8,29 +8,6 @@ export interface Cast {
   readonly nodes: number;
   /** Nodes among them that misbehave. */
   readonly adversaries: number;
-}
-
-/**
- * No messages are held back: honest nodes begin evenly split, and the adversary votes for the rival that fewer of them prefer.
- * @returns rounds until all have accepted, or null; and whether two of them accepted different ones
- */
-export function settle(
-  { parameters, nodes, adversaries }: Cast,
-  rounds: number,
-  random: Prng,
-): { readonly rounds: number | null; readonly isBroken: boolean } {
-  const network = new PollingNetwork(parameters, nodes, adversaries, Math.floor((nodes - adversaries) / 2), random);
-  const everybody = Array.from({ length: network.honest }, (_, node) => node);
-  const accepted = (side: Side) => everybody.filter((node) => network.hasAccepted(node, side)).length;
-  for (let round = 1; round <= rounds; round++) {
-    const fewer = adversaries === 0 ? null : network.support(0) * 2 < network.honest ? 0 : 1;
-    for (const node of everybody) network.poll(node, fewer);
-    network.endRound();
-    const first = accepted(0);
-    const second = accepted(1);
-    if (first + second === network.honest) return { rounds: round, isBroken: first > 0 && second > 0 };
-  }
-  return { rounds: null, isBroken: accepted(0) > 0 && accepted(1) > 0 };
 }
 
 /**

@@ -5,7 +5,7 @@ import { authorsOf, idOf, withSignature } from '../statements.ts';
 import { digest, lockOn, transaction, vertex } from '../testing/content.ts';
 import { Network } from '../testing/network.ts';
 import type { Input, NodeIndex } from '../types.ts';
-import { Accomplices, type Spoken, SYBIL_NAMES } from './accomplices.ts';
+import { Accomplices, type Spoken } from './accomplices.ts';
 import type { Attacks } from './misbehave.ts';
 
 /** One core has all nodes, so it counts only what comes back of its own statements. */
@@ -107,5 +107,5 @@ test('a Sybil votes twice, and under names of its own that are no validators', (
   choose([1], { votes: 'sybil' });
   const [, first, second, madeUp] = votesOn('v').map(([from]) => from);
   expect([first, second]).toEqual([[1], [1]]);
-  expect(new Set(madeUp!.filter((name) => name >= NODES.length)).size).toBe(SYBIL_NAMES);
+  expect(new Set(madeUp!.filter((name) => name >= NODES.length)).size).toBe(10);
 });

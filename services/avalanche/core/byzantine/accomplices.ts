@@ -6,7 +6,7 @@ import type { Attacks } from './misbehave.ts';
 import { lieTo } from './votes.ts';
 
 /** Names that each Sybil makes up. */
-export const SYBIL_NAMES = 10;
+const SYBIL_NAMES = 10;
 
 type Stated = Output['statements'][number];
 

@@ -10,7 +10,8 @@ import type {
   Vertex,
 } from '../../core/types.ts';
 import { PUBLIC_KEY_BYTES, SIGNATURE_BYTES } from '../../signatures/algorithm.ts';
-import { accountOf, digest, transactionId } from '../../wire/digest.ts';
+import { accountOf, digest } from '../../wire/digest.ts';
+import { transactionId } from '../../wire/testing/samples.ts';
 import type { Signatures } from '../check.ts';
 
 /** All that belongs to one checkpoint. */

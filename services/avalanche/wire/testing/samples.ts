@@ -2,7 +2,7 @@ import { Prng } from '../../../../basics/prng.ts';
 import type { Ballot, Certificate, Checkpoint, Id, Proposal, Report, Transaction, Vertex } from '../../core/types.ts';
 import { PUBLIC_KEY_BYTES, SIGNATURE_BYTES } from '../../signatures/algorithm.ts';
 import { ID_BYTES } from '../contents.ts';
-import { accountOf, digest, transactionId } from '../digest.ts';
+import { accountOf, digest, transactionIdOf } from '../digest.ts';
 
 /** One of each thing that is signed, with ids that are right and signatures that are not: random bytes of the right length. */
 export class Samples {
@@ -85,4 +85,9 @@ export class Samples {
       ballots: Array.from({ length: voters }, (_, voter) => this.ballot('finalize', checkpoint, voter)),
     };
   }
+}
+
+/** The id of a transaction, which is the value that a client signs. */
+export function transactionId(content: Omit<Transaction, 'id' | 'signature' | 'account'>): Id {
+  return transactionIdOf(accountOf(content.publicKey), content);
 }

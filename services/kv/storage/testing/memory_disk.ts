@@ -1,4 +1,4 @@
-import type { Disk, DiskFile } from './disk.ts';
+import type { Disk, DiskFile } from '../disk.ts';
 
 /** The contents of one file: `durable` survives a crash, and `current` is what a reader sees before a crash. */
 class Content {
