@@ -41,7 +41,7 @@ const LARGE: Workload = {
  * Registers, whose values tell the writes apart; entries that are deleted and created again with values used before;
  * and registers with compare-and-set, of which most are refused.
  */
-export const LARGE_WORKLOADS = {
+const LARGE_WORKLOADS = {
   registers: LARGE,
   entries: { ...LARGE, deletes: 0.05, creates: 0.1, repeated: 0.05 },
   swaps: { ...LARGE, swaps: 0.25 },
@@ -69,7 +69,7 @@ interface Times {
 }
 
 /** Medians, in seconds, of checking one history in turn: ours, theirs, ours, theirs … Ours includes the start of threads. */
-export async function timeBoth(
+async function timeBoth(
   binary: string,
   workload: Workload,
   rounds: number,
@@ -121,7 +121,7 @@ export async function compareAnswers(binary: string, count: number): Promise<Equ
 }
 
 /** Two keys, a few clients, every kind of operation and outcome; in most something was changed that need not fit. */
-export function smallHistory(seed: number): Operation[] {
+function smallHistory(seed: number): Operation[] {
   const prng = new Prng(seed);
   const isRepeated = prng.float() < 0.5;
   let operations = simulate(prng, {

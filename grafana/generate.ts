@@ -46,7 +46,7 @@ export function pathOf(name: string): string {
 }
 
 /** The text of a dashboard's file. */
-export function textOf(dashboard: Dashboard): string {
+function textOf(dashboard: Dashboard): string {
   return `${JSON.stringify(dashboard, null, 2)}\n`;
 }
 

@@ -18,7 +18,7 @@ export { shareOf } from './model/process_share.ts';
 export { injectionName, RUN_FILES, type RunRecord, sampledText } from './model/record.ts';
 export type { LoadPlan, Scenario } from './model/scenario.ts';
 export { mean } from './model/statistics.ts';
-export { durationLiteral, parseRate } from './model/units.ts';
+export { durationLiteral } from './model/units.ts';
 export type { Result } from './model/verdict.ts';
 export type { LoadInput } from './programs/k6/environment.ts';
 export type { LoadSummary } from './programs/k6/summary.ts';

@@ -5,7 +5,7 @@ export type SideName = 'kv' | 'etcd';
 export type NodesName = SideName | 'bare';
 
 /** 256 bytes, those of `loadtests/bench.ts`. */
-export const VALUE = 'abcdefghijklmnopqrstuvwxyz012345'.repeat(8);
+const VALUE = 'abcdefghijklmnopqrstuvwxyz012345'.repeat(8);
 
 export interface HttpRequest {
   readonly method: 'POST' | 'PUT';

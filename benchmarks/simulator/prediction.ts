@@ -23,23 +23,9 @@ const setting = (processes: number, hostNodes: number, clients = CLIENTS): Setti
 });
 
 /** With two clients each vertex has one transaction, as among hundreds of processes, and the main threads are as busy. */
-export const FITTED = [
-  setting(2, 20, 2),
-  setting(2, 40),
-  setting(4, 30),
-  setting(8, 25),
-  setting(16, 20),
-  setting(22, 10),
-];
+const FITTED = [setting(2, 20, 2), setting(2, 40), setting(4, 30), setting(8, 25), setting(16, 20), setting(22, 10)];
 /** 500 nodes do not fit into three processes. */
-export const PREDICTED = [
-  setting(3, 50),
-  setting(10, 15),
-  setting(25, 6),
-  setting(5, 100),
-  setting(10, 50),
-  setting(25, 20),
-];
+const PREDICTED = [setting(3, 50), setting(10, 15), setting(25, 6), setting(5, 100), setting(10, 50), setting(25, 20)];
 
 const nameOf = ({ processes, hostNodes }: Setting, figure: string) =>
   `predicted_${figure}_${processes * hostNodes}_in_${processes}`;
@@ -84,7 +70,7 @@ export async function measurePrediction(context: BenchContext): Promise<Findings
   };
 }
 
-export async function measureAll(context: BenchContext, all: readonly Setting[]) {
+async function measureAll(context: BenchContext, all: readonly Setting[]) {
   const { seconds = SECONDS } = context.settings;
   const loadsOf = ({ processes, low, high, clients }: Setting) => {
     const load = (rate: number, count: number, warmUp: number) =>

@@ -1,4 +1,3 @@
 /** Keeps the setup of a run, and writes what leaves the machine: a bundle, or an artifact of CI. */
-export { copyRun } from './artifact.ts';
 export { recallRun, SetupRecorder } from './setup.ts';
 export { writeBundle } from './write.ts';

@@ -62,7 +62,7 @@ export function filesIn(
 }
 
 /** Reads a file of any size in pieces of whole lines. They are Latin-1, so that any bytes survive. */
-export async function* piecesOf(file: string): AsyncIterable<string> {
+async function* piecesOf(file: string): AsyncIterable<string> {
   let rest = '';
   for await (const chunk of createReadStream(file, { encoding: 'latin1', highWaterMark: PIECE_BYTES })) {
     const text = rest + chunk;

@@ -34,7 +34,7 @@ export async function keepThresholdSamples(samplesFile: string, file: string, kn
   await writeFile(file, JSON.stringify(collector.thresholds));
 }
 
-export class ThresholdCollector {
+class ThresholdCollector {
   thresholds: Collected[];
   readonly #isKnown: boolean;
   readonly #iterations = new Map<string, Iteration>();

@@ -124,7 +124,7 @@ export async function staysInForeground(nodes: readonly Starting[]): Promise<voi
 }
 
 /** Returns the error for a node or a sidecar that ended during the start. */
-export function failedStart(node: Pick<Starting, 'name' | 'exitStatus' | 'logFile' | 'logTail'>): GamedayError {
+function failedStart(node: Pick<Starting, 'name' | 'exitStatus' | 'logFile' | 'logTail'>): GamedayError {
   const status = node.exitStatus;
   const hint = status?.code === 0 ? `\n  Does it put itself into the background? ${FOREGROUND_ADVICE}` : '';
   const message = `${node.name} ${exitText(status)} before it was ready${causeFromLog(node)}${hint}`;

@@ -1,16 +1,7 @@
 /** A crash point is a place in a node's work, named by a system call and the file that it changes. */
 
 /** Each name stands for a family of system calls. `tools/call_watcher/calls.go` lists the members. */
-export const CALLS = [
-  'fsync',
-  'rename',
-  'truncate',
-  'unlink',
-  'link',
-  'mkdir',
-  'fallocate',
-  'sync_file_range',
-] as const;
+const CALLS = ['fsync', 'rename', 'truncate', 'unlink', 'link', 'mkdir', 'fallocate', 'sync_file_range'] as const;
 export type Call = (typeof CALLS)[number];
 
 /** How often the nodes made one call on files of one kind. */

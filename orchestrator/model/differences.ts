@@ -1,7 +1,7 @@
 /** What is different at the end of a run than at its healthy beginning. `verdict/differences/` finds it. */
 
 /** The terminal has at most this many lines of differences. */
-export const DIFFERENCES_SHOWN_MAX = 5;
+const DIFFERENCES_SHOWN_MAX = 5;
 
 /**
  * - `stopped`: work went on before a fault, and stands still after it.

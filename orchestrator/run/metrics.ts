@@ -17,7 +17,7 @@ import { canFail } from '../verdict/index.ts';
 /** The window for the machine's speed. It equals the range over which rules compute the goodput. */
 const SPEED_SECONDS = 10;
 
-export const METRIC_PHASES = ['starting', 'loading', 'settling'] as const;
+const METRIC_PHASES = ['starting', 'loading', 'settling'] as const;
 export type MetricPhase = (typeof METRIC_PHASES)[number];
 
 export interface RunMetrics {

@@ -1,5 +1,4 @@
 /** `gameday search`: runs short experiments until a safety checker objects, and shrinks the finding to a small scenario. */
-export type { Shard } from './context.ts';
 export type { Incident } from './exploration.ts';
 export type { FindingResult } from './finding.ts';
 export type { SearchResult } from './search.ts';

@@ -9,7 +9,7 @@ import type { KeyWords } from './core/key_table.ts';
 import type { JournalPlace } from './core/messages.ts';
 
 /** The journal holds something that no crash can explain: operations that were acknowledged may be lost. */
-export class JournalDamagedError extends Error {
+class JournalDamagedError extends Error {
   override name = 'JournalDamagedError';
   readonly code = 'JOURNAL_DAMAGED';
 

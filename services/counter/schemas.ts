@@ -7,7 +7,7 @@ const text = { type: 'string' } as const;
  * The schema of a counter's name. Dots, slashes and colons structure names. `*`, `>`, spaces and control characters are
  * refused, because they have a special meaning in NATS, logs or terminals.
  */
-export const NAME = {
+const NAME = {
   type: 'string',
   minLength: 1,
   maxLength: 128,
@@ -24,7 +24,7 @@ export const amountBody = {
   nullable: true,
 } as const;
 
-export const LIST_LIMIT_MAX = 10_000;
+const LIST_LIMIT_MAX = 10_000;
 export const listQuery = {
   type: 'object',
   properties: { limit: { type: 'integer', minimum: 1, maximum: LIST_LIMIT_MAX, default: 1000 }, after: NAME },

@@ -44,7 +44,7 @@ const AUTHORITY_DAYS = 3650;
 const NODE_DAYS = 825;
 
 /** The authority's files cannot be used; the message says what to do. */
-export class CertificateError extends Error {
+class CertificateError extends Error {
   override name = 'CertificateError';
   readonly code = 'CERTIFICATE';
 }

@@ -2,7 +2,7 @@ import { type FileHandle, open } from 'node:fs/promises';
 import { tryLock } from 'fs-native-extensions';
 
 /** Another process uses the directory. The message names that process. */
-export class DirectoryLockedError extends Error {
+class DirectoryLockedError extends Error {
   override name = 'DirectoryLockedError';
   readonly code = 'LOCKED';
 }

@@ -31,7 +31,7 @@ const consistency = { type: 'string', enum: ['linearizable', 'stale'], default: 
 export const readQuery = object({ consistency }, ['consistency']);
 
 const LIST_LIMIT_DEFAULT = 1000;
-export const LIST_LIMIT_MAX = 10_000;
+const LIST_LIMIT_MAX = 10_000;
 export const listQuery = object(
   {
     limit: { type: 'integer', minimum: 1, maximum: LIST_LIMIT_MAX, default: LIST_LIMIT_DEFAULT },

@@ -22,7 +22,7 @@ import type { NodeNumber } from '../types.ts';
 import type { World } from '../world.ts';
 import type { CounterMessage, CounterSetup, CounterVariation } from './types.ts';
 
-export const NodeTimer = { resend: 1 } as const;
+const NodeTimer = { resend: 1 } as const;
 const JOURNAL = 0;
 
 export interface SimulatedOperation extends Operation {

@@ -27,7 +27,7 @@ import { TermTable } from './term_table.ts';
 import type { KvSetup, KvVariation } from './types.ts';
 
 /** The timers of a node. */
-export const NodeTimer = { tick: 1, turn: 2, retry: 3, readSnapshot: 4 } as const;
+const NodeTimer = { tick: 1, turn: 2, retry: 3, readSnapshot: 4 } as const;
 
 /** As in the product: how often a full disk is tried again, and how long a stuck leader may hand over. */
 const RETRY_US = 250_000;

@@ -16,7 +16,7 @@ export interface Quantiles {
 }
 
 /** @param seconds in any order */
-export function quantilesOf(seconds: readonly number[]): Quantiles {
+function quantilesOf(seconds: readonly number[]): Quantiles {
   const sorted = seconds.toSorted((a, b) => a - b);
   return { p50: quantile(sorted, 0.5), p95: quantile(sorted, 0.95), p99: quantile(sorted, 0.99) };
 }

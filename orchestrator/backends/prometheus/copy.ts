@@ -17,7 +17,7 @@ import { OF_THE_RUN, Probe, whyNoSeries, withoutMatcher } from '../../run/index.
 import { type ForeignSelector, foreignSelector } from './selectors.ts';
 
 /** The most samples to copy. Each takes about 100 bytes of memory. */
-export const SAMPLES_MAX = 2_000_000;
+const SAMPLES_MAX = 2_000_000;
 /** The samples in one answer. A sample of a native histogram may take several kilobytes. */
 const SAMPLES_PER_REQUEST = 50_000;
 

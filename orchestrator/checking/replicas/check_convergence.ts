@@ -32,11 +32,11 @@ export interface NodesInput {
   hasNothingSucceeded(): boolean;
 }
 
-export const ONE_NODE: NoResult = {
+const ONE_NODE: NoResult = {
   problem: 'there is only one node, so there is nothing to compare',
   isNotAsked: true,
 };
-export const NOTHING_SUCCEEDED: NoResult = {
+const NOTHING_SUCCEEDED: NoResult = {
   problem: 'no operation of the load succeeded, so there is nothing to compare',
 };
 

@@ -38,7 +38,7 @@ export function ofUndeclaredShards(
  * Whether the nodes have split the load's writes among them. Replicas that have lost writes look different: they still
  * share those from before the fault, or one has the early writes and another the late ones.
  */
-export function looksSharded(history: History, states: readonly NodeEntries[]): boolean {
+function looksSharded(history: History, states: readonly NodeEntries[]): boolean {
   const writes = acknowledgedWrites(history);
   const parts = states
     .map(({ entries }) => ({ entries, writes: writes.filter(({ key }) => entries.has(key!)) }))

@@ -3,7 +3,7 @@ import { printableLine } from '../../../basics/printable.ts';
 import { type Colors, createColors, type OutputStream, TextStream } from '../../../basics/text_stream.ts';
 import { wrap } from '../../../basics/wrap.ts';
 
-export type { Colors, OutputStream };
+export type { Colors };
 
 export const resultPaints = ({ green, red, yellow }: Colors) => ({ pass: green, fail: red, inconclusive: yellow });
 

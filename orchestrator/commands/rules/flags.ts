@@ -52,7 +52,7 @@ const SCRAPE_INTERVAL_MS = 15_000;
 /** A sample counts for five minutes. With a longer interval, one lost scrape leaves a gap. */
 const SCRAPE_INTERVAL_MS_MAX = 120_000;
 
-export function scrapeInterval(text: string): number {
+function scrapeInterval(text: string): number {
   const ms = duration(text);
   if (ms % 1000 !== 0 || ms > SCRAPE_INTERVAL_MS_MAX)
     throw new InvalidArgumentError(`Expected whole seconds, from 1s to ${durationLiteral(SCRAPE_INTERVAL_MS_MAX)}.`);

@@ -23,7 +23,7 @@ import { linkLines, type PagedRun } from './page_links.ts';
 /** Without a terminal, the interval between two lines about the load. */
 const PLAIN_LOAD_MS = 10_000;
 
-export interface CheckerLine {
+interface CheckerLine {
   readonly text: string;
   readonly good: boolean;
 }

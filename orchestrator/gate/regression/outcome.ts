@@ -18,7 +18,7 @@ import { observation } from './observation.ts';
 import { type Answered, judgeRoutes } from './routes.ts';
 import { compareCost, compareFigures, mergeRounds } from './statistics.ts';
 
-export const RULE = 'RegressionOver10Percent';
+const RULE = 'RegressionOver10Percent';
 
 /** The largest mean share of all processors that other programs may use. */
 const OTHERS_MAX = 0.2;

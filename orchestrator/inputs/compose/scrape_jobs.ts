@@ -88,7 +88,7 @@ interface Surroundings {
   readonly hosts: Hosts;
 }
 
-export function findTargets(file: PrometheusFile, hosts: Hosts): TeamTargets {
+function findTargets(file: PrometheusFile, hosts: Hosts): TeamTargets {
   const all = file.jobs.flatMap((job) => {
     try {
       return targetsOfJob(job, { file, hosts });

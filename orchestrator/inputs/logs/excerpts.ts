@@ -8,7 +8,7 @@ import { cleaned, listLogs } from './lines.ts';
 
 const BYTES_MAX = 1 << 16;
 
-export interface Excerpt {
+interface Excerpt {
   /** The lines are not masked. */
   readonly lines: readonly string[];
   /** The part of the span's bytes that they make up. It is 1 unless the log has too many. */

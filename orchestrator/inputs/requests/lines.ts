@@ -5,7 +5,7 @@ import type { Tags } from '../../model/traffic.ts';
 import { parsed, parseTimedLine } from '../history/timings.ts';
 
 /** k6's metrics that count, and those that time. A request is counted by its duration. */
-export const COUNTERS: Readonly<Record<string, Kind>> = {
+const COUNTERS: Readonly<Record<string, Kind>> = {
   operations: 'operation',
   attempts: 'attempt',
   iterations: 'iteration',
@@ -13,7 +13,7 @@ export const COUNTERS: Readonly<Record<string, Kind>> = {
   checks: 'check',
   vus: 'users',
 };
-export const TIMERS: Readonly<Record<string, Kind>> = {
+const TIMERS: Readonly<Record<string, Kind>> = {
   ...Object.fromEntries(PROTOCOLS.map((protocol) => [TIMED_BY[protocol], protocol])),
   operation_duration: 'operation',
   iteration_duration: 'iteration',

@@ -76,7 +76,7 @@ function isInjectionOf(plan: FaultPlan, name: string): boolean {
 }
 
 /** Lists the targets that a manifest allows, other than `node:N`. */
-export function targetNames(manifest: SystemManifest): string[] {
+function targetNames(manifest: SystemManifest): string[] {
   const roles = Object.keys(manifest.roles ?? {});
   return [
     ...new Set([

@@ -30,13 +30,13 @@ const ANSWER_MS = 5000;
 const LOG = join(RUN_FILES.logs, 'alertmanager.log');
 
 /** Sends a GET to Alertmanager's API. The path is the part after `/api/v2/`. */
-export type Ask = <Answer>(path: string) => Promise<Answer>;
+type Ask = <Answer>(path: string) => Promise<Answer>;
 
 type Texts = Readonly<Record<string, string>>;
 type Side = 'source' | 'target';
 
 /** An entry of `inhibit_rules` as Alertmanager writes it: each string in `…_matchers` is one matcher. */
-export type InhibitRule = { readonly equal?: readonly string[] } & {
+type InhibitRule = { readonly equal?: readonly string[] } & {
   readonly [Field in `${Side}_match` | `${Side}_match_re`]?: Texts;
 } & { readonly [Field in `${Side}_matchers`]?: readonly string[] };
 

@@ -25,7 +25,7 @@ export interface FileState {
 }
 
 /** The state of each file, by its path relative to the folder. */
-export type FileList = ReadonlyMap<string, FileState>;
+type FileList = ReadonlyMap<string, FileState>;
 
 export class Disk {
   readonly #image: DiskImage;

@@ -94,7 +94,7 @@ interface Script extends Pick<Reading, 'binary' | 'environment' | 'workingDirect
   readonly configFile: string;
 }
 
-export interface ScriptSource {
+interface ScriptSource {
   /** The last argument of k6. */
   readonly word: string;
   readonly input: string | Uint8Array | undefined;

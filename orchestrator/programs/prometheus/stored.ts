@@ -44,7 +44,7 @@ export interface StoredSeries {
  * Starts a Prometheus that neither scrapes nor evaluates rules on a clone of the run's series. Throws TSDB_MISSING,
  * TSDB_CORRUPT or an error of `startPrometheus`, and then leaves neither process nor clone behind.
  */
-export async function openStoredSeries(options: StoredOptions): Promise<StoredSeries> {
+async function openStoredSeries(options: StoredOptions): Promise<StoredSeries> {
   const { runDirectory, name, binary, signal, environment, onProcess } = options;
   const stored = join(runDirectory, RUN_FILES.tsdb);
   await checkStore(stored);

@@ -2,7 +2,7 @@
 
 const STORED = 'gameday-theme';
 
-export type Theme = 'dark' | 'light';
+type Theme = 'dark' | 'light';
 
 /** A page opened from a file may have no storage at all. */
 function storedTheme(): Theme | null {

@@ -20,7 +20,7 @@ export interface Content {
 }
 
 /** A dashboard under the large charts. Its panels are queried only while it is open. */
-export interface DashboardSection {
+interface DashboardSection {
   readonly id: string;
   readonly title: string;
 }

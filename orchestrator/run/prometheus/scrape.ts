@@ -173,7 +173,7 @@ export function explainFailure(target: ScrapeTarget, timeoutMs: number): string 
 }
 
 /** Returns `node 0`, or the address of a target that has no number. */
-export function targetName({ node, instance }: ScrapeTarget['labels']): string {
+function targetName({ node, instance }: ScrapeTarget['labels']): string {
   return node === undefined ? String(instance) : `node ${node}`;
 }
 

@@ -6,7 +6,7 @@ import type { ClusterNode } from '../../members/types.ts';
 import type { KeptData } from '../../model/trial.ts';
 
 /** The most that is kept of all nodes of one trial. */
-export const KEPT_BYTES_MAX = 2 ** 30;
+const KEPT_BYTES_MAX = 2 ** 30;
 const BLOCK_BYTES = 512;
 
 type Holder = Pick<ClusterNode, 'name' | 'place' | 'state' | 'disk' | 'kill'>;

@@ -54,7 +54,7 @@ export async function whyNoSeries(probe: Probe, selector: string): Promise<NoSer
   return ofOtherTarget ?? first('mistake') ?? first('lack') ?? unmet[0] ?? whyNotTogether(name, selector, matchers);
 }
 
-export function byName(name: string): string {
+function byName(name: string): string {
   return `{__name__=${JSON.stringify(name)}}`;
 }
 

@@ -42,7 +42,7 @@ export type Applied =
 export const BASE = 0;
 
 /** Keys that are remembered: at 11,000 operations a second those of the last 95 seconds, at 1,000 those of 17 minutes. */
-export const KEYS_MAX = 2 ** 20;
+const KEYS_MAX = 2 ** 20;
 
 /** A counter that changes again and again is hashed only when the state is, unless so many wait. */
 export const UNHASHED_MAX = 100;

@@ -20,7 +20,7 @@ export interface Stored {
 }
 
 /** The store is damaged, and not by a crash. */
-export class StoreDamagedError extends Error {
+class StoreDamagedError extends Error {
   override name = 'StoreDamagedError';
   readonly code = 'STORE_DAMAGED';
 
@@ -33,7 +33,7 @@ export class StoreDamagedError extends Error {
 }
 
 /** The store is intact, but a later version has written to it. */
-export class StoreForeignError extends Error {
+class StoreForeignError extends Error {
   override name = 'StoreForeignError';
   readonly code = 'STORE_FOREIGN';
 

@@ -5,7 +5,7 @@ import { parseJson } from '../../../basics/or_undefined.ts';
 import { samplesOf, sumOf } from '../../../orchestrator/index.ts';
 import type { NodeStatus, RaftHealth, ResyncAccepted, ResyncStats, SyncStatus } from '../api.ts';
 
-export interface Answer {
+interface Answer {
   readonly status: number;
   readonly body: string;
 }

@@ -34,7 +34,7 @@ export interface Formed {
 }
 
 /** The node must not start; the message says why and what to do. */
-export class FormationError extends Error {
+class FormationError extends Error {
   override name = 'FormationError';
   readonly code = 'FORMATION';
 }
@@ -110,7 +110,7 @@ function adopt(members: FirstMembers, { founders, retired }: Hello, { nodeId, se
   );
 }
 
-export function rejoin(members: FirstMembers, retired: readonly NodeId[], self: MemberAddress): string {
+function rejoin(members: FirstMembers, retired: readonly NodeId[], self: MemberAddress): string {
   const others = Object.values(members)
     .map(parseMember)
     .filter(({ host, port }) => host !== self.host || port !== self.port);

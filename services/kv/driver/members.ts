@@ -29,7 +29,7 @@ export function memberRecords(membership: Membership): Map<NodeId, MemberRecord>
   return records;
 }
 
-export function isLearner(membership: Membership, node: NodeId): boolean {
+function isLearner(membership: Membership, node: NodeId): boolean {
   return membership.learners.includes(node);
 }
 

@@ -12,7 +12,7 @@ export interface LogWrite {
 }
 
 /** Bytes before the payload: its length, and CRC32C over length and payload. */
-export const RECORD_HEAD_BYTES = 8;
+const RECORD_HEAD_BYTES = 8;
 /** A record number and at least one byte. */
 const PAYLOAD_BYTES_MIN = 9;
 /** Beyond this a length is damage, not data: a group commit is bounded far below. */

@@ -31,7 +31,7 @@ export interface Frame {
 
 const VERSION = 1;
 /** Maximum length of a frame. A message holds at most one append, one snapshot chunk, or one batch of proposals. */
-export const FRAME_BYTES_MAX = 32 * 1024 * 1024;
+const FRAME_BYTES_MAX = 32 * 1024 * 1024;
 const FLAG_STORAGE_FULL = 1;
 const FLAG_CHECKPOINT = 2;
 

@@ -9,7 +9,7 @@ const PROTOCOL_HEADER = 'x-gameday-protocol';
  * could not read (a new kind of message or entry, a new field) takes a new major; a new call, which an older one answers with
  * NOT_FOUND, a new minor.
  */
-export const PROTOCOL = { major: 1, minor: 0 } as const;
+const PROTOCOL = { major: 1, minor: 0 } as const;
 
 export const PROTOCOL_HEADERS: Readonly<Record<string, string>> = {
   [PROTOCOL_HEADER]: `${PROTOCOL.major}.${PROTOCOL.minor}`,

@@ -12,7 +12,7 @@ const WAITING_MS = 50;
 /** The limit of a turn, and of the rest after it. */
 const TURN_MS_MAX = 1000;
 
-export interface TurnClock {
+interface TurnClock {
   now(): number;
   /** Returns the milliseconds of processor time that the process has used. */
   processorMs(): number;

@@ -13,7 +13,7 @@ import { idOf, KEY_AT, keyEndOf, readEntry, writeCreated, writeUpdated } from '.
 import { encodeSnapshot, SnapshotReader } from './snapshot.ts';
 import type { ApplyResult, EntryPage, KVEntry, ListQuery, Outcome } from './types.ts';
 
-export type { ApplyResult, EntryPage, KVEntry } from './types.ts';
+export type { KVEntry } from './types.ts';
 
 export interface StoreOptions {
   /** How many results are kept for idempotency keys; the oldest by log order go first. All nodes must have the same. */
