@@ -58,7 +58,7 @@ export interface ClusterPlan {
   readonly outside?: readonly NodePlace[];
   /** With `hosting`: how many nodes each process runs. `nodes` then lists the processes. */
   readonly hostNodes?: number;
-  /** The servers that take no load: those of `SystemManifest.backing`, or of its `groups`. Absent when there are none. */
+  /** The servers that take no load: the members of such `groups`. Absent when there are none. */
   readonly backing?: readonly NodePlace[];
   /** Directory shared by all nodes of the cluster (certificates and the like). */
   readonly sharedDirectory: string;
@@ -95,25 +95,6 @@ export interface LinkPlan {
 export interface PortPlan {
   readonly name: string;
   readonly first: number;
-}
-
-/**
- * A service that the nodes depend on, such as a message broker. Its servers start before the nodes and stop after them,
- * and faults can target them.
- */
-export interface BackingService {
-  /** Lower-case letters. Faults target `NAME` or `NAME:0`. */
-  readonly name: string;
-  /** The number of servers. */
-  readonly count: { readonly default: number; readonly min: number; readonly max: number };
-  /** The ports of each server. */
-  readonly ports: readonly PortPlan[];
-  /** Returns a server's command. */
-  start(server: NodePlace, plan: ClusterPlan): NodeCommand;
-  /** HTTP paths on the first port. */
-  readonly paths?: { readonly ready?: string };
-  /** The ports that nodes and other servers dial through proxies. */
-  readonly links?: { readonly nodes: string; readonly servers?: string };
 }
 
 /** The load that a script is about to run. */
@@ -304,8 +285,6 @@ export interface SystemManifest {
    * cannot heal these nodes.
    */
   readonly elsewhere?: Elsewhere;
-  /** The older form of a group without load. Unlike `groups`, it works with `links`. */
-  readonly backing?: BackingService;
   /** The readiness timeout. @defaultValue `30`; with Compose, `120` */
   readonly readyWithinSeconds?: number;
   /**
@@ -371,8 +350,6 @@ export interface SystemManifest {
    * @see `docs/reference/clusters.md#add-remove-and-replace-nodes`
    */
   readonly membership?: Membership<NodePlace, ClusterPlan, NodeCommand>;
-  /** Returns the command that starts a damaged node empty, under a new id. @see `docs/reference/clusters.md#rejoin` */
-  rejoin?(node: NodePlace, plan: ClusterPlan, id: number): NodeCommand;
   /** Ends the run if node versions differ or are outside `accepts`. */
   readonly release?: SystemRelease;
   /** Gameday's own tools to install, such as `etcd`. `plan.tools` has their paths. */
@@ -452,4 +429,6 @@ export interface NodeGroup
   /** Whether the group's members get the load, and are read by the checkers. */
   readonly takesLoad: boolean;
   readonly metrics?: Pick<SystemMetrics, 'path' | 'port' | 'job'>;
+  /** In a group without load: the ports that the nodes and its own servers dial through proxies. */
+  readonly links?: { readonly nodes: string; readonly servers?: string };
 }

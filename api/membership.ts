@@ -1,5 +1,7 @@
 /** The hooks by which the faults `add`, `remove` and `replace` change a running cluster. See `docs/reference/clusters.md`. */
 
+import type { MembershipFaultKind } from './faults.ts';
+
 /** `others` are the running members of the node's group, without the node. A hook talks to one of them. */
 type Hook<Place, Plan, Answer> = (node: Place, plan: Plan, others: readonly [Place, ...Place[]]) => Answer;
 
@@ -15,6 +17,8 @@ export interface Membership<Place, Plan, Command> {
   readonly join?: Step<Place, Plan, Command>;
   /** Removes a node before Gameday stops it. */
   readonly leave?: Step<Place, Plan, Command>;
+  /** The changes that the system supports: `add`, `remove`, `replace`. @defaultValue all */
+  readonly faults?: readonly MembershipFaultKind[];
   /** The timeout for each hook. @defaultValue `60` */
   readonly withinSeconds?: number;
 }

@@ -1,15 +1,7 @@
 /** The manifest as a user writes it: fields may be left out, or have a shorter form. */
 
 import type { Connection } from './connection.ts';
-import type {
-  BackingService,
-  ClusterPlan,
-  NodeGroup,
-  NodePlace,
-  ParameterValues,
-  PortPlan,
-  SystemManifest,
-} from './manifest.ts';
+import type { ClusterPlan, NodeGroup, NodePlace, ParameterValues, PortPlan, SystemManifest } from './manifest.ts';
 import type { Membership } from './membership.ts';
 
 /** `undefined` is allowed so that `node.ports.client` needs no `!`. A word that really is undefined is an error. */
@@ -46,7 +38,7 @@ export type GroupPlace = NodePlace & Required<Pick<NodePlace, 'group' | 'id'>>;
 type ClusterSetUp = (plan: Plan) => readonly Command[] | Promise<unknown>;
 
 /** Nodes that are started alike. The fields mean what they mean at the top of the manifest. */
-export interface Group extends Pick<NodeGroup, 'paths' | 'metrics'> {
+export interface Group extends Pick<NodeGroup, 'paths' | 'metrics' | 'links'> {
   readonly nodes: number | NodeGroup['nodes'];
   readonly ports: readonly (string | PortPlan)[];
   /** Absent in all groups if Gameday does not start them as processes. */
@@ -103,13 +95,6 @@ interface ShortFields {
    * @see `docs/reference/clusters.md#add-remove-and-replace-nodes`
    */
   readonly membership?: Membership<NodePlace, Plan, Command>;
-  /** Returns the command that starts a damaged node empty, under a new id. @see `docs/reference/clusters.md#rejoin` */
-  rejoin?(node: NodePlace, plan: Plan, id: number): Command;
-  /** The older form of a group without load. Unlike `groups`, it works with `links`. */
-  readonly backing?: Omit<BackingService, 'start'> & {
-    /** Returns a server's command. */
-    start(server: NodePlace, plan: Plan): Command;
-  };
   /** Programs to install first, such as `conda:postgresql@16.4`. @see `docs/reference/install.md#programs` */
   readonly programs?: readonly string[] | ((parameters: ParameterValues) => readonly string[]);
   /** The account for commands when Gameday is root. @see `docs/reference/systems.md#programs-that-refuse-root` */

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { CommandModule } from '../api/commands.ts';
-import type { SystemManifest } from '../api/system.ts';
+import type { System } from '../api/system.ts';
 import { MODULE_ENDING, PROJECT_ROOT } from './installation.ts';
 
 export interface BundledCommand {
@@ -16,7 +16,7 @@ export interface BundledCommand {
 
 /** The exports of `services/index.ts`. */
 export interface Bundle {
-  readonly systems: Readonly<Record<string, () => Promise<{ readonly default: SystemManifest }>>>;
+  readonly systems: Readonly<Record<string, () => Promise<{ readonly default: System }>>>;
   readonly commands: Readonly<Record<string, BundledCommand>>;
   /** Each resolves with a `Backend` of `orchestrator/run/backend.ts`. */
   readonly backends: readonly (() => Promise<object>)[];

@@ -54,5 +54,6 @@ export function startedWith(
       environment: { ...command.environment, ...variables },
     };
   };
-  return { ...manifest, start };
+  const { groups } = manifest;
+  return { ...manifest, start, ...(groups && { groups: { ...groups, node: { ...groups.node!, start } } }) };
 }

@@ -4,9 +4,10 @@
  */
 import { randomUUID } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
+import { PROJECT_ROOT } from '../basics/installation.ts';
 import { withTimeLimit } from '../basics/time_limit.ts';
+import { Systems } from '../orchestrator/inputs/manifest/systems.ts';
 import type { BenchContext } from '../orchestrator/model/benchmark.ts';
-import { systems } from '../services/index.ts';
 import { median } from './bench.ts';
 import { createRegistry, type RunningCluster, startCluster } from './cluster.ts';
 import { rolesOf, waitFor } from './kv/recovery.ts';
@@ -16,7 +17,7 @@ const RETRY_MS = 5;
 
 /** @returns the median and the longest recovery, in seconds */
 export async function measureLeaderRecovery(context: BenchContext, kills: number) {
-  const manifest = (await systems.kv!()).default;
+  const manifest = await (await Systems.project(PROJECT_ROOT)).manifest('kv');
   await using running = await startCluster(context, { registry: createRegistry(context), manifest, count: 3 });
   const seconds: number[] = [];
   for (let kill = 1; kill <= kills; kill += 1) {

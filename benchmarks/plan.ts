@@ -1,8 +1,9 @@
 /** The benchmark of a system consists of parts. They share a plan, and `--only` chooses among them. */
 import type { SystemManifest } from '../api/system.ts';
+import { PROJECT_ROOT } from '../basics/installation.ts';
+import { Systems } from '../orchestrator/inputs/manifest/systems.ts';
 import type { BenchContext } from '../orchestrator/model/benchmark.ts';
 import type { ProcessRegistry } from '../orchestrator/programs/process/registry.ts';
-import { systems } from '../services/index.ts';
 import { type Findings, merged } from './bench.ts';
 import { createRegistry } from './cluster.ts';
 
@@ -24,7 +25,7 @@ export async function createPlan(
   defaults: Pick<Plan, 'pairs' | 'seconds'>,
 ): Promise<Plan> {
   const { pairs = defaults.pairs, seconds = defaults.seconds, only } = context.settings;
-  const manifest = (await systems[system]!()).default;
+  const manifest = await (await Systems.project(PROJECT_ROOT)).manifest(system);
   const wants = (metric: string) => only?.includes(metric) ?? true;
   return { context, registry: createRegistry(context), manifest, pairs, seconds, wants };
 }

@@ -5,8 +5,9 @@
 import { join } from 'node:path';
 import type { SystemManifest } from '../api/system.ts';
 import { forAll } from '../basics/for_all.ts';
+import { PROJECT_ROOT } from '../basics/installation.ts';
+import { Systems } from '../orchestrator/inputs/manifest/systems.ts';
 import type { Bench, BenchContext, Metric } from '../orchestrator/model/benchmark.ts';
-import { systems } from '../services/index.ts';
 import { alone, beside, median } from './bench.ts';
 import { createRegistry, startCluster, startedWith } from './cluster.ts';
 import { type Target, verdictsOf } from './targets.ts';
@@ -68,7 +69,7 @@ async function measurePair(
   seconds: number,
 ): Promise<Pair> {
   const registry = createRegistry(context);
-  const kv: SystemManifest = (await systems.kv!()).default;
+  const kv: SystemManifest = await (await Systems.project(PROJECT_ROOT)).manifest('kv');
   // A node's timers go on while it is paused. It is to export once in each second of its own turns.
   const exportDelay = { OTEL_BSP_SCHEDULE_DELAY: String(EXPORT_MS * modes.length) };
   const settings = {

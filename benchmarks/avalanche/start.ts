@@ -2,8 +2,9 @@
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { SystemManifest } from '../../api/system.ts';
+import { PROJECT_ROOT } from '../../basics/installation.ts';
+import { Systems } from '../../orchestrator/inputs/manifest/systems.ts';
 import type { BenchContext } from '../../orchestrator/model/benchmark.ts';
-import { systems } from '../../services/index.ts';
 import { obtain } from '../../tools/obtain.ts';
 import { createRegistry, startCluster, startedWith } from '../cluster.ts';
 import { profiled } from '../kv/profile.ts';
@@ -13,7 +14,8 @@ import { Network } from './network.ts';
 /** Dozens of processes start slowly on two cores. */
 const READY_TIMEOUT_MS = 180_000;
 
-const manifestOf = async (): Promise<SystemManifest> => (await systems.avalanche!()).default;
+const manifestOf = async (): Promise<SystemManifest> =>
+  await (await Systems.project(PROJECT_ROOT)).manifest('avalanche');
 
 /** One JSON body each. */
 export async function sign({ directory, onProgress }: BenchContext, operations: number): Promise<string[]> {

@@ -1,6 +1,7 @@
 /** Others that synchronise, with the same interface and the same processes as the graph: three nodes and one server, of plain GUN or of Yjs. */
 import { join } from 'node:path';
-import type { NodePlace, SystemManifest } from '../../api/system.ts';
+import type { NodePlace, System, SystemManifest } from '../../api/system.ts';
+import { completeManifest } from '../../orchestrator/inputs/manifest/complete.ts';
 
 export type Peer = 'gun' | 'yjs' | 'yjs-stored';
 
@@ -24,21 +25,22 @@ export function peerManifest(peer: Peer): SystemManifest {
     environment: {},
   });
   const port = ({ ports }: NodePlace) => Object.values(ports)[0]!;
-  return {
+  const system: System = {
     version: 1,
     name: `peer-${peer}`,
     title: peer,
     nodes: { default: 3, min: 1, max: 12 },
     ports: [{ name: 'http', first: 3001 }],
     start: (node, { backing }) => program('node', port(node), port(backing![0]!), node.dataDirectory),
-    backing: {
-      name: 'server',
-      count: { default: 1, min: 1, max: 1 },
-      ports: [{ name: 'socket', first: 8765 }],
-      start: (server) => program('server', port(server), port(server), server.dataDirectory),
+    groups: {
+      server: {
+        nodes: { default: 1, min: 1, max: 1 },
+        ports: [{ name: 'socket', first: 8765 }],
+        start: (server) => program('server', port(server), port(server), server.dataDirectory),
+      },
     },
     paths: { ready: '/health' },
     defaultScenario: '',
-    files: { rules: [] },
   };
+  return completeManifest(system, import.meta.dirname);
 }

@@ -22,13 +22,13 @@ describe.each(Object.entries(systems))('the manifest of %s', (name, load) => {
   test('bears its name, and every path that it lists exists', async () => {
     const { default: manifest } = await load();
     expect(manifest.name).toBe(name);
-    expect(listedPaths(manifest.files).filter((path) => !existsSync(join(root, path)))).toEqual([]);
+    expect(listedPaths(manifest.files!).filter((path) => !existsSync(join(root, path)))).toEqual([]);
   });
 
   test('lists every file that bears its name', async () => {
     const { default: manifest } = await load();
     const files = projectFiles(root, '{alerts,loadtests,scenarios,prometheus,docs/runbooks,grafana/dashboards}/**/*.*');
-    expect(unlisted(name, listedPaths(manifest.files), files, names)).toEqual([]);
+    expect(unlisted(name, listedPaths(manifest.files!), files, names)).toEqual([]);
   });
 });
 

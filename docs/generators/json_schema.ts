@@ -40,7 +40,14 @@ export const SHARED = Object.keys({
 // looser at the following paths.
 
 /** The fields that the runs of older releases lack. */
-const ABSENT_IN_OLDER_RUNS = ['record.scenario.version', 'record.scenario.load.history', 'record.checkers.model'];
+const ABSENT_IN_OLDER_RUNS = [
+  'record.scenario.version',
+  'record.scenario.load.history',
+  'record.files',
+  'record.backend',
+  'record.checkers.model',
+  'record.verdict.findings',
+];
 
 /** The fields to which later releases may add values. */
 const OPEN_ENDED = [

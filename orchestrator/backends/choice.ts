@@ -8,7 +8,7 @@ import type { ScenarioOptions } from '../inputs/scenario/resolve.ts';
 import { type Feature, refusalText, type Subject, supports, whyNot } from '../model/capabilities.ts';
 import { GamedayError } from '../model/error.ts';
 import type { RunRecord } from '../model/record.ts';
-import { backendOf, flagWords } from '../model/repetition.ts';
+import { flagWords } from '../model/repetition.ts';
 import type { Backend, Host, PlannedRun } from '../run/index.ts';
 import { BACKENDS } from './list.ts';
 
@@ -125,6 +125,5 @@ export class BackendChoice {
 
 /** The backend of a stored run. Undefined if another version of Gameday ran it on one that this version lacks. */
 export function backendOfRun(record: RunRecord): Backend | undefined {
-  const name = backendOf(record);
-  return BACKENDS.find((backend) => backend.name === name);
+  return BACKENDS.find(({ name }) => name === record.backend);
 }

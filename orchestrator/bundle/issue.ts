@@ -4,7 +4,6 @@ import { asCodeBlock, asWritten } from '../../basics/markdown_text.ts';
 import { printableLine } from '../../basics/printable.ts';
 import { FAULTS } from '../model/fault_kinds.ts';
 import { describeFaultRecord, type RunRecord } from '../model/record.ts';
-import { backendOf } from '../model/repetition.ts';
 import { shellWord } from '../model/shell_word.ts';
 import type { StartedCommand } from '../programs/process/started_commands.ts';
 import { environmentFacts, formatLoad, loadName, loadStart, setupFacts, similarText } from '../report/index.ts';
@@ -99,7 +98,7 @@ function steps(record: RunRecord): string[] {
   if (record.observed !== undefined) return ['Evaluate the alert rules on the stored metrics of the running system.'];
   const nodes = `${counted(scenario.nodes, 'node')} of ${system}`;
   const start =
-    backendOf(record) === 'elsewhere' ? `Use ${nodes}, already running.` : `Start ${nodes} (${backendOf(record)}).`;
+    record.backend === 'elsewhere' ? `Use ${nodes}, already running.` : `Start ${nodes} (${record.backend}).`;
   if (record.load === null) return [start];
   const events = faults
     .flatMap((fault) => [

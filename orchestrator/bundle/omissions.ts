@@ -3,7 +3,6 @@ import { groupBy } from '../../basics/group_by.ts';
 import { listText } from '../../basics/list_text.ts';
 import type { Secrets } from '../../basics/secrets/secrets.ts';
 import type { RunRecord } from '../model/record.ts';
-import { backendOf } from '../model/repetition.ts';
 import { repetitionOf } from './repeat.ts';
 import type { Setup } from './setup.ts';
 
@@ -26,7 +25,7 @@ export function omissionsOf({ record, setup, isKept, hasDigests, withData, secre
   const common = setup?.common ?? [];
   const canRepeat = repetitionOf(record, setup) !== undefined;
   const bound = Object.keys(files).filter((file) => files[file]!.text.includes(`${root}/`) && root !== '/');
-  const isElsewhere = ['elsewhere', 'kubernetes'].includes(backendOf(record));
+  const isElsewhere = ['elsewhere', 'kubernetes'].includes(record.backend);
   const installed = (record.programs ?? [])
     .filter(({ source }) => source === 'path')
     .map(({ name, version = '' }) => `${name} ${version}`.trim());

@@ -35,7 +35,7 @@ export async function exportHistory(
   const refusal = (why: string) => new GamedayError('USAGE', `the history of ${run.id} cannot be exported: ${why}`);
   if (checkers === undefined) throw refusal('its system has no checkers, or the run ended before them');
   // The oldest records name no model.
-  const { model = 'register', claims = {} } = checkers;
+  const { model, claims = {} } = checkers;
   const history = await readRunHistory(run.path, signal);
   const decisive = DECISIVE[model];
   const doubt = decisive && (whyWithoutResult(checkers, decisive) ?? whyChanged(checkers, history.length));

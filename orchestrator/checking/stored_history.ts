@@ -47,8 +47,7 @@ export async function recheckHistory(
   if (history.files === 0)
     return [{ text: 'the operations of this run cannot be checked again: its history was deleted', same: false }];
   const hasFinalReads = existsSync(join(runDirectory, FINAL_FILE));
-  // The oldest records name no model.
-  const { model = 'register', claims = {} } = record.checkers ?? {};
+  const { model, claims = {} } = record.checkers!;
   const hasEntries = ENTRY_MODELS.some((each) => each === model);
   const finalStates = hasFinalReads && hasEntries ? storedFinalStates(history) : [];
   const results: StoredHistoryResult[] = [];

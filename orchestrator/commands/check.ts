@@ -48,7 +48,8 @@ export async function checkCommand(called: Context, named: readonly string[], gi
     for (const ci of [false, true]) {
       const problems = await loader.load(file, choice.scenarioOptions({ ci, timeScale: 1, set: flags.set })).then(
         async (loaded) => {
-          if (loaded.scenario.version === 1) version1Files.add(file);
+          // Version 2 says of all other alerts either what is expected, or why they are not judged.
+          if ((loaded.scenario.others ?? loaded.scenario.notJudged) === undefined) version1Files.add(file);
           return [...loaded.warnings, ...(await backendProblems(loaded, choice))];
         },
         (error: unknown) => {

@@ -12,7 +12,6 @@ import { noteWritten, tidy, tidyAway } from '../files/housekeeping.ts';
 import { replaceFile } from '../files/replace_file.ts';
 import { GamedayError } from '../model/error.ts';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
-import { withTerms } from '../model/terms.ts';
 import { identify, isRunning, type ProcessIdentity } from '../programs/process/process_tree.ts';
 import { claimRun, ofThisCommand, pruneRuns } from './retention.ts';
 
@@ -182,7 +181,7 @@ function readManifestPath({ path }: RunDirectory): string | undefined {
 }
 
 /**
- * Reads `run.json`.
+ * Reads `run.json` as it was written. For a run that an earlier release may have written, use `readMigrated`.
  * @throws RUN_FOREIGN if the file is missing or invalid, or has another version
  */
 export function readRecord(directory: RunDirectory): RunRecord {
@@ -210,7 +209,7 @@ export function readRecord(directory: RunDirectory): RunRecord {
   if (missing.length > 0) {
     throw new GamedayError('RUN_FOREIGN', `${file} is not the record of a run: it is missing ${missing.join(', ')}`);
   }
-  return { ...record, scenario: withTerms(record.scenario) };
+  return record;
 }
 
 /** Lists the required fields that the record lacks. Later stages use them without checking. */

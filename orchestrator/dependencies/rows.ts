@@ -4,7 +4,7 @@ import { counted } from '../../basics/counted.ts';
 import { listText } from '../../basics/list_text.ts';
 import { type ClientsRecord, sawText } from '../model/clients.ts';
 import { tellingDifferences } from '../model/differences.ts';
-import { findingsOf, type Reason, reasonsOf } from '../model/reasons.ts';
+import { type Reason, reasonsOf } from '../model/reasons.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { AlertIfFaultLasted } from '../model/verdict.ts';
 import { explainOutcome, type Outcome, outcomeOf } from '../report/index.ts';
@@ -52,13 +52,13 @@ export function readRow(attempt: Attempt, record: RunRecord, subject: Subject): 
   const { clients, verdict } = record;
   const named = `${attempt.service} ${attempt.fault}`;
   if (!verdict || !clients || clients.noBaseline !== undefined || fault?.effect === undefined || fault.noEffect) {
-    const blocked = verdict && findingsOf(verdict).find(({ excuse }) => excuse === 'blocked host');
+    const blocked = verdict?.findings.find(({ excuse }) => excuse === 'blocked host');
     const why = blocked?.text ?? clients?.noBaseline ?? fault?.noEffect ?? explainOutcome(record);
     return { ...unrunRow(attempt, record.interrupted ? [] : [`${named}: ${why}`]), result, run: record.id };
   }
   const alerts = alertsIfLasting(record, subject);
   const isSilent = alerts.length > 0 && alerts.every(({ outcome, isNearing }) => outcome === 'silent' && !isNearing);
-  const found = findingsOf(verdict);
+  const found = verdict.findings;
   // Served clients are no recovery while work stands still.
   const isBack = !found.some(
     (each) => each.kind === 'recovery' && each.result === 'fail' && (each.subject ?? fault.name) !== fault.name,
@@ -93,7 +93,7 @@ function observations({ verdict, clues = [], faults }: RunRecord): string[] {
       ? `did not recover after the heal: ${notBack.text}`
       : withSettleHint(text),
   );
-  const remarks = findingsOf(verdict!).flatMap(({ isRemark, text }) => (isRemark ? text : []));
+  const remarks = verdict!.findings.flatMap(({ isRemark, text }) => (isRemark ? text : []));
   const differences = tellingDifferences(verdict!.differences)
     .map(({ text }) => text)
     .filter((text) => !reasons.some((reason) => reason.includes(text)));

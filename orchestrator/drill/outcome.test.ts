@@ -48,6 +48,7 @@ async function run(
       verdict: {
         result: 'pass',
         reasons: [],
+        findings: [],
         judgedAt: at(50),
         criteria: criteria.map((criterion) => ({ ...NO_LEADER, ...criterion })),
       },

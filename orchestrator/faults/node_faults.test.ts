@@ -43,8 +43,8 @@ class ObedientNode {
     this.state = 'stopped';
     return 'exit code 4';
   }
-  async rejoin(): Promise<void> {
-    this.log.push('rejoin');
+  async replace(): Promise<void> {
+    this.log.push('replace');
     this.state = 'running';
     this.set = {};
   }
@@ -206,7 +206,7 @@ describe('what nodes are told', () => {
     const heal = await inject('flipped_bit');
     expect(node.state).toBe('stopped');
     await heal();
-    expect(node.log).toEqual(['start', 'rejoin']);
+    expect(node.log).toEqual(['start', 'replace']);
   });
 
   test('a node that goes on with a damaged log is an error, and nothing is in force', async () => {

@@ -272,7 +272,7 @@ async function flipBit(nodeState: NodeFaultState, strike: Strike, node: ClusterN
     );
   }
   return async () => {
-    await node.rejoin();
+    await node.replace();
     await nodeState.restarted(node);
   };
 }

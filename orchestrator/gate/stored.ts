@@ -3,9 +3,10 @@
 import { existsSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { jsonOrUndefined } from '../../basics/or_undefined.ts';
-import { type RunDirectories, type RunDirectory, readRecord } from '../context/directory.ts';
+import type { RunDirectories, RunDirectory } from '../context/directory.ts';
 import { GamedayError } from '../model/error.ts';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
+import { readMigrated } from '../run/index.ts';
 import { onlyPauses } from './measure/figures.ts';
 import { machineText } from './measure/machine.ts';
 import { Summary } from './measure/summary.ts';
@@ -66,7 +67,7 @@ function comparableTrials(rounds: readonly Trials[], load: GateLoad): Trial[] {
 }
 
 function readStoredRun(directory: RunDirectory, directories: RunDirectories): Stored {
-  const run = readRecord(directory);
+  const run = readMigrated(directory);
   const isLocal = run.nodes.some(({ pid }) => pid !== undefined);
   if (run.verdict?.result !== 'pass' || run.faults.length > 0 || !isLocal)
     throw new GamedayError(

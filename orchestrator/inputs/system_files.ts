@@ -11,7 +11,7 @@ import { RUNBOOKS } from './project.ts';
 /** The folder of the copies in the run directory. */
 export const OWN_FILES_FOLDER = 'system';
 
-type Origin = Pick<RunRecord, 'system' | 'home' | 'files' | 'manifestFile'>;
+type Origin = Pick<RunRecord, 'home' | 'files' | 'manifestFile'>;
 
 export interface RunLocation {
   /** The absolute path of the run directory. */
@@ -66,13 +66,12 @@ export function isBelow(folder: string, path: string): boolean {
   return relative(folder, path).split(sep)[0] !== '..';
 }
 
-/** Returns the files in the system's home. An older record has no `files`, because its system was one of Gameday's own. */
-function originalFiles({ system, files }: Origin, home: string): OwnFiles {
-  const dashboards = files === undefined ? [`grafana/dashboards/${system}.json`] : (files.dashboards ?? []);
+/** Returns the files in the system's home. */
+function originalFiles({ files }: Origin, home: string): OwnFiles {
   return {
-    dashboards: dashboards.map((file) => join(home, file)),
-    runbooks: join(home, files?.runbooks ?? RUNBOOKS),
-    reference: files?.reference && join(home, files.reference),
+    dashboards: (files.dashboards ?? []).map((file) => join(home, file)),
+    runbooks: join(home, files.runbooks ?? RUNBOOKS),
+    reference: files.reference && join(home, files.reference),
   };
 }
 
@@ -80,11 +79,9 @@ function copiedFiles({ files }: Origin, runDirectory: string): OwnFiles {
   const folder = join(runDirectory, OWN_FILES_FOLDER);
   return {
     // Two dashboards may have one name in different folders.
-    dashboards: (files?.dashboards ?? []).map((file, place) =>
-      join(folder, 'dashboards', `${place}-${basename(file)}`),
-    ),
+    dashboards: (files.dashboards ?? []).map((file, place) => join(folder, 'dashboards', `${place}-${basename(file)}`)),
     runbooks: join(folder, 'runbooks'),
-    reference: files?.reference && join(folder, basename(files.reference)),
+    reference: files.reference && join(folder, basename(files.reference)),
   };
 }
 

@@ -7,6 +7,7 @@ import { Bridge } from './bridge/bridge.ts';
 import { untilWritable } from './bridge/first_write.ts';
 import { hasClusterSetUp } from './cluster_set_up.ts';
 import type { Member } from './member.ts';
+import { MemberChange } from './membership.ts';
 import { ClusterNode, type Surroundings } from './node.ts';
 import { unreported, waitUntilReady } from './readiness.ts';
 import { startGroups } from './start_groups.ts';
@@ -22,10 +23,11 @@ export interface Assembled<M extends Member> extends Pick<Cluster, 'bridge' | 'w
 /** @param members by position: those of the manifest's groups as `membersOf` lists them, and then all others */
 export function assemble<M extends Member>(
   members: readonly M[],
-  options: Omit<Surroundings, 'all'> & { readonly signal?: AbortSignal },
+  options: Omit<Surroundings, 'all' | 'replaceStopped'> & { readonly signal?: AbortSignal },
 ): Assembled<M> {
   const all: ClusterNode<M>[] = [];
-  const around = { ...options, all };
+  const replaceStopped = (node: ClusterNode, signal: AbortSignal) => new MemberChange(node, signal).replaceStopped();
+  const around = { ...options, all, replaceStopped };
   for (const [index, member] of members.entries()) all.push(new ClusterNode(member, index, around, options.signal));
   const watch = new ClusterWatch(all, Object.keys(options.manifest.roles ?? {}), systemClock);
   return { all, watch, nodes: all.filter(({ service }) => service === undefined), bridge: options.bridge };

@@ -18,9 +18,10 @@ function setUp(more: object = {}, faults: readonly object[] = []) {
   };
   const scenario = { nodes: 2, ...more };
   const manifest = {
-    nodes: { default: 2 },
-    sidecars: { exporter: {} },
-    backing: { name: 'nats', count: { default: 2 } },
+    groups: {
+      nats: { takesLoad: false, nodes: { default: 2 } },
+      node: { takesLoad: true, nodes: { default: 2 }, sidecars: { exporter: {} } },
+    },
   };
   const options = { loaded: { scenario, manifest }, emit() {}, signal: new AbortController().signal };
   const verdict = () => concludeRun(inputOf({ scenario, record: { exits: journal.record.exits } }));

@@ -150,7 +150,7 @@ export interface Supervisor {
 /** The data directory of a member, on this machine. */
 export interface MemberData {
   /** Moves the data of the stopped member aside, so that its next start is that of a new member. */
-  renew(why: 'damaged' | 'replaced'): Promise<void>;
+  renew(): Promise<void>;
   /** Whether the manifest has commands that must prepare the directory before the next start. */
   readonly needsSetUp: boolean;
   /** Runs them ahead of `start`, which otherwise does so itself. */

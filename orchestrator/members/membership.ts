@@ -134,7 +134,7 @@ export class MemberChange {
       if (this.#excuse) node.allowExit(undefined);
     }
     await this.#setOutside(false);
-    return `started empty and became ready${own.has('isMember') ? ', and the other members list it' : ''}`;
+    return 'started empty and became ready, and the other members list it';
   }
 
   /**
@@ -145,8 +145,7 @@ export class MemberChange {
   #run(step: MembershipStep, isMemberAfter: boolean, canSucceed = () => true): Promise<void> {
     let isFirst = true;
     const attempt = async () => {
-      const isDone =
-        !isFirst && this.#own.has('isMember') && (await this.#own.isMember(this.#signal)) === isMemberAfter;
+      const isDone = !isFirst && (await this.#own.isMember(this.#signal)) === isMemberAfter;
       isFirst = false;
       if (!isDone) await this.#own.run(step, this.#signal);
     };
@@ -182,7 +181,6 @@ export class MemberChange {
   /** A failed question is asked again, since the members may be electing a leader. */
   async #untilListed(wanted: boolean, when: string): Promise<void> {
     const own = this.#own;
-    if (!own.has('isMember')) return;
     let deadline = performance.now() + own.withinMs;
     for (;;) {
       const since = Date.now();

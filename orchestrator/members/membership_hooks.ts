@@ -70,7 +70,7 @@ export class NodeMembership {
     this.#directory = join(options.dataDirectory, 'membership');
   }
 
-  has(hook: MembershipStep | 'isMember'): boolean {
+  has(hook: MembershipStep): boolean {
     return this.#group.membership?.[hook] !== undefined;
   }
 
@@ -99,7 +99,7 @@ export class NodeMembership {
 
   /** Moves the data of the stopped node aside. Its next start is that of a new member. */
   renew(): Promise<void> {
-    return this.#node.member.data!.renew('replaced');
+    return this.#node.member.data!.renew();
   }
 
   /** Runs the set-up of an empty node, and starts it. */

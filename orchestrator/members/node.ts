@@ -23,6 +23,8 @@ export interface Surroundings extends Pick<ClusterOptions, 'manifest' | 'faultTo
   readonly bridge?: Bridge | undefined;
   /** Present if members can join and leave. */
   readonly changes?: MembershipOptions | undefined;
+  /** Carries out `ClusterNode.replace`. */
+  replaceStopped(node: ClusterNode, signal: AbortSignal): Promise<unknown>;
 }
 
 /** A running process of this machine answers within this time, so a paused one is not waited for longer. */
@@ -82,7 +84,8 @@ export class ClusterNode<M extends Member = Member> {
     this.disk = member.disk;
     this.upgrades = member.upgrades;
     this.calls = member.calls && new NodeCalls(member.calls, this);
-    this.membership = group && around.changes && new NodeMembership(this, group, { ...around, ...around.changes });
+    this.membership =
+      group?.membership && around.changes && new NodeMembership(this, group, { ...around, ...around.changes });
     this.#around = around;
     this.#manifest = group ? manifestOfGroup(around.manifest, group) : around.manifest;
     this.#client = group && new NodeClient(this.#manifest, this.url, this.bridgeUrl);
@@ -218,12 +221,11 @@ export class ClusterNode<M extends Member = Member> {
     for (const sidecar of this.sidecars) sidecar.allowExit(mayEnd && (() => true));
   }
 
-  /** Moves the data aside, as evidence, and starts an empty node that takes this one's place in the cluster. */
-  async rejoin(): Promise<void> {
-    if (this.#manifest.rejoin === undefined)
+  /** Moves the data of the stopped node aside, as evidence, and lets an empty node join in its place. */
+  async replace(signal: AbortSignal = this.#interruption ?? new AbortController().signal): Promise<void> {
+    if (this.membership === undefined)
       throw new Error(`${this.#manifest.name} cannot replace a damaged node: its manifest has no \`membership\``);
-    await this.member.data!.renew('damaged');
-    await this.start();
+    await this.#around.replaceStopped(this, signal);
   }
 
   /** Call it when the cluster serves for the first time. */

@@ -10,11 +10,7 @@ const placeAt = (id: number) => ({ index: 0, id, host: '', ports: {}, dataDirect
 test('a node can be replaced again, although its successor never started', () => {
   const place = placeAt(0);
   mkdirSync(place.dataDirectory);
-  moveDataAside(place, 3, 'replaced');
-  moveDataAside(place, 3, 'replaced');
+  moveDataAside(place);
+  moveDataAside(place);
   expect(generationAt(place)).toBe(2);
-});
-
-test('the first nodes of two groups get different new ids', () => {
-  expect([0, 2].map((id) => moveDataAside(placeAt(id), 4, 'damaged'))).toEqual([4, 6]);
 });

@@ -65,15 +65,10 @@ export function generationAt({ dataDirectory }: NodePlace): number {
   return Math.max(0, ...names.map((name) => Number(/\.(?:damaged|replaced)-(\d+)$/.exec(name)?.[1] ?? 0)));
 }
 
-/**
- * Moves the data of a node aside, for examination.
- * @param count the number of nodes in the cluster
- * @returns an id that no member ever had: the node's position, plus `count` for each time that it was replaced
- */
-export function moveDataAside(place: NodePlace, count: number, why: 'damaged' | 'replaced'): number {
+/** Moves the data of a node aside, for examination. */
+export function moveDataAside(place: NodePlace): void {
   const times = generationAt(place) + 1;
   // A replacement that failed before the new node started has left no directory.
   mkdirSync(place.dataDirectory, { recursive: true });
-  renameSync(place.dataDirectory, `${place.dataDirectory}.${why}-${times}`);
-  return (place.id ?? place.index) + times * count;
+  renameSync(place.dataDirectory, `${place.dataDirectory}.replaced-${times}`);
 }

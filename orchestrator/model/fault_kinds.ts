@@ -276,7 +276,7 @@ const TABLE = {
     family: 'node',
     description:
       'Flips a bit in the log and restarts the node, which must reject the data. Healing moves the data aside, and an empty node joins under a new id.',
-    alsoNeeds: 'rejoin',
+    alsoNeeds: 'membership',
     singleNodeBecause: 'the damaged node joins again, which needs a majority',
     damagesData: true,
     restartsNode: true,

@@ -6,7 +6,6 @@
 import type { NodeGroup, NodePlace, SystemManifest } from '../../api/system.ts';
 import { byName } from '../../basics/by_name.ts';
 import { processesOf } from './hosting.ts';
-import { groupOfBacking } from './older_forms.ts';
 import type { Scenario } from './scenario.ts';
 import { parseGroupTarget } from './targets.ts';
 
@@ -22,7 +21,7 @@ export interface ClusterSize {
   /** The processes of all groups that take load. The last of these groups has as many as the others leave. */
   readonly count: number;
   readonly groups?: Readonly<Record<string, number>> | undefined;
-  /** The servers of the manifest's `backing`. */
+  /** The servers of the first group that takes no load. */
   readonly backing?: number | undefined;
 }
 
@@ -35,13 +34,17 @@ export interface Member {
   readonly name: string;
 }
 
-/** Lists the groups in the order in which they start. `backing` and the fields at the top of a manifest are groups, too. */
+/** Lists the groups in the order in which they start. The fields at the top of a manifest are a group, too. */
 export function groupsOf(manifest: SystemManifest): NamedGroup[] {
   if (manifest.groups !== undefined) return Object.entries(manifest.groups).map(([name, own]) => ({ ...own, name }));
-  const { backing, nodes, ports, start, setUp, sidecars, connect, membership, paths, metrics } = manifest;
+  const { nodes, ports, start, setUp, sidecars, connect, membership, paths, metrics } = manifest;
   const hooks = { start, setUp, sidecars, connect, membership };
-  const own = { name: NODE_GROUP, takesLoad: true, nodes, ports, ...hooks, paths, metrics };
-  return backing === undefined ? [own] : [{ ...groupOfBacking(backing), name: backing.name }, own];
+  return [{ name: NODE_GROUP, takesLoad: true, nodes, ports, ...hooks, paths, metrics }];
+}
+
+/** Whether one of the manifest's `groups` takes load. If none does, the fields at its top describe all nodes. */
+export function hasNamedNodes(manifest: SystemManifest): boolean {
+  return groupsOf(manifest).some(({ name, takesLoad }) => takesLoad && name !== NODE_GROUP);
 }
 
 /** The names by which a scenario can target groups. */
@@ -65,7 +68,8 @@ export function defaultNodes(manifest: SystemManifest, groups: ClusterSize['grou
 /** Returns the number of members of each group. The last group of nodes may get less than one. */
 export function groupCounts(manifest: SystemManifest, { count, groups, backing }: ClusterSize): Map<string, number> {
   const all = groupsOf(manifest);
-  const given = (name: string) => (name === manifest.backing?.name ? backing : undefined) ?? byName(groups)[name];
+  const servers = all.find(({ takesLoad }) => !takesLoad);
+  const given = (name: string) => (name === servers?.name ? backing : undefined) ?? byName(groups)[name];
   const counts = new Map(all.map(({ name, nodes }) => [name, given(name) ?? nodes.default]));
   const [last, ...others] = all.filter(({ takesLoad }) => takesLoad).reverse();
   return counts.set(last!.name, count - others.reduce((sum, { name }) => sum + counts.get(name)!, 0));
@@ -91,18 +95,13 @@ export function fileNameOf({ name }: Pick<Member, 'name'>): string {
 /** Returns the manifest as the members of one group see it. Servers have none of the features that only nodes have. */
 export function manifestOfGroup(manifest: SystemManifest, group: NamedGroup): SystemManifest {
   const { ports, start, setUp, sidecars, connect, membership, paths } = group;
-  const { rejoin, nodeFaults, operations, roles, ...common } = manifest;
+  const { nodeFaults, operations, roles, ...common } = manifest;
   const own = { ports, start, setUp, sidecars, membership, paths: paths ?? {} };
   // With `connectFor: 'workloads'`, no group is connected to until a workload asks for it.
   return group.takesLoad ? { ...manifest, ...own } : { ...common, ...own, connect: manifest.connect && connect };
 }
 
-/** Returns the manifest as the servers of its `backing` see it. */
-export function manifestOfServers(manifest: SystemManifest): SystemManifest {
-  return manifestOfGroup(manifest, groupsOf(manifest).find(({ takesLoad }) => !takesLoad)!);
-}
-
-/** Returns the base URL of a member's first port. A server of `backing` needs the manifest of its group. */
+/** Returns the base URL of a member's first port. */
 export function urlOfPlace(
   manifest: SystemManifest,
   { host, ports, group }: Pick<NodePlace, 'host' | 'ports' | 'group'>,

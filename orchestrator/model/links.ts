@@ -12,16 +12,16 @@ export interface DialledLink extends Link {
 
 /** Returns a link for each ordered pair in which the first member dials the second. */
 export function dialledLinks(
-  { links, backing }: SystemManifest,
+  { links, groups = {} }: SystemManifest,
   plan: Pick<ClusterPlan, 'nodes' | 'backing'>,
 ): DialledLink[] {
   const nodes = plan.nodes.map((place, position) => ({ place, position }));
   const servers = (plan.backing ?? []).map((place, index) => ({ place, position: nodes.length + index }));
-  return [
-    ...between(nodes, nodes, links?.port),
-    ...between(nodes, servers, backing?.links?.nodes),
-    ...between(servers, servers, backing?.links?.servers),
-  ];
+  const toServers = Object.entries(groups).flatMap(([name, group]) => {
+    const own = servers.filter(({ place }) => place.group === name);
+    return [...between(nodes, own, group.links?.nodes), ...between(own, own, group.links?.servers)];
+  });
+  return [...between(nodes, nodes, links?.port), ...toServers];
 }
 
 interface Placed {
@@ -39,6 +39,6 @@ function between(dialling: readonly Placed[], listening: readonly Placed[], port
 }
 
 /** Whether the manifest declares links on which proxies can be placed. */
-export function hasLinks({ links, backing }: SystemManifest): boolean {
-  return links !== undefined || backing?.links !== undefined;
+export function hasLinks({ links, groups = {} }: SystemManifest): boolean {
+  return links !== undefined || Object.values(groups).some((group) => group.links !== undefined);
 }

@@ -2,7 +2,7 @@
  * The faults `add`, `remove` and `replace`. A node that a scenario adds has its place from the start of the run, after the
  * other nodes of its group. It is *outside* until it has joined, as a removed node is afterwards.
  */
-import type { NodeGroup, SystemManifest } from '../../api/system.ts';
+import type { NodeGroup } from '../../api/system.ts';
 import { FAULTS, type FaultKind } from './fault_kinds.ts';
 import { type FaultRecord, type NodeRecord, struckMembers } from './record.ts';
 import { REDISCOVERY_MS } from './scrape_times.ts';
@@ -12,9 +12,9 @@ export function changesMembers({ kind }: { readonly kind: FaultKind }): boolean 
   return FAULTS[kind].family === 'membership';
 }
 
-/** Whether the manifest says how to make the change in the group. The older `rejoin` is enough to replace a node. */
-export function canChange(kind: FaultKind, group: NodeGroup, { rejoin }: SystemManifest): boolean {
-  return group.membership !== undefined || (kind === 'replace' && group.takesLoad && rejoin !== undefined);
+/** Whether the manifest says how to make the change in the group. */
+export function canChange(kind: FaultKind, { membership }: NodeGroup): boolean {
+  return membership !== undefined && (membership.faults?.some((each) => each === kind) ?? true);
 }
 
 /** Returns the changes that have begun and have failed. The cluster may be left between two configurations. */

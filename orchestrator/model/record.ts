@@ -148,17 +148,17 @@ export interface RunRecord {
   /** The path of the scenario file, relative to the system's home when it is inside. */
   readonly scenarioPath: string;
   readonly system: string;
-  /** The system's home, absolute; `files` are relative to it. Absent, like `files`, in the records of older versions. */
+  /** The system's home, absolute; `files` are relative to it. Absent in the records of older versions. */
   readonly home?: string;
   /** The manifest's `files`. */
-  readonly files?: SystemManifest['files'];
+  readonly files: SystemManifest['files'];
   /** The file that `--system` named, absolute; absent for the project's own systems. */
   readonly manifestFile?: string;
-  /** The name of the backend on which the nodes ran. Absent in older records. */
-  readonly backend?: string;
+  /** The name of the backend on which the nodes ran. */
+  readonly backend: string;
   /**
    * The flags of `gameday run` that repeat the run, apart from `--system` and `--seed`. Paths are absolute, and passwords
-   * are left out. Absent in older records.
+   * are left out. Absent in trials, and in older records.
    */
   readonly arguments?: readonly string[];
   /** The whole command that repeats the run, with paths relative to the folder in which it was started. */

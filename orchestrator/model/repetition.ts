@@ -1,14 +1,6 @@
-/** The backend of a run and the command that repeats it. For older records both are inferred from their other fields. */
+/** The command that repeats a run. For a record without `arguments`, it is inferred from the other fields. */
 import type { KubernetesRecord, RunRecord } from './record.ts';
 import { shellWord } from './shell_word.ts';
-
-export function backendOf(record: RunRecord): string {
-  if (record.backend !== undefined) return record.backend;
-  if (record.observed !== undefined) return 'prometheus';
-  if (record.kubernetes !== undefined) return 'kubernetes';
-  if (record.scenario.simulator !== undefined) return 'simulator';
-  return record.nodes.some(({ pid }) => pid === undefined) ? 'elsewhere' : 'processes';
-}
 
 /** Matches `gameday run` followed only by words that `shellWord` has quoted, so that a shell runs nothing else. */
 const RUN_COMMAND = /^(npx )?gameday run( (?!=)([\w./@:,+=-]|'[^'\p{Cc}\\]*'|\\')+)+$/u;

@@ -12,8 +12,8 @@ import { describeValues } from './parameters.ts';
 import type { DeclaredDependence } from './speed.ts';
 
 export interface Scenario {
-  /** The version of the scenario file's format. */
-  readonly version: 1 | 2;
+  /** The version of the format. A file of version 1 is migrated when it is read. */
+  readonly version: 2;
   /** The unique name of the scenario, such as `kv-leader-kill`. It has no slashes, since it is part of the run's id. */
   readonly id: string;
   readonly title: string;
@@ -24,7 +24,7 @@ export interface Scenario {
   readonly hostNodes?: number;
   /** The cores that a machine needs to run nodes, load and monitoring. With fewer, the run cannot pass. */
   readonly cores?: number;
-  /** The number of servers of the manifest's backing service. If absent, the manifest's default applies. */
+  /** The number of servers in the manifest's one group without load. If absent, the manifest's default applies. */
   readonly backing?: number;
   /** The numbers of nodes in the manifest's groups. One that is absent has its default. */
   readonly groups?: Readonly<Record<string, number>>;
@@ -225,7 +225,7 @@ export interface FaultPlan {
    */
   readonly target: string;
   /**
-   * Set if the target `same`, `other`, `minority` or `majority` names a role or the backing service, and so loses its usual
+   * Set if the target `same`, `other`, `minority` or `majority` names a role or a group, and so loses its usual
    * meaning.
    */
   readonly isOwnTarget?: true;

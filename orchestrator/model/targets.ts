@@ -1,4 +1,4 @@
-/** The targets that mean the same for every system, unless its manifest has a role or a `backing` of that name. */
+/** The targets that mean the same for every system, unless its manifest has a role or a group of that name. */
 import type { SystemManifest } from '../../api/system.ts';
 import type { FaultPlan } from './scenario.ts';
 
@@ -12,10 +12,9 @@ export type QuorumTarget = (typeof QUORUM_TARGETS)[number];
 
 export type Targeted = Pick<FaultPlan, 'target' | 'isOwnTarget'>;
 
-/** Returns the common target names that the manifest uses for a role or for its backing service. */
-export function ownTargets({ roles = {}, backing, groups = {} }: SystemManifest): string[] {
-  const own = [SAME, OTHER, ...QUORUM_TARGETS].filter((name) => name in roles || name === backing?.name);
-  return OTHER in groups ? [...own, OTHER] : own;
+/** Returns the common target names that the manifest uses for a role or a group. */
+export function ownTargets({ roles = {}, groups = {} }: SystemManifest): string[] {
+  return [SAME, OTHER, ...QUORUM_TARGETS].filter((name) => name in roles || name in groups);
 }
 
 export function meansSame({ target, isOwnTarget }: Targeted): boolean {

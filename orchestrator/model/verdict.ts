@@ -33,8 +33,8 @@ export interface Interval extends Span {
 
 export interface Verdict {
   readonly result: Result;
-  /** All that the run found, the gravest first. The other fields follow from it. Absent in the records of older versions. */
-  readonly findings?: readonly Finding[];
+  /** All that the run found, the gravest first. The other fields follow from it. */
+  readonly findings: readonly Finding[];
   readonly criteria: readonly CriterionResult[];
   /** Alerts that say nothing about the run: left out by the scenario, or not named in it and unable to fire. */
   readonly notJudged?: readonly AlertLeftOut[];

@@ -23,7 +23,7 @@ export function withShortValues(checkers: Checkers, runId: string): Checkers {
 /** Returns one row for each checker of the run. A checker without a result is inconclusive, and its row says why. */
 export function checkerRows(record: Checkers): CheckerRow[] {
   // The oldest records name no model.
-  const { model = 'register', problems } = record;
+  const { model, problems } = record;
   return CHECKERS.flatMap((checker): CheckerRow[] => {
     const name = checker.title;
     const recorded = recordedResult(record, checker);

@@ -18,6 +18,7 @@ import {
   START,
   SyntheticQueries,
   syntheticRecord,
+  withVerdict,
 } from './testdata/synthetic.ts';
 
 const FILES = ['overview', 'kv', 'faults'].map((name) =>
@@ -93,8 +94,7 @@ describe('the page', () => {
     const record = syntheticRecord(result);
     const criterion = { ...record.verdict!.criteria.find((it) => it.result === result)!, expect: 'silent', ...change };
     const reasons = result === 'fail' ? [`${criterion.alert}: ${criterion.reason}`] : [];
-    const verdict = { ...record.verdict!, criteria: [criterion as CriterionResult], reasons };
-    return page({ record: { ...record, verdict } });
+    return page({ record: withVerdict(record, { criteria: [criterion as CriterionResult], reasons }) });
   };
 
   test('begins with what is wrong in words, unless the reason says it itself', () => {
@@ -198,7 +198,13 @@ describe('the page', () => {
         ...record,
         error: { code: 'X', message: evil },
         scenario: { ...record.scenario, title: evil },
-        verdict: { result: 'fail', reasons: [evil], judgedAt: 0, criteria },
+        verdict: {
+          result: 'fail',
+          reasons: [evil],
+          findings: [{ kind: 'run', result: 'fail', text: evil }],
+          judgedAt: 0,
+          criteria,
+        },
       },
       panels: poisoned,
     });

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import type { RunRecord } from '../model/record.ts';
 import { renderJunit } from './junit.ts';
-import { interruptedRecord, syntheticRecord } from './testdata/synthetic.ts';
+import { interruptedRecord, syntheticRecord, withVerdict } from './testdata/synthetic.ts';
 
 /** Elements of junit-10.xsd of Jenkins' xUnit plugin: what each may contain, must have and may have. */
 const SCHEMA: Readonly<Record<string, { children: string[]; required: string[]; optional: string[] }>> = {
@@ -103,10 +103,8 @@ test('totals count what is there', () => {
 const passed = syntheticRecord('pass');
 const threshold = 'k6 crossed the threshold `count==0` on stale_reads, which comes from the objectives: it was 7';
 const uninjected = 'the fault "leader-kill" of the scenario was never injected';
-const ended = (result: 'fail' | 'inconclusive', reasons: string[], failures: number): RunRecord => ({
-  ...passed,
-  verdict: { ...passed.verdict!, result, reasons, failures },
-});
+const ended = (result: 'fail' | 'inconclusive', reasons: string[], failures: number): RunRecord =>
+  withVerdict(passed, { result, reasons, failures });
 
 test.each<[string, RunRecord, string]>([
   ['passed', passed, 'tests="3" failures="0" errors="0"'],
@@ -123,7 +121,7 @@ test.each<[string, RunRecord, string]>([
     {
       ...syntheticRecord('fail'),
       interrupted: { signal: 'SIGINT', at: 0 },
-      verdict: { ...syntheticRecord('fail').verdict!, result: 'inconclusive' },
+      verdict: withVerdict(syntheticRecord('fail'), { result: 'inconclusive' }).verdict,
     },
     'tests="6" failures="0" errors="3"',
   ],
@@ -142,7 +140,7 @@ test('what XML forbids is replaced, the rest is escaped', () => {
   const record = syntheticRecord('fail');
   const nasty = '\u001b[31m]]> & "quoted" <b> \u0000';
   const criteria = record.verdict?.criteria.map((criterion) => ({ ...criterion, reason: nasty })) ?? [];
-  const xml = renderJunit({ ...record, verdict: { result: 'fail', reasons: [], judgedAt: 0, criteria } });
+  const xml = renderJunit({ ...record, verdict: { result: 'fail', reasons: [], findings: [], judgedAt: 0, criteria } });
   // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what must not be there.
   expect(xml).not.toMatch(/[\u0000-\u0008\u000b\u000c\u000e-\u001f]/);
   validate(parse(xml));

@@ -8,7 +8,7 @@ import { loadDashboards } from './dashboards.ts';
 import { renderMarkdown } from './markdown.ts';
 import { tileText } from './page/tiles.ts';
 import { collectPanels, type PanelData, windowOf } from './panels.ts';
-import { interruptedRecord, START, SyntheticQueries, syntheticRecord } from './testdata/synthetic.ts';
+import { interruptedRecord, START, SyntheticQueries, syntheticRecord, withVerdict } from './testdata/synthetic.ts';
 
 const rest = { panels: null, load: null, runbooks: new Map<string, string>() };
 
@@ -30,8 +30,8 @@ test('the failing criterion comes first, under the verdict and its reason', () =
 
 test('what is wrong is said in words, each reason once, and what was met is folded away', () => {
   const failed = syntheticRecord('fail');
-  const verdict = { ...failed.verdict!, reasons: [...failed.verdict!.reasons, 'the load never started'] };
-  const text = renderMarkdown({ record: { ...failed, verdict }, ...rest });
+  const record = withVerdict(failed, { reasons: [...failed.verdict!.reasons, 'the load never started'] });
+  const text = renderMarkdown({ record, ...rest });
   expect(text).toContain('\n**A recovery takes longer than its objective.**\nRecoveryTooSlow: It fired');
   expect(text.split('There is no data for')).toHaveLength(2);
   expect(text).toContain('\n- the load never started\n');
@@ -118,7 +118,7 @@ test.each(NASTY)('text of a run is shown as it was written, and mentions nobody:
       ...record,
       scenario: { ...record.scenario, title: nasty },
       faults: record.faults.map((fault) => ({ ...fault, name: nasty, target: nasty })),
-      verdict: { result: 'fail', reasons: [nasty, `${nasty}!`], judgedAt: 0, criteria },
+      verdict: withVerdict(record, { result: 'fail', reasons: [nasty, `${nasty}!`], criteria }).verdict,
     },
     ...rest,
   });

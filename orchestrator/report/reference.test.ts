@@ -24,11 +24,8 @@ async function reportsWith(reference: string, alert: string) {
   return { texts: [await readFile(html, 'utf8'), await readFile(markdown, 'utf8')], problems };
 }
 
-// Runs of earlier versions recorded `document.json`.
-const NAMES = ['reference.json', 'document.json'];
-
-test.each(NAMES)("the counter's figures are shown as measurements of AEGIS Node (%s)", async (name) => {
-  const { texts, problems } = await reportsWith(`services/counter/${name}`, 'CounterPublishSlow');
+test("the counter's figures are shown as measurements of AEGIS Node", async () => {
+  const { texts, problems } = await reportsWith('services/counter/reference.json', 'CounterPublishSlow');
   expect(problems).toEqual([]);
   for (const text of texts) {
     expect(text).toContain('Published measurements');
@@ -40,8 +37,8 @@ test.each(NAMES)("the counter's figures are shown as measurements of AEGIS Node 
   }
 });
 
-test.each(NAMES)("the graph's figures are shown as limits of LoomDB (%s)", async (name) => {
-  const { texts, problems } = await reportsWith(`services/graph/${name}`, 'GraphSyncSlow');
+test("the graph's figures are shown as limits of LoomDB", async () => {
+  const { texts, problems } = await reportsWith('services/graph/reference.json', 'GraphSyncSlow');
   expect(problems).toEqual([]);
   for (const text of texts) {
     expect(text).toContain('Published limits');

@@ -1,5 +1,4 @@
 /** The JSON file that a manifest names in `files.reference`: published figures, which the report shows next to those of a run. */
-import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 
 export interface Reference {
@@ -28,12 +27,8 @@ export interface ReferenceRow {
   readonly bound?: '<' | '≥';
 }
 
-/** Runs of earlier versions recorded this name for the files of the counter and the graph. */
-const FORMER_NAME = /(?<=[\\/]services[\\/](?:counter|graph)[\\/])document\.json$/;
-
 /** Reads the published figures. It rejects if the file cannot be read, or is not JSON. */
 export async function loadReference(file: string | undefined): Promise<Reference | null> {
   if (file === undefined) return null;
-  const current = existsSync(file) ? file : file.replace(FORMER_NAME, 'reference.json');
-  return JSON.parse(await readFile(current, 'utf8')) as Reference;
+  return JSON.parse(await readFile(file, 'utf8')) as Reference;
 }

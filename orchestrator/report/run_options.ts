@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { RUNBOOKS } from '../inputs/project.ts';
 import { isDownloaded, ownFilesOf, type RunLocation } from '../inputs/system_files.ts';
 import type { RunRecord } from '../model/record.ts';
-import { withFindings } from '../verdict/index.ts';
 import type { ReportOptions } from './write.ts';
 
 export interface ReportedRun {
@@ -17,8 +16,7 @@ export interface ReportedRun {
 }
 
 /** Returns the files and settings from which a run's pages are made. */
-export function reportOptions({ directory, root, program, ...input }: ReportedRun): ReportOptions {
-  const record = withFindings(input.record);
+export function reportOptions({ directory, root, program, record }: ReportedRun): ReportOptions {
   const own = ownFilesOf(root, record, directory);
   return {
     // A runbook embeds the pages of the home to which it links.

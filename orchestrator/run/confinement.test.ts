@@ -47,7 +47,7 @@ const read = () => readConfinedRecord(find('run'));
 
 test('a node may have links among its data', async () => {
   link('nodes/node_0/current');
-  expect(await read()).toEqual(RECORD);
+  expect(await read()).toMatchObject(RECORD);
 });
 
 test.each(['report.html', 'run.json.7.tmp', 'tsdb', 'logs/stretch-60.log', 'system/runbooks/A.md'])(
@@ -96,7 +96,7 @@ describe("the system's files", () => {
   test("lie in Gameday's folder for a download of one of Gameday's systems", () => {
     const inside = write('root/own.json');
     const named = { rules: [], dashboards: ['own.json', '../private'], runbooks: '..', reference: '../private' };
-    expect(ownFilesOf(join(folder, 'root'), { system: 'kv', home: folder, files: named }, find('run'))).toEqual({
+    expect(ownFilesOf(join(folder, 'root'), { home: folder, files: named }, find('run'))).toEqual({
       dashboards: [inside],
       runbooks: join(folder, 'root/docs/runbooks'),
       reference: undefined,

@@ -4,11 +4,12 @@
  */
 import { type Dirent, existsSync, readdirSync, realpathSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { type RunDirectory, readRecord } from '../context/directory.ts';
+import type { RunDirectory } from '../context/directory.ts';
 import { readConfiguration } from '../inputs/rules/configuration.ts';
 import { isBelow, OWN_FILES_FOLDER } from '../inputs/system_files.ts';
 import { GamedayError } from '../model/error.ts';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
+import { readMigrated } from './migration.ts';
 
 /** The folders that Gameday reads or writes after a run. Those of the nodes and of the load may have links. */
 const USED: readonly string[] = [
@@ -19,13 +20,13 @@ const USED: readonly string[] = [
   OWN_FILES_FOLDER,
 ];
 
-/** Reads `run.json` like `readRecord`. It also throws RUN_FOREIGN if the run has a link, or names a file outside its directory. */
+/** Reads `run.json` like `readMigrated`. It also throws RUN_FOREIGN if the run has a link, or names a file outside its directory. */
 export async function readConfinedRecord(directory: RunDirectory): Promise<RunRecord> {
   const { path } = directory;
   const refusal = (what: string) => new GamedayError('RUN_FOREIGN', `${path} is not a valid run folder: ${what}`);
   const odd = usedEntries(path).find((entry) => !entry.isFile() && !entry.isDirectory());
   if (odd !== undefined) throw refusal(`${relative(path, join(odd.parentPath, odd.name))} is a link or a special file`);
-  const record = readRecord(directory);
+  const record = readMigrated(directory);
   const named = [...recordedFiles(record).map((file) => join(path, file)), ...(await configuredRuleFiles(path))];
   const outside = named.find((file) => existsSync(file) && !isBelow(realpathSync(path), realpathSync(file)));
   if (outside !== undefined) throw refusal(`it names ${outside}, which is outside it`);

@@ -16,6 +16,7 @@ export { type Procedure, runExperiment } from './lifecycle.ts';
 export { liveSource, runLive } from './live_run.ts';
 export { examineMachine, type MachineFinding } from './machine/doctor.ts';
 export { createRunMetrics, type MetricPhase, type RunMetrics } from './metrics.ts';
+export { readMigrated } from './migration.ts';
 export { ParentLink, scenarioOfChild } from './namespaces/child.ts';
 export { runInNamespaces, startAgain } from './namespaces/parent.ts';
 export { serveRun } from './observe/finished_run.ts';

@@ -4,12 +4,12 @@ import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { orUndefined } from '../../basics/or_undefined.ts';
 import { BACKENDS, backendOfRun } from '../backends/index.ts';
-import { isLocked, readRecord, runsIn } from '../context/directory.ts';
+import { isLocked, runsIn } from '../context/directory.ts';
 import { removeGateFolders } from '../context/gate_folders.ts';
 import { errorRecord, errorText } from '../model/error.ts';
 import { RUN_FILES } from '../model/record.ts';
 import { thawLeftDisks } from '../programs/disk/node_disks.ts';
-import type { Host } from '../run/index.ts';
+import { type Host, readMigrated } from '../run/index.ts';
 
 export interface CleanUp {
   /** A sentence for each run that had left something. */
@@ -37,7 +37,7 @@ export async function cleanUpKilledRuns(bases: readonly string[], host: Host): P
     .flatMap((cwd) => globSync('gates/*', { cwd, absolute: true, onlyDirectories: true, expandDirectories: false }))
     .filter((gate) => !isLocked(gate));
   for (const directory of [...bases, ...gates].flatMap(runsIn)) {
-    const record = isLocked(directory.path) ? undefined : orUndefined(() => readRecord(directory));
+    const record = isLocked(directory.path) ? undefined : orUndefined(() => readMigrated(directory));
     if (record === undefined) continue;
     try {
       const sentence = await backendOfRun(record)?.cleanUp?.({ directory, record }, host);

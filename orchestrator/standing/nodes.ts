@@ -4,7 +4,6 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { ProcessCluster, type ProcessNode } from '../backends/index.ts';
 import { makeFolder } from '../files/data_directory.ts';
-import { MemberChange } from '../members/membership.ts';
 import { readyTimeoutMs, waitUntilReady } from '../members/readiness.ts';
 import type { ReadyOptions } from '../members/types.ts';
 import { GamedayError } from '../model/error.ts';
@@ -77,9 +76,11 @@ export class StandingNodes {
   async startStopped(options: Pick<ReadyOptions, 'signal' | 'onMissing'>, replaced?: number): Promise<number[]> {
     const stopped = this.stopped();
     const started = () => stopped.filter(({ state }) => state !== 'stopped');
-    await Promise.all(stopped.map((node) => this.#launch(node, node.index === replaced)));
+    const kept = this.nodes.filter(({ index }) => index !== replaced);
+    await Promise.all(stopped.filter((node) => kept.includes(node)).map((node) => this.#launch(node)));
     try {
-      await this.#untilReady(this.nodes, { ...options, onReady: this.#options.onReady ?? (() => {}) });
+      await this.#untilReady(kept, { ...options, onReady: this.#options.onReady ?? (() => {}) });
+      if (replaced !== undefined) await this.nodes[replaced]!.replace(options.signal);
     } catch (error) {
       await Promise.all(started().map((node) => node.terminate(STOP_GRACE_MS)));
       throw error;
@@ -92,8 +93,7 @@ export class StandingNodes {
   async startNode(index: number, options: { signal?: AbortSignal; isReplaced?: boolean } = {}): Promise<void> {
     const { signal = new AbortController().signal, isReplaced = false } = options;
     const node = this.nodes[index]!;
-    if (isReplaced && node.membership?.has('isMember')) await new MemberChange(node, signal).replaceStopped();
-    else await this.#launch(node, isReplaced);
+    await (isReplaced ? node.replace(signal) : this.#launch(node));
     node.member.release();
     await this.#untilReady([node], { signal, onReady() {} });
   }
@@ -120,9 +120,9 @@ export class StandingNodes {
     return running.map(({ index, pid }) => ({ index, pid }));
   }
 
-  async #launch(node: ProcessNode, isReplaced: boolean): Promise<void> {
+  async #launch(node: ProcessNode): Promise<void> {
     makeFolder(this.#options.directory);
-    await (isReplaced ? node.rejoin() : node.start());
+    await node.start();
   }
 
   #untilReady(nodes: readonly ProcessNode[], options: Omit<ReadyOptions, 'readyTimeoutMs'>): Promise<void> {

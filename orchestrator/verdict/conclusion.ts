@@ -3,12 +3,11 @@
 import { blockedText, likeliest } from '../model/blocked.ts';
 import { EVIDENCE_KINDS, EVIDENCE_TITLES, type Evidence, type EvidenceKind, isPlaceholder } from '../model/evidence.ts';
 import { type Finding, type FindingKind, resultOf } from '../model/findings.ts';
-import { isReason, reasonsOf } from '../model/reasons.ts';
+import { isReason } from '../model/reasons.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { CriterionResult, Verdict } from '../model/verdict.ts';
-import { withCheckerReasons } from './checker_reasons.ts';
 import { listedDifferences, workFindings } from './differences/findings.ts';
-import { alertFindings, alertsLeftOut, checkerFindings, findingOfCriterion } from './evidence/alerts.ts';
+import { alertFindings, alertsLeftOut, checkerFindings } from './evidence/alerts.ts';
 import { changeFindings } from './evidence/changes.ts';
 import { damageFindings, exitFindings } from './evidence/exits.ts';
 import { faultFindings, unhealedFindings } from './evidence/faults.ts';
@@ -75,19 +74,6 @@ export function findingsSoFar(record: RunRecord): Finding[] {
   return withBlockedHosts(find(PRODUCERS_OF_RECORD, input), input);
 }
 
-/** Gives the verdict of an older release its findings, with those of the checkers counted and dated. Its result stays. */
-export function withFindings(record: RunRecord): RunRecord {
-  const { verdict } = record;
-  if (verdict === undefined || verdict.findings !== undefined) return record;
-  const criteria = withCheckerReasons(record, verdict.criteria);
-  const reasons = reasonsOf(verdict).map(({ criterion, ...reason }) => {
-    const dated = criterion && criteria[verdict.criteria.indexOf(criterion)];
-    return dated ? { ...findingOfCriterion(dated, record), result: reason.result } : reason;
-  });
-  const others = alertFindings({ record, results: criteria }).filter((finding) => !isReason(finding));
-  return { ...record, verdict: { ...verdict, criteria, ...listed([...reasons, ...others]) } };
-}
-
 function find(producers: readonly Producer[], input: EvidenceInput): Found[] {
   const { ignores = [] } = input.record.scenario;
   return producers
@@ -109,7 +95,7 @@ function withBlockedHosts(found: Found[], input: EvidenceInput): Found[] {
     : [{ ...missing(blockedText(causes, input.record.allow)), kind: 'run', excuse: 'blocked host' }, ...found];
 }
 
-function listed(found: readonly Found[]): Pick<Verdict, 'findings' | 'reasons' | 'failures'> {
+export function listed(found: readonly Found[]): Pick<Verdict, 'findings' | 'reasons' | 'failures'> {
   const findings = inOrder(found.filter((each) => !isPlaceholder(each)));
   return {
     findings: findings.map(({ criterion, measure, ...finding }) => finding),

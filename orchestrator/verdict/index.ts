@@ -1,6 +1,6 @@
 /** Judges a stored run by its alert rules. */
 
-export { compareFindings, findingsSoFar, withFindings } from './conclusion.ts';
+export { compareFindings, findingsSoFar } from './conclusion.ts';
 export { findDeadEnd } from './dead_ends/find.ts';
 export { withMoreWords } from './dead_ends/names.ts';
 export { Probe } from './dead_ends/probe.ts';
@@ -11,4 +11,5 @@ export { Routes } from './differences/routes.ts';
 export { judgeFiring, reportsLastingDamage } from './expectation.ts';
 export { judgeRun } from './judge.ts';
 export { judgedExpression, materialise } from './materialise.ts';
+export { withFindings } from './older_verdict.ts';
 export { canFail } from './thresholds.ts';

@@ -4,7 +4,7 @@ import { parse } from 'yaml';
 import { reasonsOf } from '../model/reasons.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { CriterionResult, Verdict } from '../model/verdict.ts';
-import { withFindings } from './conclusion.ts';
+import { withFindings } from './older_verdict.ts';
 
 interface Rule {
   readonly alert?: string;
@@ -120,7 +120,7 @@ test('what makes a run inconclusive never comes before what makes it fail; its c
 
 test('in a run that was interrupted nothing has made it fail', () => {
   const record = runWith([failed('StaleRead')], { result: 'inconclusive' });
-  expect(reasonsOf(record.verdict!).map(({ result }) => result)).toEqual(['inconclusive']);
+  expect(reasonsOf(withFindings(record).verdict!).map(({ result }) => result)).toEqual(['inconclusive']);
 });
 
 test('the record of an earlier version is dated by what proves its alerts, and the second time nothing changes', () => {

@@ -5,7 +5,7 @@ id: GD-008
 title: "Three regions, 40 ms apart"
 system: counter
 nodes: 3
-backing: 3
+groups: { nats: 3 }
 
 load: { script: counter/steady.ts, profile: steady, rate: 90/s, duration: 30s }
 settle: 10s

@@ -6,7 +6,7 @@ id: counter-region-lost
 title: "One of three regions loses its NATS server"
 system: counter
 nodes: 3
-backing: 3
+groups: { nats: 3 }
 
 load: { script: counter/steady.ts, profile: steady, rate: 25/s, duration: 60s, deadline: 12s }
 settle: 10s

@@ -5,7 +5,7 @@ id: graph-relay-lost
 title: "One of two relays is lost"
 system: graph
 nodes: 3
-backing: 2
+groups: { relay: 2 }
 settle: 10s
 
 load: { script: graph/steady.ts, profile: steady, rate: 150/s, duration: 35s, read_share: 40% }

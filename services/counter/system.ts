@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ClusterPlan, NodeCommand, NodePlace, SystemManifest } from '../../api/system.ts';
+import type { ClusterPlan, NodeCommand, NodePlace, System } from '../../api/system.ts';
 import { faultsByHttp } from '../kit/admin_routes.ts';
 import { nodeCommand } from '../kit/node_command.ts';
 import { makeSyncedDirectory } from '../kit/synced_directory.ts';
@@ -82,17 +82,18 @@ export default {
   nodes: { default: 3, min: 1, max: 12 },
   ports: [{ name: 'http', first: 7100 }],
   start,
-  backing: {
-    name: 'nats',
-    count: { default: 1, min: 1, max: 5 },
-    ports: [
-      { name: 'monitor', first: 8222 },
-      { name: 'client', first: 4222 },
-      { name: 'route', first: 6222 },
-    ],
-    start: startNats,
-    paths: { ready: '/healthz?js-enabled-only=true' },
-    links: { nodes: 'client', servers: 'route' },
+  groups: {
+    nats: {
+      nodes: { default: 1, min: 1, max: 5 },
+      ports: [
+        { name: 'monitor', first: 8222 },
+        { name: 'client', first: 4222 },
+        { name: 'route', first: 6222 },
+      ],
+      start: startNats,
+      paths: { ready: '/healthz?js-enabled-only=true' },
+      links: { nodes: 'client', servers: 'route' },
+    },
   },
   paths: { ready: '/ready', probe: '/ready' },
   // All nodes are alike.
@@ -116,4 +117,4 @@ export default {
     reference: 'services/counter/reference.json',
     readme: 'services/counter/README.md',
   },
-} satisfies SystemManifest;
+} satisfies System;

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ClusterPlan, NodeCommand, NodePlace, SystemManifest } from '../../api/system.ts';
+import type { ClusterPlan, NodeCommand, NodePlace, System } from '../../api/system.ts';
 import { programCommand } from '../../basics/program_command.ts';
 import { faultsByHttp } from '../kit/admin_routes.ts';
 import { derive } from '../kit/derive.ts';
@@ -67,13 +67,14 @@ export default {
   ports: [{ name: 'http', first: 3001 }],
   start,
   share: async (_, plan, secret) => void relayToken(plan, derive(secret, 'relay token', 24)),
-  backing: {
-    name: 'relay',
-    count: { default: 1, min: 1, max: 3 },
-    ports: [{ name: 'gun', first: 8765 }],
-    start: startRelay,
-    paths: { ready: '/ready' },
-    links: { nodes: 'gun' },
+  groups: {
+    relay: {
+      nodes: { default: 1, min: 1, max: 3 },
+      ports: [{ name: 'gun', first: 8765 }],
+      start: startRelay,
+      paths: { ready: '/ready' },
+      links: { nodes: 'gun' },
+    },
   },
   paths: { ready: '/ready', probe: '/nodes?limit=1' },
   // The store is the SQLite that comes with Node.
@@ -98,4 +99,4 @@ export default {
     reference: 'services/graph/reference.json',
     readme: 'services/graph/README.md',
   },
-} satisfies SystemManifest;
+} satisfies System;

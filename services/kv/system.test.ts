@@ -105,7 +105,7 @@ describe('the manifest', () => {
     });
 
     test('a node that lost its data comes back at its place under a new id', () => {
-      const config = configOf(manifest.rejoin(place(1), disturbed, 7));
+      const config = configOf(manifest.start({ ...place(1), joins: true, generation: 2 }, disturbed));
       expect(config).toMatchObject({ nodeId: 7, port: 40_001, peerPort: 49_999, members: null });
       expect(config.join?.map(({ port, peerPort }) => [port, peerPort])).toEqual([
         [40_000, 50_000],

@@ -9,50 +9,51 @@ import {
 } from '../../api/system.ts';
 import { faultsByHttp } from '../kit/admin_routes.ts';
 import { nodeCommand } from '../kit/node_command.ts';
-import type { RaftHealth } from './api.ts';
+import type { NodeStatus, RaftHealth } from './api.ts';
 import { checkers } from './checked.ts';
 import { MISBEHAVIOURS } from './faults/fault_set.ts';
 import { storedNodeId } from './storage/identity.ts';
 
-/** Returns the initial membership, which is the same for every node: `ID@HOST:PORT/PEERPORT,…`. */
-function initialMembers({ nodes }: ClusterPlan): string {
-  return nodes.map(({ index, host, ports }) => `${index}@${host}:${ports.http}/${ports.peer}`).join(',');
+/** Returns all nodes, also one that is being replaced. */
+function placesOf({ nodes, outside = [] }: ClusterPlan): NodePlace[] {
+  return [...nodes, ...outside].sort((a, b) => a.index - b.index);
 }
 
-function nodeFlags(node: NodePlace, plan: ClusterPlan): Readonly<Record<string, string | number>> {
+/** Returns `ID@HOST:PORT/PEERPORT,…`. */
+function memberList(places: readonly NodePlace[]): string {
+  return places.map(({ index, host, ports }) => `${index}@${host}:${ports.http}/${ports.peer}`).join(',');
+}
+
+/** A node keeps the id that its data have. A new id is the node's index, plus the cluster's size for each replacement. */
+function idOf({ index, generation = 0, dataDirectory }: NodePlace, plan: ClusterPlan): number {
+  return storedNodeId(dataDirectory) ?? index + generation * placesOf(plan).length;
+}
+
+/** A node that has taken the place of another asks the others to let it join. */
+function start(node: NodePlace, plan: ClusterPlan): NodeCommand {
+  const places = placesOf(plan);
+  const others = places.filter(({ index }) => index !== node.index);
   const links = plan.links?.filter(({ from }) => from === node.index) ?? [];
-  return {
-    'node-id': node.index,
+  const id = idOf(node, plan);
+  const flags = {
+    'node-id': id,
     port: node.ports.http!,
     'peer-port': node.ports.peer!,
     host: node.host,
-    peers: initialMembers(plan),
+    ...(id === node.index ? { peers: memberList(places) } : { join: memberList(others) }),
     'data-dir': node.dataDirectory,
     'base-dir': plan.sharedDirectory,
-    ...(links.length === 0 ? {} : { dial: links.flatMap((link) => proxyAddresses(link, plan.nodes.length)).join(',') }),
+    ...(links.length === 0 ? {} : { dial: links.flatMap((link) => proxyAddresses(link, places.length)).join(',') }),
   };
+  return command(flags, plan);
 }
 
 /** How often a node can be replaced and still be reached through the proxies. */
 const LIVES_MAX = 8;
 
-/** Maps each id that a link's target may have to its proxy. A node's id starts as its index, and grows by the cluster's size at each `rejoin`. */
+/** Maps each id that a link's target may have to its proxy. */
 function proxyAddresses({ to, host, port }: LinkPlan, count: number): string[] {
   return Array.from({ length: LIVES_MAX }, (_, life) => `${to + life * count}=${host}:${port}`);
-}
-
-/** A node that was replaced, by `rejoin` or by hand, goes on under the id that its data have. */
-function start(node: NodePlace, plan: ClusterPlan): NodeCommand {
-  const id = storedNodeId(node.dataDirectory) ?? node.index;
-  return id === node.index ? command(nodeFlags(node, plan), plan) : rejoin(node, plan, id);
-}
-
-/** Starts an empty node under a new id. It asks all other nodes of the plan to let it join. */
-function rejoin(node: NodePlace, plan: ClusterPlan, id: number): NodeCommand {
-  const others = plan.nodes.filter(({ index }) => index !== node.index);
-  const { peers: _, ...flags } = nodeFlags(node, plan);
-  const members = others.map(({ index, host, ports }) => `${index}@${host}:${ports.http}/${ports.peer}`);
-  return command({ ...flags, 'node-id': id, join: members.join(',') }, plan);
 }
 
 /**
@@ -83,6 +84,17 @@ async function isLeader(nodeUrl: string): Promise<boolean> {
   const health = (await response.json()) as RaftHealth;
   // A leader that was cut off still calls itself leader, so CheckQuorum must confirm it.
   return health.role === 'leader' && health.has_quorum;
+}
+
+/** All others are asked, since one of them may be cut off. */
+async function isMember(node: NodePlace, plan: ClusterPlan, others: readonly NodePlace[]): Promise<boolean> {
+  const id = idOf(node, plan);
+  const listsIt = async ({ host, ports }: NodePlace) => {
+    const response = await fetch(`http://${host}:${ports.http}/status`, { signal: AbortSignal.timeout(1000) });
+    const { members } = (await response.json()) as NodeStatus;
+    return members.some(({ node_id, kind }) => node_id === id && kind === 'voter');
+  };
+  return (await Promise.all(others.map((other) => listsIt(other).catch(() => false)))).includes(true);
 }
 
 /** Makes the leader send its snapshot to this node, as `bombarder cluster resync` does. */
@@ -120,7 +132,8 @@ export default {
   links: { port: 'peer' },
   nodeFaults: faultsByHttp(NODE_FAULTS, MISBEHAVIOURS),
   checkers,
-  rejoin,
+  // A new node removes the member whose address it takes. Other changes need the admin token.
+  membership: { isMember, faults: ['replace'] },
   operations: { resync: forceResync },
   commands: { bombarder: () => import('./commands/program.ts') },
   watch: async (nodeUrls) => (await import('./commands/watch/watch.ts')).watchStandingCluster(nodeUrls),

@@ -9,11 +9,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { PROJECT_ROOT } from '../../basics/installation.ts';
 import { until } from '../../basics/until.ts';
 import { ProcessCluster } from '../../orchestrator/backends/processes/cluster.ts';
+import { Systems } from '../../orchestrator/inputs/manifest/systems.ts';
 import { ProcessRegistry } from '../../orchestrator/programs/process/registry.ts';
 import { Account } from '../../services/avalanche/client/account.ts';
-import { systems } from '../../services/index.ts';
 import { obtain } from '../../tools/obtain.ts';
 
 interface Span {
@@ -48,7 +49,7 @@ afterAll(() => {
 async function startTwoNodes(system: string): Promise<ProcessCluster> {
   const directory = mkdtempSync(join(base, system));
   return ProcessCluster.start({
-    manifest: (await systems[system]!()).default,
+    manifest: await (await Systems.project(PROJECT_ROOT)).manifest(system),
     count: 2,
     tools: { 'nats-server': (await obtain(['nats-server'])).get('nats-server')!.path },
     otlpEndpoint: `http://127.0.0.1:${(receiver.address() as AddressInfo).port}`,

@@ -80,7 +80,7 @@ async function containersAsMembers(ready: ReadyCopy, options: ClusterOptions, ru
     const hasOwnTest = address && (layout.labelled || own?.isHealthCheck || (paths?.ready ?? connect) !== undefined);
     return new ContainerNode({
       name,
-      label: manifest.groups ? name : label,
+      label: manifest.groups && !layout.labelled ? name : label,
       group,
       address,
       container,

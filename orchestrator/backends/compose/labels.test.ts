@@ -14,7 +14,8 @@ import { withContainers } from './named_services.ts';
 import { ownCopy } from './own_copy.ts';
 
 const PATH = process.env.PATH;
-const manifest = { name: 'kv', start: () => ({}), backing: { name: 'nats' } } as unknown as SystemManifest;
+const groups = { nats: { takesLoad: false }, node: { takesLoad: true } };
+const manifest = { name: 'kv', start: () => ({}), groups } as unknown as SystemManifest;
 let directory: string;
 
 /** Writes down what it is asked, and answers with the file that has the name of its first word. */

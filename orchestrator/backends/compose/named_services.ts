@@ -240,7 +240,8 @@ async function readyCluster(
   run: RunContext,
 ): Promise<Cluster> {
   const { manifest } = options;
-  const { groups } = manifest;
+  // In a file with labels, services are not named after groups.
+  const groups = layout.labelled ? undefined : manifest.groups;
   const targets = layout.nodes.map((place) => addresses.targetOf(place, groups));
   const backing = layout.servers.map((place) => addresses.targetOf(place, groups));
   // With `connect`, the bridge says when a node is ready.

@@ -35,7 +35,7 @@ export function sizeVariables(manifest: SystemManifest, size: Size): Record<stri
   return {
     GAMEDAY_PROCESSES: String(size.count),
     GAMEDAY_HOST_NODES: String(size.hostNodes ?? 1),
-    GAMEDAY_BACKING: String(counts.get(manifest.backing?.name ?? '') ?? 0),
+    GAMEDAY_BACKING: String(membersOf(manifest, size).length - size.count),
     ...Object.fromEntries(ofGroups),
   };
 }

@@ -80,7 +80,7 @@ criteria:
 test('counter: one of three NATS servers is deleted', async () => {
   const file = scenario(
     'counter',
-    `backing: 3
+    `groups: { nats: 3 }
 load: { script: counter/steady.ts, rate: 20/s, duration: 35s, deadline: 15s }
 objectives: { availability: 99%, recovery: 30s }
 faults: [{ name: dies, at: 5s, kill: nats:1, heal_after: 8s }]

@@ -181,7 +181,7 @@ describe('a cluster under faults', () => {
     const { node } = outcomes.get('rotten')!;
     const log = readFileSync(cluster.nodes[node!]!.logFile!, 'utf8');
     expect(log).toMatch(/damage|CRC|corrupt/i);
-    expect(existsSync(join(directory, 'nodes', `node_${node}.damaged-1`))).toBe(true);
+    expect(existsSync(join(directory, 'nodes', `node_${node}.replaced-1`))).toBe(true);
     const status = (await (await fetch(`${cluster.nodes[node!]!.url}/status`)).json()) as { node_id: number };
     expect(status.node_id).toBe(node! + 3);
   });

@@ -79,8 +79,6 @@ export class ProcessMember implements Member, LocalProcesses, MemberData {
   #stopSetUp: (() => Promise<void>) | undefined;
   /** The process that was seen to listen on the first port. */
   #listeningPid: number | undefined;
-  /** The id under which the node rejoined after losing its data. Undefined if it never did. */
-  #rejoinedAs: number | undefined;
 
   constructor({ name, group, position }: PlannedMember, options: MemberOptions) {
     const { plan, network, registry, diskBytes, callWatcher } = options;
@@ -211,8 +209,10 @@ export class ProcessMember implements Member, LocalProcesses, MemberData {
 
   #askManifest(values = this.upgrades.values): Commands {
     const { manifest, earlier, roster } = this.#options;
-    const starts = { manifest, earlier: this.upgrades.isCurrent ? undefined : earlier, rejoinedAs: this.#rejoinedAs };
-    return commandsOf(roster.placeAt(this.#position), { ...roster.planFor(this.#position), ...values }, starts);
+    const place = roster.placeAt(this.#position);
+    // A new node has the current release.
+    const starts = { manifest, earlier: this.upgrades.isCurrent || place.joins ? undefined : earlier };
+    return commandsOf(place, { ...roster.planFor(this.#position), ...values }, starts);
   }
 
   /** If the data directory is blank, runs the set-up and then writes the files of the server and the sidecars. */
@@ -308,12 +308,10 @@ export class ProcessMember implements Member, LocalProcesses, MemberData {
     this.#server.resume(this.sidecars);
   }
 
-  async renew(why: 'damaged' | 'replaced'): Promise<void> {
-    const { manifest, place, plan } = this.#options;
+  async renew(): Promise<void> {
     await this.#endLeftovers();
     await this.disk?.remove();
-    const id = moveDataAside(place, plan.nodes.length, why);
-    if (manifest.rejoin !== undefined) this.#rejoinedAs = id;
+    moveDataAside(this.#options.place);
     await this.disk?.prepare();
   }
 

@@ -11,13 +11,10 @@ interface Starts {
   readonly manifest: SystemManifest;
   /** The manifest of an earlier release, if that starts the server. */
   readonly earlier: SystemManifest | undefined;
-  readonly rejoinedAs: number | undefined;
 }
 
-/** A node that rejoins is meant to begin with an empty directory, so it has no set-up. */
-export function commandsOf(place: NodePlace, plan: ClusterPlan, { manifest, earlier, rejoinedAs }: Starts): Commands {
+export function commandsOf(place: NodePlace, plan: ClusterPlan, { manifest, earlier }: Starts): Commands {
   const sidecars = new Map(Object.entries(manifest.sidecars ?? {}).map(([name, make]) => [name, make(place, plan)]));
-  if (rejoinedAs !== undefined) return { server: manifest.rejoin!(place, plan, rejoinedAs), setUp: [], sidecars };
   const starter = earlier ?? manifest;
   // An earlier release may lack what it needs to trace.
   const given = earlier === undefined ? plan : { ...plan, otlpEndpoint: undefined };

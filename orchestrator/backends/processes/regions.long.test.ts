@@ -5,9 +5,10 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { PROJECT_ROOT } from '../../../basics/installation.ts';
 import { until } from '../../../basics/until.ts';
-import { systems } from '../../../services/index.ts';
 import { obtain } from '../../../tools/obtain.ts';
+import { Systems } from '../../inputs/manifest/systems.ts';
 /** Between NATS servers of several regions stand proxies. Servers tell each other their addresses unless they are told not to, and would connect past them. */
 import type { NodeProcess } from '../../programs/process/adopted.ts';
 import { Child } from '../../programs/process/child.ts';
@@ -30,7 +31,7 @@ beforeAll(async () => {
   ));
   mkdirSync(join(directory, 'nodes'));
   cluster = await ProcessCluster.start({
-    manifest: (await systems.counter!()).default,
+    manifest: await (await Systems.project(PROJECT_ROOT)).manifest('counter'),
     count: 1,
     backing: 3,
     registry,

@@ -55,7 +55,7 @@ test.each([
     expect(await gameday(`${start} --replace 2`)).toMatchObject({ code: 0 });
     await gameday(stop);
     expect(await gameday(`${start} ${port}`)).toMatchObject({ code: 0 });
-    expect(readdirSync(data)).toContain('node_2.damaged-1');
+    expect(readdirSync(data)).toContain('node_2.replaced-1');
     expect(JSON.parse(readFileSync(join(data, 'node_2/meta.json'), 'utf8'))).toMatchObject({ nodeId: 5 });
     await gameday(stop);
   },

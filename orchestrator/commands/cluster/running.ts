@@ -41,6 +41,6 @@ export function notRunningError(context: Context, name: string, flags = ''): Gam
 /** A line on how to replace a damaged node, or no line if the manifest cannot replace one. */
 export function replacementHint(context: Context, manifest: SystemManifest, node: number): string[] {
   const { name } = manifest;
-  if (groupsOf(manifest).some((group) => group.takesLoad && !canChange('replace', group, manifest))) return [];
+  if (groupsOf(manifest).some((group) => group.takesLoad && !canChange('replace', group))) return [];
   return [`if its data is damaged, replace it with \`${commandFor(context, 'up', name, `--replace ${node}`)}\``];
 }

@@ -38,7 +38,11 @@ test('the table says what was done, how fast it was seen and how fast it was ove
 
 test('a run that fails beside a drill that passes is explained', () => {
   const run = (result: string) =>
-    ({ id: 'run', scenario: { id: 'outage' }, verdict: { result, reasons: ['k6 crossed'] } }) as unknown as RunRecord;
+    ({
+      id: 'run',
+      scenario: { id: 'outage' },
+      verdict: { result, criteria: [], reasons: ['k6 crossed'], findings: [] },
+    }) as unknown as RunRecord;
   expect(otherFailures([NO_LEADER], [run('fail')])).toEqual([
     'the report of outage says FAIL for a reason that a drill does not count: k6 crossed',
   ]);

@@ -4,7 +4,7 @@ import type { RunRecord } from '../../model/record.ts';
 import type { Result } from '../../model/verdict.ts';
 import type { Figures } from '../../report/figures.ts';
 import { syntheticDifference, withDifferences } from '../../report/testdata/differences.ts';
-import { interruptedRecord, syntheticRecord } from '../../report/testdata/synthetic.ts';
+import { interruptedRecord, syntheticRecord, withVerdict } from '../../report/testdata/synthetic.ts';
 import { type EndedRun, figureRows, nextSteps, resultText, suiteTable } from './ending.ts';
 
 const place = { root: '/opt/gameday', workingDirectory: '/home/ada/store' };
@@ -29,7 +29,7 @@ function ended(result: Result, reasons: readonly string[], id = 'kill'): EndedRu
     id: `run-${id}`,
     scenario: { ...whole.scenario, id },
     repeat: `gameday run ${id} --seed 42`,
-    verdict: { ...whole.verdict!, reasons },
+    verdict: withVerdict(whole, { reasons }).verdict,
   };
   return { record, directory: { id: record.id, path: `/home/ada/store/.gameday/runs/${record.id}` }, figures };
 }

@@ -1,15 +1,13 @@
 /** `resume`: continues a run whose orchestrator was killed. */
 
 import { backendOfRun } from '../../backends/index.ts';
-import { isLocked, readRecord } from '../../context/directory.ts';
+import { isLocked } from '../../context/directory.ts';
 import { recallSecrets } from '../../files/secret_digests.ts';
 import { learnScenario } from '../../inputs/secrets/system.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { ExitCode } from '../../model/exit_code.ts';
-import { backendOf } from '../../model/repetition.ts';
-import { withTerms } from '../../model/terms.ts';
 import { findLeftovers } from '../../programs/process/leftovers.ts';
-import { liveSource } from '../../run/index.ts';
+import { liveSource, readMigrated } from '../../run/index.ts';
 import { hostOf } from '../cli/backend_choice.ts';
 import { type Context, programName } from '../cli/context.ts';
 import { oneSystem } from '../cli/system_choice.ts';
@@ -20,14 +18,14 @@ export type ResumeFlags = Pick<RunFlags, 'json' | 'inconclusive'>;
 
 export async function resumeCommand(command: Context, word: string | undefined, flags: ResumeFlags): Promise<ExitCode> {
   const directory = command.directories.find(word, command.workingDirectory);
-  const record = readRecord(directory);
+  const record = readMigrated(directory);
   const program = programName(command);
   if (isLocked(directory.path))
     throw new GamedayError('USAGE', `${record.id} is still running: \`${program} watch\` shows it`);
   const backend = backendOfRun(record);
   const killedRun =
     (await backend?.findKilledRun?.({ directory, record })) ??
-    `runs on the backend ${backendOf(record)} cannot be resumed`;
+    `runs on the backend ${record.backend} cannot be resumed`;
   if (typeof killedRun === 'string') {
     const isLeft = findLeftovers(command.directories.base).leftovers.some(({ runId }) => runId === record.id);
     const first = isLeft ? `\`${program} down --all\` stops its processes, and ` : '';
@@ -38,7 +36,7 @@ export async function resumeCommand(command: Context, word: string | undefined, 
   }
   const { context, name } = await oneSystem(command, record.manifestFile ?? record.system);
   const loaded = {
-    scenario: withTerms(killedRun.state.scenario ?? record.scenario),
+    scenario: killedRun.state.scenario ?? record.scenario,
     file: record.scenarioPath,
     manifest: await context.systems.manifest(name),
     home: context.systems.home,

@@ -5,7 +5,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { RunEvent } from '../../context/events.ts';
 import { readResumeState } from '../../context/resume_state.ts';
 import type { RunContext } from '../../context/run_context.ts';
-import { manifestOfServers, urlOfPlace } from '../../model/groups.ts';
+import { urlOfPlace } from '../../model/groups.ts';
 import { RUN_FILES, type RunRecord } from '../../model/record.ts';
 import { type KnownCluster, runbookVariables } from '../../model/runbook_variables.ts';
 import type { Criterion } from '../../model/scenario.ts';
@@ -135,7 +135,7 @@ export class FiringWatch {
       pid: registry.processes.findLast(({ name }) => name === `node ${node.index}`)?.pid ?? node.pid,
       data: plan?.nodes[node.index]?.dataDirectory,
     }));
-    const servers = plan?.backing?.map((place) => urlOfPlace(manifestOfServers(manifest), place));
+    const servers = plan?.backing?.map((place) => urlOfPlace(manifest, place));
     return { home, nodes, servers, run: path };
   }
 }

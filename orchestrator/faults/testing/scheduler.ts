@@ -119,7 +119,7 @@ class FakeNode {
   async endsWithin(): Promise<undefined> {
     return undefined;
   }
-  async rejoin(): Promise<void> {}
+  async replace(): Promise<void> {}
   async reportedVersion(): Promise<undefined> {}
   async operate(name: string): Promise<void> {
     this.log.push(name);

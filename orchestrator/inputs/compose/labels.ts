@@ -36,11 +36,11 @@ export async function readLabelledLayout(manifest: SystemManifest, home: string)
 }
 
 /**
- * The nodes have the labels `gameday.system` and `gameday.node`, and the servers of the backing service `gameday.backing`.
+ * The nodes have the labels `gameday.system` and `gameday.node`, and the servers that take no load `gameday.backing`.
  * Both count from 0.
  * @throws COMPOSE
  */
-function labelledLayout(project: ComposeProject, manifest: Pick<SystemManifest, 'name' | 'backing'>): Layout {
+function labelledLayout(project: ComposeProject, manifest: Pick<SystemManifest, 'name' | 'groups'>): Layout {
   const services = Object.entries(project.services);
   const labelled = (label: string): ReplicaPort[] =>
     services
@@ -64,7 +64,7 @@ function labelledLayout(project: ComposeProject, manifest: Pick<SystemManifest, 
   for (const name of started)
     for (const needed of Object.keys(project.services[name]!.depends_on ?? {}))
       if (needed in project.services) started.add(needed);
-  const backing = manifest.backing === undefined ? [] : labelled('gameday.backing');
+  const hasServers = Object.values(manifest.groups ?? {}).some(({ takesLoad }) => !takesLoad);
   return {
     project,
     started: [...started],
@@ -74,7 +74,7 @@ function labelledLayout(project: ComposeProject, manifest: Pick<SystemManifest, 
     scrapes: [],
     logins: [],
     leftOut: [],
-    servers: backing,
+    servers: hasServers ? labelled('gameday.backing') : [],
     labelled: true,
   };
 }

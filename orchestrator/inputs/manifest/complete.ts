@@ -4,7 +4,7 @@ import type { System, SystemManifest } from '../../../api/system.ts';
 import { isDrill, ScenarioCatalogue } from '../scenario/catalogue.ts';
 import { missingHooks } from '../scenario/fault_support.ts';
 import { scenarioFolder } from '../scenario/folders.ts';
-import { userPlan, wrapCommand, wrapNodeFunctions } from './functions.ts';
+import { userPlan, wrapNodeFunctions } from './functions.ts';
 import { withGroups } from './groups.ts';
 import { completePorts, completeRange } from './sizes.ts';
 
@@ -13,30 +13,13 @@ const USUAL_FAULTS = ['kill', 'pause', 'restart'] as const;
 
 /** @param system a manifest that `schema.ts` has accepted @param home an absolute path */
 export function completeManifest(system: System, home: string): SystemManifest {
-  const {
-    user,
-    start,
-    setUp,
-    setUpCluster,
-    sidecars,
-    groups,
-    connect,
-    membership,
-    rejoin,
-    backing,
-    programs,
-    shardOf,
-    ...rest
-  } = system;
+  const { user, start, setUp, setUpCluster, sidecars, groups, connect, membership, programs, shardOf, ...rest } =
+    system;
   const manifest: SystemManifest = {
     ...rest,
     ...wrapNodeFunctions(system),
     ...(membership && { membership: membership as SystemManifest['membership'] }),
     ...(setUpCluster && { setUpCluster: setUpCluster as SystemManifest['setUpCluster'] }),
-    ...(rejoin && { rejoin: wrapCommand(system, 'rejoin', rejoin.bind(system)) }),
-    ...(backing && {
-      backing: { ...backing, start: wrapCommand(system, 'backing.start', backing.start.bind(backing)) },
-    }),
     ...(programs && { programs: typeof programs === 'function' ? programs : () => programs }),
     ...(shardOf && { shardOf: (key, plan) => shardOf.call(system, key, userPlan(system, plan)) }),
     title: system.title ?? system.name,

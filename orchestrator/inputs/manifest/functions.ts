@@ -28,14 +28,14 @@ export function userPlan(system: Pick<System, 'parameters'>, plan: ClusterPlan):
 }
 
 /** @param field the function's path in the manifest, for messages */
-export function wrapCommand<Rest extends unknown[]>(
+function wrapCommand(
   system: System,
   field: string,
-  make: (node: GroupPlace, plan: Plan, ...rest: Rest) => Command,
+  make: (node: GroupPlace, plan: Plan) => Command,
   user = system.user,
 ) {
-  return (node: NodePlace, plan: ClusterPlan, ...rest: Rest) => {
-    const command = make(node as GroupPlace, userPlan(system, plan), ...rest);
+  return (node: NodePlace, plan: ClusterPlan) => {
+    const command = make(node as GroupPlace, userPlan(system, plan));
     return completeCommand(command, { field, dataDirectory: node.dataDirectory, user });
   };
 }

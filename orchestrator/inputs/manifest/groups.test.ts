@@ -66,7 +66,9 @@ test.each<[object, object, string]>([
   [{ leader: group() }, {}, 'that no other target uses'],
   [{ a: group({ takesLoad: false }) }, {}, 'no group takes load'],
   [{ a: group() }, { nodes: 3 }, 'it has `nodes` as well as `groups`: move it into the group'],
-  [{ a: group() }, { links: { port: 'http' } }, 'it has both `groups` and `links`'],
+  [{ a: group() }, { links: { port: 'http' } }, 'it has both `groups` that take load and `links`'],
+  [{ a: group({ links: { nodes: 'http' } }) }, {}, '`groups.a.links`, which needs a group that takes no load'],
+  [{ a: group({ links: { nodes: 'htp' } }), b: group() }, {}, '`groups.a.links.nodes` is "htp"'],
   [{ a: group({ connect }), b: group({ takesLoad: true }) }, {}, 'every group that takes load needs it: add it to b'],
   [{ a: group({ metrics: { path: '/m', port: 'htp' } }) }, {}, 'did you mean "http"?'],
 ])('a mistake in groups is named: %j %j', (groups, top, message) => {

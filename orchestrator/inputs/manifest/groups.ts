@@ -18,7 +18,9 @@ export function withGroups(top: SystemManifest, system: System): SystemManifest 
   return {
     ...top,
     groups,
-    nodes: { default: total('default'), min: total('min'), max: Math.min(COUNT_MAX, total('max')) },
+    nodes: top.hosting
+      ? top.nodes
+      : { default: total('default'), min: total('min'), max: Math.min(COUNT_MAX, total('max')) },
     ports,
     ...(loaded[0]!.start && { start: (node, plan) => groupOf(node).start!(node, plan) }),
     ...(loaded.some(({ connect }) => connect) && {
@@ -50,6 +52,7 @@ function completeGroups(top: SystemManifest, system: System): Record<string, Nod
       connect: inherited?.connect,
       paths: group.paths ?? inherited?.paths,
       metrics: group.metrics ?? inherited?.metrics,
+      links: group.links,
       setUpCluster: group.setUpCluster as NodeGroup['setUpCluster'],
       membership: (group.membership as NodeGroup['membership']) ?? inherited?.membership,
       ...wrapNodeFunctions(system, group, `groups.${name}.`),

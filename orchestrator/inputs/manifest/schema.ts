@@ -7,6 +7,7 @@ import { boolean, literal, optional, union, type ZodType } from 'zod';
 import { ENTRY_MODELS } from '../../../api/checkers.ts';
 import {
   MANIFEST_VERSION,
+  MEMBERSHIP_FAULTS,
   NODE_FAULTS,
   PROCESS_FAULTS,
   type ProcessFaultKind,
@@ -20,6 +21,7 @@ import { suggestion } from '../../../basics/suggestion.ts';
 import { callable, list, object, oneOf, record, schemaMistakes, text, whole } from '../../../basics/zod_messages.ts';
 import { catalogue } from '../../../tools/catalogue.ts';
 import { placeOf } from '../../model/allow.ts';
+import { hasNamedNodes } from '../../model/groups.ts';
 import { parseExpression, selectorsOf } from '../rules/expression.ts';
 import { missingHooks } from '../scenario/fault_support.ts';
 import { completeManifest } from './complete.ts';
@@ -56,6 +58,7 @@ const MEMBERSHIP = optional(
     beforeJoin: MEMBERSHIP_STEP,
     join: MEMBERSHIP_STEP,
     leave: MEMBERSHIP_STEP,
+    faults: optional(list(oneOf(MEMBERSHIP_FAULTS))),
     withinSeconds: optional(whole(1, 3600)),
   }),
 );
@@ -92,6 +95,7 @@ const FIELDS = {
         takesLoad: optional(boolean('true or false')),
         paths: PATHS,
         metrics: optional(object({ path: URL_PATH, port: optional(text()), job: optional(text()) })),
+        links: optional(object({ nodes: text(), servers: optional(text()) })),
         user: USER,
       }),
       'a name of lower-case letters, digits and dashes that no other target uses, such as "broker"',
@@ -132,16 +136,6 @@ const FIELDS = {
       connect: HOOK,
       up: optional(callable('(signal) => Promise')),
       down: optional(callable('(logDirectory) => Promise')),
-    }),
-  ),
-  backing: optional(
-    object({
-      name: text('lower-case letters', /^(?!node$|any$|all$|leader$|followers?$)[a-z]+$/),
-      count: count(COUNT_MAX),
-      ports: list(PORT_PLAN, 1),
-      start: callable(`(server, plan) ${COMMAND}`),
-      paths: optional(object({ ready: optional(URL_PATH) })),
-      links: optional(object({ nodes: text(), servers: optional(text()) })),
     }),
   ),
   readyWithinSeconds: optional(whole(1, 3600)),
@@ -194,7 +188,6 @@ const FIELDS = {
   search: optional(SEARCH),
   operations: optional(record(callable('(nodeUrl, nodeUrls) => Promise<void>'))),
   membership: MEMBERSHIP,
-  rejoin: optional(callable(`(node, plan, id) ${COMMAND}`)),
   release: optional(
     object({
       of: callable('(nodeUrl) => Promise<string>'),
@@ -241,12 +234,18 @@ const FIELDS = {
 
 export const MANIFEST_SHAPE = object(FIELDS);
 
+/** The fields of earlier releases, each with the one that does its work. */
+const REPLACED = { backing: 'groups', rejoin: 'membership' };
+
 /** Returns a sentence for each mistake in the manifest that a file exports. `home` is absolute. */
 export function manifestProblems(exported: unknown, home: string): string[] {
   const version = (exported as { readonly version?: unknown } | null)?.version;
   // The fields of another version may mean something else, so they are not checked.
   if (typeof version === 'number' && version !== MANIFEST_VERSION)
     return [`\`version\` is ${version}: this Gameday reads manifests of version ${MANIFEST_VERSION}`];
+  const replaced = Object.entries(REPLACED).filter(([field]) => field in Object(exported));
+  if (replaced.length > 0)
+    return replaced.map(([field, now]) => `unknown field "${field}": use \`${now}\`, as Gameday's CHANGELOG.md shows`);
   const shape = mask(schemaMistakes(MANIFEST_SHAPE, exported), 'address');
   if (shape.length > 0) return shape;
   const ofGroups = [...groupShapeMistakes(exported as System)];
@@ -284,25 +283,17 @@ function* dependencyMistakes(system: System, { start, connect }: SystemManifest)
 }
 
 function* inconsistencies(manifest: SystemManifest): Iterable<string> {
-  const { nodes, hosting, ports, metrics, links, start, elsewhere, backing } = manifest;
-  if (manifest.groups === undefined) yield* rangeMistake('nodes', nodes);
-  if (backing !== undefined) yield* rangeMistake('backing.count', backing.count);
+  const { nodes, hosting, ports, metrics, links, start, elsewhere } = manifest;
+  if (!hasNamedNodes(manifest)) yield* rangeMistake('nodes', nodes);
   if (hosting === undefined && nodes.max > COUNT_MAX)
     yield `\`nodes.max\` is ${nodes.max}: more than ${COUNT_MAX} need \`hosting\`, which runs several nodes in one process`;
   if (hosting !== undefined && hosting.default > hosting.max)
     yield `\`hosting\` is default ${hosting.default}, max ${hosting.max}: requires default ≤ max`;
   const names = ports.map(({ name }) => name);
   for (const name of names.filter((name, index) => names.indexOf(name) < index)) yield `\`ports\` has "${name}" twice`;
-  const backingNames = backing?.ports.map(({ name }) => name) ?? [];
-  for (const [path, port, known] of [
-    ['metrics.port', metrics?.port, names],
-    ['links.port', links?.port, names],
-    ['backing.links.nodes', backing?.links?.nodes, backingNames],
-    ['backing.links.servers', backing?.links?.servers, backingNames],
-  ] as const) {
-    if (port !== undefined && !known.includes(port))
-      yield `\`${path}\` is "${port}": \`${path.startsWith('backing') ? 'backing.ports' : 'ports'}\` has ${known.join(', ')}${suggestion(port, known)}`;
-  }
+  for (const [path, port] of Object.entries({ 'metrics.port': metrics?.port, 'links.port': links?.port }))
+    if (port !== undefined && !names.includes(port))
+      yield `\`${path}\` is "${port}": \`ports\` has ${names.join(', ')}${suggestion(port, names)}`;
   if (metrics?.job === 'gameday')
     yield '`metrics.job` is "gameday", which is the job of the run itself: choose another name';
   const { timeoutSeconds = 1, intervalSeconds = timeoutSeconds } = metrics ?? {};

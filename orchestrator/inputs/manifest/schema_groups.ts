@@ -12,8 +12,8 @@ import { COUNT_MAX } from './sizes.ts';
 export const GROUP_NAME =
   /^(?!(?:node|any|all|same|leader|followers?|minority|majority|service)$|container-|runbook-)[a-z][a-z0-9-]*$/;
 
+/** These fields describe the nodes of the manifest's own `start`. */
 const EXCLUDED = {
-  backing: 'write the backing service as a group',
   links: 'remove `links`, and network faults will use namespaces',
   hosting: 'each node of a group is a process of its own',
 } as const;
@@ -27,8 +27,8 @@ export function* groupShapeMistakes(system: System): Iterable<string> {
   else if (start === undefined && loadedGroups(system).length === 0)
     yield 'no group takes load: remove `takesLoad: false` from the one that clients talk to';
   for (const [field, advice] of Object.entries(EXCLUDED))
-    if (system[field as keyof typeof EXCLUDED] !== undefined)
-      yield `it has both \`groups\` and \`${field}\`: ${advice}`;
+    if (system[field as keyof typeof EXCLUDED] !== undefined && loadedGroups(system).length > 0)
+      yield `it has both \`groups\` that take load and \`${field}\`: ${advice}`;
   for (const field of ['nodes', 'ports', 'setUp', 'sidecars'] as const)
     if (start === undefined && system[field] !== undefined)
       yield `it has \`${field}\` as well as \`groups\`: move it into the group that it describes`;
@@ -36,7 +36,7 @@ export function* groupShapeMistakes(system: System): Iterable<string> {
   if (unstarted.length > 0 && (start !== undefined || unstarted.length < names.length))
     yield `\`groups.${unstarted[0]}.start\` is missing: either all groups have \`start\`, or none`;
   for (const name of unstarted)
-    for (const field of ['setUp', 'sidecars', 'membership', 'user'] as const)
+    for (const field of ['setUp', 'sidecars', 'membership', 'links', 'user'] as const)
       if (groups[name]![field] !== undefined) yield `it has \`groups.${name}.${field}\`, which needs \`start\``;
   for (const name of unstarted)
     if (groups[name]!.setUpCluster && (system.compose ?? system.elsewhere))
@@ -51,7 +51,8 @@ export function* groupMistakes(manifest: SystemManifest): Iterable<string> {
   const all = groupsOf(manifest);
   for (const group of all) if (group.name !== NODE_GROUP) yield* mistakesOf(group);
   const total = all.reduce((sum, { nodes }) => sum + nodes.default, 0);
-  if (total > COUNT_MAX) yield `\`groups\` has ${total} nodes in total: expected at most ${COUNT_MAX}`;
+  if (total > COUNT_MAX && manifest.hosting === undefined)
+    yield `\`groups\` has ${total} nodes in total: expected at most ${COUNT_MAX}`;
   for (const field of ['connect', 'metrics'] as const) {
     const lacking = all.filter((group) => group.takesLoad && group[field] === undefined).map(({ name }) => name);
     const other = all.find((group) => group[field] !== undefined);
@@ -75,12 +76,16 @@ export function* targetGroupMistakes(manifest: SystemManifest): Iterable<string>
   }
 }
 
-function* mistakesOf({ name, nodes, ports, metrics }: NamedGroup): Iterable<string> {
+function* mistakesOf({ name, nodes, ports, metrics, links, takesLoad }: NamedGroup): Iterable<string> {
   const path = `groups.${name}`;
   yield* rangeMistake(`${path}.nodes`, nodes);
   const names = ports.map((port) => port.name);
   for (const port of names.filter((each, place) => names.indexOf(each) < place))
     yield `\`${path}.ports\` has "${port}" twice`;
+  if (links !== undefined && takesLoad) yield `it has \`${path}.links\`, which needs a group that takes no load`;
+  for (const [field, port] of Object.entries(links ?? {}))
+    if (port !== undefined && !names.includes(port))
+      yield `\`${path}.links.${field}\` is "${port}": \`${path}.ports\` has ${names.join(', ')}${suggestion(port, names)}`;
   if (metrics?.port !== undefined && !names.includes(metrics.port))
     yield `the metrics of ${name} are on the port "${metrics.port}": \`${path}.ports\` has ${names.join(', ')}${suggestion(metrics.port, names)}`;
   if (metrics?.job === 'gameday')

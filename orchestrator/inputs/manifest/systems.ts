@@ -2,7 +2,7 @@
 
 import { dirname, join, relative } from 'node:path';
 import { globSync } from 'tinyglobby';
-import type { System, SystemManifest } from '../../../api/system.ts';
+import type { SystemManifest } from '../../../api/system.ts';
 import { bundledManifest, loadBundle, loadSystemsIn } from '../../../basics/bundle.ts';
 import { orUndefined } from '../../../basics/or_undefined.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
@@ -65,7 +65,10 @@ export class Systems {
   /** The systems in a checkout of Gameday. They are not validated, since an earlier release had other fields. */
   static async checkout(root: string): Promise<Systems> {
     const { completeManifest } = await import('./complete.ts');
-    return new Systems(await loadSystemsIn(root), root).map((manifest) => completeManifest(manifest as System, root));
+    const registry = Object.entries(await loadSystemsIn(root)).map(
+      ([name, load]) => [name, async () => ({ default: completeManifest((await load()).default, root) })] as const,
+    );
+    return new Systems(Object.fromEntries(registry), root);
   }
 
   /** The system that a manifest file describes, with the file's folder as its home. @throws MANIFEST_INVALID */

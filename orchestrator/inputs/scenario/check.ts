@@ -11,7 +11,7 @@ import { CALM_MS } from '../../model/clients.ts';
 import { givenNodes } from '../../model/containers.ts';
 import { parseDuration } from '../../model/duration.ts';
 import { FAULTS } from '../../model/fault_kinds.ts';
-import { groupCounts, groupNames, groupsOf, sizeOfScenario } from '../../model/groups.ts';
+import { groupCounts, groupNames, groupsOf, hasNamedNodes, sizeOfScenario } from '../../model/groups.ts';
 import { describeNodes, hostingMistake, processesOf } from '../../model/hosting.ts';
 import { unknownParameter } from '../../model/parameters.ts';
 import type { Problem } from '../../model/problems.ts';
@@ -70,7 +70,7 @@ function* addresses({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
 
 function* nodeCount({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
   // The simulator has limits of its own.
-  if ((givenNodes(manifest) ?? scenario.simulator ?? manifest.groups) !== undefined) return;
+  if ((givenNodes(manifest) ?? scenario.simulator) !== undefined || hasNamedNodes(manifest)) return;
   const { min, max } = manifest.nodes;
   if (scenario.nodes < min || scenario.nodes > max) {
     const path = scenario.overlay === 'ci' ? ['ci', 'nodes'] : ['nodes'];
@@ -262,7 +262,6 @@ function* recoveryProblems({ source, scenario, at }: CheckInput): Iterable<Probl
   }
   const needs = (what: string) => at.problem(['judge'], `\`judge: recovery\` needs ${what}`);
   const [fault] = faults;
-  if (source.version === 1) yield needs('`version: 2`');
   if (scenario.simulator || load.segmentMs || load.ofPeak || load.closed)
     yield needs('a single k6 process with a duration: leave out `simulator`, `segment`, `of_peak` and `count`');
   if (fault === undefined || faults.length > 1 || fault.repeat || fault.isPermanent)
@@ -278,10 +277,11 @@ function* recoveryProblems({ source, scenario, at }: CheckInput): Iterable<Probl
 /** Checks the sizes that a scenario gives the manifest's groups. */
 function* groupSizes({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
   const known = groupNames(manifest);
-  if (scenario.backing !== undefined && manifest.backing === undefined) {
+  const ofServers = groupsOf(manifest).filter(({ takesLoad }) => !takesLoad);
+  if (scenario.backing !== undefined && ofServers.length !== 1) {
     const advice =
       known.length === 0 ? 'leave `backing` out' : `write \`groups: { ${known[0]}: ${scenario.backing} }\``;
-    yield at.problem(['backing'], `${manifest.name} has no backing service: ${advice}`);
+    yield at.problem(['backing'], `${manifest.name} has ${ofServers.length || 'no'} groups without load: ${advice}`);
   }
   for (const name of Object.keys(scenario.groups ?? {}).filter((each) => !known.includes(each))) {
     const advice = known.length === 0 ? 'leave `groups` out' : `expected ${known.join(', ')}${suggestion(name, known)}`;
@@ -289,7 +289,7 @@ function* groupSizes({ scenario, manifest, at }: CheckInput): Iterable<Problem> 
   }
   const counts = groupCounts(manifest, sizeOfScenario(scenario));
   for (const { name, nodes, takesLoad } of groupsOf(manifest)) {
-    if (takesLoad && manifest.groups === undefined) continue;
+    if (takesLoad && !hasNamedNodes(manifest)) continue;
     const count = counts.get(name)!;
     const given = byName(scenario.groups)[name];
     const path = given === count ? ['groups', name] : [takesLoad ? 'nodes' : 'backing'];

@@ -18,7 +18,7 @@ import { excusingWindows } from './planned_faults.ts';
 
 export const CRITERION_CHECKS: readonly Check[] = [
   names,
-  versions,
+  others,
   windows,
   objectives,
   objectiveNames,
@@ -33,7 +33,7 @@ export const CRITERION_CHECKS: readonly Check[] = [
 
 /** Returns the criteria that are judged, each with its path in the file. */
 function judgedCriteria({ source, scenario }: CheckInput): { readonly criterion: Criterion; readonly path: Path }[] {
-  const places = (source.criteria ?? []).flatMap((each, place) => (isJudgedByName(each, source) ? [place] : []));
+  const places = (source.criteria ?? []).flatMap((each, place) => (isJudgedByName(each) ? [place] : []));
   return scenario.criteria.map((criterion, index) => ({ criterion, path: ['criteria', places[index]!] }));
 }
 
@@ -41,12 +41,7 @@ function* names({ source, scenario, manifest, alerts, at }: CheckInput): Iterabl
   const seen = new Set<string>();
   const faults = scenario.faults.map((fault) => fault.name);
   for (const [index, { alert, during, outside }] of (source.criteria ?? []).entries()) {
-    if (alert === OTHERS && source.version === 1) {
-      yield at.problem(
-        ['criteria', index, 'alert'],
-        '`others`, for all alerts without a criterion, needs `version: 2`',
-      );
-    } else if (alert !== OTHERS && !alerts.has(alert)) {
+    if (alert !== OTHERS && !alerts.has(alert)) {
       yield at.problem(
         ['criteria', index, 'alert'],
         `unknown alert "${alert}": neither ${manifest.name} nor the shared rules have it${suggestion(alert, alerts.keys())}`,
@@ -69,17 +64,11 @@ function* names({ source, scenario, manifest, alerts, at }: CheckInput): Iterabl
   }
 }
 
-/** Checks `not_judged` and `others`, which only version 2 has. */
-function* versions({ source, at }: CheckInput): Iterable<Problem> {
-  for (const [index, { alert, not_judged, ...rest }] of (source.criteria ?? []).entries()) {
-    if (not_judged !== undefined && source.version === 1)
-      yield at.problemOfName(
-        ['criteria', index, 'not_judged'],
-        '`not_judged` needs `version: 2`: with version 1, an alert without a criterion is not judged',
-      );
+function* others({ source, at }: CheckInput): Iterable<Problem> {
+  for (const [index, { alert, ...rest }] of (source.criteria ?? []).entries()) {
     const isPossible =
       rest.expect !== 'firing' && !('during' in rest || 'within' in rest) && typeof rest.stretch !== 'number';
-    if (alert === OTHERS && source.version === 2 && !isPossible)
+    if (alert === OTHERS && !isPossible)
       yield at.problem(
         ['criteria', index],
         '`others` can have `expect: silent`, with or without `outside: faults` and `stretch: auto`, or `not_judged`',
@@ -150,8 +139,7 @@ function* objectiveNames({ source, scenario, alerts, at }: CheckInput): Iterable
       return unit === undefined ? [] : [[metric.slice(OBJECTIVE.length, -unit.length - 1), unit] as const];
     }),
   );
-  // Version 1 allows unknown objectives, so it only gets a warning.
-  const severity = source.version === 1 ? 'warning' : 'error';
+  const severity = source.judgesOnlyNamed ? 'warning' : 'error';
   for (const [name, { unit }] of Object.entries(scenario.objectives)) {
     const expected = known.get(name);
     if (expected === unit) continue;
@@ -277,7 +265,7 @@ function* judgedObjectives(input: CheckInput): Iterable<Problem> {
     const readers = [...alerts.values()].filter(({ metrics }) => metrics.includes(metric));
     if (COUNTED.test(name) || readers.length === 0 || readers.some((alert) => waived.includes(alert.name))) continue;
     const isAsked =
-      scenario.version === 2 || scenario.criteria.some(({ alert }) => readers.includes(alerts.get(alert)!));
+      !input.source.judgesOnlyNamed || scenario.criteria.some(({ alert }) => readers.includes(alerts.get(alert)!));
     const why = isAsked ? whyNoneIsJudged(readers, input) : `${readers[0]!.name} has no criterion`;
     if (why === undefined) continue;
     const message = `the run will be inconclusive${scaleNote(scenario)}: the objective "${name}" cannot be judged (${why})`;

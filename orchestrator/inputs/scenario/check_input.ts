@@ -3,7 +3,8 @@ import type { SystemManifest } from '../../../api/system.ts';
 import type { Place } from '../../model/capabilities.ts';
 import type { Problem } from '../../model/problems.ts';
 import type { Scenario } from '../../model/scenario.ts';
-import type { Locator, ScenarioSource } from './document.ts';
+import type { Locator } from './document.ts';
+import type { MigratedSource } from './version1.ts';
 
 /** The properties of an alerting rule that the checks of criteria need. */
 export interface AlertShape {
@@ -44,7 +45,7 @@ export interface CheckContext {
 export type Check = (input: CheckInput) => Iterable<Problem>;
 
 export interface CheckInput extends CheckContext {
-  readonly source: ScenarioSource;
+  readonly source: MigratedSource;
   readonly scenario: Scenario;
   readonly at: Locator;
 }

@@ -63,10 +63,11 @@ test.each([
   expect(await mistakes(scenario([fault]), {}, grouped)).toContain(message);
 });
 
-test('`rejoin` is enough to replace a node, but not to add one', async () => {
-  const older = { manifest: async () => ({ ...manifest, rejoin: manifest.start! }) };
-  expect(await mistakes(scenario(['at: 1s, replace: any']), {}, older)).toBe('no mistake');
-  expect(await mistakes(scenario(['at: 1s, add: node']), {}, older)).toContain('needs `membership` in its manifest');
+test('`membership.faults` limits the changes', async () => {
+  const membership = { isMember: async () => true, faults: ['replace' as const] };
+  const limited = { manifest: async () => ({ ...manifest, membership }) };
+  expect(await mistakes(scenario(['at: 1s, replace: any']), {}, limited)).toBe('no mistake');
+  expect(await mistakes(scenario(['at: 1s, add: node']), {}, limited)).toContain('needs "add" in `membership.faults`');
 });
 
 test('a script that cannot follow the members is refused', async () => {

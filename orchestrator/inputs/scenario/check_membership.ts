@@ -61,7 +61,8 @@ function groupMistake(fault: FaultPlan, input: CheckInput): string | undefined {
     return `add takes the group that grows, not "${target}": expected ${known.join(', ')}${suggestion(target, known)}`;
   }
   const meant = grown ? [grown] : placesMeant(fault, input).map(({ group }) => group);
-  const lacking = meant.find((group) => !canChange(kind, group, manifest));
+  const lacking = meant.find((group) => !canChange(kind, group));
+  if (lacking?.membership) return `the group ${lacking.name} has no "${kind}" in \`membership.faults\``;
   return lacking && `the group ${lacking.name} has no \`membership\` in the manifest, which ${kind} needs`;
 }
 

@@ -66,11 +66,9 @@ test('`ci` shortens a wait, and moves the faults that follow', async () => {
 
 test.each(['same', 'minority', 'majority'])("the manifest's own `%s` takes precedence", async (name) => {
   const text = scenario([`name: a, at: 1s, kill: ${name}, heal_after: 1s`], 'nodes: 2');
-  const backing = { name, count: manifest.nodes, ports: manifest.ports, start: manifest.start! };
-  for (const own of [{ roles: { [name]: async () => true } }, { backing }]) {
-    const loaded = await load(text, {}, { manifest: async () => ({ ...manifest, ...own }) });
-    expect(loaded.scenario.faults).toMatchObject([{ target: name, isOwnTarget: true }]);
-  }
+  const roles = { [name]: async () => true };
+  const loaded = await load(text, {}, { manifest: async () => ({ ...manifest, roles }) });
+  expect(loaded.scenario.faults).toMatchObject([{ target: name, isOwnTarget: true }]);
 });
 
 test.each([CUT.replace('partition', 'disk_full'), CUT.replace('partition', 'disk_stall').replace('never', '4s')])(

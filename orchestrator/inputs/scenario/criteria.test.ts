@@ -1,10 +1,11 @@
 import { expect, test } from '@jest/globals';
 import { withOthers } from '../../model/other_alerts.ts';
 import { readCriteria } from './criteria.ts';
-import type { CriterionSource, ScenarioSource } from './document.ts';
+import type { CriterionSource, Locator, ScenarioSource } from './document.ts';
+import { toVersion2 } from './version1.ts';
 
 const asked = (version: 1 | 2, criteria?: readonly CriterionSource[]) =>
-  withOthers(readCriteria({ version, criteria } as ScenarioSource), ['A', 'B', 'C']);
+  withOthers(readCriteria(toVersion2({ version, criteria } as ScenarioSource, {} as Locator).source), ['A', 'B', 'C']);
 
 const MUST_FIRE: CriterionSource = { alert: 'A', expect: 'firing', during: 'f' };
 

@@ -43,8 +43,11 @@ function missingForFamily(kind: FaultKind, manifest: SystemManifest): string | f
       return unlisted(manifest.nodeFaults?.kinds, 'nodeFaults.kinds');
     case 'operator':
       return (manifest.connect ?? manifest.operations) === undefined && '`operations`';
-    case 'membership':
-      return !groupsOf(manifest).some((group) => canChange(kind, group, manifest)) && '`membership`';
+    case 'membership': {
+      const changing = groupsOf(manifest).filter(({ membership }) => membership);
+      if (changing.length === 0) return '`membership`';
+      return !changing.some((group) => canChange(kind, group)) && `"${kind}" in \`membership.faults\``;
+    }
     default:
       return false;
   }

@@ -11,7 +11,7 @@ import { load as loadWith, mistakes as mistakesWith, schema, manifest as store }
 
 const manifest: SystemManifest = {
   ...store,
-  rejoin: () => ({ command: '', arguments: [], environment: {} }),
+  membership: { isMember: async () => true, faults: ['replace'] },
   faults: ['kill', 'pause', 'restart'],
   links: { port: 'peer' },
   nodeFaults: {

@@ -1,9 +1,10 @@
 import { describe, expect, test } from '@jest/globals';
 import type { SystemManifest } from '../../../api/system.ts';
-import { systems } from '../../../services/index.ts';
+import { PROJECT_ROOT } from '../../../basics/installation.ts';
+import { Systems } from '../manifest/systems.ts';
 import { limitsOf, neverJudged } from './limits.ts';
 
-const kv: SystemManifest = (await systems.kv!()).default;
+const kv: SystemManifest = await (await Systems.project(PROJECT_ROOT)).manifest('kv');
 const RULES = [
   { name: 'TargetMissing', metrics: ['gameday_nodes_expected'] },
   { name: 'KvNoLeader', metrics: ['raft_has_leader', 'gameday_objective_recovery_seconds'] },

@@ -26,6 +26,7 @@ import { withFaultObjectives } from './fault_objectives.ts';
 import { neverJudged } from './limits.ts';
 import { resolveScenario, type ScenarioOptions } from './resolve.ts';
 import type { ScriptLoad } from './script_load.ts';
+import { toVersion2 } from './version1.ts';
 import { neverCounted, withWorkloadCheckers } from './workload.ts';
 import { readYamlText } from './yaml_text.ts';
 
@@ -109,7 +110,8 @@ export class ScenarioLoader {
     return { scenario: only.scenario, manifest: only.manifest, home: this.#surroundings.home, file, warnings: found };
   }
 
-  async #checked(source: ScenarioSource, at: Locator, options: ScenarioOptions): Promise<Checked> {
+  async #checked(reading: ScenarioSource, at: Locator, options: ScenarioOptions): Promise<Checked> {
+    const { source, problems: ofVersion } = toVersion2(reading, at);
     const written = await this.#surroundings.manifest(source.system);
     const { workload } = source.load;
     const manifest = withWorkloadCheckers(workload === undefined ? written : forWorkloads(written), workload);
@@ -145,6 +147,7 @@ export class ScenarioLoader {
       processesMax: options.processesMax,
     });
     problems.push(
+      ...ofVersion,
       ...(script?.problems ?? []),
       ...scriptThatCannotFollow(this.#surroundings.home, { scenario, manifest, at }),
     );

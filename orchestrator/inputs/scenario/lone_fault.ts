@@ -19,14 +19,13 @@ export function parseLoneFault(
   nodes: number,
 ): LoneFault {
   const scenario = {
-    version: 1,
+    version: 2,
     id: 'fault',
     title: 'A fault',
     system: manifest.name,
     nodes,
     load: { script: 'none.ts', rate: '1/s', duration: '30d' },
     faults: [{ at: '0s', ...fault }],
-    criteria: [{ alert: 'None', expect: 'silent' }],
   };
   // JSON is YAML.
   const parsed = parseScenario(JSON.stringify(scenario), 'fault');

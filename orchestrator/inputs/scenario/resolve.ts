@@ -118,7 +118,7 @@ export function resolveScenario(
   });
   const fitted = durationMs === undefined ? faults : fitFaults(source.id, faults, writtenMs, durationMs);
   const scenario = withTerms({
-    version: source.version,
+    version: 2,
     id: source.id,
     title: source.title,
     system: source.system,

@@ -33,7 +33,6 @@ export function* safetyProblems({ source, scenario, manifest, at }: CheckInput):
       '`ends_early` needs a single k6 process with a duration: leave out `simulator`, `segment` and `count`',
     );
   if (scenario.judge !== 'safety') return;
-  if (source.version === 1) yield at.problemOfName(['judge'], '`judge` needs `version: 2`');
   if (manifest.checkers === undefined)
     yield at.problem(
       ['judge'],

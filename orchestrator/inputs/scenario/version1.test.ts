@@ -19,7 +19,8 @@ test.each([
   expect(criteria).toHaveLength(count);
   // No field of theirs has another name in the file.
   expect(scenario.criteria).toEqual(criteria);
-  expect(scenario).toMatchObject({ version: 1 });
+  expect(scenario).toMatchObject({ version: 2 });
   expect(scenario).not.toHaveProperty('others');
+  expect(scenario).not.toHaveProperty('notJudged');
   expect(scenario.criteria.filter(({ alert }) => unnamed.includes(alert))).toEqual([]);
 });

@@ -1,7 +1,7 @@
 /** Says when a run failed, and when all was well. The logs of these times are compared. */
 
 import type { ExitRecord } from '../../model/exits.ts';
-import { findingsOf, reasonsOf } from '../../model/reasons.ts';
+import { reasonsOf } from '../../model/reasons.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { intersect, subtract, union } from '../../model/spans.ts';
 import type { CriterionResult, EpochMs, Span } from '../../model/verdict.ts';
@@ -43,7 +43,7 @@ export function findFailureTimes(record: RunRecord, failedRequests: readonly Spa
   const failed = verdict.criteria.filter(({ result }) => result === 'fail');
   const reasons = reasonsOf(verdict);
   const isReason = ({ name }: ExitRecord) =>
-    !findingsOf(verdict).some(({ subject, isRemark }) => isRemark && subject === name);
+    !verdict.findings.some(({ subject, isRemark }) => isRemark && subject === name);
   const differences = differencesAfterFaults(record);
   const last = record.faults.findLast(({ healedAt }) => healedAt !== undefined);
   const loadEnd = record.load?.to ?? run.to;

@@ -3,7 +3,7 @@
 import { html, type Markup } from '../../../basics/markup.ts';
 import { formatInstant } from '../../model/format.ts';
 import type { NodeRecord, RemoteWriteRecord, RunRecord } from '../../model/record.ts';
-import { backendOf, kubernetesFacts, repeatCommand } from '../../model/repetition.ts';
+import { kubernetesFacts, repeatCommand } from '../../model/repetition.ts';
 import { type ReportInput, startedFromText } from '../input.ts';
 import { environmentFacts, setupFacts } from '../setup_facts.ts';
 import { renderSection } from './section.ts';
@@ -25,7 +25,7 @@ export function renderEnvironment({ record, program = 'gameday' }: ReportInput):
     ...setupFacts(record),
     ...environmentFacts(record),
     ...(record.startedFrom === undefined ? [] : [['Nodes', startedFromText(record) || ''] as const]),
-    ['Backend', backendOf(record)],
+    ['Backend', record.backend],
     ...(backendFactsOf(record) ?? record.nodes.map(nodeFact)),
     ...(record.release === undefined ? [] : [['Release', record.release] as const]),
     ...(record.limits ?? []).map((limit) => ['Note', limit] as const),

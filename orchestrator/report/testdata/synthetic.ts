@@ -4,8 +4,9 @@
  */
 import type { Grid } from '../../model/verdict.ts';
 import type { RunRecord } from '../../model/record.ts';
-import type { CriterionResult, Interval, Result } from '../../model/verdict.ts';
+import type { CriterionResult, Interval, Result, Verdict } from '../../model/verdict.ts';
 import type { MatrixSeries } from '../../programs/prometheus/api.ts';
+import { withFindings } from '../../verdict/index.ts';
 import type { RangeQueries } from '../panels.ts';
 
 /** Start of the load. */
@@ -216,11 +217,13 @@ const UNSURE = criterion('FollowerLag', 'inconclusive', 'There is no data for ra
 /** A complete run with the verdict asked for. */
 export function syntheticRecord(result: Result): RunRecord {
   const criteria = result === 'pass' ? PASSED : result === 'fail' ? [...PASSED, UNSURE, FAILED] : [...PASSED, UNSURE];
-  return {
+  const record: RunRecord = {
     version: 1,
+    backend: 'processes',
+    files: { rules: [], dashboards: ['grafana/dashboards/kv.json'] },
     id: '20260304T030000Z-kv-leader-kill-7f3a',
     scenario: {
-      version: 1,
+      version: 2,
       id: 'kv-leader-kill',
       title: 'The leader is killed in the middle of a steady load',
       system: 'kv',
@@ -268,13 +271,15 @@ export function syntheticRecord(result: Result): RunRecord {
     ],
     load: { script: 'kv/steady.ts', from: at(0), to: at(61), exitCode: 0, summaryPath: 'k6-summary.json', logPath: 'logs/k6.log' },
     inconclusive: [],
-    verdict: {
-      result,
-      criteria,
-      reasons: criteria.filter((entry) => entry.result !== 'pass').sort((a, b) => (a.result < b.result ? -1 : 1)).map((entry) => `${entry.alert}: ${entry.reason}`),
-      judgedAt: at(76),
-    },
   };
+  const reasons = criteria.filter((entry) => entry.result !== 'pass').sort((a, b) => (a.result < b.result ? -1 : 1)).map((entry) => `${entry.alert}: ${entry.reason}`);
+  return withVerdict(record, { result, criteria, reasons, judgedAt: at(76) });
+}
+
+/** The record with these fields of its verdict changed, and with the findings that follow from its reasons. */
+export function withVerdict(record: RunRecord, changes: Partial<Verdict>): RunRecord {
+  const verdict = { ...record.verdict, findings: undefined, failures: undefined, ...changes };
+  return withFindings({ ...record, verdict: verdict as Verdict });
 }
 
 /** A run that SIGINT ended in the middle of the fault. */

@@ -117,8 +117,10 @@ export async function writeRecord(directory: string, o: RecordOptions): Promise<
   const record: RunRecord = {
     version: 1,
     id: 'test-run',
+    backend: 'processes',
+    files: { rules: [] },
     scenario: {
-      version: 1,
+      version: 2,
       id: 'test',
       title: 'A test',
       system: 'kv',

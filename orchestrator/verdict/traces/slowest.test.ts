@@ -37,7 +37,7 @@ const SPANS = [
 ];
 const slowest = (...changes: object[]) =>
   slowTraces(
-    { criteria: changes.map((change) => ({ ...RED, ...change }) as unknown as CriterionResult) },
+    { criteria: changes.map((change) => ({ ...RED, ...change }) as unknown as CriterionResult), findings: [] },
     { faults: [FAULT], load: null },
     async (take) => SPANS.forEach(take),
   );

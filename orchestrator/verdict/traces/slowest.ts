@@ -50,7 +50,7 @@ type Found = Span & { readonly trace: string; readonly failure: number };
 
 /** @param eachSpan reads all spans of the run; it is called twice, so that only the shown traces are held */
 export async function slowTraces(
-  { criteria, findings = [] }: Pick<Verdict, 'criteria' | 'findings'>,
+  { criteria, findings }: Pick<Verdict, 'criteria' | 'findings'>,
   { faults, load }: Pick<RunRecord, 'faults' | 'load'>,
   eachSpan: (take: (span: TraceSpan) => void) => Promise<void>,
 ): Promise<SlowTraces[]> {

@@ -6,7 +6,7 @@ id: counter-power-failure
 title: "All nodes and NATS servers lose power"
 system: counter
 nodes: 3
-backing: 3
+groups: { nats: 3 }
 
 # k6 prepares 300 clients. At a higher rate they would all be waiting before the deadline, and k6 would drop operations.
 load: { script: counter/steady.ts, profile: steady, rate: 15/s, duration: 45s, deadline: 20s }

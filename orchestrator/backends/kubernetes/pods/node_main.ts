@@ -3,7 +3,9 @@ import { mkdirSync } from 'node:fs';
 import { hostname } from 'node:os';
 import type { ClusterPlan } from '../../../../api/system.ts';
 import { loadBundle } from '../../../../basics/bundle.ts';
+import { PROJECT_ROOT } from '../../../../basics/installation.ts';
 import { messageOf } from '../../../../basics/message_of.ts';
+import { completeManifest } from '../../../inputs/manifest/complete.ts';
 import { secretFrom } from '../../../model/secret.ts';
 import { podsOf } from '../layout.ts';
 import { serviceDomain } from './domain.ts';
@@ -19,7 +21,8 @@ try {
 
 async function main(system: string, { GAMEDAY_SECRET: secret = '', ...environment }: NodeJS.ProcessEnv): Promise<void> {
   const { systems } = await loadBundle();
-  const { default: manifest } = await systems[system]!();
+  // The image lacks some of the files that validation looks for.
+  const manifest = completeManifest((await systems[system]!()).default, PROJECT_ROOT);
   const [count, hostNodes, backing] = ['PROCESSES', 'HOST_NODES', 'BACKING'].map((name) =>
     Number(environment[`GAMEDAY_${name}`] ?? 1),
   ) as [number, number, number];
@@ -43,7 +46,7 @@ async function main(system: string, { GAMEDAY_SECRET: secret = '', ...environmen
   };
   mkdirSync(place.dataDirectory, { recursive: true });
   await manifest.share?.(place, plan, secret);
-  const start = nodes.includes(place) ? manifest.start!(place, plan) : manifest.backing!.start(place, plan);
+  const start = (manifest.groups?.[place.group!] ?? manifest).start!(place, plan);
   // The compile cache goes to the volume, because the image is read-only.
   process.execve!(start.command, [start.command, ...start.arguments], {
     ...environment,
