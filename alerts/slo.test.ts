@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { expect, test } from '@jest/globals';
-import { SHARED_RULES } from '../orchestrator/inputs/manifest/systems.ts';
+import { ruleFiles } from '../orchestrator/inputs/manifest/systems.ts';
 import { sloRules } from './slo.ts';
 
 test.each([...sloRules()])('%s is what slo.ts generates (else run `npm run node -- alerts/slo.ts`)', (file, text) => {
@@ -9,6 +9,6 @@ test.each([...sloRules()])('%s is what slo.ts generates (else run `npm run node 
 });
 
 test('what every system is judged by, and exports, is about no system in particular', () => {
-  const shared = [...sloRules()].filter(([file]) => SHARED_RULES.some((rules) => rules === `alerts/${basename(file)}`));
+  const shared = [...sloRules()].filter(([file]) => ruleFiles('', '', []).includes(`alerts/${basename(file)}`));
   expect(shared.map(([, text]) => /kv-|job="/.test(text))).toEqual([false]);
 });

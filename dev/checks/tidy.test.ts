@@ -21,6 +21,23 @@ test('no files import each other in a circle', () => {
   expect(importCircles(new Map(typescript.map((path) => [path, readFileSync(join(root, path), 'utf8')])))).toEqual([]);
 });
 
+test('a function, class or constant is exported only if another file names it', () => {
+  const filesWith = new Map<string, number>();
+  const sources = files.map((path) => [path, readFileSync(join(root, path), 'utf8')] as const);
+  for (const [, source] of sources)
+    for (const word of new Set(source.match(/\w+/g))) filesWith.set(word, (filesWith.get(word) ?? 0) + 1);
+  // The clients and templates are for users.
+  const isExempt = (path: string) => /\/(testing\/|templates\/|client\.ts$)|\.test\./.test(path);
+  const unused = sources
+    .filter(([path]) => /^(basics|checkers|orchestrator|services|simulator)\//.test(path) && !isExempt(path))
+    .flatMap(([path, source]) =>
+      [...source.matchAll(/^export (?:async )?(?:function\*?|class|const) (\w+)/gm)]
+        .filter(([, name]) => filesWith.get(name!) === 1)
+        .map(([, name]) => `${path}: ${name}`),
+    );
+  expect(unused).toEqual([]);
+});
+
 test('a circle is found, also through types', () => {
   const sources = new Map([
     ['a/x.ts', "import { y } from '../b/y.ts';"],

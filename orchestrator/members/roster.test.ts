@@ -1,8 +1,8 @@
-import { mkdirSync } from 'node:fs';
+import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { folderForEachTest } from '../../tools/testing/folders.ts';
-import { generationAt, moveDataAside } from './roster.ts';
+import { moveDataAside } from './roster.ts';
 
 const folder = folderForEachTest();
 const placeAt = (id: number) => ({ index: 0, id, host: '', ports: {}, dataDirectory: join(folder, `node_${id}`) });
@@ -12,5 +12,5 @@ test('a node can be replaced again, although its successor never started', () =>
   mkdirSync(place.dataDirectory);
   moveDataAside(place);
   moveDataAside(place);
-  expect(generationAt(place)).toBe(2);
+  expect(existsSync(`${place.dataDirectory}.replaced-2`)).toBe(true);
 });

@@ -57,7 +57,7 @@ export class Roster {
 // A node is replaced by an empty one at the same place. The folders of the earlier nodes stay, and count the replacements.
 
 /** Returns how often the node at the place was replaced. */
-export function generationAt({ dataDirectory }: NodePlace): number {
+function generationAt({ dataDirectory }: NodePlace): number {
   const prefix = `${basename(dataDirectory)}.`;
   const names = (orUndefined(() => readdirSync(dirname(dataDirectory))) ?? []).filter((name) =>
     name.startsWith(prefix),

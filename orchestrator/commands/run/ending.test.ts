@@ -5,7 +5,7 @@ import type { Result } from '../../model/verdict.ts';
 import type { Figures } from '../../report/figures.ts';
 import { syntheticDifference, withDifferences } from '../../report/testdata/differences.ts';
 import { interruptedRecord, syntheticRecord, withVerdict } from '../../report/testdata/synthetic.ts';
-import { type EndedRun, figureRows, nextSteps, resultText, suiteTable } from './ending.ts';
+import { type EndedRun, nextSteps, resultText, suiteTable } from './ending.ts';
 
 const place = { root: '/opt/gameday', workingDirectory: '/home/ada/store' };
 const page = (width: number) => ({ width, colors: createColors(false) });
@@ -116,13 +116,16 @@ test('a run without a verdict says why, and makes up no figures', () => {
 });
 
 test('one failure in a million is not 100 %, and what k6 did not measure is left out', () => {
-  const availability = (change: Partial<Figures>) => figureRows({ ...figures, ...change }).at(-1)![1];
-  expect(availability({ total: 1e6, failed: 1 })).toBe('99.99 % (1 of 1,000,000 operations failed)');
-  expect(availability({ counted: 'requests', total: 7, failed: 0 })).toBe('100 % (0 of 7 requests failed)');
-  const withoutP99 = { ...figures, latency: { ...figures.latency!, p99: Number.NaN } };
-  expect(figureRows(withoutP99)[1]).toEqual(['latency', 'p50 3.1 ms   p95 420 ms   max 1.25 s']);
-  expect(figureRows({ ...figures, counted: 'iterations', failed: null, latency: null })).toEqual([
-    ['throughput', '104/s (1,796 iterations)'],
+  const rows = (change: Partial<Figures>) =>
+    linesOf({ ...ended('pass', []), figures: { ...figures, ...change } }, 100).filter((line) =>
+      /^(throughput|latency|availability) /.test(line),
+    );
+  expect(rows({ total: 1e6, failed: 1 })[2]).toBe('availability  99.99 % (1 of 1,000,000 operations failed)');
+  expect(rows({ counted: 'requests', total: 7, failed: 0 })[2]).toBe('availability  100 % (0 of 7 requests failed)');
+  const withoutP99 = { latency: { ...figures.latency!, p99: Number.NaN } };
+  expect(rows(withoutP99)[1]).toBe('latency       p50 3.1 ms   p95 420 ms   max 1.25 s');
+  expect(rows({ counted: 'iterations', failed: null, latency: null })).toEqual([
+    'throughput    104/s (1,796 iterations)',
   ]);
 });
 

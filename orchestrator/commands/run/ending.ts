@@ -283,7 +283,7 @@ function row({ record, figures }: EndedRun): string[] {
 }
 
 /** Leaves out a figure that the load did not measure. */
-export function figureRows(figures: Figures): Row[] {
+function figureRows(figures: Figures): Row[] {
   const { latency, failed, total } = figures;
   const all = counted(total, NOUNS[figures.counted]);
   const rows: Row[] = [['throughput', `${throughputText(figures)} ${failed === null ? `(${all})` : 'served'}`]];

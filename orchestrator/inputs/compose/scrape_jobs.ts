@@ -35,7 +35,7 @@ export interface TeamTarget extends Route {
   readonly login?: Route | undefined;
 }
 
-export interface TeamTargets {
+interface TeamTargets {
   readonly targets: readonly TeamTarget[];
   readonly leftOut: readonly UnscrapedTarget[];
 }

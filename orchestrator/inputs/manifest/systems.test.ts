@@ -3,7 +3,7 @@ import { describe, expect, test } from '@jest/globals';
 import type { SystemManifest } from '../../../api/system.ts';
 import { elsewhere } from '../../backends/elsewhere/backend.ts';
 import { missingFor, supportedFaults } from '../scenario/fault_support.ts';
-import { loadScripts, ruleFiles, ruleFilesOfRun, SHARED_RULES, Systems } from './systems.ts';
+import { loadScripts, ruleFiles, ruleFilesOfRun, Systems } from './systems.ts';
 
 const manifest = { name: 'kv', files: { loadtests: 'loadtests/kv' } } as unknown as SystemManifest;
 const systems = new Systems(
@@ -19,7 +19,9 @@ test('an unknown system is refused with the nearest name', async () => {
 });
 
 test('a system is judged by the rules that all share and its own, wherever its home is', () => {
-  const shared = SHARED_RULES.map((file) => `/project/${file}`);
+  const shared = ['alerts/gameday.rules.yml', 'alerts/slo.rules.yml', 'prometheus/recording/gameday.rules.yml'].map(
+    (file) => `/project/${file}`,
+  );
   expect(ruleFiles('/project', '/project', ['alerts/kv.rules.yml'])).toEqual([
     ...shared,
     '/project/alerts/kv.rules.yml',

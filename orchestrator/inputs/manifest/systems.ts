@@ -23,7 +23,7 @@ export function unknownSystem(name: string, names: readonly string[]): GamedayEr
 }
 
 /** The rules that every run has, as paths from the project's root. */
-export const SHARED_RULES = [
+const SHARED_RULES = [
   'alerts/gameday.rules.yml',
   'alerts/slo.rules.yml',
   'prometheus/recording/gameday.rules.yml',

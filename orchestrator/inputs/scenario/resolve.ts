@@ -160,7 +160,7 @@ export function resolveScenario(
 
 type Positions = (word: string) => readonly number[];
 
-export function faultKind(fault: FaultSource): FaultKind {
+function faultKind(fault: FaultSource): FaultKind {
   const kind = FAULT_KINDS.find((candidate) => fault[candidate] !== undefined);
   if (kind === undefined) throw new Error(`fault ${fault.name} passed the schema without a kind`);
   return kind;

@@ -9,7 +9,7 @@ import { CHECKERS } from '../checkers/list.ts';
 import type { CheckInput } from './check_input.ts';
 
 /** The alerts of the checkers, and the one that says that a checker has no result. */
-export const SAFETY_ALERTS: readonly string[] = [...new Set(CHECKERS.map(({ alert }) => alert)), 'CheckersMissing'];
+const SAFETY_ALERTS: readonly string[] = [...new Set(CHECKERS.map(({ alert }) => alert)), 'CheckersMissing'];
 
 const REASON = 'the scenario says `judge: safety`, so only the checkers decide';
 
