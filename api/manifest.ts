@@ -204,6 +204,16 @@ export interface ComposeNodes {
   readonly jobs?: Readonly<Record<string, string>>;
 }
 
+/** The release from which the nodes start in a scenario with `start_from: previous`. */
+export interface PreviousRelease {
+  /** Its version, such as `1.4.0`. */
+  readonly version: string;
+  /** Its tag or commit. */
+  readonly ref: string;
+  /** The absolute path of its manifest, whose `start` starts its nodes. */
+  readonly manifest: string;
+}
+
 export interface SystemRelease {
   /** Returns a node's version, such as `3.6.8`. */
   of(nodeUrl: string): Promise<string>;
@@ -315,6 +325,12 @@ export interface SystemManifest {
    */
   readonly metrics?: SystemMetrics;
   /**
+   * With `keep`, a run redirects no exporter of a process or pod, and takes no pushed metrics.
+   * @defaultValue `redirect`
+   * @see `docs/reference/metrics.md#keep-your-exporters`
+   */
+  readonly exporters?: 'redirect' | 'keep';
+  /**
    * Fault targets, each true for a node with that role. `leader` also defines `follower` and `followers`.
    * With `connect`, the connection's `role` finds the leader instead.
    * @remarks A role selects the first node for which its function returns true.
@@ -352,6 +368,13 @@ export interface SystemManifest {
   readonly membership?: Membership<NodePlace, ClusterPlan, NodeCommand>;
   /** Ends the run if node versions differ or are outside `accepts`. */
   readonly release?: SystemRelease;
+  /** Obtains the release for `start_from: previous`. @see `docs/reference/clusters.md#start-from-the-previous-release` */
+  previousRelease?(directory: string): Promise<PreviousRelease>;
+  /**
+   * Whether a changed file, by its path in the repository, can affect the nodes. `gameday gate` skips a system that none affects.
+   * @defaultValue every file can
+   */
+  isAffectedBy?(file: string): boolean;
   /** Gameday's own tools to install, such as `etcd`. `plan.tools` has their paths. */
   readonly tools?: readonly SystemTool[];
   /** Variables for the load script's `__ENV`. `GAMEDAY_…` and `K6_…` are reserved. */

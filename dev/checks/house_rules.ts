@@ -39,7 +39,6 @@ const RAW_OUTPUT: Readonly<Record<string, string>> = {
   'orchestrator/commands/main.ts': 'waits until the output is written',
   'orchestrator/run/namespaces/parent.ts': 'the same command in namespaces gets the terminal',
   'orchestrator/commands/script.ts': "the user's own script gets the terminal",
-  'orchestrator/backends/processes/previous_version.ts': "git's errors about Gameday's own clone",
   'orchestrator/backends/kubernetes/pods/node_main.ts': "writes a pod's log",
   'orchestrator/backends/kubernetes/pods/runner_main.ts': "writes a pod's log",
   'orchestrator/backends/kubernetes/pods/link_main.ts': 'answers the orchestrator',

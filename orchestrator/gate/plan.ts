@@ -9,7 +9,6 @@ import { describeWorkload, unmeasured } from './compare.ts';
 import type { GateHost } from './context.ts';
 import type { GateOptions } from './options.ts';
 import type { Side, SystemResult } from './record.ts';
-import { affectsBundledSystem } from './regression/reach.ts';
 import { PAIRS_MAX, PAIRS_MIN } from './regression/sequence.ts';
 import { droppedFaults, loadScenario } from './scenarios.ts';
 import { findStored, type Stored } from './stored.ts';
@@ -128,12 +127,13 @@ export async function planVersions(
   }
   const changed = await repository.changed(base, head);
   const common = await repository.commonCommit(base.commit!, head.commit);
-  const isReached = (name: string) =>
-    options.all || (systems.manifestFile === undefined ? affectsBundledSystem(name, changed) : changed.length > 0);
+  const affected = (await Promise.all(names.map((name) => systems.manifest(name))))
+    .filter((manifest) => options.all || changed.some((file) => manifest.isAffectedBy?.(file) ?? true))
+    .map(({ name }) => name);
   const waiver =
     flag === undefined ? await findWaiver(repository, base.commit!, head.commit ?? 'HEAD', options.base) : {};
   return {
-    ...choose(names.filter(isReached), 'no changed file affects it; --all measures it anyway'),
+    ...choose(affected, 'no changed file affects it; --all measures it anyway'),
     branchPoint: common === base.commit ? undefined : common?.slice(0, 7),
     expected: flag ?? waiver.by,
     waiverWarning: waiver.warning,

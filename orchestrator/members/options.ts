@@ -35,7 +35,7 @@ export interface ClusterOptions
   readonly otlpEndpoint?: string | undefined;
   /** Set if no traces are wanted. The manifest's functions then do not get `otlpEndpoint`. */
   readonly isUntraced?: boolean;
-  /** Set for a user's system, whose exporters must not reach their usual addresses. */
+  /** Set if the members' exporters must not reach their usual addresses. */
   readonly leadsExporters?: boolean;
   /** Called with what was changed for a program. Each sentence is shown once. */
   readonly onLed?: (name: string, led: Partial<LedVariables> & Omit<LedVariables, 'variables'>) => void;

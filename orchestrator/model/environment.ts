@@ -156,7 +156,7 @@ export const VARIABLES: readonly Variable[] = [
     names: ['OTEL_EXPORTER_OTLP_ENDPOINT', 'OTEL_EXPORTER_OTLP_TRACES_ENDPOINT'],
     group: 'commands',
     meaning:
-      "For Gameday's four systems: your own OTLP/HTTP collector. Their nodes send their spans there, and the run does not store them. The nodes of your own system send to the run instead.",
+      "Your own OTLP/HTTP collector, for a system with `exporters: 'keep'`, such as Gameday's four. Its nodes send their spans there, and the run does not store them. The nodes of other systems send to the run instead.",
   },
   {
     names: ['GOGC', 'GOMEMLIMIT'],

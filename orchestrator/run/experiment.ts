@@ -37,6 +37,7 @@ import { assertInForeground, readyTimeoutMs } from '../members/readiness.ts';
 import type { Cluster, ClusterNode, ClusterOptions } from '../members/types.ts';
 import { givenNodes } from '../model/containers.ts';
 import { wasLoadStopped, wasStoppedUnrecovered } from '../model/early_end.ts';
+import { leadsExporters } from '../model/exporters.ts';
 import { sizeOfScenario } from '../model/groups.ts';
 import { changesMembers, unfinishedChanges } from '../model/membership.ts';
 import { withCredentials } from '../model/node_address.ts';
@@ -379,7 +380,7 @@ export class Experiment {
       logDirectory: join(path, RUN_FILES.logs),
       readyTimeoutMs: readyTimeoutMs(manifest),
       signal,
-      leadsExporters: journal.record.manifestFile !== undefined,
+      leadsExporters: leadsExporters(manifest),
       ...this.#watcher.intake?.clusterOptions(),
       ...this.#faults.clusterOptions(),
       onUnexpectedExit: (node, status, details) => this.#exits.note(node, status, details),

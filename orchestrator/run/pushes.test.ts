@@ -7,27 +7,27 @@ import { isDue, Pushes } from './pushes.ts';
 
 const NO_PAGES = new GamedayError('TELEMETRY_MISSING', 'node 0: 404');
 
-function pushesOf(manifestFile: string | undefined) {
-  const record: Record<string, unknown> = { manifestFile };
+function pushesOf(exporters?: 'keep') {
+  const record: Record<string, unknown> = {};
   const events: RunEvent[] = [];
-  const loaded = { manifest: { files: { rules: [] } } };
+  const loaded = { manifest: { exporters, files: { rules: [] } } };
   const options = { traceShare: 0, loaded, signal: new AbortController().signal, emit: events.push.bind(events) };
   const journal = { record, update: (fields: object) => Object.assign(record, fields) };
   return { pushes: new Pushes({ options, journal } as unknown as RunContext), record, events };
 }
 
 test('nodes without pages get their time to push, and then the advice names both ways', () => {
-  const { pushes } = pushesOf('system.ts');
+  const { pushes } = pushesOf();
   pushes.assertMetrics();
   pushes.takePlaceOfScrapes(NO_PAGES);
   pushes.assertMetrics(61_000);
   const details = { hint: expect.stringMatching(/metrics\.path.*OTEL_EXPORTER_OTLP_ENDPOINT/) };
   expect(() => pushes.assertMetrics()).toThrow(expect.objectContaining({ code: 'TELEMETRY_MISSING', details }));
-  expect(() => pushesOf(undefined).pushes.takePlaceOfScrapes(NO_PAGES)).toThrow(NO_PAGES);
+  expect(() => pushesOf('keep').pushes.takePlaceOfScrapes(NO_PAGES)).toThrow(NO_PAGES);
 });
 
-test('a user has an intake without traces, too, and what it refuses is said and recorded', async () => {
-  const { pushes, record, events } = pushesOf('system.ts');
+test('a run has an intake without traces, too, and what it refuses is said and recorded', async () => {
+  const { pushes, record, events } = pushesOf();
   await pushes.start(undefined);
   try {
     pushes.clusterOptions().onShortened!(60_000);
@@ -39,7 +39,7 @@ test('a user has an intake without traces, too, and what it refuses is said and 
   }
   const text = expect.stringContaining('some pushed metrics are not stored: OTLP has to be protobuf or JSON');
   expect(events).toEqual([{ type: 'warning', message: text }]);
-  expect(record).toEqual({ manifestFile: 'system.ts', changes: [{ text }] });
+  expect(record).toEqual({ changes: [{ text }] });
 });
 
 test('the end waits for a late last push, but not for a sender that is done, dead or too slow', () => {

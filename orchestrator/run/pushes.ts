@@ -1,4 +1,5 @@
 /** The intake of a live run: what the system has pushed to it, what was refused, and what is still to come. */
+
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { RunEvent } from '../context/events.ts';
@@ -6,6 +7,7 @@ import type { RunContext } from '../context/run_context.ts';
 import { EXPORT_INTERVAL_MS } from '../inputs/telemetry/variables.ts';
 import type { ClusterOptions } from '../members/types.ts';
 import { GamedayError } from '../model/error.ts';
+import { leadsExporters } from '../model/exporters.ts';
 import { NO_QUERIES } from '../model/pushes.ts';
 import { RUN_FILES } from '../model/record.ts';
 import { RESULTS_SEEN_MS } from '../model/scrape_times.ts';
@@ -51,12 +53,12 @@ export class Pushes {
     const { OTEL_EXPORTER_OTLP_ENDPOINT: all, OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: traces } = process.env;
     this.#context = context;
     this.#intervalAtHomeMs = context.journal.record.pushed?.intervalAtHomeMs;
-    // With these variables, Gameday's own systems send their spans to the user's collector.
-    this.#isTraced = Boolean(context.options.traceShare) && (this.#isUsers || !(all || traces));
+    // With these variables, nodes that keep their exporters send their spans to the user's collector.
+    this.#isTraced = Boolean(context.options.traceShare) && (this.#isLed || !(all || traces));
   }
 
-  get #isUsers(): boolean {
-    return this.#context.journal.record.manifestFile !== undefined;
+  get #isLed(): boolean {
+    return leadsExporters(this.#context.options.loaded.manifest);
   }
 
   get #shortenedFromMs(): number | undefined {
@@ -69,7 +71,7 @@ export class Pushes {
 
   /** @param usualPort see `ClusterDriver.intakePort`. If it is taken, the run gets another one. */
   async start(usualPort: number | undefined): Promise<void> {
-    if (!this.#isUsers && !this.#isTraced) return;
+    if (!this.#isLed && !this.#isTraced) return;
     const { options, journal } = this.#context;
     const { killedRun, traceShare, loaded } = options;
     const earlier = killedRun?.state.intakeUrl ?? killedRun?.state.plan?.otlpEndpoint;
@@ -83,7 +85,7 @@ export class Pushes {
         this.#warn(`${earlier} is already in use, so the telemetry that the nodes push does not reach the run`);
       return start();
     });
-    this.#isAddressUntold = usualPort !== undefined && this.#isUsers;
+    this.#isAddressUntold = usualPort !== undefined && this.#isLed;
     if (loaded.manifest.metrics === undefined && loaded.manifest.files.rules.length > 0) this.#tellAddress();
   }
 
@@ -113,7 +115,7 @@ export class Pushes {
    * system cannot push.
    */
   takePlaceOfScrapes(error: GamedayError): void {
-    if (!this.#isUsers) throw error;
+    if (!this.#isLed) throw error;
     this.#unscraped = error.message;
     this.#say('no metrics endpoint answers, so the run relies on pushed metrics');
     this.#tellAddress();

@@ -12,6 +12,7 @@ import { LOG_LINES, readyTimeoutMs, staysInForeground } from '../members/readine
 import type { ClusterNode, ClusterOptions } from '../members/types.ts';
 import { BRIDGE } from '../model/bridge.ts';
 import { GamedayError } from '../model/error.ts';
+import { leadsExporters } from '../model/exporters.ts';
 import { membersOf, urlOfPlace } from '../model/groups.ts';
 import type { DialledLink } from '../model/links.ts';
 import { setWords } from '../model/parameters.ts';
@@ -188,7 +189,7 @@ export class StandingClusters {
       logDirectory,
       hostNodes,
       otlpEndpoint: collectorUrl(observers),
-      leadsExporters: manifestFile !== undefined,
+      leadsExporters: leadsExporters(manifest),
       home,
       dataDirectory,
       readyTimeoutMs: readyTimeoutMs(manifest),
@@ -256,7 +257,7 @@ export class StandingClusters {
       ports: [...standing.nodes, ...(standing.backing ?? [])].map(({ ports }) => ports),
       links: standing.links?.plan,
       otlpEndpoint: collectorUrl(standing.observers),
-      leadsExporters: standing.manifestFile !== undefined,
+      leadsExporters: leadsExporters(manifest),
     });
     return { cluster: control.cluster, control, standing, faultToken };
   }

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import type { ClusterPlan, NodeCommand, NodePlace, SystemManifest } from '../../api/system.ts';
 import { faultsByHttp } from '../kit/admin_routes.ts';
+import { commonFields } from '../kit/manifest_fields.ts';
 import { nodeCommand } from '../kit/node_command.ts';
 import { checkers } from './checked.ts';
 import { MISBEHAVIOURS, NODE_FAULT_KINDS } from './faults/fault_set.ts';
@@ -52,6 +53,7 @@ export default {
   version: 1,
   name: 'avalanche',
   title: 'QR-Avalanche consensus',
+  ...commonFields('avalanche'),
   nodes: { default: 12, min: 1, max: 1000 },
   hosting: { default: HOST_NODES, max: 100 },
   ports: [

@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterPlan, NodeCommand, NodePlace, System } from '../../api/system.ts';
 import { faultsByHttp } from '../kit/admin_routes.ts';
+import { commonFields } from '../kit/manifest_fields.ts';
 import { nodeCommand } from '../kit/node_command.ts';
 import { makeSyncedDirectory } from '../kit/synced_directory.ts';
 import { checkers } from './checked.ts';
@@ -79,6 +80,7 @@ export default {
   version: 1,
   name: 'counter',
   title: 'Counters replicated over NATS JetStream',
+  ...commonFields('counter'),
   nodes: { default: 3, min: 1, max: 12 },
   ports: [{ name: 'http', first: 7100 }],
   start,

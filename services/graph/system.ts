@@ -5,6 +5,7 @@ import type { ClusterPlan, NodeCommand, NodePlace, System } from '../../api/syst
 import { programCommand } from '../../basics/program_command.ts';
 import { faultsByHttp } from '../kit/admin_routes.ts';
 import { derive } from '../kit/derive.ts';
+import { commonFields } from '../kit/manifest_fields.ts';
 import { nodeCommand } from '../kit/node_command.ts';
 import { checkers } from './checked.ts';
 import { MISBEHAVIOURS, NODE_FAULT_KINDS } from './faults/fault_set.ts';
@@ -63,6 +64,7 @@ export default {
   version: 1,
   name: 'graph',
   title: 'Graph synchronised through GUN',
+  ...commonFields('graph'),
   nodes: { default: 3, min: 1, max: 12 },
   ports: [{ name: 'http', first: 3001 }],
   start,

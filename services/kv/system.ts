@@ -8,6 +8,7 @@ import {
   type SystemManifest,
 } from '../../api/system.ts';
 import { faultsByHttp } from '../kit/admin_routes.ts';
+import { commonFields } from '../kit/manifest_fields.ts';
 import { nodeCommand } from '../kit/node_command.ts';
 import type { NodeStatus, RaftHealth } from './api.ts';
 import { checkers } from './checked.ts';
@@ -114,6 +115,7 @@ export default {
   version: 1,
   name: 'kv',
   title: 'Raft-replicated key-value store',
+  ...commonFields('kv'),
   nodes: { default: 3, min: 1, max: 7 },
   ports: [
     { name: 'http', first: 8080 },

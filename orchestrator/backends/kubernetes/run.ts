@@ -14,6 +14,7 @@ import { yamlOf } from '../../files/kubernetes_yaml.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { hasClusterSetUp } from '../../members/cluster_set_up.ts';
 import { GamedayError, recordedError } from '../../model/error.ts';
+import { leadsExporters } from '../../model/exporters.ts';
 import { type KubernetesRecord, RUN_FILES } from '../../model/record.ts';
 import { kubernetesFacts } from '../../model/repetition.ts';
 import type { LoadPlan } from '../../model/scenario.ts';
@@ -111,7 +112,7 @@ class KubernetesRun {
   async gather(options: RunOptions, journal: Journal): Promise<void> {
     const { signal, emit } = options;
     journal.update({ scenario: { ...journal.record.scenario, inPods: true } });
-    if (journal.record.manifestFile !== undefined) this.#leadExporters(options);
+    if (leadsExporters(options.loaded.manifest)) this.#leadExporters(options);
     const claim = await this.#check(options, journal.record.id);
     const { context, version } = this.#destination;
     const { namespace } = this.#kubectl;

@@ -1,6 +1,5 @@
 /** Nodes as processes of this machine, started as the manifest's `start` says. */
 
-import type { SystemManifest } from '../../../api/system.ts';
 import type { RunContext } from '../../context/run_context.ts';
 import { systemTools } from '../../inputs/manifest/systems.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
@@ -15,6 +14,7 @@ import { conflictOfNetworks, diskObstacle, isolationObstacle } from './obstacles
 import { Orphan } from './orphan.ts';
 import { withOtlpPorts } from './otlp_ports.ts';
 import { assertOwnMounts, ownDiskBytes, removeDisksOf } from './own_disks.ts';
+import { earlierManifest } from './previous_release.ts';
 import { callObstacle, needsCallWatcher } from './watched_calls.ts';
 
 export const processes: Backend = {
@@ -67,15 +67,4 @@ function processSource(loaded: LoadedScenario): Source {
 
 function watcherFor({ options: { signal, emit } }: RunContext): Promise<string> {
   return obtainCallWatcher({ signal, onProgress: (progress) => emit({ type: 'tool', progress }) });
-}
-
-/** The manifest of the release that the nodes start from, if the scenario upgrades them. */
-async function earlierManifest({ options, journal }: RunContext): Promise<SystemManifest | undefined> {
-  const { loaded, root, directories } = options;
-  if (loaded.scenario.startFrom === undefined) return undefined;
-  // This is imported late, because it needs the package `tar`.
-  const { manifestOf, obtainPreviousVersion } = await import('./previous_version.ts');
-  const previous = await obtainPreviousVersion(root, directories.base);
-  journal.update({ startedFrom: { version: previous.version, ref: previous.ref } });
-  return manifestOf(previous, loaded.scenario.system);
 }

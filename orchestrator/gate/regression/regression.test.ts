@@ -6,7 +6,6 @@ import { Prng } from '../../../basics/prng.ts';
 import type { Side, Trial } from '../record.ts';
 import { addToHistory, cumulativeDrift, readHistory } from './history.ts';
 import { decideOutcome, isUndisturbed, withDoubts } from './outcome.ts';
-import { affectsBundledSystem } from './reach.ts';
 import { measureRounds, type SequenceOptions, suspects } from './sequence.ts';
 import { chanceOfMoreErrors, compareFigures, criticalValue } from './statistics.ts';
 
@@ -194,22 +193,6 @@ describe('without pairs, a gate on a busy machine says what it measured', () => 
     const { reason } = await gate(head, { pairs: 4, stored: [USUAL] });
     expect(reason).toMatch(/^the head was slower in all 4 trials: throughput was 25.0% worse/);
   });
-});
-
-test.each([
-  ['services/kv/app.ts', true],
-  ['services/kit/http.ts', true],
-  ['api/system.ts', true],
-  ['basics/prng.ts', true],
-  ['kit/http.ts', true],
-  ['package-lock.json', true],
-  ['services/kv/commands/verify.ts', false],
-  ['services/kv/model/cost.ts', false],
-  ['services/graph/app.ts', false],
-  ['services/kv/app.test.ts', false],
-  ['services/kv/README.md', false],
-])('%s reaches kv: %s', (path, reaches) => {
-  expect(affectsBundledSystem('kv', [path])).toBe(reaches);
 });
 
 test('missing evidence makes a pass inconclusive, leaves a failure standing, and keeps both out of the history', async () => {

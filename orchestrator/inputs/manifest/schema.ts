@@ -159,6 +159,7 @@ const FIELDS = {
       lag: optional(text('PromQL')),
     }),
   ),
+  exporters: optional(oneOf(['redirect', 'keep'])),
   roles: optional(record(callable('(nodeUrl) => Promise<boolean>'))),
   faults: optional(list(oneOf(PROCESS_FAULTS))),
   links: optional(object({ port: text() })),
@@ -194,6 +195,8 @@ const FIELDS = {
       accepts: text('a semver range such as "^3.6.0"', { test: (it) => validRange(it) !== null }),
     }),
   ),
+  previousRelease: optional(callable('(directory) => Promise<{ version, ref, manifest }>')),
+  isAffectedBy: optional(callable('(file) => boolean')),
   tools: optional(list(oneOf(catalogue.flatMap(({ tools }) => Object.keys(tools))))),
   environment: optional(record(text('a text', /^/), 'a variable of its own', /^(?!GAMEDAY_|K6_)[A-Za-z_]\w*$/)),
   allow: optional(
@@ -269,6 +272,8 @@ function* dependencyMistakes(system: System, { start, connect }: SystemManifest)
   if (system.connectFor !== undefined && connect === undefined) yield 'it has `connectFor`, which needs `connect`';
   if (system.roles?.leader !== undefined && connect !== undefined && system.connectFor !== 'workloads')
     yield 'it has both `connect` and `roles.leader`: remove `roles.leader`, and let `role()` of the connection return "leader"';
+  if (system.exporters === 'keep' && system.compose !== undefined)
+    yield '`exporters` is "keep", but the copy of a Compose project always sends to the run: leave it out';
   if (system.ownCheckers !== undefined && (system.checkers ?? connect) === undefined)
     yield 'it has `ownCheckers`, which need `connect` or `checkers` to read the entries';
   if (system.model !== undefined && (system.checkers ?? connect) === undefined)
@@ -278,7 +283,7 @@ function* dependencyMistakes(system: System, { start, connect }: SystemManifest)
   // Pods need no `start`, and are set up all the same.
   if (system.setUpCluster && start === undefined && (system.compose ?? system.elsewhere))
     yield 'it has `setUpCluster`, which needs `start`';
-  for (const field of ['setUp', 'sidecars', 'membership', 'user'] as const)
+  for (const field of ['setUp', 'sidecars', 'membership', 'previousRelease', 'user'] as const)
     if (system[field] !== undefined && start === undefined) yield `it has \`${field}\`, which needs \`start\``;
 }
 

@@ -32,8 +32,6 @@ export interface CheckContext {
   readonly manifest: SystemManifest;
   /** Where the scenario is to run. */
   readonly place: Place;
-  /** Whether the system is none of Gameday's own. */
-  readonly isUsers?: boolean;
   /** The rules of the system and those that all systems share. */
   readonly alerts: ReadonlyMap<string, AlertShape>;
   readonly evaluationIntervalMs: number;

@@ -8,12 +8,12 @@ import type { Check, CheckInput } from './check_input.ts';
 
 export const UPGRADE_CHECKS: readonly Check[] = [previousRelease, destinations, values, steps];
 
-function* previousRelease({ scenario, source, isUsers, at }: CheckInput): Iterable<Problem> {
+function* previousRelease({ scenario, source, manifest, at }: CheckInput): Iterable<Problem> {
   if (scenario.startFrom === undefined) return;
-  if (isUsers)
+  if (manifest.previousRelease === undefined)
     yield at.problem(
       ['start_from'],
-      "`start_from` works only for Gameday's own systems: leave it out, put the old version into `parameters`, and the new one into `to` of an `upgrade`",
+      '`start_from` needs `previousRelease` in the manifest: add that, or leave `start_from` out, put the old version into `parameters`, and the new one into `to` of an `upgrade`',
     );
   else if (!source.faults?.some(({ upgrade, to }) => upgrade !== undefined && to === undefined))
     yield at.problem(
@@ -22,14 +22,14 @@ function* previousRelease({ scenario, source, isUsers, at }: CheckInput): Iterab
     );
 }
 
-function* destinations({ scenario, source, manifest, isUsers, at }: CheckInput): Iterable<Problem> {
+function* destinations({ scenario, source, manifest, at }: CheckInput): Iterable<Problem> {
   for (const [index, { upgrade, to }] of (source.faults ?? []).entries()) {
     if (upgrade === undefined || to !== undefined) continue;
     const path = ['faults', index, 'upgrade'];
     const names = Object.keys(manifest.parameters ?? {});
     const example = `\`to: { ${names.find((name) => name.includes('version')) ?? names[0] ?? 'version'}: NEW }\``;
     const first = names.length > 0 ? '' : 'give the manifest a parameter that `programs` or `start` uses, and ';
-    if (isUsers)
+    if (manifest.previousRelease === undefined)
       yield at.problemOfName(path, `\`upgrade\` needs \`to\`, the new values of parameters: ${first}add ${example}`);
     else if (scenario.startFrom === undefined)
       yield at.problemOfName(

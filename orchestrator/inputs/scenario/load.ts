@@ -2,7 +2,6 @@
 
 import { isAbsolute, join } from 'node:path';
 import type { SystemManifest } from '../../../api/system.ts';
-import { PROJECT_ROOT } from '../../../basics/installation.ts';
 import { nearest, suggestion } from '../../../basics/suggestion.ts';
 import { ANYWHERE } from '../../model/capabilities.ts';
 import { givenNodes } from '../../model/containers.ts';
@@ -140,7 +139,6 @@ export class ScenarioLoader {
       at,
       manifest,
       place: options.placeOf?.({ manifest, scenario }) ?? ANYWHERE,
-      isUsers: this.#surroundings.home !== PROJECT_ROOT,
       alerts,
       evaluationIntervalMs: this.#surroundings.evaluationIntervalMs,
       loadScripts: this.#surroundings.loadScripts(manifest),

@@ -4,9 +4,9 @@ import type { ScenarioOptions } from './resolve.ts';
 import { load, manifest, mistakes } from './testing/scenario.ts';
 
 const users = {
-  home: '/home/user/store',
   manifest: async () => ({
     ...manifest,
+    previousRelease: undefined,
     faults: ['kill', 'restart'] as const,
     parameters: { version: '16.9', sync: 'on' },
     programs: ({ version }: Record<string, string>) => [`conda:store@${version}`],
@@ -74,8 +74,9 @@ test('--set that names the version of `to` leaves nothing to upgrade', async () 
   );
 });
 
-test("only Gameday's own systems start from the previous release", async () => {
+test('only a system whose manifest can obtain the previous release starts from it', async () => {
   const previous = text(['at: 5s, upgrade: node:0, heal_after: 1s'], 'start_from: previous\n');
-  expect(await mistakes(previous, {}, users)).toContain("`start_from` works only for Gameday's own systems");
-  expect(await mistakes(previous, {}, { manifest: users.manifest })).toBe('no mistake');
+  expect(await mistakes(previous, {}, users)).toContain('`start_from` needs `previousRelease` in the manifest');
+  const withRelease = async () => ({ ...(await users.manifest()), previousRelease: manifest.previousRelease });
+  expect(await mistakes(previous, {}, { manifest: withRelease })).toBe('no mistake');
 });

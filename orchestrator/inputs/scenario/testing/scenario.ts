@@ -23,6 +23,7 @@ export const manifest: SystemManifest = {
   metrics: { path: '/metrics' },
   roles: { leader: async () => true },
   faults: ['kill', 'pause'],
+  previousRelease: async () => ({ version: '1.0.0', ref: 'v1.0.0', manifest: '' }),
   defaultScenario: 'kv/x',
   files: { rules: [], ruleTests: [], dashboards: [], readme: '' },
 };

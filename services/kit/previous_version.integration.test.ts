@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { describeWith, isOnPath } from '../../../basics/testing/needs.ts';
+import { describeWith, isOnPath } from '../../basics/testing/needs.ts';
 import { obtainPreviousVersion } from './previous_version.ts';
 
 let root: string;

@@ -6,9 +6,6 @@ import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { promisify } from 'node:util';
 import { extract } from 'tar';
-import type { SystemManifest } from '../../../api/system.ts';
-import { Systems } from '../../inputs/manifest/systems.ts';
-import { GamedayError } from '../../model/error.ts';
 
 export interface PreviousVersion {
   /** The version in the release's package.json. */
@@ -28,30 +25,18 @@ const run = promisify(execFile);
 
 /**
  * Obtains the newest tag `v…` before HEAD whose version is not the working tree's. A clone without tags uses the last commit
- * before the version was raised. Its tree is kept under `base`/versions and made only once.
- * @throws PREVIOUS_VERSION
+ * before the version was raised. Its tree is kept under `directory` and made only once.
  */
-export async function obtainPreviousVersion(root: string, base: string): Promise<PreviousVersion> {
-  return obtainVersion(root, base, await previousRef(root, presentPackage(root).version));
+export async function obtainPreviousVersion(root: string, directory: string): Promise<PreviousVersion> {
+  return obtainVersion(root, directory, await previousRef(root, presentPackage(root).version));
 }
 
-/** Extracts the version at a tag or commit into `base`/versions, unless it is there. Throws PREVIOUS_VERSION. */
-export async function obtainVersion(root: string, base: string, ref: string): Promise<PreviousVersion> {
+/** Extracts the version at a tag or commit into `directory`, unless it is there. */
+export async function obtainVersion(root: string, directory: string, ref: string): Promise<PreviousVersion> {
   const commit = await git(root, 'rev-parse', `${ref}^{commit}`);
-  const tree = join(base, 'versions', commit.slice(0, 12));
+  const tree = join(directory, commit.slice(0, 12));
   if (!existsSync(tree)) await extractTree(root, commit, tree, presentPackage(root));
   return { version: readPackage(readFileSync(join(tree, 'package.json'), 'utf8')).version, ref, root: tree };
-}
-
-/** The earlier version's own manifest of a system, which says how to start its nodes. */
-export async function manifestOf(previous: PreviousVersion, system: string): Promise<SystemManifest> {
-  const systems = await Systems.checkout(previous.root);
-  if (!systems.names().includes(system))
-    throw new GamedayError(
-      'PREVIOUS_VERSION',
-      `version ${previous.version} (${previous.ref}) does not have the system "${system}"`,
-    );
-  return systems.manifest(system);
 }
 
 async function previousRef(root: string, present: string): Promise<string> {
@@ -68,8 +53,7 @@ async function previousRef(root: string, present: string): Promise<string> {
     candidate = `${commit}^`;
   }
   if (await isEarlier(candidate)) return candidate;
-  throw new GamedayError(
-    'PREVIOUS_VERSION',
+  throw new Error(
     `no previous version found in ${root}: an upgrade needs a clone with its history, so run \`git fetch --unshallow --tags\``,
   );
 }
@@ -103,7 +87,7 @@ async function git(root: string, ...words: string[]): Promise<string> {
   try {
     return (await run('git', ['-C', root, ...words])).stdout.trim();
   } catch (error) {
-    throw new GamedayError('PREVIOUS_VERSION', `git ${words[0]} failed in ${root}: ${(error as Error).message.trim()}`);
+    throw new Error(`git ${words[0]} failed in ${root}: ${(error as Error).message.trim()}`);
   }
 }
 
