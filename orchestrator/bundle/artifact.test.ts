@@ -26,3 +26,11 @@ test('a mask in an annotation keeps the series', async () => {
   const rule = { expr: 'up == 0', annotations: { dashboard: 'http://grafana/?token=abc123' } };
   expect(await copyWith(rule)).toEqual({ warnings: [], hasSeries: true });
 });
+
+test('the copy has the thresholds by which `recheck` judges a row of --dependencies', async () => {
+  const run = join(folder, 'run');
+  mkdirSync(run);
+  writeFileSync(join(run, 'thresholds.json'), '[]');
+  await copyRun(run, join(folder, 'reports'));
+  expect(existsSync(join(folder, 'reports/run/thresholds.json'))).toBe(true);
+});
