@@ -10,41 +10,13 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, test } from '@jest/globals';
 import { until } from '../../../basics/until.ts';
-import { writeRepository } from '../../init/testing/repository.ts';
 import { freePort } from '../../programs/process/ports.ts';
 import { Playground } from '../../testing/cli.ts';
-import { describeWithDocker, docker, importEmptyImage, SYSTEM_MOUNTS } from './testing/docker.ts';
+import { describeWithDocker, docker, importEmptyImage } from './testing/docker.ts';
+import { writeErringProject } from './testing/erring_project.ts';
 
 const NAME = `shop-${randomBytes(4).toString('hex')}`;
 const RUN_MS = 300_000;
-
-const SERVER = `
-if (process.env.ERRORS === 'crash') throw new Error('DATABASE_URL is not set');
-require('node:fs').appendFileSync('/app/starts', 'x');
-const counts = { 200: 0 };
-let asked = 0;
-require('node:http').createServer((request, response) => {
-  if (request.url === '/stats')
-    return response.end(Object.entries(counts).map(([status, n]) => 'requests_total{status="' + status + '"} ' + n + '\\n').join(''));
-  const status = asked++ % 10 < process.env.ERRORS / 10 ? 500 : 200;
-  counts[status] = (counts[status] ?? 0) + 1;
-  response.writeHead(status).end();
-}).listen(3000);`;
-
-function composeFile(port: number): string {
-  const api = {
-    build: 'api',
-    image: `${NAME}-api`,
-    command: ['/node', '/app/server.cjs'],
-    environment: { ERRORS: '$ERRORS' },
-    deploy: { replicas: 2 },
-    ports: [`127.0.0.1:${port}:3000`],
-    volumes: [...SYSTEM_MOUNTS, './api:/app', 'data:/data'],
-  };
-  const prometheus = { image: 'prom/prometheus', profiles: ['watch'], volumes: ['./monitoring:/etc/prometheus'] };
-  const services = { api, common: { build: 'common', scale: 0 }, prometheus };
-  return JSON.stringify({ name: NAME, services, volumes: { data: { name: `${NAME}-data` } } });
-}
 
 describeWithDocker('a repository', () => {
   const playground = new Playground();
@@ -81,13 +53,7 @@ describeWithDocker('a repository', () => {
   beforeAll(async () => {
     port = await freePort();
     importEmptyImage(`${NAME}-base`);
-    writeRepository(shop, {
-      'common/Dockerfile': `FROM ${NAME}-base\nENV A=1\n`,
-      'api/Dockerfile': `FROM ${NAME}-common\nENV B=1\n`,
-      'api/server.cjs': SERVER,
-      '.env': 'ERRORS=0',
-      'compose.yaml': composeFile(port),
-    });
+    writeErringProject(shop, NAME, port);
     docker([...own, 'build', 'common']);
     docker([...own, 'up', '--detach', '--build', '--scale', 'api=1']);
     // A run has to build the image from which that of the api starts.

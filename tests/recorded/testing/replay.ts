@@ -1,0 +1,80 @@
+/** Judges a stored run or gate again with today's code, in this process, and returns what its user would get to read. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { createColors } from 'picocolors';
+import { dependencyMarkdown, dependencyTable } from '../../../orchestrator/commands/run/dependencies/table.ts';
+import { commandLine, root } from '../../../orchestrator/commands/testing/command_line.ts';
+import { readRow } from '../../../orchestrator/dependencies/rows.ts';
+import type { Break } from '../../../orchestrator/dependencies/scenarios.ts';
+import { GATE_FILE, type GateRecord } from '../../../orchestrator/gate/record.ts';
+import { decideOutcome, withDoubts } from '../../../orchestrator/gate/regression/outcome.ts';
+import { firingMeasures } from '../../../orchestrator/gate/regression/rule.ts';
+import { renderMarkdown } from '../../../orchestrator/gate/report/markdown.ts';
+import { withCause } from '../../../orchestrator/gate/report/sentences.ts';
+import type { RunRecord } from '../../../orchestrator/model/record.ts';
+import { runRegistry } from '../../../orchestrator/run/index.ts';
+import { obtain } from '../../../tools/obtain.ts';
+import { pageText } from './page_text.ts';
+
+/** Texts by the name of their golden file. */
+export type Outputs = Readonly<Record<string, string>>;
+
+export interface Replayed<Stored> {
+  readonly record: Stored;
+  readonly outputs: Outputs;
+}
+
+/** Fractions are rounded, because their last digits depend on the processor and on the order of a sum. */
+function asJson(document: unknown): string {
+  const rounded = (_: string, value: unknown) =>
+    typeof value === 'number' && !Number.isInteger(value) ? Number(value.toFixed(6)) : value;
+  return `${JSON.stringify(document, rounded, 2)}\n`;
+}
+
+/** Calls `gameday recheck`, which also runs the checkers, reads the record of the load, and writes the reports. */
+export async function replayRun(folder: string, id: string): Promise<Replayed<RunRecord>> {
+  const { code, stdout, stderr } = await commandLine(['recheck', `./${id}`], { workingDirectory: folder });
+  if (stdout === '') throw new Error(`recheck exited with ${code}: ${stderr}`);
+  const read = (file: string) => readFileSync(join(folder, id, file), 'utf8');
+  const record: RunRecord = JSON.parse(read('run.json'));
+  const outputs = {
+    'terminal.txt': `${stderr}\n${stdout}\nexit code ${code}\n`,
+    'verdict.json': asJson({ ...record.verdict, judgedAt: undefined }),
+    'report.md': read('report.md'),
+    'report.txt': pageText(read('report.html')).replace(/^Judged \| .* UTC$/m, 'Judged | (now)'),
+    'junit.xml': read('junit.xml'),
+  };
+  return { record, outputs };
+}
+
+/** Makes the table of `run --dependencies` from its runs. */
+export function replayRows(records: readonly RunRecord[], alerts: readonly string[]): Outputs {
+  const rows = records.map((record) => {
+    const [service, fault] = record.faults[0]!.name.split('-') as [string, Break];
+    return readRow({ service, fault }, record, { alerts });
+  });
+  return {
+    'table.txt': `${dependencyTable(rows, { width: Number.POSITIVE_INFINITY, colors: createColors(false) })}\n`,
+    'table.md': `${dependencyMarkdown(rows)}\n`,
+    'rows.json': asJson(rows),
+  };
+}
+
+/** Decides a gate again from its trials: the statistics, the alert rule in a real Prometheus, and the outcome. */
+export async function replayGate(folder: string, id: string): Promise<Replayed<GateRecord>> {
+  const path = join(folder, id);
+  const stored: GateRecord = JSON.parse(readFileSync(join(path, GATE_FILE), 'utf8'));
+  const measured = stored.systems[0]!;
+  const firing = await firingMeasures(measured, {
+    root,
+    scratch: path,
+    registry: runRegistry({ id, path }),
+    tools: await obtain(['prometheus']),
+    signal: new AbortController().signal,
+  });
+  const answered = measured.routes!.map(({ name, answers }) => ({ name, answers }));
+  const outcome = decideOutcome(measured.rounds, firing, answered);
+  const decided = withDoubts(withCause({ ...measured, ...outcome }), measured.doubts ?? []);
+  const record = { ...stored, systems: [decided] };
+  return { record, outputs: { 'outcome.json': asJson(outcome), 'report.md': renderMarkdown(record, []) } };
+}
