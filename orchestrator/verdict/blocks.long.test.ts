@@ -182,8 +182,8 @@ test('half an hour in which nothing was observed hides whatever happened in it',
 
 test.each([
   ['errors_total', 'ErrorRatioHigh', 'no series matched `errors_total`'],
-  ['requests_total', 'ErrorRatioHigh', 'no series matched `requests_total`'],
-  ['up', 'TargetDown', 'no series matched `up`'],
+  ['requests_total', 'ErrorRatioHigh', 'no target of the run exports requests_total'],
+  ['up', 'TargetDown', 'the run has no target'],
 ])('without %s the silence of %s is inconclusive', async (name, alert, reason) => {
   const verdict = await judgeRun(await runOf({ without: [name] }), [silent(alert)]);
   expect(verdict).toMatchObject({ result: 'inconclusive', criteria: [{ reason: expect.stringContaining(reason) }] });

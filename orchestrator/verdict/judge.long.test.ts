@@ -214,7 +214,7 @@ test('every stretch of firing that Prometheus recorded is one that the judge com
   expect(find(criteria, 'NeverTrue')).toMatchObject({ result: 'pass' });
   expect(find(criteria, 'GoneMetric')).toMatchObject({
     result: 'inconclusive',
-    reason: expect.stringContaining('no series matched `no_such_metric`'),
+    reason: expect.stringContaining('no target of the run exports no_such_metric'),
   });
   expect(find(criteria, 'UnmatchedJoin')).toMatchObject({
     result: 'inconclusive',

@@ -48,6 +48,7 @@ async function storeRun<T>(failed: (second: number) => number, work: (api: PromA
         series('k6_operations_total', { outcome: 'failed' }, failed),
         series('k6_operations_total', { outcome: 'ok' }, ok),
         series('http_requests_total', served, ok),
+        series('up', { job: 'kv' }, () => 1),
       ],
       prometheus.api,
     );
