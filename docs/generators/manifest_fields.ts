@@ -5,6 +5,7 @@
 import { join } from 'node:path';
 // This is the compiler that the schema generator runs. The project's own compiler has no stable API.
 import { ts } from 'ts-json-schema-generator';
+import type { Schema } from '../../basics/schema/builders.ts';
 import { MANIFEST_SHAPE } from '../../orchestrator/inputs/manifest/schema.ts';
 
 export interface Field {
@@ -19,12 +20,6 @@ export interface Field {
   readonly default: string | undefined;
   /** The text of the tag `@see`: a page, as a path from the project's root. */
   readonly see: string | undefined;
-}
-
-/** The parts of a zod schema that hold other schemas. */
-interface Schema {
-  readonly type: string;
-  readonly def: { innerType?: Schema; element?: Schema; options?: Schema[]; shape?: Record<string, Schema> };
 }
 
 /** A union of more strings than this is shown as `string`. */
@@ -42,7 +37,7 @@ export function manifestFields(): Field[] {
   const checker = program.getTypeChecker();
   const exported = checker.getExportsOfModule(checker.getSymbolAtLocation(program.getSourceFile(entry)!)!);
   const system = checker.getAliasedSymbol(exported.find(({ name }) => name === 'System')!);
-  return fieldsOf(checker, checker.getDeclaredTypeOfSymbol(system), MANIFEST_SHAPE as unknown as Schema, '');
+  return fieldsOf(checker, checker.getDeclaredTypeOfSymbol(system), MANIFEST_SHAPE, '');
 }
 
 function fieldsOf(checker: ts.TypeChecker, owner: ts.Type, schema: Schema, prefix: string): Field[] {
@@ -57,11 +52,11 @@ function fieldsOf(checker: ts.TypeChecker, owner: ts.Type, schema: Schema, prefi
     const inside = fieldsOf(checker, type, inner, `${prefix}${name}.`);
     // An object whose fields have no comments is described by its type, as in `{ default, min, max }`.
     const isInline = inside.length > 0 && inside.every(({ comment }) => comment === '');
-    const names = Object.entries(shapeOf(inner)).map(([key, each]) => (each.type === 'optional' ? `${key}?` : key));
+    const names = Object.entries(shapeOf(inner)).map(([key, each]) => (each.isOptional ? `${key}?` : key));
     const field = {
       path: `${prefix}${name}`,
       type: typeText(checker, type, isInline ? `\`{ ${names.join(', ')} }\`` : 'object'),
-      isRequired: inner.type !== 'optional',
+      isRequired: !inner.isOptional,
       comment: ts.displayPartsToString(symbol.getDocumentationComment(checker)),
       default: tag('defaultValue'),
       // Without its backticks, the compiler would take the start of the path for a symbol.
@@ -72,9 +67,9 @@ function fieldsOf(checker: ts.TypeChecker, owner: ts.Type, schema: Schema, prefi
 }
 
 /** Returns the fields of an object, also if it is optional, an alternative or an item of a list. */
-function shapeOf({ def }: Schema): Record<string, Schema> {
-  const wrapped = def.options ?? [def.innerType ?? def.element ?? []].flat();
-  return Object.assign({}, def.shape, ...wrapped.map(shapeOf));
+function shapeOf(schema: Schema): Readonly<Record<string, Schema>> {
+  const inner = schema.else ?? schema.items;
+  return inner === undefined ? (schema.properties ?? {}) : shapeOf(inner);
 }
 
 /** Finds a field in the same places as `shapeOf`. */

@@ -53,7 +53,7 @@ test('history check loads the checkers, and nothing that knows a run', () => {
 test('check loads one system, no engine, and no package that only a run needs', () => {
   const { status, packages, files } = gameday('check', 'kv/leader-kill');
   expect(status).toBe(0);
-  expect(packages.filter((name) => ['fastify', 'protobufjs', 'tar', 'undici', 'zod'].includes(name))).toEqual([]);
+  expect(packages.filter((name) => ['fastify', 'protobufjs', 'tar', 'undici'].includes(name))).toEqual([]);
   expect(roomsOf(files).filter((room) => ['gate', 'search', 'drill', 'init'].includes(room))).toEqual([]);
   expect(files.filter((file) => /^(services\/(counter|graph|avalanche)|simulator)\//.test(file))).toEqual([]);
 });

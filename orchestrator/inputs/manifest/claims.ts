@@ -35,7 +35,6 @@ export function upgradesOf(manifest: Promising, parameters: ParameterValues = {}
  */
 export async function checkPromises(manifest: Promising, parameters: ParameterValues = {}): Promise<void> {
   if (typeof manifest.claims !== 'function' && typeof manifest.search !== 'function') return;
-  // Zod is slow to load, and most manifests of Gameday do not need it.
   const { promiseMistakes } = await import('./schema_claims.ts');
   const mistakes = promiseMistakes(manifest, { ...manifest.parameters, ...parameters });
   if (mistakes.length === 0) return;

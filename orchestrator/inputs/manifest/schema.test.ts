@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
 import type { SystemManifest } from '../../../api/system.ts';
+import type { Schema } from '../../../basics/schema/builders.ts';
 import kv from '../../../services/kv/system.ts';
 import bare from '../../testing/bare/system.ts';
 import { MANIFEST_SHAPE, manifestProblems } from './schema.ts';
@@ -138,18 +139,14 @@ describe('a mistake names the field, what is expected, and the nearest name', ()
   });
 });
 
-type Shape = { def: { innerType?: Shape; element?: Shape; options?: Shape[]; shape?: Record<string, Shape> } };
-
 /** Every field by its path, as the reference writes it. */
-function fieldPaths({ def }: Shape, path = ''): string[] {
-  const wrapped = def.innerType ?? def.options?.[1];
-  if (wrapped !== undefined) return fieldPaths(wrapped, path);
-  const inside = def.element === undefined ? [] : fieldPaths(def.element, path);
-  const own = Object.entries(def.shape ?? {}).flatMap(([name, field]) => {
+function fieldPaths(schema: Schema, path = ''): string[] {
+  const inner = schema.else ?? schema.items;
+  if (inner !== undefined) return fieldPaths(inner, path);
+  return Object.entries(schema.properties ?? {}).flatMap(([name, field]) => {
     const full = path === '' ? name : `${path}.${name}`;
     return [full, ...fieldPaths(field, full)];
   });
-  return [...inside, ...own];
 }
 
 test('the reference has every field, no other, and says which are required', () => {
@@ -158,9 +155,9 @@ test('the reference has every field, no other, and says which are required', () 
   // The type of a small object names its fields, as in `{ default, min, max }`.
   const inside = (type: string) => /\{.*\}/.exec(type)?.[0].match(/\w+/g) ?? [];
   const paths = rows.flatMap(([, name, type]) => [name, ...inside(type!).map((field) => `${name}.${field}`)]);
-  expect(paths).toEqual(fieldPaths(MANIFEST_SHAPE as never));
+  expect(paths).toEqual(fieldPaths(MANIFEST_SHAPE));
   const requiredHere = rows.filter(([, name, , mark]) => !name!.includes('.') && mark !== undefined);
-  const required = Object.entries(MANIFEST_SHAPE.shape).filter(([, field]) => field.type !== 'optional');
+  const required = Object.entries(MANIFEST_SHAPE.properties!).filter(([, field]) => !field.isOptional);
   expect(requiredHere.map(([, name]) => name)).toEqual(required.map(([name]) => name));
 });
 

@@ -3,7 +3,6 @@
 import { existsSync } from 'node:fs';
 import { isAbsolute, join } from 'node:path';
 import validRange from 'semver/ranges/valid.js';
-import { boolean, literal, optional, union, type ZodType } from 'zod';
 import { ENTRY_MODELS } from '../../../api/checkers.ts';
 import {
   MANIFEST_VERSION,
@@ -16,9 +15,23 @@ import {
 } from '../../../api/system.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { messageOf } from '../../../basics/message_of.ts';
+import {
+  BOOLEAN,
+  callable,
+  custom,
+  either,
+  list,
+  object,
+  oneOf,
+  optional,
+  record,
+  type Schema,
+  text,
+  validatorOf,
+  whole,
+} from '../../../basics/schema/builders.ts';
 import { mask } from '../../../basics/secrets/mask.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
-import { callable, list, object, oneOf, record, schemaMistakes, text, whole } from '../../../basics/zod_messages.ts';
 import { catalogue } from '../../../tools/catalogue.ts';
 import { placeOf } from '../../model/allow.ts';
 import { hasNamedNodes } from '../../model/groups.ts';
@@ -38,7 +51,7 @@ const NAME = /^[a-z][a-z0-9-]*$/;
 const BASE_URL = text(`a URL such as "http://10.0.0.1:2379", ${BASE_URL_FORM}`, {
   test: isBaseUrl,
 });
-const TARGET = union([BASE_URL, object({ url: BASE_URL, group: optional(text()), ports: optional(record(PORT)) })]);
+const TARGET = either(BASE_URL, object({ url: BASE_URL, group: optional(text()), ports: optional(record(PORT)) }));
 const HOOK = optional(callable('(index) => Promise<void>'));
 const count = (most: number) => object({ default: whole(1, most), min: whole(1, most), max: whole(1, most) });
 /** The longest scrape interval. A rule's range needs several scrapes, and a run several ranges. */
@@ -48,7 +61,7 @@ const HOSTED_MAX = 100_000;
 const PORT_PLAN = object({ name: text(), first: PORT });
 const COMMAND = '=> [program, ...arguments]';
 // The top of a manifest and its groups have these fields in common.
-const PORTS = list(union([text('a name such as "client"', /^\D/), PORT_PLAN]), 1);
+const PORTS = list(either(text('a name such as "client"', /^\D/), PORT_PLAN), 1);
 const START = callable(`(node, plan) ${COMMAND}`);
 const SET_UP = optional(callable('(node, plan) => commands'));
 const MEMBERSHIP_STEP = optional(callable('(node, plan, others) => commands, or a promise'));
@@ -70,10 +83,10 @@ const PATHS = optional(object({ ready: optional(URL_PATH), probe: optional(URL_P
 
 /** A schema for each field. The compiler checks that none is missing, and that each has the type in `System`. */
 const FIELDS = {
-  version: literal(MANIFEST_VERSION, String(MANIFEST_VERSION)),
+  version: oneOf([MANIFEST_VERSION]),
   name: text('lower-case letters, digits and dashes', NAME),
   title: optional(text()),
-  nodes: optional(union([whole(1, HOSTED_MAX), count(HOSTED_MAX)])),
+  nodes: optional(either(whole(1, HOSTED_MAX), count(HOSTED_MAX))),
   hosting: optional(object({ default: whole(1, HOSTED_MAX), max: whole(1, HOSTED_MAX) })),
   ports: optional(PORTS),
   start: optional(START),
@@ -84,7 +97,7 @@ const FIELDS = {
   groups: optional(
     record(
       object({
-        nodes: union([whole(1, COUNT_MAX), count(COUNT_MAX)]),
+        nodes: either(whole(1, COUNT_MAX), count(COUNT_MAX)),
         ports: PORTS,
         start: optional(START),
         setUp: SET_UP,
@@ -92,7 +105,7 @@ const FIELDS = {
         sidecars: SIDECARS,
         connect: CONNECT,
         membership: MEMBERSHIP,
-        takesLoad: optional(boolean('true or false')),
+        takesLoad: optional(BOOLEAN),
         paths: PATHS,
         metrics: optional(object({ path: URL_PATH, port: optional(text()), job: optional(text()) })),
         links: optional(object({ nodes: text(), servers: optional(text()) })),
@@ -106,11 +119,11 @@ const FIELDS = {
   connect: CONNECT,
   connectFor: optional(oneOf(['everything', 'workloads'])),
   shardOf: optional(callable('(key, plan) => shard')),
-  routes: optional(boolean('true or false')),
+  routes: optional(BOOLEAN),
   network: optional(oneOf(['isolated'])),
   compose: optional(
     object({
-      file: union([FILE, list(FILE, 1)]),
+      file: either(FILE, list(FILE, 1)),
       services: list(text(), 1),
       entry: optional(text()),
       tested: optional(list(text(), 1)),
@@ -120,7 +133,7 @@ const FIELDS = {
     }),
   ),
   parameters: optional(record(text('a text', /^/), 'a name of letters, digits and underscores', /^[a-z]\w*$/i)),
-  programs: optional(union([callable('(parameters) => names, or a list of names'), list(text())])),
+  programs: optional(either(callable('(parameters) => names, or a list of names'), list(text()))),
   share: optional(callable('(node, plan, secret) => Promise<void>')),
   elsewhere: optional(
     object({
@@ -209,7 +222,7 @@ const FIELDS = {
   secrets: optional(
     object({
       names: optional(list(text('the name of a variable, parameter, flag or setting', /^-*\w[\w.-]*$/))),
-      values: optional(list(optional(text('a text', /^/)))),
+      values: optional(list(custom<string | undefined>('a text', (it) => it === undefined || typeof it === 'string'))),
       files: optional(list(text())),
     }),
   ),
@@ -233,9 +246,10 @@ const FIELDS = {
       readme: optional(FILE),
     }),
   ),
-} satisfies { readonly [K in keyof Required<System>]: ZodType<System[K]> };
+} satisfies { readonly [K in keyof Required<System>]: Schema<System[K]> };
 
 export const MANIFEST_SHAPE = object(FIELDS);
+const shapeMistakes = validatorOf(MANIFEST_SHAPE, 'the manifest');
 
 /** The fields of earlier releases, each with the one that does its work. */
 const REPLACED = { backing: 'groups', rejoin: 'membership' };
@@ -249,7 +263,7 @@ export function manifestProblems(exported: unknown, home: string): string[] {
   const replaced = Object.entries(REPLACED).filter(([field]) => field in Object(exported));
   if (replaced.length > 0)
     return replaced.map(([field, now]) => `unknown field "${field}": use \`${now}\`, as Gameday's CHANGELOG.md shows`);
-  const shape = mask(schemaMistakes(MANIFEST_SHAPE, exported), 'address');
+  const shape = mask(shapeMistakes(exported), 'address');
   if (shape.length > 0) return shape;
   const ofGroups = [...groupShapeMistakes(exported as System)];
   if (ofGroups.length > 0) return ofGroups;

@@ -1,10 +1,21 @@
 /** Validates a manifest's `claims` and `search`, also where they are functions of the parameters. */
-import { boolean, custom, optional, union } from 'zod';
 import { ISOLATION_LEVELS, type SearchUpgrade } from '../../../api/claims.ts';
 import type { ParameterValues, SearchSpace, SystemManifest } from '../../../api/system.ts';
 import { messageOf } from '../../../basics/message_of.ts';
+import {
+  BOOLEAN,
+  callable,
+  custom,
+  either,
+  list,
+  object,
+  oneOf,
+  optional,
+  record,
+  text,
+  validatorOf,
+} from '../../../basics/schema/builders.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
-import { callable, list, object, oneOf, record, schemaMistakes, text } from '../../../basics/zod_messages.ts';
 import { WAYS, WORKLOADS, workloadNamed } from '../../../loadtests/workloads/list.ts';
 import { FAULT_KINDS } from '../../model/fault_kinds.ts';
 import { unknownParameter } from '../../model/parameters.ts';
@@ -18,11 +29,11 @@ const SHAPES = {
   claims: object({
     isolation: optional(oneOf(ISOLATION_LEVELS)),
     delivery: optional(oneOf(['exactly-once', 'at-least-once'])),
-    ordered: optional(boolean('true or false')),
+    ordered: optional(BOOLEAN),
     convergesWithinSeconds: optional(
       custom<number | 'never'>(
-        (it) => it === 'never' || (Number.isInteger(it) && Number(it) >= 1 && Number(it) <= 3600),
         "a whole number from 1 to 3600, or 'never'",
+        (it) => it === 'never' || (Number.isInteger(it) && Number(it) >= 1 && Number(it) <= 3600),
       ),
     ),
   }),
@@ -33,15 +44,17 @@ const SHAPES = {
     mix: optional(record(list(text("the name of a kind of operation, such as 'write'", /./), 1))),
     mayExit: optional(list(text("the name of a group, a service or a sidecar, or 'node'", /./))),
     upgrades: optional(
-      list(
-        object({ from: record(VALUE), to: optional(record(VALUE)), reversible: optional(boolean('true or false')) }),
-      ),
+      list(object({ from: record(VALUE), to: optional(record(VALUE)), reversible: optional(BOOLEAN) })),
     ),
   }),
 };
 
-export const CLAIMS = union([callable('(parameters) => claims, or an object'), SHAPES.claims]);
-export const SEARCH = union([callable('(parameters) => limits, or an object'), SHAPES.search]);
+export const CLAIMS = either(callable('(parameters) => claims, or an object'), SHAPES.claims);
+export const SEARCH = either(callable('(parameters) => limits, or an object'), SHAPES.search);
+const mistakesOfResult = validatorOf(
+  object({ claims: optional(SHAPES.claims), search: optional(SHAPES.search) }),
+  'the manifest',
+);
 
 /** Returns a sentence for each mistake in `claims` and `search`, for these values of all parameters. */
 export function promiseMistakes(
@@ -59,7 +72,7 @@ export function promiseMistakes(
     }
     if (value === undefined || value instanceof Promise)
       return [`\`${name}\` returns ${value === undefined ? 'nothing' : 'a promise'}: expected an object`];
-    const shape = schemaMistakes(object({ [name]: SHAPES[name] }), { [name]: value });
+    const shape = mistakesOfResult({ [name]: value });
     if (shape.length > 0 || name === 'claims') return shape;
     return searchMistakes(value as SearchSpace, manifest);
   });

@@ -5,13 +5,12 @@
  */
 
 import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import type { DefinedError, ErrorObject, ValidateFunction } from 'ajv/dist/2020.js';
+import type { ErrorObject, ValidateFunction } from 'ajv/dist/2020.js';
 import { type Document, isAlias, isCollection, isMap, isNode, isPair, isScalar, type LineCounter, visit } from 'yaml';
 import type { ParameterValues } from '../../../api/system.ts';
 import { PROJECT_ROOT } from '../../../basics/installation.ts';
-import { nearest, suggestion } from '../../../basics/suggestion.ts';
+import { compile, mistakesOf } from '../../../basics/schema/validation.ts';
 import type { Call } from '../../model/crash_points.ts';
 import type { FaultKind } from '../../model/fault_kinds.ts';
 import type { Problem } from '../../model/problems.ts';
@@ -181,16 +180,9 @@ export interface ParsedDocument {
 
 let validator: ValidateFunction<ScenarioSource> | undefined;
 
-/** Loads Ajv and compiles the schema on the first call, so that a command which parses no scenario does neither. */
+/** Compiles the schema on the first call, so that a command which parses no scenario does not. */
 function scenarioValidator(): ValidateFunction<ScenarioSource> {
-  if (validator !== undefined) return validator;
-  const { Ajv2020 }: typeof import('ajv/dist/2020.js') = createRequire(import.meta.url)('ajv/dist/2020.js');
-  // A test validates the schema itself, and optimizing its code takes longer than running it.
-  const compilation = { inlineRefs: false, validateSchema: false, code: { optimize: false } };
-  const ajv = new Ajv2020({ allErrors: true, verbose: true, useDefaults: true, ...compilation });
-  ajv.addVocabulary(['errorMessage']);
-  const schema: object = JSON.parse(readFileSync(join(PROJECT_ROOT, 'scenarios/scenario.schema.json'), 'utf8'));
-  validator = ajv.compile<ScenarioSource>(schema);
+  validator ??= compile(JSON.parse(readFileSync(join(PROJECT_ROOT, 'scenarios/scenario.schema.json'), 'utf8')));
   return validator;
 }
 
@@ -311,88 +303,8 @@ class SourceLocator implements Locator {
 }
 
 function describeErrors(errors: readonly ErrorObject[], at: Locator): Problem[] {
-  const all = errors as readonly DefinedError[];
-  // A misspelt field that is required is one mistake, not two.
-  const meant = new Set(all.flatMap((error) => (error.keyword === 'additionalProperties' ? [meantField(error)] : [])));
-  const own = all
-    // The errors in a branch of `oneOf` and inside `propertyNames` are dropped, because their parent's error has a
-    // better message.
-    .filter((error) => !/\/oneOf\/\d/.test(error.schemaPath) && error.propertyName === undefined)
-    // Errors in the branch of an `if` are reported separately.
-    .filter((error) => error.keyword !== 'if')
-    .filter(
-      (error) => error.keyword !== 'required' || !meant.has(`${error.instancePath}/${error.params.missingProperty}`),
-    );
-  const mistyped = new Set(own.flatMap(({ keyword, instancePath }) => (keyword === 'type' ? [instancePath] : [])));
-  return (
-    own
-      // A value of the wrong type gets no further errors, such as missing fields.
-      .filter(({ keyword, instancePath }) => keyword === 'type' || !mistyped.has(instancePath))
-      .map((error) => {
-        const { path, message } = describe(error, pointerToPath(error.instancePath));
-        const isAboutKey = error.keyword === 'additionalProperties' || error.keyword === 'propertyNames';
-        return isAboutKey ? at.problemOfName(path, message) : at.problem(path, message);
-      })
+  const nameOf = (path: Path) => (path.length === 0 ? 'the scenario' : `\`${path.join('.')}\``);
+  return mistakesOf(errors, nameOf).map(({ path, isAboutKey, message }) =>
+    isAboutKey ? at.problemOfName(path, message) : at.problem(path, message),
   );
-}
-
-function meantField(error: DefinedError & { readonly keyword: 'additionalProperties' }): string {
-  return `${error.instancePath}/${nearest(error.params.additionalProperty, allowedFields(error))}`;
-}
-
-function allowedFields(error: DefinedError): string[] {
-  return Object.keys((error.parentSchema as { properties?: object } | undefined)?.properties ?? {});
-}
-
-function describe(error: DefinedError, path: Path): { path: Path; message: string } {
-  const name = path.length === 0 ? 'the scenario' : `\`${path.join('.')}\``;
-  const expected = (error.parentSchema as { errorMessage?: string } | undefined)?.errorMessage;
-  switch (error.keyword) {
-    case 'additionalProperties': {
-      const key = error.params.additionalProperty;
-      const allowed = allowedFields(error);
-      const hint = suggestion(key, allowed) || `; expected ${expected ?? allowed.join(', ')}`;
-      return { path: [...path, key], message: `unknown field "${key}" in ${name}${hint}` };
-    }
-    case 'required':
-      return { path, message: `${name} has no field "${error.params.missingProperty}", which is required` };
-    case 'propertyNames': {
-      const key = error.params.propertyName;
-      return { path: [...path, key], message: `"${key}" is not ${schemaMessage(error.schema) ?? 'a valid name'}` };
-    }
-    case 'enum': {
-      const allowed = error.params.allowedValues as readonly (string | number)[];
-      const hint = suggestion(
-        String(error.data),
-        allowed.filter((each) => typeof each === 'string'),
-      );
-      return { path, message: `${name} is ${show(error.data)}: expected ${allowed.join(' or ')}${hint}` };
-    }
-    case 'const':
-      return { path, message: `${name} is ${show(error.data)}: expected ${show(error.params.allowedValue)}` };
-    case 'oneOf':
-      return { path, message: `${name}: expected ${expected ?? 'one of several shapes'}` };
-    default:
-      return {
-        path,
-        message: `${name} is ${show(error.data)}: expected ${expected ?? error.message?.replace(/^must be /, '')}`,
-      };
-  }
-}
-
-function schemaMessage(schema: unknown): string | undefined {
-  return (schema as { errorMessage?: string } | undefined)?.errorMessage;
-}
-
-function show(value: unknown): string {
-  const text = JSON.stringify(value) ?? 'nothing';
-  return text.length > 60 ? `${text.slice(0, 57)}…` : text;
-}
-
-function pointerToPath(pointer: string): Path {
-  return pointer
-    .split('/')
-    .slice(1)
-    .map((part) => part.replaceAll('~1', '/').replaceAll('~0', '~'))
-    .map((part) => (/^\d+$/.test(part) ? Number(part) : part));
 }

@@ -166,7 +166,7 @@ describe('a mistake is reported with its place, what was expected, and the neare
       'a name that cannot be a metric',
       'write_p99: 50ms',
       'Write-P99: 50ms',
-      `x.yaml:8:3: "Write-P99" is not an objective's name of lower-case letters, digits and underscores`,
+      `x.yaml:8:3: "Write-P99" in \`objectives\` is not an objective's name of lower-case letters, digits and underscores`,
     ],
     ['another version', 'version: 1', 'version: 3', 'x.yaml:1:10: `version` is 3: expected 1 or 2'],
     ['an unknown profile', 'profile: steady', 'profile: stedy', '— did you mean "steady"?'],

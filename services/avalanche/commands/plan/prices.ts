@@ -1,8 +1,17 @@
 /** The price file: its schema, and how it is read. */
 
 import { join } from 'node:path';
-import * as z from 'zod';
-import { object, schemaMistakes, text, whole } from '../../../../basics/zod_messages.ts';
+import {
+  custom,
+  object,
+  oneOf,
+  optional,
+  refined,
+  type TypeOf,
+  text,
+  validatorOf,
+  whole,
+} from '../../../../basics/schema/builders.ts';
 import { GamedayError, readYamlFile } from '../../../../orchestrator/index.ts';
 import type { CloudName } from './clouds.ts';
 import { CLOUDS } from './clouds.ts';
@@ -10,21 +19,23 @@ import { CLOUDS } from './clouds.ts';
 /** The prices that come with Gameday. */
 export const PRICE_FILE = join(import.meta.dirname, 'prices.yaml');
 
-const number = (what: string, isRight: (value: number) => boolean) => z.number(what).refine(isRight, what);
+const number = (what: string, isRight: (value: number) => boolean) =>
+  custom<number>(what, (value) => Number.isFinite(value) && isRight(Number(value)));
 const positive = number('a number above 0', (value) => value > 0);
 const date = text('a date such as 2026-07-20 or 2026-07', {
   test: (it) =>
     /^\d{4}-\d\d(-\d\d)?$/.test(it) && !Number.isNaN(Date.parse(it)) && new Date(it).toISOString().startsWith(it),
 });
 
-const price = object({
-  usd: number('a number of dollars, 0 or more', (value) => value >= 0),
-  date: date.optional(),
-  source: text().optional(),
-  assumed: text('the reason for the assumption').optional(),
-}).refine(
-  ({ date, source, assumed }) => (assumed === undefined) === (date !== undefined && source !== undefined),
+const price = refined(
+  object({
+    usd: number('a number of dollars, 0 or more', (value) => value >= 0),
+    date: optional(date),
+    source: optional(text()),
+    assumed: optional(text('the reason for the assumption')),
+  }),
   'either `date` and `source`, or `assumed`',
+  ({ date, source, assumed }) => (assumed === undefined) === (date !== undefined && source !== undefined),
 );
 
 const cloud = object({
@@ -50,12 +61,14 @@ const cloud = object({
 });
 
 const SCHEMA = object({
-  version: z.literal(1, '1'),
-  clouds: object({ aws: cloud.optional(), gcp: cloud.optional(), azure: cloud.optional() }).refine(
-    (clouds) => Object.keys(clouds).length > 0,
+  version: oneOf([1]),
+  clouds: refined(
+    object({ aws: optional(cloud), gcp: optional(cloud), azure: optional(cloud) }),
     `at least one of ${CLOUDS.join(', ')}`,
+    (clouds) => Object.keys(clouds).length > 0,
   ),
 });
+const mistakesOfFile = validatorOf(SCHEMA, 'the file');
 
 export type PriceName =
   | 'machine_hour'
@@ -96,10 +109,8 @@ interface Price {
  */
 export function readPrices(path: string, name = path): Cloud[] {
   const content = readYamlFile(path, `the price file ${name}`);
-  const mistakes = schemaMistakes(SCHEMA, content).map(
-    (each) => `${name}: ${each.replace('the manifest', 'the file')}`,
-  );
+  const mistakes = mistakesOfFile(content).map((each) => `${name}: ${each}`);
   if (mistakes.length > 0) throw new GamedayError('USAGE', mistakes.join('\n'));
-  const { clouds } = SCHEMA.parse(content);
+  const { clouds } = content as TypeOf<typeof SCHEMA>;
   return CLOUDS.flatMap((each) => (clouds[each] === undefined ? [] : [{ name: each, ...clouds[each] }]));
 }
