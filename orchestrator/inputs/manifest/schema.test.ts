@@ -41,6 +41,8 @@ describe('a mistake names the field, what is expected, and the nearest name', ()
       '`start` is "node server.mjs": expected a function (node, plan) => [program, ...arguments]',
     ],
     [{ paths: { ready: 'ready' } }, '`paths.ready` is "ready": expected a path such as "/ready"'],
+    [{ backing: {} }, 'unknown field "backing": use `groups`'],
+    [{ rejoin: () => [] }, 'unknown field "rejoin": use `membership`'],
     [{ paths: { health: '/health' } }, 'unknown field "health" in `paths`; expected ready, probe'],
     [{ connect: () => ({}) }, 'it has both `connect` and `roles.leader`: remove `roles.leader`'],
     [{ paths: { raedy: '/ready' } }, 'unknown field "raedy" in `paths` — did you mean "ready"?'],
