@@ -77,6 +77,9 @@ export function withFigures(panels: Panels | null, figures: Figures | null, reco
     const recovery = panel.title === 'Recovery' && reads('recovering') ? slowestRecovery(record.faults) : undefined;
     if (recovery?.isOver && record.faults.every(({ recoveredAt }) => recoveredAt !== undefined))
       return withValue(recovery.judgedMs / 1000, 'From the fault table.');
+    // Its metric stops at the first success, even if most requests go on failing.
+    if (panel.title === 'Slowest full recovery' && record.faults.some(({ notBack }) => notBack?.result === 'fail'))
+      return { ...panel, series: [] };
     if (!values.has(panel.title) || !reads('k6_operation')) return panel;
     const value = values.get(panel.title) ?? Number.NaN;
     if (Number.isNaN(value)) return { ...panel, description: `${panel.description} From k6's series.` };
