@@ -218,7 +218,7 @@ test('every stretch of firing that Prometheus recorded is one that the judge com
   });
   expect(find(criteria, 'UnmatchedJoin')).toMatchObject({
     result: 'inconclusive',
-    reason: expect.stringContaining('labels never match'),
+    reason: expect.stringContaining('the two sides of `>` never match'),
   });
   expect(find(criteria, 'ShareOfNothing')).toMatchObject({
     result: 'inconclusive',

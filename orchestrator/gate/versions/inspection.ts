@@ -65,7 +65,7 @@ function compareValues(base: Running, head: Running, { systems }: GateContext): 
   const names = Object.keys(changedParameters({ name: manifest.name, parameters }, scenario.parameters));
   const text = `both values of ${listText(names)} start the same programs in the same way`;
   // What a driver or a set-up does with a value cannot be seen. The manifest must at least name it again after its default.
-  const code = codeOf(systems.manifestFile ?? '');
+  const code = codeOf(systems.fileOf(manifest.name));
   const phrases = code.texts.filter((text) => !code.names.includes(text));
   const words = [...code.names, ...phrases.flatMap((text) => text.split(/[^\w-]+/))];
   const isRead = names.some((name) => words.indexOf(name) < words.lastIndexOf(name));
