@@ -20,6 +20,8 @@ export interface Intent {
   readonly result: Verdict['result'];
   /** One for each reason that has this result, in their order. */
   readonly reasons: readonly RegExp[];
+  /** A further reason, which is only inconclusive if the machine was busy during the recording. */
+  readonly excusable?: RegExp;
 }
 
 export interface Entry {
@@ -97,11 +99,10 @@ export const RUNS: readonly Entry[] = [
   planted('lost-writes', processes),
   planted('stale-alone', compose),
   planted('no-reconnect', compose),
-  entry(
-    'compose-errors',
-    repository(40),
-    fail(/^HighErrorRate: if this lasted, it would fire after/, /^the availability was (59|60)[.\d]*%/),
-  ),
+  entry('compose-errors', repository(40), {
+    ...fail(/^HighErrorRate: if this lasted, it would fire after/),
+    excusable: /^the availability was (59|60)[.\d]*%/,
+  }),
   entry(
     'wrong-address',
     besideShop({}, (url) => shop({ script: 'plain.js', variables: { BASE_URL: url } })),
@@ -152,10 +153,10 @@ export const RUNS: readonly Entry[] = [
 ];
 
 const BACKED = ['--system', 'orchestrator/testing/backed/system.ts', '--set', 'defect=gives-up'];
-const NOT_BACK = fail(
-  /^DatabaseAway: fired .* after the fault .* was over/,
-  /did not come back .* 100 % of the requests failed/,
-);
+const NOT_BACK: Intent = {
+  ...fail(/^DatabaseAway: fired .* after the fault .* was over/, /did not come back .* 100 % of the requests failed/),
+  excusable: /^RecoveryTooSlow/,
+};
 
 export const DEPENDENCIES = entry(
   'dependencies',

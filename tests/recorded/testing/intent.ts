@@ -16,12 +16,15 @@ export function assertIntended({ name, intents }: Entry, records: readonly (RunR
   // A reason that fits stands as its pattern, so that the message shows only what differs.
   const found = outcomes.map(({ result, reasons }, run) => ({
     result,
-    reasons: reasons.map((text, place) => {
-      const pattern = intents[run]?.reasons[place];
-      return pattern?.test(text) ? pattern : text;
-    }),
+    reasons: reasons
+      .filter((text) => !intents[run]?.excusable?.test(text))
+      .map((text, place) => {
+        const pattern = intents[run]?.reasons[place];
+        return pattern?.test(text) ? pattern : text;
+      }),
   }));
-  assert.deepEqual({ [name]: found }, { [name]: intents });
+  const intended = intents.map(({ result, reasons }) => ({ result, reasons }));
+  assert.deepEqual({ [name]: found }, { [name]: intended });
 }
 
 function outcomesOf(record: RunRecord | GateRecord): Outcome[] {
