@@ -1,18 +1,18 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="gameday" tests="31" failures="1" errors="1" time="30.850">
-  <testsuite name="gameday.store.half-fail" tests="31" failures="1" errors="1" time="30.850" skipped="26" timestamp="2027-01-05T21:49:26" hostname="linux-x64">
+<testsuites name="gameday" tests="31" failures="1" errors="1" time="34.591">
+  <testsuite name="gameday.store.half-fail" tests="31" failures="1" errors="1" time="34.591" skipped="26" timestamp="2027-01-05T22:29:55" hostname="linux-x64">
     <properties>
-      <property name="run" value="20270105T214926Z-half-fail-7258"/>
-      <property name="seed" value="3457032306"/>
+      <property name="run" value="20270105T222955Z-half-fail-3aff"/>
+      <property name="seed" value="4081506698"/>
       <property name="gameday" value="0.7.0"/>
       <property name="k6" value="1.2.3"/>
       <property name="prometheus" value="3.15.0"/>
     </properties>
-    <testcase classname="gameday.store.half-fail" name="LoadMetricsMissing silent" time="24.097"></testcase>
-    <testcase classname="gameday.store.half-fail" name="GamedayMetricsMissing silent" time="24.097"></testcase>
-    <testcase classname="gameday.store.half-fail" name="WorkerDead silent" time="24.097"></testcase>
+    <testcase classname="gameday.store.half-fail" name="LoadMetricsMissing silent" time="24.140"></testcase>
+    <testcase classname="gameday.store.half-fail" name="GamedayMetricsMissing silent" time="24.140"></testcase>
+    <testcase classname="gameday.store.half-fail" name="WorkerDead silent" time="24.140"></testcase>
     <testcase classname="gameday.store.half-fail" name="the run as a whole, 1" time="0.000"><failure type="fail" message="the service did not come back after the fault &quot;fault&quot; (kill node:0): 13 s later, 50 % of the requests failed (if it may take longer, set the `recovery` objective and make the load longer)">the service did not come back after the fault &quot;fault&quot; (kill node:0): 13 s later, 50 % of the requests failed (if it may take longer, set the `recovery` objective and make the load longer)</failure></testcase>
-    <testcase classname="gameday.store.half-fail" name="the run as a whole, 2" time="0.000"><error type="inconclusive" message="83 of 225 HTTP requests failed outside the faults, and no alert or threshold covers that: set the `availability` objective, or give the script a threshold on `http_req_failed`">83 of 225 HTTP requests failed outside the faults, and no alert or threshold covers that: set the `availability` objective, or give the script a threshold on `http_req_failed`</error></testcase>
+    <testcase classname="gameday.store.half-fail" name="the run as a whole, 2" time="0.000"><error type="inconclusive" message="84 of 227 HTTP requests failed outside the faults, and no alert or threshold covers that: set the `availability` objective, or give the script a threshold on `http_req_failed`">84 of 227 HTTP requests failed outside the faults, and no alert or threshold covers that: set the `availability` objective, or give the script a threshold on `http_req_failed`</error></testcase>
     <testcase classname="gameday.store.half-fail" name="ClusterNodeDown" time="0.000"><skipped>faults stop nodes</skipped></testcase>
     <testcase classname="gameday.store.half-fail" name="TargetMissing" time="0.000"><skipped>faults stop nodes</skipped></testcase>
     <testcase classname="gameday.store.half-fail" name="AvailabilityBelowObjective" time="0.000"><skipped>the scenario has no objective `availability`</skipped></testcase>

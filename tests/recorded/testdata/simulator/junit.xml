@@ -1,8 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <testsuites name="gameday" tests="46" failures="0" errors="0" time="50.000">
-  <testsuite name="gameday.avalanche.simulated" tests="46" failures="0" errors="0" time="50.000" skipped="27" timestamp="2027-01-05T21:52:00" hostname="linux-x64">
+  <testsuite name="gameday.avalanche.simulated" tests="46" failures="0" errors="0" time="50.000" skipped="27" timestamp="2027-01-05T22:29:00" hostname="linux-x64">
     <properties>
-      <property name="run" value="20270105T215428Z-simulated-188b"/>
+      <property name="run" value="20270105T223038Z-simulated-1722"/>
       <property name="seed" value="1"/>
       <property name="gameday" value="0.7.0"/>
       <property name="prometheus" value="3.15.0"/>

@@ -1,22 +1,22 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="gameday" tests="29" failures="2" errors="1" time="57.924">
-  <testsuite name="gameday.backed.backed-db-kill" tests="29" failures="2" errors="1" time="57.924" skipped="25" timestamp="2027-01-05T21:50:59" hostname="linux-x64">
+<testsuites name="gameday" tests="29" failures="3" errors="0" time="47.439">
+  <testsuite name="gameday.backed.backed-db-kill" tests="29" failures="3" errors="0" time="47.439" skipped="25" timestamp="2027-01-05T22:34:03" hostname="linux-x64">
     <properties>
-      <property name="run" value="20270105T215059Z-backed-db-kill-f470"/>
-      <property name="seed" value="2717947698"/>
+      <property name="run" value="20270105T223403Z-backed-db-kill-53c1"/>
+      <property name="seed" value="1417462024"/>
       <property name="gameday" value="0.7.0"/>
       <property name="k6" value="1.2.3"/>
       <property name="prometheus" value="3.15.0"/>
     </properties>
-    <testcase classname="gameday.backed.backed-db-kill" name="RecoveryTooSlow silent outside faults" time="34.358"><error type="inconclusive" message="fired for 6.4 s (+28 s to +34.4 s), 13 s after the fault &quot;db-kill&quot; was over, and had been firing since +26 s; highest value 18.3 s, objective recovery 10 s, at fault db-kill, injection 1; but other programs used 97 % of the CPU, and the run&#39;s processes waited 19 % of the time for a CPU: repeat it on a quiet machine">fired for 6.4 s (+28 s to +34.4 s), 13 s after the fault &quot;db-kill&quot; was over, and had been firing since +26 s; highest value 18.3 s, objective recovery 10 s, at fault db-kill, injection 1; but other programs used 97 % of the CPU, and the run&#39;s processes waited 19 % of the time for a CPU: repeat it on a quiet machine
+    <testcase classname="gameday.backed.backed-db-kill" name="RecoveryTooSlow silent outside faults" time="34.259"><failure type="fail" message="fired for 7.2 s (+27 s to +34.3 s), 12 s after the fault &quot;db-kill&quot; was over; highest value 18.1 s, objective recovery 10 s, at fault db-kill, injection 1">fired for 7.2 s (+27 s to +34.3 s), 12 s after the fault &quot;db-kill&quot; was over; highest value 18.1 s, objective recovery 10 s, at fault db-kill, injection 1
 
 expr: (gameday_recovery_seconds or gameday_recovering_seconds)
   &gt; on () group_left () gameday_objective_recovery_seconds
 
 for: 0s
-active faults: none</error></testcase>
-    <testcase classname="gameday.backed.backed-db-kill" name="TargetMissing silent outside faults" time="34.358"></testcase>
-    <testcase classname="gameday.backed.backed-db-kill" name="DatabaseAway silent outside faults, time stretched" time="34.358"><failure type="fail" message="fired for 6.9 s (+27.5 s to +34.4 s), 12.5 s after the fault &quot;db-kill&quot; was over, and had been firing since +8.5 s, at node 0 (127.0.0.1:24618)">fired for 6.9 s (+27.5 s to +34.4 s), 12.5 s after the fault &quot;db-kill&quot; was over, and had been firing since +8.5 s, at node 0 (127.0.0.1:24618)
+active faults: none</failure></testcase>
+    <testcase classname="gameday.backed.backed-db-kill" name="TargetMissing silent outside faults" time="34.259"></testcase>
+    <testcase classname="gameday.backed.backed-db-kill" name="DatabaseAway silent outside faults, time stretched" time="34.259"><failure type="fail" message="fired for 6.7 s (+27.5 s to +34.3 s), 12.5 s after the fault &quot;db-kill&quot; was over, and had been firing since +7.5 s, at node 0 (127.0.0.1:22448)">fired for 6.7 s (+27.5 s to +34.3 s), 12.5 s after the fault &quot;db-kill&quot; was over, and had been firing since +7.5 s, at node 0 (127.0.0.1:22448)
 
 expr: api_database_up == 0
 for: 0s

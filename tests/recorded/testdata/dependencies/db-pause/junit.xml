@@ -1,22 +1,22 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="gameday" tests="29" failures="2" errors="1" time="51.943">
-  <testsuite name="gameday.backed.backed-db-pause" tests="29" failures="2" errors="1" time="51.943" skipped="25" timestamp="2027-01-05T21:50:07" hostname="linux-x64">
+<testsuites name="gameday" tests="29" failures="2" errors="1" time="51.224">
+  <testsuite name="gameday.backed.backed-db-pause" tests="29" failures="2" errors="1" time="51.224" skipped="25" timestamp="2027-01-05T22:33:11" hostname="linux-x64">
     <properties>
-      <property name="run" value="20270105T215007Z-backed-db-pause-c88b"/>
-      <property name="seed" value="4076646354"/>
+      <property name="run" value="20270105T223311Z-backed-db-pause-58b9"/>
+      <property name="seed" value="3324901464"/>
       <property name="gameday" value="0.7.0"/>
       <property name="k6" value="1.2.3"/>
       <property name="prometheus" value="3.15.0"/>
     </properties>
-    <testcase classname="gameday.backed.backed-db-pause" name="RecoveryTooSlow silent outside faults" time="35.345"><error type="inconclusive" message="fired for 7.5 s (+27.9 s to +35.3 s), 12.9 s after the fault &quot;db-pause&quot; was over, and had been firing since +25.9 s; highest value 19.7 s, objective recovery 10 s, at fault db-pause, injection 1; but other programs used 95 % of the CPU, and the run&#39;s processes waited 21 % of the time for a CPU: repeat it on a quiet machine">fired for 7.5 s (+27.9 s to +35.3 s), 12.9 s after the fault &quot;db-pause&quot; was over, and had been firing since +25.9 s; highest value 19.7 s, objective recovery 10 s, at fault db-pause, injection 1; but other programs used 95 % of the CPU, and the run&#39;s processes waited 21 % of the time for a CPU: repeat it on a quiet machine
+    <testcase classname="gameday.backed.backed-db-pause" name="RecoveryTooSlow silent outside faults" time="34.818"><error type="inconclusive" message="fired for 7.7 s (+27.1 s to +34.8 s), 12.1 s after the fault &quot;db-pause&quot; was over, and had been firing since +26.1 s; highest value 18.5 s, objective recovery 10 s, at fault db-pause, injection 1; but other programs used 96 % of the CPU, and the run&#39;s processes waited 10 % of the time for a CPU: repeat it on a quiet machine">fired for 7.7 s (+27.1 s to +34.8 s), 12.1 s after the fault &quot;db-pause&quot; was over, and had been firing since +26.1 s; highest value 18.5 s, objective recovery 10 s, at fault db-pause, injection 1; but other programs used 96 % of the CPU, and the run&#39;s processes waited 10 % of the time for a CPU: repeat it on a quiet machine
 
 expr: (gameday_recovery_seconds or gameday_recovering_seconds)
   &gt; on () group_left () gameday_objective_recovery_seconds
 
 for: 0s
 active faults: none</error></testcase>
-    <testcase classname="gameday.backed.backed-db-pause" name="TargetMissing silent outside faults" time="35.345"></testcase>
-    <testcase classname="gameday.backed.backed-db-pause" name="DatabaseAway silent outside faults, time stretched" time="35.345"><failure type="fail" message="fired for 7.9 s (+27.5 s to +35.3 s), 12.5 s after the fault &quot;db-pause&quot; was over, and had been firing since +9.5 s, at node 0 (127.0.0.1:29821)">fired for 7.9 s (+27.5 s to +35.3 s), 12.5 s after the fault &quot;db-pause&quot; was over, and had been firing since +9.5 s, at node 0 (127.0.0.1:29821)
+    <testcase classname="gameday.backed.backed-db-pause" name="TargetMissing silent outside faults" time="34.818"></testcase>
+    <testcase classname="gameday.backed.backed-db-pause" name="DatabaseAway silent outside faults, time stretched" time="34.818"><failure type="fail" message="fired for 7.2 s (+27.6 s to +34.8 s), 12.5 s after the fault &quot;db-pause&quot; was over, and had been firing since +10.6 s, at node 0 (127.0.0.1:20721)">fired for 7.2 s (+27.6 s to +34.8 s), 12.5 s after the fault &quot;db-pause&quot; was over, and had been firing since +10.6 s, at node 0 (127.0.0.1:20721)
 
 expr: api_database_up == 0
 for: 0s
@@ -26,9 +26,9 @@ active faults: db-pause</failure></testcase>
     <testcase classname="gameday.backed.backed-db-pause" name="TwoLeaders" time="0.000"><skipped>it needs gameday_role_leader, but the manifest of backed has no `connect`</skipped></testcase>
     <testcase classname="gameday.backed.backed-db-pause" name="ResourceRunningOut" time="0.000"><skipped>the scenario has no objective `time_to_limit`</skipped></testcase>
     <testcase classname="gameday.backed.backed-db-pause" name="LoadIterationsDropped" time="0.000"><skipped>the scenario has no objective `availability`</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-pause" name="LoadMetricsMissing" time="0.000"><skipped>could not have fired outside the faults: it needs 17 s (range 10 s, `for` 5 s, two evaluations) but had only 7 s</skipped></testcase>
+    <testcase classname="gameday.backed.backed-db-pause" name="LoadMetricsMissing" time="0.000"><skipped>could not have fired outside the faults: it needs 17 s (range 10 s, `for` 5 s, two evaluations) but had only 7.1 s</skipped></testcase>
     <testcase classname="gameday.backed.backed-db-pause" name="ClientChecksMissing" time="0.000"><skipped>no series matched `k6_operations_total{operation=&quot;read&quot;, outcome=&quot;ok&quot;}`, so the alert could not have fired</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-pause" name="GamedayMetricsMissing" time="0.000"><skipped>could not have fired outside the faults: it needs 17 s (range 10 s, `for` 5 s, two evaluations) but had only 7 s</skipped></testcase>
+    <testcase classname="gameday.backed.backed-db-pause" name="GamedayMetricsMissing" time="0.000"><skipped>could not have fired outside the faults: it needs 17 s (range 10 s, `for` 5 s, two evaluations) but had only 7.1 s</skipped></testcase>
     <testcase classname="gameday.backed.backed-db-pause" name="WriteLatencyHigh" time="0.000"><skipped>the scenario has no objective `write_p99`</skipped></testcase>
     <testcase classname="gameday.backed.backed-db-pause" name="ReadLatencyHigh" time="0.000"><skipped>the scenario has no objective `read_p99`</skipped></testcase>
     <testcase classname="gameday.backed.backed-db-pause" name="StaleRead" time="0.000"><skipped>no series matched `k6_client_checks_total` (nor `k6_stale_reads_total`, `run:stale_reads:checked`), so the alert could not have fired</skipped></testcase>

@@ -1,16 +1,16 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="gameday" tests="28" failures="0" errors="0" time="46.652">
-  <testsuite name="gameday.backed.backed-db-slow" tests="28" failures="0" errors="0" time="46.652" skipped="25" timestamp="2027-01-05T21:52:17" hostname="linux-x64">
+<testsuites name="gameday" tests="28" failures="0" errors="0" time="29.602">
+  <testsuite name="gameday.backed.backed-db-slow" tests="28" failures="0" errors="0" time="29.602" skipped="25" timestamp="2027-01-05T22:34:52" hostname="linux-x64">
     <properties>
-      <property name="run" value="20270105T215217Z-backed-db-slow-37c9"/>
-      <property name="seed" value="2999140648"/>
+      <property name="run" value="20270105T223452Z-backed-db-slow-a7d7"/>
+      <property name="seed" value="458472484"/>
       <property name="gameday" value="0.7.0"/>
       <property name="k6" value="1.2.3"/>
       <property name="prometheus" value="3.15.0"/>
     </properties>
-    <testcase classname="gameday.backed.backed-db-slow" name="RecoveryTooSlow silent outside faults" time="20.611"></testcase>
-    <testcase classname="gameday.backed.backed-db-slow" name="TargetMissing silent outside faults" time="20.611"></testcase>
-    <testcase classname="gameday.backed.backed-db-slow" name="DatabaseAway silent outside faults, time stretched" time="20.611"></testcase>
+    <testcase classname="gameday.backed.backed-db-slow" name="RecoveryTooSlow silent outside faults" time="20.023"></testcase>
+    <testcase classname="gameday.backed.backed-db-slow" name="TargetMissing silent outside faults" time="20.023"></testcase>
+    <testcase classname="gameday.backed.backed-db-slow" name="DatabaseAway silent outside faults, time stretched" time="20.023"></testcase>
     <testcase classname="gameday.backed.backed-db-slow" name="AvailabilityBelowObjective" time="0.000"><skipped>the scenario has no objective `availability`</skipped></testcase>
     <testcase classname="gameday.backed.backed-db-slow" name="TwoLeaders" time="0.000"><skipped>it needs gameday_role_leader, but the manifest of backed has no `connect`</skipped></testcase>
     <testcase classname="gameday.backed.backed-db-slow" name="ResourceRunningOut" time="0.000"><skipped>the scenario has no objective `time_to_limit`</skipped></testcase>
