@@ -55,5 +55,7 @@ test('check loads one system, no engine, and no package that only a run needs', 
   expect(status).toBe(0);
   expect(packages.filter((name) => ['fastify', 'protobufjs', 'tar', 'undici'].includes(name))).toEqual([]);
   expect(roomsOf(files).filter((room) => ['gate', 'search', 'drill', 'init'].includes(room))).toEqual([]);
-  expect(files.filter((file) => /^(services\/(counter|graph|avalanche)|simulator)\//.test(file))).toEqual([]);
+  const ofOthers = files.filter((file) => /^(services\/(counter|graph|avalanche)|simulator)\//.test(file));
+  // Every backend declares its flags and abilities, in a file that loads nothing else of it.
+  expect(ofOthers).toEqual(['simulator/backend/backend.ts']);
 });

@@ -11,8 +11,6 @@ export interface Reason extends Finding {
   readonly criterion?: CriterionResult;
 }
 
-export const findingsOf = ({ findings }: Verdict) => findings;
-
 /** The findings that keep the run from passing, the gravest first, each with its criterion. */
 export function reasonsOf(verdict: Verdict): Reason[] {
   const byText = new Map(verdict.criteria.map((criterion) => [sentenceOf(criterion), criterion]));

@@ -64,9 +64,6 @@ const UNITS                                      = {
   none: (value, decimals) => plain(value, decimals),
 };
 
-/** The units that {@link formatValue} knows. */
-const KNOWN_UNITS                    = Object.keys(UNITS);
-
 /**
  * Formats a value with one of Grafana's units, and a missing value as `–`. An unknown unit is printed after the number.
  */

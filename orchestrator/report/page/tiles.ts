@@ -5,7 +5,7 @@ import { CHECKERS } from '../../inputs/checkers/list.ts';
 import { parseExpression, selectorsOf } from '../../inputs/rules/expression.ts';
 import { formatDuration } from '../../model/duration.ts';
 import { formatValue } from '../../model/format.ts';
-import { findingsOf, type Reason, reasonsOf } from '../../model/reasons.ts';
+import { type Reason, reasonsOf } from '../../model/reasons.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { slowestRecovery } from '../../model/recovery.ts';
 import type { Objective } from '../../model/scenario.ts';
@@ -175,7 +175,7 @@ export function tileName(panel: PanelData, record: RunRecord): string {
 /** Returns the number of cases that the checkers of the tile found, whether or not the scenario allows them. */
 function casesOf({ title }: PanelData, record: RunRecord): number {
   return (SUBJECTS.get(title) ?? []).reduce((sum, name) => {
-    const findings = record.verdict ? findingsOf(record.verdict) : findingsSoFar(record);
+    const findings = record.verdict?.findings ?? findingsSoFar(record);
     // A checker has a finding for each criterion on its alert.
     return sum + (findings.find(({ kind, subject }) => kind === 'checker' && subject === name)?.count ?? 0);
   }, 0);
