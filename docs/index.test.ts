@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
-import { projectFiles } from '../dev/checks/selection.ts';
+import { projectFiles } from '../dev/checks/project_files.ts';
 
 /** The runbooks are listed in alerts/README.md, which `dev/checks/pages.test.ts` checks. The decisions are listed by their folder. */
 test('docs/README.md links to every page', () => {

@@ -1,5 +1,4 @@
 /** The files that a manifest and an alert must have. The checks are pure functions, so that tests can make each fail. */
-import { systemOf } from './selection.ts';
 
 export interface AlertRule {
   readonly alert: string;
@@ -140,4 +139,11 @@ function unproven({ name, version, criteria = [] }: DrillScenario, alerts: reado
       ({ alert }) =>
         `${alert}: scenarios/${name}.yaml does not expect it silent: add { alert: ${alert}, expect: silent }`,
     );
+}
+
+/** The system whose name a path bears as a folder or as its file's first word, e.g. `alerts/tests/kv_storage.test.yml`. */
+function systemOf(path: string, systems: readonly string[]): string | undefined {
+  const folders = path.split('/');
+  const [word] = (folders.pop() ?? '').split(/[._-]/);
+  return systems.find((system) => folders.includes(system) || word === system);
 }

@@ -12,7 +12,7 @@ import {
   drillProblems,
   listedPaths,
 } from './catalogue_rules.ts';
-import { projectFiles } from './selection.ts';
+import { projectFiles } from './project_files.ts';
 
 const root = join(import.meta.dirname, '../..');
 /** The examples that have alert rules. */

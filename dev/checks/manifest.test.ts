@@ -12,7 +12,7 @@ import {
   listedPaths,
   unlisted,
 } from './catalogue_rules.ts';
-import { projectFiles } from './selection.ts';
+import { projectFiles } from './project_files.ts';
 
 const root = join(import.meta.dirname, '../..');
 const names = Object.keys(systems);

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { deadLinks, linkProblem, linksIn } from './links.ts';
-import { projectFiles } from './selection.ts';
+import { projectFiles } from './project_files.ts';
 
 const root = join(import.meta.dirname, '../..');
 /** `gameday init` writes them into a user's folder, with other links. */

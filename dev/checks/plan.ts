@@ -8,8 +8,8 @@ import { counted } from '../../basics/counted.ts';
 import { readDurations, type Timing } from './durations.ts';
 import { type JestFile, runJest } from './jest.ts';
 import { type Kind, type Needs, PROGRAMS, readNeeds, testKind } from './needs.ts';
+import { projectFiles } from './project_files.ts';
 import { PROMISES } from './promises.ts';
-import { projectFiles } from './selection.ts';
 import type { Stage } from './stage.ts';
 import { inCluster, lint, rules, type TestStage, tests, tools, types } from './stages.ts';
 import { runInSuites } from './suites.ts';
@@ -47,7 +47,8 @@ const TEST_STAGES = {
   integration: { runner: runInSuites, flags: ['--maxWorkers=3'] },
   runs: { runner: runInSuites, flags: ['--maxWorkers=2'] },
   long: { runner: runJest, flags: ['--maxWorkers=4'] },
-  guards: { runner: runJest, flags: ['--maxWorkers=3', '--maxConcurrency=1'] },
+  // A run waits most of the time, and uses about a third of a core.
+  guards: { runner: runJest, flags: ['--maxWorkers=5', '--maxConcurrency=1'] },
   alone: { runner: runJest, flags: ONE_BY_ONE },
   turn: { runner: runJest, flags: ONE_BY_ONE },
   kubernetes: { runner: runJest, flags: ONE_BY_ONE },

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { plan } from './plan.ts';
+import { projectFiles } from './project_files.ts';
 import { PROMISES } from './promises.ts';
-import { projectFiles } from './selection.ts';
 
 const root = join(import.meta.dirname, '../..');
 const read = (page: string) => readFileSync(join(root, page), 'utf8');

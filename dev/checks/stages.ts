@@ -13,7 +13,7 @@ import type { JestFile, runJest, TestResult } from './jest.ts';
 import { ClusterError } from './kubernetes/command.ts';
 import { openSession } from './kubernetes/session.ts';
 import { PROGRAMS_OF_A_RUN } from './needs.ts';
-import { projectFiles } from './selection.ts';
+import { projectFiles } from './project_files.ts';
 import type { Stage, StageContext } from './stage.ts';
 
 export const types: Stage = {

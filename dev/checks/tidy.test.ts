@@ -4,7 +4,7 @@ import { describe, expect, test } from '@jest/globals';
 import { importCircles } from './circles.ts';
 import { violations } from './house_rules.ts';
 import { missingEntries, readLock } from './lock.ts';
-import { projectFiles } from './selection.ts';
+import { projectFiles } from './project_files.ts';
 
 const root = join(import.meta.dirname, '../..');
 const files = projectFiles(root, '**/*.{ts,mjs,cjs,yml,yaml,json}').filter(

@@ -4,7 +4,7 @@ import type { JestFile } from './jest.ts';
 import type { Part } from './test_tree.ts';
 
 /** The seconds of tests in one turn. */
-const TURN_S = 240;
+const TURN_S = 200;
 
 /** Packs the files into turns. A longer file is sliced, and one without a duration has a turn to itself. */
 export function turnsOf<File extends JestFile>(files: readonly File[], stored: Durations): (File & Part)[][] {

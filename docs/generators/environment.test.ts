@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
-import { projectFiles } from '../../dev/checks/selection.ts';
+import { projectFiles } from '../../dev/checks/project_files.ts';
 import { section } from '../../orchestrator/commands/cli/help.ts';
 import { commandLine, root } from '../../orchestrator/commands/testing/command_line.ts';
 import { VARIABLES, variablesHelp } from '../../orchestrator/model/environment.ts';

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
-import { projectFiles } from '../../dev/checks/selection.ts';
+import { projectFiles } from '../../dev/checks/project_files.ts';
 import { blocksOf, missingLine } from '../testing/reader.ts';
 
 const read = (page: string) => readFileSync(join(import.meta.dirname, page), 'utf8');

@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { beforeAll, expect, test } from '@jest/globals';
-import { projectFiles } from '../selection.ts';
+import { projectFiles } from '../project_files.ts';
 import type { Mutant } from './report.ts';
 import { CORE, installStryker, mutate } from './stryker.ts';
 import { SURVIVORS } from './survivors.ts';

@@ -9,10 +9,3 @@ export function projectFiles(root: string, ...patterns: string[]): string[] {
     .filter((path) => !SKIPPED.test(path))
     .sort();
 }
-
-/** The system whose name a path bears as a folder or as its file's first word, e.g. `alerts/tests/kv_storage.test.yml`. */
-export function systemOf(path: string, systems: readonly string[]): string | undefined {
-  const folders = path.split('/');
-  const [word] = (folders.pop() ?? '').split(/[._-]/);
-  return systems.find((system) => folders.includes(system) || word === system);
-}
