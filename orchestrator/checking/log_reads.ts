@@ -155,18 +155,16 @@ function isSame({ messages: one }: Read, { messages: other }: Read): boolean {
   return one?.length === other?.length && (one ?? []).every((message, index) => message === other![index]);
 }
 
+/** Converts the reads of logs into operations of the final reader, in the form that the checkers take. */
 function* toOperations(logs: readonly WatchedLog[]): Iterable<Operation> {
   for (const { markers, reads } of logs) {
     yield* markers;
-    for (const read of reads) yield* linesOfRead(read);
+    for (const { node, name, messages, start, end } of reads) {
+      const line = { process: FINAL_READER, operation: 'read', key: name, value: null, start, end, node } as const;
+      for (const value of messages ?? []) yield { ...line, value, outcome: 'ok' };
+      yield messages === undefined ? { ...line, end: null, outcome: 'unknown' } : { ...line, outcome: 'absent' };
+    }
   }
-}
-
-/** Converts one read of a log into operations of the final reader, in the form that the checkers take. */
-export function* linesOfRead({ node, name, messages, start, end }: Read): Iterable<Operation> {
-  const line = { process: FINAL_READER, operation: 'read', key: name, value: null, start, end, node } as const;
-  for (const value of messages ?? []) yield { ...line, value, outcome: 'ok' };
-  yield messages === undefined ? { ...line, end: null, outcome: 'unknown' } : { ...line, outcome: 'absent' };
 }
 
 function whyUnread({ node, problem }: Read): string {

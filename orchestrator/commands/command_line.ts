@@ -20,7 +20,7 @@ export async function runCommandLine(createProgram: CreateProgram): Promise<Exit
   for (const stream of [process.stdout, process.stderr]) stream.on('error', () => {});
   keepWarningsPrintable();
   if (process.env.SUDO_UID && process.getuid?.() === 0)
-    (await import('./cli/sudo_user.ts')).giveFilesAtExit(ROOT, process.env);
+    (await import('./cli/sudo_exit.ts')).giveFilesAtExit(ROOT, process.env);
   const flags = { isVerbose: hasFlag('--verbose'), isJson: hasFlag('--json') };
   let exitCode: ExitCode = EXIT.pass;
   let context: Context | undefined;

@@ -2,25 +2,31 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { temporaryFolder } from '../../basics/testing/folders.ts';
-import { createColors } from '../../basics/text_stream.ts';
 import { ScenarioCatalogue } from '../inputs/scenario/catalogue.ts';
-import { scenarioTables } from './list.ts';
+import { createTerminal } from './cli/terminal.ts';
+import { listScenariosCommand } from './list.ts';
 import { commandLine } from './testing/command_line.ts';
 
 const home = temporaryFolder();
 
-function listed(folder: string, files: Readonly<Record<string, string>>, width = Infinity): string[] {
+async function listed(folder: string, files: Readonly<Record<string, string>>, columns = Infinity): Promise<string[]> {
   for (const [name, text] of Object.entries(files)) {
     const file = join(home, folder, 'scenarios', `${name}.yaml`);
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, text);
   }
-  return scenarioTables(new ScenarioCatalogue(join(home, folder)).list(), width, createColors(false)).split('\n');
+  let out = '';
+  const stdout = { isTTY: true, columns, write: (text: string) => (out += text) };
+  const terminal = createTerminal(stdout, stdout, { NO_COLOR: '1' });
+  const catalogue = new ScenarioCatalogue(join(home, folder));
+  const context = { root: home, workingDirectory: home, terminal, catalogue, systems: { names: () => [] } };
+  await listScenariosCommand(context as never, { drills: true, runs: false, json: false });
+  return out.split('\n').slice(0, -1);
 }
 
-test('each folder is a table, with the length of each load', () => {
+test('each folder is a table, with the length of each load', async () => {
   expect(
-    listed('lengths', {
+    await listed('lengths', {
       soak: '{ id: a, title: A day, load: { duration: 1d }, ci: { load: { duration: 90 s } } }',
       'writes/flood': '{ id: b, title: Flood, load: { count: 6000 }, ci: { load: { count: 100 } } }',
       'writes/bursts': '{ id: c, title: Bursts, load: { size: 50, bursts: 4 } }',
@@ -37,20 +43,20 @@ test('each folder is a table, with the length of each load', () => {
   ]);
 });
 
-test('a file with mistakes is listed, without a length', () => {
+test('a file with mistakes is listed, without a length', async () => {
   const files = { a: '[', b: 'load: 5', c: 'load: { duration: soon, count: 5 }', d: '{ load: , ci: x }', e: 'text' };
-  const rows = listed('mistakes', files).slice(2);
+  const rows = (await listed('mistakes', files)).slice(2);
   expect(rows.map((row) => row.replace(/ +/g, ' '))).toEqual(Object.keys(files).map((name) => `${name} ${name} – –`));
 });
 
-test('a narrow terminal has no ids, and each title is one line of text that fits', () => {
+test('a narrow terminal has no ids, and each title is one line of text that fits', async () => {
   const title = `\\e]0;x\\a\\n${'long '.repeat(30)}`;
-  const lines = listed('narrow', { 'leader-kill': `{ id: my-store-leader-kill, title: "${title}" }` }, 80);
+  const lines = await listed('narrow', { 'leader-kill': `{ id: my-store-leader-kill, title: "${title}" }` }, 80);
   expect(lines.slice(1)).toEqual([
     'scenario     load  with --ci  title',
     'leader-kill  –     –          \\u001b]0;x\\u0007 long long long long long long l…',
   ]);
-  expect(listed('narrow', {}, 55)[1]).toBe('scenario     load  title');
+  expect((await listed('narrow', {}, 55))[1]).toBe('scenario     load  title');
 });
 
 test("the user's scenario files come first, then kv", async () => {

@@ -52,7 +52,7 @@ function scenariosOf({ catalogue, systems, workingDirectory }: Context): Catalog
 }
 
 /** Formats a table for each folder. `run` takes a folder's name as a suite. */
-export function scenarioTables(entries: readonly CatalogueEntry[], width: number, colors: Colors): string {
+function scenarioTables(entries: readonly CatalogueEntry[], width: number, colors: Colors): string {
   return [...groupBy(entries, folderOf)]
     .map(([folder, group]) => `${heading(folder, group, colors)}\n${table(group, width, colors)}`)
     .join('\n\n');

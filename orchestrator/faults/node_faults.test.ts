@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import type { NodeFaultKind, NodeFaultSet } from '../../api/system.ts';
 import type { ClusterNode } from '../members/types.ts';
 import type { FaultParameters } from '../model/scenario.ts';
-import { mergeParts, NodeFaultState, nodeFaults, partOf } from './node_faults.ts';
+import { NodeFaultState, nodeFaults, partOf } from './node_faults.ts';
 import { processFaults } from './process.ts';
 
 /** A node that obeys as long as it runs, forgets everything when it ends, and dies of a torn write. */
@@ -99,20 +99,18 @@ describe('what nodes are told', () => {
     expect(node.set).toEqual({});
   });
 
-  test('parts are merged: the worst share, the sum of skews, the product of rates, every misbehaviour once', () => {
-    expect(
-      mergeParts([
-        partOf('message_loss', { probability: 0.1 }),
-        partOf('message_loss', { probability: 0.05 }),
-        partOf('message_reordering', { probability: 0.2 }),
-        partOf('clock_skew', { offsetMs: 300, rate: 2 }),
-        partOf('clock_skew', { offsetMs: -100, rate: 1.5 }),
-        partOf('misbehave', { as: 'a' }),
-        partOf('misbehave', { as: 'b' }),
-        partOf('misbehave', { as: 'a' }),
-        partOf('disk_full', {}),
-      ]),
-    ).toEqual({
+  test('parts are merged: the worst share, the sum of skews, the product of rates, every misbehaviour once', async () => {
+    const { node, inject } = setUp();
+    await inject('message_loss', 'loss', { probability: 0.1 });
+    await inject('message_loss', 'less loss', { probability: 0.05 });
+    await inject('message_reordering', 'reordering', { probability: 0.2 });
+    await inject('clock_skew', 'ahead', { offsetMs: 300, rate: 2 });
+    await inject('clock_skew', 'behind', { offsetMs: -100, rate: 1.5 });
+    await inject('misbehave', 'a', { as: 'a' });
+    await inject('misbehave', 'b', { as: 'b' });
+    await inject('misbehave', 'a again', { as: 'a' });
+    await inject('disk_full', 'full', {});
+    expect(node.set).toEqual({
       messages: { loss: 0.1, reorder: 0.2 },
       clock: { skew_ms: 200, rate: 3 },
       misbehaviour: ['a', 'b'],

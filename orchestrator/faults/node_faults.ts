@@ -59,7 +59,7 @@ export function partOf(kind: NodeFaultKind, parameters: FaultParameters): NodeFa
 }
 
 /** Merges the parts: shares and delays take the maximum, clock skews add, and clock rates multiply. */
-export function mergeParts(parts: Iterable<NodeFaultSet>): NodeFaultSet {
+function mergeParts(parts: Iterable<NodeFaultSet>): NodeFaultSet {
   const merged: { -readonly [S in Setting]?: Record<string, unknown> | string[] } = {};
   for (const part of parts) {
     for (const setting of SETTINGS) {

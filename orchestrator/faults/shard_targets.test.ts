@@ -1,8 +1,9 @@
 import { expect, test } from '@jest/globals';
 import { Prng } from '../../basics/prng.ts';
+import { serveRelease } from '../../tools/testing/release_server.ts';
 import { leaderSeries } from '../members/bridge/leaders.ts';
 import { rivalsIn } from '../model/shards.ts';
-import { chooseInShards } from './shard_targets.ts';
+import { shardTargets } from './shard_targets.ts';
 
 const SHARDS: Record<string, string>[] = [
   { a: 'leader', b: 'follower' },
@@ -21,12 +22,15 @@ test.each([
   ['follower', 'ab', ['2']],
   ['followers', 'a', ['1,2']],
   ['any', 'c', ['2', '3']],
-])('%s of the shards %s', (target, used, expected) => {
-  const nodes = SHARDS.map((_, index) => ({ index, state: 'running' as const }));
-  const chosen = Array.from({ length: 30 }, (_, seed) =>
-    chooseInShards(target, [...used], mapOf(), nodes, new Prng(seed)),
+])('%s of the shards %s', async (target, shards, expected) => {
+  const used = Object.fromEntries([...shards].map((shard) => [shard, 1]));
+  const map = JSON.stringify({ ...mapOf(), hasShardOf: true, used });
+  await using bridge = await serveRelease(new Map([['shards', Buffer.from(map)]]));
+  const nodes = SHARDS.map((_, index) => ({ index, state: 'running' as const, bridgeUrl: bridge.url }));
+  const chosen = await Promise.all(
+    Array.from({ length: 30 }, (_, seed) => shardTargets(target, nodes, new Prng(seed))),
   );
-  expect([...new Set(chosen.map((each) => each.map(({ index }) => index).join()))].sort()).toEqual(expected);
+  expect([...new Set(chosen.map((each) => each!.map(({ index }) => index).join()))].sort()).toEqual(expected);
 });
 
 test('only the leaders of one shard are rivals', () => {

@@ -49,7 +49,7 @@ function usedShards(map: ShardMap): string[] {
 }
 
 /** Draws one of the shards in which the target can be found. */
-export function chooseInShards<N extends Pick<Node, 'index' | 'state'>>(
+function chooseInShards<N extends Pick<Node, 'index' | 'state'>>(
   target: string,
   shards: readonly string[],
   map: Pick<ShardMap, 'nodes'>,

@@ -7,10 +7,12 @@ import { GamedayError } from '../model/error.ts';
 import { type PeakRecord, type PeakStep, speedRatio } from '../model/peak.ts';
 
 /** A step is beyond the peak if less than this share of its operations succeeds. */
-export const SERVED_MIN = 0.95;
+const SERVED_MIN = 0.95;
 const DOUBLINGS_MAX = 8;
 /** Two bisections leave a gap of 19 % between the rate that was served and the one that was not. */
 const BISECTIONS = 2;
+/** A fitted load keeps this share of its written rate in any case, so that a system that has become slow still fails. */
+const RATE_SHARE_MIN = 0.25;
 
 /**
  * Runs the search. Throws LOAD_FAILED if no step overloaded the system, or if it served none.
@@ -71,4 +73,11 @@ function summarize(steps: readonly PeakStep[]): PeakRecord {
 
 function notFound(why: string): GamedayError {
   return new GamedayError('LOAD_FAILED', `no peak was found: ${why}`);
+}
+
+/** Lowers the written rate by the share of the step's rate that was not served. */
+export function fittedRate(written: number, { ratePerSecond, succeeded, seconds }: PeakStep): number {
+  const share = succeeded / seconds / ratePerSecond;
+  if (share >= SERVED_MIN) return written;
+  return Math.min(written, Number((written * Math.max(share, RATE_SHARE_MIN)).toPrecision(2)));
 }

@@ -39,7 +39,7 @@ export async function measureReceived(reception: Reception, record: RunRecord, a
   return receivedRates(reception, new Map(counted), record);
 }
 
-export function receivedRates(
+function receivedRates(
   { before, tested }: Reception,
   counted: ReadonlyMap<string, Replicas>,
   times: Times,

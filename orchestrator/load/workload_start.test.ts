@@ -1,15 +1,22 @@
-import { expect, test } from '@jest/globals';
+import { expect, jest, test } from '@jest/globals';
 import { temporaryFolder } from '../../basics/testing/folders.ts';
 import { earlierKeys } from '../checking/earlier_keys.ts';
 import { fakeBridge } from '../checking/testing/fake_bridge.ts';
-import { chooseSendTo, noteEarlierEntries } from './workload_start.ts';
+import { noteEarlierEntries, routeWorkload } from './workload_start.ts';
 
-async function choose(load: Parameters<typeof chooseSendTo>[0], word: string, methods = { read: true, role: true }) {
+async function choose(load: { workload: string; sendTo?: string }, word: string, methods = { read: true, role: true }) {
   using bridge = await fakeBridge(
     ['member', word].map((role) => ({ role, entries: {} })),
     methods,
   );
-  return await chooseSendTo(load, bridge.urls[0]!, new AbortController().signal, 0);
+  // The wait for an election is over at the first look.
+  let now = performance.now();
+  using _ = jest.spyOn(performance, 'now').mockImplementation(() => (now += 3000));
+  const record = { scenario: { load } };
+  const journal = { record, update: (change: object) => Object.assign(record, change) };
+  const options = { loaded: { manifest: {} }, signal: new AbortController().signal };
+  await routeWorkload({ options, journal, targets: bridge.urls } as never);
+  return record.scenario.load.sendTo;
 }
 
 const NO_ROLE = { read: true, role: false };

@@ -56,24 +56,23 @@ export async function openConnections({ options, journal, targets }: Addressed):
 }
 
 /** Chooses between the leader and any node. `url` is that of any node at the bridge. Throws LOAD_FAILED. */
-export async function chooseSendTo(
+async function chooseSendTo(
   { sendTo }: Pick<LoadPlan, 'workload' | 'sendTo'>,
   url: string,
   signal: AbortSignal,
-  electionMs = ELECTION_MS,
 ): Promise<'leader' | 'any'> {
   const methods = await methodsAtBridge(url, signal);
   if (sendTo === 'any') return sendTo;
-  if (methods.role && (await hasLeader(url, electionMs, signal))) return 'leader';
+  if (methods.role && (await hasLeader(url, signal))) return 'leader';
   if (sendTo === undefined) return 'any';
   const why = methods.role
-    ? `no node's \`role()\` returned "${LEADER}" within ${electionMs / 1000} s: correct it`
+    ? `no node's \`role()\` returned "${LEADER}" within ${ELECTION_MS / 1000} s: correct it`
     : "the manifest's `connect` returns no `role()`: add it";
   throw new GamedayError('LOAD_FAILED', `the load has \`send_to: leader\`, but ${why}, or use \`send_to: any\``);
 }
 
-async function hasLeader(url: string, withinMs: number, signal: AbortSignal): Promise<boolean> {
-  const deadline = performance.now() + withinMs;
+async function hasLeader(url: string, signal: AbortSignal): Promise<boolean> {
+  const deadline = performance.now() + ELECTION_MS;
   while (!(await rolesAtBridge(url, signal)).includes(LEADER)) {
     if (performance.now() >= deadline) return false;
     await delay(POLL_MS, undefined, { signal });

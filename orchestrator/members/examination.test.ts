@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { RunRecord } from '../model/record.ts';
-import { trialResult } from '../run/trial/trial.ts';
+import { trialResult } from '../run/trial/result.ts';
 import { examineCluster } from './examination.ts';
 import { examineOutage, type Outage } from './no_service.ts';
 

@@ -183,7 +183,7 @@ function checkLimit(count: number, limit: number, what: string): void {
 }
 
 /** Parses a dashboard in the classic form; `source` stands in for a missing title. Throws if it exceeds a limit. */
-export function parseDashboard(json: Json, source: string): DashboardModel {
+function parseDashboard(json: Json, source: string): DashboardModel {
   const title = cut(stringOf(json.title)) || source;
   const panels = objectsOf(json.panels);
   const variables = objectsOf(at(json.templating, 'list'));

@@ -9,7 +9,6 @@ import { loadDashboards } from './dashboards.ts';
 import { renderHtml } from './html.ts';
 import type { ReportInput } from './input.ts';
 import { loadAssets, type PageAssets } from './page/frame.ts';
-import { outdatedScripts } from './page/generate.ts';
 import { collectPanels, type Panels, windowOf } from './panels.ts';
 import {
   interruptedRecord,
@@ -41,7 +40,8 @@ function page(input: Partial<ReportInput> = {}): string {
 
 describe("the page's script", () => {
   test('is what browser/*.ts generates (else: npm run node -- orchestrator/report/page/generate.ts)', () => {
-    expect(outdatedScripts()).toEqual([]);
+    const program = fileURLToPath(new URL('page/generate.ts', import.meta.url));
+    expect(() => execFileSync(process.execPath, [program, '--check'], { stdio: 'pipe' })).not.toThrow();
   });
 
   test.each(['page.js', 'live.js'])('%s is one script without imports', async (name) => {

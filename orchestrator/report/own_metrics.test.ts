@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { MatrixSeries } from '../programs/prometheus/api.ts';
-import { collectOwnMetrics, planPanels } from './own_metrics.ts';
+import { collectOwnMetrics } from './own_metrics.ts';
 import { type RangeQueries, windowOf } from './panels.ts';
 
 const window = windowOf(0, 10_000);
@@ -25,16 +25,18 @@ function prometheus(
   return { api, asked };
 }
 
-test('names say what a metric is; a histogram is one panel, and the runtime has none', () => {
+test('names say what a metric is; a histogram is one panel, and the runtime has none', async () => {
   const names = [
     ...['orders_total', 'queue_length', 'go_goroutines', 'process_cpu_seconds_total', 'up', 'build_info'],
     ...['answer_seconds_bucket', 'answer_seconds_sum', 'answer_seconds_count', 'wait_seconds', 'wait_seconds_sum'],
   ];
-  expect(planPanels(names)).toEqual([
-    { name: 'answer_seconds', kind: 'p99' },
-    { name: 'orders_total', kind: 'rate' },
-    { name: 'queue_length', kind: 'value' },
-    { name: 'wait_seconds', kind: 'value' },
+  const { api } = prometheus({ 'count by': names.map((__name__) => [{ __name__ }, 'still']), shop: [[{}, 'grows']] });
+  const { rows } = (await collectOwnMetrics(api, window, 'shop'))!;
+  expect(rows[0]!.panels.map(({ title, description }) => [title, description])).toEqual([
+    ['answer_seconds', '99th percentile.'],
+    ['orders_total', 'Increase per second.'],
+    ['queue_length', 'As exported.'],
+    ['wait_seconds', 'As exported.'],
   ]);
 });
 

@@ -39,7 +39,7 @@ interface Plan {
 }
 
 /** Plans one panel for each metric. All series of a histogram or summary share a panel. */
-export function planPanels(names: readonly string[]): Plan[] {
+function planPanels(names: readonly string[]): Plan[] {
   const all = new Set(names);
   return [...all].sort().flatMap((name): Plan[] => {
     if (GENERIC_METRICS.test(name)) return [];

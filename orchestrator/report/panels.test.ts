@@ -1,17 +1,21 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from '@jest/globals';
 import { parser } from '@prometheus-io/lezer-promql';
+import { temporaryFolder } from '../../basics/testing/folders.ts';
 import { formatValue } from '../model/format.ts';
 import type { Grid } from '../model/verdict.ts';
 import type { MatrixSeries } from '../programs/prometheus/api.ts';
-import { loadDashboards, parseDashboard } from './dashboards.ts';
-import { collectFiring, collectPanels, windowOf } from './panels.ts';
+import { loadDashboards } from './dashboards.ts';
+import { collectPanels, windowOf } from './panels.ts';
 import { START, SyntheticQueries } from './testdata/synthetic.ts';
 import { checkPanels } from './testing/panel_problems.ts';
 
 const FILES = ['overview', 'kv', 'faults'].map((name) =>
   fileURLToPath(new URL(`../../grafana/dashboards/${name}.json`, import.meta.url)),
 );
+const file = join(temporaryFolder(), 'd.json');
 const WINDOW = windowOf(START, START + 10_000);
 
 /** Answers with the same series to every query; remembers what it was asked. */
@@ -28,8 +32,9 @@ class FixedQueries {
   }
 }
 
-function dashboardOf(...panels: object[]) {
-  return parseDashboard({ uid: 'd', title: 'D', panels: [{ type: 'row', title: 'R' }, ...panels] }, 'd.json');
+async function dashboardOf(...panels: object[]) {
+  writeFileSync(file, JSON.stringify({ uid: 'd', title: 'D', panels: [{ type: 'row', title: 'R' }, ...panels] }));
+  return (await loadDashboards([file]))[0]!;
 }
 
 const timeseries = (...exprs: string[]) => ({
@@ -56,7 +61,7 @@ describe('collecting', () => {
       labels: { a: String(a) },
       points: [[START, a]] as [number, number][],
     }));
-    const { dashboards } = await collectPanels([dashboardOf(timeseries('x'))], new FixedQueries(many), WINDOW);
+    const { dashboards } = await collectPanels([await dashboardOf(timeseries('x'))], new FixedQueries(many), WINDOW);
     const { series } = dashboards[0]!.rows[0]!.panels[0]!;
     expect(series.map(({ name, values }) => [name, values[0], values[1]])).toEqual([
       ['highest of 500', 499, null],
@@ -75,7 +80,7 @@ describe('collecting', () => {
         ],
       },
     ]);
-    const { dashboards, times } = await collectPanels([dashboardOf(timeseries('up'))], api, WINDOW);
+    const { dashboards, times } = await collectPanels([await dashboardOf(timeseries('up'))], api, WINDOW);
     const panel = dashboards[0]?.rows[0]?.panels[0];
     expect(times).toHaveLength(11);
     expect(panel?.series[0]?.name).toBe('x');
@@ -85,7 +90,11 @@ describe('collecting', () => {
   test('series are in the order of their names, without the one that has none of the legend', async () => {
     const of = (labels: Record<string, string>) => ({ labels, points: [[START, 1]] as [number, number][] });
     const names = async (...series: ReturnType<typeof of>[]) => {
-      const { dashboards } = await collectPanels([dashboardOf(timeseries('up'))], new FixedQueries(series), WINDOW);
+      const { dashboards } = await collectPanels(
+        [await dashboardOf(timeseries('up'))],
+        new FixedQueries(series),
+        WINDOW,
+      );
       return dashboards[0]?.rows[0]?.panels[0]?.series.map(({ name }) => name);
     };
     expect(await names(of({ a: '10' }), of({ job: 'gameday' }), of({ a: '9' }))).toEqual(['9', '10']);
@@ -100,7 +109,7 @@ describe('collecting', () => {
       return [{ labels: {}, points: [[grid.toMs, 11]], histograms: [] }];
     };
     const tile = { type: 'stat', targets: [{ expr: 'max_over_time(lost[$__range])', instant: true }] };
-    const { dashboards } = await collectPanels([dashboardOf(tile)], { queryRange }, window);
+    const { dashboards } = await collectPanels([await dashboardOf(tile)], { queryRange }, window);
     const { queries, series } = dashboards[0]!.rows[0]!.panels[0]!;
     expect(window.to).toBeLessThan(START + 86_490_000);
     expect(grids[0]).toMatchObject({ fromMs: START + 86_500_000, toMs: START + 86_500_000 });
@@ -109,7 +118,7 @@ describe('collecting', () => {
 
   test('a query that fails is an error of its panel, the others are drawn', async () => {
     const api = new FixedQueries([{ labels: {}, points: [[START, 1]] }]);
-    const { dashboards } = await collectPanels([dashboardOf(timeseries('refused', 'up'))], api, WINDOW);
+    const { dashboards } = await collectPanels([await dashboardOf(timeseries('refused', 'up'))], api, WINDOW);
     const panel = dashboards[0]?.rows[0]?.panels[0];
     expect(panel?.errors).toEqual(['parse error: unexpected end of input']);
     expect(panel?.series).toHaveLength(1);
@@ -131,7 +140,7 @@ describe('collecting', () => {
       targets: [{ expr: 'b', legendFormat: '{{le}}' }],
       options: { yAxis: { unit: 's' } },
     };
-    const { dashboards } = await collectPanels([dashboardOf(panel)], api, WINDOW);
+    const { dashboards } = await collectPanels([await dashboardOf(panel)], api, WINDOW);
     const series = dashboards[0]?.rows[0]?.panels[0]?.series ?? [];
     expect(series.map(({ name, values }) => [name, values[0]])).toEqual([
       ['0.01', 0],
@@ -143,7 +152,7 @@ describe('collecting', () => {
 
   test('panels without a query of Prometheus are listed', async () => {
     const { unsupported } = await collectPanels(
-      [dashboardOf({ type: 'piechart', title: 'P' })],
+      [await dashboardOf({ type: 'piechart', title: 'P' })],
       new FixedQueries([]),
       WINDOW,
     );
@@ -152,7 +161,8 @@ describe('collecting', () => {
 
   test('a pause in ALERTS is two intervals', async () => {
     const points = [1, 2, 3, 7, 8].map((second) => [START + second * 1000, 1] as [number, number]);
-    const firing = await collectFiring(
+    const { firing } = await collectPanels(
+      [],
       new FixedQueries([{ labels: { alertname: 'A', severity: 'critical' }, points }]),
       WINDOW,
     );
@@ -165,7 +175,7 @@ describe('collecting', () => {
 
 describe('checking', () => {
   test('names each query that fails or has no data', async () => {
-    const dashboard = dashboardOf(timeseries('refused', 'up'), { type: 'piechart', title: 'P' });
+    const dashboard = await dashboardOf(timeseries('refused', 'up'), { type: 'piechart', title: 'P' });
     const problems = await checkPanels([dashboard], new FixedQueries([]), WINDOW);
     expect(problems.map(({ expr, problem }) => [expr, problem])).toEqual([
       ['refused', 'parse error: unexpected end of input'],

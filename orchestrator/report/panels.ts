@@ -190,7 +190,7 @@ async function collectPanel(
 /**
  * Returns the intervals in which `ALERTS` shows an alert firing. A gap of more than two steps starts a new interval.
  */
-export async function collectFiring(api: RangeQueries, window: QueryWindow): Promise<FiringInterval[]> {
+async function collectFiring(api: RangeQueries, window: QueryWindow): Promise<FiringInterval[]> {
   const firing = 'ALERTS{alertstate="firing"}';
   // In a long run an alert may begin and end within a step. The step before the first point is outside the window.
   const inStep = `max_over_time(${firing}[${promDuration(window.stepMs)}]) and on () vector(time()) > ${window.from / 1000}`;

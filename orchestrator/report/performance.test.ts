@@ -1,15 +1,10 @@
 import { expect, test } from '@jest/globals';
-import { describeSaturation } from './performance.ts';
+import { describeSaturation } from './saturation.ts';
 
 const ramp = (served: number[], used = {}) =>
   served.map((each, i) => ({
-    name: '',
     offered: 100 * (i + 1),
     served: each,
-    failed: 0,
-    p50: 0,
-    p95: 0,
-    p99: 0,
     processors: 0.3,
     cores: 0.2,
     fsync: 0.001,

@@ -13,6 +13,7 @@ import { type Figures, latencyOf, measureLoad } from './figures.ts';
 import { Latencies } from './latencies.ts';
 import { byNode, type RangeQueries } from './panels.ts';
 import { isRising, loadSpan, type NamedSpan, offeredIn, splitIntoPeriods } from './periods.ts';
+import { describeSaturation, rateText } from './saturation.ts';
 
 /** What clients saw in a period. Rates are per second, times in seconds. A figure without data is NaN. */
 interface Service {
@@ -44,11 +45,6 @@ export const PERFORMANCE_COLUMNS = ['When', 'Offered', 'Served', 'Failed', 'p50'
 const PERIODS_MAX = 30;
 /** The shortest period. k6 sends its series once a second, and a rate needs a few samples. */
 const PERIOD_MS_MIN = { history: 500, series: 3000 };
-/** Below this share of the offered rate the system does not keep up. */
-const KEPT_UP = 0.9;
-const BUSY = 0.9;
-const SLOW_FSYNC_SECONDS = 0.05;
-const NO_LIMIT = "Neither the CPU nor the disk was saturated: check the network and the system's own limits.";
 
 const PERIOD_SOURCES: Readonly<Record<Coverage | 'series', string>> = {
   all: 'Failures and latencies are counted in the period in which an operation began. "Served" is counted in the period in which it ended. Latencies include retries.',
@@ -197,36 +193,11 @@ async function queryAtEnd<Name extends string>(
   return Object.fromEntries(await Promise.all(values));
 }
 
-const rate = (perSecond: number) => (Number.isNaN(perSecond) ? '–' : `${Math.round(perSecond)}/s`);
-
-/** Describes the rate at which throughput stops following the load, and the resource that ran out there. */
-export function describeSaturation(periods: readonly Period[]): string {
-  const peak = Math.max(...periods.map(({ served }) => served || 0));
-  // A rate that was served later does not show saturation: the system was only warming up.
-  const saturated = periods.find(({ offered, served }) => offered > peak && served < KEPT_UP * offered);
-  if (saturated === undefined)
-    return `The system kept up to the end, at ${rate(peak)}. Raise the rate to find its limit.`;
-  // A resource may run out only at the end of that period.
-  const limit =
-    describeBottleneck(saturated) ??
-    describeBottleneck(periods[periods.indexOf(saturated) + 1] ?? saturated) ??
-    NO_LIMIT;
-  return `Throughput falls behind at a load of ${rate(saturated.offered)}; its peak is ${rate(peak)}. ${limit}`;
-}
-
-function describeBottleneck({ processors, cores, fsync }: Period): string | undefined {
-  if (processors >= BUSY) return `The CPU was the bottleneck: ${formatValue(processors, 'percentunit', 0)} in use.`;
-  if (fsync >= SLOW_FSYNC_SECONDS)
-    return `The disk was probably the bottleneck: an fsync took ${formatValue(fsync, 's')}.`;
-  if (cores >= BUSY) return `One process was probably the bottleneck: it used ${cores.toFixed(1)} cores.`;
-  return undefined;
-}
-
 export function performanceRow({ name, offered, served, failed, p50, p95, p99, processors }: Period): string[] {
   return [
     name,
-    rate(offered),
-    rate(served),
+    rateText(offered),
+    rateText(served),
     formatValue(failed, 'none', 0),
     ...[p50, p95, p99].map((seconds) => formatValue(seconds, 's')),
     formatValue(processors, 'percentunit', 0),

@@ -11,7 +11,7 @@ import { parseExpression, selectorsOf } from '../../orchestrator/inputs/rules/ex
 import { store } from '../../orchestrator/programs/prometheus/write_series.ts';
 import { loadDashboards } from '../../orchestrator/report/dashboards.ts';
 import { tileValue } from '../../orchestrator/report/page/tiles.ts';
-import { collectFiring, collectPanels, windowOf } from '../../orchestrator/report/panels.ts';
+import { collectPanels, windowOf } from '../../orchestrator/report/panels.ts';
 import { checkPanels } from '../../orchestrator/report/testing/panel_problems.ts';
 import type { Line, Page, View } from './testing/grafana.ts';
 import { GAUGE, RATE } from './testing/nodes.ts';
@@ -280,7 +280,7 @@ test('one node can be chosen', async () => {
 
 test('the report of a day has an alert that fired for 2 s, and none from before the load', async () => {
   const from = ownEnd('kv') + timeOf(PASSED, LOAD[0]);
-  const firing = await collectFiring(stage.api, windowOf(from, from + 86_400_000));
+  const { firing } = await collectPanels([], stage.api, windowOf(from, from + 86_400_000));
   expect(firing.map(({ alert }) => alert)).toEqual(['NoLeader']);
 });
 

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
-import { parseCode } from '../../files/javascript/code.ts';
+import { codeOfSource } from '../../files/javascript/testing/code.ts';
 import type { Aliases } from '../../inputs/compose/hosts.ts';
 import { layoutOf } from '../../inputs/compose/layout.ts';
 import type { ComposeProject } from '../../inputs/compose/project.ts';
@@ -42,7 +42,7 @@ function plan(source: string, given: Given = {}) {
   const { shell = {}, hosts: ownHosts = {} } = given;
   const environment = { ...scriptVariables(layout), ...given.environment };
   const script = {
-    code: parseCode(source, 'load.js'),
+    code: codeOfSource(source, 'load.js'),
     environment,
     shell,
     ownHosts,

@@ -15,8 +15,6 @@ import { inspect } from '../../programs/k6/own_load.ts';
 import { publishedPort } from './addresses.ts';
 import { type Call, hostMap, keyOf } from './host_map.ts';
 import type { Publication } from './own_copy.ts';
-import { followReception } from './received_bytes.ts';
-import type { RunningCopy } from './running_copy.ts';
 import {
   callOf,
   entryOrigin,
@@ -60,26 +58,6 @@ export function callsOf(layout: Layout, script: Script): Call[] {
   const named = [...namedAddresses(code, { ...shell, ...environment }), ...namedAddresses(code, {})];
   const { kept } = mainAddress(layout, script);
   return [...named.flatMap((address) => callOf(layout, script, address) ?? []), ...(kept ? [kept] : [])];
-}
-
-/** Records the routes of the script into the running copy, and starts to watch what arrives behind a proxy. */
-export async function openFront(
-  layout: Layout,
-  script: Script,
-  publications: readonly Publication[],
-  copy: Pick<RunningCopy, 'states' | 'containerOf'>,
-  { journal }: RunContext,
-): Promise<Front> {
-  const { front, routes } = planFront(layout, script, publications);
-  journal.update({ routes });
-  await copy.states();
-  const proxies = layout.nodes.filter(({ service }) => !routes.tested.includes(service));
-  const places = [layout.entry, ...proxies, ...callsOf(layout, script).map(({ place }) => place)];
-  const called = places.map(({ service }) => service).filter((service) => layout.started.includes(service));
-  return {
-    ...front,
-    reception: await followReception(layout, called, routes.tested, (name) => copy.containerOf(name).id),
-  };
 }
 
 /** @returns what k6 needs, and what the verdict needs to count the requests */

@@ -14,6 +14,7 @@ import { containersOf } from '../../inputs/compose/members.ts';
 import { healthRequest } from '../../inputs/compose/services.ts';
 import { systemTools } from '../../inputs/manifest/systems.ts';
 import { serviceTargets } from '../../inputs/scenario/check_services.ts';
+import type { Front } from '../../members/front.ts';
 import { ensureSecret, storedSecret } from '../../members/stored_secret.ts';
 import type { Cluster, ClusterOptions } from '../../members/types.ts';
 import { serviceTarget, type WithContainers } from '../../model/containers.ts';
@@ -27,7 +28,7 @@ import { containerCommands } from './container_commands.ts';
 import { CopyLifetime } from './copy_lifetime.ts';
 import { type CopyPlace, claimCopy, placeInCache } from './copy_place.ts';
 import { assertLocalDocker } from './engine.ts';
-import { callsOf, openFront, readScript } from './front.ts';
+import { callsOf, planFront, readScript } from './front.ts';
 import { Gateway } from './gateway/gateway.ts';
 import { obtainImages, useFirstImages } from './images.ts';
 import { ingredientsOf } from './ingredients.ts';
@@ -41,6 +42,7 @@ import { assertBuildsStayApart } from './reach/builds.ts';
 import { privilegeWarnings } from './reach/privileges.ts';
 import { runningContainers, withRunningPorts } from './reach/running_original.ts';
 import { expectationsOf, mustRun, type Needed, succeeds, untilContainersReady } from './readiness.ts';
+import { followReception } from './received_bytes.ts';
 import { dockerTime, RunningCopy } from './running_copy.ts';
 import { answersAnywhere, withScrapedContainers } from './scraped_containers.ts';
 import { type Script, scriptVariables } from './script_address.ts';
@@ -293,4 +295,24 @@ function record({ journal }: RunContext, { nodes, scrapes }: Layout): void {
     jobs: scrapes.length === 0 ? undefined : [...new Set(scrapes.flatMap(({ labels }) => labels.job ?? []))],
     backendFacts: [['Containers', nodes.map((node, index) => `node ${index}: ${serviceOfReplica(node)}`).join(', ')]],
   });
+}
+
+/** Records the routes of the script into the running copy, and starts to watch what arrives behind a proxy. */
+async function openFront(
+  layout: Layout,
+  script: Script,
+  publications: readonly Publication[],
+  copy: Pick<RunningCopy, 'states' | 'containerOf'>,
+  { journal }: RunContext,
+): Promise<Front> {
+  const { front, routes } = planFront(layout, script, publications);
+  journal.update({ routes });
+  await copy.states();
+  const proxies = layout.nodes.filter(({ service }) => !routes.tested.includes(service));
+  const places = [layout.entry, ...proxies, ...callsOf(layout, script).map(({ place }) => place)];
+  const called = places.map(({ service }) => service).filter((service) => layout.started.includes(service));
+  return {
+    ...front,
+    reception: await followReception(layout, called, routes.tested, (name) => copy.containerOf(name).id),
+  };
 }

@@ -8,9 +8,10 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect } from '@jest/globals';
 import { parseAllDocuments } from 'yaml';
 import { testWith } from '../../../basics/testing/needs.ts';
+import { FAULT_KINDS } from '../../model/fault_kinds.ts';
 import { root } from '../../testing/cli.ts';
 import { listOf } from './kubectl.ts';
-import { NETWORK_CHAOS_KINDS, networkChaos } from './network_chaos.ts';
+import { isNetworkChaos, networkChaos } from './network_chaos.ts';
 import { ClusterPlayground, context } from './testing/cluster.ts';
 
 const folder = join(root, 'deploy/kubernetes');
@@ -50,7 +51,8 @@ testWithGroup('chaos-mesh.org').each(experiments)('the Workflow of %s is valid',
   validate([workflow!]),
 );
 
-testWithGroup('chaos-mesh.org').each(NETWORK_CHAOS_KINDS)('%s is a valid NetworkChaos', async (kind) => {
+const KINDS = FAULT_KINDS.filter(isNetworkChaos);
+testWithGroup('chaos-mesh.org').each(KINDS)('%s is a valid NetworkChaos', async (kind) => {
   const parameters = { delayMs: 40, jitterMs: 5, bytesPerSecond: 125_000, probability: 0.015 };
   const specs = networkChaos(
     { kind, parameters, links: [{ from: 0, to: 1 }] },

@@ -29,7 +29,6 @@ const ACTIONS = {
 } satisfies Partial<Record<FaultKind, (parameters: FaultParameters) => object>>;
 
 export type NetworkChaosKind = keyof typeof ACTIONS;
-export const NETWORK_CHAOS_KINDS = Object.keys(ACTIONS) as NetworkChaosKind[];
 
 export function isNetworkChaos(kind: FaultKind): kind is NetworkChaosKind {
   return kind in ACTIONS;

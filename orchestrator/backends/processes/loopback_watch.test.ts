@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { loopbackPorts } from './loopback_watch.ts';
+import { loopbackPorts } from '../../programs/process/proc_net.ts';
 
 const row = (local: string, state = '0A') => `   0: ${local} 00000000:0000 ${state} 00000000:00000000`;
 

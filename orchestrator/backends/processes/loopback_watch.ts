@@ -3,6 +3,7 @@ import { statSync } from 'node:fs';
 import { orUndefined, textOrEmpty } from '../../../basics/or_undefined.ts';
 import { hasCode } from '../../model/error.ts';
 import type { NodeNetwork } from '../../programs/namespaces/node_network.ts';
+import { loopbackPorts } from '../../programs/process/proc_net.ts';
 import type { ProcessRegistry } from '../../programs/process/registry.ts';
 
 interface Member {
@@ -11,9 +12,6 @@ interface Member {
 }
 
 const LOOK_EVERY_MS = 500;
-const LISTENING = '0A';
-/** 127.0.0.0/8, also mapped into IPv6, and ::1, as `/proc/net/tcp` writes them on a little-endian machine. */
-const LOOPBACK = /^((0{16}FFFF0000)?[0-9A-F]{6}7F|0{24}01000000)$/;
 
 export class LoopbackWatch {
   readonly #network: Pick<NodeNetwork, 'file' | 'host'>;
@@ -77,17 +75,6 @@ export class LoopbackWatch {
     }
     return undefined;
   }
-}
-
-/** The ports whose listeners are all on loopback. @param table the text of `/proc/net/tcp` and `tcp6` */
-export function loopbackPorts(table: string): number[] {
-  const listeners = table
-    .split('\n')
-    .map((line) => line.trim().split(/\s+/))
-    .filter((fields) => fields[3] === LISTENING)
-    .map((fields) => fields[1]!.split(':'));
-  const open = new Set(listeners.filter(([address]) => !LOOPBACK.test(address!)).map(([, port]) => port));
-  return [...new Set(listeners.filter(([, port]) => !open.has(port)).map(([, port]) => Number.parseInt(port!, 16)))];
 }
 
 /** Returns the inode of a namespace's file, or undefined if its process has ended. */

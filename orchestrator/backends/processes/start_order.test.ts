@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
 import { STEP_FAILED } from '../../members/cluster_set_up.ts';
 import { GamedayError } from '../../model/error.ts';
-import { startInOrder } from './cluster.ts';
 import type { ProcessNode } from './node.ts';
+import { startInOrder } from './start_order.ts';
 
 interface Behaviour {
   readonly isReady: (events: readonly string[]) => boolean;

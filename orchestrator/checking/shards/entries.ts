@@ -1,15 +1,13 @@
-/** The final reads of entries where it is known which nodes hold a key. Each shard is read as a cluster of its own. */
-import type { EntryModel } from '../../../api/checkers.ts';
-import { counted } from '../../../basics/counted.ts';
 import { groupBy } from '../../../basics/group_by.ts';
-import { missingWrites, NO_NODE, type NodeEntries } from '../../../checkers/index.ts';
+import { NO_NODE, type NodeEntries } from '../../../checkers/index.ts';
 import { sortedShards } from '../../model/shards.ts';
 import { entriesAtBridge } from '../../programs/bridge_api.ts';
 import type { FinalReaderInput, FinalReads, Shard } from '../final_reader.ts';
-import { atBridge, type FinalReadsOptions, type FinalState, readEach, toReads } from '../final_reads.ts';
+import { type FinalReadsOptions, type FinalState, toReads } from '../final_reads.ts';
 import { type LeaderReadsOptions, readAtLeader, readRunning } from '../leader_reads.ts';
 import { ReplicaWatch } from '../replicas/watch.ts';
 import { byShardText, forEachShard, type Layout } from './layout.ts';
+import { assertNowhereElse, missingKeys } from './lost_keys.ts';
 
 const WATCH_POLL_MS = 500;
 
@@ -56,24 +54,6 @@ export async function readEntriesByShard(options: Options, layout: Layout): Prom
   };
 }
 
-/** Returns the keys of the acknowledged writes that the entries lack. */
-export function missingKeys(
-  { checkers, history }: Pick<Options, 'checkers' | 'history'>,
-  state: NodeEntries,
-): string[] {
-  return missingWrites(checkers.model as EntryModel, history, state).flatMap(({ key }) => key ?? []);
-}
-
-/** Returns those of the lost keys whose write this node has. It has not kept a lost delete just because it lacks the key. */
-export function keptKeys(
-  options: Pick<Options, 'checkers' | 'history'>,
-  state: NodeEntries,
-  lost: Iterable<string>,
-): string[] {
-  const missing = new Set(missingKeys(options, state));
-  return [...new Set(lost)].filter((key) => state.entries.has(key) && !missing.has(key));
-}
-
 /**
  * Puts the states of the parts together. Where a part has several, as with two leaders, the first state has the first of
  * them, and so on. The states belong to no node, so their numbers are negative.
@@ -88,24 +68,6 @@ export function joined(parts: readonly (readonly FinalState[])[]): FinalState[] 
     start,
     end: now + 1,
   }));
-}
-
-/**
- * A write that another shard has stored is not lost: the manifest is wrong about where it lies. One that a shard has
- * left behind at a node that it has moved away from is lost.
- */
-export async function assertNowhereElse(options: Options, layout: Layout, lost: readonly string[]): Promise<void> {
-  if (lost.length === 0) return;
-  const nodes = layout.offering('readAll').map(atBridge);
-  for (const state of await readEach({ ...options, nodes })) {
-    const { held = {} } = layout.map.nodes[state.node]!;
-    const strays = keptKeys(options, state, lost).filter((key) => !Object.hasOwn(held, layout.shardOf(key)));
-    if (strays.length === 0) continue;
-    throw new Error(
-      `node ${state.node} has ${counted(strays.length, 'key')} missing from the expected shard, such as "${strays[0]}" of shard ${layout.shardOf(strays[0]!)}: ` +
-        'correct `shardOf`, or if keys move between shards, remove it and set `routes: true`',
-    );
-  }
 }
 
 /** Reads the nodes for their shards. The shards of one node share a read that is under way. */

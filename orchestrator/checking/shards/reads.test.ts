@@ -2,8 +2,8 @@ import { describe, expect, test } from '@jest/globals';
 import { historyOf } from '../../../checkers/history/history.ts';
 import type { FinalState } from '../final_reads.ts';
 import { convergenceTerms } from '../replicas/terms.ts';
-import { assertNowhereElse } from './entries.ts';
 import { Layout } from './layout.ts';
+import { assertNowhereElse } from './lost_keys.ts';
 import { readRoutedEntries } from './routed_entries.ts';
 import { logsLookSharded, ofUndeclaredShards } from './undeclared.ts';
 

@@ -9,7 +9,8 @@ import type { FinalReaderInput, FinalReads } from '../final_reader.ts';
 import { type FinalReadsOptions, type FinalState, readEach, toReads } from '../final_reads.ts';
 import { nodesText } from '../replicas/describe.ts';
 import { isSame } from '../replicas/watch.ts';
-import { joined, keptKeys, missingKeys } from './entries.ts';
+import { joined } from './entries.ts';
+import { keptKeys, missingKeys } from './lost_keys.ts';
 
 const QUIET_MS = 3000;
 const POLL_MS = 500;

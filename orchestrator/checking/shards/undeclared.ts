@@ -5,7 +5,8 @@ import { listText } from '../../../basics/list_text.ts';
 import { eachOperation, type History, type NodeEntries, type Operation } from '../../../checkers/index.ts';
 import type { FinalReaderInput, FinalReads } from '../final_reader.ts';
 import { type FinalState, toReads } from '../final_reads.ts';
-import { joined, missingKeys } from './entries.ts';
+import { joined } from './entries.ts';
+import { missingKeys } from './lost_keys.ts';
 
 /** What the manifest of such a store lacks. */
 export const DECLARE_SHARDS =

@@ -1,11 +1,13 @@
+import { channel } from 'node:diagnostics_channel';
+import { EventEmitter } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from '@jest/globals';
+import { expect, jest, test } from '@jest/globals';
 import { CommanderError } from 'commander';
 import { createColors } from '../../../basics/text_stream.ts';
 import { GamedayError, problemsError } from '../../model/error.ts';
 import { complaint, errorDocument } from './error_document.ts';
-import { commandLineOf } from './verbose.ts';
+import { showPrograms } from './verbose.ts';
 
 const cli = { root: '/opt/gameday', workingDirectory: '/', terminal: { errColors: createColors(false) } };
 const describeError = (error: unknown, isVerbose: boolean) => complaint(cli as never, error, isVerbose);
@@ -61,6 +63,16 @@ test('an expected error shows its hint, and with --verbose its code, stack and c
 });
 
 test('--verbose shows no password', () => {
+  const commandLineOf = (spawnargs: string[]) => {
+    const child = Object.assign(new EventEmitter(), { pid: 7, spawnargs });
+    // A real subscription would outlast the test.
+    using subscribe = jest.spyOn(channel('child_process'), 'subscribe');
+    subscribe.mockImplementation((listener) => listener({ process: child }, 'child_process'));
+    const write = jest.fn<(line: string) => void>();
+    showPrograms(write);
+    child.emit('spawn');
+    return write.mock.calls[0]![0];
+  };
   expect(commandLineOf(['k6', '--out=http://me:s3 cret@host:9090/write'])).not.toMatch(/s3|cret/);
   expect(commandLineOf(['k6', '--out=http://me:s3@cret@host:9090/write'])).not.toMatch(/s3|cret/);
   expect(commandLineOf(['k6', '--out=http://me:s3/cret@host:9090/write'])).not.toMatch(/s3|cret/);

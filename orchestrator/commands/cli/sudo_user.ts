@@ -1,10 +1,9 @@
-/** Under sudo, what Gameday writes into the user's folders becomes the user's when the command ends. */
+/** The user who ran sudo, and which of root's files may be given to that user. */
 import { spawnSync } from 'node:child_process';
 import { existsSync, lstatSync, readdirSync, type Stats } from 'node:fs';
-import { flushCompileCache } from 'node:module';
-import { dirname, join, resolve, sep } from 'node:path';
+import { dirname, join, sep } from 'node:path';
 import { cacheDirectory } from '../../../tools/places.mjs';
-import { onWritten, tidy } from '../../files/housekeeping.ts';
+import { tidy } from '../../files/housekeeping.ts';
 import { type Choice, type Entry, giveTree, type Owner } from '../../files/owned_tree.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { IMAGE_ENDING } from '../../programs/disk/image.ts';
@@ -26,33 +25,6 @@ const CLIENT_FOLDERS = [
 ];
 /** The times of files come from a coarser clock. */
 const CLOCK_SLACK_MS = 20;
-
-/** @param root Gameday's own folder */
-export function giveFilesAtExit(root: string, environment: NodeJS.ProcessEnv): void {
-  const [uid, gid] = [Number(environment.SUDO_UID), Number(environment.SUDO_GID)];
-  if (!(uid > 0 && gid >= 0)) return;
-  const user = new SudoUser({ uid, gid });
-  const written = new Set<string>();
-  onWritten(({ path, isNew }) => {
-    written.add(resolve(path));
-    // A new file is given at once, so that the user can go on working there even if this process is killed.
-    if (isNew) user.give(path);
-  });
-  const finish = () => {
-    for (const path of outermost(written)) user.give(path);
-    flushCompileCache?.();
-    const modules = join(root, 'node_modules');
-    user.give(lstatSync(modules, { throwIfNoEntry: false })?.uid === 0 ? modules : join(modules, '.cache'));
-    user.giveCaches(environment);
-  };
-  process.once('exit', () => tidy('give the files of this command to the user who ran sudo', finish));
-}
-
-function outermost(paths: ReadonlySet<string>): string[] {
-  const isInside = (path: string): boolean =>
-    path !== dirname(path) && (paths.has(dirname(path)) || isInside(dirname(path)));
-  return [...paths].filter((path) => !isInside(path));
-}
 
 /** What is given to the user: a whole tree, only its top folder, or only what this command has created in it. */
 type Extent = 'tree' | 'top' | 'new';

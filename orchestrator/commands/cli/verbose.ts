@@ -8,12 +8,9 @@ import { shellWord } from '../../model/shell_word.ts';
 export function showPrograms(write: (line: string) => void): void {
   subscribe('child_process', (message) => {
     const child = (message as { readonly process: ChildProcess }).process;
-    child.once('spawn', () => write(`started [${child.pid}] ${commandLineOf(child.spawnargs)}`));
+    // The passwords in URLs are hidden, since this output ends up in the logs of CI jobs.
+    const commandLine = () => mask(mask(child.spawnargs), 'address').map(shellWord).join(' ');
+    child.once('spawn', () => write(`started [${child.pid}] ${commandLine()}`));
     child.once('exit', (code, signal) => write(`exited [${child.pid}] ${signal ?? `with code ${code}`}`));
   });
-}
-
-/** Hides the passwords in URLs: this output ends up in the logs of CI jobs. */
-export function commandLineOf(words: readonly string[]): string {
-  return mask(mask(words), 'address').map(shellWord).join(' ');
 }

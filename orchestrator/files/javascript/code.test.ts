@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
-import { parseCode } from './code.ts';
+import { codeOfSource } from './testing/code.ts';
 
-const parse = (source: string) => parseCode(source.replaceAll('#{', '${'), 'load.ts');
+const parse = (source: string) => codeOfSource(source.replaceAll('#{', '${'), 'load.ts');
 
 test.each([
   ['a comment', "// import 'a'; export default open(__ENV.A)"],
@@ -47,6 +47,6 @@ test.each([
 });
 
 test('only a TypeScript file may have types', () => {
-  expect(parseCode('let a: number;', 'load.ts').syntaxErrors).toEqual([]);
-  expect(parseCode('function a(b: number) {}', 'load.js').syntaxErrors).toMatchObject([{ line: 1, column: 13 }]);
+  expect(codeOfSource('let a: number;', 'load.ts').syntaxErrors).toEqual([]);
+  expect(codeOfSource('function a(b: number) {}', 'load.js').syntaxErrors).toMatchObject([{ line: 1, column: 13 }]);
 });

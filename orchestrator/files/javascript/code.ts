@@ -83,7 +83,7 @@ export function readCode(file: string): Code {
 }
 
 /** @param file its ending says whether the source is TypeScript */
-export function parseCode(source: string, file: string): Code {
+function parseCode(source: string, file: string): Code {
   const reader = new Reader(file);
   try {
     walk(parseProgram(source, isTypeScript(file)), (node, parent) => reader.visit(node, parent));

@@ -76,7 +76,7 @@ function authorizationOf(job: Fields, read: (file: string) => string | undefined
   return token === undefined ? undefined : `Bearer ${token}`;
 }
 
-/** Rejects if the page cannot be read. */
+/** Returns the counters, and the counts of histograms and summaries, by series. Rejects if the page cannot be read. */
 export async function readCounters({ url, headers }: Page, signal: AbortSignal): Promise<Map<string, number>> {
   // The server is the gate's own copy on loopback, for which no certificate is made out.
   const options = { headers, agent: false, rejectUnauthorized: false, signal: withTimeLimit(signal, ANSWER_MS) };
@@ -85,11 +85,6 @@ export async function readCounters({ url, headers }: Page, signal: AbortSignal):
   request.on('error', () => undefined);
   const page = await text(response);
   if (response.statusCode !== 200) throw new Error(`status ${response.statusCode}`);
-  return countersIn(page);
-}
-
-/** Returns the counters, and the counts of histograms and summaries, by series. */
-export function countersIn(page: string): Map<string, number> {
   const types = new Map([...page.matchAll(TYPE)].map(([, name, type]) => [name, type]));
   const counts = (name: string) =>
     types.get(name) === 'counter' || (types.get(name) !== 'gauge' && /_(total|count)$/.test(name));

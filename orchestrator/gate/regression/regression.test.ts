@@ -7,7 +7,7 @@ import type { Side, Trial } from '../record.ts';
 import { addToHistory, cumulativeDrift, readHistory } from './history.ts';
 import { decideOutcome, isUndisturbed, withDoubts } from './outcome.ts';
 import { measureRounds, type SequenceOptions, suspects } from './sequence.ts';
-import { chanceOfMoreErrors, compareFigures, criticalValue } from './statistics.ts';
+import { chanceOfMoreErrors, compareFigures, estimateFromLogRatios } from './statistics.ts';
 
 const USUAL = { throughput: 1000, p50: 1, control: 1, others: 0 };
 
@@ -37,7 +37,9 @@ test.each([
   [10, 0.01, 2.764],
   [120, 0.05, 1.658],
 ])("Student's t with %d degrees and the risk %d is %d", (degrees, risk, value) => {
-  expect(criticalValue(degrees, risk)).toBeCloseTo(value, 2);
+  // The mean of these is 1 / (degrees + 1), and so is its standard error.
+  const { upper } = estimateFromLogRatios([1, ...Array<number>(degrees).fill(0)], risk);
+  expect(Math.log1p(upper) * (degrees + 1) - 1).toBeCloseTo(value, 2);
 });
 
 test("errors are compared by Fisher's exact test", () => {

@@ -24,7 +24,7 @@ const DRIFT = 0.05;
 export type Comparison = Estimate & Readonly<Record<Side | 'pairs', number>>;
 
 /** Returns the one-sided critical value of Student's t, by Newton's method on the series of Abramowitz and Stegun 26.7.3 and 26.7.4. */
-export function criticalValue(degrees: number, risk: number): number {
+function criticalValue(degrees: number, risk: number): number {
   const isOdd = degrees % 2 === 1;
   let angle = 0;
   for (let step = 1; step > 1e-7; angle += step) {

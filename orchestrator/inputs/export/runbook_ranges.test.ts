@@ -4,10 +4,22 @@ import { expect, test } from '@jest/globals';
 import { temporaryFolder } from '../../../basics/testing/folders.ts';
 import { PROJECT_ROOT, RUNBOOKS } from '../project.ts';
 import { exportRules } from '../rules/export.ts';
-import { runbookWarnings, shortRanges } from './runbook_ranges.ts';
+import { runbookWarnings } from './runbook_ranges.ts';
 
 const home = temporaryFolder();
 const block = (queries: string) => `\`\`\`promql drill\n${queries}\n\`\`\`\n`;
+
+function exportOf(...rules: object[]) {
+  const source = { name: 'rules.yml', text: JSON.stringify({ groups: [{ name: 'all', rules }] }) };
+  return exportRules([source], { objectives: new Map(), scrapeIntervalMs: 30_000 });
+}
+
+/** Returns the ranges of which an export warns, also in the sections for single systems. */
+function shortRanges(markdown: string, intervalMs: number): string[] {
+  writeFileSync(join(home, 'A.md'), markdown.replaceAll('## System', '##'));
+  const place = { home, system: 'mine', folder: '.' };
+  return runbookWarnings(exportOf({ alert: 'A', expr: 'x > 0' }), place, intervalMs).map((line) => line.split('`')[1]!);
+}
 
 test.each([
   ['rate(x[29s])', 15, ['x[29s]']],
@@ -22,7 +34,7 @@ test.each([
   ['rate(x[5s])  # the drill shows > 0\nrate(y[5s])', 15, ['x[5s]', 'y[5s]']],
   ['rate(x{path="[5s]"}[$__rate_interval])', 15, []],
 ])('%j with a scrape every %i s has the short ranges %j', (queries, seconds, short) => {
-  expect(shortRanges(block(queries), seconds * 1000).map(({ text }) => text)).toEqual(short);
+  expect(shortRanges(block(queries), seconds * 1000)).toEqual(short);
 });
 
 test('an export warns of the runbooks of exported alerts only', () => {
@@ -34,9 +46,7 @@ test('an export warns of the runbooks of exported alerts only', () => {
     { alert: 'OfRun', expr: 'k6_vus > 0' },
     { alert: 'Undocumented', expr: 'x > 0' },
   ];
-  const source = { name: 'rules.yml', text: JSON.stringify({ groups: [{ name: 'all', rules }] }) };
-  const exported = exportRules([source], { objectives: new Map(), scrapeIntervalMs: 30_000 });
-  expect(runbookWarnings(exported, { home, system: 'mine', folder: 'pages' }, 30_000)).toEqual([
+  expect(runbookWarnings(exportOf(...rules), { home, system: 'mine', folder: 'pages' }, 30_000)).toEqual([
     'warning: pages/linked.md: `x[10s]` is too short for a sample every 30 s: use a range of 2m or more',
     'warning: pages/Named.md: `x[10s]` is too short for a sample every 30 s: use a range of 2m or more',
   ]);
@@ -52,7 +62,7 @@ test.each([RUNBOOKS, 'examples/etcd/runbooks', 'orchestrator/init/templates/runb
       (file) => !ofRun.includes(`alert: ${file.replace('.md', '')}\n`),
     );
     expect(files).not.toEqual([]);
-    const short = files.flatMap((file) => shortRanges(read(folder, file), 120_000).map(({ text }) => [file, text]));
+    const short = files.flatMap((file) => shortRanges(read(folder, file), 120_000).map((text) => [file, text]));
     expect(short).toEqual([]);
   },
 );

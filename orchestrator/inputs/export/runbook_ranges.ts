@@ -46,7 +46,7 @@ export function runbookWarnings({ files, groups }: Export, place: RunbookPlace, 
 }
 
 /** Returns the ranges and subqueries in the `promql` blocks that may hold too few samples for their function. */
-export function shortRanges(markdown: string, intervalMs: number): ShortRange[] {
+function shortRanges(markdown: string, intervalMs: number): ShortRange[] {
   return queriesIn(markdown).flatMap((query) => {
     const visit = (node: SyntaxNode, call: string): ShortRange[] => {
       const inner = node.name === 'FunctionCall' ? calledFunction(node, query) : call;

@@ -9,7 +9,7 @@ import { afterAll, afterEach, beforeAll, expect, jest, test } from '@jest/global
 import { obtain } from '../../../tools/obtain.ts';
 import { planFront } from '../../backends/compose/front.ts';
 import type { RunContext } from '../../context/run_context.ts';
-import { parseCode } from '../../files/javascript/code.ts';
+import { readCode } from '../../files/javascript/code.ts';
 import { layoutOf } from '../../inputs/compose/layout.ts';
 import type { ComposeProject } from '../../inputs/compose/project.ts';
 import type { Cluster } from '../../members/types.ts';
@@ -108,7 +108,7 @@ async function call(
   const services = { api: { image: 'api', ports: [{ target: 80, published: String(staging) }] } };
   const compose = { file: '', services: ['api'], entry: 'api' };
   const layout = layoutOf({ name: 'shop', services } as ComposeProject, undefined, { compose });
-  const script = { code: parseCode(source, 'load.js'), environment, shell, ownHosts: {}, aliases: {}, allow };
+  const script = { code: readCode(file('load.js')), environment, shell, ownHosts: {}, aliases: {}, allow };
   const publications = [{ service: 'api', replica: 0, port: 80, published: node! }];
   const front = isCopy ? planFront(layout, script, publications).front : undefined;
   const journal = {

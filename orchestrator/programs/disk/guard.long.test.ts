@@ -4,7 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, jest, test } from '@jest/globals';
 import { until } from '../../../basics/until.ts';
-import { loopDeviceOf, onOwnDisk } from './guard.ts';
+import { onOwnDisk } from './guard.ts';
+import { loopDeviceOf } from './loop_device.ts';
 import { type Started, startProgram } from './system_programs.ts';
 import { describeWithDisks } from './testing/needs.ts';
 

@@ -3,7 +3,8 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, jest, test } from '@jest/globals';
-import { deviceNumbers, onOwnDisk } from './guard.ts';
+import { onOwnDisk } from './guard.ts';
+import { deviceNumbers } from './loop_device.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'gameday-guard-'));
 const image = join(folder, 'node_0.img');

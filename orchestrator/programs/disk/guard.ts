@@ -2,13 +2,10 @@
  * Guards every operation that harms a file system. A shutdown, freeze, fill or unmount hits whichever file system holds a path,
  * and that is the machine's own if a mount is missing. So these operations take no path, only a descriptor that was checked here.
  */
-import { constants, readdirSync, readFileSync } from 'node:fs';
+import { constants } from 'node:fs';
 import { open } from 'node:fs/promises';
-import { orUndefined } from '../../../basics/or_undefined.ts';
 import { GamedayError } from '../../model/error.ts';
-import { runProgram } from './system_programs.ts';
-
-export const LOOP_MAJOR = 7;
+import { backingFile, deviceNumbers, isBackedBy, LOOP_MAJOR } from './loop_device.ts';
 
 declare const checked: unique symbol;
 /** An open folder on the loop device of one of the run's images. Only `onOwnDisk` makes one, and it is valid until the action ends. */
@@ -40,37 +37,4 @@ export async function onOwnDisk<T>(
   } finally {
     await handle.close();
   }
-}
-
-/** Returns the loop device that holds the image, such as `/dev/loop3`. */
-export async function loopDeviceOf(image: string): Promise<string | undefined> {
-  for (const name of readdirSync('/sys/block').filter((each) => /^loop\d+$/.test(each)))
-    if (await isBackedBy(`/sys/block/${name}`, image)) return `/dev/${name}`;
-  return undefined;
-}
-
-/** Whether a loop device, given by its folder in /sys, holds the image. */
-async function isBackedBy(device: string, image: string): Promise<boolean> {
-  const file = backingFile(device);
-  if (file === image) return true;
-  if (file === undefined || !image.endsWith(file)) return false;
-  // Once the mount namespace of a killed run is gone, the kernel names the file without its mount point. `losetup` compares inodes.
-  const numbers = await runProgram('losetup', ['--noheadings', '--output', 'MAJ:MIN', '--associated', image]);
-  return numbers.split(/\s+/).includes(attribute(`${device}/dev`) ?? 'none');
-}
-
-function backingFile(device: string): string | undefined {
-  return attribute(`${device}/loop/backing_file`) || undefined;
-}
-
-function attribute(path: string): string | undefined {
-  return orUndefined(() => readFileSync(path, 'utf8').replace(/\n$/, ''));
-}
-
-/** Splits `st_dev` as Linux' `major` and `minor` do. */
-export function deviceNumbers(device: bigint): { readonly major: number; readonly minor: number } {
-  return {
-    major: Number(((device >> 8n) & 0xfffn) | ((device >> 32n) & 0xfffff000n)),
-    minor: Number((device & 0xffn) | ((device >> 12n) & 0xffffff00n)),
-  };
 }

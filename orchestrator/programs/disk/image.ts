@@ -6,7 +6,8 @@ import { basename, dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { readFrom } from '../../files/growing_file.ts';
 import { GamedayError, hasCode } from '../../model/error.ts';
-import { loopDeviceOf, type OwnDescriptor, onOwnDisk } from './guard.ts';
+import { type OwnDescriptor, onOwnDisk } from './guard.ts';
+import { loopDeviceOf } from './loop_device.ts';
 import { BLOCK_BYTES, copyOut, pathOf, shutDown, thaw, unmount } from './operations.ts';
 import { runProgram } from './system_programs.ts';
 

@@ -1,7 +1,8 @@
 /** Operations on a whole file system. Each function takes a descriptor from `guard.ts`, and acts only through that descriptor. */
 import { constants } from 'node:fs';
 import { type FileHandle, open, statfs } from 'node:fs/promises';
-import { LOOP_MAJOR, type OwnDescriptor } from './guard.ts';
+import type { OwnDescriptor } from './guard.ts';
+import { LOOP_MAJOR } from './loop_device.ts';
 import { findProgram, INHERITED, runProgram, type Started, startProgram } from './system_programs.ts';
 
 /** `EXT4_IOC_SHUTDOWN`, `FIFREEZE` and `FITHAW` of Linux. */

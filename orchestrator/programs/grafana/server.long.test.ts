@@ -3,17 +3,15 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { get } from 'node:http';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
 import { locate } from '../../../tools/locate.ts';
 import { thisMachine } from '../../../tools/surroundings.ts';
 import { serveRelease } from '../../../tools/testing/release_server.ts';
 import { root } from '../../testing/cli.ts';
-import { Child } from '../process/child.ts';
+import { Child, type ChildOptions } from '../process/child.ts';
 import { freePort } from '../process/ports.ts';
 import { ProcessRegistry } from '../process/registry.ts';
-import { startServer } from '../process/server.ts';
-import { readDashboards, sharedDashboardFiles } from './dashboard_files.ts';
-import { dashboardLink, type GrafanaOptions, grafanaProgram, installationOf } from './server.ts';
+import { dashboardLink, type GrafanaSetup, installationOf, startGrafana } from './server.ts';
 import { installDeb, installHomebrew, installRelease } from './testing/installations.ts';
 
 let folder: string;
@@ -33,25 +31,37 @@ function plainFolder(): string {
 }
 
 /** Finds Grafana on the PATH, and starts it. Resolves with its URL. */
-async function start(PATH: string, more: Partial<GrafanaOptions> = {}): Promise<string> {
+async function start(PATH: string, more: Partial<GrafanaSetup> = {}): Promise<string> {
   const environment = { PATH, HOME: folder };
   const { tool, attempts } = await locate('grafana', { ...thisMachine(), environment });
   if (tool === undefined) throw new Error(JSON.stringify(attempts));
   const prometheus = open.use(await serveRelease(new Map([['labels', Buffer.from('{"status":"success"}')]])));
-  const program = grafanaProgram({
-    root,
-    installation: installationOf(tool, environment),
-    directory: join(folder, 'grafana'),
+  const replaced = jest.replaceProperty(process, 'env', {
+    ...process.env,
+    HOME: folder,
+    XDG_CACHE_HOME: '',
+    GRAFANA_HOME: '',
+  });
+  open.defer(() => replaced.restore());
+  const setup: GrafanaSetup = {
     port: await freePort(),
     prometheusUrl: prometheus.url,
     scrapeIntervalMs: 1000,
-    dashboards: readDashboards(sharedDashboardFiles(root, ['overview', 'faults'])).dashboards,
+    sharedDashboards: ['overview', 'faults'],
+    ownDashboards: [],
     ...more,
-  });
+  };
   const registry = new ProcessRegistry({ file: join(folder, 'processes.json'), runId: 'test', runDirectory: folder });
   const { signal } = new AbortController();
-  const child = await startServer(program, { directory: folder, signal, spawn: (it) => Child.start(it, registry) });
-  open.defer(async () => void (await child.stop(0)));
+  const spawn = async (options: ChildOptions) => {
+    const child = await Child.start(options, registry);
+    open.defer(async () => void (await child.stop(0)));
+    return child;
+  };
+  const notes: string[] = [];
+  const context = { root, note: (text: string) => notes.push(text) };
+  const program = await startGrafana(context, tool, setup, { directory: folder, signal, spawn });
+  if (program === undefined) throw new Error(notes.at(-1));
   return program.url;
 }
 
@@ -114,7 +124,9 @@ test('a Grafana that ends is reported with its last words, and one without its f
   const home = plainFolder();
   const path = installRelease(home);
   rmSync(join(home, 'public'), { recursive: true });
-  await expect(start(dirname(path))).rejects.toThrow(/^grafana did not start.*\n.*Failed to detect generated/);
+  await expect(start(dirname(path))).rejects.toThrow(
+    /without Grafana: grafana did not start.*\n.*Failed to detect generated/,
+  );
   rmSync(join(home, 'conf'), { recursive: true });
   mkdirSync(join(folder, 'empty'));
   expect(() => installationOf({ path, version: '13.0.1' }, { GRAFANA_HOME: join(folder, 'empty') })).toThrow(

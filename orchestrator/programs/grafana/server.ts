@@ -21,7 +21,7 @@ export interface Installation {
   readonly pluginCache?: string;
 }
 
-export interface GrafanaOptions extends Provisioned {
+interface GrafanaOptions extends Provisioned {
   readonly installation: Installation;
   /** This folder is emptied, and then holds Grafana's settings and data. */
   readonly directory: string;
@@ -72,7 +72,7 @@ function withoutForeignSettings(): Record<string, undefined> {
 }
 
 /** Writes Grafana's files, and returns how to start it. */
-export function grafanaProgram(options: GrafanaOptions): ServerProgram {
+function grafanaProgram(options: GrafanaOptions): ServerProgram {
   const { directory, port } = options;
   const { binary, home, pluginCache } = options.installation;
   const url = `http://127.0.0.1:${port}`;

@@ -1,9 +1,10 @@
 import { expect, test } from '@jest/globals';
-import { parseCode } from '../../files/javascript/code.ts';
+import { codeOfSource } from '../../files/javascript/testing/code.ts';
 import { addressValues, addressVariablesIn } from './address_variables.ts';
 
 const NODE = 'http://127.0.0.1:20480';
-const valuesFor = (source: string, url = NODE) => addressValues(addressVariablesIn(parseCode(source, 'load.ts')), url);
+const valuesFor = (source: string, url = NODE) =>
+  addressValues(addressVariablesIn(codeOfSource(source, 'load.ts')), url);
 /** An expression in a template literal. */
 const put = (expression: string) => `$\{${expression}}`;
 

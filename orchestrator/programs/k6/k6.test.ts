@@ -1,8 +1,17 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
+import { temporaryFolder } from '../../../basics/testing/folders.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { Scenario } from '../../model/scenario.ts';
+import type { ExitStatus } from '../process/exit_status.ts';
 import { loadEnvironment } from './environment.ts';
-import { interpretExit } from './k6.ts';
+import { K6 } from './k6.ts';
+
+const log = join(temporaryFolder(), 'k6.log');
+writeFileSync(log, 'line 3: no such thing\n');
+const failureAfter = (status: ExitStatus) =>
+  new K6({ exited: Promise.resolve(status) } as never, 0, log, {}).testFailure();
 
 describe("k6's exit code", () => {
   test.each([
@@ -10,18 +19,18 @@ describe("k6's exit code", () => {
     [99, 'threshold'],
     [110, 'marked'],
   ])('%d: the load ran, with the failure %p', (code, failure) =>
-    expect(interpretExit({ code, signal: null }, '')).toBe(failure),
+    expect(failureAfter({ code, signal: null })).resolves.toBe(failure),
   );
 
-  test.each([1, 97, 104, 105, 107, 108, 109])('%d: k6 could not do its work', (code) => {
-    expect(() => interpretExit({ code, signal: null }, 'line 3: no such thing')).toThrow(GamedayError);
-    expect(() => interpretExit({ code, signal: null }, 'line 3: no such thing')).toThrow(
+  test.each([1, 97, 104, 105, 107, 108, 109])('%d: k6 could not do its work', async (code) => {
+    await expect(failureAfter({ code, signal: null })).rejects.toThrow(GamedayError);
+    await expect(failureAfter({ code, signal: null })).rejects.toThrow(
       `k6 exited with code ${code}; the end of its log:\nline 3: no such thing`,
     );
   });
 
-  test('a signal is neither', () => {
-    expect(() => interpretExit({ code: null, signal: 'SIGKILL' }, '')).toThrow('k6 was ended by SIGKILL');
+  test('a signal is neither', async () => {
+    await expect(failureAfter({ code: null, signal: 'SIGKILL' })).rejects.toThrow('k6 was ended by SIGKILL');
   });
 });
 

@@ -101,14 +101,6 @@ interface ScriptSource {
   readonly variables: Readonly<Record<string, string>>;
 }
 
-/** Interprets k6's exit status. Returns undefined for a passed test, and throws LOAD_FAILED if k6 itself failed. */
-export function interpretExit(status: ExitStatus, logTail: string): TestFailure | undefined {
-  if (status.code === 0) return undefined;
-  if (status.code === FAILED_TEST.threshold) return 'threshold';
-  if (status.code === FAILED_TEST.marked) return 'marked';
-  throw new GamedayError('LOAD_FAILED', `k6 ${exitText(status)}; the end of its log:\n${logTail}`);
-}
-
 type K6Process = Pick<Child, 'status' | 'exited' | 'signal' | 'stop'>;
 interface StartOptions extends Pick<K6Options, 'logFormat'> {
   /** Whether k6 is made to collect garbage before it is resumed. The load then reuses the memory of the init code. */
@@ -247,7 +239,11 @@ export class K6 {
 
   /** Waits for k6 to exit. Resolves with undefined for a passed test, and throws LOAD_FAILED if k6 itself failed. */
   async testFailure(): Promise<TestFailure | undefined> {
-    return interpretExit(await this.exited, this.logTail());
+    const status = await this.exited;
+    if (status.code === 0) return undefined;
+    if (status.code === FAILED_TEST.threshold) return 'threshold';
+    if (status.code === FAILED_TEST.marked) return 'marked';
+    throw new GamedayError('LOAD_FAILED', `k6 ${exitText(status)}; the end of its log:\n${this.logTail()}`);
   }
 
   get exited(): Promise<ExitStatus> {

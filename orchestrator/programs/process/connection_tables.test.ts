@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { connectionIn, currentIn } from './connection_tables.ts';
+import { connectionIn, currentIn } from './proc_net.ts';
 
 const row = (ends: string, state: string, inode: number) =>
   `   3: ${ends} ${state} 00000000:00000000 00:00000000 00000000  1000        0 ${inode} 1 0000000000000000 20 4 30 10 -1`;

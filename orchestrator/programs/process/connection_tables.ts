@@ -6,6 +6,7 @@ import { release } from 'node:os';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { orUndefined, textOrEmpty } from '../../../basics/or_undefined.ts';
 import { hasEnded } from './holdings.ts';
+import { type ConnectionEnd, connectionIn, currentIn, type Row } from './proc_net.ts';
 
 export interface Connections {
   readonly count: number;
@@ -13,27 +14,9 @@ export interface Connections {
   readonly ends?: readonly ConnectionEnd[];
 }
 
-/** The other end of the connection has the two swapped. Each is only for comparing. */
-export interface ConnectionEnd {
-  readonly own: string;
-  readonly peer: string;
-}
-
-interface Row extends ConnectionEnd {
-  readonly inode: string;
-  readonly isEstablished: boolean;
-}
-
 type Table = ReadonlyMap<string, Row>;
 
 const LINKS_PER_TURN = 500;
-/**
- * A row of `/proc/net/tcp` has its number, both addresses, the state, five other columns, and the inode. The last four bytes of an
- * address are the same whether a socket of IPv4 or of IPv6 shows it.
- */
-const TCP_ROW = /^ *\d+: \w*(\w{8}:\w+) \w*(\w{8}:\w+) (\w\w)(?: +\S+){5} +(\d+) /;
-const ESTABLISHED = '01';
-const LISTEN = '0A';
 
 /** The connections of network namespaces at one moment. Members that share a namespace share one reading of it. */
 export class ConnectionTables {
@@ -76,13 +59,6 @@ export class ConnectionTables {
   }
 }
 
-/** Reads `CurrEstab` from `/proc/net/snmp`, which has a line of names and a line of values for each protocol. */
-export function currentIn(snmp: string): number | undefined {
-  const [names = [], values = []] = (snmp.match(/^Tcp: .*/gm) ?? []).map((line) => line.split(' '));
-  const value = values[names.indexOf('CurrEstab')];
-  return value === undefined ? undefined : Number(value);
-}
-
 async function readTable(pid: number): Promise<Table> {
   // An empty table costs as much as a short one.
   const hasIPv6 = /^TCP6: inuse [1-9]/m.test(textOrEmpty(`/proc/${pid}/net/sockstat6`));
@@ -95,10 +71,4 @@ async function readTable(pid: number): Promise<Table> {
     }
   }
   return table;
-}
-
-/** Returns undefined for a listener, and for a socket that no process holds, as in TIME_WAIT. */
-export function connectionIn(line: string): Row | undefined {
-  const [, own = '', peer = '', state, inode = '0'] = TCP_ROW.exec(line) ?? [];
-  return state === LISTEN || inode === '0' ? undefined : { own, peer, inode, isEstablished: state === ESTABLISHED };
 }

@@ -73,8 +73,7 @@ function parseHost(hex: string): string {
   return bytes.length === 4 ? bytes.join('.') : bytes.toString('hex').replace(/.{4}(?!$)/g, '$&:');
 }
 
-/** Reads the sockets from `lsof`. It is exported so that it is tested on Linux, too. */
-export async function socketsFromLsof(pids: readonly number[]): Promise<Socket[]> {
+async function socketsFromLsof(pids: readonly number[]): Promise<Socket[]> {
   const output = await tryRun('lsof', ['-nP', '-iTCP', '-sTCP:ESTABLISHED', '-Fpn']);
   const sockets: Socket[] = [];
   let pid: number | undefined;

@@ -21,8 +21,9 @@ test('EPERM means that a group has ended, unless its leader still runs', () => {
 testWith('ps', isOnPath('ps'))('a start time from ps does not depend on the time zone', () => {
   // Jest's `process.env` is a copy that `ps` would not inherit, so each zone gets a process of its own.
   const script = `
-    import { tableFromPs } from './orchestrator/programs/process/process_table.ts';
-    process.stdout.write(tableFromPs().rows.find(({ pid }) => pid === ${process.pid}).started);`;
+    import { readProcessTable } from './orchestrator/programs/process/process_table.ts';
+    import { asOnMacOs } from './orchestrator/programs/process/testing/macos.ts';
+    process.stdout.write(asOnMacOs(readProcessTable).rows.find(({ pid }) => pid === ${process.pid}).started);`;
   const starts = ['JST-9', 'EST5'].map((zone) =>
     execFileSync(process.execPath, ['--no-warnings', '--input-type=module', '--eval', script], {
       env: { ...process.env, TZ: zone },

@@ -108,8 +108,7 @@ function startTicks(started: string): number {
   return Number(started.split(':')[1]) || 0;
 }
 
-/** Reads the table from `ps`. It is exported so that it is tested on Linux, too. */
-export function tableFromPs(): ProcessTable {
+function tableFromPs(): ProcessTable {
   const rows = rowsFromPs(ps('-A', '-o', PS_COLUMNS));
   let marks: ReadonlyMap<number, string | undefined> | undefined;
   return {

@@ -10,9 +10,10 @@ import { describeOnLinux, describeWith, isOnPath } from '../../../basics/testing
 import { until } from '../../../basics/until.ts';
 import { Child } from './child.ts';
 import { MARK_VARIABLE, newMark } from './mark.ts';
-import { isStopped, readProcess, readProcessTable, tableFromPs } from './process_table.ts';
+import { isStopped, readProcess, readProcessTable } from './process_table.ts';
 import { identify, ProcessTree } from './process_tree.ts';
 import { ProcessRegistry } from './registry.ts';
+import { asOnMacOs } from './testing/macos.ts';
 
 let directory: string;
 let commands: Child[];
@@ -63,7 +64,9 @@ function stranger(...words: string[]): number {
 const pidsOf = (tree: ProcessTree) => tree.members().map(({ pid }) => pid);
 // The scripts need `setsid`.
 describeOnLinux('by /proc', () => testMembers(readProcessTable));
-(isOnPath('ps') ? describeOnLinux : describeWith('ps', false))('by ps', () => testMembers(tableFromPs));
+(isOnPath('ps') ? describeOnLinux : describeWith('ps', false))('by ps', () =>
+  testMembers(() => asOnMacOs(readProcessTable)),
+);
 
 describeOnLinux('a scan soon after another', () => {
   test('skips the strangers, and finds a new member', async () => {

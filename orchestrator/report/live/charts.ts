@@ -22,8 +22,9 @@ import {
 import { Budget } from '../team/budget.ts';
 import { openDashboard } from '../team/open.ts';
 import type { LiveCharts, LivePanel, Tile } from './data.ts';
+import { liveWindow } from './range_cache.ts';
 import type { Subject } from './subject.ts';
-import { LATE_MS, QUANTILES, type Rates, type Traffic } from './traffic.ts';
+import { QUANTILES, type Rates, type Traffic } from './traffic.ts';
 
 export interface ChartInput {
   readonly subject: Subject;
@@ -36,26 +37,12 @@ export interface ChartInput {
 
 type Drawn = Omit<LivePanel, 'error'> & { readonly error?: string; readonly chart: ChartData };
 
-const POINTS_MAX = 600;
 /**
  * The heights of the large charts in CSS pixels. The large charts fit on the first screen of a window that is 720
  * pixels high.
  */
 const HEIGHTS = { two: [250, 140], three: [195, 110, 85] };
 const LATENCY_COLORS = ['series-5', 'series-1', 'series-3'];
-
-/**
- * Returns the grid for a span. Its points are multiples of the step, which doubles as the span grows. So successive
- * requests share their points, and the cache can answer them.
- */
-export function liveWindow({ from, to }: Span, now: number, scrapeIntervalMs: number): QueryWindow {
-  const doublings = Math.max(0, Math.ceil(Math.log2((to - from) / scrapeIntervalMs / POINTS_MAX)));
-  const stepMs = scrapeIntervalMs * 2 ** doublings;
-  const first = Math.floor(from / stepMs) * stepMs;
-  const last = Math.min(Math.ceil(to / stepMs), Math.floor((now - LATE_MS) / stepMs)) * stepMs;
-  const end = Math.max(first, Math.min(to, now - LATE_MS));
-  return { from: first, to: Math.max(first, last), end, stepMs, scrapeIntervalMs };
-}
 
 /**
  * Returns the charts of rates by outcome and of latencies. A standing cluster also gets a chart of the nodes that

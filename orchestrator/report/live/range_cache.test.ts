@@ -1,8 +1,7 @@
 import { expect, test } from '@jest/globals';
 import type { Grid } from '../../model/verdict.ts';
 import { promGrid } from '../panels.ts';
-import { liveWindow } from './charts.ts';
-import { RangeCache } from './range_cache.ts';
+import { liveWindow, RangeCache } from './range_cache.ts';
 
 /** A Prometheus with a series whose samples are 5 s late, and another one that ends at 100 s. */
 function setUp() {

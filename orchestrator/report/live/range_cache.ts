@@ -1,8 +1,10 @@
 /** Remembers the results of range queries, so that a chart of hours asks Prometheus only for its newest points. */
-import type { Grid } from '../../model/verdict.ts';
+import type { Grid, Span } from '../../model/verdict.ts';
 import { type MatrixSeries, type QueryLimits, readsWholeRange } from '../../programs/prometheus/api.ts';
 import { joined } from '../../programs/prometheus/pieces.ts';
+import type { QueryWindow } from '../interpolate.ts';
 import type { RangeQueries } from '../panels.ts';
+import { LATE_MS } from './traffic.ts';
 
 interface Known {
   readonly fromMs: number;
@@ -14,6 +16,20 @@ interface Known {
 
 /** A result that nobody has asked for in this time is forgotten. */
 const KEPT_MS = 120_000;
+const POINTS_MAX = 600;
+
+/**
+ * Returns the grid for a span. Its points are multiples of the step, which doubles as the span grows. So successive
+ * requests share their points, and the cache can answer them.
+ */
+export function liveWindow({ from, to }: Span, now: number, scrapeIntervalMs: number): QueryWindow {
+  const doublings = Math.max(0, Math.ceil(Math.log2((to - from) / scrapeIntervalMs / POINTS_MAX)));
+  const stepMs = scrapeIntervalMs * 2 ** doublings;
+  const first = Math.floor(from / stepMs) * stepMs;
+  const last = Math.min(Math.ceil(to / stepMs), Math.floor((now - LATE_MS) / stepMs)) * stepMs;
+  const end = Math.max(first, Math.min(to, now - LATE_MS));
+  return { from: first, to: Math.max(first, last), end, stepMs, scrapeIntervalMs };
+}
 
 export class RangeCache implements RangeQueries {
   readonly #api: RangeQueries;

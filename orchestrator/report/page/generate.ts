@@ -5,6 +5,7 @@
  *     npm run node -- orchestrator/report/page/generate.ts --check    exits 1 when a file there is not what would be written
  */
 import { readFileSync, writeFileSync } from 'node:fs';
+import { stripTypeScriptTypes } from 'node:module';
 import { fileURLToPath } from 'node:url';
 
 /** Returns the sources of a module and of all that it imports at run time, dependencies first. */
@@ -21,8 +22,6 @@ function collectSources(module: URL, seen = new Set<string>()): string[] {
  * modules share no top-level name and import no package at run time. A test parses the result.
  */
 function joinModules(sources: readonly string[]): string {
-  // Jest has a `node:module` of its own, which cannot strip types.
-  const { stripTypeScriptTypes } = process.getBuiltinModule('node:module');
   const bodies = sources.map((source) =>
     stripTypeScriptTypes(source)
       .replace(/^import\s[^;]*?from '[^']*';$/gm, '')
@@ -45,25 +44,14 @@ function generatedScripts(): Record<string, string> {
   };
 }
 
-function scriptPath(name: string): string {
-  return fileURLToPath(new URL(`../generated/${name}`, import.meta.url));
-}
-
-/** Returns the paths of the files in `generated/` that differ from what `browser/` gives. */
-export function outdatedScripts(): string[] {
-  return Object.entries(generatedScripts())
-    .filter(([name, script]) => readFileSync(scriptPath(name), 'utf8') !== script)
-    .map(([name]) => scriptPath(name));
-}
-
 function main(): void {
-  if (!process.argv.includes('--check')) {
-    for (const [name, script] of Object.entries(generatedScripts())) writeFileSync(scriptPath(name), script);
-    return;
-  }
-  for (const path of outdatedScripts()) {
-    console.error(`${path} is not what browser/ generates: run npm run node -- orchestrator/report/page/generate.ts`);
-    process.exitCode = 1;
+  for (const [name, script] of Object.entries(generatedScripts())) {
+    const path = fileURLToPath(new URL(`../generated/${name}`, import.meta.url));
+    if (!process.argv.includes('--check')) writeFileSync(path, script);
+    else if (readFileSync(path, 'utf8') !== script) {
+      console.error(`${path} is not what browser/ generates: run npm run node -- orchestrator/report/page/generate.ts`);
+      process.exitCode = 1;
+    }
   }
 }
 

@@ -1,12 +1,14 @@
 import { resolve } from 'node:path';
 import { expect, test } from '@jest/globals';
+import { temporaryFolder } from '../../../basics/testing/folders.ts';
 import type { PushQueries } from '../../inputs/requests/pushed.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { LoadSummary } from '../../programs/k6/summary.ts';
 import type { MatrixSeries, NativeHistogram } from '../../programs/prometheus/api.ts';
 import { requestsDashboard } from '../run_options.ts';
-import { collectRequests } from './collect.ts';
+import { withRequests } from './collect.ts';
 
+const runDirectory = temporaryFolder();
 const START = 1_800_000_000_000;
 const FAILED = { status: '500', expected_response: 'false' };
 
@@ -42,15 +44,14 @@ function recordOf(...ends: number[]): RunRecord {
   return { startedAt: START - 5000, nodes: [], load } as unknown as RunRecord;
 }
 
-function collect(series: MatrixSeries[], summary: Partial<LoadSummary> = {}, record = recordOf(10)) {
+async function collect(series: MatrixSeries[], summary: Partial<LoadSummary> = {}, record = recordOf(10)) {
   const dashboard = requestsDashboard(resolve(import.meta.dirname, '../../..'));
-  return collectRequests({
-    record,
-    runDirectory: '/older',
-    api: apiOf(series),
-    summary: { metrics: [], thresholds: [], ...summary },
-    dashboard,
-  });
+  const input = { record, load: { metrics: [], thresholds: [], ...summary } };
+  const problems: string[] = [];
+  const options = { runDirectory, requests: { api: apiOf(series), dashboard } };
+  const { requests } = await withRequests(input as never, options, problems);
+  expect(problems).toEqual([]);
+  return requests;
 }
 
 const counter = (name: string, count: number) => ({ name, type: 'counter', contains: '', values: { count } });

@@ -15,7 +15,7 @@ import { checksTable, errorsTable, routesTable } from './tables.ts';
 import type { Requests } from './types.ts';
 import { storeWorst, worstOf } from './worst.ts';
 
-export interface RequestSources extends RequestSource {
+interface RequestSources extends RequestSource {
   readonly summary: LoadSummary | null;
   /** The path of the dashboard whose first row defines the charts. */
   readonly dashboard: string;
@@ -42,7 +42,7 @@ export async function withRequests(input: ReportInput, options: Options, problem
 }
 
 /** Returns undefined if the load has operations, or neither a request nor a failed check. */
-export async function collectRequests(sources: RequestSources): Promise<Requests | undefined> {
+async function collectRequests(sources: RequestSources): Promise<Requests | undefined> {
   const { record, summary } = sources;
   if (record.load === null || (summary !== null && usesLibrary(summary))) return undefined;
   const load = { from: record.load.from, to: record.load.to ?? runEnd(record) };

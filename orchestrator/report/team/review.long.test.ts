@@ -5,7 +5,7 @@ import { temporaryFolder } from '../../../basics/testing/folders.ts';
 import type { Prometheus } from '../../programs/prometheus/server.ts';
 import { store } from '../../programs/prometheus/write_series.ts';
 import { startJudge } from '../../testing/prometheus.ts';
-import { parseDashboard } from '../dashboards.ts';
+import { loadDashboards } from '../dashboards.ts';
 import { windowOf } from '../panels.ts';
 import { START, syntheticRecord } from '../testdata/synthetic.ts';
 import { writeReports } from '../write.ts';
@@ -49,14 +49,19 @@ beforeAll(async () => {
 
 const panel = (title: string, ...exprs: string[]) => ({ title, targets: exprs.map((expr) => ({ expr })) });
 const dashboard = (list: object[], ...panels: object[]) => ({ title: 'Shop', templating: { list }, panels });
-const modelOf = (...parts: Parameters<typeof dashboard>) => parseDashboard(dashboard(...parts), 'shop.json');
 const queried = (query: unknown, more = {}) => ({ type: 'query', query, ...more });
 const saved = (value: unknown) => ({ current: { value } });
 const job = { name: 'job', ...queried('label_values(shop_uptime_seconds, job)') };
 
-function review(...parts: Parameters<typeof dashboard>) {
+async function modelOf(...parts: Parameters<typeof dashboard>) {
+  const file = join(directory, 'shop.json');
+  writeFileSync(file, JSON.stringify(dashboard(...parts)));
+  return (await loadDashboards([file]))[0]!;
+}
+
+async function review(...parts: Parameters<typeof dashboard>) {
   const { api } = prometheus;
-  return reviewDashboards([modelOf(...parts)], { record, api, lookups: api, window });
+  return reviewDashboards([await modelOf(...parts)], { record, api, lookups: api, window });
 }
 
 test.each([
@@ -76,7 +81,7 @@ test.each([
   [{ type: 'textbox', query: 'a"b' }, 'a\\"b'],
   [{ type: 'constant', query: '$job' }, 'shop'],
 ])('the variable %j is %j', async (variable, value) => {
-  const model = modelOf(
+  const model = await modelOf(
     [{ name: 'v', ...variable }, job],
     panel('P', 'label_replace(vector(1), "a", "[[v]]", "", "")'),
   );

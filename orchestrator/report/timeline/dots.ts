@@ -45,7 +45,7 @@ export interface OperationDots {
 }
 
 /** Thins each kind separately, so that a million successes never take the place of one failure. */
-export class DotCollector {
+class DotCollector {
   readonly #window: Span;
   readonly #origin: number;
   /** Load scripts begin every key and value with it. */

@@ -3,7 +3,7 @@
 import { groupBy } from '../../../basics/group_by.ts';
 import type { Metrics } from '../../../basics/metrics.ts';
 import type { LinkReading } from '../../programs/link_filter.ts';
-import type { ConnectionEnd } from '../../programs/process/connection_tables.ts';
+import type { ConnectionEnd } from '../../programs/process/proc_net.ts';
 import { labelsOf, type Named } from './series.ts';
 
 const LABELS = ['member', 'group', 'peer', 'peer_group'] as const;

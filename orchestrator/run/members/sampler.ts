@@ -7,7 +7,8 @@ import { setTimeout as delay, setImmediate as nextTurn } from 'node:timers/promi
 import type { Metrics } from '../../../basics/metrics.ts';
 import type { Probes, Usage } from '../../members/member.ts';
 import type { Cluster, ClusterNode } from '../../members/types.ts';
-import { type ConnectionEnd, ConnectionTables } from '../../programs/process/connection_tables.ts';
+import { ConnectionTables } from '../../programs/process/connection_tables.ts';
+import type { ConnectionEnd } from '../../programs/process/proc_net.ts';
 import { type ProcessTable, readProcessTable } from '../../programs/process/process_table.ts';
 import { LinkSeries } from './link_series.ts';
 import { LinkWatch } from './links.ts';

@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import { mask } from '../../../basics/secrets/mask.ts';
 import { isBaseUrl } from '../../inputs/manifest/targets.ts';
 import { baseUrl, instanceOf, withCredentials } from '../../model/node_address.ts';
-import { nodeTarget } from './scrape.ts';
+import { memberTarget } from './scrape.ts';
 
 test.each([
   ['HTTP://LocalHost:80/', 'http://localhost', 'localhost'],
@@ -28,7 +28,7 @@ test('each node has its own credentials', () => {
 
 test("the path of a node's URL comes before that of its metrics, unless they have a port of their own", () => {
   const node = { index: 0, url: 'http://[::1]/shop', place: { ports: { http: 80, metrics: 9100 } } };
-  const target = (port?: string) => nodeTarget(node, { path: '/m', port }, 'x');
+  const target = (port?: string) => memberTarget(node, { name: 'x', metrics: { path: '/m', port } } as never)!;
   expect(target()).toMatchObject({ targets: ['[::1]'], labels: { __metrics_path__: '/shop/m' } });
   expect(target('http').labels.__metrics_path__).toBe('/shop/m');
   expect(target('metrics')).toMatchObject({ targets: ['[::1]:9100'], labels: { __metrics_path__: '/m' } });

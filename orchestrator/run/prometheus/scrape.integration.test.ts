@@ -15,7 +15,7 @@ import type { Prometheus } from '../../programs/prometheus/server.ts';
 import { store } from '../../programs/prometheus/write_series.ts';
 import { startScraper } from '../../testing/prometheus.ts';
 import { writePrometheusFiles, writeTargets } from './files.ts';
-import { nodeTarget, slowPages, unboundedSeries, untilScraped } from './scrape.ts';
+import { memberTarget, slowPages, unboundedSeries, untilScraped } from './scrape.ts';
 import { renamedMetrics } from './taken_names.ts';
 
 const root = resolve(import.meta.dirname, '../../..');
@@ -71,7 +71,7 @@ function nativeHistogram(): Buffer {
 
 const directory = mkdtempSync(join(tmpdir(), 'gameday-scrape-'));
 const servers: Server[] = [];
-let nodes: Parameters<typeof nodeTarget>[0][];
+let nodes: Parameters<typeof memberTarget>[0][];
 let prometheus: Prometheus;
 /** A time at which every page had been read. On a busy machine any later scrape may time out. */
 let scrapedAt: number;
@@ -112,7 +112,8 @@ beforeAll(async () => {
 
 /** All nodes, with these times. */
 function target(times: Pick<SystemMetrics, 'timeoutSeconds'>): void {
-  const groups = nodes.map((node) => nodeTarget(node, { path: '/metrics?format=prometheus', ...times }, 'demo'));
+  const manifest = { name: 'demo', metrics: { path: '/metrics?format=prometheus', ...times } };
+  const groups = nodes.map((node) => memberTarget(node, manifest as never)!);
   writeTargets(directory, groups);
 }
 

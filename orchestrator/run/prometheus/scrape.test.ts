@@ -1,25 +1,28 @@
 import { expect, test } from '@jest/globals';
 import { parseDocument } from 'yaml';
+import type { SystemMetrics } from '../../../api/system.ts';
 import type { PromApi, ScrapeTarget } from '../../programs/prometheus/api.ts';
-import { delayRules, nodeTarget, untilScraped } from './scrape.ts';
+import { delayRules, memberTarget, untilScraped } from './scrape.ts';
 
 const place = { index: 1, host: '10.0.0.1', ports: { http: 80, metrics: 9100 }, dataDirectory: '' };
+const targetOf = (node: Parameters<typeof memberTarget>[0], metrics: SystemMetrics) =>
+  memberTarget(node, { name: 'x', metrics } as never)!;
 
 test('a node is the instance of its first port, whatever port its metrics are on', () => {
   const node = { index: 1, url: 'http://10.0.0.1', place };
-  expect(nodeTarget(node, { path: '/m' }, 'x')).toMatchObject({
+  expect(targetOf(node, { path: '/m' })).toMatchObject({
     targets: ['10.0.0.1'],
     labels: { job: 'x', node: '1', instance: '10.0.0.1', __metrics_path__: '/m' },
   });
-  expect(nodeTarget(node, { path: '/m', port: 'metrics' }, 'x')).toMatchObject({
+  expect(targetOf(node, { path: '/m', port: 'metrics' })).toMatchObject({
     targets: ['10.0.0.1:9100'],
     labels: { instance: '10.0.0.1' },
   });
-  expect(nodeTarget(node, { path: '/v1/metrics?format=prometheus' }, 'x').labels).toMatchObject({
+  expect(targetOf(node, { path: '/v1/metrics?format=prometheus' }).labels).toMatchObject({
     __metrics_path__: '/v1/metrics',
     __param_format: 'prometheus',
   });
-  expect(nodeTarget({ ...node, url: 'https://10.0.0.1:1' }, { path: '/m' }, 'x').labels.__scheme__).toBe('https');
+  expect(targetOf({ ...node, url: 'https://10.0.0.1:1' }, { path: '/m' }).labels.__scheme__).toBe('https');
 });
 
 test.each([
@@ -29,7 +32,7 @@ test.each([
   [{ intervalSeconds: 5, timeoutSeconds: 2 }, '5000ms', '2000ms', '4000ms'],
 ])('%j: a scrape has its time, and rules wait for the slowest', (times, interval, timeout, offset) => {
   const metrics = { path: '/m', ...times };
-  const { labels } = nodeTarget({ index: 1, url: 'http://10.0.0.1', place }, metrics, 'x');
+  const { labels } = targetOf({ index: 1, url: 'http://10.0.0.1', place }, metrics);
   expect([labels.__scrape_interval__, labels.__scrape_timeout__]).toEqual([interval, timeout]);
   const configuration = parseDocument('global: { rule_query_offset: 3s }');
   delayRules(configuration, metrics);

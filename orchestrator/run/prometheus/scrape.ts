@@ -90,7 +90,7 @@ export function memberTarget(
  * Returns the `file_sd` entry for a node. Its `instance` names the node's first port, even if metrics are on another
  * port.
  */
-export function nodeTarget(
+function nodeTarget(
   { index, url, place }: { readonly index: number; readonly url: string; readonly place: Pick<NodePlace, 'ports'> },
   metrics: SystemMetrics,
   system: string,

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { trialResult } from './trial.ts';
+import { trialResult } from './result.ts';
 
 const objectionsIn = (record: object) =>
   trialResult({ scenario: { examinesMembers: true }, ...record } as never, new Set()).objections;

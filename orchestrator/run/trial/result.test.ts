@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { trialResult } from './trial.ts';
+import { trialResult } from './result.ts';
 
 const LOSS = { durable: false, isExact: true, lostWrites: 3, writes: 100, lost: [], occurrences: { from: 1500 } };
 

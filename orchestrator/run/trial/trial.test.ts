@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
 import type { RunRecord } from '../../model/record.ts';
-import { Trial, trialResult } from './trial.ts';
+import { trialResult } from './result.ts';
+import { Trial } from './trial.ts';
 
 /** Performs a trial that breaks off after its only node has ended with that line. */
 async function breakOff(cause: string, load: object | null) {

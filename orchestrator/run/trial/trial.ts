@@ -5,7 +5,6 @@
 
 import { addAbortListener } from 'node:events';
 import { join } from 'node:path';
-import { groupBy } from '../../../basics/group_by.ts';
 import { mask } from '../../../basics/secrets/mask.ts';
 import type { CheckerMetrics } from '../../checking/metrics.ts';
 import { expectedCheckers } from '../../checking/stage.ts';
@@ -17,16 +16,12 @@ import { CHECKER_NAMES } from '../../inputs/checkers/list.ts';
 import { recordLateBreakdowns } from '../../members/examination.ts';
 import { recordCalls } from '../../members/node_calls.ts';
 import type { Cluster } from '../../members/types.ts';
-import { blockedText, likeliest } from '../../model/blocked.ts';
 import { type ConnectionMethods, LEADER } from '../../model/bridge.ts';
-import { errorRecord, errorText } from '../../model/error.ts';
-import { isReason } from '../../model/reasons.ts';
-import { RUN_FILES, type RunRecord } from '../../model/record.ts';
-import { tookEffect } from '../../model/safety.ts';
+import { errorRecord } from '../../model/error.ts';
+import { RUN_FILES } from '../../model/record.ts';
 import { withTerms } from '../../model/terms.ts';
 import type { TrialResult } from '../../model/trial.ts';
 import { askBridge } from '../../programs/bridge_api.ts';
-import { findingsSoFar } from '../../verdict/index.ts';
 import { type KeptTools, obtainRunTools, type PlannedRun } from '../conductor.ts';
 import type { Engine } from '../engine.ts';
 import type { Experiment } from '../experiment.ts';
@@ -34,8 +29,8 @@ import { learnProjectFiles } from '../kept_setup.ts';
 import { type Procedure, runExperiment } from '../lifecycle.ts';
 import { openRun } from '../open_run.ts';
 import { keepData } from './kept_data.ts';
-import { objectionOf } from './objections.ts';
 import { observedIn } from './observed.ts';
+import { trialResult } from './result.ts';
 
 export interface TrialOptions extends Pick<RunOptions, 'seed' | 'signal'> {
   /** Asks for `nodeCalls` in the result. Set it only if `whyNoCrashPoints` has no reason. */
@@ -173,34 +168,4 @@ async function askCapabilities({ nodes, bridge }: Cluster, { loaded, signal }: R
   if (bridge === undefined) return { hasLeader };
   const answer = await askBridge(`${bridge.urlOf(0)}/methods`, { timeoutMs: METHODS_MS, signal });
   return { hasLeader, methods: JSON.parse(answer) as ConnectionMethods };
-}
-
-/** @param notAsked the checkers that had nothing to judge, such as that of equal states in a cluster of one */
-export function trialResult(
-  record: RunRecord,
-  notAsked: ReadonlySet<string>,
-): Omit<TrialResult, 'seconds' | 'directory' | 'methods' | 'hasLeader'> {
-  const { casualties, error, blocked, allow } = record;
-  // The checkers may have read through a bridge that had failed. An ordinary run has no verdict then, either.
-  const findings = findingsSoFar(record).filter(({ kind }) => kind !== 'checker' || error === undefined);
-  const checkers = findings.filter(({ kind }) => kind === 'checker');
-  const undecided = checkers.filter(({ result, subject }) => result === 'inconclusive' && !notAsked.has(subject!));
-  const others = findings.filter((finding) => finding.kind !== 'checker' && isReason(finding));
-  // A trial that broke off gave its members no time to come back.
-  const texts = others.filter(({ kind }) => kind !== 'breakdown' || error === undefined).map(({ text }) => text);
-  const cause =
-    error === undefined ? blocked && record.servesNobody && blockedText(likeliest(blocked), allow) : errorText(error);
-  const problems = [...new Set(cause ? [cause, ...texts] : texts)];
-  const byKind = groupBy(record.faults.filter(tookEffect), ({ kind }) => kind);
-  return {
-    objections: findings.filter(({ result }) => result === 'fail').map((failure) => objectionOf(failure, record)),
-    judged: checkers.filter(({ result }) => result !== 'inconclusive').map(({ subject }) => subject!),
-    undecided: Object.fromEntries(undecided.map(({ subject, text }) => [subject, text])),
-    operations: record.checkers?.history.operations ?? 0,
-    faults: Object.fromEntries([...byKind].map(([kind, faults]) => [kind, faults.length])),
-    ...(problems.length > 0 && { problem: problems.join('; ') }),
-    ...(casualties && { casualties }),
-    ...(blocked && { blocked: blocked.map((each) => blockedText([each], allow)) }),
-    ...(record.isLeftBroken && { isLeftBroken: true }),
-  };
 }

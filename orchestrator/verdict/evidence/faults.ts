@@ -130,7 +130,7 @@ function tooFew(name: string, planned: number, injections: readonly FaultRecord[
 }
 
 /** Evidence that a roll has moved each of its targets, and what they run after an upgrade. */
-export function rollFindings({ name, kind, target }: FaultPlan, { faults }: RunRecord): RawFinding[] {
+function rollFindings({ name, kind, target }: FaultPlan, { faults }: RunRecord): RawFinding[] {
   const steps = faults.filter((fault) => fault.name === name);
   const failed = steps.find(
     ({ error, upgraded, recoveredAt }) =>

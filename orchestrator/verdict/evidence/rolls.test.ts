@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { rollFindings } from './faults.ts';
+import { faultFindings } from './faults.ts';
 
 test.each([
   [{ recoveredAt: 2 }, 'roll: it ended, in 2 steps'],
@@ -11,5 +11,6 @@ test.each([
     { ...step, recoveredAt: 1 },
     { ...step, ...last },
   ];
-  expect(rollFindings(step as never, { faults } as never)[0]!.text).toContain(text);
+  const record = { scenario: { faults: [{ ...step, roll: {} }] }, faults, nodes: [] };
+  expect(faultFindings({ record } as never)[0]!.text).toContain(text);
 });

@@ -4,7 +4,8 @@ import type { Finding } from '../../model/findings.ts';
 import type { FaultRecord, LoadRecord } from '../../model/record.ts';
 import type { TraceSpan } from '../../model/traces.ts';
 import type { CriterionResult } from '../../model/verdict.ts';
-import { buildWaterfall, slowTraces } from './slowest.ts';
+import { slowTraces } from './slowest.ts';
+import { buildWaterfall } from './waterfall.ts';
 
 const span = (trace: string, from: number, took: number, more = {}): TraceSpan => ({
   trace,

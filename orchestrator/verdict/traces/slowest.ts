@@ -4,27 +4,16 @@ import { open, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { groupBy } from '../../../basics/group_by.ts';
 import { parseJson } from '../../../basics/or_undefined.ts';
-import { mask } from '../../../basics/secrets/mask.ts';
 import { parsePrometheusDuration } from '../../model/duration.ts';
 import type { Finding } from '../../model/findings.ts';
 import { describeFaultRecord, type FaultRecord, injectionName, RUN_FILES, type RunRecord } from '../../model/record.ts';
 import { isExcused } from '../../model/scenario.ts';
 import { lengthOf } from '../../model/spans.ts';
-import {
-  outline,
-  type SlowTraces,
-  type TraceOutline,
-  type TraceSpan,
-  tellingSpans,
-  type Waterfall,
-} from '../../model/traces.ts';
+import { outline, type SlowTraces, type TraceOutline, type TraceSpan } from '../../model/traces.ts';
 import type { CriterionResult, Span, Verdict } from '../../model/verdict.ts';
-
-/** The most spans shown for a trace, so that three traces fit on two screens. */
-const SPANS_MAX = 20;
+import { buildWaterfall } from './waterfall.ts';
 
 const SHOWN = 3;
-const TEXT_MAX = 80;
 /** These match the name or the expression of an alert, the metric of a threshold, or the name of an objective. */
 const LATENCY = /latency|duration|quantile|_bucket|(?<!Too)Slow|_p99|^http_req_|response_?time/i;
 const ERRORS = /availab|error|fail|exception|success|5(xx|\.|\\\\d|\[|\d\d")|^checks\b|^operations\b/i;
@@ -143,40 +132,6 @@ function faultText(fault: FaultRecord, traces: readonly Span[]): string | undefi
 
 function isDuring({ from, to }: Span, { injectedAt, healedAt, recoveredAt }: FaultRecord): boolean {
   return injectedAt !== undefined && to >= injectedAt && from <= (recoveredAt ?? healedAt ?? Number.POSITIVE_INFINITY);
-}
-
-/** Builds the waterfall of a trace. A span whose parent is missing, as after a kill, goes to the top level. */
-export function buildWaterfall(spans: readonly TraceSpan[], { from, to }: Span): Waterfall {
-  const byId = new Map(spans.map((span) => [span.id, span]));
-  const sorted = [...byId.values()].sort((a, b) => a.from - b.from);
-  const children = groupBy(sorted, ({ parent }) => (parent !== undefined && byId.has(parent) ? parent : undefined));
-  const depths = new Map<TraceSpan, number>();
-  // Spans that are their own ancestors have no root, so all spans come last, in case they were not reached.
-  const waiting = [...bySource(children.get(undefined) ?? []), ...sorted].map((span) => ({ span, depth: 0 })).reverse();
-  for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
-    if (depths.has(next.span)) continue;
-    depths.set(next.span, next.depth);
-    const depth = Math.min(SPANS_MAX, next.depth + 1);
-    for (const span of bySource(children.get(next.span.id) ?? []).reverse()) waiting.push({ span, depth });
-  }
-  const shown = tellingSpans([...depths.keys()], SPANS_MAX).map((span) => ({
-    name: shownText(span.name),
-    source: shownText(span.source),
-    from: span.from,
-    to: span.to,
-    error: span.error && shownText(span.error),
-    depth: depths.get(span)!,
-  }));
-  return { trace: spans[0]!.trace, from, to, spans: shown, omitted: byId.size - shown.length };
-}
-
-function shownText(text: string): string {
-  return mask(text, 'message').slice(0, TEXT_MAX);
-}
-
-/** Orders the spans so that those of one node stay together. */
-function bySource(spans: readonly TraceSpan[]): TraceSpan[] {
-  return [...groupBy(spans, ({ source }) => source).values()].flat();
 }
 
 /** Reads the trace spans of a run: the nodes' spans from their own file, and k6's from the history files. */

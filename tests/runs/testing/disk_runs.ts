@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect } from '@jest/globals';
-import { loopDeviceOf } from '../../../orchestrator/programs/disk/guard.ts';
+import { loopDeviceOf } from '../../../orchestrator/programs/disk/loop_device.ts';
 import { Homes } from '../../../orchestrator/testing/bare/home.ts';
 import { Playground, root } from '../../../orchestrator/testing/cli.ts';
 

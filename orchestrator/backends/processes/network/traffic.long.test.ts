@@ -15,8 +15,9 @@ import { networkFaults } from '../../../faults/network/faults.ts';
 import type { Effect } from '../../../faults/types.ts';
 import type { ClusterNode } from '../../../members/types.ts';
 import { Child } from '../../../programs/process/child.ts';
-import { readByteCounts, socketsFromLsof } from '../../../programs/process/connections.ts';
+import { readByteCounts, readSockets } from '../../../programs/process/connections.ts';
 import { ProcessRegistry } from '../../../programs/process/registry.ts';
+import { asOnMacOs } from '../../../programs/process/testing/macos.ts';
 import { startToxiproxy, type Toxiproxy, type ToxiproxyApi } from '../../../programs/toxiproxy.ts';
 import { ProxyNetwork } from './proxies.ts';
 
@@ -197,7 +198,7 @@ test('a heartbeat on the proxy does not hide a direct connection that is used', 
 
 test('lsof, which is asked outside Linux, names the holder of a connection', async () => {
   const { localPort } = await used(realPort);
-  const found = await socketsFromLsof([process.pid]);
+  const found = [...(await asOnMacOs(() => readSockets([process.pid]))).values()];
   // Without lsof there is nothing to see.
   if (found.length > 0)
     expect(found).toContainEqual({

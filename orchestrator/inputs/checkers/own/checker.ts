@@ -81,7 +81,7 @@ function hasAnswer(history: History): boolean {
 }
 
 /** Runs the checkers one after the other. Rejects only when it is aborted, and leaves no thread behind. */
-export async function runOwnCheckers(
+async function runOwnCheckers(
   { file, names, parameters, withinMs = WITHIN_MS }: OwnCheckersSource,
   {
     history,

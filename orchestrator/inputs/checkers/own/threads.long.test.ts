@@ -4,7 +4,7 @@ import { expect, test } from '@jest/globals';
 import { temporaryFolder } from '../../../../basics/testing/folders.ts';
 import { historyOf } from '../../../../checkers/history/history.ts';
 import { FINAL_READER } from '../../../../checkers/index.ts';
-import { own, runOwnCheckers } from './checker.ts';
+import { type OwnInput, own } from './checker.ts';
 
 const directory = temporaryFolder();
 
@@ -33,8 +33,9 @@ const history = historyOf([
 ]);
 const finalStates = [{ node: 0, entries: new Map([['a', 'first']]) }];
 
-function run(names: string[], withinMs?: number, signal = new AbortController().signal) {
-  return runOwnCheckers({ file, names, parameters: { sync: 'off' }, withinMs }, { history, finalStates, signal });
+async function run(names: string[], withinMs?: number, signal = new AbortController().signal) {
+  const source = { file, names, parameters: { sync: 'off' }, withinMs };
+  return own.check({ own: source, history, finalStates, signal } as unknown as OwnInput);
 }
 
 test('findings count, also beside a checker that has no result', async () => {

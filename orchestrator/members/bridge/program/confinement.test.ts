@@ -1,6 +1,7 @@
-import { expect, test } from '@jest/globals';
+import { Socket } from 'node:net';
+import { expect, jest, test } from '@jest/globals';
 import { isInReach, strayDial } from './confinement.ts';
-import { addressIn } from './sockets.ts';
+import { type Address, watchSockets } from './sockets.ts';
 
 const place = (host: string, port: number) => ({ index: 0, host, ports: { client: port }, dataDirectory: '' });
 const plan = {
@@ -9,6 +10,15 @@ const plan = {
   sharedDirectory: '/run/nodes',
   tools: {},
 };
+
+/** Returns the address that the bridge sees in a call of `connect`. Nothing is dialled. */
+function addressIn(words: unknown[]): Address {
+  using _ = jest.spyOn(Socket.prototype, 'connect').mockReturnThis();
+  const beforeDial = jest.fn<(address: Address) => void>();
+  watchSockets(beforeDial);
+  Reflect.apply(Socket.prototype.connect, {}, words);
+  return beforeDial.mock.calls[0]![0];
+}
 
 test.each<[unknown[], boolean]>([
   [[20_001], true],

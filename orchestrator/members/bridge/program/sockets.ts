@@ -29,7 +29,7 @@ export function watchSockets(beforeDial: (address: Address) => void): WatchSocke
 }
 
 /** Returns the address in the arguments of `Socket.connect`. `net.connect` passes its own as one list. */
-export function addressIn(words: readonly unknown[]): Address {
+function addressIn(words: readonly unknown[]): Address {
   const [first, second] = words.flat();
   if (typeof first === 'object' && first !== null) {
     const { path, host, port } = first as { readonly path?: string; readonly host?: string; readonly port?: unknown };

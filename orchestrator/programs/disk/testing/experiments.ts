@@ -10,8 +10,8 @@ import { messageOf } from '../../../../basics/message_of.ts';
 import { until } from '../../../../basics/until.ts';
 import { readProcess } from '../../process/process_table.ts';
 import { Disk } from '../disk.ts';
-import { loopDeviceOf } from '../guard.ts';
 import { DiskImage } from '../image.ts';
+import { loopDeviceOf } from '../loop_device.ts';
 import { removeLeftDisks, thawLeftDisks } from '../node_disks.ts';
 import { freeze, shutDown } from '../operations.ts';
 
