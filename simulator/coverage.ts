@@ -1,7 +1,7 @@
 /** Which parts of a core the seeds have run, from V8's coverage of blocks. */
 
 import { readdirSync, readFileSync } from 'node:fs';
-import { whyOutOfReach } from './out_of_reach.ts';
+import { beginsIn, OUT_OF_REACH } from './out_of_reach.ts';
 
 /** By the URL of a file: for each character of its source, 1 if it has run. */
 export type Reached = Readonly<Record<string, Uint8Array>>;
@@ -85,4 +85,10 @@ function unreachedIn(url: string, reached: Uint8Array | undefined): Unreached[] 
     from = next === -1 ? -1 : reached.indexOf(0, next);
   }
   return found;
+}
+
+/** Why no seed reaches a branch in a line of a file; undefined if one should. @param file from `services/` on */
+function whyOutOfReach(file: string, source: readonly string[], index: number): string | undefined {
+  const name = file.replace(/^services\//, '').replace(/\.js$/, '.ts');
+  return OUT_OF_REACH.find(({ lines }) => lines[name]?.some((piece) => beginsIn(source, index, piece)))?.reason;
 }

@@ -89,9 +89,3 @@ export function beginsIn(lines: readonly string[], index: number, piece: string)
   const at = `${line} ${lines[index + 1]?.trim()}`.indexOf(piece);
   return at !== -1 && at < line.length;
 }
-
-/** Why no seed reaches a branch in a line of a file; undefined if one should. @param file from `services/` on */
-export function whyOutOfReach(file: string, source: readonly string[], index: number): string | undefined {
-  const name = file.replace(/^services\//, '').replace(/\.js$/, '.ts');
-  return OUT_OF_REACH.find(({ lines }) => lines[name]?.some((piece) => beginsIn(source, index, piece)))?.reason;
-}

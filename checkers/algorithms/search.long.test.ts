@@ -11,7 +11,7 @@ import { operation as op } from './testing/operation.ts';
 import { mutate, simulate, type Workload } from './testing/simulated_register.ts';
 import { ANYTHING, between, NOTHING, Translator, tightened } from './transitions.ts';
 import { Walk } from './walk.ts';
-import { LINEARIZABLE, UNDECIDED, Zones } from './zones.ts';
+import { UNDECIDED, VIOLATED, Zones } from './zones.ts';
 
 const MIXED: Workload = {
   processes: 5,
@@ -84,7 +84,7 @@ describe.each<[string, (prng: Prng) => Operation[]]>([
     expect(Math.min(right.length, wrong.length)).toBeGreaterThan(300);
     const differs = (expected: boolean) => (operations: Operation[]) => {
       const [verdict] = new Zones(historyOf(operations)).verdicts;
-      return searched(operations) !== expected || (verdict !== UNDECIDED && (verdict === LINEARIZABLE) !== expected);
+      return searched(operations) !== expected || (verdict !== UNDECIDED && (verdict !== VIOLATED) !== expected);
     };
     expect(right.filter(differs(true))).toEqual([]);
     expect(wrong.filter(differs(false))).toEqual([]);

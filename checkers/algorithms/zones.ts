@@ -69,8 +69,7 @@ export interface Conflict {
   readonly rows: readonly number[];
 }
 
-/** The verdicts on a key that need no search. */
-export const LINEARIZABLE = 0;
+/** The key is not linearizable, and that needs no search. */
 export const VIOLATED = 1;
 /**
  * Only a search can decide the key: it was created or written twice, or cleared, or it has an order if its refusals are left out.
@@ -80,7 +79,7 @@ export const UNDECIDED = 2;
 const INFINITY = Number.POSITIVE_INFINITY;
 
 export class Zones {
-  /** {@link LINEARIZABLE}, {@link VIOLATED} or {@link UNDECIDED} by key. */
+  /** By key: {@link VIOLATED}, {@link UNDECIDED}, or 0 if it is linearizable. */
   readonly verdicts: Uint8Array;
   readonly #columns: Columns;
   /** By value: row of its write. */

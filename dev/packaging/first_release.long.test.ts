@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { Gameday, Playground, portForUp, root } from '../../orchestrator/testing/cli.ts';
 import { Account, AvalancheClient } from '../../services/avalanche/client/client.ts';
-import { obtainVersion } from '../../services/kit/previous_version.ts';
+import { obtainPreviousVersion } from '../../services/kit/previous_version.ts';
 import { obtain } from '../../tools/obtain.ts';
 
 /** The commit that docs/compatibility.md calls version 1. */
@@ -19,7 +19,7 @@ let environment: Record<string, string>;
 const first = (...words: string[]) => new Gameday([program, ...words], playground.directory, environment).ended;
 
 beforeAll(async () => {
-  program = join((await obtainVersion(root, join(root, '.gameday/versions'), FIRST)).root, 'bin/gameday.mjs');
+  program = join((await obtainPreviousVersion(root, join(root, '.gameday/versions'), FIRST)).root, 'bin/gameday.mjs');
   environment = { GAMEDAY_K6: (await obtain(['k6'])).get('k6')!.path };
 });
 

@@ -1,12 +1,15 @@
 import { readFileSync } from 'node:fs';
-import { expect, test } from '@jest/globals';
+import { expect, jest, test } from '@jest/globals';
 import { temporaryFolder } from '../../basics/testing/folders.ts';
 import type { TransactionBody } from './api.ts';
 import { SEQUENCE_WINDOW } from './core/types.ts';
 import { prepareLoad } from './load.ts';
-import { operationsMaxOf, prepareLoad as prepareElsewhere } from './load_command.ts';
 import { Verifier } from './signatures/verifier.ts';
 import { transactionId } from './wire/testing/samples.ts';
+
+const memoryLimitBytes = jest.fn(() => 8e9);
+jest.unstable_mockModule('../../basics/memory_limit.ts', () => ({ memoryLimitBytes }));
+const { prepareLoad: prepareElsewhere } = await import('./load_command.ts');
 
 const directory = temporaryFolder();
 
@@ -39,11 +42,18 @@ test('a double spend has a rival: the same input, another payload', async () => 
   expect(other!.map(({ payload }) => payload)).not.toEqual(one!.map(({ payload }) => payload));
 });
 
+const TOO_MANY = { script: 'avalanche/transactions.ts', operations: 1e9, seed: 3, directory };
+
 test('more transactions than one k6 process holds are refused before any is signed', async () => {
-  const load = { script: 'avalanche/transactions.ts', operations: 1e9, seed: 3, directory };
-  await expect(prepareElsewhere(load)).rejects.toThrow(/the limit on this machine is [\d,]+: set a shorter `segment`/);
+  await expect(prepareElsewhere(TOO_MANY)).rejects.toThrow(
+    /the limit on this machine is [\d,]+: set a shorter `segment`/,
+  );
 });
 
-test('a machine with more memory takes more transactions, since its peak is higher too', () => {
-  expect([2e9, 6.6e9, 33e9].map(operationsMaxOf)).toEqual([100_000, 100_000, 500_000]);
+test('a machine with more memory takes more transactions, since its peak is higher too', async () => {
+  const limitWith = (bytes: number) => {
+    memoryLimitBytes.mockReturnValueOnce(bytes);
+    return prepareElsewhere(TOO_MANY).catch(({ message }: Error) => /machine is ([\d,]+)/.exec(message)?.[1]);
+  };
+  expect(await Promise.all([2e9, 6.6e9, 33e9].map(limitWith))).toEqual(['100,000', '100,000', '500,000']);
 });

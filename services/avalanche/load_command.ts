@@ -8,14 +8,10 @@ import { programCommand } from '../../basics/program_command.ts';
 /** A signed transaction has 7.4 KB, and k6 holds it about three times while it starts. */
 const BYTES_EACH = 22_000;
 
-/** How many transactions one k6 process takes: what fits a third of the memory, and 100,000 on any machine. */
-export function operationsMaxOf(memoryBytes: number): number {
-  return Math.max(100_000, Math.floor(memoryBytes / 3 / BYTES_EACH));
-}
-
 /** `prepareLoad` of `load.ts` in a process of its own: the Node that runs the orchestrator may be too old to sign with ML-DSA. */
 export async function prepareLoad({ tools = {}, signal, ...load }: LoadRequest): Promise<Record<string, string>> {
-  const operationsMax = operationsMaxOf(memoryLimitBytes());
+  // One k6 process takes what fits a third of the memory, and 100,000 transactions on any machine.
+  const operationsMax = Math.max(100_000, Math.floor(memoryLimitBytes() / 3 / BYTES_EACH));
   if (load.operations > operationsMax)
     throw new Error(
       `one k6 process would hold ${load.operations.toLocaleString('en')} signed transactions, and the limit on this machine is ${operationsMax.toLocaleString('en')}: set a shorter \`segment\` in \`load\`, or lower the rate or the duration`,

@@ -26,13 +26,10 @@ const run = promisify(execFile);
 /**
  * Obtains the newest tag `v…` before HEAD whose version is not the working tree's. A clone without tags uses the last commit
  * before the version was raised. Its tree is kept under `directory` and made only once.
+ * @param ref the tag or commit of another release to obtain
  */
-export async function obtainPreviousVersion(root: string, directory: string): Promise<PreviousVersion> {
-  return obtainVersion(root, directory, await previousRef(root, presentPackage(root).version));
-}
-
-/** Extracts the version at a tag or commit into `directory`, unless it is there. */
-export async function obtainVersion(root: string, directory: string, ref: string): Promise<PreviousVersion> {
+export async function obtainPreviousVersion(root: string, directory: string, ref?: string): Promise<PreviousVersion> {
+  ref ??= await previousRef(root, presentPackage(root).version);
   const commit = await git(root, 'rev-parse', `${ref}^{commit}`);
   const tree = join(directory, commit.slice(0, 12));
   if (!existsSync(tree)) await extractTree(root, commit, tree, presentPackage(root));

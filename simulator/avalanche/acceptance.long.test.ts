@@ -2,15 +2,10 @@ import { expect, test } from '@jest/globals';
 import { LIMITS } from '../../services/avalanche/core/limits.ts';
 import { pollParameters } from '../../services/avalanche/core/parameters.ts';
 import { CALMS, reduce } from '../reduction.ts';
-import { USUAL_HOST_SETUP } from './limits.ts';
-import { generateAvalanchePlan, steerer } from './plan.ts';
-import { plantedAvalancheBugs } from './planted.ts';
-import { runAvalanche } from './system.ts';
-import type { AvalanchePlan, AvalancheVariation } from './types.ts';
-
-const thresholdTooLow = plantedAvalancheBugs.find(({ name }) => name === 'threshold-too-low')!;
-
-const askingASample = plantedAvalancheBugs.find(({ name }) => name === 'asking-a-sample')!;
+import { generateAvalanchePlan } from './plan.ts';
+import { avalancheSystem } from './system.ts';
+import { USUAL_HOST_SETUP } from './testing/usual_host.ts';
+import type { AvalanchePlan } from './types.ts';
 
 const NODES = 40;
 const SEEDS = [1, 2, 3];
@@ -31,12 +26,13 @@ function doubleSpend(seed: number, percent: number, hostNodes: number): Avalanch
     checkpointTicks: 20,
     viewTicks: 25,
   };
-  const adversary = steerer([...stakes.keys()].slice(0, (percent * NODES) / 100));
+  const nodes = [...stakes.keys()].slice(0, (percent * NODES) / 100);
+  const adversary = { ...plan.setup.adversary!, nodes, aim: undefined };
   return { ...calm, operations, setup: { ...calm.setup, ...USUAL_HOST_SETUP, core, hostNodes, adversary } };
 }
 
-async function run(seed: number, percent: number, hostNodes: number, variation: AvalancheVariation = {}) {
-  const { failure, stats } = await runAvalanche(doubleSpend(seed, percent, hostNodes), {}, variation);
+async function run(seed: number, percent: number, hostNodes: number, bug: string | null = null) {
+  const { failure, stats } = await avalancheSystem.run(doubleSpend(seed, percent, hostNodes), { bug });
   return {
     broken: failure?.invariant ?? null,
     kept: stats['checked.acceptedAmongRivals'],
@@ -53,10 +49,10 @@ test.each(SEEDS)('30 %% that steer reverse it, while nothing final conflicts (se
 });
 
 test('15 % reverse it if the threshold is one unit lower', async () => {
-  expect(await run(1, 15, 1, thresholdTooLow.variation)).toMatchObject({ broken: 'acceptance', reversed: 1 });
+  expect(await run(1, 15, 1, 'threshold-too-low')).toMatchObject({ broken: 'acceptance', reversed: 1 });
 });
 
 test('if polls ask a sample, the order of messages reverses it without any hostile node', async () => {
-  expect(await run(1, 0, 1, askingASample.variation)).toMatchObject({ broken: 'acceptance', reversed: 1 });
+  expect(await run(1, 0, 1, 'asking-a-sample')).toMatchObject({ broken: 'acceptance', reversed: 1 });
   expect(await run(1, 0, 1)).toEqual({ broken: null, kept: 1, reversed: 0 });
 });

@@ -73,13 +73,8 @@ const SMALL_HOST: SmallLimits<HostLimits> = {
 /** A link has this much room beside an answer. */
 const SPARE_BYTES = 60_000;
 
-export const USUAL_HOST_SETUP = hostSetup(USUAL_HOST);
-
-export function drawHostSetup(random: Prng): typeof USUAL_HOST_SETUP {
-  return hostSetup(drawLimits(random, USUAL_HOST, SMALL_HOST));
-}
-
-function hostSetup(host: HostLimits): Pick<AvalancheSetup, 'host' | 'linkBytes'> {
+export function drawHostSetup(random: Prng): Pick<AvalancheSetup, 'host' | 'linkBytes'> {
+  const host = drawLimits(random, USUAL_HOST, SMALL_HOST);
   return { host, linkBytes: host.answerBytes + SPARE_BYTES };
 }
 

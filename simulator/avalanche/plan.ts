@@ -148,7 +148,7 @@ function generateAdversary(random: Prng, kind: Kind, nodes: number): Adversary |
 }
 
 /** An adversary that steers, votes for the bait, and reports its rival. */
-export function steerer(nodes: readonly NodeIndex[]): Adversary {
+function steerer(nodes: readonly NodeIndex[]): Adversary {
   return { nodes, polls: 'hold', checkpoints: 'hostile', schedule: 'steer', repents: false };
 }
 

@@ -2,7 +2,7 @@ import { idOf } from '../../services/avalanche/core/statements.ts';
 import type { Statement } from '../../services/avalanche/core/types.ts';
 import { type MessageFormat, simulateAsync } from '../run.ts';
 import type { SimulatedSystem } from '../simulated_system.ts';
-import type { Outcome, RunOptions, Scheduled } from '../types.ts';
+import type { Scheduled } from '../types.ts';
 import { AvalancheDriver } from './driver.ts';
 import { generateAvalanchePlan } from './plan.ts';
 import { plantedAvalancheBugs } from './planted.ts';
@@ -56,20 +56,6 @@ function describeStatement(statement: Statement): string {
   }
 }
 
-/** Runs QR-Avalanche by a plan. */
-export function runAvalanche(
-  plan: AvalanchePlan,
-  options: RunOptions = {},
-  variation: AvalancheVariation = {},
-): Promise<Outcome> {
-  return simulateAsync<Letter, AvalancheOperation, never>(
-    plan,
-    format,
-    (world) => new AvalancheDriver(world, plan, variation),
-    options,
-  );
-}
-
 function variationOf(bug: string | null): AvalancheVariation {
   return plantedAvalancheBugs.find(({ name }) => name === bug)?.variation ?? {};
 }
@@ -78,7 +64,13 @@ export const avalancheSystem: SimulatedSystem = {
   name: 'avalanche',
   bugs: plantedAvalancheBugs,
   plan: generateAvalanchePlan,
-  run: (plan, { bug, ...options }) => runAvalanche(plan as AvalanchePlan, options, variationOf(bug)),
+  run: (plan, { bug, ...options }) =>
+    simulateAsync<Letter, AvalancheOperation, never>(
+      plan as AvalanchePlan,
+      format,
+      (world) => new AvalancheDriver(world, plan as AvalanchePlan, variationOf(bug)),
+      options,
+    ),
   spaces: (bug) => avalancheSpaces(variationOf(bug)),
   notSearched: 'progress',
   describer: {

@@ -1,10 +1,11 @@
 import { expect, test } from '@jest/globals';
-import { MEMORY_BYTES, memoryBytes } from './memory.ts';
+import { memoryBytes } from './memory.ts';
 
 const IDLE = { nodes: 10_000, processes: 1000, open: 0, vertices: 0 };
 
 test('a process with many nodes is connected to all others, and one with a single node to its row and column', () => {
-  const { neighbour, farPeer, node } = MEMORY_BYTES;
+  const [neighbour, farPeer] = [350e3, 35e3];
+  const node = memoryBytes({ ...IDLE, nodes: 10_001 }) - memoryBytes(IDLE);
   const saved = memoryBytes(IDLE) - memoryBytes({ ...IDLE, nodes: 1000 }) - 9000 * node;
   expect(saved).toBe((999 - 62) * (neighbour - farPeer));
 });

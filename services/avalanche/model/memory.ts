@@ -2,7 +2,7 @@
 import { defaultMeshMax, Grid } from '../transport/tls/grid.ts';
 import { BYTES } from './costs.ts';
 
-export const MEMORY_BYTES = {
+const MEMORY_BYTES = {
   /** Code, caches that are full, and room for the garbage collector. */
   process: 375e6,
   /** The two TLS connections with a neighbour, nearly all of it in Node and OpenSSL. */

@@ -5,7 +5,7 @@ import { createLogger } from '../../kit/logger.ts';
 import { graphOf, readFrames } from './frames.ts';
 import { greeted } from './greeting.ts';
 
-const { Mesh, SeenIds } = await greeted(createLogger({ level: 'fatal', bindings: {} }), () => import('./mesh.ts'));
+const { Mesh } = await greeted(createLogger({ level: 'fatal', bindings: {} }), () => import('./mesh.ts'));
 
 afterEach(() => {
   jest.restoreAllMocks();
@@ -54,13 +54,15 @@ test.each([1, 2, 3])('among %i peers a message is heard once, and passed on once
 
 test('an id is known for nine seconds at least, and forgotten after eighteen of other messages', () => {
   let nowMs = 0;
-  const { check, track } = new SeenIds(() => nowMs);
+  jest.spyOn(performance, 'now').mockImplementation(() => nowMs);
+  const { heard, sockets } = meshOf(1);
+  const deliver = (id: string) => sockets[0]!.emit('message', JSON.stringify({ '#': id, put: graphOf(id) }));
   const knownAt = (ms: number) => {
     nowMs = ms;
-    track(`at ${ms}`);
-    return check('id');
+    deliver(`at${ms}`);
+    deliver('id');
+    return heard.at(-1) !== 'id';
   };
   expect(knownAt(8999)).toBe(false);
-  track('id');
   expect([9000, 17_999, 18_000].map(knownAt)).toEqual([true, true, false]);
 });

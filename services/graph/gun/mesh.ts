@@ -62,7 +62,7 @@ export class Mesh {
     this.#options = options;
     // Without WebSocket GUN makes no connections, and no mesh: that is made here, after its `dup` is replaced.
     const root = gun({ WebSocket: false, localStorage: false, peers: {} })._;
-    root.dup = new SeenIds(() => performance.now());
+    root.dup = new SeenIds();
     this.#root = root;
     this.#mesh = gun.Mesh(root);
     root.on('out', (message: GunMessage) => {
@@ -144,18 +144,12 @@ class Peer {
  * The ids of recent messages, by which GUN passes each on only once. It takes the place of GUN's `dup`, which keeps two records for each message and
  * holds up the process while it walks through them all. Here a whole generation is dropped at once.
  */
-export class SeenIds {
+class SeenIds {
   /** GUN looks here for the way back of an answer. The nodes' messages get no answers. */
   readonly s = {};
-  readonly #nowMs: () => number;
   #young = new Set<string>();
   #old = new Set<string>();
-  #begunMs: number;
-
-  constructor(nowMs: () => number) {
-    this.#nowMs = nowMs;
-    this.#begunMs = nowMs();
-  }
+  #begunMs = performance.now();
 
   /** GUN calls this and `track` without their object. */
   readonly check = (id: string): boolean => this.#young.has(id) || this.#old.has(id);
@@ -163,7 +157,7 @@ export class SeenIds {
   /** @param id an object for each single value of a message, which only answers refer to @returns a record for GUN to write into */
   readonly track = (id: string | object): object => {
     if (typeof id !== 'string' || this.#young.has(id)) return {};
-    const nowMs = this.#nowMs();
+    const nowMs = performance.now();
     if (nowMs - this.#begunMs >= GENERATION_MS) {
       this.#old = this.#young;
       this.#young = new Set();

@@ -47,7 +47,8 @@ export class NodeClient {
   /** Returns the number of client requests that the node has answered since it started. */
   async requests(): Promise<number | undefined> {
     const answer = await this.#ask('GET', '/metrics', this.#timeoutMs);
-    return answer?.status === 200 ? clientRequests(answer.body) : undefined;
+    if (answer?.status !== 200) return undefined;
+    return sumOf(samplesOf(answer.body), 'http_requests_total', ({ route = '' }) => route.startsWith('/api/'));
   }
 
   /** Resolves with the node's answer or error, or with undefined when it does not answer. */
@@ -93,9 +94,4 @@ function describeError({ status, body }: Answer): string {
   } catch {
     return `HTTP ${status}`;
   }
-}
-
-/** The sum of `http_requests_total` over the routes under /api/, from the Prometheus text format. */
-export function clientRequests(metrics: string): number {
-  return sumOf(samplesOf(metrics), 'http_requests_total', ({ route = '' }) => route.startsWith('/api/'));
 }

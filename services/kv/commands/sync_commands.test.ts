@@ -1,8 +1,9 @@
 import { expect, test } from '@jest/globals';
 import pc from 'picocolors';
+import { serveRelease } from '../../../tools/testing/release_server.ts';
 import type { FollowerSync } from '../api.ts';
-import { clientRequests } from './node_client.ts';
-import { syncLines } from './sync_commands.ts';
+import { NodeClient } from './node_client.ts';
+import { syncLines } from './sync_lines.ts';
 
 const follower = (address: string, status: FollowerSync['status'], index: number, lag: number): FollowerSync => ({
   node_id: 1,
@@ -47,12 +48,13 @@ test('what a new leader has not heard yet is unknown, not zero', () => {
   ]);
 });
 
-test('client requests are those under /api/', () => {
+test('client requests are those under /api/', async () => {
   const metrics = [
     '# TYPE http_requests_total counter',
     'http_requests_total{method="POST",route="/api/kv",status="201"} 40',
     'http_requests_total{method="GET",route="/api/kv/:id",status="200"} 2',
     'http_requests_total{method="GET",route="/status",status="200"} 900',
   ].join('\n');
-  expect(clientRequests(metrics)).toBe(42);
+  await using node = await serveRelease(new Map([['metrics', Buffer.from(metrics)]]));
+  expect(await new NodeClient(node.url).requests()).toBe(42);
 });

@@ -3,7 +3,7 @@ import { BinaryReader, BinaryWriter, MalformedError } from '../../../basics/bina
 import { Prng } from '../../../basics/prng.ts';
 import type { Message } from '../core/raft/types.ts';
 import { MESSAGE_TYPES, readMessage, writeMessage } from './codec.ts';
-import { type Frame, FrameReader, readFrame, writeFrame } from './frame.ts';
+import { type Frame, FrameReader, writeFrame } from './frame.ts';
 
 const data = new Uint8Array([1, 2, 3]);
 const address = { from: 2, to: 0, term: 7 };
@@ -85,6 +85,12 @@ describe('messages', () => {
 });
 
 describe('frames', () => {
+  function readFrame(body: Buffer): Frame[] {
+    const length = Buffer.alloc(4);
+    length.writeUInt32BE(body.length);
+    return [...new FrameReader().push(Buffer.concat([length, body]))];
+  }
+
   test('arrive whole, however the bytes are cut', () => {
     const frames = [FRAME, { ...FRAME, messages: [] }, FRAME];
     const stream = Buffer.concat(frames.map(encode));

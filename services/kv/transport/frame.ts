@@ -54,7 +54,7 @@ export function writeFrame(writer: BinaryWriter, { from, sender, messages }: Fra
 }
 
 /** @param body a frame without its length. @throws MalformedError */
-export function readFrame(body: Uint8Array): Frame {
+function readFrame(body: Uint8Array): Frame {
   const reader = new BinaryReader(body);
   const version = reader.u8();
   if (version !== VERSION) throw new MalformedError(`version ${version} of the peer protocol is not ${VERSION}`);

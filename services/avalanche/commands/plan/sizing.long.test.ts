@@ -8,7 +8,7 @@ import { buildOverlay } from '../../../../orchestrator/backends/kubernetes/overl
 import type { StatefulSet } from '../../../../orchestrator/backends/kubernetes/types.ts';
 import { root } from '../../../../orchestrator/testing/cli.ts';
 import { obtain } from '../../../../tools/obtain.ts';
-import { sizePod, volumeGiBFor } from './sizing.ts';
+import { sizePod, sizeRun } from './sizing.ts';
 
 test.each(Object.entries({ 150: 150, '1k': 1000, '5k': 5000, '10k': 10_000 }))(
   'the overlay %s has the pods that `plan` pays for',
@@ -21,6 +21,10 @@ test.each(Object.entries({ 150: 150, '1k': 1000, '5k': 5000, '10k': 10_000 }))(
       new AbortController().signal,
     );
     const { hostNodes, cores, memoryGiB } = sizePod(nodes);
+    const volumeGiBFor = (transactions: number) => {
+      const load = { profile: 'steady', ratePerSecond: 100, durationMs: transactions * 10 };
+      return sizeRun({ scenario: name, nodes, hostNodes, load, settleMs: 0 }).volumeGiB;
+    };
     const { spec, metadata } = find(objects, 'StatefulSet', 'avalanche') as StatefulSet;
     const { cpu, memory } = (
       spec.template.spec.containers[0] as unknown as { resources: { requests: { cpu: string; memory: string } } }
@@ -34,7 +38,7 @@ test.each(Object.entries({ 150: 150, '1k': 1000, '5k': 5000, '10k': 10_000 }))(
       Number(String(cpu).replace('m', 'e-3')),
       Number.parseInt(memory, 10) / (memory.endsWith('Mi') ? 1024 : 1),
     ]).toEqual([cores, memoryGiB]);
-    expect(spec.volumeClaimTemplates?.[0]?.spec.resources.requests.storage).toBe(`${volumeGiBFor(0)}Gi`);
+    expect(spec.volumeClaimTemplates?.[0]?.spec.resources.requests.storage).toBe(`${volumeGiBFor(1)}Gi`);
     expect(Math.ceil((14.4e6 * Number(metadata.annotations?.['gameday/bytes-per-operation'])) / 2 ** 30)).toBe(
       volumeGiBFor(14.4e6),
     );

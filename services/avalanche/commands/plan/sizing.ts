@@ -29,7 +29,7 @@ export function sizePod(nodes: number): Pod {
 }
 
 /** Returns the size of each pod's volume for a run of this many transactions, if none is deleted. */
-export function volumeGiBFor(transactions: number): number {
+function volumeGiBFor(transactions: number): number {
   return Math.max(VOLUME_GIB_MIN, Math.ceil((transactions * STORED_BYTES_PER_TRANSACTION * VOLUME_MARGIN) / GIB));
 }
 

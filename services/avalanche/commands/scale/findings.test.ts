@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
 import type { SimulationFigures } from '../../../../simulator/cluster/figures.ts';
-import { findPeak, fitLine, linearRSquared, relativeGrowth } from './findings.ts';
+import { findPeak } from './findings.ts';
+import { fitLine, linearRSquared, relativeGrowth } from './fit.ts';
 
 test('a line by least squares, of three points or more', () => {
   expect(

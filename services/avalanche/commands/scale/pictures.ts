@@ -9,7 +9,7 @@ import {
   shareOf,
 } from '../../../../orchestrator/index.ts';
 import { CONFIRMED_HOSTILE_SHARE_MAX, HOSTILE_SHARE_MAX, pollParameters, toleratedBy } from '../../core/parameters.ts';
-import type { Fit, Point } from './findings.ts';
+import type { Fit, Point } from './fit.ts';
 import { type Axis, axisUpTo, COLOURS, Plot } from './plot.ts';
 import type { Picture } from './report.ts';
 import type { FinishedRun } from './runs.ts';

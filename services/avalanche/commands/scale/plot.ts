@@ -1,6 +1,6 @@
 /** A chart as an SVG file that needs no style sheet and no script, so that it can go into a talk. */
 import { type Content, html, type Markup } from '../../../../basics/markup.ts';
-import type { Point } from './findings.ts';
+import type { Point } from './fit.ts';
 
 export const COLOURS = {
   ink: '#16191f',

@@ -5,7 +5,8 @@ import { runRegistry } from '../../../../orchestrator/run/open_run.ts';
 import { firingRules } from '../../../../orchestrator/run/prometheus/command_rules.ts';
 import { Playground, root } from '../../../../orchestrator/testing/cli.ts';
 import { obtain } from '../../../../tools/obtain.ts';
-import { fitLine, toSeries } from './findings.ts';
+import { toSeries } from './findings.ts';
+import { fitLine } from './fit.ts';
 import type { ScaleRun } from './runs.ts';
 import { describeFiring } from './sections.ts';
 

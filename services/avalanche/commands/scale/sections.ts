@@ -1,7 +1,8 @@
 /** The report as headings, sentences, tables and pictures. */
 import { relative } from 'node:path';
 import { type Firing, formatValue, processesOf, RUN_FILES, sampledText } from '../../../../orchestrator/index.ts';
-import { coresOf, type Fit, type Fits, findPeak, finishedRuns, linearRSquared, relativeGrowth } from './findings.ts';
+import { coresOf, type Fits, findPeak, finishedRuns } from './findings.ts';
+import { type Fit, linearRSquared, relativeGrowth } from './fit.ts';
 import { acceptedOverTime, latencyFit, latencyHeatMap, safeRegionPicture, throughputFit } from './pictures.ts';
 import type { Block, Cell, Section } from './report.ts';
 import type { FinishedRun, ScaleRun } from './runs.ts';

@@ -99,3 +99,7 @@ export class Chaos {
     await delay(Math.max(0, milliseconds), undefined, { signal: this.#options.signal }).catch(() => undefined);
   }
 }
+
+export function countKills(events: readonly ChaosEvent[] | undefined): number {
+  return (events ?? []).filter(({ step }) => step === 'killed').length;
+}

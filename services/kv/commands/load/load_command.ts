@@ -6,7 +6,6 @@ import { join } from 'node:path';
 import { listText } from '../../../../basics/list_text.ts';
 import { Prng } from '../../../../basics/prng.ts';
 import {
-  EXIT,
   type ExitCode,
   GamedayError,
   note,
@@ -21,10 +20,10 @@ import type { BombarderContext } from '../context.ts';
 import { openOwnCluster } from '../data_directory.ts';
 import { NodeClient } from '../node_client.ts';
 import { verify } from '../verify.ts';
-import { Chaos, type ChaosEvent, paceForKills } from './chaos.ts';
+import { Chaos, type ChaosEvent, countKills, paceForKills } from './chaos.ts';
 import { describeLoad, k6Input, type LoadName, type LoadRequest } from './load.ts';
 import { LoadProgressLine } from './progress.ts';
-import { historySeconds, isClean, type LoadResult, loadResult, resultLines, row } from './result.ts';
+import { historySeconds, isClean, type LoadResult, loadExitCode, loadResult, resultLines, row } from './result.ts';
 
 /** The number of loads whose files are kept. */
 const LOADS_KEPT = 10;
@@ -138,18 +137,6 @@ interface LoadOutcome {
   readonly chaos: readonly ChaosEvent[] | undefined;
   /** The number of kills that `--kills` requires. */
   readonly promised: number | undefined;
-}
-
-export function loadExitCode(
-  outcome: Pick<LoadOutcome, 'verification' | 'promised' | 'chaos'> & { run: { result: LoadResult } },
-) {
-  const { run, verification, promised = 0, chaos } = outcome;
-  if (!isClean(run.result) || verification.result === 'different') return EXIT.fail;
-  return verification.result === 'inconclusive' || countKills(chaos) < promised ? EXIT.inconclusive : EXIT.pass;
-}
-
-function countKills(events: readonly ChaosEvent[] | undefined): number {
-  return (events ?? []).filter(({ step }) => step === 'killed').length;
 }
 
 function document({ name, request, run, verification, chaos, promised }: LoadOutcome) {

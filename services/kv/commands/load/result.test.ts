@@ -1,8 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 import pc from 'picocolors';
 import { type LoadSummary, parseLoadSummary } from '../../../../orchestrator/programs/k6/summary.ts';
-import { loadExitCode } from './load_command.ts';
-import { historySeconds, loadResult, resultLines } from './result.ts';
+import { historySeconds, loadExitCode, loadResult, resultLines } from './result.ts';
 
 /** As `--summary-export` writes it. */
 const summary = (ok: number, failed: number, more: Record<string, unknown> = {}) =>

@@ -1,7 +1,14 @@
 /** Computes a load's figures from k6's summary and history, and formats them. */
 
 import { parseJson } from '../../../../basics/or_undefined.ts';
-import type { Colors, LoadSummary } from '../../../../orchestrator/index.ts';
+import {
+  type Colors,
+  EXIT,
+  type ExitCode,
+  type LoadSummary,
+  type Verification,
+} from '../../../../orchestrator/index.ts';
+import { type ChaosEvent, countKills } from './chaos.ts';
 
 export interface LoadResult {
   readonly planned: number;
@@ -79,6 +86,17 @@ function parseLine(line: string): { readonly start?: number; readonly end?: numb
 /** Whether every planned operation succeeded, without stale reads or duplicate writes. */
 export function isClean({ planned, succeeded, stale_reads, duplicate_writes }: LoadResult): boolean {
   return succeeded === planned && stale_reads === 0 && duplicate_writes === 0;
+}
+
+export function loadExitCode(outcome: {
+  readonly run: { readonly result: LoadResult };
+  readonly verification: Verification;
+  readonly chaos: readonly ChaosEvent[] | undefined;
+  readonly promised: number | undefined;
+}): ExitCode {
+  const { run, verification, promised = 0, chaos } = outcome;
+  if (!isClean(run.result) || verification.result === 'different') return EXIT.fail;
+  return verification.result === 'inconclusive' || countKills(chaos) < promised ? EXIT.inconclusive : EXIT.pass;
 }
 
 export function resultLines(result: LoadResult, colors: Colors): string[] {

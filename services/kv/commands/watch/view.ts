@@ -2,7 +2,7 @@
 import type { WatchColumn, WatchText, WatchView } from '../../../../api/watch.ts';
 import { listText } from '../../../../basics/list_text.ts';
 import { durationLiteral } from '../../../../orchestrator/index.ts';
-import { isUnheard } from '../sync_commands.ts';
+import { isUnheard } from '../sync_lines.ts';
 import { type EventLog, nameOf } from './events.ts';
 import type { ClusterView, NodeView } from './poll.ts';
 
