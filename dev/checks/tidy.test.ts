@@ -23,11 +23,14 @@ test('no files import each other in a circle', () => {
 
 test('a function, class or constant is exported only if another file names it', () => {
   const filesWith = new Map<string, number>();
-  const sources = files.map((path) => [path, readFileSync(join(root, path), 'utf8')] as const);
+  // What only tests name has no user.
+  const sources = files
+    .filter((path) => !/^tests\/|\/testing\/|\.test\./.test(path))
+    .map((path) => [path, readFileSync(join(root, path), 'utf8')] as const);
   for (const [, source] of sources)
     for (const word of new Set(source.match(/\w+/g))) filesWith.set(word, (filesWith.get(word) ?? 0) + 1);
   // The clients and templates are for users.
-  const isExempt = (path: string) => /\/(testing\/|templates\/|client\.ts$)|\.test\./.test(path);
+  const isExempt = (path: string) => /\/(templates\/|client\.ts$)/.test(path);
   const unused = sources
     .filter(([path]) => /^(basics|checkers|orchestrator|services|simulator)\//.test(path) && !isExempt(path))
     .flatMap(([path, source]) =>
