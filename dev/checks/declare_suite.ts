@@ -3,6 +3,7 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { afterAll, describe, jest, test } from '@jest/globals';
 import { forgetSecrets } from '../../basics/secrets/mask.ts';
+import { PLACEHOLDER } from './test_tree.ts';
 
 /** These modules have a top-level `await`, and most tests of commands import them. */
 const COMMAND_MODULES = ['orchestrator/commands/cli/context.ts', 'orchestrator/commands/command_list.ts'];
@@ -14,8 +15,7 @@ export async function declareSuite(root: string, paths: readonly string[]): Prom
   if (paths.some((path) => path.includes('/commands'))) {
     for (const path of COMMAND_MODULES) await preload(join(root, path));
   }
-  // Jest refuses a file without tests.
-  test.todo('the files that cannot run in a suite');
+  test.todo(PLACEHOLDER);
   for (const path of paths) {
     describe(path, () => {
       try {

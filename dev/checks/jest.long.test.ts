@@ -80,6 +80,15 @@ describe('suites', () => {
     expect(output).toMatch(/^✗ \S+2\.test\.ts is skipped\n +must not be skipped: use testWith/m);
   });
 
+  test.each([
+    ["test.todo('later');", 'must not be skipped'],
+    ["test.only('this one', () => {});", 'must not skip the others'],
+  ])('%s fails', async (source, reason) => {
+    const { ok, output } = await run([source, PASSING]);
+    expect(ok).toBe(false);
+    expect(output).toContain(reason);
+  });
+
   test('a file without tests fails', async () => {
     const { ok, output } = await run([PASSING, '']);
     expect(ok).toBe(false);

@@ -75,3 +75,13 @@ test('--without leaves out the files that have the need, and says so', () => {
   expect(files.filter(({ machine }) => machine === 'fast-machine')).toEqual([]);
   expect(notes).toEqual([expect.stringMatching(/^left out by --without fast-machine: \d+ files$/)]);
 });
+
+test('a name without tests is a mistake, also beside one that has some', () => {
+  expect(() => plan(root, ['test', 'counter', 'basics/gone.test.ts'])).toThrow('no tests in basics/gone.test.ts');
+});
+
+test('each file that takes turns has a duration, and so a budget', () => {
+  const stored = readDurations();
+  const files = plan(root, ['full']).files.filter(({ machine }) => machine !== undefined);
+  expect(files.map(({ path }) => path).filter((path) => !(path in stored))).toEqual([]);
+});

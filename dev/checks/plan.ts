@@ -75,13 +75,10 @@ export function plan(root: string, parameters: readonly string[]): Plan {
   const mode = MODES[modeName]!;
 
   // A file or folder that is named runs whatever its kind. Only its own command starts a Kubernetes cluster.
-  const paths = named.filter((name) => existsSync(name)).map((path) => relative(root, path));
-  const words = named.filter((name) => !existsSync(name));
-  const { has } = paths.length > 0 && modeName !== 'kubernetes' ? MODES.full! : mode;
-  const isNamed = ({ path }: TestFile) =>
-    named.length === 0 ||
-    paths.some((each) => path === each || path.startsWith(`${each}/`)) ||
-    words.some((word) => path.includes(word));
+  const { has } = named.some((name) => existsSync(name)) && modeName !== 'kubernetes' ? MODES.full! : mode;
+  const matches = (name: string, { path }: TestFile) =>
+    existsSync(name) ? `${path}/`.startsWith(`${relative(root, name)}/`) : path.includes(name);
+  const isNamed = (file: TestFile) => named.length === 0 || named.some((name) => matches(name, file));
   const selected = allTestFiles(root).filter((file) => has(file) && isNamed(file));
   let wanted = selected.filter(({ machine }) => machine === undefined || !without.includes(machine));
   const notes = without.flatMap((need) => {
@@ -93,7 +90,9 @@ export function plan(root: string, parameters: readonly string[]): Plan {
     wanted = [...wanted.flatMap(partOfEveryRun), ...(turn?.files ?? [])];
     if (turn !== undefined && (only?.includes('turn') ?? true)) notes.push(turn.note);
   }
-  if (wanted.length === 0) throw new UsageError(named.length > 0 ? `no tests in ${named.join(', ')}` : 'no tests left');
+  const empty = named.filter((name) => !wanted.some((file) => matches(name, file)));
+  if (empty.length > 0) throw new UsageError(`no tests in ${empty.join(', ')}`);
+  if (wanted.length === 0) throw new UsageError('no tests left');
 
   const files = wanted.filter(({ stage }) => only?.includes(stage) ?? true);
   const timing = values['store-durations'] ? 'store' : modeName === 'ci' ? 'budget' : 'ignore';

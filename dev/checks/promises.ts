@@ -83,7 +83,7 @@ export const PROMISES: readonly ReadmePromise[] = [
   },
   {
     quotes: ['your own stack stays untouched'],
-    guards: long('orchestrator/backends/compose/own_copy', 'changes nothing of the original'),
+    guards: long('orchestrator/backends/compose/own_copy'),
   },
   {
     quotes: ['reaches no other host'],

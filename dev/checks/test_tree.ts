@@ -19,6 +19,9 @@ export interface SkipPolicy {
 /** Stands in the title of the one skipped test that `describeWith` leaves of a group. */
 const SKIPPED_GROUP = '[all of its tests]';
 
+/** The title of a `test.todo` in each suite, since jest refuses a file without tests. */
+export const PLACEHOLDER = 'the files that cannot run in a suite';
+
 /** Keeps the tests of a part. Throws if one of its titles matches no test. */
 export function keepPart(root: Circus.DescribeBlock, { titles, slice }: Part): void {
   let kept = testsOf(root);
@@ -42,7 +45,7 @@ export function keepPart(root: Circus.DescribeBlock, { titles, slice }: Part): v
 /** Makes each test fail that must not be skipped, and returns the titles of those that may be. */
 export function refuseSkips(root: Circus.DescribeBlock, { strict, without }: SkipPolicy): string[] {
   const allowed: string[] = [];
-  for (const test of testsOf(root).filter(({ mode }) => mode === 'skip')) {
+  for (const test of testsOf(root).filter(({ mode, name }) => mode !== undefined && name !== PLACEHOLDER)) {
     // `basics/testing/needs.ts` ends the title with the need.
     const need = /\[needs (\S+)\]$/.exec(test.name)?.[1];
     if (need !== undefined && (!strict || without.includes(need))) {
@@ -51,8 +54,8 @@ export function refuseSkips(root: Circus.DescribeBlock, { strict, without }: Ski
     }
     const advice =
       need === undefined ? 'use testWith of basics/testing/needs.ts' : `provide it, or pass --without ${need}`;
-    test.mode = undefined;
-    test.errors.push(new Error(`must not be skipped: ${advice}`));
+    test.errors.push(new Error(test.mode === 'only' ? 'must not skip the others' : `must not be skipped: ${advice}`));
+    if (test.mode !== 'only') test.mode = undefined;
   }
   return allowed;
 }

@@ -40,6 +40,8 @@ const project = join(base, 'Prüfung der Schränke (1)');
 const clone = join(base, 'clone');
 const managers = join(base, 'managers');
 let archive: string;
+/** What npm printed when it installed the archive in `project`. */
+let installation: { stdout: string; stderr: string };
 /** With the oldest Node first on the PATH. */
 let env: NodeJS.ProcessEnv;
 
@@ -99,6 +101,7 @@ beforeAll(async () => {
   env.PATH = [join(managers, 'node_modules', name, 'bin'), env.PATH].join(delimiter);
   await cloneWorkingTree();
   archive = join(clone, (await run('npm', ['pack', '--silent'], clone)).stdout.trim());
+  installation = await run('npm', ['install', archive], project);
 }, 15 * 60_000);
 afterAll(() => rmSync(base, { recursive: true, force: true }));
 
@@ -108,10 +111,9 @@ test('packing leaves the clone as it was', async () => {
 
 test('installed in an empty folder it is small, warns of nothing, and tests a cluster', async () => {
   expect((await run('node', ['--version'], project)).stdout).toBe(`v${oldest}\n`);
-  const { stdout, stderr } = await run('npm', ['install', archive], project);
   // npm warns of install scripts unless they are bundled. OpenTelemetry's SDK brings one, so package.json bundles it.
   // It also bundles @exodus/bytes, which runs on the oldest Node but asks for 20.19.
-  expect(`${stdout}${stderr}`).not.toMatch(/warn/i);
+  expect(`${installation.stdout}${installation.stderr}`).not.toMatch(/warn/i);
   expect(bytesOf(join(project, 'node_modules'))).toBeLessThan(120e6);
 
   const smoke = await run('npx', ['gameday', 'run', 'kv/smoke', '--ci', '--inconclusive=warn'], project);

@@ -20,6 +20,7 @@ test.each([
 test("a run may reach the user's own collector, and nothing else", () => {
   const allowed = (url: string) => commonFields('kv', { OTEL_EXPORTER_OTLP_ENDPOINT: url }).allow;
   expect(allowed('https://user:key@otel.example.com:4318/otlp')).toEqual(['otel.example.com:4318']);
+  expect(allowed('http://otel.monitoring.svc.:4318')).toEqual(['otel.monitoring.svc:4318']);
   expect(allowed('not a URL')).toBeUndefined();
   expect(commonFields('kv', {}).allow).toBeUndefined();
 });

@@ -11,7 +11,9 @@ const COLLECTOR_VARIABLES = ['OTEL_EXPORTER_OTLP_ENDPOINT', 'OTEL_EXPORTER_OTLP_
 
 export function commonFields(name: string, environment = process.env) {
   const folder = `services/${name}/`;
-  const collectors = COLLECTOR_VARIABLES.flatMap((variable) => URL.parse(environment[variable] ?? '')?.host || []);
+  const hosts = COLLECTOR_VARIABLES.flatMap((variable) => URL.parse(environment[variable] ?? '')?.host || []);
+  // A full name may end in a dot, which `allow` does not take.
+  const collectors = hosts.map((host) => host.replace(/\.(?=:|$)/, ''));
   return {
     // The nodes push no metrics, and load OpenTelemetry only if they are traced.
     exporters: 'keep',

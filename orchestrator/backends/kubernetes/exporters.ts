@@ -1,4 +1,4 @@
-/** Leads the exporters of a user's pods to the runner, which has the run's intake. */
+/** Leads the exporters of a system's pods to the runner, which has the run's intake. */
 
 import { posix } from 'node:path';
 import { intervalAtHomeMs, type LedVariables, leadText, leadVariables } from '../../inputs/telemetry/variables.ts';

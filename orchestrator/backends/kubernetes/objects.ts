@@ -56,7 +56,7 @@ export interface RunSettings {
   readonly withChaosMesh: boolean;
   /** Whether the scenario pauses a member. */
   readonly pauses?: boolean;
-  /** Set for a user's system, whose exporters are then led to the runner. It gets what that has changed. */
+  /** Set if the system's exporters are led to the runner. It gets what that has changed. */
   readonly onLed?: ((led: LedPods) => void) | undefined;
 }
 

@@ -48,6 +48,8 @@ export interface Code {
   readonly comparisons: string[];
   /** A file with one of these adds nothing to the other lists. */
   readonly syntaxErrors: (Place & { readonly message: string })[];
+  /** The files that are nested too deeply to be read to their end, as generated code can be. */
+  readonly unread: string[];
 }
 
 const VALUES = ['ObjectExpression', 'ArrayExpression', 'ClassDeclaration', 'ClassExpression'];
@@ -65,6 +67,7 @@ export function joinCode(parts: readonly Code[]): Code {
     lines: parts.flatMap(({ lines }) => lines),
     comparisons: parts.flatMap(({ comparisons }) => comparisons),
     syntaxErrors: parts.flatMap(({ syntaxErrors }) => syntaxErrors),
+    unread: parts.flatMap(({ unread }) => unread),
   };
 }
 
@@ -88,12 +91,17 @@ function parseCode(source: string, file: string): Code {
   try {
     walk(parseProgram(source, isTypeScript(file)), (node, parent) => reader.visit(node, parent));
   } catch (error) {
+    if (isStackOverflow(error)) return { ...reader.code, unread: [file] };
     const { loc, message } = error as Error & { readonly loc?: Omit<Place, 'file'> };
     if (loc === undefined) throw error;
     const place = { file, line: loc.line, column: loc.column + 1 };
     reader.code.syntaxErrors.push({ ...place, message: message.replace(/\.? \(\d+:\d+\)$/, '') });
   }
   return reader.code;
+}
+
+function isStackOverflow(error: unknown): boolean {
+  return (error as Error).name === 'RangeError';
 }
 
 class Reader {

@@ -11,7 +11,7 @@ const CONVERSIONS = ['Number', 'String', 'parseInt', 'parseFloat'];
 /** Loads the parser on first use. Throws a SyntaxError with `loc`, but leaves lesser mistakes to the program that runs the code. */
 export function parseProgram(source: string, isTypeScript: boolean): Program {
   const { parse }: typeof import('@babel/parser') = createRequire(import.meta.url)('@babel/parser');
-  const plugins: ParserPlugin[] = ['decorators', 'deprecatedImportAssert'];
+  const plugins: ParserPlugin[] = ['decorators', 'decoratorAutoAccessors', 'deprecatedImportAssert'];
   if (isTypeScript) plugins.push('typescript');
   return parse(source, { sourceType: 'module', errorRecovery: true, attachComment: false, plugins }).program;
 }
@@ -27,6 +27,8 @@ export function walk(node: Node, visit: (node: Node, parent?: Node) => boolean, 
 
 function isType(node: Node): boolean {
   if (node.type === 'TSInterfaceDeclaration' || node.type === 'TSTypeAliasDeclaration') return true;
+  if (node.type === 'ExportNamedDeclaration' && node.specifiers.length > 0 && node.specifiers.every(isType))
+    return true;
   return ('importKind' in node && node.importKind === 'type') || ('exportKind' in node && node.exportKind === 'type');
 }
 

@@ -64,7 +64,7 @@ export async function build(
       const warning = missingText(submodule, tree, changed);
       if (warning !== undefined) context.say('warning', `${side}: ${warning}`);
     }
-    if (systems.manifestFile === undefined) return { systems: await Systems.checkout(home), borrowed: [] };
+    if (systems.manifestFile === undefined) return { systems: await ownSystemsIn(home, systems), borrowed: [] };
     const file = basename(systems.manifestFile);
     const lacking = existsSync(join(home, file)) ? [] : await filesOfHome(repository, systems, manifest);
     if (lacking.length > 0)
@@ -78,6 +78,14 @@ export async function build(
     context.signal.throwIfAborted();
     throw failureOfBuild(side, messageOf(error).replaceAll(tree + sep, ''), version.name);
   }
+}
+
+/** Only the working tree says where the nodes send their spans. Otherwise one side could be traced, and so be slower. */
+async function ownSystemsIn(checkout: string, present: Systems): Promise<Systems> {
+  return (await Systems.checkout(checkout)).map(async (manifest) => {
+    const { exporters, allow } = await present.manifest(manifest.name);
+    return { ...manifest, exporters, allow };
+  });
 }
 
 /**

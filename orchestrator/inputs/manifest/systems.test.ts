@@ -1,3 +1,5 @@
+import { mkdirSync, mkdtempDisposableSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
 import type { SystemManifest } from '../../../api/system.ts';
@@ -16,6 +18,15 @@ test('an unknown system is refused with the nearest name', async () => {
     'unknown system "grahp": expected kv, graph — did you mean "graph"?',
   );
   await expect(systems.manifest('constructor')).rejects.toThrow('unknown system "constructor"');
+});
+
+test('a system of an earlier release is refused if its servers would not start', async () => {
+  using checkout = mkdtempDisposableSync(join(tmpdir(), 'checkout-'));
+  mkdirSync(join(checkout.path, 'services'));
+  writeFileSync(join(checkout.path, 'package.json'), '{ "type": "module" }');
+  const registry = 'export const systems = { graph: async () => ({ default: { backing: {} } }) };';
+  writeFileSync(join(checkout.path, 'services/index.ts'), registry);
+  await expect((await Systems.checkout(checkout.path)).manifest('graph')).rejects.toThrow('choose a later commit');
 });
 
 test('a system is judged by the rules that all share and its own, wherever its home is', () => {

@@ -62,12 +62,18 @@ export class Systems {
     return new Systems(Object.fromEntries(registry), root);
   }
 
-  /** The systems in a checkout of Gameday. They are not validated, since an earlier release had other fields. */
+  /** The systems in a checkout of Gameday. An earlier release had other fields, so only a system that cannot start is refused. */
   static async checkout(root: string): Promise<Systems> {
     const { completeManifest } = await import('./complete.ts');
-    const registry = Object.entries(await loadSystemsIn(root)).map(
-      ([name, load]) => [name, async () => ({ default: completeManifest((await load()).default, root) })] as const,
-    );
+    const registry = Object.entries(await loadSystemsIn(root)).map(([name, load]) => {
+      const complete = async () => {
+        const system = (await load()).default;
+        if (!('backing' in system)) return { default: completeManifest(system, root) };
+        const problem = 'starts its servers with `backing`, which `groups` has replaced: choose a later commit';
+        throw new GamedayError('MANIFEST_INVALID', `at this commit, ${name} ${problem}`);
+      };
+      return [name, complete] as const;
+    });
     return new Systems(Object.fromEntries(registry), root);
   }
 

@@ -1,6 +1,9 @@
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { codeOfSource } from '../../files/javascript/testing/code.ts';
-import { addressValues, addressVariablesIn } from './address_variables.ts';
+import { addressValues, addressVariablesIn, writtenAddresses } from './address_variables.ts';
 
 const NODE = 'http://127.0.0.1:20480';
 const valuesFor = (source: string, url = NODE) =>
@@ -43,4 +46,15 @@ test.each<[string, Record<string, string>]>([
 
 test("a node's own path takes the place of the default's", () => {
   expect(valuesFor("__ENV.BASE_URL || 'http://localhost/v1'", `${NODE}/v2`)).toEqual({ BASE_URL: `${NODE}/v2` });
+});
+
+test.each([
+  ["'http://api' + path", ['http://api']],
+  [`\`http://localhost:8080${put('path')}\``, ['http://localhost:8080']],
+  [`\`https://shop${put('n')}.example.com/\``, []],
+  ["'https://api.' + domain", []],
+])('the addresses written in %s', (source, addresses) => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'addresses-'));
+  writeFileSync(join(folder.path, 'load.js'), source);
+  expect(writtenAddresses(join(folder.path, 'load.js'))).toEqual(addresses);
 });

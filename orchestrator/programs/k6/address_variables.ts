@@ -19,7 +19,8 @@ const PORT_NAME = /(^|_)PORT$/i;
 /** Matches the names of other servers that a script may use besides the one under test. */
 const OTHER_SERVER =
   /AUTH|TOKEN|LOGIN|ISSUER|KEYCLOAK|SLACK|HOOK|CALLBACK|REDIRECT|PROXY|REPORT|INFLUX|PROM|GRAFANA|OTEL|DATABASE|(^|_)(DB|K6|CI)_/i;
-const WRITTEN_ORIGIN = /\b(?:https?|wss?):\/\/[\w.-]+(?::\d+)?(?=[/'"]|\$\{|$)/g;
+/** A computed path may follow the host. A host of which a part is computed does not count. */
+const WRITTEN_ORIGIN = /\b(?:https?|wss?):\/\/[\w.-]+(?::\d+)?(?=[/'"]|$|(?<![.-])\$\{\w*\}(?![\w.-]))/g;
 
 /** Returns the variables that hold the address. A script that takes its addresses from `GAMEDAY_LOAD` has none. */
 export function addressVariables(script: string): AddressVariable[] {

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync,
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { scriptProblems } from './imports.ts';
+import { mayLoadMore, scriptProblems } from './imports.ts';
 
 let home: string;
 beforeEach(() => {
@@ -125,4 +125,19 @@ test('a syntax error is reported with its place, until it is fixed', () => {
   ]);
   write('loadtests/client.js', 'const a = 1;\nconst b = 2;\n');
   expect(scriptProblems(home, script)).toEqual([]);
+});
+
+test.each([
+  ['an accessor', 'class A { accessor size = 1 }'],
+  ['a type that is passed on', "export { type A } from './types';"],
+  ['a file for Node that is no script', "if (typeof process === 'object') require('./addon.node');"],
+])('%s is no mistake', (_, source) => {
+  write('loadtests/addon.node', '\u007fELF\0');
+  expect(scriptProblems(home, write('loadtests/own.ts', source))).toEqual([]);
+});
+
+test('generated code that is too deep for the parser is left to k6', () => {
+  const script = write('loadtests/own.js', `export default () => ${Array(50_000).fill("'a'").join(' + ')};`);
+  expect(scriptProblems(home, script)).toEqual([]);
+  expect(mayLoadMore(script)).toBe(true);
 });

@@ -22,9 +22,11 @@ const LIBRARY_SOURCE = join(PROJECT_ROOT, 'loadtests/lib') + sep;
 export function scriptProblems(home: string, script: string): Problem[] {
   const library = join(home, K6_LIBRARY) + sep;
   // Gameday's library has no such mistakes, and parsing it would delay the command.
-  const isLibrary = (file: string) => file.startsWith(library) || file.startsWith(LIBRARY_SOURCE);
-  const { imports, syntaxErrors } = joinCode([...follow(script, isLibrary)].map(readCode));
-  if (imports.some((each) => resolveImport(each).startsWith(library))) writeHomeLibrary(home);
+  const isOwn = (each: Import) => ![library, LIBRARY_SOURCE].some((folder) => resolveImport(each).startsWith(folder));
+  const read = (isFollowed: typeof isOwn) => joinCode([...follow(script, isFollowed)].map(readCode));
+  if (read(isOwn).imports.some((each) => resolveImport(each).startsWith(library))) writeHomeLibrary(home);
+  // k6 may never reach a `require`, so the file behind it can hold anything.
+  const { imports, syntaxErrors } = read((each) => isOwn(each) && !each.isCall);
   const broken = syntaxErrors.map((each) => ({ ...each, message: `syntax error: ${each.message}` }));
   const lost = imports
     .filter((each) => !isFound(each) && isLoaded(each))
@@ -49,12 +51,12 @@ export function usesName(script: string, name: string): boolean {
   return false;
 }
 
-function* follow(file: string, isSkipped?: (file: string) => boolean, seen = new Set<string>()): Iterable<string> {
-  if (seen.has(file) || !isFile(file) || isSkipped?.(file)) return;
+function* follow(file: string, isFollowed = (_: Import) => true, seen = new Set<string>()): Iterable<string> {
+  if (seen.has(file) || !isFile(file)) return;
   seen.add(file);
   yield file;
   for (const each of readCode(file).imports)
-    if (IS_PATH.test(each.path)) yield* follow(resolveImport(each), isSkipped, seen);
+    if (IS_PATH.test(each.path) && isFollowed(each)) yield* follow(resolveImport(each), isFollowed, seen);
 }
 
 /** Returns what the script and the files that it imports hold. */
@@ -66,10 +68,10 @@ export function importsModule({ imports }: Code, pattern: RegExp): boolean {
   return imports.some(({ path }) => pattern.test(path));
 }
 
-/** Returns whether the script may load code that `codeOf` does not see: by a URL, or with `require`, which may compute one. */
+/** Returns whether the script may hold or load code that `codeOf` does not see. `require` may compute a URL. */
 export function mayLoadMore(script: string): boolean {
   const code = codeOf(script);
-  return importsModule(code, /^https:/) || code.calls.some(({ name }) => name === 'require');
+  return code.unread.length > 0 || importsModule(code, /^https:/) || code.calls.some(({ name }) => name === 'require');
 }
 
 function isFile(path: string): boolean {

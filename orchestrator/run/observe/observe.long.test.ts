@@ -105,9 +105,12 @@ test('without a terminal, run --observe ends with the run', async () => {
 });
 
 describe('open', () => {
-  /** A copy of the last run outside the data directory, as a download is. */
+  /** A copy of a run outside the data directory, as a download is. */
   const copy = join(homes.directory, 'download');
-  beforeAll(() => cpSync(playground.runDirectory, copy, { recursive: true }));
+  beforeAll(async () => {
+    await start({}, 'run', 'calm', '--system', system).ended;
+    cpSync(playground.runDirectory, copy, { recursive: true });
+  });
 
   async function opened(environment: Record<string, string> = {}): Promise<Gameday> {
     const command = start(environment, 'open', copy);
