@@ -2,4 +2,4 @@
 
 import { testDrills } from '../../drill/testing/drills.ts';
 
-testDrills('avalanche', 'AvalancheFinalityStalled');
+await testDrills('avalanche', 'AvalancheFinalityStalled');

@@ -2,4 +2,4 @@
 
 import { testDrills } from '../../drill/testing/drills.ts';
 
-testDrills('counter', 'CounterNatsAway');
+await testDrills('counter', 'CounterNatsAway');

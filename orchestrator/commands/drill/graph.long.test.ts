@@ -2,4 +2,4 @@
 
 import { testDrills } from '../../drill/testing/drills.ts';
 
-testDrills('graph', 'GraphRelayAway');
+await testDrills('graph', 'GraphRelayAway');

@@ -2,4 +2,4 @@
 
 import { testDrills } from '../../drill/testing/drills.ts';
 
-testDrills('kv', 'KvNoLeader');
+await testDrills('kv', 'KvNoLeader');
