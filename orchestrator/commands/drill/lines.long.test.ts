@@ -22,18 +22,18 @@ const ALERTS = [
 const playground = new Playground();
 afterAll(() => playground.remove());
 
-test('each alert fires for its defect alone, is silent without it, and has a true runbook', async () => {
-  const { code, stdout } = await playground.run('drill', ...ALERTS, '--json');
+test.each(ALERTS)('%s fires for its defect alone, is silent without it, and has a true runbook', async (alert) => {
+  const { code, stdout } = await playground.run('drill', alert, '--json');
   const { drills, directories } = JSON.parse(stdout) as { drills: DrillOutcome[]; directories: string[] };
-  const seen = drills.map(({ alert, result, healthy, reason }) => `${alert} ${result}, healthy ${healthy}: ${reason}`);
-  expect(seen.sort()).toEqual(ALERTS.map((alert) => expect.stringContaining(`${alert} pass, healthy pass`)));
+  const seen = drills.map((each) => `${each.alert} ${each.result}, healthy ${each.healthy}: ${each.reason}`);
+  expect(seen).toEqual([expect.stringContaining(`${alert} pass, healthy pass`)]);
   for (const { runbook } of drills) expect(runbook?.steps).toMatchObject([{ result: 'pass' }, { result: 'pass' }]);
   for (const directory of directories) {
     const { verdict } = JSON.parse(readFileSync(join(directory, 'run.json'), 'utf8')) as RunRecord;
     expect(verdict).toMatchObject({ result: 'pass', reasons: [] });
   }
   expect(code).toBe(0);
-}, 900_000);
+});
 
 test('a leak of descriptors fires ResourceRunningOut', async () => {
   // Its healthy run takes minutes.
