@@ -32,6 +32,7 @@ export class FiringWatch {
   readonly #alerts: readonly WatchedAlert[];
   readonly #started = new Map<string, Promise<StepResult[]>>();
   #polling: Promise<void> | undefined;
+  #isChecking = false;
   #isOver = false;
 
   constructor(run: RunContext, alerts: readonly WatchedAlert[]) {
@@ -42,6 +43,7 @@ export class FiringWatch {
   /** Call it with each event of the run. */
   note(event: RunEvent): void {
     if (event.type === 'prometheus') this.#polling ??= this.#poll(event.url);
+    if (event.type === 'checking' || event.type === 'checked') this.#isChecking = event.type === 'checking';
     if (event.type === 'phase' && event.phase === 'stopping') this.#isOver = true;
   }
 
@@ -96,6 +98,8 @@ export class FiringWatch {
     const { alert, commands } = watched;
     const { journal, registry, options } = this.#run;
     const log = join(RUN_FILES.logs, `runbook-${encodeURIComponent(alert)}.log`);
+    // One checker's alert can fire while others still run. `run.json` has its result only when all have ended.
+    while (this.#isChecking && !this.#isOver) await delay(POLL_MS);
     const steps = await runCommands(commands, {
       variables: runbookVariables(this.#cluster(), labels),
       transcript: join(journal.directory.path, log),
