@@ -1,4 +1,4 @@
-// @needs time
+// @needs time one-piece
 
 import { execFileSync } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';

@@ -8,6 +8,8 @@ export type MachineNeed = (typeof MACHINE_NEEDS)[number];
 
 export interface Needs {
   readonly machine?: MachineNeed | undefined;
+  /** `one-piece`: its tests share one long run, so it is not sliced into turns. */
+  readonly isOnePiece?: true;
   /** The programs that are obtained before the file's first test, in the order of the catalogue. */
   readonly programs: readonly ToolName[];
 }
@@ -46,7 +48,7 @@ export function parseNeeds(path: string, source: string): Needs {
       .exec(firstLine)?.[1]
       ?.trim()
       .split(/[\s,]+/) ?? [];
-  const known: readonly string[] = [...MACHINE_NEEDS, ...PROGRAMS];
+  const known: readonly string[] = [...MACHINE_NEEDS, 'one-piece', ...PROGRAMS];
   const unknown = words.find((word) => !known.includes(word));
   if (unknown !== undefined) throw new Error(`${path}: unknown need "${unknown}"; there are: ${known.join(', ')}`);
 
@@ -58,5 +60,6 @@ export function parseNeeds(path: string, source: string): Needs {
   const further = FURTHER_PROGRAMS.find((program) => words.includes(program));
   if (further !== undefined && kind !== 'long') throw new Error(`${path}: only a long test can need ${further}`);
   const wanted = kind === 'long' ? [...words, ...PROGRAMS_OF_A_RUN] : words;
-  return { machine, programs: PROGRAMS.filter((program) => wanted.includes(program)) };
+  const programs = PROGRAMS.filter((program) => wanted.includes(program));
+  return { machine, programs, ...(words.includes('one-piece') && { isOnePiece: true }) };
 }

@@ -10,7 +10,7 @@ const someFiles = fc.array(
   }),
 );
 
-test('one round runs every test, and no turn has more than four minutes of them', () => {
+test('one round runs every test, and no turn has more than 200 s of them', () => {
   const property = fc.property(someFiles, (drawn) => {
     const files = drawn.map((file, index) => ({ ...file, path: `file ${index}` }));
     const namesOf = ({ path, tests }: (typeof files)[number]) =>
@@ -18,8 +18,8 @@ test('one round runs every test, and no turn has more than four minutes of them'
     const stored = Object.fromEntries(files.flatMap(({ path, seconds }) => (seconds ? [[path, seconds]] : [])));
     const run = new Set();
     for (const turn of turnsOf(files, stored)) {
-      const seconds = turn.reduce((sum, file) => sum + (file.seconds ?? 240) / (file.slice?.count ?? 1), 0);
-      expect(seconds).toBeLessThanOrEqual(240.001);
+      const seconds = turn.reduce((sum, file) => sum + (file.seconds ?? 200) / (file.slice?.count ?? 1), 0);
+      expect(seconds).toBeLessThanOrEqual(200.001);
       for (const file of turn) {
         const root = { children: namesOf(file).map((name) => ({ type: 'test', name })) };
         keepPart(root as never, file);
@@ -35,4 +35,9 @@ test('one round runs every test, and no turn has more than four minutes of them'
 test('short files share a turn', () => {
   const files = ['a', 'b', 'c'].map((path) => ({ path }));
   expect(turnsOf(files, { a: 100, b: 200, c: 100 })).toEqual([[{ path: 'b' }], [{ path: 'a' }, { path: 'c' }]]);
+});
+
+test('a long file that is one piece has a turn to itself', () => {
+  const files = [{ path: 'a', isOnePiece: true } as const, { path: 'b' }];
+  expect(turnsOf(files, { a: 900, b: 10 })).toEqual([[files[0]], [files[1]]]);
 });

@@ -1,16 +1,19 @@
 /** The test files that do not fit into every run of CI take turns. One round of turns runs each of their tests. */
 import type { Durations } from './durations.ts';
 import type { JestFile } from './jest.ts';
+import type { Needs } from './needs.ts';
 import type { Part } from './test_tree.ts';
 
 /** The seconds of tests in one turn. */
 const TURN_S = 200;
 
-/** Packs the files into turns. A longer file is sliced, and one without a duration has a turn to itself. */
-export function turnsOf<File extends JestFile>(files: readonly File[], stored: Durations): (File & Part)[][] {
+type Candidate = JestFile & Pick<Needs, 'isOnePiece'>;
+
+/** Packs the files into turns. A longer file is sliced, or has a turn to itself if it is one piece. */
+export function turnsOf<File extends Candidate>(files: readonly File[], stored: Durations): (File & Part)[][] {
   const pieces = files.flatMap((file) => {
     const seconds = stored[file.path] ?? TURN_S;
-    const count = Math.ceil(seconds / TURN_S);
+    const count = file.isOnePiece ? 1 : Math.ceil(seconds / TURN_S);
     if (count === 1) return [{ file, seconds }];
     const slices = Array.from({ length: count }, (_, index) => ({ index, count }));
     return slices.map((slice) => ({ file: { ...file, slice }, seconds: seconds / count }));

@@ -1,4 +1,4 @@
-// @needs time
+// @needs time one-piece
 
 import { testManySeeds } from '../testing/seeds.ts';
 
