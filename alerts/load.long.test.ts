@@ -1,4 +1,4 @@
-// @needs fast-machine
+// @needs fast-machine one-piece
 
 /**
  * The load script under the real k6, against a store that misbehaves on demand, into a real Prometheus with the real rules: are the

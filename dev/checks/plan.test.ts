@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { readDurations } from './durations.ts';
 import { plan } from './plan.ts';
-import { turnsOf } from './turns.ts';
+import { turnOf } from './turns.ts';
 
 const root = join(import.meta.dirname, '../..');
 const ofPullRequest = plan(root, ['ci', '--turn', '0']).files.filter(({ stage }) => stage !== 'turn');
@@ -61,13 +61,13 @@ test.each([
 
 test('one round of turns has every file that a pull request does not run whole, except those on Kubernetes', () => {
   const planOf = (turn: number) => plan(root, ['ci', '--only', 'turn', '--turn', String(turn)]);
-  const count = Number(/^Turn 0 of (\d+)/.exec(planOf(0).notes[0]!)![1]);
+  const count = Number(/^A round has (\d+) turns/.exec(planOf(0).notes[0]!)![1]);
   const whole = ofPullRequest.filter(({ titles }) => titles === undefined).map(({ path }) => path);
   const others = plan(root, ['full']).files.filter(({ path }) => !whole.includes(path));
-  const turns = turnsOf(others, readDurations());
-  const pathsOf = (files: readonly { path: string }[] = []) => files.map(({ path }) => path);
-  expect(turns).toHaveLength(count);
-  expect(pathsOf(planOf(count + 1).files)).toEqual(pathsOf(turns[1]));
+  const { files, turns } = turnOf(others, readDurations(), 1);
+  const pathsOf = (some: readonly { path: string }[]) => some.map(({ path }) => path);
+  expect(turns).toBe(count);
+  expect(pathsOf(planOf(count + 1).files)).toEqual(pathsOf(files));
 });
 
 test('--without leaves out the files that have the need, and says so', () => {

@@ -14,7 +14,7 @@ import type { Stage } from './stage.ts';
 import { inCluster, lint, rules, type TestStage, tests, tools, types } from './stages.ts';
 import { runInSuites } from './suites.ts';
 import type { SkipPolicy } from './test_tree.ts';
-import { turnsOf } from './turns.ts';
+import { turnOf } from './turns.ts';
 
 export const USAGE =
   'usage: npm test -- [FILE | FOLDER | WORD]… [--only STAGE] [--strict] [--without NEED] [--turn N] [--store-durations]';
@@ -124,7 +124,7 @@ function partOfEveryRun(file: TestFile): TestFile[] {
   if (guards.length === 0) return [];
   const isWhole = guards.some(({ title }) => title === undefined);
   const titles = isWhole ? undefined : guards.flatMap(({ title }) => title ?? []);
-  return [{ ...file, titles, stage: file.machine === 'fast-machine' ? 'alone' : 'guards' }];
+  return [{ ...file, titles, stage: guards.some(({ isAlone }) => isAlone) ? 'alone' : 'guards' }];
 }
 
 /** Without `--turn`, the number of commits decides, so that a commit always gets the same turn. */
@@ -132,11 +132,10 @@ function chooseTurn(root: string, files: readonly TestFile[], given: string | un
   const text = given ?? execFileSync('git', ['rev-list', '--count', 'HEAD'], { cwd: root, encoding: 'utf8' }).trim();
   if (!/^\d+$/.test(text)) throw new UsageError(`--turn takes a whole number, and not "${text}"`);
   const leftOut = files.filter((file) => !partOfEveryRun(file).some(({ titles }) => titles === undefined));
-  const turns = turnsOf(leftOut, readDurations());
-  const index = Number(text) % turns.length;
-  const own = (turns[index] ?? []).map((file): TestFile => ({ ...file, stage: 'turn' }));
+  const turn = turnOf(leftOut, readDurations(), Number(text));
+  const own = turn.files.map((file): TestFile => ({ ...file, stage: 'turn' }));
   const names = own.map(({ path, slice }) => (slice ? `${path} (slice ${slice.index + 1} of ${slice.count})` : path));
-  const title = `Turn ${index} of ${turns.length}. To repeat it: npm run test:ci -- --only turn --turn ${index}`;
+  const title = `A round has ${turn.turns} turns. To repeat this one: npm run test:ci -- --only turn --turn ${text}`;
   return { files: own, note: [title, ...names].join('\n  ') };
 }
 

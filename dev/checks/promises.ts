@@ -8,6 +8,8 @@ export interface Guard {
   readonly path: string;
   /** A part of the title of the tests to run. Absent: the whole file. */
   readonly title?: string;
+  /** Set if other runs would make its verdict inconclusive. */
+  readonly isAlone?: true;
 }
 
 export interface ReadmePromise {
@@ -20,17 +22,20 @@ const long = (name: string, ...titles: string[]): Guard[] => {
   const path = `${name}.long.test.ts`;
   return titles.length === 0 ? [{ path }] : titles.map((title) => ({ path, title }));
 };
+const alone = (guards: readonly Guard[]): Guard[] => guards.map((guard) => ({ ...guard, isAlone: true }));
 const SMOKE: Guard = { path: 'tests/runs/smoke.integration.test.ts' };
 
 export const PROMISES: readonly ReadmePromise[] = [
   {
     quotes: ['npm start', 'Alert rules decide whether the run passed'],
-    guards: long(
-      'tests/systems/game_day',
-      'it passes',
-      'the missing node was noticed',
-      'every query',
-      'the reports are there',
+    guards: alone(
+      long(
+        'tests/systems/game_day',
+        'it passes',
+        'the missing node was noticed',
+        'every query',
+        'the reports are there',
+      ),
     ),
   },
   {
@@ -119,7 +124,7 @@ export const PROMISES: readonly ReadmePromise[] = [
   {
     quotes: ['Ctrl-C judges the run so far'],
     guards: [
-      ...long('tests/runs/soak_end', 'Ctrl-C on a red soak'),
+      ...alone(long('tests/runs/soak_end', 'Ctrl-C on a red soak')),
       ...long('tests/runs/interruption', 'SIGTERM while a link is cut'),
     ],
   },

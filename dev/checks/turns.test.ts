@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { keepPart } from './test_tree.ts';
-import { turnsOf } from './turns.ts';
+import { turnOf } from './turns.ts';
 
 const someFiles = fc.array(
   fc.record({
@@ -10,14 +10,18 @@ const someFiles = fc.array(
   }),
 );
 
-test('one round runs every test, and no turn has more than 200 s of them', () => {
+test('one round runs every file, ten run every test, and no turn has more than 200 s of them', () => {
   const property = fc.property(someFiles, (drawn) => {
     const files = drawn.map((file, index) => ({ ...file, path: `file ${index}` }));
     const namesOf = ({ path, tests }: (typeof files)[number]) =>
       Array.from({ length: tests }, (_, index) => `${path}, test ${index}`);
     const stored = Object.fromEntries(files.flatMap(({ path, seconds }) => (seconds ? [[path, seconds]] : [])));
     const run = new Set();
-    for (const turn of turnsOf(files, stored)) {
+    const { turns } = turnOf(files, stored, 0);
+    const all = Array.from({ length: 10 * turns }, (_, number) => turnOf(files, stored, number).files);
+    const ofOneRound = all.slice(0, turns).flatMap((turn) => turn.map(({ path }) => path));
+    expect(ofOneRound.sort()).toEqual(files.map(({ path }) => path).sort());
+    for (const turn of all) {
       const seconds = turn.reduce((sum, file) => sum + (file.seconds ?? 200) / (file.slice?.count ?? 1), 0);
       expect(seconds).toBeLessThanOrEqual(200.001);
       for (const file of turn) {
@@ -34,10 +38,10 @@ test('one round runs every test, and no turn has more than 200 s of them', () =>
 
 test('short files share a turn', () => {
   const files = ['a', 'b', 'c'].map((path) => ({ path }));
-  expect(turnsOf(files, { a: 100, b: 200, c: 100 })).toEqual([[{ path: 'b' }], [{ path: 'a' }, { path: 'c' }]]);
+  expect(turnOf(files, { a: 100, b: 200, c: 100 }, 1)).toEqual({ files: [{ path: 'a' }, { path: 'c' }], turns: 2 });
 });
 
 test('a long file that is one piece has a turn to itself', () => {
   const files = [{ path: 'a', isOnePiece: true } as const, { path: 'b' }];
-  expect(turnsOf(files, { a: 900, b: 10 })).toEqual([[files[0]], [files[1]]]);
+  expect(turnOf(files, { a: 900, b: 10 }, 0)).toEqual({ files: [files[0]], turns: 2 });
 });

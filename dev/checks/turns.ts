@@ -1,4 +1,4 @@
-/** The test files that do not fit into every run of CI take turns. One round of turns runs each of their tests. */
+/** The test files that do not fit into every run of CI take turns. A round of turns runs each file, or a slice of a long one. */
 import type { Durations } from './durations.ts';
 import type { JestFile } from './jest.ts';
 import type { Needs } from './needs.ts';
@@ -9,24 +9,28 @@ const TURN_S = 200;
 
 type Candidate = JestFile & Pick<Needs, 'isOnePiece'>;
 
-/** Packs the files into turns. A longer file is sliced, or has a turn to itself if it is one piece. */
-export function turnsOf<File extends Candidate>(files: readonly File[], stored: Durations): (File & Part)[][] {
-  const pieces = files.flatMap((file) => {
+/** Returns the files of the turn with this number, and how many turns a round has. Each round takes the next slice of a long file. */
+export function turnOf<File extends Candidate>(files: readonly File[], stored: Durations, number: number) {
+  const pieces = files.map((file) => {
     const seconds = stored[file.path] ?? TURN_S;
     const count = file.isOnePiece ? 1 : Math.ceil(seconds / TURN_S);
-    if (count === 1) return [{ file, seconds }];
-    const slices = Array.from({ length: count }, (_, index) => ({ index, count }));
-    return slices.map((slice) => ({ file: { ...file, slice }, seconds: seconds / count }));
+    return { file, count, seconds: seconds / count };
   });
-  const turns: { files: File[]; seconds: number }[] = [];
-  for (const { file, seconds } of pieces.toSorted((a, b) => b.seconds - a.seconds)) {
-    const turn = turns.find((each) => each.seconds + seconds <= TURN_S);
-    if (turn === undefined) {
-      turns.push({ files: [file], seconds });
-    } else {
-      turn.files.push(file);
-      turn.seconds += seconds;
-    }
+  const turns = pack(pieces);
+  const round = Math.floor(number / turns.length);
+  const own = (turns[number % turns.length] ?? []).map(({ file, count }): File & Part =>
+    count === 1 ? file : { ...file, slice: { index: round % count, count } },
+  );
+  return { files: own, turns: turns.length };
+}
+
+/** A piece that is longer than a turn has one to itself. */
+function pack<Piece extends { readonly seconds: number }>(pieces: readonly Piece[]): Piece[][] {
+  const turns: Piece[][] = [];
+  for (const piece of pieces.toSorted((a, b) => b.seconds - a.seconds)) {
+    const turn = turns.find((each) => each.reduce((sum, { seconds }) => sum + seconds, piece.seconds) <= TURN_S);
+    if (turn === undefined) turns.push([piece]);
+    else turn.push(piece);
   }
-  return turns.map((turn) => turn.files);
+  return turns;
 }

@@ -1,4 +1,4 @@
-// @needs quiet-machine micromamba
+// @needs quiet-machine micromamba one-piece
 /**
  * The README's first commands, as an ordinary user of a minimal Debian that has only the oldest supported Node, and micromamba in
  * case the releases are out of reach. To save a build, name the pinned binary in its variable, such as GAMEDAY_PROMETHEUS.
