@@ -71,8 +71,14 @@ export class Rehearsal {
       {
         name: 'alertmanager',
         command: binary,
-        // Without the last flag, Alertmanager listens for peers on all interfaces.
-        arguments: ['--web.listen-address=127.0.0.1:0', '--cluster.listen-address='],
+        arguments: [
+          // The defaults of Debian's build are the machine's own configuration and data.
+          '--config.file=alertmanager.yml',
+          '--storage.path=data',
+          '--web.listen-address=127.0.0.1:0',
+          // Without this flag, Alertmanager listens for peers on all interfaces.
+          '--cluster.listen-address=',
+        ],
         environment: {},
         workingDirectory: directory,
         logFile: join(registry.runDirectory, LOG),

@@ -48,6 +48,7 @@ export function observerPrograms(root: string, at: Addresses): ObserverProgram[]
       tool: 'alertmanager',
       // Without the last flag it listens for peers on all interfaces.
       arguments: [
+        '--config.file=alertmanager.yml',
         `--web.listen-address=${at.alertmanager}`,
         '--storage.path=alertmanager',
         '--cluster.listen-address=',
