@@ -140,7 +140,7 @@ export class Rehearsal {
       if (url !== null) return url;
       await delay(20, undefined, { signal });
     }
-    const [, refusal] = /Loading configuration file failed.* err="(.*)"$/m.exec(child.logTail(50)) ?? [];
+    const [, refusal] = /loading configuration file.* err="(.*)"$/im.exec(child.logTail(50)) ?? [];
     if (refusal === undefined) throw new GamedayError('PROCESS_START', `Alertmanager did not start: see ${LOG}`);
     // Drop the line numbers, which refer to the rehearsal's copy of the file.
     const reason = refusal.replaceAll(/\\n *(line \d+: )?/g, ' ').replaceAll('\\"', '"');
