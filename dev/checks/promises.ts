@@ -88,7 +88,7 @@ export const PROMISES: readonly ReadmePromise[] = [
   },
   {
     quotes: ['your own stack stays untouched'],
-    guards: long('orchestrator/backends/compose/own_copy'),
+    guards: long('orchestrator/backends/compose/own_copy', 'changes nothing of the original'),
   },
   {
     quotes: ['reaches no other host'],
