@@ -1,6 +1,6 @@
 module gameday/benchmarks/avalanchego
 
-go 1.26
+go 1.27.0
 
 require github.com/ava-labs/avalanchego v1.15.0
 

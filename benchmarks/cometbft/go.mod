@@ -1,6 +1,6 @@
 module gameday/benchmarks/cometbft
 
-go 1.25.0
+go 1.27.0
 
 require (
 	github.com/cloudflare/circl v1.6.3

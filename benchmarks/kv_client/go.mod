@@ -1,7 +1,7 @@
 // Pins etcd's client library, which is licensed under Apache 2.0; it is built and run, never shipped.
 module gameday/benchmarks/kv_client
 
-go 1.26.0
+go 1.27.0
 
 require go.etcd.io/etcd/client/v3 v3.7.5
 

@@ -172,7 +172,7 @@ func readMemory(call notification, address uint64, size int) ([]byte, error) {
 func mapping(argument int) fileArgument {
 	return func(call notification) (string, error) {
 		maps, err := os.ReadFile(inProc(call, "maps"))
-		for _, line := range strings.Split(string(maps), "\n") {
+		for line := range strings.SplitSeq(string(maps), "\n") {
 			name := strings.IndexByte(line, '/')
 			if name < 0 {
 				continue

@@ -145,9 +145,7 @@ func (w *watcher) serve(pid, filter int) {
 	w.Lock()
 	defer w.Unlock()
 	w.nodes = append(w.nodes, n)
-	w.serving.Add(1)
-	go func() {
-		defer w.serving.Done()
+	w.serving.Go(func() {
 		for call, ok := receive(filter); ok; call, ok = receive(filter) {
 			w.handle(n, call)
 		}
@@ -155,7 +153,7 @@ func (w *watcher) serve(pid, filter int) {
 		defer w.Unlock()
 		w.nodes = slices.DeleteFunc(w.nodes, func(other *node) bool { return other == n })
 		syscall.Close(filter)
-	}()
+	})
 }
 
 func (w *watcher) handle(n *node, call notification) {

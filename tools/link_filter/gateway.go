@@ -80,7 +80,6 @@ func runGateway() {
 func (g *gateway) listen() {
 	// The entrances come first, so that the kernel gives none of their ports to another socket.
 	for port, target := range g.Entrances {
-		target := target
 		listener, err := net.Listen("tcp4", ":"+port)
 		must("listen on port "+port, err)
 		go accept(listener, func(client net.Conn) { relay(client, "tcp", target) })

@@ -1,3 +1,4 @@
 module gameday/link_filter
 
-go 1.21
+// Not later than the Go of conda-forge, which builds this on a machine without Go.
+go 1.26.0

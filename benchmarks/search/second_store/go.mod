@@ -1,3 +1,3 @@
 module gameday/benchmarks/search/second_store
 
-go 1.26
+go 1.27.0
