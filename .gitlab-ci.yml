@@ -6,10 +6,10 @@ variables:
   XDG_CACHE_HOME: $CI_PROJECT_DIR/.gameday/cache
 
 default:
-  image: node:22
+  image: node:26
   before_script: [dev/ci/install_programs.sh]
   cache:
-    key: { files: [tools/catalogue.ts, tools/node/package-lock.json] }
+    key: { files: [tools/catalogue.ts, tools/rocksdb/package-lock.json] }
     paths: [.gameday/cache/gameday/tools]
   artifacts:
     when: always
@@ -46,7 +46,7 @@ long-tests:
   timeout: 8h
   script:
     # Debian's Go is too old for the modules that the tests build.
-    - curl -fsSL https://go.dev/dl/go1.26.8.linux-amd64.tar.gz | tar -xzC /usr/local && export PATH=/usr/local/go/bin:$PATH
+    - curl -fsSL https://go.dev/dl/go1.27.5.linux-amd64.tar.gz | tar -xzC /usr/local && export PATH=/usr/local/go/bin:$PATH
     - npm run test:full -- --strict --without fast-machine --without compose --without docker --without namespaces --without loop-devices
 
 timed-tests:

@@ -4,7 +4,7 @@ import { expect, test } from '@jest/globals';
 import { ruleFiles } from '../orchestrator/inputs/manifest/systems.ts';
 import { sloRules } from './slo.ts';
 
-test.each([...sloRules()])('%s is what slo.ts generates (else run `npm run node -- alerts/slo.ts`)', (file, text) => {
+test.each([...sloRules()])('%s is what slo.ts generates (else run `node alerts/slo.ts`)', (file, text) => {
   expect(readFileSync(file, 'utf8')).toBe(text);
 });
 

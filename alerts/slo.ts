@@ -1,6 +1,6 @@
 /**
  * Generates `slo.rules.yml`, the error budget of a run of any system, and `kv_slo.rules.yml`, multiwindow multi-burn-rate alerts of
- * the key-value store for soaks and for on-call (Google, The Site Reliability Workbook, chapter 5). `npm run node -- alerts/slo.ts` writes them; a test
+ * the key-value store for soaks and for on-call (Google, The Site Reliability Workbook, chapter 5). `node alerts/slo.ts` writes them; a test
  * checks that they are current.
  */
 import { writeFileSync } from 'node:fs';

@@ -1,21 +1,14 @@
 import { join } from 'node:path';
-import type { ClusterPlan, NodeCommand } from '../api/system.ts';
+import type { NodeCommand } from '../api/system.ts';
 import { MODULE_ENDING } from './installation.ts';
 
-/** The value of NODE_COMPILE_CACHE, as in `bin/handover.mjs`. With it, a program is compiled only at its first start. */
+/** The value of NODE_COMPILE_CACHE, as in `bin/entry.mjs`. With it, a program is compiled only at its first start. */
 export const COMPILE_CACHE = join(import.meta.dirname, '../node_modules/.cache/node');
 
-/**
- * Returns the command that starts one of Gameday's programs, given its source file. It runs on the Node of the manifest's `tools`,
- * otherwise on this one.
- */
-export function programCommand(
-  program: string,
-  flags: Readonly<Record<string, string | number>>,
-  { tools = {} }: Partial<Pick<ClusterPlan, 'tools'>> = {},
-): NodeCommand {
+/** Returns the command that starts one of Gameday's programs, given its source file. */
+export function programCommand(program: string, flags: Readonly<Record<string, string | number>>): NodeCommand {
   return {
-    command: tools.node ?? process.execPath,
+    command: process.execPath,
     arguments: [
       '--no-warnings',
       program.replace(/\.ts$/, MODULE_ENDING),

@@ -8,7 +8,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { copyFile, mkdir, readFile, rename, rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { promisify } from 'node:util';
-import { cacheDirectory } from '../tools/places.mjs';
+import { cacheDirectory } from '../tools/places.ts';
 import { Unobtainable } from '../tools/programs/types.ts';
 
 interface Compiler {

@@ -33,8 +33,6 @@ export const commands: Bench = {
     const starts: number[] = [];
     while (starts.length < NODE_STARTS) starts.push(await secondsOfNode(['-e', '0'], directory, setting));
     metrics.push(alone('node_start_seconds', median(starts), 's'));
-    if (process.env.NODE_EXTRA_CA_CERTS)
-      notes.push('NODE_EXTRA_CA_CERTS is set, which makes Node 20 start much more slowly');
     return { bench: 'commands', metrics, notes: [...notes, ...verdictsOf(metrics, TARGETS)] };
   },
 };

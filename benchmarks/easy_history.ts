@@ -26,7 +26,7 @@ export function easyHistory(operations: number, operationsPerKey: number): strin
       `{:index ${index}, :time ${index * 250_017}, :type :${type}, :process ${process}, :f :${f}, :value ${keyed}}\n`,
     );
   };
-  for (let begun = 0; lines.length < 2 * operations; ) {
+  for (let begun = 0; lines.length < 2 * operations;) {
     const process = random.integer(0, CLIENTS);
     const operation = running[process];
     if (operation?.outcome !== undefined) {

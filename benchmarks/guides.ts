@@ -1,5 +1,5 @@
 /**
- * Writes what was measured into the page of figures: `npm run node -- benchmarks/guides.ts FILE…`, where a file is what `gameday bench NAME --json` printed.
+ * Writes what was measured into the page of figures: `node benchmarks/guides.ts FILE…`, where a file is what `gameday bench NAME --json` printed.
  * Each replaces the part between the marks `<!-- begin NAME -->` and `<!-- end NAME -->`.
  */
 import { readFileSync, writeFileSync } from 'node:fs';

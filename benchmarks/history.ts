@@ -1,4 +1,4 @@
-/** Time and memory of the checkers' stage for a history of a given length: `npm run node -- benchmarks/history.ts 1000000 [counter]`. */
+/** Time and memory of the checkers' stage for a history of a given length: `node benchmarks/history.ts 1000000 [counter]`. */
 import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

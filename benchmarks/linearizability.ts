@@ -1,6 +1,6 @@
 /**
  * Our linearizability checker beside Porcupine, on the same histories: equal answers on many small ones, and the time that a
- * million operations take. `npm run node -- benchmarks/linearizability.ts`
+ * million operations take. `node benchmarks/linearizability.ts`
  */
 import { Prng } from '../basics/prng.ts';
 import { checkLinearizability, checkLinearizabilityAtOnce } from '../checkers/algorithms/linearizability.ts';

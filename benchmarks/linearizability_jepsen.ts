@@ -1,6 +1,6 @@
 /**
  * Jepsen's histories of registers beside Porcupine: the answers, the time of the checkers alone, and that of the whole
- * programs. `npm run node -- benchmarks/linearizability_jepsen.ts [--failed-cas mismatch] [--rounds 5] [FILE…]`
+ * programs. `node benchmarks/linearizability_jepsen.ts [--failed-cas mismatch] [--rounds 5] [FILE…]`
  *
  * Without files it makes an easy history of 100,000 operations, with `--per-key 100` on each key. `--gameday PATH` times
  * another program than this clone under this Node, such as the installed one.

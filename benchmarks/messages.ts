@@ -1,6 +1,6 @@
 /**
  * The processor time that the checkers of logs and queues take for 100,000 messages and for a million.
- * `npm run node -- benchmarks/messages.ts`
+ * `node benchmarks/messages.ts`
  */
 import { grouped } from '../basics/counted.ts';
 import { checkLog } from '../checkers/messages/log.ts';

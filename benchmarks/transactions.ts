@@ -1,6 +1,6 @@
 /**
  * The processor time that the checker of transactions takes for 100,000 of them and for a million, in each of the shapes
- * that are hardest for it. `npm run node -- benchmarks/transactions.ts [SHAPE]`
+ * that are hardest for it. `node benchmarks/transactions.ts [SHAPE]`
  */
 import { execFileSync } from 'node:child_process';
 import { checkListAppend } from '../checkers/transactions/check.ts';

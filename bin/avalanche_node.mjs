@@ -1,4 +1,4 @@
 #!/usr/bin/env node
-import { runUnderCurrentNode } from './handover.mjs';
+import { runEntry } from './entry.mjs';
 
-await runUnderCurrentNode('services/avalanche/main.ts');
+await runEntry('services/avalanche/main.ts');

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
-import { runUnderCurrentNode } from './handover.mjs';
+import { runEntry } from './entry.mjs';
 
 // npm skips `pretest` for users who have set ignore-scripts.
 await import('./install.mjs');
-await runUnderCurrentNode('dev/checks/run.ts');
+await runEntry('dev/checks/run.ts');

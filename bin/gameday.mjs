@@ -1,7 +1,7 @@
 #!/usr/bin/env node
-import { completeClone, isCompiled, runUnderCurrentNode } from './handover.mjs';
+import { completeClone, isCompiled, runEntry } from './entry.mjs';
 
 // `npm start` on a fresh clone. npm skips `prestart` for users who have set ignore-scripts.
 if (!isCompiled && process.env.npm_lifecycle_event === 'start') await import('./install.mjs');
 else await completeClone();
-await runUnderCurrentNode('orchestrator/commands/main.ts');
+await runEntry('orchestrator/commands/main.ts');

@@ -16,8 +16,7 @@ const lock = (version: string) =>
 const project = folderForEachTest();
 beforeEach(() => {
   const bin = join(import.meta.dirname);
-  for (const file of ['install.mjs', 'handover.mjs', 'gameday.mjs'])
-    cpSync(join(bin, file), join(project, 'bin', file));
+  for (const file of ['install.mjs', 'entry.mjs', 'gameday.mjs']) cpSync(join(bin, file), join(project, 'bin', file));
   mkdirSync(join(project, 'orchestrator'));
   writeFileSync(join(project, 'package.json'), '{}');
   writeFileSync(join(project, 'package-lock.json'), lock('1.0.0'));

@@ -1,11 +1,11 @@
 // Runs before `npm start`, `npm test`, `npm run check` and `npm pack` in a clone: installs dependencies when they are missing or
-// when package-lock.json changed, and obtains the Node that runs the source. Done at once when all is there.
+// when package-lock.json changed. Done at once when all is there.
 import { spawn, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { isCurrent, refuse, refuseUnsupported, root, sourceNode } from './handover.mjs';
+import { refuse, refuseUnsupported, root } from './entry.mjs';
 
 const PLAIN_INTERVAL_MS = 2000;
 const UNREACHABLE = /ENOTFOUND|EAI_AGAIN|ECONNREFUSED|ECONNRESET|ETIMEDOUT|EHOSTUNREACH|ENETUNREACH|ERR_SOCKET_TIMEOUT/;
@@ -14,9 +14,6 @@ const UNTRUSTED = /SELF_SIGNED_CERT|UNABLE_TO_GET_ISSUER_CERT|UNABLE_TO_VERIFY_L
 refuseUnsupported();
 const reason = reasonToInstall();
 if (reason) await install(reason);
-// Any Node can build the package.
-const runsSource = process.env.npm_lifecycle_event !== 'prepack';
-if (runsSource && !isCurrent(process.version) && !(await sourceNode())) await installNode();
 
 /** Why dependencies must be installed, or undefined: compares the lock file with npm's record of what it installed. */
 function reasonToInstall() {
@@ -138,28 +135,4 @@ function remedy(output) {
     return `package.json and package-lock.json in ${root} disagree: restore them, or run "npm install" after a change.`;
   }
   return `npm ci failed in ${root}: see above; run "npm ci" there once that is fixed.`;
-}
-
-async function installNode() {
-  const { obtainNode } = await import('../tools/npm_package.mjs');
-  const controller = new AbortController();
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
-    process.once(signal, () => {
-      controller.abort();
-      process.exitCode = 128 + constants.signals[signal];
-    });
-  }
-  const show = progressLine();
-  try {
-    const onStep = (step) => show(`Gameday's source needs a newer Node: ${step}`);
-    await obtainNode({ environment: process.env, signal: controller.signal, onStep });
-  } catch (error) {
-    if (controller.signal.aborted) process.exit();
-    if (error.remedy) refuse(`cannot download Node: ${error.message}.\nWhat to do: ${error.remedy}.`);
-    refuse(
-      `cannot download Node: ${error.message}. Install a current Node (https://nodejs.org), or set GAMEDAY_NODE to one.`,
-    );
-  } finally {
-    show.end();
-  }
 }

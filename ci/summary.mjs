@@ -1,19 +1,15 @@
-// Reads what a command printed with --json, and does what gameday.sh promises. Plain JavaScript for any supported Node.
+// Reads what a command printed with --json, and does what gameday.sh promises.
 import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join, relative, resolve } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { pathToFileURL } from 'node:url';
-import { isCompiled, isCurrent, root, runUnderCurrentNode } from '../bin/handover.mjs';
+import { isCompiled, refuseUnsupported, root } from '../bin/entry.mjs';
 import { commentPage, indexPage, summaryPage } from './pages.mjs';
 
 /** The order of the results: what needs attention comes first. */
 const ORDER = ['fail', 'error', 'inconclusive', 'expected', 'pass', 'skipped'];
 
-// In a clone, the code that masks secrets is TypeScript. The Node that takes over decides when this process ends.
-if (!isCurrent(process.version)) {
-  await runUnderCurrentNode('ci/summary.mjs');
-  await new Promise(() => {});
-}
+refuseUnsupported();
 const load = (module) => import(pathToFileURL(join(root, `orchestrator/${module}.${isCompiled ? 'js' : 'ts'}`)).href);
 const { copyRun } = await load('bundle/artifact');
 

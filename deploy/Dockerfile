@@ -2,7 +2,7 @@
 #   --target nodes       the nodes of all four systems, for Compose
 #   --target kubernetes  everything that Gameday runs on Kubernetes: nodes, load and Prometheus (the default)
 # Each container says which program it runs. The versions are those of tools/; dev/checks/kubernetes/images.test.ts compares them.
-ARG NODE_VERSION=26.10.0
+ARG NODE_VERSION=26.15.1
 ARG K6_VERSION=1.2.3
 ARG PROMETHEUS_VERSION=3.15.0
 ARG KUBECTL_VERSION=1.35.4

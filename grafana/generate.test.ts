@@ -16,7 +16,7 @@ function panelsOf(dashboard: Dashboard): Panel[] {
   return (dashboard.panels ?? []).filter((panel): panel is Panel => panel.type !== 'row');
 }
 
-test('the committed JSON is what the TypeScript generates (else: npm run node -- grafana/generate.ts)', () => {
+test('the committed JSON is what the TypeScript generates (else: node grafana/generate.ts)', () => {
   expect(stale()).toEqual([]);
 });
 

@@ -1,8 +1,8 @@
 /**
  * Writes `dashboards/*.json` from the TypeScript beside it, and those of the examples in their own folders.
  *
- *     npm run node -- grafana/generate.ts            writes them
- *     npm run node -- grafana/generate.ts --check    exits 1 when a file is not what the TypeScript generates
+ *     node grafana/generate.ts            writes them
+ *     node grafana/generate.ts --check    exits 1 when a file is not what the TypeScript generates
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -67,7 +67,7 @@ function main(): void {
   if (process.argv.includes('--check')) {
     const names = stale();
     for (const name of names)
-      console.error(`${pathOf(name)} is not what its TypeScript generates: run npm run node -- grafana/generate.ts`);
+      console.error(`${pathOf(name)} is not what its TypeScript generates: run node grafana/generate.ts`);
     process.exitCode = names.length === 0 ? 0 : 1;
     return;
   }

@@ -72,7 +72,7 @@ function unreachedIn(url: string, reached: Uint8Array | undefined): Unreached[] 
     return /^export (function|class)/m.test(source) ? [{ file, line: 1, text: 'the whole file' }] : [];
   const lines = source.split('\n');
   const found: Unreached[] = [];
-  for (let from = reached.indexOf(0); from !== -1 && from < source.length; ) {
+  for (let from = reached.indexOf(0); from !== -1 && from < source.length;) {
     const next = reached.indexOf(1, from);
     const to = next === -1 ? source.length : next;
     const piece = source.slice(from, to).replaceAll(COMMENT, (comment) => comment.replaceAll(/[^\n]/g, ' '));

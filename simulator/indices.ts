@@ -4,7 +4,7 @@
 export function formatIndices(indices: readonly number[]): string {
   if (indices.length === 0) return 'none';
   const ranges: string[] = [];
-  for (let i = 0; i < indices.length; ) {
+  for (let i = 0; i < indices.length;) {
     const first = indices[i]!;
     let last = first;
     while (indices[i + 1] === last + 1) last = indices[++i]!;

@@ -15,7 +15,7 @@ import type {
 import { grafana } from './grafana.ts';
 import { flawOfK6 } from './k6/results.ts';
 import { kubernetesCatalogue } from './kubernetes_catalogue.ts';
-import { pinnedVersion } from './places.mjs';
+import rocksdb from './rocksdb/package.json' with { type: 'json' };
 
 export type { GoDistribution, NpmDistribution, Release, Tool, ToolName } from './distribution.ts';
 
@@ -33,11 +33,7 @@ export type ReleasedDistribution = (GoDistribution | CondaDistribution | BinaryD
 };
 
 export type Distribution =
-  | GoDistribution
-  | CondaDistribution
-  | BinaryDistribution
-  | OptionalDistribution
-  | NpmDistribution;
+  GoDistribution | CondaDistribution | BinaryDistribution | OptionalDistribution | NpmDistribution;
 
 /** Prints the version of the package whose folder is the argument, if it can be loaded here. */
 const LOAD = `
@@ -288,15 +284,9 @@ export const catalogue: readonly Distribution[] = [
     instructions: 'https://mamba.readthedocs.io/en/latest/installation/micromamba-installation.html',
   },
   {
-    name: 'node',
-    version: pinnedVersion('node'),
-    accepts: `>=${pinnedVersion('node')}`,
-    tools: { node: { versionArguments: ['--version'], versionPattern: /^v(\S+)/ } },
-  },
-  {
     name: 'rocksdb',
-    version: pinnedVersion('rocksdb'),
-    accepts: `^${pinnedVersion('rocksdb')}`,
+    version: rocksdb.dependencies['rocksdb-native'],
+    accepts: `^${rocksdb.dependencies['rocksdb-native']}`,
     tools: {
       rocksdb: {
         versionArguments: ['--eval', LOAD],

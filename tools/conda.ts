@@ -5,7 +5,7 @@ import { variableOf } from './catalogue.ts';
 import { runClient } from './client.ts';
 import { Deadline } from './deadline.ts';
 import { findOnPath } from './locate.ts';
-import { cacheDirectory } from './places.mjs';
+import { cacheDirectory } from './places.ts';
 import type { CondaName } from './programs/name.ts';
 import { type InstallContext, type Program, Unobtainable } from './programs/types.ts';
 import { cachedProgram } from './receipts.ts';

@@ -22,7 +22,6 @@ export type ToolName =
   | 'coredns'
   | 'chaos-controller-manager'
   | 'chaos-daemon'
-  | 'node'
   | 'rocksdb';
 
 export type Environment = Readonly<Record<string, string | undefined>>;

@@ -3,10 +3,10 @@ import { accessSync, constants, existsSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { type Distribution, distributionOf, type ToolName, variableOf } from './catalogue.ts';
-import { explainStartFailure, type Symptoms } from './start_failure.mjs';
+import { explainStartFailure, type Symptoms } from './start_failure.ts';
 import { cachedPath, type Surroundings } from './surroundings.ts';
 
-export type Source = 'environment' | 'running' | 'path' | 'cache' | 'release' | 'conda-forge' | 'built' | 'npm';
+export type Source = 'environment' | 'path' | 'cache' | 'release' | 'conda-forge' | 'built' | 'npm';
 
 /** A failed attempt to find or obtain a tool, in words for the user. */
 export interface Attempt {
@@ -107,10 +107,6 @@ export async function locate(
   }
   const attempts: Attempt[] = [{ way: variable, reason: 'not set' }];
 
-  const { node } = surroundings;
-  if (name === 'node' && (await isAccepted(node.version, distribution))) {
-    return { tool: { name, ...node, source: 'running', inRange: true }, attempts, final: false };
-  }
   // A package that Node loads is not on the PATH.
   if (!distribution.tools[name]?.folder) {
     const onPath = await selfTested(await locateOnPath(name, distribution, surroundings), 'PATH', surroundings, signal);

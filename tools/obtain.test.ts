@@ -110,7 +110,6 @@ describe('what the machine has', () => {
       'jaeger',
       'grafana',
       'micromamba',
-      'node',
       'rocksdb',
     ]);
     expect(rows[0]?.found).toMatchObject({ path, version: '1.2.3', source: 'path', inRange: true });
@@ -127,7 +126,7 @@ describe('what the machine has', () => {
   test('the survey tells a tool that nothing can get from one that is to be obtained', async () => {
     const PATH = home;
     const named = await survey(machine({ PATH, GAMEDAY_K6: join(home, 'nowhere') }));
-    expect(named.filter(({ obtainable }) => !obtainable).map(({ name }) => name)).toEqual(['k6', 'node', 'rocksdb']);
+    expect(named.filter(({ obtainable }) => !obtainable).map(({ name }) => name)).toEqual(['k6', 'rocksdb']);
     const strange = await survey(machine({ PATH }, 'sunos-sparc'));
     expect(strange.map(({ obtainable }) => obtainable)).not.toContain(true);
     writeExecutable(home, 'npm', '');

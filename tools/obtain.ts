@@ -2,7 +2,7 @@ import { copyFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import satisfies from 'semver/functions/satisfies.js';
 import { Builds, moduleOf, openModule } from './build.ts';
-import { type CacheLock, fillCache } from './cache.mjs';
+import { type CacheLock, fillCache } from './cache.ts';
 import {
   allDistributions,
   type CondaDistribution,
@@ -23,10 +23,10 @@ import { installFromConda } from './conda.ts';
 import { Deadline } from './deadline.ts';
 import { chooseGo, type Go, type GoNeed } from './go_compiler.ts';
 import { type Attempt, type Flaw, type LocatedTool, locate, locateInCache, probe, type Source } from './locate.ts';
-import { installPackage } from './npm_package.mjs';
+import { installPackage } from './npm_package.ts';
 import { type InstallContext, Unobtainable } from './programs/types.ts';
 import type { ToolProgress } from './progress.ts';
-import { StartFailure } from './start_failure.mjs';
+import { StartFailure } from './start_failure.ts';
 import { isSkippedInCi, type Surroundings, siteOf, thisMachine } from './surroundings.ts';
 
 export type { ToolName } from './catalogue.ts';

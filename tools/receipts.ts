@@ -6,10 +6,10 @@ import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join, sep } from 'node:path';
-import { type CacheLock, fillCache } from './cache.mjs';
-import { cacheDirectory } from './places.mjs';
+import { type CacheLock, fillCache } from './cache.ts';
+import { cacheDirectory } from './places.ts';
 import type { InstallContext, Program } from './programs/types.ts';
-import { isOnNoexecMount, noexecFailure } from './start_failure.mjs';
+import { isOnNoexecMount, noexecFailure } from './start_failure.ts';
 import type { Surroundings } from './surroundings.ts';
 
 const PROGRAMS = 'programs';

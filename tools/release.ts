@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
-import { existsSync, openAsBlob, readFileSync } from 'node:fs';
+import { openAsBlob } from 'node:fs';
 import { chmod, mkdir, open, rename, rm, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import tls from 'node:tls';
+import { getCACertificates } from 'node:tls';
 import { BlobReader, configure, Uint8ArrayWriter, ZipReader } from '@zip.js/zip.js';
 import { extract } from 'tar';
 import { type Dispatcher, EnvHttpProxyAgent, fetch } from 'undici';
@@ -125,7 +125,8 @@ async function download(
  * store.
  */
 function httpClient({ environment, limits }: Surroundings): { dispatcher: Dispatcher } & AsyncDisposable {
-  const connect = { ca: trustedCertificates(environment), timeout: limits.response + 5000 };
+  const ca = [...getCACertificates('default'), ...getCACertificates('system')];
+  const connect = { ca, timeout: limits.response + 5000 };
   const dispatcher = new EnvHttpProxyAgent({
     httpProxy: environment.http_proxy ?? environment.HTTP_PROXY ?? '',
     httpsProxy: environment.https_proxy ?? environment.HTTPS_PROXY ?? '',
@@ -138,26 +139,6 @@ function httpClient({ environment, limits }: Surroundings): { dispatcher: Dispat
     bodyTimeout: 0,
   });
   return { dispatcher, [Symbol.asyncDispose]: () => dispatcher.destroy() };
-}
-
-/** The paths of the system's CA bundle on Debian, Red Hat, SUSE and Alpine. */
-const SYSTEM_CERTIFICATES = [
-  '/etc/ssl/certs/ca-certificates.crt',
-  '/etc/pki/tls/certs/ca-bundle.crt',
-  '/etc/ssl/ca-bundle.pem',
-  '/etc/ssl/cert.pem',
-];
-
-function trustedCertificates({ NODE_EXTRA_CA_CERTS, SSL_CERT_FILE }: Surroundings['environment']): string[] {
-  // Node 20 has no such function.
-  if (typeof tls.getCACertificates === 'function') {
-    return [...tls.getCACertificates('default'), ...tls.getCACertificates('system')];
-  }
-  const files = [NODE_EXTRA_CA_CERTS, SSL_CERT_FILE || SYSTEM_CERTIFICATES.find((file) => existsSync(file))];
-  return [
-    ...tls.rootCertificates,
-    ...files.flatMap((file) => (file && existsSync(file) ? readFileSync(file, 'utf8') : [])),
-  ];
 }
 
 async function unpack(distribution: ReleasedDistribution, file: string, directory: string): Promise<void> {
@@ -197,8 +178,8 @@ async function unpackTar(file: string, cwd: string, wanted: ReadonlySet<string>)
     if (tool) found.add(tool);
     return tool !== undefined;
   };
-  const onReadEntry = (entry: { path: string }) => Object.assign(entry, { path: basename(entry.path) });
-  await extract({ file, cwd, filter, onReadEntry, strict: true });
+  const onEntry = (entry: { path: string }) => Object.assign(entry, { path: basename(entry.path) });
+  await extract({ file, cwd, filter, onEntry, strict: true });
   return found;
 }
 

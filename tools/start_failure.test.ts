@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
-import { explainStartFailure, type Symptoms } from './start_failure.mjs';
+import { explainStartFailure, type Symptoms } from './start_failure.ts';
 import { folderForEachTest, writeExecutable } from './testing/folders.ts';
 
 const root = folderForEachTest();

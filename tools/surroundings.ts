@@ -1,15 +1,13 @@
 import { join } from 'node:path';
 import { type Distribution, isOptional, placeOf, type ReleasedDistribution, type ToolName } from './catalogue.ts';
 import type { Environment, Site } from './distribution.ts';
-import { cacheDirectory } from './places.mjs';
+import { cacheDirectory } from './places.ts';
 
-/** The machine's environment, platform and Node. They are injected, so that tests can simulate another machine. */
+/** The machine's environment and platform. They are injected, so that tests can simulate another machine. */
 export interface Surroundings {
   readonly environment: Environment;
   /** `process.platform`-`process.arch`, the key of a distribution's archives. */
   readonly platform: string;
-  /** The Node that runs this program. */
-  readonly node: { readonly path: string; readonly version: string };
   /** The time limits of a download, in milliseconds. */
   readonly limits: Limits;
 }
@@ -27,7 +25,6 @@ export function thisMachine(): Surroundings {
   return {
     environment: process.env,
     platform: `${process.platform}-${process.arch}`,
-    node: { path: process.execPath, version: process.versions.node },
     limits: { response: 10_000, stall: 20_000, download: 15 * 60_000, build: 60 * 60_000 },
   };
 }

@@ -15,7 +15,7 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, macos-latest]
-        node: ["20", "22", latest]
+        node: ["26.10", latest]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
     steps:

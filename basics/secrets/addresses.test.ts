@@ -1,7 +1,7 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: These are the variables of users' files.
 import assert from 'node:assert/strict';
 import { beforeEach, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { looksGenerated } from './addresses.ts';
 import { forgetSecrets, knownSecrets, mask } from './mask.ts';
 import { learnFileText } from './secret_files.ts';
@@ -105,7 +105,7 @@ function assertHidden(secret: string, line: string, masked: string): void {
 
 test.each(Object.keys(SOURCES))(
   'a secret in an address of the %s is masked, with and without the address',
-  (source) => {
+  async (source) => {
     const anywhere = fc.oneof(
       ...inEveryUrl,
       planted(WITH_PATH, key),
@@ -124,11 +124,11 @@ test.each(Object.keys(SOURCES))(
       const names = 'srv orders app disable rs0 Berlin metric geocode webhooks sendMessage example.com';
       assert.equal(mask(names), names);
     });
-    fc.assert(isMasked, RUNS);
+    await fc.assert(isMasked, RUNS);
   },
 );
 
-test('a secret that is encoded in its address is masked as the program decodes it', () => {
+test('a secret that is encoded in its address is masked as the program decodes it', async () => {
   const isMasked = fc.property(
     fc.constantFrom(...WITH_LOGIN, ...WITH_PARAMETER),
     passwordWith('/+='),
@@ -139,17 +139,17 @@ test('a secret that is encoded in its address is masked as the program decodes i
       assert.match(mask(start + end), /^REDACTEDX+$/);
     },
   );
-  fc.assert(isMasked, RUNS);
+  await fc.assert(isMasked, RUNS);
 });
 
-test('a log line shows neither the credentials nor the query of an unknown URL, but its host', () => {
+test('a log line shows neither the credentials nor the query of an unknown URL, but its host', async () => {
   const isMasked = fc.property(fc.oneof(...inEveryUrl), logged, ({ address, secret }, log) => {
     const masked = mask(log(address), 'message');
     assertHidden(secret, log(address), masked);
     assert.doesNotMatch(masked, /app:|sslmode|Berlin/);
     assert.match(masked, /srv/);
   });
-  fc.assert(isMasked, { ...RUNS, numRuns: 2000 });
+  await fc.assert(isMasked, { ...RUNS, numRuns: 2000 });
 });
 
 test.each([
@@ -172,7 +172,7 @@ test.each([
   expect(mask(line, 'message')).toBe(line);
 });
 
-test('the words of an address stay, there and elsewhere', () => {
+test('the words of an address stay, there and elsewhere', async () => {
   const word = fc.constantFrom(
     ...`disable verify-full recommendations productcatalogservice secondaryPreferred utf8mb4_unicode_ci SCRAM-SHA-256 v1beta1
       2024-02-15-preview shop_production_2024 orders-worker-1 openid-configuration text-embedding-3-small us-east-1 100000
@@ -188,10 +188,10 @@ test('the words of an address stay, there and elsewhere', () => {
     const text = `${variables.API} GET /${path.join('/')} ${name} ${value} d8k2j4h5g6f7s1`;
     assert.equal(mask(text), text);
   });
-  fc.assert(stay, RUNS);
+  await fc.assert(stay, RUNS);
 });
 
-test('a long segment of a path is masked in a log, whatever it reads like', () => {
+test('a long segment of a path is masked in a log, whatever it reads like', async () => {
   const word = fc.constantFrom('correct', 'horse', 'battery', 'staple', 'Orange', 'window');
   const words = fc.tuple(fc.array(word, { minLength: 4, maxLength: 6 }), fc.constantFrom('', '-', '_'));
   const long = fc.oneof(
@@ -206,7 +206,7 @@ test('a long segment of a path is masked in a log, whatever it reads like', () =
     for (const text of [address, new URL(address).pathname])
       assertHidden(secret, log(text), mask(log(text), 'message'));
   });
-  fc.assert(isMasked, RUNS);
+  await fc.assert(isMasked, RUNS);
 });
 
 test.each([
@@ -279,7 +279,7 @@ test.each([
   expect([mask(text, 'text'), mask(text, 'record')]).toEqual([text, text]);
 });
 
-test('a folder stays, whatever its name', () => {
+test('a folder stays, whatever its name', async () => {
   const name = fc.string({ unit: fc.constantFrom(...`${BASE62}+++ @#%&()[],=~!'é`), minLength: 1 });
   const stays = fc.property(name, name, (top, below) => {
     forgetSecrets();
@@ -287,7 +287,7 @@ test('a folder stays, whatever its name', () => {
     knownSecrets().learnVariables(variables);
     for (const path of Object.values(variables)) assert.equal(mask(`no run in ${path}`), `no run in ${path}`);
   });
-  fc.assert(stays, RUNS);
+  await fc.assert(stays, RUNS);
 });
 
 test('a key that reads as words is a secret in a variable, and data in a script', () => {
@@ -301,7 +301,7 @@ test('in .env, a folder stays and Base64 does not', () => {
   expect(mask('data/c++17/uploads Qm7xT2pL+w9Zr/4Vb8Nc')).toBe('data/c++17/uploads REDACTEDXXXXXXXXXXXX');
 });
 
-test('nearly all random keys of 16 characters look generated', () => {
-  const keys = fc.sample(randomText(BASE62, 16, 16), { seed: 1, numRuns: 2000 });
+test('nearly all random keys of 16 characters look generated', async () => {
+  const keys = await fc.sample(randomText(BASE62, 16, 16), { seed: 1, numRuns: 2000 });
   expect(keys.filter((each) => !looksGenerated(each)).length).toBeLessThan(10);
 });

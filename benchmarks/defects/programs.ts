@@ -5,13 +5,13 @@ import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { obtain } from '../../tools/obtain.ts';
-import { cacheDirectory } from '../../tools/places.mjs';
+import { cacheDirectory } from '../../tools/places.ts';
 
 const BUILDS = {
   node: 'npm install --no-audit --no-fund --ignore-scripts',
   python: 'python3 -m pip install --quiet --target packages --requirement requirements.txt',
   go: 'CGO_ENABLED=0 GOWORK=off go build -buildvcs=false -o bin/ ./...',
-  java: `mvn --quiet dependency:copy-dependencies -DoutputDirectory=jars && javac -cp 'jars/*' -d classes *.java`,
+  java: `mvn --quiet dependency:copy-dependencies -DoutputDirectory=jars && javac --release 25 -cp 'jars/*' -d classes *.java`,
 };
 
 const IMAGES = ['shop', 'redis', 'postgres', 'nats'].map((name) => `gameday-defects/${name}`);

@@ -109,8 +109,7 @@ async function serveGun(): Promise<void> {
 }
 
 async function serveYjs(): Promise<void> {
-  // @ts-expect-error: the package has no types for its server.
-  const { setupWSConnection, setPersistence } = await import('y-websocket/bin/utils');
+  const { setupWSConnection, setPersistence } = await import('@y/websocket-server/utils');
   const { WebSocketServer } = await import('ws');
   const web = createServer((_request, response) => response.end('ok')).listen(Number(port), HOST);
   const sockets = new WebSocketServer({ server: web });
@@ -118,6 +117,7 @@ async function serveYjs(): Promise<void> {
     mkdirSync(directory, { recursive: true });
     const log = new UpdateLog(join(directory, 'updates'));
     setPersistence({
+      provider: log,
       bindState: (_name: string, doc: Doc) => doc.on('update', (update) => log.append(update)),
       writeState: async () => {},
     });

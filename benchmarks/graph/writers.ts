@@ -34,7 +34,7 @@ export class Writers implements AsyncDisposable {
     const times = new Map<number, number>();
     const begin = performance.now();
     const open: Promise<void>[] = [];
-    for (let sent = 0; sent < perSecond * seconds; ) {
+    for (let sent = 0; sent < perSecond * seconds;) {
       signal.throwIfAborted();
       const due = Math.min(perSecond * seconds, Math.floor(((performance.now() - begin) / 1000) * perSecond) + 1);
       for (; sent < due; sent += 1) {

@@ -62,7 +62,7 @@ async function tlsRoundTrip(port: number, signal: AbortSignal): Promise<number> 
     for (let trip = 0; trip < WARM_UP_ROUND_TRIPS + ROUND_TRIPS; trip += 1) {
       const begin = performance.now();
       socket.write(message);
-      for (let got = 0; got < MESSAGE_BYTES; ) {
+      for (let got = 0; got < MESSAGE_BYTES;) {
         const [piece] = (await once(socket, 'data', { signal })) as [Buffer];
         got += piece.length;
       }

@@ -7,8 +7,8 @@ import type { BenchContext } from '../../orchestrator/model/benchmark.ts';
 import { GamedayError } from '../../orchestrator/model/error.ts';
 import { Child } from '../../orchestrator/programs/process/child.ts';
 import type { ProcessRegistry } from '../../orchestrator/programs/process/registry.ts';
-import { lockCache } from '../../tools/cache.mjs';
-import { cacheDirectory } from '../../tools/places.mjs';
+import { lockCache } from '../../tools/cache.ts';
+import { cacheDirectory } from '../../tools/places.ts';
 
 /** The commit of the contender `old`. */
 export const OLD_COMMIT = '22576702';

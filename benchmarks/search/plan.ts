@@ -1,6 +1,5 @@
 /** Turns the flags into the list of searches to make. */
 import { createHash } from 'node:crypto';
-import { groupBy } from '../../basics/group_by.ts';
 import { suggestion } from '../../basics/suggestion.ts';
 import type { BenchSettings } from '../../orchestrator/model/benchmark.ts';
 import { GamedayError } from '../../orchestrator/model/error.ts';
@@ -92,7 +91,7 @@ function affectedVersion({ id, half, title, manifest, nodes, affected, symptoms 
 
 /** A version that mends several bugs is searched once. If they differ in their number of nodes, the search chooses it. */
 function mendedVersions(bugs: readonly Bug[]): Subject[] {
-  const groups = groupBy(bugs, ({ manifest, mended }) => JSON.stringify([manifest, sorted(mended)]));
+  const groups = Map.groupBy(bugs, ({ manifest, mended }) => JSON.stringify([manifest, sorted(mended)]));
   return [...groups.values()].map((group) => {
     const { id, half, title, manifest, nodes, mended } = group[0]!;
     return {

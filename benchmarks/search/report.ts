@@ -1,6 +1,5 @@
 /** The tables, metrics and notes of the benchmark. They name a bug by its id, unless its title was asked for. */
 import { counted } from '../../basics/counted.ts';
-import { groupBy } from '../../basics/group_by.ts';
 import { columns } from '../../orchestrator/commands/cli/terminal.ts';
 import type { BenchOutcome, BenchSettings, Metric } from '../../orchestrator/model/benchmark.ts';
 import { EXIT, type ExitCode } from '../../orchestrator/model/exit_code.ts';
@@ -82,7 +81,7 @@ function setOf({ half }: Pick<Subject, 'half'>): string {
 
 /** Groups the tasks by a field of their subject, and each group by contender. */
 function byContender(tasks: readonly Task[], field: (subject: Subject) => string): Task[][] {
-  return [...groupBy(tasks, ({ subject }) => field(subject)).values()]
+  return [...Map.groupBy(tasks, ({ subject }) => field(subject)).values()]
     .flatMap((group) => CONTENDERS.map((name) => group.filter(({ contender }) => contender === name)))
     .filter((group) => group.length > 0);
 }

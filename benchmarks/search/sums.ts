@@ -1,5 +1,4 @@
 /** Adds up the results of searches. */
-import { groupBy } from '../../basics/group_by.ts';
 import { median } from '../bench.ts';
 import type { Result } from './results.ts';
 
@@ -31,7 +30,9 @@ export function sumsOf(results: readonly Result[]): Sums {
   const ran = results.filter(({ outcome }) => outcome !== 'not run');
   const total = (figure: (result: Result) => number) => ran.reduce((sum, result) => sum + figure(result), 0);
   const seconds = total((result) => result.seconds);
-  const shares = [...groupBy(ran, ({ id }) => id).values()].map((ofBug) => ofBug.filter(isFound).length / ofBug.length);
+  const shares = [...Map.groupBy(ran, ({ id }) => id).values()].map(
+    (ofBug) => ofBug.filter(isFound).length / ofBug.length,
+  );
   const middle = median(ran.map(({ secondsToFinding = Number.POSITIVE_INFINITY }) => secondsToFinding));
   const found = ran.filter(isFound).length;
   return {

@@ -4,7 +4,6 @@
  */
 
 import { firstWhere } from '../../basics/first_where.ts';
-import { groupBy } from '../../basics/group_by.ts';
 import { FINAL_READER } from '../history/final_reads.ts';
 import { ADD, clockReason, type History, OK, operationAt, READ, UNKNOWN } from '../history/history.ts';
 import { occurrencesAt } from '../history/occurrences.ts';
@@ -122,7 +121,7 @@ class CounterHistory {
     this.#begun = new Timeline(adds.map((row) => ({ at: starts[row]!, amount: amountOf(row) })));
     const ended = (of: readonly number[]) => new Timeline(of.map((row) => ({ at: ends[row]!, amount: amountOf(row) })));
     this.#ended = ended(this.acknowledged);
-    for (const [node, own] of groupBy(this.acknowledged, (row) => nodes[row]!)) this.#endedAt.set(node, ended(own));
+    for (const [node, own] of Map.groupBy(this.acknowledged, (row) => nodes[row]!)) this.#endedAt.set(node, ended(own));
   }
 
   possibleRange(node: number, start: number, end: number, process: number): Range {

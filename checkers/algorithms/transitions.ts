@@ -120,7 +120,7 @@ export function tightened(transitions: Transitions): Transitions {
   const ends = transitions.ends.slice();
   const byEnd = ascending(ends);
   for (let rank = 0; rank < byEnd.length; rank++)
-    for (let dependent = byEnd[rank]!; guards[dependent]! >= 0 && writers[guards[dependent]!]! >= 0; ) {
+    for (let dependent = byEnd[rank]!; guards[dependent]! >= 0 && writers[guards[dependent]!]! >= 0;) {
       const writer = writers[guards[dependent]!]!;
       const end = Math.max(starts[writer]!, ends[dependent]!);
       if (end >= ends[writer]!) break;

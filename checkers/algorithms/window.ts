@@ -93,7 +93,7 @@ export class WindowFinder {
     const byStart = (a: number, b: number) => starts[a]! - starts[b]! || a - b;
     let observations = operations.filter((operation) => effects[operation] === KEEP).sort(byStart);
     let writes = operations.filter((operation) => effects[operation] !== KEEP).sort(byStart);
-    for (let before = Number.POSITIVE_INFINITY; observations.length + writes.length < before; ) {
+    for (let before = Number.POSITIVE_INFINITY; observations.length + writes.length < before;) {
       before = observations.length + writes.length;
       observations = this.#minimize(observations, writes);
       writes = this.#minimize(writes, observations);
@@ -107,7 +107,7 @@ export class WindowFinder {
   #minimize(operations: readonly number[], others: readonly number[]): number[] {
     let kept = [...operations];
     for (let size = kept.length; size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
-      for (let from = 0; from < kept.length && this.#hasTime; ) {
+      for (let from = 0; from < kept.length && this.#hasTime;) {
         const rest = kept.toSpliced(from, size);
         if (this.#cannotBeOrdered([...rest, ...others])) kept = rest;
         else from += size;

@@ -2,7 +2,6 @@
  * Reads the history of the model `bank`. The key of an operation names a bank, and its value is JSON: balances by
  * account for `create` and `read`, and `{ from, to, amount }` for `transfer`.
  */
-import { groupBy } from '../../basics/group_by.ts';
 import { FINAL_READER } from '../history/final_reads.ts';
 import { isNode } from '../history/nodes.ts';
 import type { Operation } from '../types/findings.ts';
@@ -26,7 +25,7 @@ export interface Bank {
 
 /** @throws RangeError if a value does not fit the model */
 export function banksOf(operations: Iterable<Operation>): Bank[] {
-  return [...groupBy(operations, ({ key }) => key!)].map(([name, ofBank]) => {
+  return [...Map.groupBy(operations, ({ key }) => key!)].map(([name, ofBank]) => {
     const answered = (kind: string) =>
       ofBank.filter(({ operation, outcome }) => operation === kind && outcome === 'ok');
     const creates = answered('create');

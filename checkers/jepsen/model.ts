@@ -1,7 +1,6 @@
 /** The types and functions that the models of Jepsen's histories share. */
 
 import { counted } from '../../basics/counted.ts';
-import { groupBy } from '../../basics/group_by.ts';
 import type { Call, Paired } from './reading/calls.ts';
 import { SyntaxProblem } from './reading/edn.ts';
 import { shownValue, textOf, type Value } from './reading/value.ts';
@@ -79,7 +78,7 @@ export function valueError(call: Call, value: Value, wanted: string): SyntaxProb
 }
 
 export function byKey(calls: readonly Call[]): Map<string, Call[]> {
-  return groupBy(calls, ({ key }) => key);
+  return Map.groupBy(calls, ({ key }) => key);
 }
 
 /** One case of a finding. */

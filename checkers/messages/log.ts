@@ -1,7 +1,6 @@
 /** Judges the copies of logs that the nodes hold after the load, in linear time. */
 
 import { counted, grouped } from '../../basics/counted.ts';
-import { groupBy } from '../../basics/group_by.ts';
 import { atNode, nodeName } from '../history/nodes.ts';
 import type { Operation } from '../types/findings.ts';
 import type { MessagesResult } from '../types/messages.ts';
@@ -42,11 +41,11 @@ export function inspectLogs(
   claims: MessageClaims,
 ): Inspection {
   const inspection = new Inspection(claims);
-  const appendsByName = groupBy(
+  const appendsByName = Map.groupBy(
     operations.filter(({ operation }) => operation === 'append'),
     ({ key }) => key!,
   );
-  const copiesByName = groupBy(copies, ({ name }) => name);
+  const copiesByName = Map.groupBy(copies, ({ name }) => name);
   for (const name of new Set([...appendsByName.keys(), ...copiesByName.keys()])) {
     const ofLog = copiesByName.get(name);
     if (ofLog === undefined) inspection.doubt ??= `the log ${quoted(name)} was not read`;

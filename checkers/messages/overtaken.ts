@@ -1,5 +1,4 @@
 /** Finds the messages of a queue that a later message has overtaken. */
-import { groupBy } from '../../basics/group_by.ts';
 import type { Operation } from '../types/findings.ts';
 import { hasPlace, type Late, lateMessages, type Sent } from './sent.ts';
 
@@ -51,7 +50,7 @@ export function overtakenMessages(
     note(late, own);
     firstByProcess.set(late.append.process, firstGone(own, late, taken));
   }
-  for (const ofClient of groupBy(takes, ({ process }) => process).values())
+  for (const ofClient of Map.groupBy(takes, ({ process }) => process).values())
     for (const pair of lateMessages(new Set(ofClient.map(({ value }) => sent.get(value!)).filter(hasPlace)))) {
       const [take, ...again] = taken.get(pair.late.message)!;
       if (again.length === 0 && !found.has(pair.late)) found.set(pair.late, { ...pair, by: take!.end! });

@@ -6,7 +6,6 @@
  * at any time after its start.
  */
 import { counted, grouped } from '../../basics/counted.ts';
-import { groupBy } from '../../basics/group_by.ts';
 import type { Operation } from '../types/findings.ts';
 import type { MessagesResult } from '../types/messages.ts';
 import { Inspection, type MessageClaims } from './inspection.ts';
@@ -41,14 +40,14 @@ export function inspectQueues(operations: readonly Operation[], options: QueueOp
   const inspection = new Inspection(options);
   const ofQueues = operations.filter(({ operation }) => operation === 'append' || operation === 'take');
   inspection.counts.operations = ofQueues.length;
-  for (const [name, ofQueue] of groupBy(ofQueues, ({ key }) => key!)) {
+  for (const [name, ofQueue] of Map.groupBy(ofQueues, ({ key }) => key!)) {
     const takes = ofQueue.filter(({ operation }) => operation === 'take');
     const answered = takes.filter(({ outcome }) => outcome === 'ok');
     const unknown = takes.filter(({ outcome }) => outcome === 'unknown');
     const queue: Queue = {
       text: `the queue ${quoted(name)}`,
       sent: sentMessages(ofQueue),
-      taken: groupBy(answered, ({ value }) => value!),
+      taken: Map.groupBy(answered, ({ value }) => value!),
       unknownStarts: Float64Array.from(unknown, ({ start }) => start).sort(),
     };
     inspection.counts.names += 1;

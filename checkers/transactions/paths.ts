@@ -70,7 +70,7 @@ export class PathFinder {
   #pathTo(goal: number, hops: number): Hop[] {
     const { transactions, kinds, sourceSteps, targetSteps } = this.#graph;
     const path: Hop[] = [];
-    for (let place = goal; path.length < hops; ) {
+    for (let place = goal; path.length < hops;) {
       const parent = this.#parents[place]!;
       const entered = parent >> 1 >= transactions ? parent : place;
       const source = this.#parents[entered]!;

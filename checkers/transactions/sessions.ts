@@ -1,6 +1,5 @@
 /** The order of the transactions within each session (Daudjee and Salem, 2004 and 2006). Elle calls it `process`. */
 import type { IsolationLevel } from '../../api/claims.ts';
-import { groupBy } from '../../basics/group_by.ts';
 import type { Transaction } from '../types/transactions.ts';
 import { LEVELS } from './levels.ts';
 
@@ -21,7 +20,7 @@ export function successionsAt(
   if (order === 'none') return [];
   const inSessions = [...transactions.keys()].filter((index) => transactions[index]!.session !== undefined);
   const successions: Succession[] = [];
-  for (const members of groupBy(inSessions, (index) => transactions[index]!.session![0]).values()) {
+  for (const members of Map.groupBy(inSessions, (index) => transactions[index]!.session![0]).values()) {
     let earlier: number | undefined;
     for (const later of members.sort((a, b) => transactions[a]!.session![1] - transactions[b]!.session![1])) {
       const { outcome, start } = transactions[later]!;

@@ -1,6 +1,6 @@
 /**
  * Keeps package-lock.json complete: `npm ci` refuses a lock file that lacks a platform's binary, and npm leaves those out
- * when the registry at hand does not carry them. `npm run node -- dev/checks/lock.ts` adds what is missing, without a checksum that the
+ * when the registry at hand does not carry them. `node dev/checks/lock.ts` adds what is missing, without a checksum that the
  * registry could not give.
  */
 import { readFileSync, writeFileSync } from 'node:fs';

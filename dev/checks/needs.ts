@@ -19,8 +19,8 @@ export type Kind = 'unit' | 'integration' | 'long';
 export const PROGRAMS: readonly ToolName[] = allDistributions.flatMap(toolNames);
 /** Every run needs these, so a long test gets them without asking. */
 export const PROGRAMS_OF_A_RUN: readonly ToolName[] = ['k6', 'prometheus', 'promtool'];
-/** `npm test` does without these, since each may have to be built. Node is there before any test runs. */
-const FURTHER_PROGRAMS = PROGRAMS.filter((program) => program !== 'node' && !PROGRAMS_OF_A_RUN.includes(program));
+/** `npm test` does without these, since each may have to be built. */
+const FURTHER_PROGRAMS = PROGRAMS.filter((program) => !PROGRAMS_OF_A_RUN.includes(program));
 
 export function testKind(path: string): Kind {
   if (path.endsWith('.long.test.ts')) return 'long';

@@ -45,7 +45,7 @@ export const PROMISES: readonly ReadmePromise[] = [
   },
   { quotes: ['npm test'], guards: long('dev/checks/run') },
   {
-    quotes: ['npm install -g .', 'You need Node 20.18.1 or later'],
+    quotes: ['npm install -g .', 'You need Node 26.10 or later'],
     guards: long(
       'dev/packaging/install',
       'packing',

@@ -20,7 +20,7 @@ export const types: Stage = {
   name: 'types',
   async run(context) {
     const all = projectFiles(context.root, 'tsconfig.json', '*/tsconfig*.json', 'examples/*/loadtests/tsconfig.json');
-    // The package's files are all in the root project. Its build checks them again, against an older standard library.
+    // The package's files are all in the root project.
     const projects = all.filter((project) => project !== 'dev/packaging/tsconfig.json');
     let ok = true;
     for (const project of projects) {

@@ -49,7 +49,7 @@ test('a circle is found, also through types', () => {
   expect(importCircles(sources)).toEqual(['a/x.ts → b/y.ts → a/x.ts']);
 });
 
-test('package-lock.json has every platform: otherwise `npm ci` refuses it; `npm run node -- dev/checks/lock.ts` completes it', () => {
+test('package-lock.json has every platform: otherwise `npm ci` refuses it; `node dev/checks/lock.ts` completes it', () => {
   expect(Object.keys(missingEntries(readLock()))).toEqual([]);
 });
 

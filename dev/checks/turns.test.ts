@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { keepPart } from './test_tree.ts';
 import { turnOf } from './turns.ts';
 
@@ -10,7 +10,7 @@ const someFiles = fc.array(
   }),
 );
 
-test('one round runs every file, ten run every test, and no turn has more than 200 s of them', () => {
+test('one round runs every file, ten run every test, and no turn has more than 200 s of them', async () => {
   const property = fc.property(someFiles, (drawn) => {
     const files = drawn.map((file, index) => ({ ...file, path: `file ${index}` }));
     const namesOf = ({ path, tests }: (typeof files)[number]) =>
@@ -33,7 +33,7 @@ test('one round runs every file, ten run every test, and no turn has more than 2
     }
     expect([...run].sort()).toEqual(files.flatMap(namesOf).sort());
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
 test('short files share a turn', () => {

@@ -1,6 +1,5 @@
 // Makes `dist/`, what the package holds: the tree as compiled JavaScript, with every file that is read at run time at its
-// place. npm runs this before it packs; a clone runs from source and needs none of it. Plain JavaScript for any Node >= 20,
-// since npm runs it on the Node of whoever installs from git.
+// place. npm runs this before it packs; a clone runs from source and needs none of it.
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, rmSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';

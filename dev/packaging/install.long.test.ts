@@ -168,7 +168,7 @@ export const wrong: SystemManifest['name'] = 1;
 `,
   );
   const tsc = join(root, 'node_modules/.bin/tsc');
-  const options = ['--strict', '--module', 'nodenext', '--target', 'es2022', '--skipLibCheck', '--types', 'node'];
+  const options = ['--strict', '--module', 'nodenext', '--target', 'esnext', '--skipLibCheck', '--types', 'node'];
   const types = ['--typeRoots', join(root, 'node_modules/@types')];
   await run(tsc, ['--ignoreConfig', ...options, ...types, '--outDir', project, file], project);
   env.GAMEDAY_NODES = 'http://127.0.0.1:1';

@@ -6,7 +6,7 @@ import { JSON_SCHEMA } from './json_schema.ts';
 const root = join(import.meta.dirname, '../..');
 
 // Two files take seconds to generate, so json_schema.long.test.ts and manifest.long.test.ts check them.
-test('no generated file is stale: `npm run node -- docs/generate.ts` writes them', async () => {
+test('no generated file is stale: `node docs/generate.ts` writes them', async () => {
   const quick = GENERATED.filter(({ path }) => path !== JSON_SCHEMA && path !== MANIFEST_PAGE);
   expect((await staleFiles(root, quick)).map(({ path }) => path)).toEqual([]);
 });

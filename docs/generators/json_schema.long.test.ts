@@ -14,7 +14,7 @@ const record = JSON.parse(readFileSync(stored, 'utf8'));
 const base = temporaryFolder();
 cpSync(stored, join(base, 'runs', record.id, 'run.json'));
 
-test('the schema is what the types give: `npm run node -- docs/generate.ts` writes it', () => {
+test('the schema is what the types give: `node docs/generate.ts` writes it', () => {
   expect(PUBLISHED_SCHEMA).toEqual(JSON.parse(jsonSchemaFile()));
 }, 120_000);
 

@@ -2,7 +2,7 @@
 
 /** A whole page: its title, a note that it is generated, and the blocks. Empty blocks are left out. */
 export function page(title: string, source: string, blocks: readonly string[]): string {
-  const note = `<!-- Generated from ${source} by \`npm run node -- docs/generate.ts\`. Do not edit. -->`;
+  const note = `<!-- Generated from ${source} by \`node docs/generate.ts\`. Do not edit. -->`;
   return `${[`# ${title}`, note, ...blocks].filter((block) => block !== '').join('\n\n')}\n`;
 }
 

@@ -6,12 +6,7 @@ import { type Ask, ask } from './gateway.ts';
 const ANSWER_MS_MAX = 5000;
 
 function askerOf(nodeUrl: string, signal: AbortSignal): Ask {
-  return (call, body) => {
-    const timeout = AbortSignal.timeout(ANSWER_MS_MAX);
-    // Node 20 collects a timeout that only `AbortSignal.any` refers to, unless it has a listener.
-    timeout.addEventListener('abort', () => {}, { once: true });
-    return ask(nodeUrl, call, body, AbortSignal.any([signal, timeout]));
-  };
+  return (call, body) => ask(nodeUrl, call, body, AbortSignal.any([signal, AbortSignal.timeout(ANSWER_MS_MAX)]));
 }
 
 export const checkers = {

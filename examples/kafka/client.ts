@@ -37,7 +37,7 @@ export async function connectBroker(node: Required<NodePlace>, plan: Plan): Prom
 
   /** Reads this broker's own copy, up to the last message that it knows to be committed. */
   async function* recordsOf(partition: number) {
-    for (let fetchOffset = 0n; ; ) {
+    for (let fetchOffset = 0n; ;) {
       const from = {
         partition,
         fetchOffset,

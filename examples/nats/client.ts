@@ -29,7 +29,7 @@ export async function connectClient(
   async function* ownCopy(subject: string) {
     const consumer = await consumerHere(subject);
     const reader = messages.consumers.getConsumerFromInfo(consumer);
-    for (let read = 0; read < consumer.num_pending; ) {
+    for (let read = 0; read < consumer.num_pending;) {
       const batch = await reader.fetch({ max_messages: Math.min(500, consumer.num_pending - read) });
       for await (const message of batch) {
         read += 1;

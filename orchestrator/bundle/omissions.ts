@@ -1,5 +1,4 @@
 /** Says what a bundle lacks, and what its reader has to supply. Pure. */
-import { groupBy } from '../../basics/group_by.ts';
 import { listText } from '../../basics/list_text.ts';
 import type { Secrets } from '../../basics/secrets/secrets.ts';
 import type { RunRecord } from '../model/record.ts';
@@ -43,7 +42,7 @@ export function omissionsOf({ record, setup, isKept, hasDigests, withData, secre
     canRepeat &&
       isElsewhere &&
       "The nodes ran elsewhere. Replace the sender's addresses or cluster with your own before you repeat the run.",
-    ...[...groupBy(Object.keys(leftOut), (file) => leftOut[file])].map(
+    ...[...Map.groupBy(Object.keys(leftOut), (file) => leftOut[file])].map(
       ([why, paths]) => `Add to \`project/\`: ${names(paths)} (${why}).`,
     ),
     ofMachine.length > 0 && `Add outside \`project/\`, at the paths that the commands use: ${names(ofMachine)}.`,

@@ -5,7 +5,6 @@
  */
 import { randomUUID } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
-import { groupBy } from '../../basics/group_by.ts';
 import { listText } from '../../basics/list_text.ts';
 import { messageOf } from '../../basics/message_of.ts';
 import {
@@ -47,11 +46,11 @@ export function readLogs(input: FinalReaderInput): Promise<FinalReads> {
  */
 export async function readLogsAt(nodes: MessageNodes, input: Input, pollMs = POLL_MS): Promise<FinalReads> {
   const { history, signal } = input;
-  const appendsByName = groupBy(eachOperation(history), ({ key }) => key!);
+  const appendsByName = Map.groupBy(eachOperation(history), ({ key }) => key!);
   const logs = [...appendsByName]
     .filter(([name]) => input.names?.has(name) ?? true)
     .map(([name, appends]) => new WatchedLog(name, appends, nodes, input));
-  for (let open = logs; ; ) {
+  for (let open = logs; ;) {
     await forEachFew(open, (log) => log.poll());
     signal.throwIfAborted();
     const leaders = await input.terms.leaders();

@@ -1,7 +1,6 @@
 /** The final reads of queues. They take messages until every node that serves a queue says that it is empty. */
 import { setTimeout as delay } from 'node:timers/promises';
 import { counted } from '../../basics/counted.ts';
-import { groupBy } from '../../basics/group_by.ts';
 import { checkQueue, eachOperation, nodeName, type Operation } from '../../checkers/index.ts';
 import type { FinalReaderInput, FinalReads } from './final_reader.ts';
 import { attempt, forEachFew, type MessageNodes, nodesAtBridge, POLL_MS } from './message_nodes.ts';
@@ -24,11 +23,11 @@ export function drainQueues(input: FinalReaderInput): Promise<FinalReads> {
  * its messages counts as lost.
  */
 export async function drainQueuesAt(nodes: MessageNodes, input: Input, pollMs = POLL_MS): Promise<FinalReads> {
-  const byName = groupBy(eachOperation(input.history), ({ key }) => key!);
+  const byName = Map.groupBy(eachOperation(input.history), ({ key }) => key!);
   const drains = [...byName]
     .filter(([name]) => input.names?.has(name) ?? true)
     .map(([name, operations]) => new Drain(name, operations, nodes, input));
-  for (let open = drains; ; ) {
+  for (let open = drains; ;) {
     await forEachFew(open, (drain) => drain.takeAll());
     open = open.filter((drain) => !drain.isOver());
     if (open.length === 0) break;

@@ -55,7 +55,7 @@ export async function runCommandLine(createProgram: CreateProgram): Promise<Exit
   }
 }
 
-/** Whether Gameday's own code imports a package that is not installed. `bin/handover.mjs` says what to do then. */
+/** Whether Gameday's own code imports a package that is not installed. `bin/entry.mjs` says what to do then. */
 function lacksDependency(error: unknown): boolean {
   const { code, message = '' } = (error ?? {}) as Partial<NodeJS.ErrnoException>;
   return code === 'ERR_MODULE_NOT_FOUND' && message.startsWith('Cannot find package') && message.includes(ROOT);

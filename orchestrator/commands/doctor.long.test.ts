@@ -31,7 +31,6 @@ test.each([
     Object.assign(playground.environment, {
       PATH: folder + delimiter + process.env.PATH,
       GAMEDAY_K6: isNamed ? k6 : '',
-      GAMEDAY_NODE: process.execPath,
       XDG_CACHE_HOME: join(playground.directory, 'cache'),
     });
     const { findings } = JSON.parse((await playground.run('doctor', '--json')).stdout);

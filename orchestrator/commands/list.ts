@@ -1,7 +1,6 @@
 /** `list`: shows the scenarios, or with `--runs` the stored runs. */
 
 import { counted } from '../../basics/counted.ts';
-import { groupBy } from '../../basics/group_by.ts';
 import { listText } from '../../basics/list_text.ts';
 import { type CatalogueEntry, folderOf, isDrill, type LoadLength } from '../inputs/scenario/catalogue.ts';
 import { EXIT, type ExitCode } from '../model/exit_code.ts';
@@ -46,14 +45,14 @@ function scenariosOf({ catalogue, systems, workingDirectory }: Context): Catalog
   const names = systems.names();
   const rank = (folder: string) => names.indexOf(folder.split('/')[0]!);
   const here = catalogue.foundIn(workingDirectory).filter(({ system }) => names.includes(system));
-  return [...groupBy([...here, ...catalogue.list()], folderOf)]
+  return [...Map.groupBy([...here, ...catalogue.list()], folderOf)]
     .sort(([a], [b]) => rank(a) - rank(b) || (a < b ? -1 : 1))
     .flatMap(([, group]) => group);
 }
 
 /** Formats a table for each folder. `run` takes a folder's name as a suite. */
 function scenarioTables(entries: readonly CatalogueEntry[], width: number, colors: Colors): string {
-  return [...groupBy(entries, folderOf)]
+  return [...Map.groupBy(entries, folderOf)]
     .map(([folder, group]) => `${heading(folder, group, colors)}\n${table(group, width, colors)}`)
     .join('\n\n');
 }

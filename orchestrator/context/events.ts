@@ -48,13 +48,7 @@ export type RunEvent =
   | { readonly type: 'warning'; readonly message: string };
 
 export type FaultStep =
-  | 'injected'
-  | 'service-recovered'
-  | 'healed'
-  | 'rival-leaders'
-  | 'recovered'
-  | 'upgraded'
-  | 'failed';
+  'injected' | 'service-recovered' | 'healed' | 'rival-leaders' | 'recovered' | 'upgraded' | 'failed';
 
 /** Returns the step that lies between two states of a fault's record, or undefined if the change is not worth showing. */
 export function faultStep(before: FaultRecord | undefined, after: FaultRecord): FaultStep | undefined {

@@ -1,7 +1,6 @@
 /** Pauses, kills, slows and moves each service that the tested one depends on, each time in a run of its own. */
 
 import { join, resolve } from 'node:path';
-import { groupBy } from '../../basics/group_by.ts';
 import { listText } from '../../basics/list_text.ts';
 import { messageOf } from '../../basics/message_of.ts';
 import { suggestion } from '../../basics/suggestion.ts';
@@ -73,7 +72,7 @@ export async function sweepDependencies(engine: Engine, options: SweepOptions): 
   const minutes = Math.ceil((attempts.length * (ROW_MS + (options.faultFor ?? FAULT_LENGTHS_MS[0]))) / 60_000);
   engine.note(`breaking ${listText(services)}: ${attempts.length} runs, about ${minutes} min`);
   for (const { name, reason } of only === undefined ? found.others : []) engine.note(`  skipping ${name}: ${reason}`);
-  for (const [reason, same] of groupBy(unmoved, ([, why]) => why))
+  for (const [reason, same] of Map.groupBy(unmoved, ([, why]) => why))
     engine.note(`  no failover for ${listText(same.map(([service]) => service))}: ${reason}`);
   const results = await runRows(sweep, attempts);
   return attempts.map((attempt, index) => results[index] ?? { row: unrunRow(attempt) });

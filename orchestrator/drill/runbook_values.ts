@@ -2,11 +2,10 @@
  * Writes into each runbook what its queries showed in the last drill of its alert:
  *
  *     npx gameday drill --all --no-healthy --keep
- *     npm run node -- orchestrator/drill/runbook_values.ts .gameday
+ *     node orchestrator/drill/runbook_values.ts .gameday
  */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import { groupBy } from '../../basics/group_by.ts';
 import { obtain } from '../../tools/obtain.ts';
 import { readRecord } from '../context/directory.ts';
 import { PROJECT_ROOT, RUNBOOKS } from '../inputs/project.ts';
@@ -41,7 +40,7 @@ if (import.meta.main) {
   const ledger = new DrillLedger(base);
   const binary = (await obtain(['prometheus'], {})).get('prometheus')!.path;
   const drills = readdirSync(join(PROJECT_ROOT, RUNBOOKS)).flatMap((file) => ledger.last(basename(file, '.md')) ?? []);
-  for (const [id, proven] of groupBy(
+  for (const [id, proven] of Map.groupBy(
     drills.filter(({ result }) => result === 'pass'),
     ({ runId }) => runId,
   )) {

@@ -1,5 +1,4 @@
 /** The injections of a run: which follows which, whom each has struck, and the record of each. */
-import { type Deferred, deferred } from '../../basics/deferred.ts';
 import type { ClusterNode } from '../members/types.ts';
 import { waitsForCall } from '../model/crash_points.ts';
 import { lostBy } from '../model/permanent_faults.ts';
@@ -15,11 +14,11 @@ export interface Injection {
   /** Its position among the injections of its fault. */
   readonly round: number;
   /** Resolves when it is armed, and waits for a call. */
-  readonly armed: Deferred<void>;
+  readonly armed: PromiseWithResolvers<void>;
   /** Resolves with the time from which it was in force, or with undefined if it never was. */
-  readonly inForce: Deferred<number | undefined>;
+  readonly inForce: PromiseWithResolvers<number | undefined>;
   /** Resolves when the system has recovered from it, and from the rest of its round. */
-  readonly over: Deferred<void>;
+  readonly over: PromiseWithResolvers<void>;
   /** For a step of a roll: its nodes, and whom to tell when they have been started again. */
   readonly step?: { readonly nodes: readonly ClusterNode[]; onStarted(): void };
 }
@@ -49,7 +48,14 @@ export class Injections {
       const names = plannedInjections(plan).map(injectionName);
       this.#byFault.set(
         plan.name,
-        names.map((name, round) => ({ name, plan, round, armed: deferred(), inForce: deferred(), over: deferred() })),
+        names.map((name, round) => ({
+          name,
+          plan,
+          round,
+          armed: Promise.withResolvers(),
+          inForce: Promise.withResolvers(),
+          over: Promise.withResolvers(),
+        })),
       );
     }
     for (const { name, inForce } of [...this.#byFault.values()].flat()) {

@@ -42,7 +42,7 @@ export class RecoveryWatch {
   /** Resolves to whether a probe succeeded. */
   async service({ signal, isOver, note }: Wait): Promise<boolean> {
     const clock = this.#clock;
-    for (let seen = this.#probes; !isOver() && !signal.aborted; ) {
+    for (let seen = this.#probes; !isOver() && !signal.aborted;) {
       // A probe that began before the injection proves nothing. One that began later serves all who wait.
       if (this.#probes === seen) {
         const nodes = this.#remaining().filter(({ service }) => service === undefined);
@@ -68,7 +68,7 @@ export class RecoveryWatch {
     const before = this.#polls;
     const good = () => (this.#lastGood !== undefined && this.#lastGood.poll > before ? this.#lastGood : undefined);
     let hasRivals = false;
-    for (let seen = before; good() === undefined && !isOver(); ) {
+    for (let seen = before; good() === undefined && !isOver();) {
       if (this.#polls === seen) this.#lastPoll = this.#poll();
       seen = this.#polls;
       const look = await this.#lastPoll!;

@@ -3,7 +3,6 @@
  * until the cluster is whole again, and the first step that fails stops the roll.
  */
 
-import { deferred } from '../../basics/deferred.ts';
 import { listNames } from '../../basics/list_text.ts';
 import { messageOf } from '../../basics/message_of.ts';
 import { type Clock, untilOrSkipped } from '../context/clock.ts';
@@ -167,7 +166,7 @@ export class Roll {
     const [before, served] = await Promise.all([Promise.all(upgrading.map(versionOf)), this.#serving()]);
     this.#left = this.#left.filter((node) => !nodes.includes(node));
     this.#host.note(step, {});
-    const started = deferred<boolean>();
+    const started = Promise.withResolvers<boolean>();
     const injected = this.#host.inject(step, nodes, () => started.resolve(true));
     const check = async () => {
       await Promise.race([started.promise, injected]);

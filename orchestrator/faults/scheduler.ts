@@ -8,7 +8,6 @@
  * A *round* is one injection of a repeated fault, with those that follow it each time. The next round waits for its recovery.
  */
 
-import { deferred } from '../../basics/deferred.ts';
 import { messageOf } from '../../basics/message_of.ts';
 import { signalAt, untilOrSkipped } from '../context/clock.ts';
 import { cutCalls } from '../members/node_calls.ts';
@@ -162,7 +161,7 @@ export class FaultScheduler {
       targets: () => this.#striking.targets(first, clock.now() + (first.plan.withinMs ?? TARGET_TIMEOUT_MS), signal),
       note: (step, change) => this.#injections.update(injectionName(step), change, step),
       inject: (step, nodes, onStarted) => {
-        const injection = { ...first, name: injectionName(step), inForce: deferred<number | undefined>() };
+        const injection = { ...first, name: injectionName(step), inForce: Promise.withResolvers<number | undefined>() };
         return this.#runOne({ ...injection, step: { nodes, onStarted } }, clock.now(), schedule, signal);
       },
     };

@@ -1,5 +1,4 @@
 /** Lets overlapping faults change a node one after the other: nothing kills a node while another fault starts it. */
-import { deferred } from '../../basics/deferred.ts';
 
 /** Ends a turn. */
 export type Release = () => void;
@@ -15,7 +14,7 @@ export class Turns<Node> {
   /** Takes all the nodes, or none if one is busy. */
   tryTake(nodes: readonly Node[]): Release | undefined {
     if (nodes.some((node) => this.#busy.has(node))) return undefined;
-    const done = deferred<void>();
+    const done = Promise.withResolvers<void>();
     for (const node of nodes) this.#busy.set(node, done.promise);
     return () => {
       for (const node of nodes) this.#busy.delete(node);

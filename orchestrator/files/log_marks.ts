@@ -4,7 +4,6 @@
  */
 import { appendFileSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { groupBy } from '../../basics/group_by.ts';
 import { orUndefined, textOrEmpty } from '../../basics/or_undefined.ts';
 import { mask } from '../../basics/secrets/mask.ts';
 import type { EpochMs } from '../model/verdict.ts';
@@ -24,7 +23,7 @@ export function readLogMarks(logDirectory: string): Map<string, LogMark[]> {
     .split('\n')
     .map((line) => orUndefined((): unknown => JSON.parse(line)))
     .filter(isMark);
-  return new Map([...groupBy(marks, ([, name]) => name)].map(([name, own]) => [name, earliest(own)]));
+  return new Map([...Map.groupBy(marks, ([, name]) => name)].map(([name, own]) => [name, earliest(own)]));
 }
 
 function isMark(value: unknown): value is LogMark {

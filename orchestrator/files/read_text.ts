@@ -16,7 +16,7 @@ export function readText(path: string, bytesMax = Number.POSITIVE_INFINITY): str
   const file = openSync(path, 'r');
   try {
     const chunks: Buffer[] = [];
-    for (let bytes = 0; bytes <= bytesMax; ) {
+    for (let bytes = 0; bytes <= bytesMax;) {
       const chunk = Buffer.allocUnsafe(CHUNK_BYTES);
       const length = readSync(file, chunk);
       if (length === 0) return checkedText(Buffer.concat(chunks));

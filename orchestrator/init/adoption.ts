@@ -3,7 +3,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { ComposeNodes, SystemMetrics } from '../../api/system.ts';
-import { groupBy } from '../../basics/group_by.ts';
 import { listText } from '../../basics/list_text.ts';
 import { readText } from '../files/read_text.ts';
 import { type Layout, layoutOf, namedEndpoint } from '../inputs/compose/layout.ts';
@@ -234,7 +233,7 @@ function guessedJobs(words: readonly string[], named: readonly string[]): Pick<C
 }
 
 function composeNotes({ project, started }: Layout, { home, workingDirectory }: AdoptionRequest): string[] {
-  const byReason = groupBy(
+  const byReason = Map.groupBy(
     Object.keys(project.services).filter((name) => !started.includes(name)),
     (name) => whyLeftOut(name, project.services[name]!) ?? 'COMPOSE_PROFILES in .env chooses the profiles',
   );

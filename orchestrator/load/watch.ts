@@ -98,7 +98,7 @@ export class LoadWatch {
   async #follow(): Promise<void> {
     const { signal } = this.#stopped;
     const hasFaults = this.#context.journal.record.faults.length > 0;
-    for (let restMs = POLL_MS; await delay(restMs, true, { signal }).catch(() => false); ) {
+    for (let restMs = POLL_MS; await delay(restMs, true, { signal }).catch(() => false);) {
       const startedAt = performance.now();
       // The next look makes up for this one, and `finish` reports an error that lasts.
       await this.#look().catch(() => undefined);

@@ -1,6 +1,5 @@
 /** The state of a cluster after the faults of a run with `judge: safety`, in which no alert reports a node that has died. */
 import { setTimeout as delay } from 'node:timers/promises';
-import { groupBy } from '../../basics/group_by.ts';
 import type { RunContext } from '../context/run_context.ts';
 import { type Exiting, mayExit } from '../model/exits.ts';
 import { FAULTS } from '../model/fault_kinds.ts';
@@ -83,7 +82,7 @@ async function isLeftBroken(members: readonly ClusterNode[], giveUpAt: number, c
     2 * group.filter(({ index }) => damaged.has(index)).length >= group.length;
   // A node may hold the only copy of a shard.
   if (damaged.size > 0 && isSharded(loaded.manifest)) return false;
-  if ([...groupBy(remaining, ({ service }) => service).values()].some(lacksMajority)) return false;
+  if ([...Map.groupBy(remaining, ({ service }) => service).values()].some(lacksMajority)) return false;
   const { missing, servesNobody, nodes } = await checkFinalHealth(spared, faults, loaded.manifest, giveUpAt, signal);
   if (missing.length > 0 || servesNobody) return true;
   while (await hasRivals(nodes)) {

@@ -1,6 +1,5 @@
 /** The calls that a node makes on its data: the watcher that sees them, and their record for a search. */
 import { setTimeout as delay } from 'node:timers/promises';
-import { groupBy } from '../../basics/group_by.ts';
 import type { CallCount, NodeCallCount } from '../model/crash_points.ts';
 import { mergeCounts } from '../programs/call_watcher/file_patterns.ts';
 import type { CallWatcher } from '../programs/call_watcher/watcher.ts';
@@ -91,7 +90,7 @@ export async function recordCalls(members: Members) {
   return async (loadFrom: number, steps: readonly number[]): Promise<NodeCallCount[]> => {
     const windowOf = ({ from }: DatedCalls) => Math.max(loadFrom, ...steps.filter((at) => at <= from)) - loadFrom;
     const ofMembers = members.map(async ({ index: node, calls }) =>
-      [...groupBy((await calls?.endRecord()) ?? [], windowOf)].flatMap(([fromMs, rows]) =>
+      [...Map.groupBy((await calls?.endRecord()) ?? [], windowOf)].flatMap(([fromMs, rows]) =>
         mergeCounts(rows.map(({ from, ...row }) => row)).map((row) => ({ ...row, node, fromMs })),
       ),
     );

@@ -2,7 +2,7 @@
 
 import { setTimeout as delay } from 'node:timers/promises';
 import type { SystemManifest } from '../../api/system.ts';
-import { explainStartFailure } from '../../tools/start_failure.mjs';
+import { explainStartFailure } from '../../tools/start_failure.ts';
 import { GamedayError } from '../model/error.ts';
 import { type ExitStatus, exitText } from '../programs/process/exit_status.ts';
 import { causeIn } from '../programs/process/log_cause.ts';
@@ -47,7 +47,7 @@ export async function waitUntilReady(
   advice = '',
 ): Promise<void> {
   const deadline = performance.now() + readyTimeoutMs;
-  for (let last = -1; ; ) {
+  for (let last = -1; ;) {
     signal.throwIfAborted();
     assertInForeground(nodes);
     assertSidecarsRun(nodes);

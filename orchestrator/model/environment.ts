@@ -82,11 +82,6 @@ export const VARIABLES: readonly Variable[] = [
       'The same for the other tools. With `off` for Alertmanager, the collector or Jaeger, `up --observe` skips that tool.',
   },
   {
-    names: ['GAMEDAY_NODE'],
-    group: 'tools',
-    meaning: 'The Node binary that runs a clone, and nodes that need a newer Node than the installed one.',
-  },
-  {
     names: ['GAMEDAY_ROCKSDB'],
     group: 'tools',
     meaning: 'The folder of the npm package `rocksdb-native`, which QR-Avalanche needs.',

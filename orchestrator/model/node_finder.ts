@@ -1,5 +1,4 @@
 /** Matches the addresses that the load used to the nodes. */
-import { groupBy } from '../../basics/group_by.ts';
 import type { RunRecord } from './record.ts';
 import { routeOf } from './routes.ts';
 
@@ -31,7 +30,7 @@ export function nodeFinder({ nodes, scenario, bridge, routes }: RunRecord): (add
     return [...addresses].map((address) => ({ address, index }));
   });
   // Nodes behind one proxy differ only by path, and requests are not counted by path.
-  for (const [address, some] of groupBy(listeners, (listener) => listener.address))
+  for (const [address, some] of Map.groupBy(listeners, (listener) => listener.address))
     known.set(address, some.length === 1 ? `node ${some[0]!.index}` : `the nodes at ${address}`);
   return (address) => {
     const route = routeOf(routes, address);

@@ -1,6 +1,5 @@
 /** Reads the findings of a verdict, and among them the reasons why the run did not pass. Pure. */
 
-import { groupBy } from '../../basics/group_by.ts';
 import { listText } from '../../basics/list_text.ts';
 import type { Finding } from './findings.ts';
 import type { CriterionResult, Result, Verdict } from './verdict.ts';
@@ -25,7 +24,7 @@ export function isReason<Given extends Finding>(finding: Given): finding is Give
 export function withCausesOnce(reasons: readonly Reason[]): Reason[] {
   const causeOf = ({ result, criterion, text }: Reason) =>
     result === 'inconclusive' && criterion !== undefined ? criterion.reason : text;
-  return [...groupBy(reasons, causeOf)].map(([cause, same]) => {
+  return [...Map.groupBy(reasons, causeOf)].map(([cause, same]) => {
     const alerts = [...new Set(same.flatMap(({ criterion }) => criterion?.alert ?? []))];
     if (alerts.length < 2) return same[0]!;
     const named = alerts.length <= 3 ? listText(alerts) : `${alerts[0]} and ${alerts.length - 1} more alerts`;

@@ -1,7 +1,6 @@
 /** The failed requests of the load, by outcome. Retries hide them from the counts of operations. */
 
 import { grouped } from '../../basics/counted.ts';
-import { groupBy } from '../../basics/group_by.ts';
 import type { FailedAttempt } from '../inputs/history/timings.ts';
 import { errorPattern } from '../model/bridge.ts';
 import type { RunRecord } from '../model/record.ts';
@@ -119,7 +118,7 @@ export class AttemptTally {
 
 /** Adds up the counts by outcome. The most frequent outcome comes first. */
 function byOutcome(counts: readonly Count[]): FailedAttempts[] {
-  return [...groupBy(counts, ({ outcome }) => outcome)]
+  return [...Map.groupBy(counts, ({ outcome }) => outcome)]
     .map(([outcome, nodes]) => ({
       outcome,
       count: nodes.reduce((sum, { count }) => sum + count, 0),

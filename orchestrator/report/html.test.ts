@@ -39,7 +39,7 @@ function page(input: Partial<ReportInput> = {}): string {
 }
 
 describe("the page's script", () => {
-  test('is what browser/*.ts generates (else: npm run node -- orchestrator/report/page/generate.ts)', () => {
+  test('is what browser/*.ts generates (else: node orchestrator/report/page/generate.ts)', () => {
     const program = fileURLToPath(new URL('page/generate.ts', import.meta.url));
     expect(() => execFileSync(process.execPath, [program, '--check'], { stdio: 'pipe' })).not.toThrow();
   });

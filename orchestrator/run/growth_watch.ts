@@ -40,7 +40,7 @@ export class GrowthWatch {
     const { signal } = this.#stopped;
     const reader = new RequestReader(this.#journal.directory.path);
     const routes = new Routes(this.#journal.record);
-    for (let restMs = 1000 * SECONDS_TO_TELL; await delay(restMs, true, { signal }).catch(() => false); ) {
+    for (let restMs = 1000 * SECONDS_TO_TELL; await delay(restMs, true, { signal }).catch(() => false);) {
       const startedAt = Date.now();
       // The next look makes up for one that fails.
       await reader

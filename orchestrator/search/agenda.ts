@@ -1,5 +1,4 @@
 /** Decides which trial comes next, and keeps track of which experiments are covered. */
-import { groupBy } from '../../basics/group_by.ts';
 import { Prng } from '../../basics/prng.ts';
 import { mask } from '../../basics/secrets/mask.ts';
 import { LEADER } from '../model/bridge.ts';
@@ -198,7 +197,7 @@ export class Agenda {
     const replays = this.#stage('replays') as readonly Replay[];
     const hasStruck = (replay: Replay) => this.#isCovered(replay) && replay.strikes[0]!.kind !== 'io_error';
     return new Map(
-      [...groupBy(replays, ({ point }) => pointName(point))].map(([name, all]) => [name, all.some(hasStruck)]),
+      [...Map.groupBy(replays, ({ point }) => pointName(point))].map(([name, all]) => [name, all.some(hasStruck)]),
     );
   }
 
@@ -309,7 +308,7 @@ export class Agenda {
       const all = [...list.values(), ...this.#replays(list)].sort((a, b) => a.rank - b.rank);
       const sorted = all.filter((each) => each.stage === 'plain' || losesOnlyFollower(each) || this.#isOwn(each));
       this.#ofOthers = all.filter((experiment) => experiment.stage === 'replays' && !this.#isOwn(experiment));
-      this.#stages = groupBy(sorted, (experiment) => experiment.stage);
+      this.#stages = Map.groupBy(sorted, (experiment) => experiment.stage);
     }
     return this.#stages.get(stage) ?? [];
   }

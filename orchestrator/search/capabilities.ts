@@ -2,7 +2,6 @@
 
 import type { ParameterValues, SystemManifest } from '../../api/system.ts';
 import { counted } from '../../basics/counted.ts';
-import { groupBy } from '../../basics/group_by.ts';
 import { isOffered, kindNamed, kindsOffered, WORKLOADS, type Workload } from '../../loadtests/workloads/list.ts';
 import { claimsOf, searchSpaceOf, upgradesOf } from '../inputs/manifest/claims.ts';
 import { missingFor, supportedFaults } from '../inputs/scenario/fault_support.ts';
@@ -185,7 +184,7 @@ export class Capabilities {
   /** Lists what cannot be tried, each with the reason. */
   leftOut(): string[] {
     const { sizes } = this.space();
-    const byReason = groupBy(TRIAL_FAULTS, (kind) => this.#whyLeftOut(kind));
+    const byReason = Map.groupBy(TRIAL_FAULTS, (kind) => this.#whyLeftOut(kind));
     return [
       this.hasFaults() ? [] : 'every fault: none can be tried, so only the load was searched',
       [...byReason].flatMap(([reason, kinds]) => (reason === undefined ? [] : `${kinds.join(', ')}: ${reason}`)),

@@ -1,6 +1,5 @@
 /** Counts what the trials of a search have covered, and says whether that is enough for a result. */
 import { counted } from '../../basics/counted.ts';
-import { groupBy } from '../../basics/group_by.ts';
 import { FAULTS, type FaultKind } from '../model/fault_kinds.ts';
 import type { TrialResult } from '../model/trial.ts';
 import type { Design } from './design.ts';
@@ -135,7 +134,7 @@ export class Coverage {
 
   #noteMissed({ injections = [] }: TrialResult): void {
     const missed = injections.filter(({ hasStruck }) => !hasStruck);
-    for (const [kind, own] of groupBy(missed, (injection) => injection.kind)) {
+    for (const [kind, own] of Map.groupBy(missed, (injection) => injection.kind)) {
       const { injections: before = 0, trials = 0 } = this.missed[kind] ?? {};
       const reason = own.at(-1)!.whyNot ?? 'it had no effect';
       this.missed[kind] = { injections: before + own.length, trials: trials + 1, reason };

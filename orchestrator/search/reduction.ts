@@ -129,7 +129,7 @@ export class Reduction {
     const needed = isRisky ? 2 : 1;
     let objected = 0;
     // A risky step that has objected once may miss once more.
-    for (let misses = 0; misses < missesMax + Math.min(objected, 1) && this.#leftMs > 0; ) {
+    for (let misses = 0; misses < missesMax + Math.min(objected, 1) && this.#leftMs > 0;) {
       const objection = await this.#try('shrink', name, design);
       if (objection === null) return undefined;
       if (objection === undefined) misses += 1;

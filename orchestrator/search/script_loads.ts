@@ -1,6 +1,5 @@
 /** The loads that a search takes from the scenarios of a system without `connect`. */
 import { join } from 'node:path';
-import { groupBy } from '../../basics/group_by.ts';
 import { orUndefined } from '../../basics/or_undefined.ts';
 import { isDrill, type ScenarioCatalogue } from '../inputs/scenario/catalogue.ts';
 import type { LoadSource } from '../inputs/scenario/document.ts';
@@ -19,7 +18,7 @@ export function scriptLoads(catalogue: ScenarioCatalogue, home: string, system: 
     .list()
     .filter((entry) => entry.system === system && !isDrill(entry) && !entry.isSimulated)
     .flatMap(({ file }) => toLoad(sourceIn(join(home, file))) ?? []);
-  return [...groupBy(loads, ({ script }) => script).values()]
+  return [...Map.groupBy(loads, ({ script }) => script).values()]
     .sort((a, b) => b.length - a.length)
     .map((same) => same.sort((a, b) => (a.rate ?? 0) - (b.rate ?? 0))[(same.length - 1) >> 1]!);
 }

@@ -3,7 +3,6 @@
  * at once. So each hash is kept by index until one index has been seen at every node. Under constant writes that is a checkpoint,
  * an index at which all nodes take a hash.
  */
-import { groupBy } from '../../basics/group_by.ts';
 
 /** The state of a node after applying `index`. */
 export interface IndexedHash {
@@ -68,7 +67,7 @@ export class StateAgreement {
 
 /** The nodes whose hash differs from that of the majority. Empty without a majority. */
 function minority(hashes: ReadonlyMap<number, string>): number[] {
-  const votes = groupBy(hashes, ([, hash]) => hash);
+  const votes = Map.groupBy(hashes, ([, hash]) => hash);
   const majority = [...votes].find(([, holders]) => holders.length * 2 > hashes.size)?.[0];
   return majority === undefined ? [] : [...hashes].filter(([, hash]) => hash !== majority).map(([node]) => node);
 }

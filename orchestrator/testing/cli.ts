@@ -68,7 +68,7 @@ export class Playground {
     return new Gameday([GAMEDAY, ...words], this.directory, this.environment, this.#prefix);
   }
 
-  /** With a process in between, as bin/handover.mjs is one where Node is old; signals go to that one. */
+  /** With a process in between, as in a run with namespaces; signals go to that one. */
   startByLauncher(...words: string[]): Gameday {
     return new Gameday(['--eval', LAUNCHER, GAMEDAY, ...words], this.directory);
   }
@@ -127,7 +127,6 @@ export class Gameday {
     prefix: readonly string[] = [],
   ) {
     const [command, ...rest] = [...prefix, process.execPath, ...parameters];
-    // Tests run on a current Node, so there is no hand-over and the pid is the orchestrator's.
     this.#child = spawn(command!, rest, {
       cwd: root,
       env: { ...process.env, ...environment, GAMEDAY_DIRECTORY: directory },

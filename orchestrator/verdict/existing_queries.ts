@@ -3,7 +3,6 @@
  * may have missed scrapes and may use other labels. Each of these could be mistaken for silence or for a firing.
  */
 
-import { groupBy } from '../../basics/group_by.ts';
 import { type Selector, selectorsOf } from '../inputs/rules/expression.ts';
 import { type AlertingRule, dependencies, type Rule, type RuleSet, rawSelectors } from '../inputs/rules/rule_set.ts';
 import { shortRange } from '../inputs/rules/short_range.ts';
@@ -119,7 +118,7 @@ interface Source {
 function sourcesOf(selector: string, series: readonly MatrixSeries[], scrapes: readonly MatrixSeries[]): Source[] {
   const scraped = new Set<MatrixSeries>();
   const without: MatrixSeries[] = [];
-  const byInstance = groupBy(scrapes, ({ labels }) => labels.instance);
+  const byInstance = Map.groupBy(scrapes, ({ labels }) => labels.instance);
   for (const one of series) {
     const own = (byInstance.get(one.labels.instance) ?? []).filter((scrape) => isScrapeOf(scrape.labels, one.labels));
     for (const scrape of own) scraped.add(scrape);

@@ -1,5 +1,4 @@
 /** Says when the cases that a checker found happened, measured against the faults. Pure. */
-import { groupBy } from '../../basics/group_by.ts';
 import { listText } from '../../basics/list_text.ts';
 import type { CheckerFinding, Dated, Moment } from '../../checkers/index.ts';
 import { formatDuration } from '../model/duration.ts';
@@ -35,7 +34,7 @@ export function findingText(finding: CheckerFinding, faults: readonly FaultWindo
   const beforeFaults = casesBeforeFaults(moments, faults);
   if (sum(beforeFaults) < BEFORE_SHARE_MIN * all)
     return withTime(finding, dated, all, spanText(moments, faults, loading));
-  const byFault = [...groupBy(beforeFaults, ({ fault }) => fault.name)].map(([name, some]) => ({
+  const byFault = [...Map.groupBy(beforeFaults, ({ fault }) => fault.name)].map(([name, some]) => ({
     count: sum(some),
     when: `in the ${formatDuration(Math.max(...some.map(({ ms }) => ms)))} before ${theFaults([name])}`,
   }));
@@ -61,7 +60,7 @@ function sum(parts: readonly { readonly count: number }[]): number {
  */
 function casesBeforeFaults(moments: readonly Moment[], faults: readonly FaultWindow[]): CasesBeforeFault[] {
   const sorted = faults.toSorted((a, b) => a.from - b.from);
-  const byNext = groupBy(moments, ({ to }) => sorted.find(({ from }) => to <= from + INJECTION_LAG_MS));
+  const byNext = Map.groupBy(moments, ({ to }) => sorted.find(({ from }) => to <= from + INJECTION_LAG_MS));
   return [...byNext].flatMap(([fault, some]) => {
     const { from } = some[0]!;
     const { to } = some.at(-1)!;

@@ -5,7 +5,6 @@
 
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { groupBy } from '../../basics/group_by.ts';
 import { mapConcurrently } from '../../basics/map_concurrently.ts';
 import { type RunConfiguration, readConfiguration } from '../inputs/rules/configuration.ts';
 import { needs, parseRules, type RuleSet, readRuleSources } from '../inputs/rules/rule_set.ts';
@@ -212,7 +211,7 @@ async function judgeAll(api: PromApi, context: JudgeContext): Promise<Judged> {
   const automatic = criteria.filter((each) => rulesOf(each)[0] && isAutomatic(each, rulesOf(each).some(isOwnRule)));
   const factorOf = ({ stretch }: Criterion) => (typeof stretch === 'number' ? stretch : 1);
   const rest = criteria.filter((criterion) => !automatic.includes(criterion));
-  for (const [factor, some] of groupBy(rest, factorOf)) {
+  for (const [factor, some] of Map.groupBy(rest, factorOf)) {
     const judged = factor === 1 ? await judgeOn(reader, some) : await judgeStretched(realTime, context, factor, some);
     for (const [i, criterion] of some.entries()) results.set(criterion, judged[i]!);
   }

@@ -3,7 +3,6 @@
  * five minutes, so only the times of their samples show whether a rule had anything to read.
  */
 
-import { groupBy } from '../../basics/group_by.ts';
 import { labelMatchers, type Selector } from '../inputs/rules/expression.ts';
 import { targetMatchers } from '../inputs/rules/lacks.ts';
 import { SCRAPES_MIN } from '../inputs/rules/stretch/plan.ts';
@@ -70,7 +69,7 @@ export class Pushes {
     const all = [...read, ...(await Promise.all(OF_EACH_PUSH.map((name) => this.#timesOf(name)))).flat()];
     const timesIn = (series: typeof read, source: Pick<Pusher, 'job' | 'instance'>) =>
       ascending(series.flatMap(({ labels, times }) => (isFrom(labels, source) ? times : [])));
-    return [...groupBy(pushed.sources, ({ job }) => job).values()].flatMap((sources) => {
+    return [...Map.groupBy(pushed.sources, ({ job }) => job).values()].flatMap((sources) => {
       const sampled = sources.map((source) => timesIn(read, source));
       if (sampled.every(({ length }) => length === 0)) return [];
       const intervalMs = this.#intervalOf(sampled);
@@ -93,7 +92,7 @@ export class Pushes {
     const jobsOf = (text: string) => this.#api.queryRange(`group by (job, exported_job) (${text})`, atEnd);
     const read = (await Promise.all(ofTargets(selectors).map(jobsOf))).flat();
     const jobs = new Set(read.map(({ labels }) => labels.exported_job ?? labels.job));
-    return [...groupBy(arrivals, ({ labels }) => labels.job)].flatMap(([job, instances]) => {
+    return [...Map.groupBy(arrivals, ({ labels }) => labels.job)].flatMap(([job, instances]) => {
       if (job === undefined || !jobs.has(job)) return [];
       const intervalMs = this.#intervalOf(instances.map(({ times }) => times));
       const intervals = { intervalMs, intervalAtHomeMs: intervalMs ?? SDK_INTERVAL_MS };
@@ -157,7 +156,7 @@ export function pushObjection(pushers: readonly Pusher[], record: RunRecord): st
   const { loading } = judgedPhases(record, 0)!;
   // A job that was over before the load, such as a migration, does not count beside others.
   const loaded = pushers.filter(({ times, intervalMs }) => times.at(-1)! >= loading.from - silenceMsMax(intervalMs));
-  for (const [job, instances] of groupBy(loaded.length > 0 ? loaded : pushers, (each) => each.job)) {
+  for (const [job, instances] of Map.groupBy(loaded.length > 0 ? loaded : pushers, (each) => each.job)) {
     const { intervalMs } = instances[0]!;
     const name = job === '' ? 'the service' : shown(job);
     if (intervalMs !== SCRAPE_MS && lengthOf(loading) < INTERVALS_MIN * (intervalMs ?? SDK_INTERVAL_MS)) {

@@ -1,6 +1,5 @@
 /** Queries alerting rules of one rule set against one Prometheus, after computing the recording rules that they read. */
 
-import { groupBy } from '../../basics/group_by.ts';
 import { mapConcurrently } from '../../basics/map_concurrently.ts';
 import { selectorsOf } from '../inputs/rules/expression.ts';
 import {
@@ -111,7 +110,10 @@ function dependencyStages(recordings: readonly RecordingRule[]): RecordingRule[]
     const read = selectorsOf(expression).map((selector) => depths.get(selector.name) ?? -1);
     depths.set(name, Math.max(depths.get(name) ?? 0, 1 + Math.max(-1, ...read)));
   }
-  const byDepth = groupBy([...groupBy(recordings, ({ name }) => name).values()], ([rule]) => depths.get(rule!.name)!);
+  const byDepth = Map.groupBy(
+    [...Map.groupBy(recordings, ({ name }) => name).values()],
+    ([rule]) => depths.get(rule!.name)!,
+  );
   return [...byDepth].sort(([one], [other]) => one - other).map(([, stage]) => stage);
 }
 

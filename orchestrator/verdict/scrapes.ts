@@ -1,6 +1,5 @@
 /** Finds gaps in the scrapes of a run from `up`, which has a sample for every scrape, even a failed one. */
 
-import { groupBy } from '../../basics/group_by.ts';
 import { instanceOf } from '../model/node_address.ts';
 import type { NodeRecord } from '../model/record.ts';
 import { lengthOf, subtract, union } from '../model/spans.ts';
@@ -49,8 +48,8 @@ export async function scrapeGaps(
     finder: new GapFinder(window, INTERVALS_MAX * intervalMs.orchestrator),
   };
   for await (const up of samplesInPieces(api, 'up', { from, to: window.to })) {
-    const byInstance = groupBy(up, ({ labels }) => labels.instance);
-    const byNode = groupBy(up, ({ labels }) => labels.node);
+    const byInstance = Map.groupBy(up, ({ labels }) => labels.instance);
+    const byNode = Map.groupBy(up, ({ labels }) => labels.node);
     const scrapes = up.filter(({ labels }) => labels.job === OWN_JOB && !labels.node).flatMap(({ points }) => points);
     for (const each of targets) {
       const series = new Set([...(byInstance.get(each.target) ?? []), ...(byNode.get(each.node) ?? [])]);

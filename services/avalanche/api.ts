@@ -142,5 +142,4 @@ export interface AvalancheNodeApi {
 
 /** The result for one transaction of a batch. */
 export type BatchItem =
-  | TransactionView
-  | { readonly error: Pick<ServiceError, 'code' | 'message' | 'definite' | 'details'> };
+  TransactionView | { readonly error: Pick<ServiceError, 'code' | 'message' | 'definite' | 'details'> };

@@ -1,5 +1,4 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
-import { deferred } from '../../basics/deferred.ts';
 import { errorBody, ServiceError } from '../kit/errors.ts';
 import { isFirstOnConnection, sendError } from '../kit/http_errors.ts';
 import { createNodeApp, type NodeAppOptions } from '../kit/node_app.ts';
@@ -94,7 +93,7 @@ function waiters(app: FastifyInstance, node: AvalancheNodeApi) {
   });
   return ({ query: { wait }, headers }: FastifyRequest<Waiting>, reply: FastifyReply) => {
     if (wait === undefined || reply.raw.closed) return async (transaction: TransactionView) => transaction;
-    const { promise, resolve } = deferred<void>();
+    const { promise, resolve } = Promise.withResolvers<void>();
     const timer = setTimeout(resolve, requestOptions(headers, 0).deadlineMs);
     open.add(resolve);
     reply.raw.once('close', () => {

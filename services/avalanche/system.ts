@@ -65,8 +65,7 @@ export default {
   paths: { ready: '/ready', probe: '/ready' },
   // A process takes about two seconds of CPU time to start and warm up, and a dozen may share two cores.
   readyWithinSeconds: 90,
-  // ML-DSA and X25519MLKEM768 are in Node from version 26.
-  tools: ['node', 'rocksdb'],
+  tools: ['rocksdb'],
   // All nodes are alike.
   roles: {},
   metrics: {

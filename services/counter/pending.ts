@@ -1,4 +1,3 @@
-import { deferred } from '../../basics/deferred.ts';
 import { ServiceError } from '../kit/errors.ts';
 import type { RequestOptions } from '../kit/request_options.ts';
 import type { Trace } from '../kit/spans.ts';
@@ -31,7 +30,7 @@ export function awaitOutcome(
   { operation, options, timeouts, value, withdraw }: Wait,
   trace?: PendingOperation['trace'],
 ): { readonly pending: PendingOperation; readonly answer: Promise<CounterAnswer> } {
-  const { promise: answer, resolve, reject } = deferred<CounterAnswer>();
+  const { promise: answer, resolve, reject } = Promise.withResolvers<CounterAnswer>();
   const timeoutMs = options.deadlineMs - performance.now();
   const expire = () => {
     const definite = withdraw(pending);

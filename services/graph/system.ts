@@ -48,7 +48,7 @@ function start(node: NodePlace, plan: ClusterPlan): NodeCommand {
 
 function startRelay(relay: NodePlace, plan: ClusterPlan): NodeCommand {
   const flags = { port: relay.ports.gun!, host: relay.host };
-  return completed(programCommand(join(import.meta.dirname, 'relay/main.ts'), flags, plan), plan);
+  return completed(programCommand(join(import.meta.dirname, 'relay/main.ts'), flags), plan);
 }
 
 /** Adds the settings that nodes and relays share. */
@@ -79,8 +79,6 @@ export default {
     },
   },
   paths: { ready: '/ready', probe: '/nodes?limit=1' },
-  // The store is the SQLite that comes with Node.
-  tools: ['node'],
   // All nodes are alike.
   roles: {},
   metrics: {

@@ -8,7 +8,7 @@ export function nodeCommand(
   plan: ClusterPlan,
 ): NodeCommand {
   const { otlpEndpoint, traceRatio, faultToken } = plan;
-  const { command, arguments: words, environment } = programCommand(program, flags, plan);
+  const { command, arguments: words, environment } = programCommand(program, flags);
   return {
     command,
     arguments: faultToken === undefined ? words : [...words, '--faults'],

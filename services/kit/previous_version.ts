@@ -3,7 +3,6 @@
 import { execFile, spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { pipeline } from 'node:stream/promises';
 import { promisify } from 'node:util';
 import { extract } from 'tar';
 
@@ -62,7 +61,7 @@ async function extractTree(root: string, commit: string, tree: string, present: 
     const archive = spawn('git', ['-C', root, 'archive', '--format=tar', commit], {
       stdio: ['ignore', 'pipe', 'inherit'],
     });
-    await pipeline(archive.stdout, extract({ cwd: unfinished }));
+    await extract({ input: archive.stdout, cwd: unfinished });
     await provideDependencies(root, unfinished, present);
     renameSync(unfinished, tree);
   } catch (error) {

@@ -77,7 +77,7 @@ async function run<Config extends ProgramConfig>(
   try {
     await open(config, { system, version, logger, lifecycle, onFailure: (error) => void giveUp(error) });
     // Node writes the compile cache at exit, which a killed node never reaches.
-    module.flushCompileCache?.();
+    module.flushCompileCache();
   } catch (error) {
     await giveUp(error as Error);
   }

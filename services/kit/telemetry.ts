@@ -61,11 +61,12 @@ async function startSdk({ endpoint, ratio, service, logger }: TelemetryOptions):
   // The SDK would complain of a sampler that it does not know.
   if (!sdkSamples) process.env.OTEL_TRACES_SAMPLER = 'parentbased_always_on';
 
-  const { NodeSDK, resources } = await import('@opentelemetry/sdk-node');
+  const { NodeSDK } = await import('@opentelemetry/sdk-node');
+  const { resourceFromAttributes } = await import('@opentelemetry/resources');
   // An import of node:http loads undici, which takes 100 ms. The exporter would import it with its first batch, while clients wait.
   await import('node:http');
   const sdk = new NodeSDK({
-    resource: resources.resourceFromAttributes({
+    resource: resourceFromAttributes({
       'service.name': service.name,
       'service.instance.id': service.instance,
       'service.version': service.version,

@@ -2,11 +2,10 @@
 import { EventEmitter, once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { createInterface } from 'node:readline';
-import { type Deferred, deferred } from '../../basics/deferred.ts';
 
 export class LinesClient extends EventEmitter {
   readonly #socket: Socket;
-  readonly #pending: Deferred<unknown>[] = [];
+  readonly #pending: PromiseWithResolvers<unknown>[] = [];
 
   private constructor(socket: Socket) {
     super();
@@ -33,7 +32,7 @@ export class LinesClient extends EventEmitter {
   }
 
   send<Answer>(command: string, ...given: unknown[]): Promise<Answer> {
-    const call = deferred<unknown>();
+    const call = Promise.withResolvers<unknown>();
     this.#pending.push(call);
     this.#socket.write(`${JSON.stringify([command, ...given])}\n`);
     return call.promise as Promise<Answer>;

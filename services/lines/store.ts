@@ -29,9 +29,7 @@ export type Defect = (typeof DEFECTS)[number];
 
 /** What the leader stores and passes on. `PUT` inserts into a list at a position; `SHIFT` removes its first element. */
 export type Change =
-  | readonly ['SET', string, string]
-  | readonly ['PUT', string, string, number]
-  | readonly ['SHIFT', string];
+  readonly ['SET', string, string] | readonly ['PUT', string, string, number] | readonly ['SHIFT', string];
 
 const STRIKES_EVERY = 10;
 const REORDERED_BY = 5;

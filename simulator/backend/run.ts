@@ -234,7 +234,7 @@ class SimulatedRun {
   /** Lets time pass, from scrape to scrape. */
   async #pass(durationMs: number, isOver = () => false): Promise<void> {
     const { now } = this.#clock;
-    for (const end = now() + durationMs; now() < end && !isOver(); ) {
+    for (const end = now() + durationMs; now() < end && !isOver();) {
       await this.#clock.advance(now() + SCRAPE_MS);
       this.#options.signal.throwIfAborted();
       this.#figures?.trackRecovery();

@@ -1,12 +1,11 @@
 /** `simulate --coverage`: the branches of a core that no seed has reached. */
 
-import { groupBy } from '../../basics/group_by.ts';
 import type { Unreached } from '../coverage.ts';
 
 export function describeUnreached(branches: readonly Unreached[]): string {
   const width = Math.max(0, ...branches.map((branch) => placeOf(branch).length));
   const rows = (some: readonly Unreached[]) => some.map((each) => `  ${placeOf(each).padEnd(width)}  ${each.text}`);
-  const byReason = groupBy(branches, ({ reason }) => reason);
+  const byReason = Map.groupBy(branches, ({ reason }) => reason);
   const explained = [...byReason].flatMap(([reason, some]) =>
     reason === undefined ? [] : [`unreachable, because ${reason}:`, ...rows(some)],
   );

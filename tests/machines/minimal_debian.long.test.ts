@@ -33,7 +33,7 @@ describeWith(missing, missing === '')('in a minimal Debian', () => {
   beforeAll(async () => {
     const [, oldestNode] = /You need Node (\S+) or later/.exec(readFileSync(join(PROJECT_ROOT, 'README.md'), 'utf8'))!;
     await debian.install();
-    await debian.installNode(oldestNode!, '10');
+    await debian.installNode(oldestNode!, '11');
     debian.copy((await obtain(['micromamba'])).get('micromamba')!.path, '/usr/local/bin/micromamba');
     for (const tool of catalogue.filter(isGo).flatMap(toolNames)) {
       const named = process.env[variableOf(tool)];
@@ -48,9 +48,9 @@ describeWith(missing, missing === '')('in a minimal Debian', () => {
     return output;
   }
 
-  test('the user is not root, and has neither a compiler nor libatomic', async () => {
+  test('the user is not root, and has no compiler', async () => {
     const programs = 'for name in cc go git ps python3 xz; do command -v $name || true; done';
-    expect(await outputOf(`id -un; ${programs}; find /usr/lib -name 'libatomic*'`)).toBe('user');
+    expect(await outputOf(`id -un; ${programs}`)).toBe('user');
   });
 
   test.each([

@@ -36,7 +36,6 @@ describeWith(need, hasCapability('SYS_ADMIN') && hasCapability('SYS_PTRACE'))('a
   });
 
   test.each([
-    ['tools/npm_package.mjs', 'obtainNode({ environment: process.env })'],
     ['tools/obtain.ts', "obtain(['rocksdb'])"],
     ['tools/programs/obtain.ts', 'obtainOwnProgram(module.LINK_FILTER, undefined, {})'],
   ])('%s refuses a cache that is mounted with noexec', (file, call) => {

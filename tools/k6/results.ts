@@ -4,9 +4,9 @@ import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { extname, join } from 'node:path';
 import { jsonOrUndefined } from '../../basics/or_undefined.ts';
-import { lockCache } from '../cache.mjs';
+import { lockCache } from '../cache.ts';
 import type { Environment } from '../distribution.ts';
-import { cacheDirectory } from '../places.mjs';
+import { cacheDirectory } from '../places.ts';
 
 const FOLDER = 'k6/self-tests';
 /** The modules of this folder that decide what the self-test tries. */

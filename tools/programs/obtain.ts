@@ -2,7 +2,7 @@
 import { delimiter } from 'node:path';
 import { fromConda } from '../conda.ts';
 import { installContext, type ObtainOptions } from '../obtain.ts';
-import { StartFailure } from '../start_failure.mjs';
+import { StartFailure } from '../start_failure.ts';
 import { thisMachine } from '../surroundings.ts';
 import { binaryName, fromGo } from './go.ts';
 import { fromMaven } from './maven.ts';

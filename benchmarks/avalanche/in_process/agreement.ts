@@ -48,7 +48,7 @@ export function agreeRepeatedly(nodes: number, seconds: number, seed: number): S
   const rounds: number[] = [];
   let queries = 0;
   let spent = 0;
-  for (const before = process.cpuUsage(); spent < seconds; ) {
+  for (const before = process.cpuUsage(); spent < seconds;) {
     const agreement = agree(nodes, random);
     queries += agreement.queries;
     rounds.push(agreement.rounds);

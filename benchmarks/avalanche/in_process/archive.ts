@@ -106,7 +106,7 @@ async function fill({ onProgress, signal }: BenchContext, directory: string, hei
 /** @param accounts gets each new account */
 function* chainOfVertices(accounts: Id[]): Generator<Vertex, never> {
   let parents: Id[] = [];
-  for (let count = 0; ; ) {
+  for (let count = 0; ;) {
     const publicKey = randomBytes(PUBLIC_KEY_BYTES);
     const account = accountOf(publicKey);
     accounts.push(account);

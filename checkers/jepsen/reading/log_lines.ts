@@ -17,7 +17,7 @@ export function readLogLines(bytes: Buffer, take: TakeEvent): void {
   const reader = new EdnReader(bytes, 'edn');
   let line = 0;
   let followsOperation = false;
-  for (let from = 0; from < bytes.length; ) {
+  for (let from = 0; from < bytes.length;) {
     const newline = bytes.indexOf(NEWLINE, from + PIECE_BYTES);
     const to = newline < 0 ? bytes.length : newline;
     // In Latin-1 a position in the text is one in the bytes.

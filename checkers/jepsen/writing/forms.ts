@@ -2,7 +2,6 @@
 
 import type { Model } from '../../../api/checkers.ts';
 import type { Claims } from '../../../api/claims.ts';
-import { groupBy } from '../../../basics/group_by.ts';
 import { FINAL_READER } from '../../history/final_reads.ts';
 import type { Operation } from '../../types/findings.ts';
 import { convertBanks } from './bank_form.ts';
@@ -77,7 +76,7 @@ function convertRegister(operation: Operation): Exported {
  * Jepsen's sets have no deletes. So an entry that was deleted counts as never added, and one that may have been as perhaps added.
  */
 function convertSet(operations: readonly Operation[]): Exported[] {
-  const deletes = groupBy(
+  const deletes = Map.groupBy(
     operations.filter(({ operation }) => operation === 'clear'),
     ({ key }) => key,
   );
@@ -90,7 +89,7 @@ function convertSet(operations: readonly Operation[]): Exported[] {
   });
   const adds = writes.map((write) => ({ ...common(write), f: 'add', argument: `${write.key}=${write.value}` }));
   const finalReads = operations.filter(({ process }) => process === FINAL_READER);
-  const states = [...groupBy(finalReads, ({ node }) => node)].map(([node, reads]) => {
+  const states = [...Map.groupBy(finalReads, ({ node }) => node)].map(([node, reads]) => {
     const stored = reads.filter(({ value }) => value !== null);
     const keys = new Set(stored.map(({ key }) => key));
     const missing = writes.filter(({ key, outcome }) => outcome === 'ok' && !keys.has(key));

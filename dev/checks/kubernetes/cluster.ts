@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { until } from '../../../basics/until.ts';
-import { lockCache } from '../../../tools/cache.mjs';
+import { lockCache } from '../../../tools/cache.ts';
 import { createCertificates } from './certificates.ts';
 import { createCgroups, removeCgroups } from './cgroups.ts';
 import { chaosMeshPrograms, startChaosMesh } from './chaos_mesh.ts';

@@ -11,7 +11,11 @@ const dockerfile = read('deploy/Dockerfile');
 const kubernetesTarget = dockerfile.slice(dockerfile.indexOf(' AS kubernetes\n'));
 const pinned = parseEnv(read('.env'));
 
-test.each(['node', 'k6', 'prometheus', 'kubectl'] as const)('the Dockerfile has the pinned version of %s', (tool) => {
+test('the Dockerfile and Compose have the same version of Node', () => {
+  expect(dockerfile).toContain(`\nARG NODE_VERSION=${pinned.NODE_VERSION}\n`);
+});
+
+test.each(['k6', 'prometheus', 'kubectl'] as const)('the Dockerfile has the pinned version of %s', (tool) => {
   const { version } = distributionOf(tool);
   const variable = `${tool.toUpperCase()}_VERSION`;
   expect(dockerfile).toContain(`\nARG ${variable}=${version}\n`);

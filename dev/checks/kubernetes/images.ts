@@ -65,12 +65,17 @@ export async function importSandboxImage(): Promise<void> {
 
 /** Gameday from the working tree, and a stand-in for the official image of NATS. */
 export async function importImages(signal: AbortSignal): Promise<void> {
-  const tools = await pathsOf(['node', 'k6', 'prometheus', 'kubectl', 'rocksdb', 'nats-server'], signal);
+  const tools = await pathsOf(['k6', 'prometheus', 'kubectl', 'rocksdb', 'nats-server'], signal);
   const { rocksdb, 'nats-server': natsServer, ...programs } = tools;
   const shell = await shellLayer();
   const gameday: Image = {
     name: IMAGE,
-    layers: [shell, programLayer('usr/local/bin', programs), packageLayer(rocksdb), { fill: copySource }],
+    layers: [
+      shell,
+      programLayer('usr/local/bin', { ...programs, node: process.execPath }),
+      packageLayer(rocksdb),
+      { fill: copySource },
+    ],
     config: { User: '1000:1000', WorkingDir: '/gameday', Env: [PATH, ...ENVIRONMENT] },
   };
   const nats: Image = {

@@ -6,7 +6,7 @@ import { importImages } from './images.ts';
 import { IMAGE, KUBECONFIG } from './layout.ts';
 import { renewVolumes } from './volumes.ts';
 
-const USAGE = `usage: npm run node -- dev/checks/kubernetes/main.ts start | image | stop
+const USAGE = `usage: node dev/checks/kubernetes/main.ts start | image | stop
   start  starts a Kubernetes cluster on this machine, and leaves it running
   image  builds ${IMAGE} from the working tree, and imports it
   stop   removes the cluster`;

@@ -3,7 +3,7 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { cacheDirectory } from '../../../tools/places.mjs';
+import { cacheDirectory } from '../../../tools/places.ts';
 import { RUN_FILES } from '../../model/record.ts';
 
 const NAME_FILE = 'project.txt';

@@ -1,7 +1,6 @@
 /** Checks before a run creates anything: the cluster answers, has what the scenario needs, and grants this user the rights. */
 
 import semver from 'semver';
-import { groupBy } from '../../../basics/group_by.ts';
 import { messageOf } from '../../../basics/message_of.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
 import { GamedayError } from '../../model/error.ts';
@@ -119,7 +118,7 @@ export async function requireRights(
       'KUBERNETES',
       `you may not create, list and delete namespaces in the context ${kubectl.context}: name an empty namespace in which you have the role \`admin\`, with --namespace`,
     );
-  const lines = [...groupBy(lacking, ([, resource]) => resource)].map(
+  const lines = [...Map.groupBy(lacking, ([, resource]) => resource)].map(
     ([resource, all]) => `  ${resource}: ${all.map(([verb]) => verb).join(', ')}`,
   );
   throw new GamedayError(

@@ -10,7 +10,7 @@ import type { KubernetesObject } from './types.ts';
 
 export interface CallOptions {
   /** Written to kubectl's stdin. */
-  readonly input?: string | AsyncIterable<Buffer>;
+  readonly input?: string | AsyncIterable<Uint8Array>;
   readonly signal?: AbortSignal;
   readonly timeoutMs?: number;
 }

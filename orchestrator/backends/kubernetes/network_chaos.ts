@@ -1,6 +1,5 @@
 /** A rule on links as NetworkChaos of Chaos Mesh. */
 
-import { groupBy } from '../../../basics/group_by.ts';
 import type { LinkRule } from '../../members/network.ts';
 import type { FaultKind } from '../../model/fault_kinds.ts';
 import type { FaultParameters } from '../../model/scenario.ts';
@@ -47,12 +46,14 @@ export function networkChaos(
     .map(({ from, to }) => ({ from: podOf(from), to: podOf(to) }))
     .filter(({ from, to }) => from && to);
   const all = [...new Set(routes.flatMap(({ from, to }) => [from!, to!]))];
-  const senders = [...groupBy(routes, ({ from }) => from!)].map(([pod, own]) => ({
+  const senders = [...Map.groupBy(routes, ({ from }) => from!)].map(([pod, own]) => ({
     pod,
     to: own.map(({ to }) => to!),
   }));
   // The senders to all other pods share one object, except in a partition, which would then cut each pod from itself.
-  const alike = groupBy(senders, ({ to }) => (kind !== 'partition' && to.length === all.length - 1 ? '' : to.join()));
+  const alike = Map.groupBy(senders, ({ to }) =>
+    kind !== 'partition' && to.length === all.length - 1 ? '' : to.join(),
+  );
   return [...alike.values()].map((same) => {
     const from = same.map(({ pod }) => pod);
     return {

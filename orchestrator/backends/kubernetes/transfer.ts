@@ -2,7 +2,6 @@
 
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { pipeline } from 'node:stream/promises';
 import { setTimeout as delay } from 'node:timers/promises';
 import { create, extract } from 'tar';
 import { messageOf } from '../../../basics/message_of.ts';
@@ -26,7 +25,7 @@ export async function sendOrder(
   order: Order,
   signal: AbortSignal,
 ): Promise<void> {
-  const shell = (script: string, input?: string | AsyncIterable<Buffer>) =>
+  const shell = (script: string, input?: string | AsyncIterable<Uint8Array>) =>
     kubectl.run(['exec', '--stdin', RUNNER, '--', 'sh', '-c', script], { input, signal, timeoutMs: SEND_MS });
   const { version } = JSON.parse(await shell('cat package.json')) as { readonly version: string };
   const { gamedayVersion } = order.record;
@@ -48,15 +47,16 @@ export async function sendOrder(
 export async function fetchResults(kubectl: Kubectl, directory: string, signal: AbortSignal): Promise<void> {
   for (let attempt = 1; ; attempt += 1) {
     const child = kubectl.spawn(['exec', RUNNER, '--', 'tar', '-czf', '-', '-C', `/work/${WORK.run}`, '.'], signal);
-    const unpack = extract({
+    const unpacked = extract({
+      input: child.stdout,
       cwd: directory,
       strict: true,
       preserveOwner: false,
       filter: (path, entry) =>
-        'type' in entry && /^(File|Directory)$/.test(entry.type) && !LOCAL_FILES.includes(path.replace(/^\.\//, '')),
+        /^(File|Directory)$/.test(entry.type) && !LOCAL_FILES.includes(path.replace(/^\.\//, '')),
     });
     try {
-      await Promise.all([pipeline(child.stdout, unpack), succeeded(child)]);
+      await Promise.all([unpacked, succeeded(child)]);
       return;
     } catch (error) {
       child.kill('SIGKILL');

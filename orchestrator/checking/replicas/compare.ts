@@ -1,5 +1,4 @@
 /** Compares the hashes of nodes that have applied the same entries of the log. */
-import { groupBy } from '../../../basics/group_by.ts';
 import { listText } from '../../../basics/list_text.ts';
 import type { NodeState, StateComparison } from '../../model/checkers.ts';
 
@@ -12,7 +11,7 @@ export function compareStates(states: readonly NodeState[]): StateComparison {
       first === undefined ? 'no node reported its state' : `the nodes have not applied the same entries: ${indices}`;
     return { result: 'not comparable', index: null, distinct: null, odd: [], states, reason };
   }
-  const groups = groupBy(states, ({ hash }) => hash);
+  const groups = Map.groupBy(states, ({ hash }) => hash);
   const common = { index: first.index, distinct: groups.size, states };
   if (groups.size === 1)
     return {

@@ -1,6 +1,5 @@
 /** Finds the clients' writes in which replicas differ. They tell when the replicas drifted apart. Pure. */
 import type { EntryModel, Model } from '../../../api/checkers.ts';
-import { groupBy } from '../../../basics/group_by.ts';
 import {
   eachOperation,
   type History,
@@ -59,7 +58,7 @@ function lackedWrites(model: EntryModel, history: History, replicas: readonly No
   const lacks = replicas.flatMap((replica) =>
     missingWrites(model, history, replica).map((operation) => ({ operation, node: replica.node })),
   );
-  const byWrite = groupBy(lacks, ({ operation }) => identityOf(operation));
+  const byWrite = Map.groupBy(lacks, ({ operation }) => identityOf(operation));
   return [...byWrite.values()].map((same) => ({ operation: same[0]!.operation, nodes: same.map(({ node }) => node) }));
 }
 
@@ -72,7 +71,7 @@ function storedValues(history: History, replicas: readonly NodeEntries[]): Diffe
     const nodes = replicas.filter(({ entries }) => entries.get(key) !== value).map(({ node }) => node);
     if (nodes.length < replicas.length) found.push({ operation, nodes });
   }
-  const byValue = groupBy(found, ({ operation }) => JSON.stringify([operation.key, operation.value]));
+  const byValue = Map.groupBy(found, ({ operation }) => JSON.stringify([operation.key, operation.value]));
   return [...byValue.values()].filter(({ length }) => length === 1).flat();
 }
 

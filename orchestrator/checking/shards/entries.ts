@@ -1,4 +1,3 @@
-import { groupBy } from '../../../basics/group_by.ts';
 import { NO_NODE, type NodeEntries } from '../../../checkers/index.ts';
 import { sortedShards } from '../../model/shards.ts';
 import { entriesAtBridge } from '../../programs/bridge_api.ts';
@@ -104,6 +103,6 @@ class Copies {
     const entries: Entry[] = [];
     for await (const entry of entriesAtBridge(url, signal)) entries.push(entry);
     await this.#layout.learn(entries.map(({ key }) => key));
-    return groupBy(entries, ({ key }) => this.#layout.shardOf(key));
+    return Map.groupBy(entries, ({ key }) => this.#layout.shardOf(key));
   }
 }

@@ -1,5 +1,4 @@
 /** What the final reads know of the shards: which nodes hold each, and which keys belong to it. */
-import { groupBy } from '../../../basics/group_by.ts';
 import { LEADER } from '../../model/bridge.ts';
 import { holdersOf, knowsHolders, leadersIn, rolesIn, type ShardMap, shardsText } from '../../model/shards.ts';
 import { askBridge, shardsAtBridge } from '../../programs/bridge_api.ts';
@@ -118,7 +117,7 @@ const DESCRIBED_MAX = 6;
 
 /** Joins what was said of each shard. Shards of which the same was said are named together. */
 export function byShardText(texts: readonly (readonly [shard: string, text: string | undefined])[]): string {
-  const groups = [...groupBy(texts, ([, text]) => text)];
+  const groups = [...Map.groupBy(texts, ([, text]) => text)];
   const named = groups
     .slice(0, DESCRIBED_MAX)
     .map(([text, same]) => `${shardsText(same.map(([shard]) => shard))}: ${text}`);

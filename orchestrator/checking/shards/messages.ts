@@ -1,5 +1,4 @@
 /** The final reads of logs and queues in a system with shards. Each name is read at the nodes of its shard. */
-import { groupBy } from '../../../basics/group_by.ts';
 import { FINAL_READER, NO_NODE, type Operation } from '../../../checkers/index.ts';
 import { sortedShards } from '../../model/shards.ts';
 import type { FinalReaderInput, FinalReads } from '../final_reader.ts';
@@ -23,7 +22,7 @@ export async function readMessagesByShard(
   const read = async (layout: Layout): Promise<FinalReads> => {
     const { keyNames } = input.history;
     await layout.learn(keyNames);
-    const names = groupBy(keyNames, (name) => layout.shardOf(name));
+    const names = Map.groupBy(keyNames, (name) => layout.shardOf(name));
     const shards = sortedShards(names.keys()).map((name) => layout.shard(name));
     const earlier = [...markers];
     const parts = await forEachShard(shards, async (shard) => {

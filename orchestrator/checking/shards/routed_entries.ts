@@ -39,7 +39,7 @@ export async function readRoutedEntries(options: RoutedOptions): Promise<FinalRe
   const deadline = performance.now() + equalWithinMs;
   let poll = await pollNodes(options);
   // An old leader may be about to drop what only it has, so one poll is never enough.
-  for (let since = performance.now(); performance.now() - since < quietMs && performance.now() < deadline; ) {
+  for (let since = performance.now(); performance.now() - since < quietMs && performance.now() < deadline;) {
     await delay(pollMs, undefined, { signal });
     const before = poll;
     poll = await pollNodes(options);

@@ -1,6 +1,5 @@
 /** Notices a store whose nodes each hold a part of the data, although its manifest does not say so. */
 import { counted } from '../../../basics/counted.ts';
-import { groupBy } from '../../../basics/group_by.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { eachOperation, type History, type NodeEntries, type Operation } from '../../../checkers/index.ts';
 import type { FinalReaderInput, FinalReads } from '../final_reader.ts';
@@ -58,7 +57,7 @@ function acknowledgedWrites(history: History): Operation[] {
 /** Whether no value ever went from one node to another. Shards that take any key each end up with all keys of a register. */
 function neverCopy(history: History, states: readonly NodeEntries[]): boolean {
   const writes = acknowledgedWrites(history);
-  const writers = groupBy(writes, ({ value }) => value);
+  const writers = Map.groupBy(writes, ({ value }) => value);
   const isForeign = (value: string | null, node: number) =>
     writers.get(value)?.every((write) => write.node !== node) === true;
   const reads = [...eachOperation(history)].filter(

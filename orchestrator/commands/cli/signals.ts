@@ -11,7 +11,7 @@ import { RUN_FILES } from '../../model/record.ts';
 import { ProcessTree } from '../../programs/process/process_tree.ts';
 import { readRegistry } from '../../programs/process/registry.ts';
 
-/** The id of the parent process with which this process must end. Set by bin/handover.mjs, `scale` and `runInNamespaces`. */
+/** The id of the parent process with which this process must end. Set by `scale` and `runInNamespaces`. */
 export const LAUNCHER_VARIABLE = 'GAMEDAY_LAUNCHER';
 
 /** An interrupted run ends within seven seconds, whatever hangs. */

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, lstatSync, readdirSync, type Stats } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
-import { cacheDirectory } from '../../../tools/places.mjs';
+import { cacheDirectory } from '../../../tools/places.ts';
 import { tidy } from '../../files/housekeeping.ts';
 import { type Choice, type Entry, giveTree, type Owner } from '../../files/owned_tree.ts';
 import { RUN_FILES } from '../../model/record.ts';

@@ -12,7 +12,7 @@ import { createProgram } from '../program.ts';
 
 /** Programs that a drill cannot run: they change something, need root or a terminal, or are missing on most machines. */
 const NOT_DRILLED =
-  /^(gameday|kubectl|nats|npm run node|top|renice|ionice|iostat|pidstat|dmesg|timeout \d+ strace|journalctl|timedatectl|chronyc) ?/;
+  /^(gameday|kubectl|nats|node services|top|renice|ionice|iostat|pidstat|dmesg|timeout \d+ strace|journalctl|timedatectl|chronyc) ?/;
 const DRILLED = /^(curl|jq|ps|pgrep|tail|grep|df|du|for|stress_node) /;
 
 const files = globSync(['docs/runbooks/*.md', 'examples/*/runbooks/*.md'], { cwd: root });

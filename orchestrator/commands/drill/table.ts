@@ -1,6 +1,5 @@
 /** The table of drills for the terminal: alert, fault, expectation, time to detect and time to resolve. */
 
-import { groupBy } from '../../../basics/group_by.ts';
 import { type DrillOutcome, oneLine, stepSentence } from '../../drill/index.ts';
 import { formatDuration } from '../../model/duration.ts';
 import type { RunRecord } from '../../model/record.ts';
@@ -78,7 +77,7 @@ function reasonLines({ alert, reason, runbook }: DrillOutcome): string[] {
 
 function notRunLines({ alert, runbook }: DrillOutcome): string[] {
   const notRun = runbook?.steps.filter(({ result }) => result === 'not run') ?? [];
-  return [...groupBy(notRun, ({ reason }) => reason)].flatMap(([reason, steps]) => [
+  return [...Map.groupBy(notRun, ({ reason }) => reason)].flatMap(([reason, steps]) => [
     `  ${alert}: not run (${reason}):`,
     ...steps.map(({ text }) => `      ${oneLine(text)}`),
   ]);

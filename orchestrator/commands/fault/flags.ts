@@ -56,15 +56,7 @@ const RATE = text(
 
 /** An upgrade, a fault that waits for a call and a cut of the clients cannot be injected by hand, so their parameters have no flags. */
 type WithoutFlag =
-  | 'clients'
-  | 'to'
-  | 'one_at_a_time'
-  | 'before_call'
-  | 'after_call'
-  | 'call'
-  | 'nth'
-  | 'during'
-  | 'process';
+  'clients' | 'to' | 'one_at_a_time' | 'before_call' | 'after_call' | 'call' | 'nth' | 'during' | 'process';
 
 const PARAMETERS: Readonly<Record<Exclude<ParameterName, WithoutFlag>, Option>> = {
   direction: new Option(

@@ -1,5 +1,4 @@
 /** Waits for the event of a fault with `when`. */
-import { deferred } from '../../../basics/deferred.ts';
 import { mask } from '../../../basics/secrets/mask.ts';
 import type { Clock } from '../../context/clock.ts';
 import { readableLine } from '../../inputs/logs/readable.ts';
@@ -28,7 +27,7 @@ export function nextEvent(event: FaultEvent, source: EventSource, over: AbortSig
 
 async function nextChange(event: ClusterEvent, { members, watch, clock }: EventSource, over: AbortSignal) {
   if (over.aborted) return undefined;
-  const seen = deferred<SeenEvent | undefined>();
+  const seen = Promise.withResolvers<SeenEvent | undefined>();
   using _ = watch.listen(event, ({ index: node }, text) => {
     if (members.some(({ index }) => index === node)) seen.resolve({ at: clock.now(), node, text });
   });

@@ -5,15 +5,24 @@ import type { ParserPlugin } from '@babel/parser';
 import type { Node, Program } from '@babel/types';
 
 /** The fields of a node that hold types, which do not run. */
-const TYPE_FIELDS = new Set(['typeAnnotation', 'typeParameters', 'superTypeParameters', 'returnType', 'implements']);
+const TYPE_FIELDS = new Set([
+  'typeAnnotation',
+  'typeParameters',
+  'typeArguments',
+  'superTypeArguments',
+  'returnType',
+  'implements',
+]);
 const CONVERSIONS = ['Number', 'String', 'parseInt', 'parseFloat'];
 
 /** Loads the parser on first use. Throws a SyntaxError with `loc`, but leaves lesser mistakes to the program that runs the code. */
 export function parseProgram(source: string, isTypeScript: boolean): Program {
   const { parse }: typeof import('@babel/parser') = createRequire(import.meta.url)('@babel/parser');
-  const plugins: ParserPlugin[] = ['decorators', 'decoratorAutoAccessors', 'deprecatedImportAssert'];
+  const plugins: ParserPlugin[] = ['decorators', 'decoratorAutoAccessors'];
   if (isTypeScript) plugins.push('typescript');
-  return parse(source, { sourceType: 'module', errorRecovery: true, attachComment: false, plugins }).program;
+  // `import()` is then a call, as `require()` is.
+  const options = { errorRecovery: true, attachComment: false, createImportExpressions: false };
+  return parse(source, { sourceType: 'module', plugins, ...options }).program;
 }
 
 /** Calls `visit` for each node that is no type, in the order of the source. It skips the children where `visit` returns false. */

@@ -1,6 +1,5 @@
 /** Compares what a request costs on the two sides: CPU time, memory, and the services' own counters. */
 
-import { groupBy } from '../../../basics/group_by.ts';
 import type { Usage } from '../../members/member.ts';
 import { compare } from '../../model/comparison.ts';
 import { shown } from '../../model/requests/names.ts';
@@ -45,7 +44,7 @@ export function compareCosts(pairs: readonly Bills[]): Cost[] {
 function changedCounters(pairs: readonly Bills[], service: string): Cost[] {
   const routes = keysOf(pairs, ({ requests }) => requests);
   const all = keysOf(pairs, ({ counters }) => counters.get(service)!);
-  return [...groupBy(all, (series) => series.split('{')[0]!)].flatMap(([name, family]) => {
+  return [...Map.groupBy(all, (series) => series.split('{')[0]!)].flatMap(([name, family]) => {
     const sumOf = (some: readonly string[], series: string, route?: string) =>
       costOf(pairs, { service, kind: 'counter', series, route }, ({ counters }) =>
         sum(some.map((each) => counters.get(service)!.get(each) ?? 0)),
@@ -54,7 +53,7 @@ function changedCounters(pairs: readonly Bills[], service: string): Cost[] {
     const exports = (side: Side) =>
       pairs.some((pair) => family.some((each) => pair[side].counters.get(service)!.has(each)));
     if (!exports('base') || !exports('head')) return [];
-    const byRoute = groupBy(family, (series) => routeIn(series, routes));
+    const byRoute = Map.groupBy(family, (series) => routeIn(series, routes));
     const ways = [
       [...byRoute].flatMap(([route, some]) => (route === undefined ? [] : [sumOf(some, name, route)])),
       [sumOf(family, name)],

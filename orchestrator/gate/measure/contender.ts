@@ -3,8 +3,6 @@
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ParameterValues } from '../../../api/system.ts';
-import { deferred } from '../../../basics/deferred.ts';
-import { groupBy } from '../../../basics/group_by.ts';
 import { runId } from '../../context/directory.ts';
 import type { RunEvent } from '../../context/events.ts';
 import { type Journal, newRecord } from '../../context/journal.ts';
@@ -61,7 +59,7 @@ export class Contender {
 
   /** @param rival the parameters of the other side, so that the members can tell whether those would affect them */
   start(rival: ParameterValues | undefined): Promise<Running> {
-    const over = deferred<void>();
+    const over = Promise.withResolvers<void>();
     return new Promise((ready, fail) => {
       const ended = this.#experiment(rival, fail, (running) => {
         ready(running);
@@ -78,7 +76,7 @@ export class Contender {
   /** What the side has tried to reach, over all its clusters. */
   get blocked(): Blocked[] {
     const all = this.#journals.flatMap(({ record }) => record.blocked ?? []);
-    return [...groupBy(all, ({ by, host, port }) => `${by} ${host} ${port}`).values()].map((same) => ({
+    return [...Map.groupBy(all, ({ by, host, port }) => `${by} ${host} ${port}`).values()].map((same) => ({
       ...same[0]!,
       count: same.reduce((sum, { count }) => sum + count, 0),
     }));

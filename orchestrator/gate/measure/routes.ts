@@ -1,6 +1,5 @@
 /** Gives the routes of both sides the same names in all loads of a gate. */
 
-import { groupBy } from '../../../basics/group_by.ts';
 import { type Route, routeNames } from '../../model/requests/names.ts';
 import type { RouteTrial } from '../record.ts';
 import { geometricMean, type LoadResult, quantile } from './figures.ts';
@@ -34,7 +33,7 @@ export class RouteNames {
     for (const [key, { route }] of lists.flat()) this.#seen.set(key, route);
     const names = this.#names();
     return lists.map((list) => {
-      const byName = groupBy(list, ([key]) => names.get(key)!);
+      const byName = Map.groupBy(list, ([key]) => names.get(key)!);
       return new Map([...byName].map(([name, some]) => [name, merged(some.map(([, samples]) => samples))]));
     });
   }

@@ -1,6 +1,5 @@
 /** The remarks of `rules export` on stderr: what it wrote, changed and left out. */
 import { counted } from '../../../basics/counted.ts';
-import { groupBy } from '../../../basics/group_by.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { formatDuration } from '../../model/duration.ts';
 import { formatProblem } from '../../model/problems.ts';
@@ -66,7 +65,7 @@ function leftOutLines(leftOut: readonly LeftOut[]): string[] {
     return isUnread ? 'of `metrics.series` that no exported rule reads' : 'on metrics that only a run has';
   };
   const sorted = leftOut.toSorted((a, b) => a.kind.localeCompare(b.kind));
-  return [...groupBy(sorted, (one) => `${one.kind} ${causeOf(one)}`).values()].map((same) => {
+  return [...Map.groupBy(sorted, (one) => `${one.kind} ${causeOf(one)}`).values()].map((same) => {
     const names = [...new Set(same.map(({ name }) => name))];
     return `left out ${counted(names.length, same[0]!.kind)} ${causeOf(same[0]!)}: ${names.join(', ')}`;
   });

@@ -10,7 +10,6 @@ import type {
   Plan,
   System,
 } from '../../../api/system.ts';
-import { groupBy } from '../../../basics/group_by.ts';
 import { completeCommand, completeCommands } from './command.ts';
 
 /** The functions that the top of a manifest and its groups have in common. */
@@ -23,7 +22,7 @@ export function userPlan(system: Pick<System, 'parameters'>, plan: ClusterPlan):
     ...plan,
     nodes: plan.nodes as Plan['nodes'],
     parameters: { ...system.parameters, ...plan.parameters },
-    groups: Object.fromEntries(groupBy(places, ({ group }) => group!)) as unknown as Plan['groups'],
+    groups: Object.fromEntries(Map.groupBy(places, ({ group }) => group!)) as unknown as Plan['groups'],
   };
 }
 

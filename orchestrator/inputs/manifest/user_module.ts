@@ -1,12 +1,11 @@
 /**
  * Runs files that users write: manifests, and the scripts of `gameday script`.
  *
- * Node runs them natively where it can. jiti takes over where Node does not strip types (before 22.18), and where the file is
- * an ES module under a package.json of the type `commonjs`, as `npm init` writes it, or of no type, of which Node would warn.
+ * Node runs them natively where it can. jiti takes over where the file is an ES module under a package.json of the type `commonjs`,
+ * as `npm init` writes it, or of no type, of which Node would warn.
  */
 
 import { existsSync, readFileSync } from 'node:fs';
-import module from 'node:module';
 import { dirname, extname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { MODULE_ENDING } from '../../../basics/installation.ts';
@@ -41,7 +40,7 @@ function lacksGameday(error: unknown): boolean {
 
 /** The flags of Node and the environment variables that a child process needs to run the file. */
 export function userProgram(file: string): { flags: readonly string[]; environment: Readonly<Record<string, string>> } {
-  if (runsNatively(file) && 'registerHooks' in module) {
+  if (runsNatively(file)) {
     const hooks = join(import.meta.dirname, `script_hooks${MODULE_ENDING}`);
     return { flags: ['--import', pathToFileURL(hooks).href], environment: {} };
   }
@@ -50,9 +49,7 @@ export function userProgram(file: string): { flags: readonly string[]; environme
 }
 
 function runsNatively(file: string): boolean {
-  const ending = extname(file);
-  if (ending.endsWith('ts') && !process.features.typescript) return false;
-  return !['.ts', '.js'].includes(ending) || packageType(dirname(file)) !== 'commonjs' || !isEsModule(file);
+  return !['.ts', '.js'].includes(extname(file)) || packageType(dirname(file)) !== 'commonjs' || !isEsModule(file);
 }
 
 /** Whether the file has an `import` or `export` line. Those of types do not count, since Node strips them first. */

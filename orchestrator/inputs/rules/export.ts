@@ -3,7 +3,6 @@
  * out, and the others are fitted to its scrape interval.
  */
 
-import { groupBy } from '../../../basics/group_by.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { messageOf } from '../../../basics/message_of.ts';
 import { GamedayError } from '../../model/error.ts';
@@ -102,7 +101,7 @@ export function exportRules(
   const leftOut = new Map<Candidate, string>();
   const recordings = recordingsByName(all);
   // Repeat until nothing changes: leaving out a rule may remove the input of others.
-  for (let before = -1; before !== leftOut.size; ) {
+  for (let before = -1; before !== leftOut.size;) {
     before = leftOut.size;
     for (const candidate of all.flatMap(({ rules }) => rules)) {
       if (leftOut.has(candidate)) continue;
@@ -225,7 +224,7 @@ function expressionFor({ alert, expr, annotations }: FileRule, { scrapeIntervalM
 
 function recordingsByName(groups: readonly Pick<Group, 'rules'>[]): ReadonlyMap<string, readonly Candidate[]> {
   const recordings = groups.flatMap(({ rules }) => rules).filter(({ rule }) => rule.record !== undefined);
-  return groupBy(recordings, ({ name }) => name);
+  return Map.groupBy(recordings, ({ name }) => name);
 }
 
 /** Explains why the rule works only inside a run; null if it works anywhere. */

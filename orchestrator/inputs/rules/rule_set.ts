@@ -1,6 +1,5 @@
 /** The parsed alerting and recording rules, and the dependencies between them. */
 
-import { groupBy } from '../../../basics/group_by.ts';
 import { readText } from '../../files/read_text.ts';
 import { YAML_LIMITS } from '../../files/yaml_limits.ts';
 import { parsePrometheusDuration } from '../../model/duration.ts';
@@ -101,11 +100,11 @@ export function ruleSetOf(files: readonly RuleFile[], evaluationIntervalMs: numb
   const nameOf = ({ name }: Rule) => name;
   const rules = files.flatMap((file) => file.groups.flatMap((group) => parseGroup(group, file, evaluationIntervalMs)));
   return {
-    alerts: groupBy(
+    alerts: Map.groupBy(
       rules.filter((rule) => rule.kind === 'alerting'),
       nameOf,
     ),
-    recordings: groupBy(
+    recordings: Map.groupBy(
       rules.filter((rule) => rule.kind === 'recording'),
       nameOf,
     ),

@@ -1,7 +1,6 @@
 /** Fits rule groups to the scrape interval of a production Prometheus: their `interval`, ranges, `for` and annotations. */
 
 import type { SyntaxNode } from '@lezer/common';
-import { groupBy } from '../../../basics/group_by.ts';
 import { formatDuration, parseDuration, parsePrometheusDuration } from '../../model/duration.ts';
 import { SCRAPE_MS } from '../../model/scrape_times.ts';
 import { durationLiteral } from '../../model/units.ts';
@@ -55,7 +54,7 @@ export function fitToInterval(groups: readonly FileGroup[], intervalMs: number):
   const wide = new Map(groups.flatMap(({ rules }) => rules).map((rule) => [rule, wideRule(rule, intervalMs)]));
   const rules = [...wide.values()];
   const changed = rules.filter(({ lookbacks }) => lookbacks.some(isWidened));
-  const recordings = groupBy(changed.length === 0 ? [] : rules, ({ written }) => written.record);
+  const recordings = Map.groupBy(changed.length === 0 ? [] : rules, ({ written }) => written.record);
   const misfits = rules.flatMap(distortions);
   const slowed: string[] = [];
   const fit = (written: FileRule): FileRule => {
@@ -127,7 +126,7 @@ function distortions({ name, lookbacks }: WideRule): Misfit[] {
 
 /** Finds two windows on one series that widening would make the same, so that nothing is left to compare. */
 function collisions(rule: string, lookbacks: readonly Lookback[]): Misfit[] {
-  const alike = groupBy(lookbacks, ({ subject, range, offset }) => `${range.toMs} ${offset.toMs} ${subject}`);
+  const alike = Map.groupBy(lookbacks, ({ subject, range, offset }) => `${range.toMs} ${offset.toMs} ${subject}`);
   return [...alike.values()].flatMap(([first, ...others]) => {
     const other = others.find(
       ({ range, offset }) => range.fromMs !== first!.range.fromMs || offset.fromMs !== first!.offset.fromMs,
@@ -172,7 +171,7 @@ function fittedAlert({ written, expr }: WideRule, lookbacks: readonly Lookback[]
   // A duration in the text may be a threshold, too, in seconds or in milliseconds.
   const numbers = [...written.expr.matchAll(/(?<![\w.])\d+(\.\d+)?(?![\w.])/g)].map(([text]) => Number(text));
   const thresholds = numbers.flatMap((number) => [number, number * 1000]).map((ms) => ({ fromMs: ms, toMs: ms }));
-  const meanings = groupBy([...stretches, wait, ...thresholds], ({ fromMs }) => fromMs);
+  const meanings = Map.groupBy([...stretches, wait, ...thresholds], ({ fromMs }) => fromMs);
   const annotations = Object.entries(written.annotations).map(([name, text]) => [
     name,
     name.endsWith('_url') ? text : withDurations(text, meanings),

@@ -1,6 +1,5 @@
 /** Says before a run which alerts `stretch: auto` cannot judge, and why. */
 
-import { groupBy } from '../../../basics/group_by.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { isAutomatic, OTHERS, withOthers } from '../../model/other_alerts.ts';
 import type { Problem } from '../../model/problems.ts';
@@ -60,7 +59,7 @@ export function* unstretchableOthers(input: CheckInput): Iterable<Problem> {
     return why === undefined ? [] : [{ name: alert.name, why }];
   });
   const place = ['criteria', source.criteria?.findIndex(({ alert }) => alert === OTHERS) ?? 0];
-  for (const [why, some] of groupBy(left, (each) => each.why)) {
+  for (const [why, some] of Map.groupBy(left, (each) => each.why)) {
     const names = some.slice(0, ALERTS_SHOWN).map(({ name }) => name);
     const more = some.length > ALERTS_SHOWN ? [`${some.length - ALERTS_SHOWN} more`] : [];
     const reason = some.length === 1 ? why : why.replace(/^it /, 'each ');

@@ -64,7 +64,7 @@ function* predecessors({ scenario: { faults }, at }: CheckInput): Iterable<Probl
 /** Returns the names in the cycle of `after` that leads from a fault back to itself, or undefined if there is none. */
 function findCycle(first: FaultPlan, faults: readonly FaultPlan[]): string[] | undefined {
   const names = [first.name];
-  for (let next = first.after?.fault; next !== undefined && names.length <= faults.length; ) {
+  for (let next = first.after?.fault; next !== undefined && names.length <= faults.length;) {
     names.push(next);
     if (next === first.name) return names;
     next = faults.find(({ name }) => name === next)?.after?.fault;

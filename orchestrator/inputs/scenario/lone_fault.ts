@@ -9,8 +9,7 @@ import { parseScenario } from './document.ts';
 import { resolveScenario } from './resolve.ts';
 
 export type LoneFault =
-  | { readonly ok: true; readonly plan: FaultPlan }
-  | { readonly ok: false; readonly mistakes: readonly string[] };
+  { readonly ok: true; readonly plan: FaultPlan } | { readonly ok: false; readonly mistakes: readonly string[] };
 
 /** @param fault as in a scenario, without `at`: its name, its kind with the target, parameters, `heal_after` */
 export function parseLoneFault(

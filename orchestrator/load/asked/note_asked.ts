@@ -1,5 +1,4 @@
 /** Records for each injection what the struck nodes were asked, from the history of the load. */
-import { groupBy } from '../../../basics/group_by.ts';
 import type { Journal } from '../../context/journal.ts';
 import { readNodeCalls } from '../../inputs/history/calls.ts';
 import type { FaultRecord, RunRecord } from '../../model/record.ts';
@@ -10,7 +9,7 @@ import { AskedTally } from './tally.ts';
 export async function noteAsked(journal: Journal): Promise<void> {
   const { record, directory } = journal;
   const tallies = record.faults.map((fault) => talliesOf(fault, record));
-  const byNode = groupBy(tallies.flat(), ({ node }) => node);
+  const byNode = Map.groupBy(tallies.flat(), ({ node }) => node);
   if (byNode.size === 0) return;
   let knowsNodes = true;
   const hasHistory = await readNodeCalls(directory.path, record.scenario.load.workload !== undefined, (call) => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { covers } from '../../model/allow.ts';
 import { matchingKey } from '../../model/routes.ts';
 import { fenceOptions } from './patterns.ts';
@@ -18,7 +18,7 @@ const entry = fc.oneof(
   label.map((domain) => `*.a${domain}`),
 );
 
-test('k6 looks up exactly the open hosts itself, on any port', () => {
+test('k6 looks up exactly the open hosts itself, on any port', async () => {
   const cases = [fc.array(entry, { maxLength: 3 }), fc.array(host, { minLength: 30, maxLength: 30 })] as const;
   const property = fc.property(...cases, (open, others) => {
     const { hosts, blockHostnames = [] } = fenceOptions({ routes: {}, open, needsIPv6: false, sink: 'sink' });
@@ -35,5 +35,5 @@ test('k6 looks up exactly the open hosts itself, on any port', () => {
       assert.equal(!isBlocked && key === undefined, isOpen, `${called} with ${open}`);
     }
   });
-  fc.assert(property, { seed: 99, numRuns: 60 });
+  await fc.assert(property, { seed: 99, numRuns: 60 });
 });

@@ -191,7 +191,7 @@ export class Bridge {
 
   /** Asks for the bridge's state until it answers or has failed. */
   async #look(): Promise<void> {
-    for (let silentMs = 0; this.#isWatched && !this.#failure.signal.aborted; ) {
+    for (let silentMs = 0; this.#isWatched && !this.#failure.signal.aborted;) {
       const before = performance.eventLoopUtilization();
       const timeoutMs = silentMs === 0 ? ANSWER_MS : SLOW_ANSWER_MS;
       const answer = await askBridge(this.url + this.#statePath, { timeoutMs }).catch(() => undefined);

@@ -1,7 +1,6 @@
 /** How the clients were served before a fault, and whether they are served worse during it. Pure. */
 
 import { counted } from '../../../basics/counted.ts';
-import { groupBy } from '../../../basics/group_by.ts';
 import { shareText } from '../clients.ts';
 import { FAILED_FEW, USUAL } from './way_back.ts';
 
@@ -47,7 +46,7 @@ export class Baseline {
   constructor(before: Results) {
     this.#before = before;
     this.#p95Ms = quantileMs(before.requests, 0.95) ?? 0;
-    for (const [name, some] of groupBy(before.requests, (request) => request.name))
+    for (const [name, some] of Map.groupBy(before.requests, (request) => request.name))
       this.#p95MsByName.set(name, quantileMs(some, 0.95)!);
     this.#symptoms = this.#symptomsOf(before);
   }
@@ -90,7 +89,7 @@ export class Baseline {
       bad: some.filter(isBad).length,
     });
     const hasFailed = ({ isFailed, isRejected }: Outcome) => isFailed && !isRejected;
-    const kinds = [...groupBy(checks, ({ name }) => name)];
+    const kinds = [...Map.groupBy(checks, ({ name }) => name)];
     return [
       { words: 'of the requests failed', ...among(requests, hasFailed) },
       { words: 'were rejected', mayBeUsual: true, ...among(requests, ({ isRejected }) => isRejected) },

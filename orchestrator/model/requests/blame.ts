@@ -1,5 +1,4 @@
 /** Decides which fault a gap in the service belongs to. Pure. */
-import { groupBy } from '../../../basics/group_by.ts';
 import type { Outage } from '../impact.ts';
 import type { FaultRecord } from '../record.ts';
 import { lengthOf, longest } from '../spans.ts';
@@ -21,7 +20,7 @@ export function outagesOfFault(fault: FaultRecord, faults: readonly FaultRecord[
     return cause === fault || gap.from < injectedAt;
   });
   // A slow system makes its clients wait again and again. That is latency, and must not add up to a long outage.
-  const waits = groupBy(
+  const waits = Map.groupBy(
     own.filter(({ failed }) => failed === 0),
     ({ from }) => from > (fault.healedAt ?? from),
   );

@@ -1,5 +1,4 @@
 import { expect, test } from '@jest/globals';
-import { groupBy } from '../../../basics/group_by.ts';
 import { batchOfSample } from '../../inputs/requests/lines.ts';
 import { PushReader } from '../../inputs/requests/pushed.ts';
 import { sawText } from '../clients.ts';
@@ -92,12 +91,12 @@ async function byCounts(service: Service, now: number) {
   }
   const histogram = (some: Samples['iterations']) => {
     const seconds = some.map(({ from, to }) => (to - from) / 1000).sort((one, other) => one - other);
-    const buckets = [...groupBy(seconds, String)].map(([edge, same]) => [0, edge, edge, String(same.length)]);
+    const buckets = [...Map.groupBy(seconds, String)].map(([edge, same]) => [0, edge, edge, String(same.length)]);
     return { count: some.length, sum: seconds.reduce((sum, each) => sum + each, 0), buckets };
   };
   const passed = (some: Samples['checks']) => some.filter(({ isFailed }) => !isFailed).length / some.length;
   const series: Record<string, { labels?: object; points?: unknown; histograms?: unknown }[]> = {
-    k6_http_req_duration_seconds: [...groupBy(requests, ({ isFailed }) => (isFailed ? '500' : '200'))].map(
+    k6_http_req_duration_seconds: [...Map.groupBy(requests, ({ isFailed }) => (isFailed ? '500' : '200'))].map(
       ([status, some]) => ({
         labels: { status },
         histograms: pushed(some, histogram),

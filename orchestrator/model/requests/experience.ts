@@ -1,6 +1,5 @@
 /** Finds in the record of a load, which must have each request by itself, what the clients saw of a fault. Pure. */
 
-import { groupBy } from '../../../basics/group_by.ts';
 import type { ClientsRecord, Served } from '../clients.ts';
 import type { RunRecord } from '../record.ts';
 import { Baseline, type Outcome, quantileMs, REQUESTS_MIN, type Results } from './baseline.ts';
@@ -74,11 +73,11 @@ function served({ requests, checks }: Results, unanswered: number): Served {
 function isNoticed(samples: Results, baseline: Baseline, { injectedAt, healedAt }: Times): boolean {
   const struck = select(samples, ({ from, to }) => to >= injectedAt && from < healedAt);
   if (baseline.isWorse(struck)) return true;
-  const later = groupBy(
+  const later = Map.groupBy(
     samples.requests.filter(({ from }) => from >= healedAt),
     ({ name }) => name,
   );
-  return [...groupBy(struck.requests, ({ name }) => name)].some(([name, some]) => {
+  return [...Map.groupBy(struck.requests, ({ name }) => name)].some(([name, some]) => {
     // A few users that wait out the whole fault are a small share of the requests.
     if (some.some((each) => baseline.isSlow(each) && each.to - each.from > (healedAt - injectedAt) / 2)) return true;
     const usualMs = Math.max(baseline.usualMs(some[0]!), quantileMs(later.get(name) ?? [], 0.5) ?? 0);

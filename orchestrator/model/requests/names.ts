@@ -1,6 +1,5 @@
 /** Names the route and the group of a request. A name has no credentials, no query and no ids. */
 
-import { groupBy } from '../../../basics/group_by.ts';
 import { printableLine } from '../../../basics/printable.ts';
 import { mask } from '../../../basics/secrets/mask.ts';
 import { withBareUrls } from '../k6_thresholds.ts';
@@ -77,7 +76,7 @@ export function routeNames(
 function foldIds(paths: readonly string[][], isFixed: (word: string) => boolean): void {
   for (let depth = 1; depth <= DEPTH_MAX; depth += 1) {
     const deep = paths.filter((words) => words.length > depth && !isFixed(words[depth]!));
-    for (const [beginning, siblings] of groupBy(deep, (words) => words.slice(0, depth).join('/'))) {
+    for (const [beginning, siblings] of Map.groupBy(deep, (words) => words.slice(0, depth).join('/'))) {
       const most = API_ROOT.test(beginning) ? RESOURCES_MAX : WORDS_MAX;
       if (new Set(siblings.map((words) => words[depth])).size <= most) continue;
       for (const words of siblings) words[depth] = ID;

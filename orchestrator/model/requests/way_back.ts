@@ -1,7 +1,6 @@
 /** Decides from when on the clients were served after a fault as they were before it. Pure. */
 
 import { counted } from '../../../basics/counted.ts';
-import { groupBy } from '../../../basics/group_by.ts';
 import { CALM_MS, shareText } from '../clients.ts';
 import type { Span } from '../verdict.ts';
 import type { Tallies, Tally } from './tallies.ts';
@@ -67,7 +66,7 @@ export function hasSeenEnough(tallies: Tallies, backAt: number, times: Times): b
     some.length > FAILED_FEW &&
     sum(between(some, injectedAt, until), 'bad') > 0 &&
     sum(between(some, backAt, until), 'good') === 0;
-  const series = [...groupBy(kinds, ({ name }) => name).values()];
+  const series = [...Map.groupBy(kinds, ({ name }) => name).values()];
   return (
     until - backAt >= CALM_MS &&
     sum(between(requestsOf(tallies), backAt, until), 'good') >= CALM_REQUESTS &&
@@ -119,7 +118,7 @@ function usualLimit(before: readonly Tally[], leastShare: number): number {
 
 /** Judges each kind of request, each check and the speed, from when the requests as a whole were served again. */
 function ofKinds({ requests, checks, speeds = [] }: Tallies, from: number, times: Times): (WayBack | undefined)[] {
-  const kinds = groupBy([...requests, ...checks], ({ name }) => name);
+  const kinds = Map.groupBy([...requests, ...checks], ({ name }) => name);
   const slow = badStretch(speeds, from, times, USUAL.slow);
   const text = `${slow.share} of the requests took much longer than before`;
   const speed = slow.isOver ? slow.to : ({ text, isLasting: slow.isLasting, isSlow: true } as const);

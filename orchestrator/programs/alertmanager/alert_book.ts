@@ -1,7 +1,6 @@
 /**
  * Records how Alertmanager routes each alert. An alert is one label set, so two severities of one name are two alerts.
  */
-import { groupBy } from '../../../basics/group_by.ts';
 import type { Notification, RoutedAlert, Routing } from '../../model/paging.ts';
 import { dropsAlerts, groupWaitMs, type Routes } from './routes.ts';
 
@@ -88,7 +87,7 @@ export class AlertBook {
   /** Returns the routing of the alerts, merged by alert name. */
   byName(): Record<string, Routing> {
     const nameOf = (fingerprint: string) => this.#entries.get(fingerprint)?.labels.alertname ?? [];
-    const named = [...groupBy(this.alerts(), ({ labels }) => labels.alertname ?? '')].map(([name, alerts]) => {
+    const named = [...Map.groupBy(this.alerts(), ({ labels }) => labels.alertname ?? '')].map(([name, alerts]) => {
       const receivers = alerts.flatMap((alert) => alert.receivers);
       const holders = alerts.flatMap(({ inhibitedBy, mutedBy }) => [...inhibitedBy.flatMap(nameOf), ...mutedBy]);
       return [name, { receivers: [...new Set(receivers)], heldBackBy: [...new Set(holders)] }] as const;

@@ -3,7 +3,6 @@ import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
-import { type Deferred, deferred } from '../../../basics/deferred.ts';
 import type { Call, CallCount } from '../../model/crash_points.ts';
 import { GamedayError } from '../../model/error.ts';
 import { expressionOf, generalise, mergeCounts } from './file_patterns.ts';
@@ -56,8 +55,8 @@ export class CallWatcher {
   readonly #folder: string;
   readonly #socket = `gameday-calls-${randomUUID()}`;
   /** The requests that wait for their replies, which come in order. */
-  readonly #asked: Deferred<Seen>[] = [];
-  readonly #armed = new Map<number, Deferred<Hit>>();
+  readonly #asked: PromiseWithResolvers<Seen>[] = [];
+  readonly #armed = new Map<number, PromiseWithResolvers<Hit>>();
   #points = 0;
   #child: ChildProcessWithoutNullStreams | undefined;
   #ended: Promise<void> | undefined;
@@ -85,7 +84,7 @@ export class CallWatcher {
   async arm({ call, action, file, nth = 1 }: Point): Promise<ArmedPoint> {
     this.#points += 1;
     const id = this.#points;
-    const hit = deferred<Hit>();
+    const hit = Promise.withResolvers<Hit>();
     // Nobody may be waiting when the watcher ends.
     hit.promise.catch(() => undefined);
     this.#armed.set(id, hit);
@@ -113,7 +112,7 @@ export class CallWatcher {
   async #ask(request: object): Promise<Seen> {
     if (this.#failure !== undefined) throw this.#failure;
     this.#child ??= this.#start();
-    const reply = deferred<Seen>();
+    const reply = Promise.withResolvers<Seen>();
     this.#asked.push(reply);
     this.#child.stdin.write(`${JSON.stringify(request)}\n`);
     const seen = await reply.promise;

@@ -7,7 +7,7 @@ import { messageOf } from '../../../basics/message_of.ts';
 import type { Environment } from '../../../tools/distribution.ts';
 import { packageHome } from '../../../tools/grafana.ts';
 import type { ObtainedTool } from '../../../tools/obtain.ts';
-import { cacheDirectory } from '../../../tools/places.mjs';
+import { cacheDirectory } from '../../../tools/places.ts';
 import { GamedayError } from '../../model/error.ts';
 import { type ServerPlace, type ServerProgram, startServer } from '../process/server.ts';
 import { readDashboards, type SharedDashboard, sharedDashboardFiles } from './dashboard_files.ts';

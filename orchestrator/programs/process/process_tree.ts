@@ -69,7 +69,7 @@ export class ProcessTree {
   async pause(): Promise<readonly ProcessRow[]> {
     let signalledAt: number | undefined;
     // Only a scan that begins after all members have stopped is sure to include all their children.
-    for (let still: readonly ProcessRow[] = []; ; ) {
+    for (let still: readonly ProcessRow[] = []; ;) {
       // A scan can take seconds on a busy machine, so only one that begins after the time limit can show a failure.
       const isLate = signalledAt !== undefined && performance.now() - signalledAt > SIGNAL_MS_MAX;
       const members = this.members();
@@ -169,7 +169,7 @@ export class ProcessTree {
     const members = new Map<number, ProcessRow>();
     const belongs = (row: ProcessRow) =>
       members.has(row.parent) || sessions.has(row.session) || marked.includes(row) || includes(this.#known, row);
-    for (let before = -1; members.size > before; ) {
+    for (let before = -1; members.size > before;) {
       before = members.size;
       for (const row of rows) {
         if (members.has(row.pid) || !belongs(row)) continue;

@@ -1,5 +1,4 @@
 /** Splits queries over a long time into pieces, so that the memory for one query does not grow with the length of a run. */
-import { groupBy } from '../../../basics/group_by.ts';
 import type { Grid, Span } from '../../model/verdict.ts';
 
 /**
@@ -41,7 +40,7 @@ interface Series<Point, Histogram> {
 /** Joins the results of consecutive pieces into whole series. */
 export function joined<Point, Histogram>(pieces: readonly Series<Point, Histogram>[][]): Series<Point, Histogram>[] {
   if (pieces.length === 1) return pieces[0]!;
-  return [...groupBy(pieces.flat(), ({ labels }) => keyOf(labels)).values()].map((parts) => ({
+  return [...Map.groupBy(pieces.flat(), ({ labels }) => keyOf(labels)).values()].map((parts) => ({
     labels: parts[0]!.labels,
     points: parts.flatMap(({ points }) => points),
     histograms: parts.flatMap(({ histograms }) => histograms),

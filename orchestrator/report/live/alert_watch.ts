@@ -3,7 +3,6 @@
  * and no firing is missed between two polls.
  */
 import { setTimeout as delay } from 'node:timers/promises';
-import { groupBy } from '../../../basics/group_by.ts';
 import type { Expectation, Firing, FiringStep } from '../../model/firing.ts';
 import type { ActiveAlert, PromApi } from '../../programs/prometheus/api.ts';
 
@@ -85,7 +84,7 @@ export class AlertWatch {
     const active = await api.alerts();
     if (this.#stop.signal.aborted) return;
     const nameOf = ({ labels }: ActiveAlert) => labels.alertname ?? '';
-    const firing = groupBy(
+    const firing = Map.groupBy(
       active.filter(({ state }) => state === 'firing'),
       nameOf,
     );

@@ -1,7 +1,6 @@
 /** Builds the texts of the live page: the headline, and the lists of alerts and faults. Pure. */
 
 import { counted } from '../../../basics/counted.ts';
-import { groupBy } from '../../../basics/group_by.ts';
 import type { Firing } from '../../model/firing.ts';
 import { formatClock, formatOffset, formatSeconds } from '../../model/format.ts';
 import { describeFaultRecord, type FaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
@@ -239,7 +238,7 @@ const TONE_ORDER: readonly Tone[] = ['bad', 'unsure', 'plain', 'good'];
 /** Returns an entry for each alert that has fired, the most severe first, and then the pending ones. */
 function alertEntries(input: StateInput): Entry[] {
   const { firings = [], pending = [] } = input.alerts ?? {};
-  const byName = groupBy(firings, ({ alert }) => alert);
+  const byName = Map.groupBy(firings, ({ alert }) => alert);
   const entries = [...byName.values()].map((all) => alertEntry(input, all));
   entries.sort((one, other) => TONE_ORDER.indexOf(one.tone) - TONE_ORDER.indexOf(other.tone));
   const waiting = input.isMonitored ? pending.filter((name) => !byName.has(name)) : [];

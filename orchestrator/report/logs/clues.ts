@@ -1,5 +1,4 @@
 /** Ranks the new lines around a failure by their words, their time and their writer. */
-import { groupBy } from '../../../basics/group_by.ts';
 import { isSerious } from '../../inputs/logs/patterns.ts';
 import { readableLine } from '../../inputs/logs/readable.ts';
 import type { Clue } from '../../model/clues.ts';
@@ -92,7 +91,7 @@ export function rankClues(lines: readonly NewLine[], times: FailureTimes): Clue[
     causes.some(
       ({ source, line }) => source === found.source && line.at === found.line.at && line.number > found.line.number,
     );
-  let candidates = [...groupBy(ordered, ({ pattern }) => pattern).values()].flatMap((alike) => {
+  let candidates = [...Map.groupBy(ordered, ({ pattern }) => pattern).values()].flatMap((alike) => {
     const found = alike.find(({ suspicion }) => suspicion === 'named') ?? alike[0]!;
     const { source, line, wasHarmless, wasAtStart, suspicion } = found;
     const text = readableLine(line.text);

@@ -1,6 +1,5 @@
 /** Finds the patterns of log lines that are new around a failure: those that did not occur while all was well. */
 
-import { groupBy } from '../../../basics/group_by.ts';
 import type { LogLine, LogSource } from '../../inputs/logs/lines.ts';
 import { isAlarming, LogPatterns } from '../../inputs/logs/patterns.ts';
 import { readableLine } from '../../inputs/logs/readable.ts';
@@ -84,13 +83,13 @@ export class Novelty {
   /** Returns the new lines, and for each log the ids of its new patterns. */
   finish(suspicionOf: Suspect): { readonly lines: NewLine[]; readonly ids: Map<LogSource, number[]> } {
     const all = [...this.#sightings.values()].flatMap((own) => [...own.values()]);
-    const patterns = [...groupBy(all, ({ id }) => this.#patterns.resolve(id)).values()];
+    const patterns = [...Map.groupBy(all, ({ id }) => this.#patterns.resolve(id)).values()];
     let found = patterns
       .filter((each) => !occurs(each, 'well') || this.#surges(each, 'well'))
       .flatMap((each) => this.#newLines(each, suspicionOf));
     if (found.length === 0 && this.#times.isWellInDoubt)
       found = patterns.flatMap((each) => this.#newLines(each, suspicionOf)).filter(({ line }) => alarms(line));
-    const bySource = [...groupBy(found, ({ source }) => source)];
+    const bySource = [...Map.groupBy(found, ({ source }) => source)];
     return { lines: found, ids: new Map(bySource.map(([source, own]) => [source, own.map(({ id }) => id)])) };
   }
 

@@ -1,8 +1,8 @@
 /**
  * Makes the pages' scripts from the TypeScript of `browser/`, without a bundler: types are stripped, modules are joined.
  *
- *     npm run node -- orchestrator/report/page/generate.ts            writes generated/
- *     npm run node -- orchestrator/report/page/generate.ts --check    exits 1 when a file there is not what would be written
+ *     node orchestrator/report/page/generate.ts            writes generated/
+ *     node orchestrator/report/page/generate.ts --check    exits 1 when a file there is not what would be written
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { stripTypeScriptTypes } from 'node:module';
@@ -49,7 +49,7 @@ function main(): void {
     const path = fileURLToPath(new URL(`../generated/${name}`, import.meta.url));
     if (!process.argv.includes('--check')) writeFileSync(path, script);
     else if (readFileSync(path, 'utf8') !== script) {
-      console.error(`${path} is not what browser/ generates: run npm run node -- orchestrator/report/page/generate.ts`);
+      console.error(`${path} is not what browser/ generates: run node orchestrator/report/page/generate.ts`);
       process.exitCode = 1;
     }
   }

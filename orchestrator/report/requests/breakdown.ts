@@ -1,5 +1,4 @@
 /** Adds up a script's requests by route and by error. */
-import { groupBy } from '../../../basics/group_by.ts';
 import type { Batch, Protocol } from '../../model/requests/batch.ts';
 import { type Route, routeNames, routeOf } from '../../model/requests/names.ts';
 import { RequestTally } from '../../model/requests/tally.ts';
@@ -40,7 +39,7 @@ export class Breakdown {
     const routes = entries.map(({ route }) => route);
     const names = routeNames(routes, isNode);
     const named = entries.map((entry, place) => ({ ...entry, name: names[place]!, group: entry.route.group }));
-    const rows = [...groupBy(named, ({ name, group }) => `${name}\n${group}`).values()].map((some) => {
+    const rows = [...Map.groupBy(named, ({ name, group }) => `${name}\n${group}`).values()].map((some) => {
       const { name, group, route } = some[0]!;
       const sum = sumOf(some);
       return { protocol: route.protocol, name, group, ...sum, p95: sum.tally.quantile(0.95) ?? 0 };
@@ -64,6 +63,6 @@ function byError(failures: readonly Failures[]): Failures[] {
     from: Math.min(one.from, other.from),
     to: Math.max(one.to, other.to),
   });
-  const sums = [...groupBy(failures, ({ error }) => error).values()].map((some) => some.reduce(joined));
+  const sums = [...Map.groupBy(failures, ({ error }) => error).values()].map((some) => some.reduce(joined));
   return sums.sort((a, b) => b.count - a.count);
 }

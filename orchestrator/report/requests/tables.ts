@@ -1,7 +1,6 @@
 /** The tables of a script's requests and checks, as text for the page and for `report.md`. */
 
 import { counted, grouped } from '../../../basics/counted.ts';
-import { groupBy } from '../../../basics/group_by.ts';
 import { formatValue } from '../../model/format.ts';
 import { groupName, shown } from '../../model/requests/names.ts';
 import { type LoadCheck, type LoadSummary, totalOf } from '../../programs/k6/summary.ts';
@@ -18,7 +17,7 @@ const NONE = '–';
 export function routesTable(routes: readonly RouteRow[], summary: LoadSummary | null): RequestTable {
   const sum = (name: string, some: readonly RouteRow[]) => ({ name, group: '', ...sumOf(some) });
   const rest = routes.slice(ROWS_MAX);
-  const byProtocol = [...groupBy(routes, ({ protocol }) => protocol)];
+  const byProtocol = [...Map.groupBy(routes, ({ protocol }) => protocol)];
   const listed = [
     ...routes.slice(0, ROWS_MAX),
     ...(rest.length > 0 ? [sum(counted(rest.length, 'other route'), rest)] : []),

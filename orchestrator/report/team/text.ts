@@ -1,7 +1,6 @@
 /** The sentences on a team's dashboards that the terminal and both reports share. */
 
 import { counted, grouped } from '../../../basics/counted.ts';
-import { groupBy } from '../../../basics/group_by.ts';
 import type { DashboardRemarks, EmptyPanel, FaultMovements, PanelName } from '../../model/dashboards.ts';
 
 export const DEAD_TITLE = 'Dead panels';
@@ -18,7 +17,7 @@ function nameOf({ panel, isPartial }: EmptyPanel): string {
 
 /** Returns an entry for each dashboard and reason, which names up to `namesMax` panels. */
 export function byReason(panels: readonly EmptyPanel[], namesMax: number): { names: string; reason: string }[] {
-  return [...groupBy(panels, ({ dashboard, reason }) => `${dashboard}\n${reason}`).values()].map((group) => {
+  return [...Map.groupBy(panels, ({ dashboard, reason }) => `${dashboard}\n${reason}`).values()].map((group) => {
     const { dashboard, reason } = group[0]!;
     const more = group.length > namesMax ? ` and ${grouped(group.length - namesMax)} more` : '';
     return { names: `${dashboard}: ${group.slice(0, namesMax).map(nameOf).join(', ')}${more}`, reason };
@@ -44,7 +43,7 @@ export function movedSentence({ compared, moved, notes }: FaultMovements): strin
 export function dashboardLines(remarks: DashboardRemarks | undefined): string[] {
   if (remarks === undefined) return [];
   const { dead, empty, problems } = remarks;
-  const firsts = [...groupBy(dead, keyOf).values()].map(([first]) => first!);
+  const firsts = [...Map.groupBy(dead, keyOf).values()].map(([first]) => first!);
   const all = byReason(firsts, 2).map(({ names, reason }) => `dead panel in ${names}: ${reason}`);
   return [
     ...all.slice(0, REASONS_IN_BRIEF),

@@ -1,4 +1,4 @@
-/** Writes example reports for looking at them: `npm run node -- orchestrator/report/testdata/render.ts <directory>`. */
+/** Writes example reports for looking at them: `node orchestrator/report/testdata/render.ts <directory>`. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { loadDashboards } from '../dashboards.ts';

@@ -1,7 +1,6 @@
 /** The lanes of phases, faults, outages and alerts. */
 
 import { counted } from '../../../basics/counted.ts';
-import { groupBy } from '../../../basics/group_by.ts';
 import type { Moment } from '../../../checkers/index.ts';
 import { type FaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
 import { isWait } from '../../model/recovery.ts';
@@ -32,7 +31,7 @@ function faultBars(fault: FaultRecord, end: number, text: string): Bar[] {
 /** Returns a lane for each fault. If there are many faults, they share as few lanes as possible without overlapping. */
 function faultLanes(record: RunRecord): Lane[] {
   const end = runEnd(record);
-  const byName = [...groupBy(record.faults, ({ name }) => name)];
+  const byName = [...Map.groupBy(record.faults, ({ name }) => name)];
   const names = memberNames(record);
   const textOf = ({ kind, target, node, parameters }: FaultRecord) =>
     `${kind === 'operate' ? parameters?.as : kind.replaceAll('_', ' ')}: ${names[node ?? -1] ?? target}`;
@@ -56,7 +55,7 @@ function outageLanes({ faults }: RunRecord): Lane[] {
   const outages = faults.flatMap((fault) =>
     (fault.impact?.outages ?? []).map((each) => ({ ...each, noun: isWait(each, fault) ? 'slow answers' : 'outage' })),
   );
-  const byText = groupBy(outages, ({ of, noun }) => (of === undefined ? noun : `${noun} of ${of}`));
+  const byText = Map.groupBy(outages, ({ of, noun }) => (of === undefined ? noun : `${noun} of ${of}`));
   const bars = [...byText].flatMap(([text, spans]) => mergedBars(spans, 'outage', text));
   return bars.length === 0 ? [] : [{ name: 'clients not served', bars }];
 }
@@ -80,10 +79,10 @@ export function eventLanes({ record, panels }: ReportInput): Lane[] {
  */
 function alertLanes(record: RunRecord, recorded: readonly FiringInterval[]): Lane[] {
   const axis = reportWindow(record);
-  const criteriaOf = groupBy(sortedCriteria(record), ({ alert }) => alert);
+  const criteriaOf = Map.groupBy(sortedCriteria(record), ({ alert }) => alert);
   // Use the scenario's criteria, which exist even if the run was never judged.
   const asked = new Set([...record.scenario.criteria.map(({ alert }) => alert), ...criteriaOf.keys()]);
-  const recordedOf = groupBy(recorded, ({ alert }) => alert);
+  const recordedOf = Map.groupBy(recorded, ({ alert }) => alert);
   const alerts = [...new Set([...criteriaOf.keys(), ...recordedOf.keys()])];
   return alerts
     .map((alert) => {

@@ -1,6 +1,5 @@
 /** Turns the readings of the meters, which know only addresses, into series for pairs of members. */
 
-import { groupBy } from '../../../basics/group_by.ts';
 import type { Metrics } from '../../../basics/metrics.ts';
 import type { LinkReading } from '../../programs/link_filter.ts';
 import type { ConnectionEnd } from '../../programs/process/proc_net.ts';
@@ -81,7 +80,7 @@ export class LinkSeries {
     const holders = new Map<string, string>();
     for (const [{ label }, held] of ends) for (const { own, peer } of held) holders.set(`${own} ${peer}`, label);
     for (const [node, held] of ends) {
-      const peers = groupBy(held, ({ own, peer }) => holders.get(`${peer} ${own}`) ?? '');
+      const peers = Map.groupBy(held, ({ own, peer }) => holders.get(`${peer} ${own}`) ?? '');
       const connections = Object.fromEntries([...peers].map(([label, { length }]) => [label, length]));
       this.note(node, { addresses: [node.label], sent: {}, connections });
     }

@@ -138,7 +138,7 @@ export class MemberSampler {
 
   async #repeat({ everyMs, factor }: Pace, pass: () => Promise<number>): Promise<void> {
     const { signal } = this.#stopper;
-    for (let lastCostMs = 0; !signal.aborted; ) {
+    for (let lastCostMs = 0; !signal.aborted;) {
       const begunAt = performance.now();
       const costMs = await pass().catch(() => 0);
       // One slow pass may be chance.

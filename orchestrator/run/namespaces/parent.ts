@@ -39,7 +39,7 @@ export function startAgain(engine: Engine, namespaces: readonly Namespace[], opt
     namespaces.length === 0 ? { words: command, environment: process.env } : inOwn(namespaces, command);
   const env = { ...environment, ...childEnvironment, ...commandEnvironment(), ...options.env };
   // Node writes its compile cache at exit, which is too late for the child.
-  module.flushCompileCache?.();
+  module.flushCompileCache();
   return spawn(words[0]!, words.slice(1), { ...options, serialization: 'advanced', env });
 }
 

@@ -1,5 +1,4 @@
 /** Finds alerts that read a label of the nodes which the run's Prometheus has replaced with a target label. */
-import { groupBy } from '../../../basics/group_by.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { type LabelMatcher, labelMatchers, type Selector, selectorsOf } from '../../inputs/rules/expression.ts';
 import { compileMatcher } from '../../inputs/rules/matching.ts';
@@ -24,7 +23,7 @@ interface Pair {
 
 /** @param series label sets of the nodes' series that the alerts read, and of `up` */
 export function labelChanges(readers: readonly Reader[], series: readonly Labels[]): Change[] {
-  const byMetric = groupBy(series, (labels) => labels.__name__);
+  const byMetric = Map.groupBy(series, (labels) => labels.__name__);
   const numbers = new Map(byMetric.get('up')?.map(({ instance, node }) => [instance, node]));
   const found = readers.flatMap((reader) => {
     const metrics = new Set(selectorsIn(reader).flatMap(({ name }) => name ?? []));
@@ -33,7 +32,7 @@ export function labelChanges(readers: readonly Reader[], series: readonly Labels
       return texts.map((text) => ({ text, alert: reader.alert }));
     });
   });
-  return [...groupBy(found, ({ text }) => text)].map(([text, all]) => {
+  return [...Map.groupBy(found, ({ text }) => text)].map(([text, all]) => {
     const alerts = [...new Set(all.map(({ alert }) => alert))];
     return { text: `${listText(alerts)}: ${text}`, alerts };
   });

@@ -7,7 +7,6 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Document, stringify } from 'yaml';
 import type { SystemMetrics } from '../../../api/system.ts';
-import { groupBy } from '../../../basics/group_by.ts';
 import { replaceFile } from '../../files/replace_file.ts';
 import { Hosts, type ReplicaPort } from '../../inputs/compose/hosts.ts';
 import { timesAtHome } from '../../inputs/compose/scrape_file.ts';
@@ -126,7 +125,7 @@ export class TeamScrapes {
     const { scrapes } = this.#plan;
     const targets = [...new Set(scrapes.flatMap(({ target }) => target ?? []))];
     const jobs = [
-      ...[...groupBy(targets, ({ job }) => job).values()].map((some) => this.#teamJob(some, context)),
+      ...[...Map.groupBy(targets, ({ job }) => job).values()].map((some) => this.#teamJob(some, context)),
       ...scrapes.filter(hasNoTargetAlone).map((scrape) => this.#nodeJob(scrape, context)),
     ];
     this.#discover();
@@ -221,7 +220,7 @@ export class TeamScrapes {
 
   /** Writes the lists of targets. DNS and Docker do not list a container that has stopped. */
   #discover(): void {
-    for (const [file, all] of groupBy(this.#listed, (each) => each.file)) {
+    for (const [file, all] of Map.groupBy(this.#listed, (each) => each.file)) {
       const present = all.filter((each) => !this.#withdrawn.has(each) && !this.#hasVanished(each));
       const text = JSON.stringify(present.map(({ group }) => group));
       if (this.#written.get(file) !== text) replaceFile(file, text);

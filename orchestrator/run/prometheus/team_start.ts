@@ -1,6 +1,5 @@
 /** Waits for the first scrapes of a team's targets, and notes those that do not answer. */
 import { setTimeout as delay } from 'node:timers/promises';
-import { groupBy } from '../../../basics/group_by.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { messageOf } from '../../../basics/message_of.ts';
 import { GamedayError } from '../../model/error.ts';
@@ -100,11 +99,11 @@ export function withDead(record: RunRecord, dead: ReadonlyMap<Listed, string>): 
 
 /** Says which targets of the file the run lacks, which replicas the file does not tell apart, and which nodes it lacks. */
 export function targetChanges({ unscraped = [], nodes, teamIntervals }: RunRecord): Change[] {
-  const leftOut = [...groupBy(unscraped, ({ job, reason }) => `${job} ${reason}`).values()].map((same) => {
+  const leftOut = [...Map.groupBy(unscraped, ({ job, reason }) => `${job} ${reason}`).values()].map((same) => {
     const { job, reason } = same[0]!;
     return `the job ${job} has no series of ${listText(same.map(({ address }) => address))}: ${reason}`;
   });
-  const shared = [...groupBy(nodes, nodeMatchers).values()]
+  const shared = [...Map.groupBy(nodes, nodeMatchers).values()]
     .filter((same) => same.length > 1)
     .map(
       ([node]) =>

@@ -1,5 +1,4 @@
 /** Derives the result of a trial from its record. */
-import { groupBy } from '../../../basics/group_by.ts';
 import { blockedText, likeliest } from '../../model/blocked.ts';
 import { errorText } from '../../model/error.ts';
 import { isReason } from '../../model/reasons.ts';
@@ -25,7 +24,7 @@ export function trialResult(
   const cause =
     error === undefined ? blocked && record.servesNobody && blockedText(likeliest(blocked), allow) : errorText(error);
   const problems = [...new Set(cause ? [cause, ...texts] : texts)];
-  const byKind = groupBy(record.faults.filter(tookEffect), ({ kind }) => kind);
+  const byKind = Map.groupBy(record.faults.filter(tookEffect), ({ kind }) => kind);
   return {
     objections: findings.filter(({ result }) => result === 'fail').map((failure) => objectionOf(failure, record)),
     judged: checkers.filter(({ result }) => result !== 'inconclusive').map(({ subject }) => subject!),

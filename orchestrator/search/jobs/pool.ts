@@ -7,7 +7,6 @@ import type { ChildProcess } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 import { createInterface } from 'node:readline';
 import { setTimeout as delay } from 'node:timers/promises';
-import { type Deferred, deferred } from '../../../basics/deferred.ts';
 import { GamedayError, recordedError } from '../../model/error.ts';
 import type { TrialResult } from '../../model/trial.ts';
 import { answerReading } from '../../programs/k6/reading.ts';
@@ -104,10 +103,10 @@ export class TrialPool implements TrialRunner {
 class Worker {
   isBusy = false;
   readonly #child: ChildProcess;
-  readonly #ready = deferred<undefined>();
+  readonly #ready = Promise.withResolvers<undefined>();
   /** Resolves with the error for a trial that the worker can no longer answer. */
-  readonly #gone = deferred<GamedayError>();
-  #answer: Deferred<Extract<ToPool, { type: 'ended' | 'failed' }>> | undefined;
+  readonly #gone = Promise.withResolvers<GamedayError>();
+  #answer: PromiseWithResolvers<Extract<ToPool, { type: 'ended' | 'failed' }>> | undefined;
 
   constructor(host: SearchHost, env: Readonly<Record<string, string>>) {
     const { progress, signals } = host;
@@ -140,7 +139,7 @@ class Worker {
     try {
       await this.started;
       signal.throwIfAborted();
-      this.#answer = deferred();
+      this.#answer = Promise.withResolvers();
       this.#send(order);
       signal.addEventListener('abort', cancel);
       const answer = await Promise.race([this.#answer.promise, this.#gone.promise]);

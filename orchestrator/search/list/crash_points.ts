@@ -1,5 +1,4 @@
 /** Learns from experiments which calls the nodes make, and repeats those experiments with a crash at each call. */
-import { groupBy } from '../../../basics/group_by.ts';
 import { LEADER } from '../../model/bridge.ts';
 import type { Call, NodeCallCount } from '../../model/crash_points.ts';
 import { FAULTS } from '../../model/fault_kinds.ts';
@@ -76,7 +75,7 @@ export function inOrder(points: readonly CrashPoint[]): { readonly point: CrashP
   const sorted = points.toSorted((a, b) => orderOf(a) - orderOf(b) || a.count - b.count);
   const kindOf = ({ call, file, situation, isHeavy }: CrashPoint) =>
     `${call} ${situation} ${isHeavy} ${file.split('/')[0]}`;
-  const alike = groupBy(sorted, kindOf);
+  const alike = Map.groupBy(sorted, kindOf);
   const written = new Set(points.filter(({ call }) => call !== 'unlink').map(({ file }) => file));
   return sorted.map((point) => {
     const { situation, targets } = point;
@@ -107,7 +106,7 @@ export function pointsIn(experiment: Experiment, design: Design, result: TrialRe
     // A leader remembers what its follower has acknowledged, so a loss shows there.
     return experiment.steps[row.step!.place]!.target === 'follower' ? MERIT_STEP : 0;
   };
-  return [...groupBy(rows, pointName).values()].map((alike) => {
+  return [...Map.groupBy(rows, pointName).values()].map((alike) => {
     const first = alike.reduce((earliest, row) => (row.fromMs < earliest.fromMs ? row : earliest));
     const { call, file, situation, step, isByChild } = first;
     const targets = new Set(alike.filter(({ fromMs }) => fromMs === first.fromMs).map(({ target }) => target));

@@ -1,6 +1,5 @@
 /** Finds the rules whose `for` starts again and again although their condition does not end. */
 
-import { groupBy } from '../../../basics/group_by.ts';
 import type { AlertingRule } from '../../inputs/rules/rule_set.ts';
 import type { DeadEnd, Interval, Span } from '../../model/verdict.ts';
 import { keyOf, labelsAgree } from '../../programs/prometheus/pieces.ts';
@@ -46,7 +45,7 @@ export async function endedByGaps(
   const isEndedByFault = ({ to: end }: Interval) =>
     faults.some(({ from, to }) => end >= from - probe.stepMs && end <= to + probe.stepMs);
   const unprovoked = pending.filter((spell) => !isEndedByFault(spell));
-  for (const spells of groupBy(unprovoked, ({ labels }) => keyOf(labels)).values()) {
+  for (const spells of Map.groupBy(unprovoked, ({ labels }) => keyOf(labels)).values()) {
     const last = spells.slice(-STARTS_MIN);
     // Rules of one name may be pending at the same time.
     if (last.length < STARTS_MIN || last.some(({ from }, i) => i > 0 && from < last[i - 1]!.to)) continue;

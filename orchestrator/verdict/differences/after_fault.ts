@@ -1,6 +1,5 @@
 /** Compares the end of a load with the healthy time before its faults, and words what differs. Pure. */
 
-import { groupBy } from '../../../basics/group_by.ts';
 import { listText } from '../../../basics/list_text.ts';
 import type { Difference, DifferenceKind } from '../../model/differences.ts';
 import { formatDuration } from '../../model/duration.ts';
@@ -58,7 +57,7 @@ export function compareAfterFault(given: Seen): AfterFault {
     (each) => each.unit === 'count/s' || isTraffic(each) || (each.unit === 'cores' && !hasLinks),
   );
   const stops = findStops(work, windows, loadShare(seen)).filter(({ signal }) => !hasFailedOver(signal, work, seen));
-  const stopped = [...groupBy(stops, blamer(stops, work, seen))];
+  const stopped = [...Map.groupBy(stops, blamer(stops, work, seen))];
   const backlogs = signals.flatMap((signal) => backlogOf(signal, windows) ?? []);
   const told = new Set([...stops, ...backlogs].map(({ signal }) => signal));
   const shifts = [...signals, ...routes.flatMap(({ failed, latency }) => [failed, latency])]
@@ -67,9 +66,9 @@ export function compareAfterFault(given: Seen): AfterFault {
     .filter((shift) => !isOfUsers(shift, seen));
   const differences = [
     ...stopped.flatMap(([group, own]) => stopDifference(group, own, seen) ?? []),
-    ...[...groupBy(backlogs, ({ signal }) => signal.owner).values()].map((own) => backlogDifference(own, seen)),
+    ...[...Map.groupBy(backlogs, ({ signal }) => signal.owner).values()].map((own) => backlogDifference(own, seen)),
     ...[
-      ...groupBy(shifts, ({ signal }) =>
+      ...Map.groupBy(shifts, ({ signal }) =>
         signal.source === 'route' ? '' : `${signal.owner} ${kindOf(signal)}`,
       ).values(),
     ].map((own) => shiftDifference(own, seen)),
@@ -180,7 +179,7 @@ function stopDifference(group: string, stops: readonly Stop[], seen: Seen): Rank
   const peer = lostPeer(group, seen);
   const sure = stops.filter(({ chance }) => chance <= CHANCE_MAX[peer === undefined ? 'alone' : 'disconnected']);
   if (sure.length === 0) return undefined;
-  const bySource = groupBy(sure, ({ signal }) => signal.source);
+  const bySource = Map.groupBy(sure, ({ signal }) => signal.source);
   const busiest = (some: readonly Stop[]) =>
     some.reduce((most, each) => (sumIn(each.signal, before) > sumIn(most.signal, before) ? each : most));
   const told = SOURCES.flatMap((source) => (bySource.has(source) ? busiest(bySource.get(source)!) : []));

@@ -1,6 +1,5 @@
 /** Says which member a series or a log belongs to, and which members share their work. Pure. */
 
-import { groupBy } from '../../../basics/group_by.ts';
 import { type RunRecord, struckMembers } from '../../model/record.ts';
 import { shown } from '../../model/requests/names.ts';
 
@@ -27,7 +26,7 @@ export class Groups {
     const { members = [], nodes } = record;
     this.#record = record;
     this.labels = members.map(({ name, log = '' }) => /container-(.+)\.log$/.exec(log)?.[1] ?? name);
-    this.#members = groupBy(this.labels, groupOf);
+    this.#members = Map.groupBy(this.labels, groupOf);
     this.#byInstance = new Map(nodes.flatMap(({ target, index }) => (target ? [[target.instance, index]] : [])));
   }
 

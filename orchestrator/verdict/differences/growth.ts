@@ -1,7 +1,6 @@
 /** Finds what grows under a steady load, says why where the data show it, and words it. Pure. */
 
 import { counted } from '../../../basics/counted.ts';
-import { groupBy } from '../../../basics/group_by.ts';
 import type { Difference } from '../../model/differences.ts';
 import { formatDuration } from '../../model/duration.ts';
 import { type Groups, groupOf } from './groups.ts';
@@ -184,7 +183,7 @@ export function growthDifferences(found: readonly Growth[], watched: Watched): D
   const ordered = told.toSorted((a, b) => a.secondsToLimit - b.secondsToLimit || b.perSecond - a.perSecond);
   const keyOf = ({ level: { source, owner, title }, kind }: Growth) =>
     `${source === 'route' ? '' : groupOf(owner)} ${title} ${kind}`;
-  return [...groupBy(ordered, keyOf).values()].map(([first, ...others]) => {
+  return [...Map.groupBy(ordered, keyOf).values()].map(([first, ...others]) => {
     const { level, range, kind, doubt, secondsToLimit } = first!;
     const isTold = doubt === undefined && (kind === 'growth' || secondsToLimit < NEAR_SECONDS);
     return {

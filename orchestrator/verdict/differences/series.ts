@@ -1,6 +1,5 @@
 /** Reads signals from Prometheus: what Gameday has measured of the members, and what they export themselves. */
 
-import { groupBy } from '../../../basics/group_by.ts';
 import { RUNTIME_METRIC } from '../../model/comparison.ts';
 import { cadenceMs } from '../../model/observed.ts';
 import type { RunRecord } from '../../model/record.ts';
@@ -80,7 +79,7 @@ export async function freshSampler(api: Queries, cells: Cells, { scrapeIntervalM
   return async (expression: string): Promise<Sampled[]> => {
     const all = await sample(api, expression, cells);
     const scraped = all.filter((each) => !isPushed(each));
-    const byName = [...groupBy(all.filter(isPushed), ({ labels }) => labels.__name__!)];
+    const byName = [...Map.groupBy(all.filter(isPushed), ({ labels }) => labels.__name__!)];
     return [
       ...scraped.map((each) => ({ ...each, isFresh: fresh.get(targetOf(each.labels)) })),
       ...(await Promise.all(byName.map(([name, series]) => withPushTimes(api, name, series, cells)))).flat(),

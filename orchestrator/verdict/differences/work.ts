@@ -1,6 +1,5 @@
 /** Finds the work that went on before a fault and stands still after it, and the backlogs that it leaves. Pure. */
 
-import { groupBy } from '../../../basics/group_by.ts';
 import { isQueue } from './series.ts';
 import { halves, isRate, meanIn, type Range, type Signal, secondsIn, sumIn, valuesIn } from './signal.ts';
 import type { Windows } from './windows.ts';
@@ -110,7 +109,7 @@ function gainsByFamily(signals: readonly Signal[], windows: Windows): Map<string
       gainOf(each, windows) > meanIn(each, windows.before, windows.cells) / 4,
   );
   const total = (some: readonly Signal[]) => some.reduce((sum, each) => sum + gainOf(each, windows), 0);
-  return new Map([...groupBy(newcomers, familyOf)].map(([family, some]) => [family, total(some)]));
+  return new Map([...Map.groupBy(newcomers, familyOf)].map(([family, some]) => [family, total(some)]));
 }
 
 /**

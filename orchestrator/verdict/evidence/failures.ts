@@ -1,7 +1,6 @@
 /** Finds failures outside faults that no objective, alert or threshold judges. */
 
 import { counted, grouped } from '../../../basics/counted.ts';
-import { groupBy } from '../../../basics/group_by.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { type LoadCheck, type LoadSummary, operationsOf, totalOf, usesLibrary } from '../../programs/k6/summary.ts';
 import { canFail } from '../thresholds.ts';
@@ -130,7 +129,7 @@ function failedRequests(
   const selected = (rows: readonly Requests[]) => sum(rows.filter(({ hasThreshold }) => hasThreshold));
   // A threshold that selects mostly requests of setup() says little about the load.
   const isDiluted = selected(traffic.outsideLoad) > selected(all);
-  return [...groupBy(all, ({ protocol }) => protocol)].flatMap(([protocol, ofProtocol]) => {
+  return [...Map.groupBy(all, ({ protocol }) => protocol)].flatMap(([protocol, ofProtocol]) => {
     // requests.ts reports a protocol of which no request was served.
     if (served(ofProtocol).length === 0) return [];
     const rows = ofProtocol.filter(({ hasThreshold }) => isDiluted || !hasThreshold);
@@ -146,7 +145,7 @@ function failedRequests(
         ),
       ];
     };
-    const scenarios = groupBy(rows, ({ scenario }) => scenario);
+    const scenarios = Map.groupBy(rows, ({ scenario }) => scenario);
     const errors = [...scenarios].flatMap(([scenario, some]) => {
       const failed = some.filter(({ outcome }) => outcome === 'error');
       return judge(some, failed, most, scenarios.size > 1 ? ` of k6's scenario "${scenario}"` : '');
@@ -162,7 +161,7 @@ function failedRequests(
  */
 function deadAfterFaults(all: readonly Requests[]): RawFinding[] {
   const rows = all.filter(({ hasThreshold }) => !hasThreshold);
-  return [...groupBy(rows, ({ address }) => address)]
+  return [...Map.groupBy(rows, ({ address }) => address)]
     .filter(([, some]) => sum(some, 'late') > FAILED_FEW && sum(served(some), 'late') === 0)
     .map(([address, some]) =>
       missing(

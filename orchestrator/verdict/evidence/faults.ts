@@ -4,7 +4,6 @@
  */
 
 import { counted } from '../../../basics/counted.ts';
-import { groupBy } from '../../../basics/group_by.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { PLACEHOLDERS } from '../../model/evidence.ts';
 import { processesOf } from '../../model/hosting.ts';
@@ -145,7 +144,7 @@ function rollFindings({ name, kind, target }: FaultPlan, { faults }: RunRecord):
       ),
     ];
   const moves = steps.flatMap(({ upgraded }) => upgraded!);
-  const texts = [...groupBy(moves, ({ change }) => change)].map(([change, alike]) => {
+  const texts = [...Map.groupBy(moves, ({ change }) => change)].map(([change, alike]) => {
     const names = listText(alike.map(({ node }) => node));
     return `${alike.length === 1 ? names : `each of ${names}`} ${change}`;
   });

@@ -1,7 +1,6 @@
 /** Checks where the requests of the load went, and whether the nodes served them. */
 
 import { counted } from '../../../basics/counted.ts';
-import { groupBy } from '../../../basics/group_by.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { nodeFinder } from '../../model/node_finder.ts';
 import type { RunRecord } from '../../model/record.ts';
@@ -79,7 +78,7 @@ function destinationsText(
   rows: readonly Requests[],
   nameOf = (address: string): string | undefined => address,
 ): string {
-  const byPlace = groupBy(rows, ({ address }) => nameOf(address!)!);
+  const byPlace = Map.groupBy(rows, ({ address }) => nameOf(address!)!);
   return placesText([...byPlace].map(([place, some]) => [place, sum(some)] as const));
 }
 
@@ -94,7 +93,7 @@ export function addressFindings(record: RunRecord, traffic: Traffic): RawFinding
   if (own.size === 0) return [missing(`no request reached a node: all ${sum(known)} went to ${where}; ${next}`)];
   if (sum(elsewhere) > sum([...own]) * ELSEWHERE_MAX)
     return [missing(`${sum(elsewhere)} of ${sum(known)} requests went to ${where}, which is not a node: ${next}`)];
-  const misdirected = [...groupBy(known, ({ scenario }) => scenario)].filter(
+  const misdirected = [...Map.groupBy(known, ({ scenario }) => scenario)].filter(
     ([, rows]) => !rows.some((row) => own.has(row)),
   );
   if (misdirected.length === 0)
@@ -115,7 +114,7 @@ export function requestFindings(record: RunRecord, load: Load): RawFinding[] {
       : "keep `url`, `status` and `group` in the script's `systemTags`";
   const untagged = `k6 did not record the address or the status of ${counted(sum(unknown), 'request')}: ${next}`;
   const answers = nodeResponses(record, traffic);
-  const byProtocol = groupBy(atNodes(record, traffic), ({ protocol }) => protocol);
+  const byProtocol = Map.groupBy(atNodes(record, traffic), ({ protocol }) => protocol);
   return [
     ...[...byProtocol].map(([protocol, rows]) => protocolFinding(record, protocol, rows, answers)),
     ...(unknown.length > 0 ? [missing(untagged)] : []),

@@ -3,7 +3,6 @@
  * on that as it is written. docs/reference/stretch.md says what that proves.
  */
 
-import { groupBy } from '../../../basics/group_by.ts';
 import { mapConcurrently } from '../../../basics/map_concurrently.ts';
 import { type AlertingRule, type RuleSet, rawSelectors } from '../../inputs/rules/rule_set.ts';
 import { faultSituation, listSituations } from '../../inputs/rules/stretch/plan.ts';
@@ -98,7 +97,7 @@ export class Lengthened {
     const { rules, run } = this.#reader.options;
     const own = [...rules.alerts].filter(([, named]) => named.some(isOwnRule));
     const lasting: LastingFault[] = [];
-    for (const [name, injections] of groupBy(run.faults, (fault) => fault.name)) {
+    for (const [name, injections] of Map.groupBy(run.faults, (fault) => fault.name)) {
       const alerts = await mapConcurrently(own, RULES_AT_ONCE, async ([alert, named]): Promise<AlertIfFaultLasted> => {
         const answers: Answer[] = [];
         for (const rule of named) {

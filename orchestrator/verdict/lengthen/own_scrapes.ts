@@ -4,7 +4,6 @@
  * service. Pure.
  */
 
-import { groupBy } from '../../../basics/group_by.ts';
 import { lowerMedian } from '../../../basics/median.ts';
 import { mean } from '../../model/statistics.ts';
 import { familyOf, increments, type Track } from './tracks.ts';
@@ -36,7 +35,7 @@ export function withoutOwnScrapes(
   const changed = new Map<Track, Track>();
   let isCertain = true;
   const counters = tracks.filter((track) => mayCountScrapes(track) && loadAt - track.bornAt >= IDLE_TICKS_MIN);
-  for (const family of groupBy(counters, familyOf).values()) {
+  for (const family of Map.groupBy(counters, familyOf).values()) {
     const idle = family.map((track) => usualIncrement(track, loadAt));
     const requests = Math.max(0, ...idle.filter((_, i) => !isSum(family[i]!)));
     const isOfRequests = /request|http|scrape/i.test(family[0]!.labels.__name__!);

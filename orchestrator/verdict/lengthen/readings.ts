@@ -3,7 +3,6 @@
  * a rule, so that a histogram stays whole and a ratio keeps its value. A rule is decided if all readings agree. Pure.
  */
 
-import { groupBy } from '../../../basics/group_by.ts';
 import { lowerMedian } from '../../../basics/median.ts';
 import { mean } from '../../model/statistics.ts';
 import { growthIn } from './growth.ts';
@@ -79,7 +78,7 @@ export function listReadings(tracks: readonly Track[], window: Window, look: Loo
   const byChance = mayBeNoise && streak !== undefined ? streaks(signals, whole, streak) : [];
   const others = [...episodes(single, whole), ...more, ...byChance];
   const key = ({ window: { from, to }, scrapedAt }: Reading) => `${from} ${to} ${scrapedAt}`;
-  const distinct = [...groupBy([first!, ...others], key).values()].map(([reading]) => reading!).slice(1);
+  const distinct = [...Map.groupBy([first!, ...others], key).values()].map(([reading]) => reading!).slice(1);
   const growing = (kind: Reading['kind'], trends: Reading['slopes']): Reading[] =>
     [...trends.keys()]
       .slice(0, 1)
@@ -114,7 +113,7 @@ function signalsIn(tracks: readonly Track[], { from, to }: Window, held: Reading
       { metric, numbers: resets, isLevel: false },
     ].filter(({ numbers }) => numbers.some((each) => each !== numbers[0]));
   });
-  return [...groupBy(signals, ({ numbers }) => numbers.join()).values()]
+  return [...Map.groupBy(signals, ({ numbers }) => numbers.join()).values()]
     .map(([signal]) => ({ ...signal!, unevenness: unevenness(signal!.numbers) }))
     .sort((a, b) => b.unevenness - a.unevenness);
 }

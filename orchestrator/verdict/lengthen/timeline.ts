@@ -1,6 +1,5 @@
 /** Writes the samples that the team's Prometheus would scrape if windows of a run followed each other and repeated. Pure. */
 
-import { groupBy } from '../../../basics/group_by.ts';
 import type { HistogramBucket } from '../../programs/prometheus/api.ts';
 import { exponentialHistogram } from '../../programs/prometheus/histogram.ts';
 import { keyOf } from '../../programs/prometheus/pieces.ts';
@@ -38,7 +37,7 @@ export function continuedSeries(
 ): WrittenSeries[] {
   const { segments, tickMs, startMs, scrapedAtMs } = timeline;
   const endMs = startMs + tickMs * segments.reduce((sum, { ticks }) => sum + ticks, 0);
-  return [...groupBy(tracks, ({ labels }) => keyOf(labels)).values()].map((parts) => {
+  return [...Map.groupBy(tracks, ({ labels }) => keyOf(labels)).values()].map((parts) => {
     const { labels, part, pushedAtHomeMs } = parts[0]!;
     const intervalMs = intervalOf(parts[0]!);
     const players = parts.map((track) => new Player(track, timeline));

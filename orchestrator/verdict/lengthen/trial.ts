@@ -3,7 +3,6 @@
  * it with the reader that judges in real time.
  */
 
-import { groupBy } from '../../../basics/group_by.ts';
 import type { Condition } from '../../inputs/rules/conditions.ts';
 import { calledFunction, type Expression, edited, readExpression } from '../../inputs/rules/expression.ts';
 import { type AlertingRule, dependencies, type Rule, type RuleSet } from '../../inputs/rules/rule_set.ts';
@@ -127,7 +126,7 @@ export class Trial {
     const recordings = dependencies(written, all).map((recording) => moved(recording, enoughMs));
     const rules: RuleSet = {
       alerts: new Map(),
-      recordings: groupBy(recordings, (recording) => recording.name),
+      recordings: Map.groupBy(recordings, (recording) => recording.name),
       evaluationIntervalMs: all.evaluationIntervalMs,
       variant: { raw: `${name}:`, recorded: `${name}:${instead.size === 0 ? '' : 'any:'}judged:` },
     };

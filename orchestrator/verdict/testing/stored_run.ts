@@ -2,7 +2,6 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { groupBy } from '../../../basics/group_by.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { Criterion, Scenario } from '../../model/scenario.ts';
 import type { Verdict } from '../../model/verdict.ts';
@@ -88,10 +87,12 @@ export async function judgeStored(run: StoredRun): Promise<Verdict> {
 
 function pushFacts({ series }: StoredRun): Partial<RunRecord> {
   const pushed = series.filter(({ pushedAt }) => pushedAt !== undefined);
-  const sources = [...groupBy(pushed, ({ labels }) => `${labels.job} ${labels.instance}`).values()].map(([first]) => {
-    const { job = '', instance = '' } = first!.labels;
-    return { job, instance, lateMs: 0 };
-  });
+  const sources = [...Map.groupBy(pushed, ({ labels }) => `${labels.job} ${labels.instance}`).values()].map(
+    ([first]) => {
+      const { job = '', instance = '' } = first!.labels;
+      return { job, instance, lateMs: 0 };
+    },
+  );
   return sources.length === 0 ? {} : { pushed: { sources, intervalAtHomeMs: 60_000 } };
 }
 

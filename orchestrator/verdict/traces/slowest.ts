@@ -2,7 +2,6 @@
 
 import { open, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { groupBy } from '../../../basics/group_by.ts';
 import { parseJson } from '../../../basics/or_undefined.ts';
 import { parsePrometheusDuration } from '../../model/duration.ts';
 import type { Finding } from '../../model/findings.ts';
@@ -58,7 +57,7 @@ export async function slowTraces(
   const spans = new Map(chosen.flatMap(({ found }) => found.map(({ trace }) => [trace, [] as TraceSpan[]])));
   if (spans.size > 0) await eachSpan((span) => spans.get(span.trace)?.push(span));
   // Group the findings by their first trace, since findings with one cause have the same traces.
-  return [...groupBy(chosen, ({ found }) => found[0]!.trace).values()].map((same) => {
+  return [...Map.groupBy(chosen, ({ found }) => found[0]!.trace).values()].map((same) => {
     const { found } = same.find((each) => each.found[0]!.failure === 0) ?? same[0]!;
     return {
       alerts: [...new Set(same.map(({ name }) => name))],

@@ -1,5 +1,4 @@
 /** Orders the spans of a trace for showing, each below its parent. */
-import { groupBy } from '../../../basics/group_by.ts';
 import { mask } from '../../../basics/secrets/mask.ts';
 import { type TraceSpan, tellingSpans, type Waterfall } from '../../model/traces.ts';
 import type { Span } from '../../model/verdict.ts';
@@ -12,7 +11,7 @@ const TEXT_MAX = 80;
 export function buildWaterfall(spans: readonly TraceSpan[], { from, to }: Span): Waterfall {
   const byId = new Map(spans.map((span) => [span.id, span]));
   const sorted = [...byId.values()].sort((a, b) => a.from - b.from);
-  const children = groupBy(sorted, ({ parent }) => (parent !== undefined && byId.has(parent) ? parent : undefined));
+  const children = Map.groupBy(sorted, ({ parent }) => (parent !== undefined && byId.has(parent) ? parent : undefined));
   const depths = new Map<TraceSpan, number>();
   // Spans that are their own ancestors have no root, so all spans come last, in case they were not reached.
   const waiting = [...bySource(children.get(undefined) ?? []), ...sorted].map((span) => ({ span, depth: 0 })).reverse();
@@ -39,5 +38,5 @@ function shownText(text: string): string {
 
 /** Orders the spans so that those of one node stay together. */
 function bySource(spans: readonly TraceSpan[]): TraceSpan[] {
-  return [...groupBy(spans, ({ source }) => source).values()].flat();
+  return [...Map.groupBy(spans, ({ source }) => source).values()].flat();
 }

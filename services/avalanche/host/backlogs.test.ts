@@ -1,5 +1,4 @@
 import { expect, test } from '@jest/globals';
-import { deferred } from '../../../basics/deferred.ts';
 import { Backlogs } from './backlogs.ts';
 
 function create(stakes = [1, 1, 1]) {
@@ -16,7 +15,7 @@ function create(stakes = [1, 1, 1]) {
 
 test('an issuer is told while its vertex waits long, and once when that is over', async () => {
   const { backlogs, tellAt } = create();
-  const { promise, resolve } = deferred<void>();
+  const { promise, resolve } = Promise.withResolvers<void>();
   const work = backlogs.during(2, promise);
   expect(tellAt(100)).toEqual([]);
   expect(tellAt(130)).toEqual([[2, 130]]);

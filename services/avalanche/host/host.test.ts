@@ -1,7 +1,6 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
-import { deferred } from '../../../basics/deferred.ts';
 import { Prng } from '../../../basics/prng.ts';
 import { until } from '../../../basics/until.ts';
 import { Account } from '../client/account.ts';
@@ -112,7 +111,7 @@ test('a transaction whose input was spent while it waited for its turn is reject
 
 test('a vote waits for its lock, which shares the sync of its vertex', async () => {
   const first = await transaction(new Account(), 'first');
-  const [firstSync, laterSyncs] = [deferred<void>(), deferred<void>()];
+  const [firstSync, laterSyncs] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   syncing = firstSync.promise;
   const putVertices = jest.spyOn(archive, 'putVertices');
   try {

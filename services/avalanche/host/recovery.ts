@@ -37,7 +37,7 @@ export async function recover(
     const certificates = await archive.certificates(observer.height + 1, CERTIFICATES_MAX);
     if (certificates.length === 0) break;
     const steps = replay(observer, certificates, 2 * config.repeatTicks);
-    for (let step = steps.next(); !step.done; ) step = steps.next(await archive.find(step.value));
+    for (let step = steps.next(); !step.done;) step = steps.next(await archive.find(step.value));
   }
   const { height } = observer;
   const { recentHeights } = config.limits;

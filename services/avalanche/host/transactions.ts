@@ -1,4 +1,3 @@
-import { deferred } from '../../../basics/deferred.ts';
 import { forgetOldest } from '../../kit/forget_oldest.ts';
 import type { TransactionView, WaitFor } from '../api.ts';
 import type { Resumed } from '../core/consensus.ts';
@@ -119,7 +118,7 @@ export class Transactions {
       state.decidedAt > 0 || (until === 'confirmed' ? state.confirmedAt > 0 : state.status === until);
     if (isOver()) return viewOf(state);
     const waiting = this.#waiting.get(id) ?? new Set();
-    const { promise, resolve } = deferred<void>();
+    const { promise, resolve } = Promise.withResolvers<void>();
     const look = () => isOver() && resolve();
     void givenUp.then(resolve);
     this.#waiting.set(id, waiting.add(look));

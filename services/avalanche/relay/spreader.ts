@@ -1,4 +1,3 @@
-import { groupBy } from '../../../basics/group_by.ts';
 import { Queue } from '../../kit/queue.ts';
 import type { Id, Message, Vertex } from '../core/types.ts';
 import type { SealedVotes } from '../wire/envelope.ts';
@@ -65,7 +64,7 @@ export class Spreader {
       return isOwn && members.includes(process) && seals.isSealedBy(process, vertex, each);
     });
     for (const { voters } of valid) spread.heard.add(Math.floor(voters[0]! / hostNodes));
-    for (const [bits, alike] of groupBy(valid, ({ preferred }) => preferred)) {
+    for (const [bits, alike] of Map.groupBy(valid, ({ preferred }) => preferred)) {
       const senders = alike.flatMap(({ voters }) => voters);
       const message = { type: 'votes', poll: spread.query.poll, preferred: [bits] } as const;
       deliver({ type: 'message', from: senders[0]!, senders, message });

@@ -1,5 +1,5 @@
 /**
- * Checks the archive of a process that is stopped: `npm run node -- services/avalanche/storage/check_program.ts <data directory> <shared directory>`. Prints what
+ * Checks the archive of a process that is stopped: `node services/avalanche/storage/check_program.ts <data directory> <shared directory>`. Prints what
  * it has found as JSON; exit code 1 when something is damaged, 4 when the archive cannot be opened.
  */
 import { readdir, readFile } from 'node:fs/promises';
@@ -40,9 +40,7 @@ async function check(dataDirectory: string, sharedDirectory: string): Promise<Ch
 
 const [dataDirectory, sharedDirectory] = process.argv.slice(2);
 if (dataDirectory === undefined || sharedDirectory === undefined) {
-  console.error(
-    'usage: npm run node -- services/avalanche/storage/check_program.ts <data directory> <shared directory>',
-  );
+  console.error('usage: node services/avalanche/storage/check_program.ts <data directory> <shared directory>');
   process.exitCode = 2;
 } else
   try {

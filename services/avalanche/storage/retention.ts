@@ -104,7 +104,7 @@ export class Retention {
   }
 
   async #deleteContents({ gte, lt }: KeyRange): Promise<void> {
-    for (let from = gte; !this.#isClosing; ) {
+    for (let from = gte; !this.#isClosing;) {
       const keys = await this.#keysOf({ gte: from, lt });
       // The rows of the index stay, and lead to nothing.
       if (keys === null) return this.#writer.apply([{ type: 'deleteRange', range: { gte: from, lt } }]);

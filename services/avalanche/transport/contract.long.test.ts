@@ -4,7 +4,6 @@ import { randomBytes } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from '@jest/globals';
-import { deferred } from '../../../basics/deferred.ts';
 import { freePorts } from '../../../basics/testing/ports.ts';
 import { until } from '../../../basics/until.ts';
 import { NatsServer } from '../../../tools/testing/nats_server.ts';
@@ -72,7 +71,7 @@ describe.each(['in-process', ...TRANSPORTS] as const)('%s', (name) => {
 
   test('a busy receiver gets nothing more from that sender, whose queue is bounded; others get through', async () => {
     const { a, b, c } = await three();
-    const { promise, resolve } = deferred<void>();
+    const { promise, resolve } = Promise.withResolvers<void>();
     b.busy = promise;
     a.send(1, Buffer.from('first'));
     await until(() => b.frames.length === 1);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { PnCounter } from './pn_counter.ts';
 
 /** The amount of an operation: an increment, or a decrement if negative. Includes the extreme safe integers. */
@@ -31,8 +31,8 @@ const parts = (counter: PnCounter) => counter.partsBeyond();
 const isWithin = (one: PnCounter, other: PnCounter) => one.partsBeyond(other).length === 0;
 
 describe('a PN-Counter', () => {
-  test('joins are commutative, associative and idempotent', () => {
-    fc.assert(
+  test('joins are commutative, associative and idempotent', async () => {
+    await fc.assert(
       fc.property(operations, operations, operations, (a, b, c) => {
         const x = stateOf(a);
         const y = stateOf(b);
@@ -44,8 +44,8 @@ describe('a PN-Counter', () => {
     );
   });
 
-  test('a state only grows, by operations and by joins', () => {
-    fc.assert(
+  test('a state only grows, by operations and by joins', async () => {
+    await fc.assert(
       fc.property(operations, operation, operations, (before, next, others) => {
         const state = stateOf(before);
         const after = joined(state);
@@ -56,8 +56,8 @@ describe('a PN-Counter', () => {
     );
   });
 
-  test('the parts beyond another state are what it lacks, and none of them is redundant', () => {
-    fc.assert(
+  test('the parts beyond another state are what it lacks, and none of them is redundant', async () => {
+    await fc.assert(
       fc.property(operations, operations, (a, b) => {
         const x = stateOf(a);
         const y = stateOf(b);
@@ -69,14 +69,14 @@ describe('a PN-Counter', () => {
     );
   });
 
-  test('replicas that write at once, and whose deltas are lost, repeated and reordered, end with the sum of all operations', () => {
+  test('replicas that write at once, and whose deltas are lost, repeated and reordered, end with the sum of all operations', async () => {
     const step = fc.record({
       replica: fc.nat({ max: 3 }),
       amount,
       to: fc.nat({ max: 3 }),
       fate: fc.constantFrom('arrives', 'lost', 'twice', 'late'),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
         const replicas = Array.from({ length: 4 }, () => new PnCounter());
         const late: [number, ReturnType<typeof parts>][] = [];

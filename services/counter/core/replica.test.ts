@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Inbox } from './inbox.ts';
 import { KeyTable, type KeyWords } from './key_table.ts';
 import { type Change, type Delta, decodeMessage, encodeMessage, type Message } from './messages.ts';
@@ -87,7 +87,7 @@ describe('the state that a stream makes', () => {
     expect(counted).toEqual([[1, 3, 4, 7], [1, 3], []]);
   });
 
-  test('is the same after a snapshot, for whatever came before', () => {
+  test('is the same after a snapshot, for whatever came before', async () => {
     const step = fc.record({
       node: fc.nat({ max: 3 }),
       what: fc.constantFrom('join', 'delta', 'delta', 'delta', 'retire'),
@@ -95,7 +95,7 @@ describe('the state that a stream makes', () => {
       amount: fc.integer({ min: 1, max: 2 ** 50 }),
       key: fc.nat({ max: 20 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
         const replica = new Replica(64);
         const totals = new Map<string, number>();
@@ -152,8 +152,8 @@ describe('bytes', () => {
   });
 });
 
-test('the table of keys forgets the oldest, whatever the hashes are', () => {
-  fc.assert(
+test('the table of keys forgets the oldest, whatever the hashes are', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat({ max: 300 }), { maxLength: 400 }), (numbers) => {
       const table = new KeyTable(64);
       const known: number[] = [];

@@ -35,8 +35,7 @@ export interface Member {
  * - `refused`: the actor is not, or not any more, the one that the node is.
  */
 export type Applied =
-  | { readonly result: 'counted'; readonly repeated: ReadonlySet<number> }
-  | { readonly result: 'known' | 'refused' };
+  { readonly result: 'counted'; readonly repeated: ReadonlySet<number> } | { readonly result: 'known' | 'refused' };
 
 /** Index of the base: what departed actors have left, and what was taken back. */
 export const BASE = 0;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type ChangeRequest, propose } from './author.ts';
 import type { Action } from './operation.ts';
 import { Replica } from './replica.ts';
@@ -50,7 +50,7 @@ describe('an attempt that a node takes up after its client has gone on', () => {
     expect(valueAt(replica)).toBe(0);
   });
 
-  test('changes nothing in the end, whatever its node has heard and whatever the clocks say', () => {
+  test('changes nothing in the end, whatever its node has heard and whatever the clocks say', async () => {
     const place = fc.nat(2);
     const step = fc.oneof(
       fc.constant({ kind: 'next' } as const),
@@ -58,7 +58,7 @@ describe('an attempt that a node takes up after its client has gone on', () => {
       fc.record({ kind: fc.constant('tell' as const), from: place, to: place }),
     );
     const requests = [PUT, change(1), change(2), REMOVE].map((action, index) => request(action, index + 1));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 30, size: 'max' }), (steps) => {
         const replicas = [new Replica(), new Replica(), new Replica()];
         let done = 0;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { propose } from './author.ts';
 import type { Entry, Operation } from './operation.ts';
 import { seal, unseal, unsealReceived } from './operation.ts';
@@ -16,9 +16,9 @@ function replicaOf(all: Iterable<Entry>): Replica {
 }
 
 describe('what a replica knows', () => {
-  test('is what the operations make in their order, in whatever order they came, also twice', () => {
-    fc.assert(
-      fc.property(entries, fc.infiniteStream(fc.nat()), (all, draws) => {
+  test('is what the operations make in their order, in whatever order they came, also twice', async () => {
+    await fc.assert(
+      fc.property(entries, fc.iterator(fc.nat(), { minLength: Number.POSITIVE_INFINITY }), (all, draws) => {
         const random = () => draws.next().value as number;
         const shuffled = [...all, ...all.slice(0, 5)]
           .map((entry) => ({ entry, at: random() }))
@@ -39,8 +39,8 @@ describe('what a replica knows', () => {
     );
   });
 
-  test('is the same when only what another one has kept is heard of', () => {
-    fc.assert(
+  test('is the same when only what another one has kept is heard of', async () => {
+    await fc.assert(
       fc.property(entries, entries, (some, others) => {
         const one = replicaOf(some);
         const other = replicaOf(others);
@@ -52,8 +52,8 @@ describe('what a replica knows', () => {
     );
   });
 
-  test('can be listed by type and ends, page by page, and edges without an end are counted', () => {
-    fc.assert(
+  test('can be listed by type and ends, page by page, and edges without an end are counted', async () => {
+    await fc.assert(
       fc.property(entries, (all) => {
         const replica = replicaOf(all);
         for (const kind of KINDS) {

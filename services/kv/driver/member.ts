@@ -1,4 +1,3 @@
-import { type Deferred, deferred } from '../../../basics/deferred.ts';
 import { Prng } from '../../../basics/prng.ts';
 import { type ErrorCode, ServiceError } from '../../kit/errors.ts';
 import type { Logger } from '../../kit/logger.ts';
@@ -91,9 +90,9 @@ export class Member {
   readonly #reads: Reads;
   readonly #audit: DurabilityAudit;
   readonly #spans = new WriteSpans();
-  readonly #changes = new Map<string, Deferred<LogPlace | RefusalReason>>();
+  readonly #changes = new Map<string, PromiseWithResolvers<LogPlace | RefusalReason>>();
   /** Orders that Raft has not processed yet, by id. An order that is not refused by the end of the turn has begun. */
-  readonly #orders = new Map<string, Deferred<RefusalReason | null>>();
+  readonly #orders = new Map<string, PromiseWithResolvers<RefusalReason | null>>();
   readonly #storageFull = new Set<NodeId>();
   readonly #heardMs = new Map<NodeId, number>();
   #changeSequence = 0;
@@ -211,7 +210,7 @@ export class Member {
     readonly to: NodeId;
   }): Promise<RefusalReason | null> {
     const id = `order-${++this.#changeSequence}`;
-    const answer = deferred<RefusalReason | null>();
+    const answer = Promise.withResolvers<RefusalReason | null>();
     this.#orders.set(id, answer);
     this.#engine.input({ ...order, id });
     return answer.promise;
@@ -225,7 +224,7 @@ export class Member {
   /** Resolves with the place of the change in the log, or with why it was refused. @throws ServiceError SHUTTING_DOWN */
   changeMembership(change: Extract<Input, { type: 'changeMembership' }>['change']): Promise<LogPlace | RefusalReason> {
     const id = `change-${++this.#changeSequence}`;
-    const answer = deferred<LogPlace | RefusalReason>();
+    const answer = Promise.withResolvers<LogPlace | RefusalReason>();
     this.#changes.set(id, answer);
     this.#engine.input({ type: 'changeMembership', id, change });
     return answer.promise;

@@ -140,7 +140,7 @@ class FileSystemFile implements DiskFile {
 
   async writeAt(position: number, data: Uint8Array, zeros = 0): Promise<void> {
     const bytes = zeros === 0 ? data : Buffer.concat([data], data.length + zeros);
-    for (let done = 0; done < data.length; ) {
+    for (let done = 0; done < data.length;) {
       const left = bytes.length - done;
       if (left <= SHORT_BYTES_MAX) done += writeSync(this.#handle.fd, bytes, done, left, position + done);
       else done += (await this.#handle.write(bytes, done, left, position + done)).bytesWritten;

@@ -93,7 +93,7 @@ export class SnapshotWriter {
 
   /** @throws DiskFullError `received` says how much was taken; go on from there */
   async append(data: Uint8Array): Promise<void> {
-    for (let at = 0; at < data.length; ) {
+    for (let at = 0; at < data.length;) {
       if (this.#filled === BLOCK_BYTES) await this.#flush();
       const part = data.subarray(at, at + BLOCK_BYTES - this.#filled);
       this.#block.set(part, this.#filled);

@@ -68,7 +68,7 @@ describe('snapshots', () => {
     const to = await open(disk);
     // The first attempt is broken off; the second one starts anew.
     await to.receive(stored, 0, new Uint8Array(500), false);
-    for (let offset = 0, done = false; !done; ) {
+    for (let offset = 0, done = false; !done;) {
       const chunk = (await from.read(10, offset, 30_001))!;
       await to.receive(stored, offset, chunk.data, chunk.done);
       offset += chunk.data.length;

@@ -76,7 +76,7 @@ function standIns(): Record<string, StandIn> {
       changes: ['EXPOSE 5432', 'USER postgres', 'ENV PGDATA=/var/lib/postgresql/data/own', 'CMD ["/start"]'],
     },
     // A build cannot reach npm's registry either. So the image has the drivers of this checkout, and its npm does nothing.
-    'node:22-alpine': {
+    'node:26-alpine': {
       programs: { [process.execPath]: '/usr/bin/node' },
       folders: Object.fromEntries(
         [...withDependencies(['pg', 'prom-client', 'redis'])].map((name) => [

@@ -46,7 +46,9 @@ export class MinimalDebian {
     const mirror = /^(https?|file):\S+/.exec(outputOf('apt-get', ...sources))?.slice(0, 1) ?? [];
     const isUbuntu = outputOf('sh', '-c', '. /etc/os-release && echo "$ID"') === 'ubuntu';
     const components = `--components=${isUbuntu ? 'main,universe' : 'main'}`;
-    await this.#onHost(DEBOOTSTRAP, '--variant=minbase', components, release, this.#root, ...mirror);
+    // Node needs libatomic.
+    const flags = ['--variant=minbase', '--include=libatomic1', components];
+    await this.#onHost(DEBOOTSTRAP, ...flags, release, this.#root, ...mirror);
     // Container images have no package lists either.
     await this.#onHost('find', this.#path('/var/lib/apt/lists'), '-type', 'f', '-delete');
     writeFileSync(this.#path('/etc/apt/apt.conf.d/99host'), aptNetworkSettings());
@@ -62,7 +64,7 @@ export class MinimalDebian {
 
   async installNode(version: string, npmVersion: string): Promise<void> {
     const node = `node-linux-${process.arch}`;
-    const packages = [`${node}@${version}`, `npm@${npmVersion}`];
+    const packages = [`${node}@${version}.0`, `npm@${npmVersion}`];
     await this.#onHost('npm', 'install', '--ignore-scripts', '--prefix', this.#path('/opt'), ...packages);
     const programs = { node: `${node}/bin/node`, npm: 'npm/bin/npm-cli.js', npx: 'npm/bin/npx-cli.js' };
     for (const [name, file] of Object.entries(programs))

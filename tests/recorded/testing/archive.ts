@@ -2,7 +2,7 @@
 import { mkdtempSync, readdirSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { create, extract } from 'tar';
+import { create, extractSync } from 'tar';
 import { copyRun } from '../../../orchestrator/bundle/artifact.ts';
 
 /** A replay writes these files again, or never reads them. */
@@ -32,7 +32,7 @@ export async function pack(directories: readonly string[], file: string): Promis
 /** Returns a folder with a copy of each run. Gameday treats them as downloads, and so follows no path that they name. */
 export function unpack(file: string): Folder {
   const folder = new Folder();
-  extract({ file, cwd: folder.path, sync: true, strict: true });
+  extractSync({ file, cwd: folder.path, strict: true });
   return folder;
 }
 

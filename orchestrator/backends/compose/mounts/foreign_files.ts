@@ -7,6 +7,7 @@ import { existsSync, type Stats } from 'node:fs';
 import { chmod, readdir, rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { Readable } from 'node:stream';
+import type { WriteEntry } from 'tar';
 import { messageOf } from '../../../../basics/message_of.ts';
 import { docker } from '../../../programs/docker.ts';
 import { type CopyPlace, helperImage, helperLabel } from '../copy_place.ts';
@@ -29,9 +30,9 @@ export async function restoreOwners(
   const { create } = await import('tar');
   const root = copiesIn(place.folder);
   const names = [...originals.keys()].sort().map((path) => `.${path}`);
-  const onWriteEntry = ({ path, stat }: { path: string; stat?: Stats }) => {
-    const { uid, gid } = originals.get(resolve('/', path))!;
-    Object.assign(stat!, { uid, gid });
+  const onWriteEntry = (entry: WriteEntry) => {
+    const { uid, gid } = originals.get(resolve('/', entry.path))!;
+    Object.assign(entry, { uid, gid, uname: undefined });
   };
   try {
     await withUnpacker(place, async (unpack) => {
@@ -74,13 +75,10 @@ async function lockedFolders(root: string, folder: string, opened: ReadonlySet<s
 
 /** Returns an archive that makes the folders writable for everybody. The private folder above them still keeps others out. */
 async function openFolders(folders: readonly string[]): Promise<Readable> {
-  const { Header, Pax } = await import('tar');
-  const blocks = folders.flatMap((path) => {
-    const header = new Header({ path, type: 'Directory', mode: 0o777, uid: 0, gid: 0, size: 0, mtime: new Date() });
-    header.encode();
-    return [new Pax({ path }).encode(), header.block!];
-  });
-  return Readable.from([...blocks, ARCHIVE_END]);
+  const { create, WriteEntry } = await import('tar');
+  const fields = { type: 'Directory', mode: 0o777, uid: 0, gid: 0, mtime: new Date() } as const;
+  const entries = folders.map((path) => new WriteEntry({ path, ...fields }));
+  return Readable.from(create({}, entries));
 }
 
 async function withUnpacker({ name, folder }: CopyPlace, use: (unpack: Unpack) => Promise<void>): Promise<void> {

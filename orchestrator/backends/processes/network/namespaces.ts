@@ -3,7 +3,6 @@
  * error, and nothing has to be built. Only a latency needs link filters, since nftables cannot delay a packet.
  */
 
-import { groupBy } from '../../../../basics/group_by.ts';
 import { messageOf } from '../../../../basics/message_of.ts';
 import { CLIENTS, type Lift, type LinkKind, type LinkRule, type Network } from '../../../members/network.ts';
 import { GamedayError } from '../../../model/error.ts';
@@ -61,7 +60,7 @@ export class NamespaceNetwork implements Network {
     const { name, kind, links } = rule;
     if (kind === 'latency') return this.#filters!.set(rule);
     const rank = Object.keys(MODULES).indexOf(kind) * RULES_MAX + this.#rules++;
-    const tables = [...groupBy(links, ({ to }) => to)].map(([member, own]): Table => {
+    const tables = [...Map.groupBy(links, ({ to }) => to)].map(([member, own]): Table => {
       const senders = own.map(({ from }) => from);
       return { nft: this.#namespaces.wrap(member, [systemProgram('nft')]), chains: this.#chains(rule, senders) };
     });

@@ -4,7 +4,6 @@
  */
 
 import { setTimeout as delay } from 'node:timers/promises';
-import { groupBy } from '../../../../basics/group_by.ts';
 import { Prng } from '../../../../basics/prng.ts';
 import type { LinkRule } from '../../../members/network.ts';
 import { GamedayError } from '../../../model/error.ts';
@@ -74,7 +73,7 @@ export async function addToxics({ api, dialled }: Proxies, rule: LinkRule): Prom
 
 /** Applies `act` to all streams: concurrently across proxies, and sequentially within one proxy. */
 async function forEachStream(streams: readonly Stream[], act: (stream: Stream) => Promise<void>): Promise<void> {
-  const byProxy = groupBy(streams, ({ proxy }) => proxy);
+  const byProxy = Map.groupBy(streams, ({ proxy }) => proxy);
   await Promise.all(
     [...byProxy.values()].map(async (own) => {
       for (const stream of own) await act(stream);

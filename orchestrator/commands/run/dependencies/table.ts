@@ -1,7 +1,6 @@
 /** Formats the rows of `run --dependencies`: a table, the findings, and the result. */
 
 import { counted } from '../../../../basics/counted.ts';
-import { groupBy } from '../../../../basics/group_by.ts';
 import { listText } from '../../../../basics/list_text.ts';
 import { asTable, asWritten } from '../../../../basics/markdown_text.ts';
 import type { DependencyRow } from '../../../dependencies/index.ts';
@@ -69,7 +68,7 @@ function sentences(rows: readonly DependencyRow[]): string[] {
         return { name, whole, reason: whole.startsWith(`${name}: `) ? whole.slice(name.length + 2) : whole };
       }),
   );
-  return [...groupBy(all, ({ reason }) => reason)].map(([reason, same]) => {
+  return [...Map.groupBy(all, ({ reason }) => reason)].map(([reason, same]) => {
     if (same.length === 1) return same[0]!.whole;
     return `${same.length === rows.length ? 'all rows' : listText(same.map(({ name }) => name))}: ${reason}`;
   });

@@ -20,7 +20,7 @@ type Hook = (...given: (NodePlace | Plan | readonly NodePlace[])[]) => unknown;
 const { values } = parseArgs({ options: { manifest: { type: 'string' } } });
 const system = (await importUserModule(values.manifest!)).default as System;
 // Node writes the compile cache at exit, and this process may be killed.
-module.flushCompileCache?.();
+module.flushCompileCache();
 
 class Call {
   readonly #order: HookOrder;

@@ -90,7 +90,7 @@ const written = `${addressFile}.${process.pid}.new`;
 writeFileSync(written, `http://127.0.0.1:${(server.address() as AddressInfo).port}`, { flag: 'wx' });
 renameSync(written, addressFile);
 // Node writes the compile cache at exit, and the bridge is killed.
-module.flushCompileCache?.();
+module.flushCompileCache();
 
 // A driver emits 'error' when it loses its node. Without a listener that is thrown, as is a rejection that nobody awaits.
 process.on('uncaughtException', (error) => log.add('the driver reported', reasonOf(error)));

@@ -1,6 +1,5 @@
 import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
 import type { Connection } from '../../../../api/system.ts';
-import { deferred } from '../../../../basics/deferred.ts';
 import { type CallError, Pool } from './pool.ts';
 
 beforeEach(() => void jest.useFakeTimers());
@@ -67,7 +66,7 @@ test.each([
   [2000, 2],
 ])('when a call with 10 ms ends after %i ms, the next ones use connection %i', async (takesMs, next) => {
   const { call } = poolOf(1);
-  const answer = deferred<void>();
+  const answer = Promise.withResolvers<void>();
   const hasty = call(() => answer.promise, 10);
   await jest.advanceTimersByTimeAsync(takesMs);
   answer.resolve();
@@ -129,7 +128,7 @@ test.each([
   ['the node takes no more connections', 4, (number: number) => number > 1],
 ])('when %s, a call waits for a busy connection, and that is noted', async (_, size, refuses) => {
   const { call, seen } = poolOf(size, refuses);
-  const answer = deferred<void>();
+  const answer = Promise.withResolvers<void>();
   void call(() => answer.promise);
   await jest.advanceTimersByTimeAsync(1);
   const waiting = call();

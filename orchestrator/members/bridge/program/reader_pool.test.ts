@@ -1,6 +1,5 @@
 import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
 import type { Connection } from '../../../../api/system.ts';
-import { deferred } from '../../../../basics/deferred.ts';
 import type { CallError } from './pool.ts';
 import { ReaderPool } from './reader_pool.ts';
 
@@ -50,7 +49,7 @@ test('rejections and a closed socket cost no connection while the node takes no 
 
 test('a read that hangs leaves the other connection, and gives its own back when it ends', async () => {
   const { read } = await prepared();
-  const first = deferred<void>();
+  const first = Promise.withResolvers<void>();
   expect(await read(() => first.promise)).toBe('late: `read` has not finished after 2 s');
   expect(await read()).toBe(1);
   await read(never);

@@ -1,6 +1,5 @@
 import { Socket } from 'node:net';
 import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
-import { deferred } from '../../../../basics/deferred.ts';
 import { openSession } from './session.ts';
 import type { Address } from './sockets.ts';
 
@@ -31,7 +30,7 @@ function open(connect: () => unknown) {
 }
 
 test('a `connect` that hangs is given up, and what it returns later is closed', async () => {
-  const late = deferred<object>();
+  const late = Promise.withResolvers<object>();
   const { session, socket } = open(() => late.promise);
   const failure = session.catch(({ message }: Error) => message);
   await jest.advanceTimersByTimeAsync(3000);

@@ -13,7 +13,7 @@ type OnSocket = (socket: Socket, address: Address) => void;
 export type WatchSockets = <T>(onSocket: OnSocket, open: () => T) => T;
 
 /**
- * Changes `Socket` for the whole process. Node 20 has no diagnostics channel for `new Socket().connect()`.
+ * Changes `Socket` for the whole process. Node's diagnostics channel does not tell the address, and cannot prevent a connection.
  * @param beforeDial may throw to prevent the connection
  */
 export function watchSockets(beforeDial: (address: Address) => void): WatchSockets {

@@ -32,9 +32,7 @@ export interface Picture {
 
 /** A paragraph, a picture or a table. */
 export type Block =
-  | string
-  | Picture
-  | { readonly head: readonly string[]; readonly rows: readonly (readonly Cell[])[] };
+  string | Picture | { readonly head: readonly string[]; readonly rows: readonly (readonly Cell[])[] };
 
 export interface Section {
   readonly title: string;

@@ -24,6 +24,6 @@ export function recover(archive: Archive, config: ConsensusConfig): Restored | n
         certificates: archive.certificates(Math.max(1, node.height - config.limits.recentHeights + 1)),
       };
     const steps = replay(node, certificates, 2 * config.repeatTicks);
-    for (let step = steps.next(); !step.done; ) step = steps.next(archive.find(step.value));
+    for (let step = steps.next(); !step.done;) step = steps.next(archive.find(step.value));
   }
 }

@@ -1,5 +1,4 @@
 import { afterEach, expect, test } from '@jest/globals';
-import { deferred } from '../../../../basics/deferred.ts';
 import { temporaryFolder } from '../../../../basics/testing/folders.ts';
 import { freePorts } from '../../../../basics/testing/ports.ts';
 import { until } from '../../../../basics/until.ts';
@@ -104,7 +103,7 @@ test('a process that starts again gets a new tunnel', async () => {
 test('frames of a tunnel wait for a busy receiver', async () => {
   const { first, last, way } = await square();
   await until(() => way().forwarder !== undefined);
-  const { promise, resolve } = deferred<void>();
+  const { promise, resolve } = Promise.withResolvers<void>();
   last.busy = promise;
   for (const text of ['first', 'second']) first.send(3, Buffer.from(text));
   await until(() => last.frames.length > 0);

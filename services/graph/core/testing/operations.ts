@@ -1,6 +1,6 @@
 /** Operations at random, and what they must make: one after the other, in their order. */
 import { hash } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ElementState } from '../element.ts';
 import { compare, type Entry, type Operation, type PropertyValue, seal } from '../operation.ts';
 

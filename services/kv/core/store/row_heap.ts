@@ -195,7 +195,7 @@ export class RowHeap {
     const number = this.#emptiest();
     if (number === -1) return;
     const { bytes, used } = this.#segments[number]!;
-    for (let at = 0; at < used; ) {
+    for (let at = 0; at < used;) {
       const slot = u32(bytes, at);
       const length = u32(bytes, at + 4);
       const start = at + HEAD_BYTES;

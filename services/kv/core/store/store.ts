@@ -144,7 +144,7 @@ export class KvStore {
     assert(limit >= 1, `limit = ${limit}: requires at least 1`);
     const entries: KVEntry[] = [];
     const { pageBytes } = this.#limits;
-    for (let bytes = 0; entries.length < found.length && entries.length < limit && bytes <= pageBytes; ) {
+    for (let bytes = 0; entries.length < found.length && entries.length < limit && bytes <= pageBytes;) {
       const slot = this.#entries.slot(found[entries.length]!);
       entries.push(this.#entry(slot));
       bytes += this.#rows.length(slot);

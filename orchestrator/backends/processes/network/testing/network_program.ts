@@ -145,7 +145,7 @@ async function perform(experiment: Experiment): Promise<Outcome> {
   // Each packet has arrived or was counted. If not, the test shows which are missing.
   const dropped = findings.map(({ effect = '' }) => Number(/(\d+) packets? \w+ dropped/.exec(effect)?.[1] ?? 0));
   const isComplete = () => [...arrived.flat(), ...dropped].reduce((a, b) => a + b) >= 6 * experiment.packets;
-  for (const deadline = performance.now() + 10_000; !isComplete() && performance.now() < deadline; ) await delay(10);
+  for (const deadline = performance.now() + 10_000; !isComplete() && performance.now() < deadline;) await delay(10);
   const clientsReached = answers.filter((answer) => answer === 'echo').length;
   return { arrived, tcp, tcpAfterHeal, findings, clientsReached, sendErrors };
 }

@@ -6,7 +6,7 @@ import { Invariants } from './invariants.ts';
 
 /** The command that repeats a run. */
 export function describeRun(seed: number): string {
-  return `RAFT_SEED=${seed} RAFT_SEEDS=1 npm run node -- --experimental-vm-modules node_modules/jest/bin/jest.js raft/random`;
+  return `RAFT_SEED=${seed} RAFT_SEEDS=1 node --experimental-vm-modules node_modules/jest/bin/jest.js raft/random`;
 }
 
 const NODES_MAX = 5;

@@ -1,15 +1,41 @@
-/** Writes to the tool cache. This is plain JavaScript, because a clone needs it to obtain the Node that runs TypeScript. */
+/** Writes to the tool cache. */
 import { mkdir, mkdtemp, open, readdir, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { cacheDirectory } from './places.mjs';
-import { explainStartFailure, isOnNoexecMount, noexecFailure, StartFailure } from './start_failure.mjs';
+import type { Environment } from './distribution.ts';
+import { cacheDirectory } from './places.ts';
+import { explainStartFailure, isOnNoexecMount, noexecFailure, StartFailure } from './start_failure.ts';
 
 const TEMPORARY = '.tmp-';
 
-/** @type {typeof import('./cache.d.mts').fillCache} */
-export async function fillCache(entry, environment, signal, onWait) {
-  let lock;
+export interface CacheLock extends AsyncDisposable {
+  /** An empty directory beside the final place; gone when the lock is released. */
+  readonly workDirectory: string;
+  /** Empties the work directory. */
+  clear(): Promise<void>;
+  /** Moves each entry of the work directory to `<cache>/<name>/<version>`, in place of an entry of that name. */
+  place(): Promise<void>;
+}
+
+export interface CacheEntry<Found> {
+  /** Its folder in the cache, which has one lock. */
+  readonly name: string;
+  readonly version: string;
+  find(): Promise<Found | undefined>;
+  install(lock: CacheLock): Promise<Found>;
+}
+
+/**
+ * Installs an entry, unless another run does so first. Every program enters the cache here. Throws a `StartFailure` if the cache
+ * cannot be written, or if no program can run from it.
+ */
+export async function fillCache<Found>(
+  entry: CacheEntry<Found>,
+  environment: Environment,
+  signal: AbortSignal,
+  onWait: (detail: string) => void,
+): Promise<Found> {
+  let lock: CacheLock | undefined;
   try {
     lock = await lockCache(entry, environment, signal, () => onWait('for another run, which is installing it'));
     const meanwhile = await entry.find();
@@ -22,10 +48,11 @@ export async function fillCache(entry, environment, signal, onWait) {
     return await entry.install(lock);
   } catch (error) {
     const directory = cacheDirectory(environment);
-    const isOfCache = lock === undefined || error.path?.startsWith(directory) || error.code === 'ENOSPC';
-    if (signal?.aborted || error instanceof StartFailure || !isOfCache) throw error;
+    const { path, code, message } = error as NodeJS.ErrnoException;
+    const isOfCache = lock === undefined || path?.startsWith(directory) || code === 'ENOSPC';
+    if (signal.aborted || error instanceof StartFailure || !isOfCache) throw error;
     throw new StartFailure(
-      `cannot write ${directory}: ${error.message}`,
+      `cannot write ${directory}: ${message}`,
       'make that directory writable, or set XDG_CACHE_HOME to one that is',
     );
   } finally {
@@ -36,10 +63,14 @@ export async function fillCache(entry, environment, signal, onWait) {
 /**
  * Takes the lock that two runs share when they want the same distribution, and waits for it as long as `signal` allows. The
  * operating system releases it when its holder dies; what that one left half done is removed here.
- * @type {typeof import('./cache.d.mts').lockCache}
  */
-export async function lockCache({ name, version }, environment, signal, onWait) {
-  // The import is dynamic, so that the rest of this file works in a clone whose dependencies are not installed yet.
+export async function lockCache(
+  { name, version }: Pick<CacheEntry<unknown>, 'name' | 'version'>,
+  environment: Environment,
+  signal: AbortSignal,
+  onWait: () => void,
+): Promise<CacheLock> {
+  // The import is dynamic, so that a machine that cannot load the native module is told why.
   const { tryLock } = await import('fs-native-extensions').catch((error) => {
     throw (
       explainStartFailure("Gameday's installation", error.cause?.code === 'ERR_DLOPEN_FAILED' ? error.cause : error) ??
@@ -80,8 +111,8 @@ export async function lockCache({ name, version }, environment, signal, onWait) 
   }
 }
 
-/** What was at `target` goes with the work directory. @param {string} source @param {string} target */
-async function replace(source, target) {
+/** What was at `target` goes with the work directory. */
+async function replace(source: string, target: string): Promise<void> {
   const old = `${source}-old`;
   await rename(target, old).catch((error) => {
     if (error.code !== 'ENOENT') throw error;
