@@ -7,7 +7,12 @@ export default {
   testEnvironment: '<rootDir>/dev/checks/environment.cjs',
   testSequencer: '<rootDir>/dev/checks/sequencer.cjs',
   extensionsToTreatAsEsm: ['.ts'],
-  transform: { '^.+\\.ts$': ['@swc/jest', { jsc: { target: 'esnext', parser: { syntax: 'typescript' } } }] },
+  transform: {
+    '^.+\\.ts$': [
+      '@swc/jest',
+      { jsc: { target: 'esnext', parser: { syntax: 'typescript' }, experimental: { keepImportAttributes: true } } },
+    ],
+  },
   // Ends only what hangs: no test judges by it how fast something is.
   testTimeout: 300_000,
   // Of `test.concurrent`: more runs at once leave each other too little of two cores.

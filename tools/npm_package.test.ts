@@ -122,7 +122,7 @@ test.each([
 ])('%s is told with the remedy, and nothing is left behind', async (_, lines, reason) => {
   playNpm(`console.error(${JSON.stringify(lines.join('\n'))}); process.exitCode = 1;`);
   const message = await reasonWith(machine());
-  expect(message).toContain(`  npm           ${reason}`);
+  expect(message).toContain(`  npm              ${reason}`);
   expect(message).toMatch(
     /What to do: give npm access to its registry .*, or set GAMEDAY_ROCKSDB to the folder of version \^3/,
   );

@@ -310,7 +310,7 @@ describe('behind a proxy', () => {
     const surroundings = machine({ GAMEDAY_MIRROR: 'http://releases.invalid', [variable]: proxy.url });
     const tools = await obtain(['k6'], { surroundings });
     expect(tools.get('k6')?.source).toBe('release');
-    expect(new Set(proxy.requests)).toEqual(new Set(['releases.invalid:80']));
+    expect(new Set(proxy.requests)).toEqual(new Set(['releases.invalid']));
   });
 
   test('HTTPS_PROXY is used for https, and a failing tunnel is told', async () => {

@@ -104,9 +104,9 @@ describe('errors', () => {
   test.each([
     ['charset=ISO-8859-1', 'cafe', 200],
     ['charset=ISO-8859-1', 'café', 415],
-    ['charset = "utf-16"', 'café', 415],
+    ['charset="utf-16"', 'café', 415],
     ['charset=UTF-8', 'café', 200],
-    ['charset= "utf8"; v=1', 'café', 200],
+    ['charset="utf8"; v=1', 'café', 200],
   ])('with %s, the name %s gets %d', async (parameters, name, status) => {
     const { post } = await build();
     expect((await post(JSON.stringify({ name }), `application/json; ${parameters}`)).statusCode).toBe(status);

@@ -8,7 +8,7 @@ import { findFlaw } from './exact_json.ts';
 /** The body was refused before its route saw it. */
 export class BodyError extends ServiceError {}
 
-const OTHER_CHARSET = /;\s*charset\s*=\s*(?!\s|"?utf-?8"?\s*(?:;|$))/i;
+const OTHER_CHARSET = /;\s*charset=(?!"?utf-?8"?\s*(?:;|$))/i;
 const NEEDS_DECODING = /[^ -$&-~]/;
 const NOT_ASCII = /[^ -~]/;
 

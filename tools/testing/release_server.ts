@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { chmod, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { createServer, type RequestListener, type Server, type ServerResponse } from 'node:http';
+import { createServer, get, type RequestListener, type Server, type ServerResponse } from 'node:http';
 import { type AddressInfo, connect, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
@@ -42,13 +42,17 @@ export function serveMicromamba(binary: Buffer): Promise<LocalServer> {
   return serveRelease(new Map(names.flatMap((name) => [[name, binary] as const, [`${name}.sha256`, sum] as const])));
 }
 
-/** A forward proxy that tunnels every CONNECT to `target`, whatever host was asked for. */
+/** A forward proxy that passes every request and CONNECT on to `target`, whatever host was asked for. */
 export async function serveProxy(target: LocalServer): Promise<LocalServer> {
   const requests: string[] = [];
   const port = Number(new URL(target.url).port);
   const proxy = await listen(
     requests,
-    (_, response) => response.writeHead(400).end('tunnels only'),
+    (request, response) => {
+      const { host, pathname } = new URL(request.url!);
+      requests.push(host);
+      get(target.url + pathname, (answer) => answer.pipe(response.writeHead(answer.statusCode!, answer.headers)));
+    },
     (server) =>
       server.on('connect', (request, client: Socket, head) => {
         requests.push(request.url ?? '');

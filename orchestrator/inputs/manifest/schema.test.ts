@@ -81,7 +81,7 @@ describe('a mistake names the field, what is expected, and the nearest name', ()
     [{ faults: ['kil'] }, '`faults[0]` is "kil": expected kill or pause or restart or upgrade — did you mean "kill"?'],
     [
       { tools: ['etdc'] },
-      '`tools[0]` is "etdc": expected k6 or prometheus or promtool or toxiproxy-server or etcd or nats-server or alertmanager or amtool or otelcol-contrib or jaeger or grafana or micromamba or node or rocksdb — did you mean "etcd"?',
+      '`tools[0]` is "etdc": expected k6 or prometheus or promtool or toxiproxy-server or etcd or nats-server or alertmanager or amtool or otelcol-contrib or jaeger or grafana or micromamba or rocksdb — did you mean "etcd"?',
     ],
     [
       { release: { of: async () => '1', accepts: 'three' } },
