@@ -35,7 +35,7 @@ test.each([manifest.engines.node.replace('>=', ''), '26.100.0', '27.0.0'])('Node
   expect(runAsNode(version)).toMatchObject({ status: 3, stderr: '' });
 });
 
-test.each(['8.17.0', '24.11.0', '26.9.1'])('Node %s is refused in one line', (version) => {
+test.each(['20.18.1', '24.11.0', '26.9.1'])('Node %s is refused in one line', (version) => {
   expect(runAsNode(version)).toMatchObject({
     status: 4,
     stderr: `Gameday needs Node 26.10 or later, and this is ${version}: install a current version from https://nodejs.org.\n`,

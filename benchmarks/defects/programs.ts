@@ -39,7 +39,11 @@ export async function buildPrograms(): Promise<string> {
 
 /** The images have only what the programs of Debian need beside `/usr`, which the containers mount. */
 export function importImages(): void {
-  if (spawnSync('docker', ['image', 'inspect', ...IMAGES]).status === 0) return;
+  const javac = execFileSync('which', ['javac'], { encoding: 'utf8' }).trim();
+  const runtimes = [javac, process.execPath].map((program) => dirname(fs.realpathSync(program)));
+  const path = ['/opt', ...runtimes, ...fs.globSync('/usr/lib/postgresql/*/bin'), '/usr/sbin', '/usr/bin'].join(':');
+  const known = spawnSync('docker', ['image', 'inspect', ...IMAGES], { encoding: 'utf8' });
+  if (known.status === 0 && known.stdout.includes(`"PATH=${path}"`)) return;
   const root = fs.mkdtempSync(join(tmpdir(), 'gameday-defects-'));
   try {
     for (const folder of ['etc', 'tmp', 'opt']) fs.mkdirSync(join(root, folder));
@@ -50,8 +54,6 @@ export function importImages(): void {
     for (const folder of ['bin', 'lib', 'lib64']) fs.symlinkSync(`usr/${folder}`, join(root, folder));
     // This program acts by the name under which it is called. It is the server, too.
     fs.symlinkSync('/usr/bin/redis-check-rdb', join(root, 'opt/redis-server'));
-    const java = dirname(fs.realpathSync('/usr/bin/java'));
-    const path = ['/opt', java, ...fs.globSync('/usr/lib/postgresql/*/bin'), '/usr/sbin', '/usr/bin'].join(':');
     const archive = execFileSync('tar', ['-c', '.'], { cwd: root, maxBuffer: 2 ** 26 });
     for (const image of IMAGES) {
       execFileSync('docker', ['import', '--change', `ENV PATH=${path}`, '-', image], { input: archive });

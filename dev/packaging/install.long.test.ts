@@ -112,7 +112,6 @@ test('packing leaves the clone as it was', async () => {
 test('installed in an empty folder it is small, warns of nothing, and tests a cluster', async () => {
   expect((await run('node', ['--version'], project)).stdout).toBe(`v${oldest}\n`);
   // npm warns of install scripts unless they are bundled. OpenTelemetry's SDK brings one, so package.json bundles it.
-  // It also bundles @exodus/bytes, which runs on the oldest Node but asks for 20.19.
   expect(`${installation.stdout}${installation.stderr}`).not.toMatch(/warn/i);
   expect(bytesOf(join(project, 'node_modules'))).toBeLessThan(120e6);
 

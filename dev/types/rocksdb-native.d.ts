@@ -46,6 +46,7 @@ declare module 'rocksdb-native' {
   export default class RocksDB {
     constructor(path: string, options?: Options);
     ready(): Promise<void>;
+    compactRange(start: Uint8Array, end: Uint8Array): Promise<void>;
     /** @param options.autoDestroy after it was read */
     read(options: { capacity: number; autoDestroy: boolean }): ReadBatch;
     write(options: { capacity: number }): WriteBatch;

@@ -50,7 +50,9 @@ export async function isAtHand(own: OwnProgram, signal: AbortSignal): Promise<bo
   const context = { surroundings: thisMachine(), signal };
   const { source, key } = await identify(own, undefined);
   if (await findProgram(key, context.surroundings)) return true;
-  return typeof (await findGo(needOfModule(source), context)) !== 'string';
+  // Asked in the module's folder, an older Go would download a toolchain.
+  const { version } = needOfModule(source);
+  return typeof (await findGo({ version }, context)) !== 'string';
 }
 
 async function identify({ name, folder }: OwnProgram, wanted: string | undefined) {

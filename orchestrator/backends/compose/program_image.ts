@@ -14,6 +14,6 @@ export async function importHelper(copy: string, { options }: RunContext, signal
     onProgress: (progress) => options.emit({ type: 'tool', progress }),
   });
   const { create } = await import('tar');
-  const input = Readable.from(create({ cwd: folder, portable: true }, [name]));
+  const input = Readable.from(create({ cwd: folder, portable: true, strict: true }, [name]));
   await docker(['import', '-', helperImage(copy, name)], { input, signal });
 }

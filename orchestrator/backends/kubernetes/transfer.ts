@@ -34,7 +34,7 @@ export async function sendOrder(
       'KUBERNETES',
       `the image has Gameday ${version}, and this is ${gamedayVersion}: rebuild the image`,
     );
-  const options = { cwd: '/', gzip: true, portable: true, noDirRecurse: true, follow: true };
+  const options = { cwd: '/', gzip: true, portable: true, noDirRecurse: true, follow: true, strict: true };
   const archive = create(
     options,
     files.map((file) => `.${file}`),

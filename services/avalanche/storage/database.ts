@@ -6,7 +6,7 @@ import { makeSyncedDirectory } from '../../kit/synced_directory.ts';
 import { ArchiveDamagedError, explain } from './errors.ts';
 import { findLogDamage } from './log_damage.ts';
 import { type Datasync, LogSync } from './log_sync.ts';
-import { compactRange, loadRocksDB } from './rocksdb.ts';
+import { loadRocksDB } from './rocksdb.ts';
 
 export type Operation =
   | { readonly type: 'put'; readonly key: Uint8Array; readonly value: Uint8Array }
@@ -122,7 +122,7 @@ export class Database {
   /** Frees the disk space of what was deleted. */
   async compact({ gte, lt }: KeyRange): Promise<void> {
     try {
-      await compactRange(this.#rocks, gte, lt);
+      await this.#rocks.compactRange(gte, lt);
     } catch (error) {
       throw explain(this.directory, error);
     }
