@@ -7,9 +7,10 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from '@jest/globals';
-import { catalogue, distributionOf, toolNames } from './catalogue.ts';
+import { catalogue, toolNames } from './catalogue.ts';
 import { installPackage } from './npm_package.ts';
 import { obtain } from './obtain.ts';
+import lock from './rocksdb/package-lock.json' with { type: 'json' };
 import { survey } from './survey.ts';
 import { folderForAllTests } from './testing/folders.ts';
 import { serveRelease } from './testing/release_server.ts';
@@ -34,7 +35,7 @@ test('the real tools are found or obtained, and the survey agrees', async () => 
 /** A registry that has each package in the pinned version, with other content than was published. */
 function answerAsRegistry(url: string, path: string, response: ServerResponse): void {
   const name = path.slice(1);
-  const { version } = distributionOf('rocksdb');
+  const version = (lock.packages as Record<string, { version?: string }>)[`node_modules/${name}`]?.version ?? '';
   if (path.endsWith('.tgz')) response.end(gzipSync('something else'));
   else
     response.end(

@@ -18,7 +18,7 @@ test('an unknown stage is refused with the list of stages', async () => {
 });
 
 test('a file that is named runs alone, in the stage that it belongs to', async () => {
-  const { code, output } = await check('dev/checks/time_limits.test.ts');
+  const { code, output } = await check('basics/free_bytes.test.ts');
   expect(output).toMatch(/✓ passed {2}unit +\d+\.\d s {2}1 passed, 0 failed in 1 file/);
   expect(output).not.toMatch(/types|lint|integration/);
   expect(code).toBe(0);

@@ -138,6 +138,8 @@ async function copyLibraries(binary: string, root: string): Promise<void> {
   // ldd fails for a static program.
   const listed = await run(['ldd', binary]).catch(() => '');
   for (const [library] of listed.matchAll(/\/\S+(?= \(0x)/g)) await copy(library, join(root, library));
+  // The loader needs its cache for libraries outside the usual folders.
+  await copy('/etc/ld.so.cache', join(root, 'etc/ld.so.cache'));
 }
 
 /** The production dependencies, and RocksDB. */

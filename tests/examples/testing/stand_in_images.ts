@@ -148,7 +148,9 @@ function fill(root: string, { programs, folders, files, writable = [] }: StandIn
   const libraries = Object.keys(withShell).flatMap(
     (program) => spawnSync('ldd', [program], { encoding: 'utf8' }).stdout.match(/(?<=\s)\/\S+(?= \(0x)/g) ?? [],
   );
-  const copied = { ...Object.fromEntries(libraries.map((path) => [path, path])), ...withShell, ...folders };
+  // The loader needs its cache for libraries outside the usual folders.
+  const loaded = [...libraries, '/etc/ld.so.cache'];
+  const copied = { ...Object.fromEntries(loaded.map((path) => [path, path])), ...withShell, ...folders };
   for (const [from, to] of Object.entries(copied)) cpSync(from, join(root, to), { recursive: true, dereference: true });
   const accounts = {
     '/etc/passwd': 'root:x:0:0::/:\npostgres:x:70:70::/tmp:\nnobody:x:65534:65534::/:\n',
