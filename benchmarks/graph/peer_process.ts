@@ -5,6 +5,7 @@
 import { channel } from 'node:diagnostics_channel';
 import { mkdirSync } from 'node:fs';
 import { createServer } from 'node:http';
+import { createRequire } from 'node:module';
 import { createServer as createSocketServer } from 'node:net';
 import { join } from 'node:path';
 import { WebSocket } from 'ws';
@@ -109,7 +110,10 @@ async function serveGun(): Promise<void> {
 }
 
 async function serveYjs(): Promise<void> {
-  const { setupWSConnection, setPersistence } = await import('@y/websocket-server/utils');
+  // Only the CommonJS build loads without y-leveldb, which package.json leaves out.
+  const { setupWSConnection, setPersistence }: typeof import('@y/websocket-server/utils') = createRequire(
+    import.meta.url,
+  )('@y/websocket-server/utils');
   const { WebSocketServer } = await import('ws');
   const web = createServer((_request, response) => response.end('ok')).listen(Number(port), HOST);
   const sockets = new WebSocketServer({ server: web });

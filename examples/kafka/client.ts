@@ -58,7 +58,8 @@ export async function connectBroker(node: Required<NodePlace>, plan: Plan): Prom
 
   return {
     async shards() {
-      const { topics } = await kafka.metadataV12.api.async(socket, [TOPIC]);
+      // Without `false`, asking for the topic creates it, with one partition and no replica.
+      const { topics } = await kafka.metadataV12.api.async(socket, [TOPIC], false);
       const held = topics[0]!.partitions.filter(({ replicaNodes }) => replicaNodes.includes(node.id));
       return Object.fromEntries(
         held.map((each) => [each.partitionIndex, each.leaderId === node.id ? 'leader' : 'follower']),
