@@ -106,6 +106,7 @@ async function serveGun(): Promise<void> {
     localStorage: false,
     multicast: false,
     axe: false,
+    stats: false,
   });
 }
 

@@ -37,8 +37,8 @@ describe.each([
   });
 });
 
-test('.ci/run leaves out nothing that a pull request has to pass', () => {
-  expect(testCommands(read('.ci/run'))).toContainEqual(['ci', '--strict']);
+test('.ci/run leaves out only the test that pulls an image', () => {
+  expect(testCommands(read('.ci/run'))).toContainEqual(['ci', '--strict', '--without', 'image-registry']);
 });
 
 test('no job asks sudo to keep the environment, which the sudo of Ubuntu 26.04 does not do', () => {
