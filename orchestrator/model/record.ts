@@ -23,6 +23,7 @@ import type { RoutesRecord } from './routes.ts';
 import { describeParameters, type FaultParameters, type FaultPlan, type Scenario } from './scenario.ts';
 import type { UnscrapedTarget } from './scrape_targets.ts';
 import type { ShardMap } from './shards.ts';
+import type { Incident } from './timeline/incident.ts';
 import type { NodeVersion, UpgradedNode } from './upgrades.ts';
 import type { EpochMs, Span, Verdict } from './verdict.ts';
 
@@ -226,6 +227,8 @@ export interface RunRecord {
   /** Where `watch` reaches the run's Prometheus while the run lasts. It is absent before 0.6.0. */
   readonly prometheusUrl?: string;
   readonly faults: readonly FaultRecord[];
+  /** In the order of time. Absent if the load was not recorded, and in older records. */
+  readonly incidents?: readonly Incident[];
   /** The processes and containers that ended without a fault; absent if there are none, and in older records. */
   readonly exits?: readonly ExitRecord[];
   /** What was served before a load with `of_peak_max`. `scenario.load` then has the rate derived from it. */
