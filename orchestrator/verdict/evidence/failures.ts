@@ -1,6 +1,6 @@
 /** Finds failures outside faults that no objective, alert or threshold judges. */
 
-import { counted, grouped } from '../../../basics/counted.ts';
+import { grouped } from '../../../basics/counted.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { type LoadCheck, type LoadSummary, operationsOf, totalOf, usesLibrary } from '../../programs/k6/summary.ts';
 import { canFail } from '../thresholds.ts';
@@ -14,7 +14,6 @@ import {
   type Load,
   missing,
   type RawFinding,
-  shown,
   wasJudged,
 } from './inputs.ts';
 import { NOUNS, nodeResponses, served, sum } from './requests.ts';
@@ -30,8 +29,6 @@ const FAILED_FEW = 2;
  * scenario may want its load to make an alert fire.
  */
 const INTENDED_MAX = 0.5;
-/** The share of iterations that may throw. A rare exception is a failed operation; more of them hide what failed. */
-const THROWN_MAX = 0.01;
 
 /** The share of the iterations that ended while a fault was in force. */
 export function disturbedShare({ traffic: { iterations } }: Load): number {
@@ -42,24 +39,9 @@ export function disturbedShare({ traffic: { iterations } }: Load): number {
  * Whether the failures exceed the share `most`. k6 reports only totals, so as many failures are excused as the share of
  * iterations that ended during faults.
  */
-function isTooMany(failed: number, of: number, load: Load, most: number): boolean {
+export function isTooMany(failed: number, of: number, load: Load, most: number): boolean {
   const share = disturbedShare(load);
   return failed - share * of > (1 - share) * of * most;
-}
-
-export function exceptionFindings(load: Load): RawFinding[] {
-  const { summary, thrown, exception } = load;
-  const iterations = totalOf(summary, 'iterations');
-  // The library does not throw during faults. A plain script throws when it cannot connect or parse a response.
-  const isHiding = usesLibrary(summary)
-    ? thrown > iterations * THROWN_MAX
-    : isTooMany(thrown, iterations, load, THROWN_MAX);
-  if (!isHiding) return thrown === 0 ? [] : [shown(`${counted(thrown, 'iteration')} ended with an exception`)];
-  return [
-    missing(
-      `the load script threw an exception in ${grouped(thrown)} of ${grouped(iterations)} iterations: ${exception}`,
-    ),
-  ];
 }
 
 export function loopFindings(load: Load): RawFinding[] {

@@ -14,7 +14,8 @@ import { operationsOf, totalOf, usesLibrary } from '../../programs/k6/summary.ts
 import { EXIT_CODE_THRESHOLDS, faultWindows, hasLoaded } from '../facts.ts';
 import { thresholdsWithoutSamples } from '../thresholds.ts';
 import { clientFindings } from './clients.ts';
-import { checksOfLoad, disturbedShare, exceptionFindings, failureFindings, loopFindings } from './failures.ts';
+import { exceptionFindings } from './exceptions.ts';
+import { checksOfLoad, disturbedShare, failureFindings, loopFindings } from './failures.ts';
 import { type EvidenceInput, isDrill, type Load, missing, type RawFinding, shown } from './inputs.ts';
 import { peakFindings } from './peak.ts';
 import { receivedFindings } from './received.ts';
