@@ -47,6 +47,8 @@ export interface Member extends Capabilities {
 
   /** Adds what the backend knows to the answer of `client`, such as a health check. A reason may be vague unless it is needed. */
   readiness?(client: Pick<NodeClient, 'readiness' | 'listens'>, needsReason: boolean): Promise<true | string>;
+  /** Set if the backend has a readiness check for it: the result that the backend follows anyway, or else `unknown`. */
+  readonly health?: 'healthy' | 'unhealthy' | 'unknown' | undefined;
   /** Takes the place of the manifest's probe. */
   readonly serves?: NodeClient['serves'] | undefined;
 }

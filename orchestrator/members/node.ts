@@ -56,6 +56,8 @@ export class ClusterNode<M extends Member = Member> {
   readonly membership: NodeMembership | undefined;
   /** The time from its first start until the cluster served, if that start was seen. */
   startMs: number | undefined;
+  /** The latest readiness check that has ended, whoever asked, with the time at which it began. */
+  lastCheck: { readonly at: number; readonly isReady: boolean } | undefined;
   readonly #around: Surroundings;
   /** The manifest as its group sees it. */
   readonly #manifest: SystemManifest;
@@ -136,6 +138,11 @@ export class ClusterNode<M extends Member = Member> {
   /** Whether it is known to serve when it is ready. Otherwise only its port is open. */
   get showsService(): boolean {
     return (this.#manifest.connect ?? this.#manifest.paths?.ready) !== undefined;
+  }
+
+  /** What is known of its readiness without asking. Undefined if it has no check other than an open port. */
+  get health(): Member['health'] {
+    return this.member.health ?? (this.showsService && !this.isAuxiliary ? 'unknown' : undefined);
   }
 
   /** Undefined unless it runs on this machine. */
@@ -243,6 +250,13 @@ export class ClusterNode<M extends Member = Member> {
   }
 
   async #readiness(needsReason: boolean): Promise<true | string> {
+    const at = Date.now();
+    const answer = await this.#check(needsReason);
+    if (at >= (this.lastCheck?.at ?? at)) this.lastCheck = { at, isReady: answer === true };
+    return answer;
+  }
+
+  async #check(needsReason: boolean): Promise<true | string> {
     const down = this.sidecars.find(({ state }) => state === 'stopped');
     if (down !== undefined && this.state === 'running')
       return `its sidecar ${down.group} ${down.exitStatus ? exitText(down.exitStatus) : 'is not running'}`;

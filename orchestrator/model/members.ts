@@ -17,7 +17,7 @@ export interface MemberState {
   /** Set while it is not added yet, is removed, or is being replaced. Its state is then `stopped`. */
   readonly isOutside?: true;
   /** Set while it runs and fails its readiness check. Absent in older records. */
-  readonly isUnready?: true;
+  readonly isUnready?: true | undefined;
   /** The role that it claims, such as `leader`. */
   readonly role?: string;
   /** In a system with shards, such as `leader of shard 0, follower of shard 1`. */

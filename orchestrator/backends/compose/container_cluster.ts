@@ -92,6 +92,7 @@ async function containersAsMembers(ready: ReadyCopy, options: ClusterOptions, ru
       stopTimeout: stopTimeoutOf(initial, manifest),
       probe,
       serves: probe && paths?.probe ? servesAt(address.url + paths.probe) : undefined,
+      hasOwnTest: hasOwnTest === true,
       needsHealth: initial.health === 'healthy' && initial.healthCheck !== undefined && !hasOwnTest,
       // A service that shows nothing of its purpose is taken for a job if it ends before the load, and else for a worker.
       isJobNow: () => isJob(service, layout) || (!isMeantToLast(service, layout) && run.journal.record.load === null),

@@ -31,6 +31,8 @@ export interface ContainerOptions
   readonly stopTimeout: Supervisor['stopTimeout'];
   /** Takes the place of the manifest's test of readiness. */
   readonly probe?: Probe | undefined;
+  /** Whether its test of readiness asks for more than any answer at its port. */
+  readonly hasOwnTest: boolean;
   /** Whether the container is ready only if its health check passes. */
   readonly needsHealth: boolean;
   /** Whether an end with code 0 at this moment is that of a job. */
@@ -92,6 +94,12 @@ export class ContainerNode implements Member {
 
   get state(): NodeState {
     return this.#held ?? (this.exit === undefined ? 'running' : 'stopped');
+  }
+
+  get health(): Member['health'] {
+    const { needsHealth, hasOwnTest, inspected } = this.#options;
+    if (needsHealth && inspected().healthCheck !== undefined) return this.#isHealthy ? 'healthy' : 'unhealthy';
+    return hasOwnTest ? 'unknown' : undefined;
   }
 
   /** Whether it has ended as a job does. */

@@ -140,10 +140,10 @@ describeWithDocker('containers', () => {
       const marks = readLogMarks(join(playground.runDirectory, 'logs')).get('container-cache.log')!;
       expect(marks[0]![0]).toBeLessThan(injectedAt!);
       expect(marks.at(-1)![0]).toBeGreaterThan(healedAt!);
-      expect(members!.find(({ name }) => name === 'cache')).toMatchObject({
-        log: 'logs/container-cache.log',
-        states: [{ state: 'running' }, { state: 'stopped' }, { state: 'running' }],
-      });
+      const { log, states } = members!.find(({ name }) => name === 'cache')!;
+      expect(log).toBe('logs/container-cache.log');
+      const lane = states.map(({ state, isUnready }) => (isUnready ? 'unready' : state));
+      expect(lane.join(' ')).toMatch(/^running (unready )?stopped (unready )?running$/);
       expect(starts('all')).toHaveLength(2);
       expect(starts('api')).toHaveLength(1);
       expect(clientsServedAt).toBeGreaterThan(injectedAt! + 4000);

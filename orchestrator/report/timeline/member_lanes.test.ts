@@ -24,6 +24,15 @@ test('a lane has the role of a node that is cut off, and an end that no fault or
   ]);
 });
 
+test('a lane shows when a member runs and is not ready', () => {
+  const states = [
+    { at: at(0.1), state: 'running' },
+    { at: at(11), state: 'running', isUnready: true },
+    { at: at(22), state: 'running' },
+  ] as const;
+  expect(lanes({ node: 1 }, [{ name: 'node 0', states }])).toEqual([['0 up', '11 not ready', '22 up']]);
+});
+
 test('a node that is in both groups is not cut off', () => {
   expect(
     lanes({

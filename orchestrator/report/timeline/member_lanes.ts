@@ -1,4 +1,4 @@
-/** A lane for each member of the cluster: up, down, paused or cut off, and its role. */
+/** A lane for each member of the cluster: up, not ready, down, paused or cut off, and its role. */
 
 import { LEADER } from '../../model/bridge.ts';
 import { FAULTS } from '../../model/fault_kinds.ts';
@@ -62,8 +62,9 @@ function describe(
   if (state !== 'running' && state !== 'silent') return STATE_BARS[state];
   const others = faults.filter((fault) => !isStopping(fault) && !isPausing(fault));
   const conditions = [...new Set(others.flatMap((fault) => condition(fault) ?? []))];
-  const words = [...(state === 'silent' ? ['no answer'] : role === undefined ? [] : [shards ?? role]), ...conditions];
-  const base = state === 'silent' ? 'silent' : role === LEADER || role === 'primary' ? 'leader' : 'up';
+  const trouble = state === 'silent' ? 'no answer' : seen?.isUnready && 'not ready';
+  const words = [trouble ?? [], role === undefined ? [] : (shards ?? role), conditions].flat();
+  const base = trouble ? 'silent' : role === LEADER || role === 'primary' ? 'leader' : 'up';
   return {
     kind: conditions.length > 0 ? `${base} struck` : base,
     text: words.join(', ') || 'up',

@@ -57,7 +57,9 @@ function sequelOfRestarts(exit: ExitRecord, record: RunRecord): 'runs' | 'open' 
   // A run that is under way may still show that.
   const end = phases.find(({ name }) => name === 'stopping')?.from;
   if (end === undefined) return 'runs';
-  const last = members[position]?.states.findLast(({ at }) => at < end);
+  const last = members[position]?.states.findLast(
+    ({ at, state }, place, all) => at < end && state !== all[place - 1]?.state,
+  );
   if (last?.state === 'running' && end - Math.max(last.at, restarts.at(-1)!) >= CALM_MS) return 'runs';
   const allowedMs = scenario.objectives.recovery ? scenario.objectives.recovery.value * 1000 : AFTER_HEAL_MS;
   return end < healedAt + allowedMs + CALM_MS ? 'open' : undefined;
