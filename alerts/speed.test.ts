@@ -2,7 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { parse } from 'yaml';
-import { isNeverExcused, speedDependence } from '../orchestrator/model/speed.ts';
+import { analysisOf } from '../orchestrator/inputs/rules/analysis.ts';
+import { isNeverExcused } from '../orchestrator/model/speed.ts';
 
 interface Rule {
   readonly alert?: string;
@@ -14,10 +15,11 @@ const alerts = readdirSync(import.meta.dirname)
   .filter((file) => file.endsWith('.rules.yml'))
   .flatMap((file): { rules: Rule[] }[] => parse(readFileSync(join(import.meta.dirname, file), 'utf8')).groups)
   .flatMap(({ rules }) => rules)
-  .filter(({ alert }) => alert !== undefined);
+  .filter(({ alert }) => alert !== undefined)
+  .map((rule) => ({ ...rule, ...analysisOf(rule) }));
 
 test('a rule that a slow machine excuses declares it', () => {
-  const inferred = alerts.filter((rule) => speedDependence(rule) !== (rule.annotations.depends_on_speed ?? 'never'));
+  const inferred = alerts.filter((rule) => rule.dependsOnSpeed !== (rule.annotations.depends_on_speed ?? 'never'));
   expect(inferred.map(({ alert }) => alert)).toEqual([]);
 });
 

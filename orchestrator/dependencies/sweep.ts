@@ -9,6 +9,7 @@ import type { SharedStack } from '../context/shared_stack.ts';
 import { makeFolder } from '../files/data_directory.ts';
 import { replaceFile } from '../files/replace_file.ts';
 import { rulesOf } from '../inputs/project.ts';
+import { alwaysFires } from '../inputs/rules/analysis.ts';
 import type { ScenarioSource } from '../inputs/scenario/document.ts';
 import { missingFor } from '../inputs/scenario/fault_support.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
@@ -114,7 +115,6 @@ function usage(message: string): GamedayError {
 
 async function ownAlerts({ root }: Engine, base: LoadedScenario): Promise<string[]> {
   const { alerts } = await rulesOf(root, base);
-  const alwaysFires = (expr: string) => /^\s*vector\(\d+\)\s*$/.test(expr);
   return [...alerts]
     .filter(([, rules]) => rules.some((rule) => isOwnRule(rule) && !alwaysFires(rule.expression.text)))
     .map(([name]) => name);

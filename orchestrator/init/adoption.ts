@@ -12,6 +12,7 @@ import { readProject } from '../inputs/compose/reading.ts';
 import { readScrapeJobs } from '../inputs/compose/scrape_jobs.ts';
 import { whyLeftOut } from '../inputs/compose/services.ts';
 import { mayPush } from '../inputs/compose/telemetry.ts';
+import { alwaysFires } from '../inputs/rules/analysis.ts';
 import { labelMatchers, readExpression, type Selector, selectorsOf } from '../inputs/rules/expression.ts';
 import { type FileRule, readRuleFile } from '../inputs/rules/file.ts';
 import { GamedayError } from '../model/error.ts';
@@ -266,7 +267,7 @@ function jobsNamedBy(rules: readonly FileRule[]): string[] {
 
 /** Returns the watchdogs, which fire in every run, whatever the system does. */
 export function unfitAlerts(rules: readonly FileRule[]): AlertNotJudged[] {
-  const watchdogs = rules.flatMap(({ alert, expr }) => (alert && /^\s*vector\(\d+\)\s*$/.test(expr) ? alert : []));
+  const watchdogs = rules.flatMap(({ alert, expr }) => (alert && alwaysFires(expr) ? alert : []));
   return [...new Set(watchdogs)].map((alert) => ({ alert, reason: 'it always fires' }));
 }
 

@@ -13,34 +13,24 @@ export type DeclaredDependence = (typeof SPEED_DEPENDENCES)[number];
 export type SpeedDependence = DeclaredDependence | 'progress_outside_faults';
 
 interface Rule {
-  readonly expr: string;
   readonly annotations: Readonly<Record<string, string>>;
+  readonly dependsOnSpeed: SpeedDependence;
 }
 
-/** Returns what the rule declares. An unknown value excuses nothing. */
-export function speedDependence(rule: Rule): SpeedDependence {
-  const declared = rule.annotations.depends_on_speed;
-  if (declared === undefined) return undeclaredDependence(rule);
-  return SPEED_DEPENDENCES.find((known) => known === declared) ?? 'never';
+/** Returns what the annotations declare. An unknown value excuses nothing. */
+export function declaredDependence({
+  depends_on_speed: declared,
+}: Rule['annotations']): DeclaredDependence | undefined {
+  return declared === undefined ? undefined : (SPEED_DEPENDENCES.find((known) => known === declared) ?? 'never');
 }
 
 /** Whether the rule reports a violation of safety: it declares `never`, or lasting damage that is not about speed. */
-export function isNeverExcused(rule: Rule): boolean {
-  const { depends_on_speed: declared, stays } = rule.annotations;
-  return (declared ?? stays) !== undefined && speedDependence(rule) === 'never';
+export function isNeverExcused({ annotations, dependsOnSpeed }: Rule): boolean {
+  return (annotations.depends_on_speed ?? annotations.stays) !== undefined && dependsOnSpeed === 'never';
 }
 
 /** Returns the rule with a criterion's declaration in place of its own. A rule on safety stays as it is. */
 export function withSpeedDependence<Given extends Rule>(rule: Given, declared: DeclaredDependence | undefined): Given {
   if (declared === undefined || isNeverExcused(rule)) return rule;
-  return { ...rule, annotations: { ...rule.annotations, depends_on_speed: declared } };
-}
-
-/** Rules from before 0.6.0, also those of stored runs, have no annotation. They keep the meaning that they had. */
-function undeclaredDependence({ expr, annotations: { description = '' } }: Rule): SpeedDependence {
-  const format = /\{\{\s*\$value\s*\|\s*(humanizeDuration|humanizePercentage|printf "%\.\df")\s*\}\}/;
-  if (format.exec(description)?.[1] === 'humanizeDuration') return 'latency';
-  return /k6_operations_total|k6_dropped_iterations_total|:operations:/.test(expr)
-    ? 'progress_outside_faults'
-    : 'never';
+  return { ...rule, dependsOnSpeed: declared, annotations: { ...rule.annotations, depends_on_speed: declared } };
 }

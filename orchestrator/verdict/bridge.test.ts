@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals';
+import { parseRules } from '../inputs/rules/rule_set.ts';
 import { concludeRun } from './conclusion.ts';
 import { type Given, inputOf } from './testing/evidence.ts';
 
@@ -7,7 +8,14 @@ const BUSY = { url, bottleneck: 'the bridge was busy' };
 const LATE = { url, delay: 'the bridge was late' };
 const LATENCY = 'histogram_quantile(0.99, rate(k6_operation_duration_seconds[5s])) > 1';
 
-const verdictWith = (bridge: object, given: Given = {}) => concludeRun(inputOf({ ...given, record: { bridge } }));
+const recording = { record: 'run:operations:success_ratio15s', expr: 'rate(k6_operations_total[15s])' };
+const rules = parseRules(
+  [{ name: 'a.yml', text: JSON.stringify({ groups: [{ name: 'g', rules: [recording] }] }) }],
+  1000,
+);
+
+const verdictWith = (bridge: object, given: Given = {}) =>
+  concludeRun({ ...inputOf({ ...given, record: { bridge } }), rules });
 
 test('a run whose bridge was the bottleneck does not pass; short delays alone take no pass away', () => {
   expect(verdictWith(BUSY)).toMatchObject({ result: 'inconclusive', reasons: ['the bridge was busy'] });
@@ -34,9 +42,17 @@ test.each([
   ['gameday_acknowledged_writes_lost > 0', BUSY, 'fail'],
   ['run:stale_reads:checked > 0', BUSY, 'fail'],
   ['sum(gameday_role_leader) > 1', BUSY, 'fail'],
+  ['checksum_errors_total > 0', BUSY, 'fail'],
+  ['corrupt_blocks{seen_by="k6_checks"} > 0 # not k6_operation_duration_seconds', BUSY, 'fail'],
 ])('%s fired, with the bridge %j: %s', (expr, bridge, result) => {
   const alerts = [{ alert: 'A', result: 'fail' as const, reason: 'fired', expr, firing: [] }];
   expect(verdictWith(bridge, { alerts }).result).toBe(result);
+});
+
+test('the bridge excuses no rule that declares `never`', () => {
+  const annotations = { depends_on_speed: 'never' };
+  const alerts = [{ alert: 'A', result: 'fail' as const, reason: 'fired', expr: 'k6_checks_rate < 1', annotations }];
+  expect(verdictWith(BUSY, { alerts }).result).toBe('fail');
 });
 
 test('a second leader that was expected and not seen is not blamed on the system', () => {

@@ -5,6 +5,7 @@
 
 import type { CheckerFinding } from '../../checkers/index.ts';
 import { CHECKERS, type Checker, recordedFinding } from '../inputs/checkers/list.ts';
+import { analysisOf } from '../inputs/rules/analysis.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { CriterionResult } from '../model/verdict.ts';
 import { watchesTest } from './evidence/inputs.ts';
@@ -12,13 +13,11 @@ import { faultWindows } from './facts.ts';
 import { findingText } from './finding_text.ts';
 import { activeFaults } from './sentence.ts';
 
-/** A rule that waits for a checker names it: `gameday_checker_pending{checker="linearizability"}`. */
-const waitsFor = (expr: string, checker: string) => expr.includes(`checker="${checker}"`);
-
 /** Adds the checkers' findings to the reasons of their criteria. Stored criteria may have them already, and do not get them twice. */
 export function withCheckerReasons(record: RunRecord, criteria: readonly CriterionResult[]): CriterionResult[] {
   return criteria.map((criterion) => {
-    const checkers = CHECKERS.filter(({ name }) => waitsFor(criterion.expr, name));
+    const awaited = analysisOf(criterion).checkers;
+    const checkers = CHECKERS.filter(({ name }) => awaited.includes(name));
     const missing = CHECKERS.filter(({ name }) => criterion.firing.some(({ labels }) => labels.checker === name));
     if (criterion.result === 'inconclusive' || (criterion.result === 'fail' && watchesTest(criterion)))
       return withProblems(record, criterion, checkers.length > 0 ? checkers : missing);

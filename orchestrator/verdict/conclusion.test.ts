@@ -12,7 +12,7 @@ function conclude(changes: Partial<RunRecord>, results: readonly CriterionResult
   const load = { ...input.load!, crossed };
   return concludeRun({
     record: { ...input.record, ...changes },
-    results: results.map((each) => ({ ...each, firing: [] })),
+    results: results.map((each) => ({ ...each, expr: each.expr ?? '', firing: [] })),
     alerts,
     load,
   });

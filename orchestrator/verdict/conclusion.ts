@@ -1,5 +1,6 @@
 /** Makes the one list of findings of a run, and derives the verdict from it. Pure. */
 
+import { analysisOf, isInSeconds } from '../inputs/rules/analysis.ts';
 import { blockedText, likeliest } from '../model/blocked.ts';
 import { EVIDENCE_KINDS, EVIDENCE_TITLES, type Evidence, type EvidenceKind, isPlaceholder } from '../model/evidence.ts';
 import { type Finding, type FindingKind, resultOf } from '../model/findings.ts';
@@ -148,15 +149,13 @@ function rankOf({ kind, result, text, subject = '', criterion }: Ranked): number
   return subject.startsWith('operation_duration') ? 2 : 3;
 }
 
-/**
- * The rank of an alert, from its rule. A critical alert with the annotation `stays` reports permanent damage, unless it
- * compares with an objective. Then it reports unavailability, like the other critical alerts.
- */
-function rankOfAlert({ labels, annotations, expr, firing }: CriterionResult): number {
+/** The rank of an alert, from its rule. A critical one reports permanent damage, or else unavailability. */
+function rankOfAlert(criterion: CriterionResult): number {
+  const { labels, annotations, firing } = criterion;
   if (firing.length === 0) return 3;
+  const { kind, checkers, objectives } = analysisOf(criterion);
   // A lost write is the cause of the stale reads and the violations that come with it.
-  if (expr.includes('checker="durability"')) return -1;
-  const readsObjective = /gameday_objective_|error_budget/.test(expr);
-  if (labels.severity === 'critical') return annotations.stays !== undefined && !readsObjective ? 0 : 1;
-  return /gameday_objective_\w+_seconds/.test(expr) ? 2 : 3;
+  if (checkers.includes('durability')) return -1;
+  if (labels.severity === 'critical') return kind === 'data' && annotations.stays !== undefined ? 0 : 1;
+  return objectives.some(isInSeconds) ? 2 : 3;
 }

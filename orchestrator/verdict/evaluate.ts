@@ -6,7 +6,7 @@
 import { formatDuration } from '../model/duration.ts';
 import type { Criterion } from '../model/scenario.ts';
 import { intersect, lengthOf, longest, subtract, totalMs, union } from '../model/spans.ts';
-import { speedDependence, withSpeedDependence } from '../model/speed.ts';
+import { withSpeedDependence } from '../model/speed.ts';
 import type { CriterionResult, Interval, Result, Span } from '../model/verdict.ts';
 import { describeFirings, type Firing } from './firing_text.ts';
 import { Firings } from './firings.ts';
@@ -58,7 +58,13 @@ export function judgeAlert(criterion: Criterion, queried: readonly QueriedRule[]
   );
   const conclusion = conclude(criterion, rules, judgements);
   const { rule = rules[0]!.rule, result, excuse, couldFire, subjects } = conclusion;
-  const differing = rules.length === 1 || rule === null ? '' : distinguishingLabels(rule, rules);
+  const differing =
+    rule === null
+      ? ''
+      : distinguishingLabels(
+          rule,
+          rules.map((each) => each.rule),
+        );
   const note = rules.map((each) => permanenceNote(criterion, result, each)).find(Boolean) ?? '';
   const reason = `${differing && `${differing}: `}${conclusion.reason}${note}`;
   const seen = (intervals: (data: RuleData) => readonly Interval[]): Interval[] =>
@@ -101,10 +107,12 @@ function conclude({ expect }: Criterion, rules: readonly QueriedRule[], judgemen
   return { ...(mayHaveFired ? inconclusive(because) : couldNotFire(because)), ...(rule && { rule }) };
 }
 
+type Labelled = Pick<RuleFacts, 'labels'>;
+
 /** The labels that distinguish the rule from others of the same name, such as `severity="critical"`. */
-export function distinguishingLabels(rule: RuleFacts, rules: readonly Pick<QueriedRule, 'rule'>[]): string {
+export function distinguishingLabels(rule: Labelled, rules: readonly (Labelled | null)[]): string {
   return Object.entries(rule.labels)
-    .filter(([name, value]) => rules.some((other) => other.rule?.labels[name] !== value))
+    .filter(([name, value]) => rules.some((other) => other?.labels[name] !== value))
     .map(([name, value]) => `${name}=${JSON.stringify(value)}`)
     .join(', ');
 }
@@ -273,7 +281,7 @@ class Judgement {
   /** Returns the failure of an alert that fired late or not at all. Only its criterion can say that speed matters. */
   #missed(target: Span, reason: string): Conclusion {
     const { machine, faults } = this.#run;
-    const dependence = this.#criterion.dependsOnSpeed === undefined ? 'never' : speedDependence(this.#rule);
+    const dependence = this.#criterion.dependsOnSpeed === undefined ? 'never' : this.#rule.dependsOnSpeed;
     const excuse = machine && starvationOf(dependence, machine, target, faults);
     return excuse ? excusedBy('busy machine', reason, excuse) : { result: 'fail', reason };
   }

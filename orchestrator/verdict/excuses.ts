@@ -3,6 +3,8 @@
  * counts. No excuse turns anything into a pass, and nothing changes a result afterwards. Pure.
  */
 
+import { analysisOf, type Kind, kindOfMetrics } from '../inputs/rules/analysis.ts';
+import type { RuleSet } from '../inputs/rules/rule_set.ts';
 import { type Blocked, mayBeNeeded } from '../model/blocked.ts';
 import { LEADER_METRIC } from '../model/bridge.ts';
 import { lackOfCores } from '../model/cores.ts';
@@ -10,7 +12,7 @@ import { endedEarlyAt, wasLoadStopped } from '../model/early_end.ts';
 import type { Excuse } from '../model/findings.ts';
 import type { RunRecord } from '../model/record.ts';
 import { LATENCY_OBJECTIVE } from '../model/scenario.ts';
-import { speedDependence } from '../model/speed.ts';
+import { declaredDependence } from '../model/speed.ts';
 import type { CriterionResult } from '../model/verdict.ts';
 import { suspects, triedBeforeExit } from './blocked.ts';
 import { type EvidenceInput, type RawFinding, watchesTest } from './evidence/inputs.ts';
@@ -36,7 +38,7 @@ const EXCUSES: readonly (readonly [Excuse, Cause])[] = [
   ['unattended', unattendedFault],
   ['busy machine', busyMachine],
   ['cut short', (failure, input) => isPremature(failure, input) && 'only part of the load ran'],
-  ['too few cores', (failure, { record }) => lackOfCores(record) !== undefined && dependsOnSpeed(failure)],
+  ['too few cores', (failure, input) => lackOfCores(input.record) !== undefined && dependsOnSpeed(failure, input)],
 ];
 
 export function excused<Given extends Failure>(finding: Given, input: EvidenceInput): Given {
@@ -51,9 +53,9 @@ export function excused<Given extends Failure>(finding: Given, input: EvidenceIn
 }
 
 /** Returns the excuse that a forbidden firing has while the run is under way. The machine's load is read only afterwards. */
-export function excuseSoFar(criterion: Alert, record: RunRecord): Excuse | undefined {
+export function excuseSoFar(criterion: Alert, record: RunRecord, rules?: RuleSet): Excuse | undefined {
   const failure: Failure = { result: 'fail', text: '', criterion };
-  return excused(failure, { record, results: [], alerts: [], load: null }).excuse;
+  return excused(failure, { record, rules, results: [], alerts: [], load: null }).excuse;
 }
 
 /** An alert has two more excuses. If the run's own set-up decided it, then its silence says as little as its firing. */
@@ -69,32 +71,37 @@ export function excusedCriterion(criterion: CriterionResult, input: EvidenceInpu
   return { ...criterion, result, reason: text, excuse };
 }
 
-/** Matches rules and metrics on the clients' latency. */
-const ON_LATENCY = /(^|\bk6_)(operation|http_req|iteration)_(duration|waiting)/;
-/** Matches rules and metrics on failed or dropped operations, and on recoveries. */
-const ON_SERVICE = /(^|\bk6_|\brun:)(operations|attempts|dropped_iterations|http_req|checks)|\bgameday_recover/;
-
-/** Matches rules and metrics on lost or wrong data. */
-const ON_DATA = /\bchecker=|stale_reads|duplicate_writes/;
+/** Returns what a failure is about, by its rule or by its metric of k6. */
+function topicOf({ criterion, measure, subject = '' }: Failure, { rules }: EvidenceInput): Kind {
+  return criterion
+    ? analysisOf(criterion, rules).kind
+    : kindOfMetrics(`k6_${(measure?.metric ?? subject).split('{')[0]}`);
+}
 
 /** Returns the blocked hosts that may be the cause. None explains lost or wrong data, or an alert that should have fired. */
-export function blockedCauses(failure: Failure, { record, load }: EvidenceInput): Blocked[] {
-  const { kind, subject, criterion, measure } = failure;
-  const read = criterion?.expr ?? measure?.metric ?? subject ?? '';
-  if (kind === 'checker' || kind === 'history' || ON_DATA.test(read) || criterion?.expect === 'firing') return [];
+export function blockedCauses(failure: Failure, input: EvidenceInput): Blocked[] {
+  const { kind, subject, criterion } = failure;
+  const { record, load } = input;
   if (kind === 'exit' || kind === 'breakdown') return triedBeforeExit(record, subject).filter(mayBeNeeded);
-  const isSlow = ON_LATENCY.test(read) || (kind === 'objective' && LATENCY_OBJECTIVE.test(subject ?? ''));
-  const symptom = isSlow ? 'slowness' : criterion === undefined || ON_SERVICE.test(read) ? 'errors' : 'other';
+  const topic = topicOf(failure, input);
+  if (kind === 'checker' || kind === 'history' || topic === 'data' || criterion?.expect === 'firing') return [];
+  const isSlow = topic === 'latency' || (kind === 'objective' && LATENCY_OBJECTIVE.test(subject ?? ''));
+  const symptom = isSlow ? 'slowness' : criterion === undefined || topic === 'service' ? 'errors' : 'other';
   return load?.seconds ? suspects(record, load.seconds, symptom).filter(mayBeNeeded) : [];
 }
 
 /** Lost or wrong data always count, since the bridge acknowledges only what the driver has acknowledged. */
-function slowBridge({ kind, criterion, measure }: Failure, { record: { bridge } }: EvidenceInput) {
-  const read = criterion?.expr ?? measure?.metric ?? '';
+function slowBridge(failure: Failure, input: EvidenceInput) {
+  const { kind, criterion, measure } = failure;
+  const { bridge } = input.record;
+  if (bridge === undefined) return false;
   // A bridge that stalls misses the nodes' answers, and so may hide a second leader. It never shows one too many.
-  if (criterion?.expect === 'firing' && read.includes(LEADER_METRIC)) return bridge?.bottleneck;
-  if (ON_LATENCY.test(read)) return bridge?.bottleneck ?? bridge?.delay;
-  return (kind === 'recovery' || ON_SERVICE.test(read)) && bridge?.bottleneck;
+  if (criterion?.expect === 'firing' && analysisOf(criterion, input.rules).metrics.includes(LEADER_METRIC))
+    return bridge.bottleneck;
+  if (criterion && declaredDependence(criterion.annotations) === 'never') return false;
+  const topic = (criterion ?? measure) && topicOf(failure, input);
+  if (topic === 'latency') return bridge.bottleneck ?? bridge.delay;
+  return (kind === 'recovery' || topic === 'service') && bridge.bottleneck;
 }
 
 /** A fault that is in force when the orchestrator is killed lasts until the run is resumed, while k6's totals keep growing. */
@@ -112,7 +119,7 @@ function unattendedFault({ criterion, measure }: Failure, { record }: EvidenceIn
 const RANGE_MS = 4000;
 
 /** For an alert, `evaluate.ts` asks the machine about each firing, since one without an excuse is enough to fail. */
-function busyMachine({ kind, measure }: Failure, { record, machine, alerts, results }: EvidenceInput) {
+function busyMachine({ kind, measure }: Failure, { record, machine, alerts, results, rules }: EvidenceInput) {
   if (kind === 'recovery' && measure === undefined)
     return results.some(({ alert, excuse }) => isTwin('operations', alert) && excuse === 'busy machine');
   if (measure === undefined || machine === undefined) return false;
@@ -124,7 +131,7 @@ function busyMachine({ kind, measure }: Failure, { record, machine, alerts, resu
   // A count of k6 is excused on the same terms as the alert on that count.
   const twin = results.find(({ alert, annotations }) => isTwin(metric, alert) && annotations.depends_on_speed);
   if (span === undefined && twin?.result === 'fail') return false;
-  const dependence = twin ? speedDependence(twin) : alerts.find(({ name }) => isTwin(metric, name))?.dependsOnSpeed;
+  const dependence = (twin ? analysisOf(twin, rules) : alerts.find(({ name }) => isTwin(metric, name)))?.dependsOnSpeed;
   const [firing] = twin?.firing ?? [];
   const judged = span ?? (firing ? { from: firing.from - RANGE_MS, to: firing.from } : { from, to });
   return starvationOf(dependence ?? 'progress_outside_faults', machine, judged, faultWindows(record, to));
@@ -149,11 +156,16 @@ function isPremature({ kind, criterion, measure }: Failure, { record }: Evidence
 }
 
 /** Slow and refused requests do, and so may a failed check. Wrong answers, crashes and other critical alerts do not. */
-function dependsOnSpeed({ kind, subject, criterion }: Failure): boolean {
+function dependsOnSpeed(failure: Failure, input: EvidenceInput): boolean {
+  const { kind, criterion } = failure;
   if (criterion !== undefined) {
     const { expect, labels } = criterion;
-    return expect !== 'silent' || labels.severity !== 'critical' || speedDependence(criterion) !== 'never';
+    return (
+      expect !== 'silent' ||
+      labels.severity !== 'critical' ||
+      analysisOf(criterion, input.rules).dependsOnSpeed !== 'never'
+    );
   }
-  if (kind === 'threshold') return subject !== 'stale_reads' && subject !== 'duplicate_writes';
+  if (kind === 'threshold') return topicOf(failure, input) !== 'data';
   return kind === 'objective' || kind === 'recovery';
 }

@@ -51,7 +51,7 @@ function byCriterion(criterion: Criterion, record: RunRecord, rules: RuleSet, sa
   const run = { window: { from: at, to: at + 1 }, faults, pauses, scrapeIntervalMs };
   // Of several rules with one name the slowest counts, so that a firing is never called forbidden too early.
   const [scope] = (rules.alerts.get(alert) ?? [])
-    .map((rule) => new Scope(criterion, ruleFacts(rule, judgedSpan(rule, rules)), run))
+    .map((rule) => new Scope(criterion, ruleFacts(rule, rules, judgedSpan(rule, rules)), run))
     .sort((one, other) => other.shadowMs - one.shadowMs);
   if (scope === undefined) return { kind: 'not judged', because: 'it has no rule' };
   if (scope.judged([run.window]).length === 0) return { kind: 'not judged', because: 'the run was paused' };
@@ -62,8 +62,8 @@ function byCriterion(criterion: Criterion, record: RunRecord, rules: RuleSet, sa
     const when = during === undefined ? outside && ` outside ${outside}` : ` during ${during}`;
     const because = expect === 'firing' ? `it may fire only during ${during}` : `it must stay silent${when ?? ''}`;
     const excuses = rules.alerts.get(alert)!.map((rule) => {
-      const facts = withSpeedDependence(ruleFacts(rule, 0), criterion.dependsOnSpeed);
-      return excuseSoFar({ ...criterion, ...facts, firing: [{ from: at }], alertsSeries: [] }, record);
+      const facts = withSpeedDependence(ruleFacts(rule, rules), criterion.dependsOnSpeed);
+      return excuseSoFar({ ...criterion, ...facts, firing: [{ from: at }], alertsSeries: [] }, record, rules);
     });
     return { kind: 'forbidden', because, ...(excuses.every(Boolean) && { excuse: excuses[0] }) };
   }

@@ -2,6 +2,7 @@
 
 import type { Pause } from '../model/record.ts';
 import type { Objective } from '../model/scenario.ts';
+import type { SpeedDependence } from '../model/speed.ts';
 import type { Grid, Interval, Span } from '../model/verdict.ts';
 import type { Disagreement } from './agreement.ts';
 import type { AlertLife, AlertTimes, Measurements } from './alert_state.ts';
@@ -54,6 +55,7 @@ export interface RuleFacts extends AlertTimes {
   /** How far back the rule looks, recording rules included. */
   readonly spanMs: number;
   readonly intervalMs: number;
+  readonly dependsOnSpeed: SpeedDependence;
   readonly annotations: Readonly<Record<string, string>>;
 }
 

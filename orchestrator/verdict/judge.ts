@@ -6,8 +6,9 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { mapConcurrently } from '../../basics/map_concurrently.ts';
+import { analysisOf } from '../inputs/rules/analysis.ts';
 import { type RunConfiguration, readConfiguration } from '../inputs/rules/configuration.ts';
-import { needs, parseRules, type RuleSet, readRuleSources } from '../inputs/rules/rule_set.ts';
+import { neededSelectors, parseRules, type RuleSet, readRuleSources } from '../inputs/rules/rule_set.ts';
 import { endedEarlyAt, wasLoadStopped } from '../model/early_end.ts';
 import { GamedayError } from '../model/error.ts';
 import { objectivesAt } from '../model/fault_objectives.ts';
@@ -15,7 +16,6 @@ import { absencesOf } from '../model/membership.ts';
 import { isAutomatic, isOwnRule, withOthers } from '../model/other_alerts.ts';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
 import type { Criterion } from '../model/scenario.ts';
-import { speedDependence } from '../model/speed.ts';
 import type { CriterionResult, Verdict } from '../model/verdict.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
 import { type SeriesAccess, withStoredSeries } from '../programs/prometheus/stored.ts';
@@ -108,7 +108,7 @@ export async function judge(options: JudgeOptions): Promise<Verdict> {
     const results = withSlowPages(record, withCheckerReasons(record, judged.criteria));
     const lacks = await findLacks(api, record, rules, results, idle);
     const timeouts = await findTimeouts(api, record);
-    const facts = { alerts: await alertFacts(rules), machine: judged.machine, history: options.history };
+    const facts = { rules, alerts: await alertFacts(rules), machine: judged.machine, history: options.history };
     const verdict = concludeRun({ record, results, load, lacks, timeouts, differences, ...facts });
     return { ...verdict, ifFaultsLasted: forecasts(judged, timeouts) };
   });
@@ -130,11 +130,9 @@ async function readLoad(api: PromApi, { record, runDirectory }: JudgeOptions, ro
 function alertFacts(rules: RuleSet): Promise<AlertFacts[]> {
   return Promise.all(
     [...rules.alerts].map(async ([name, named]) => {
-      const read = await tolerated(() => named.flatMap((rule) => needs(rule, rules).selectors));
-      const selectors = 'value' in read ? read.value.map(({ text }) => text) : [];
-      const { expression, annotations } = named[0]!;
-      const dependsOnSpeed = speedDependence({ expr: expression.text, annotations });
-      return { name, selectors, isOwn: named.some(isOwnRule), dependsOnSpeed };
+      const read = await tolerated(() => named.flatMap((rule) => neededSelectors(rule, rules)));
+      const { dependsOnSpeed } = analysisOf(named[0]!, rules);
+      return { name, selectors: 'value' in read ? read.value : [], isOwn: named.some(isOwnRule), dependsOnSpeed };
     }),
   );
 }

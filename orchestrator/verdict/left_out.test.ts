@@ -50,7 +50,7 @@ async function reasonOf(expr: string, { firedFor, beside = 'jobs_total > 9', lab
     ? { result: 'fail', firing: [{ labels: firedFor }] }
     : { result: 'inconclusive', couldFire: false };
   const results = [
-    { alert: 'A', byDefault: true, firing: [], annotations: {}, ...own },
+    { alert: 'A', expr, byDefault: true, firing: [], annotations: {}, ...own },
     { alert: 'B', result: 'pass', firing: [] },
   ] as unknown as CriterionResult[];
   const run = { startedAt: 0, phases: [], scenario: {}, ...record } as RunRecord;

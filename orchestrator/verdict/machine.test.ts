@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals';
+import { analysisOf } from '../inputs/rules/analysis.ts';
 import type { SpeedDependence } from '../model/speed.ts';
 import { Measurements } from './alert_state.ts';
 import { failed } from './evidence/inputs.ts';
@@ -9,8 +10,11 @@ import { machineReason } from './machine.ts';
 import { inputOf } from './testing/evidence.ts';
 import { type Case, conclude, gap, SILENT } from './testing/judgement.ts';
 
-const LATENCY = { description: 'took {{ $value | humanizeDuration }}' };
-const rule = { expr: 'x > 1', forMs: 0, spanMs: 0, annotations: LATENCY };
+const LATENCY = 'histogram_quantile(0.99, rate(wait_seconds[5s])) > 0.1';
+function ruleOf(expr: string, annotations: Record<string, string> = {}) {
+  return { expr, annotations, forMs: 0, spanMs: 0, dependsOnSpeed: analysisOf({ expr, annotations }).dependsOnSpeed };
+}
+const rule = ruleOf(LATENCY);
 const fired = { from: 50_000, to: 58_000, labels: {}, peak: 0.262 };
 const series = (some: Partial<MachineSeries>) => ({ waiting: [], others: [], fsync: [], timerDelay: [], ...some });
 const reason = (some: Partial<MachineSeries>, peak = 0.262) =>
@@ -51,18 +55,18 @@ test('nor is one busy second the cause of a long firing', () => {
 });
 
 test('deadlines are missed by a run that gets no processor, and not by one that is only disturbed', () => {
-  const spent = { ...rule, expr: 'sum(k6_operations_total{outcome="failed"}) > budget', annotations: {} };
+  const spent = ruleOf('sum(k6_operations_total{outcome="failed"}) > budget');
   const starved = series({ waiting: points(0.95), others: points(0.8) });
   expect(machineReason(starved, spent, fired, [])).toMatch(/^other programs used 80 % .* waited 95 % /);
   expect(machineReason(BUSY, spent, fired, [])).toBeNull();
-  expect(machineReason(starved, { ...spent, expr: 'gameday_acknowledged_writes_lost > 0' }, fired, [])).toBeNull();
+  expect(machineReason(starved, ruleOf('gameday_acknowledged_writes_lost > 0'), fired, [])).toBeNull();
   expect(machineReason(starved, spent, fired, [{ name: 'outage', from: 52_000, to: 53_000 }])).toBeNull();
 });
 
 /** An alert that fired while other programs had the processors, and as given. */
-function judged(annotations: Record<string, string>, ...more: (typeof fired)[]) {
+function judged(expr: string, ...more: (typeof fired)[]) {
   const run = { faults: [], machine: BUSY };
-  return conclude(SILENT, { firing: [fired, ...more], rule: { ...rule, annotations }, run });
+  return conclude(SILENT, { firing: [fired, ...more], rule: ruleOf(expr), run });
 }
 
 test('a criterion on a time is inconclusive then, and no other one', () => {
@@ -70,7 +74,7 @@ test('a criterion on a time is inconclusive then, and no other one', () => {
     result: 'inconclusive',
     reason: expect.stringMatching(/^fired for 8 s .* 262 ms; but other programs used.*: repeat it on a quiet machine$/),
   });
-  expect(judged({ description: '{{ $value }} writes are lost' }).result).toBe('fail');
+  expect(judged('lost_writes > 0').result).toBe('fail');
 });
 
 test('a later firing on an idle machine is not hidden by it', () => {
@@ -111,16 +115,16 @@ test('a gap names a stall of the disk or of the whole machine, and stays inconcl
 
 const STARVED = series({ waiting: points(0.95), others: points(0.8) });
 const OUTAGE = [{ name: 'outage', from: 52_000, to: 53_000 }];
-const declaring = (depends_on_speed: string, more = {}) => ({ ...rule, annotations: { depends_on_speed, ...more } });
+const declaring = (depends_on_speed: string, more = {}) => ruleOf(LATENCY, { depends_on_speed, ...more });
 
 test.each([
   ['latency', { busy: true, starved: true, starvedInFault: true }],
   ['progress', { busy: false, starved: true, starvedInFault: true }],
   ['never', { busy: false, starved: false, starvedInFault: false }],
   ['misspelt', { busy: false, starved: false, starvedInFault: false }],
-])('a rule that declares %s is excused when %j, whatever its text says', (declared, expected) => {
+])('a rule that declares %s is excused when %j, whatever it reads', (declared, expected) => {
   const isExcused = (machine: MachineSeries, faults: typeof OUTAGE = []) =>
-    machineReason(machine, declaring(declared, LATENCY), fired, faults) !== null;
+    machineReason(machine, declaring(declared), fired, faults) !== null;
   expect({ busy: isExcused(BUSY), starved: isExcused(STARVED), starvedInFault: isExcused(STARVED, OUTAGE) }).toEqual(
     expected,
   );
@@ -129,6 +133,8 @@ test.each([
 
 test('during a fault, containers that keep the machine busy do not excuse themselves', () => {
   expect(machineReason({ ...STARVED, mayIncludeNodes: true }, declaring('progress'), fired, OUTAGE)).toBeNull();
+  expect(machineReason({ ...STARVED, mayIncludeNodes: true }, rule, fired, OUTAGE)).toBeNull();
+  expect(machineReason({ ...BUSY, mayIncludeNodes: true }, rule, fired, [])).toBeNull();
 });
 
 test('an alert on a total is excused by the time before it fired, and not by the time after', () => {
@@ -169,7 +175,7 @@ test.each([
 ] as const)(
   'on a starved machine, a rule with %j and a criterion with %s give %s',
   (annotations, dependsOnSpeed, result) => {
-    const given = { firing: [fired], rule: { annotations }, run: { faults: [], machine: STARVED } };
+    const given = { firing: [fired], rule: ruleOf('x > 1', annotations), run: { faults: [], machine: STARVED } };
     expect(conclude({ ...SILENT, dependsOnSpeed }, given).result).toBe(result);
   },
 );

@@ -5,7 +5,7 @@
 
 import { firstWhere } from '../../basics/first_where.ts';
 import { formatDuration } from '../model/duration.ts';
-import { type SpeedDependence, speedDependence } from '../model/speed.ts';
+import type { SpeedDependence } from '../model/speed.ts';
 import type { Interval, Span } from '../model/verdict.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
 import type { Measurements } from './alert_state.ts';
@@ -58,19 +58,22 @@ export async function machineSeries(api: PromApi, window: Span, isElsewhere: boo
 /** Describes how the machine explains a firing. Null if it does not, or if the alert does not depend on speed. */
 export function machineReason(
   machine: MachineSeries | undefined,
-  rule: Pick<RuleFacts, 'expr' | 'annotations' | 'forMs' | 'spanMs'>,
+  rule: Pick<RuleFacts, 'dependsOnSpeed' | 'annotations' | 'forMs' | 'spanMs'>,
   firing: Interval,
   faults: readonly FaultWindow[],
   measured?: Measurements,
 ): string | null {
   if (machine === undefined || firing.peak === null) return null;
-  const dependence = speedDependence(rule);
+  const dependence = rule.dependsOnSpeed;
   // An alert on a total fires to the end of the run, whatever the machine does after its cause. One on a gauge has a `for`.
   const isTotal = dependence === 'progress' && rule.annotations.stays !== undefined && rule.forMs === 0;
   const isCalmAt = (to: number) => isCalm(machine, { from: to - rule.spanMs - EFFECT_DELAY_MS, to });
   if (isTotal && measured?.growsBeyondLimit(firing, isCalmAt)) return null;
   const span = { from: firing.from - rule.forMs - rule.spanMs, to: isTotal ? firing.from : firing.to };
-  if (dependence === 'latency') return machineCause(machine, span, firing.peak);
+  // The busy programs may be the system's own containers, so only a rule that asks for it is excused that easily.
+  const isInferred = rule.annotations.depends_on_speed === undefined;
+  if (dependence === 'latency' && !(isInferred && machine.mayIncludeNodes))
+    return machineCause(machine, span, firing.peak);
   return starvationOf(dependence, machine, span, faults);
 }
 

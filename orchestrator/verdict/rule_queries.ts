@@ -1,6 +1,7 @@
 /** Queries the judge's Prometheus for everything that evaluate.ts needs to know about one rule. */
 
 import { isDeepStrictEqual } from 'node:util';
+import { analysisOf } from '../inputs/rules/analysis.ts';
 import { parseExpression, type Selector } from '../inputs/rules/expression.ts';
 import { limitExpression } from '../inputs/rules/limit.ts';
 import { lowIsBad } from '../inputs/rules/required_series.ts';
@@ -109,7 +110,7 @@ export class RuleQuerier {
     // A group that was never evaluated has left nothing to compare with.
     const isUnseen = this.#hasMissedLoad(key, rule.group.intervalMs) && !this.#options.live?.heartbeats.has(key);
     const live = isUnseen ? null : twin;
-    const facts = ruleFacts(rule, judgedSpan(rule, rules));
+    const facts = ruleFacts(rule, rules, judgedSpan(rule, rules));
     const { selectors, evidence, measured: compared } = needs(rule, rules);
     // Query the rule before its inputs, so that an invalid rule shows its own error.
     const values = await this.#options.api.queryRange(judgedExpression(rule.expression, rules), grid);
@@ -302,13 +303,14 @@ function rulesProducing(labels: Readonly<Record<string, string>>, rules: readonl
 }
 
 /** @param spanMs how far back the rule looks, recording rules included */
-export function ruleFacts(rule: AlertingRule, spanMs: number): RuleFacts {
+export function ruleFacts(rule: AlertingRule, rules: RuleSet, spanMs = 0): RuleFacts {
   return {
     expr: rule.expression.text,
     forMs: rule.forMs,
     keepFiringForMs: rule.keepFiringForMs,
     spanMs,
     intervalMs: rule.group.intervalMs,
+    dependsOnSpeed: analysisOf(rule, rules).dependsOnSpeed,
     lowIsBad: lowIsBad(rule.expression),
     labels: rule.labels,
     annotations: rule.annotations,

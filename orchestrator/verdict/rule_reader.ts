@@ -72,7 +72,11 @@ export class RuleReader {
   async life(rule: AlertingRule): Promise<AlertLife> {
     const { api, rules } = this.options;
     const grid = this.#querier.grid(rule.group.key, rule.group.intervalMs);
-    return alertLife(await api.queryRange(judgedExpression(rule.expression, rules), grid), ruleFacts(rule, 0), grid);
+    return alertLife(
+      await api.queryRange(judgedExpression(rule.expression, rules), grid),
+      ruleFacts(rule, rules),
+      grid,
+    );
   }
 
   /** @param during the time in which the rule is evaluated, if not during the whole run */
@@ -90,7 +94,7 @@ export class RuleReader {
       if (objection) throw new GamedayError('EXPRESSION_UNSUPPORTED', objection);
       return this.#querier.query(rule, during);
     });
-    if ('because' in queried) return { rule: ruleFacts(rule, 0), data: queried, run };
+    if ('because' in queried) return { rule: ruleFacts(rule, rules), data: queried, run };
     const { facts, data } = queried.value;
     if (system === undefined) return { rule: facts, data, run };
     const unmatched = await system.unmatched(rule);

@@ -11,9 +11,9 @@ test.each([
   ['ErrorBudgetSpent', 60, 50, 'fail'],
   ['StaleRead', 60, 40, 'fail'],
 ])('%s fires at %i, the pause begins at %i, and the kill is at 50: %s', (alert, from, pausedAt, result) => {
-  expect(excusedCriterion({ alert, result: 'fail', firing: [{ from }] } as never, killed(pausedAt)).result).toBe(
-    result,
-  );
+  expect(
+    excusedCriterion({ alert, expr: '', result: 'fail', firing: [{ from }] } as never, killed(pausedAt)).result,
+  ).toBe(result);
 });
 
 test('only thresholds on failed and dropped operations are excused', () => {

@@ -4,10 +4,10 @@ import { type LabelMatcher, labelMatchers, type Selector } from '../../inputs/ru
 import { GamedayError } from '../../model/error.ts';
 
 /** Parses `cluster="prod"`, also with braces or several of them with commas. Throws EXPRESSION_INVALID. */
-export function parseMatch(text: string): LabelMatcher[] {
+export function parseMatch(text: string): readonly LabelMatcher[] {
   const inner = text.trim().replace(/^\{(.*)\}$/s, '$1');
   const mistake = `\`${text}\` restricts nothing: expected label matchers such as cluster="prod" or job=~"kv-.*"`;
-  let found: LabelMatcher[];
+  let found: readonly LabelMatcher[];
   try {
     found = labelMatchers(`x{${inner}}`);
   } catch (cause) {

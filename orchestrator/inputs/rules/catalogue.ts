@@ -5,6 +5,7 @@ import { GamedayError } from '../../model/error.ts';
 import { isOwnRule } from '../../model/other_alerts.ts';
 import { isNeverExcused } from '../../model/speed.ts';
 import type { AlertShape } from '../scenario/check_input.ts';
+import { analysisOf } from './analysis.ts';
 import type { RuleSource } from './file.ts';
 import { comparisonOf } from './limit.ts';
 import {
@@ -49,9 +50,7 @@ export function alertShapes(rules: RuleSet): AlertShape[] {
       unjudged,
       isOwn: named.some(isOwnRule),
       declaredSpeeds: named.flatMap(({ annotations }) => annotations.depends_on_speed ?? []),
-      isNeverExcused: named.some(({ expression, annotations }) =>
-        isNeverExcused({ expr: expression.text, annotations }),
-      ),
+      isNeverExcused: named.some((rule) => isNeverExcused({ ...rule, ...analysisOf(rule, rules) })),
     };
     const stretchObstacle = () => named.flatMap((rule) => findTraits(rule, rules).obstacle ?? [])[0];
     const valueAbove = (metric: string) =>

@@ -21,6 +21,8 @@ export interface Selector {
   readonly text: string;
   /** The metric's name, or null when the selector does not pin it to one. */
   readonly name: string | null;
+  /** The label matchers, without the metric name in any of its forms. */
+  readonly matchers: readonly LabelMatcher[];
   /** How far back the selector looks: the sum of its range, its offset and those of the enclosing subqueries. */
   readonly reachMs: number;
   /** The range and the offset as written, such as `[30s]` and ` offset 5m`, for querying whether it has data. */
@@ -171,7 +173,7 @@ function memoize<Result>(analyse: (expression: Expression) => Result): (expressi
   };
 }
 
-type Place = Omit<Selector, 'text' | 'name'>;
+type Place = Omit<Selector, 'text' | 'name' | 'matchers'>;
 
 /** Returns every vector selector of the expression, in the order of the text. */
 export const selectorsOf = memoize(findSelectors);
@@ -181,7 +183,8 @@ function findSelectors(expression: Expression): readonly Selector[] {
   const { text } = expression;
   const visit = (node: SyntaxNode, place: Place): void => {
     if (node.name === 'VectorSelector') {
-      found.push({ ...place, text: textOf(node, text), name: selectedName(node, text) });
+      const name = namePart(node, text)?.name ?? null;
+      found.push({ ...place, text: textOf(node, text), name, matchers: matchersOf(node, text) });
       return;
     }
     const inside = reached(node, text, place);
@@ -266,10 +269,6 @@ interface NamePart {
   readonly quoted: boolean;
 }
 
-function selectedName(selector: SyntaxNode, text: string): string | null {
-  return namePart(selector, text)?.name ?? null;
-}
-
 /** Finds the metric name in a selector: `name{…}`, `{"name", …}` or `{__name__="name"}`. */
 function namePart(selector: SyntaxNode, text: string): NamePart | null {
   const identifier = selector.getChild('Identifier');
@@ -297,11 +296,19 @@ export interface LabelMatcher {
   readonly text: string;
 }
 
-/** Returns the label matchers of a selector, without the metric name in any of its forms. */
-export function labelMatchers(selector: string): LabelMatcher[] {
-  const { root, text } = parseExpression(selector);
-  const list = root.name === 'VectorSelector' ? root.getChild('LabelMatchers') : null;
-  if (root.name !== 'VectorSelector') throw new GamedayError('EXPRESSION_INVALID', `\`${selector}\` is not a selector`);
+/** Throws EXPRESSION_INVALID for anything but an instant selector. */
+export function parseSelector(selector: string): Selector {
+  const expression = parseExpression(selector);
+  if (expression.root.name === 'VectorSelector') return selectorsOf(expression)[0]!;
+  throw new GamedayError('EXPRESSION_INVALID', `\`${selector}\` is not a selector`);
+}
+
+export function labelMatchers(selector: string): readonly LabelMatcher[] {
+  return parseSelector(selector).matchers;
+}
+
+function matchersOf(selector: SyntaxNode, text: string): LabelMatcher[] {
+  const list = selector.getChild('LabelMatchers');
   return (list === null ? [] : children(list)).flatMap((matcher) => {
     const operator = matcher.getChild('MatchOp');
     const value = matcher.getChild('StringLiteral');

@@ -7,6 +7,7 @@ import { listText } from '../../../basics/list_text.ts';
 import { formatDuration } from '../../model/duration.ts';
 import type { Objective } from '../../model/scenario.ts';
 import type { Interval } from '../../model/verdict.ts';
+import { analysisOf } from './analysis.ts';
 import { readExpression } from './expression.ts';
 import { comparisonsOf } from './limit.ts';
 import { type Unit, unitOf } from './unit.ts';
@@ -26,9 +27,6 @@ const UNITS_OF_FORMATS: Readonly<Record<string, Unit>> = { humanizeDuration: 'se
 const RUN_LABELS = new Set(['severity', 'system', 'route', 'job', 'run_id', 'segment']);
 /** The most values of a label that are listed. Further ones are only counted. */
 const LISTED_MAX = 16;
-
-/** Matches the metric that exposes an objective to rules. The group captures its name and unit. */
-const OBJECTIVE = /gameday_objective_(\w+)/;
 
 /**
  * Returns the unit of a rule's value: the one that its annotations format it with, or else the one that the names of
@@ -71,7 +69,7 @@ export function objectiveIn(
   expr: string,
   objectives: Readonly<Record<string, Objective>>,
 ): (Objective & { readonly name: string }) | null {
-  const metric = OBJECTIVE.exec(expr)?.[1];
+  const [metric] = analysisOf({ expr }).objectives;
   const found = Object.entries(objectives).find(([name, { unit }]) => metric === `${name}_${unit}`);
   return found === undefined ? null : { ...found[1], name: found[0].replaceAll('_', ' ') };
 }

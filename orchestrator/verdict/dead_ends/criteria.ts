@@ -10,7 +10,6 @@ import type { CriterionResult, DeadEnd } from '../../model/verdict.ts';
 import { distinguishingLabels } from '../evaluate.ts';
 import { judgedExpression } from '../materialise.ts';
 import { isFrom, Pushes, SDK_INTERVAL_MS } from '../pushes.ts';
-import { ruleFacts } from '../rule_queries.ts';
 import { RULES_AT_ONCE, type RuleReader, tolerated } from '../rule_reader.ts';
 import { findDeadEnd } from './find.ts';
 import { SEVERAL_MATCHES } from './joins.ts';
@@ -80,8 +79,7 @@ function intervalsAtHome({ options }: RuleReader, probe: Probe, record: RunRecor
 
 function withDeadEnd(result: CriterionResult, rule: AlertingRule, rules: RuleSet, deadEnd: DeadEnd): CriterionResult {
   const { alert, byDefault } = result;
-  const named = rules.alerts.get(alert)!.map((each) => ({ rule: ruleFacts(each, 0) }));
-  const differing = distinguishingLabels(ruleFacts(rule, 0), named);
+  const differing = distinguishingLabels(rule, rules.alerts.get(alert)!);
   const { when, recordingRule, cause, advice } = deadEnd;
   const where = recordingRule === undefined ? '' : `in the recording rule ${recordingRule}, `;
   const finding = `${differing && `${differing}: `}it cannot fire${when ? ` ${when}` : ''}: ${where}${cause}`;

@@ -5,7 +5,7 @@ import {
   type LabelMatcher,
   labelMatchers,
   parseExpression,
-  selectorsOf,
+  parseSelector,
 } from '../../inputs/rules/expression.ts';
 import { meets } from '../../inputs/rules/matching.ts';
 import { isAboutErrors } from '../error_series.ts';
@@ -30,9 +30,8 @@ export const OF_THE_RUN = /^(k6|gameday)[_:]|^ALERTS/;
  * like `PromApi`.
  */
 export async function whyNoSeries(probe: Probe, selector: string): Promise<NoSeries | undefined> {
-  const matchers = labelMatchers(selector);
+  const { name, matchers } = parseSelector(selector);
   if ((await probe.series(selector)).length > 0) return undefined;
-  const { name } = selectorsOf(parseExpression(selector))[0]!;
   if (name === null) return { kind: 'lack', text: `no series matches \`${selector}\`` };
   const ofMetric = await probe.series(byName(name));
   if (ofMetric.length === 0) return whyNoMetric(probe, name, selector);

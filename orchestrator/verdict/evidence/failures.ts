@@ -1,6 +1,7 @@
 /** Finds failures outside faults that no objective, alert or threshold judges. */
 
 import { grouped } from '../../../basics/counted.ts';
+import type { Selector } from '../../inputs/rules/expression.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { type LoadCheck, type LoadSummary, operationsOf, totalOf, usesLibrary } from '../../programs/k6/summary.ts';
 import { canFail } from '../thresholds.ts';
@@ -57,7 +58,7 @@ export function failureFindings(input: EvidenceInput, load: Load): RawFinding[] 
   const { availability } = record.scenario.objectives;
   const budget = availability === undefined ? FAILED_MAX : 1 - availability.value;
   const most = expectsFiringUnderLoad(record) ? INTENDED_MAX : budget;
-  const checks = isRead(input, /\bk6_checks_/) ? [] : failedChecks(load, most);
+  const checks = isRead(input, 'checks') ? [] : failedChecks(load, most);
   // The objective judges requests and operations, unless an alert of the system compares something else with it.
   const isOwnJudge = ({ isOwn, name }: AlertFacts) => isOwn && wasJudged(input, name);
   if (availability !== undefined && !alertsOnObjective(input, 'availability').some(isOwnJudge)) return checks;
@@ -66,14 +67,8 @@ export function failureFindings(input: EvidenceInput, load: Load): RawFinding[] 
       ? 'set the `availability` objective'
       : 'make the alert on `availability` count these failures';
   if (usesLibrary(load.summary))
-    return [
-      ...(isRead(input, /\bk6_operations_total\b.*\boutcome\b/) ? [] : failedOperations(load, most, next)),
-      ...checks,
-    ];
-  const isHttpRead = isRead(
-    input,
-    /\bk6_http_req_failed_rate\b|\bk6_http_reqs_total\b.*\b(status|expected_response|error_code)\b/,
-  );
+    return [...(isRead(input, 'operations') ? [] : failedOperations(load, most, next)), ...checks];
+  const isHttpRead = isRead(input, 'requests');
   const rows = nodeResponses(record, load.traffic).filter(({ protocol }) => protocol !== 'HTTP' || !isHttpRead);
   const failed = failedRequests(rows, load, most, next);
   return [...(failed.length > 0 ? failed : deadAfterFaults(rows)), ...checks];
@@ -83,9 +78,21 @@ function expectsFiringUnderLoad({ scenario }: RunRecord): boolean {
   return scenario.criteria.some(({ expect, during }) => expect === 'firing' && during === undefined);
 }
 
-/** Whether one of the system's own alerts reads a matching selector and was either judged or marked `not_judged`. */
-function isRead(input: EvidenceInput, selector: RegExp): boolean {
-  const readers = input.alerts.filter(({ isOwn, selectors }) => isOwn && selectors.some((text) => selector.test(text)));
+const hasMatcherOn = ({ matchers }: Selector, ...labels: string[]) =>
+  matchers.some(({ label }) => labels.includes(label));
+
+/** For each thing that k6 counts, whether a selector shows its failures. */
+const SHOWS_FAILED = {
+  checks: ({ name }: Selector) => name?.startsWith('k6_checks_'),
+  operations: (selector: Selector) => selector.name === 'k6_operations_total' && hasMatcherOn(selector, 'outcome'),
+  requests: (selector: Selector) =>
+    selector.name === 'k6_http_req_failed_rate' ||
+    (selector.name === 'k6_http_reqs_total' && hasMatcherOn(selector, 'status', 'expected_response', 'error_code')),
+};
+
+/** Whether one of the system's own alerts reads such failures and was either judged or marked `not_judged`. */
+function isRead(input: EvidenceInput, failed: keyof typeof SHOWS_FAILED): boolean {
+  const readers = input.alerts.filter(({ isOwn, selectors }) => isOwn && selectors.some(SHOWS_FAILED[failed]));
   return readers.some(({ name }) => wasJudged(input, name) || isWaived(input, name));
 }
 

@@ -1,5 +1,7 @@
 /** The input and the output of the producers of findings, and predicates that several of them share. */
 
+import type { Selector } from '../../inputs/rules/expression.ts';
+import type { RuleSet } from '../../inputs/rules/rule_set.ts';
 import type { Finding } from '../../model/findings.ts';
 import { OTHERS } from '../../model/other_alerts.ts';
 import type { RunRecord } from '../../model/record.ts';
@@ -14,8 +16,8 @@ import type { Traffic } from '../traffic.ts';
 
 export interface AlertFacts {
   readonly name: string;
-  /** The selectors that the alert requires, including those of its recording rules, such as `up{job="kv"}`. */
-  readonly selectors: readonly string[];
+  /** The selectors that the alert requires, including those of its recording rules. */
+  readonly selectors: readonly Selector[];
   /** Whether the rule belongs to the system rather than to Gameday's shared rules. */
   readonly isOwn: boolean;
   readonly dependsOnSpeed?: SpeedDependence;
@@ -33,6 +35,8 @@ export interface EvidenceInput {
   /** The results of all criteria, including those whose alerts could not have fired. */
   readonly results: readonly CriterionResult[];
   readonly alerts: readonly AlertFacts[];
+  /** Has the recording rules that the results' expressions read. */
+  readonly rules?: RuleSet | undefined;
   /** Null if k6 did not run, did not finish or left no summary. */
   readonly load: Load | null;
   readonly machine?: MachineSeries;
@@ -79,10 +83,10 @@ export function watchesTest({ byDefault, annotations }: Pick<CriterionResult, 'b
 
 /** The alerts that compare with the objective. */
 export function alertsOnObjective({ alerts, record }: EvidenceInput, name: string): AlertFacts[] {
-  const metric = new RegExp(`\\b${objectiveMetricName(name, record.scenario.objectives[name]!)}\\b`);
+  const metric = objectiveMetricName(name, record.scenario.objectives[name]!);
   // LoadIterationsDropped takes its limit from `availability`, but judges the load, not the system.
   const others = alerts.filter((alert) => alert.name !== 'LoadIterationsDropped');
-  return others.filter(({ selectors }) => selectors.some((selector) => metric.test(selector)));
+  return others.filter(({ selectors }) => selectors.some((selector) => selector.name === metric));
 }
 
 export function wasJudged({ results }: EvidenceInput, alert: string): boolean {

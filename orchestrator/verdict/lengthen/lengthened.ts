@@ -175,7 +175,10 @@ export class Lengthened {
 
 function toResult(asWritten: CriterionResult, decision: Decision, queried: readonly QueriedRule[]): CriterionResult {
   const { rule, reason, ...fields } = decision;
-  const differing = queried.length === 1 ? '' : distinguishingLabels(rule, queried);
+  const differing = distinguishingLabels(
+    rule,
+    queried.map((each) => each.rule),
+  );
   return {
     ...asWritten,
     couldFire: undefined,

@@ -1,5 +1,6 @@
 /** Builds evidence input for tests: a run of 120 iterations in 6 s on one node, healthy by default. */
 
+import { parseSelector } from '../../inputs/rules/expression.ts';
 import type { FaultRecord, LoadRecord, RunRecord } from '../../model/record.ts';
 import { withTerms } from '../../model/terms.ts';
 import type { CriterionResult } from '../../model/verdict.ts';
@@ -20,7 +21,8 @@ export interface Given {
   readonly scenario?: object;
   readonly record?: object;
   /** By default each alert is one of the system's own and was silent. */
-  readonly alerts?: readonly (Partial<CriterionResult> & Partial<AlertFacts> & { readonly alert: string })[];
+  readonly alerts?: readonly (Partial<CriterionResult> &
+    Partial<Omit<AlertFacts, 'selectors'>> & { readonly alert: string; readonly selectors?: readonly string[] })[];
 }
 
 export const NODE_URL = 'http://127.0.0.1:8080';
@@ -68,11 +70,12 @@ export function inputOf(given: Given = {}): EvidenceInput {
   return {
     record: record as unknown as RunRecord,
     results: alerts.map(
-      (alert) => ({ result: 'pass', byDefault: true, annotations: {}, firing: [], ...alert }) as CriterionResult,
+      (alert) =>
+        ({ result: 'pass', byDefault: true, expr: '', annotations: {}, firing: [], ...alert }) as CriterionResult,
     ),
     alerts: alerts.map(({ alert, selectors = [], isOwn = true, dependsOnSpeed }) => ({
       name: alert,
-      selectors,
+      selectors: selectors.map(parseSelector),
       isOwn,
       dependsOnSpeed,
     })),

@@ -27,6 +27,7 @@ export const RULE: RuleFacts = {
   spanMs: s(5),
   intervalMs: s(1),
   lowIsBad: false,
+  dependsOnSpeed: 'never',
   labels: { severity: 'critical' },
   annotations: { summary: 'x is high' },
 };
