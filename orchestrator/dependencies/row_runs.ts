@@ -125,6 +125,6 @@ export class RowRuns {
 
 /** Whether the next run can use the stack. After a failover, idle connections may still be silent. */
 function isAsBefore({ verdict, exits = [], faults }: RunRecord): boolean {
-  const hasChanged = tellingDifferences(verdict?.differences).length > 0 || exits.length > 0;
+  const hasChanged = tellingDifferences(verdict?.differences).some(({ kind }) => kind !== 'moved') || exits.length > 0;
   return verdict?.result === 'pass' && !hasChanged && faults.every(({ kind }) => kind !== 'failover');
 }

@@ -1,4 +1,4 @@
-/** What is different at the end of a run than at its healthy beginning. `verdict/differences/` finds it. */
+/** What is different at the end of a run, or in an incident, than in its healthy time. `verdict/differences/` finds it. */
 
 /** The terminal has at most this many lines of differences. */
 const DIFFERENCES_SHOWN_MAX = 5;
@@ -8,11 +8,12 @@ const DIFFERENCES_SHOWN_MAX = 5;
  * - `backlog`: a queue has been rising since a fault.
  * - `errors`: errors began with a fault, and go on after the heal.
  * - `changed`: another figure is far from what it was before a fault.
+ * - `moved`: a figure was far from its healthy value during an incident or a fault, and was not the fault's target.
  * - `growth`: a figure rises under a steady load, and does not level off.
  * - `stored`: it rises with the data that the load has stored.
  * - `too short`: it rises, and the run cannot tell that from a warm-up.
  */
-export type DifferenceKind = 'stopped' | 'backlog' | 'errors' | 'changed' | 'growth' | 'stored' | 'too short';
+export type DifferenceKind = 'stopped' | 'backlog' | 'errors' | 'changed' | 'moved' | 'growth' | 'stored' | 'too short';
 
 export interface Difference {
   readonly kind: DifferenceKind;

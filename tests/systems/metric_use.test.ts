@@ -54,6 +54,7 @@ const OF_OTHERS =
 /** The verdict reads these, to say what changed. */
 const COMPARED = [
   ...Object.keys(USAGE).map((name) => `gameday_member_${name}`),
+  'gameday_member_cpu_limit_cores',
   'gameday_link_bytes_total',
   'gameday_link_connections',
 ];

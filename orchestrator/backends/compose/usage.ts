@@ -16,12 +16,16 @@ import { type AskEngine, engineAsker, receivedBytes, type Stats } from './stats.
 const COST_MS = { direct: 1.2, docker: 5 };
 /** Linux allows no more threads, so a higher limit is none. */
 const THREADS_MAX = 2 ** 22;
+/** Docker's default for the time in which a container may use its CPU quota. */
+const CPU_PERIOD_US = 100_000;
 
 /** The fields that are read from `GET /containers/{id}/json`. */
 interface Inspected {
   readonly Id: string;
   readonly State: { readonly Pid: number; readonly StartedAt: string };
-  readonly HostConfig: { readonly Memory?: number; readonly NetworkMode: string };
+  readonly HostConfig: Readonly<Partial<Record<'Memory' | 'NanoCpus' | 'CpuQuota' | 'CpuPeriod', number>>> & {
+    readonly NetworkMode: string;
+  };
   readonly Mounts?: readonly Mount[];
   /** The size of the writable layer, if it was asked for. */
   readonly SizeRw?: number;
@@ -90,7 +94,9 @@ function groupOf({ Id, State }: Inspected): ControlGroup | undefined {
 
 async function holdingsOf({ inspected, group }: Life, stats: Partial<Stats>, memoryBytes: number): Promise<Holdings> {
   const { current, limit = 0 } = stats.pids_stats ?? {};
+  const { NanoCpus = 0, CpuQuota = 0, CpuPeriod } = inspected.HostConfig;
   return {
+    cpuLimitCores: NanoCpus / 1e9 || Math.max(0, CpuQuota) / (CpuPeriod || CPU_PERIOD_US) || undefined,
     ...(group && (await descriptorsOf(group.processes()))),
     threads: current || undefined,
     maxThreads: limit > 0 && limit <= THREADS_MAX ? limit : undefined,

@@ -10,6 +10,7 @@ export interface Holdings {
   readonly maxFds?: number | undefined;
   readonly threads?: number | undefined;
   readonly maxThreads?: number | undefined;
+  readonly cpuLimitCores?: number | undefined;
   readonly memoryLimitBytes?: number | undefined;
   /** A limit for the memory of all members together. */
   readonly sharedMemoryBytes?: number | undefined;

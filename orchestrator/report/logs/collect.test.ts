@@ -253,3 +253,17 @@ test('a difference gives the clues its member and its time', async () => {
   );
   expect(clues!.map(({ source }) => source)).toEqual(['worker-2', 'api']);
 });
+
+test('the clues look around the start of the worst incident', async () => {
+  const incident = { cause: 'none', symptoms: ['errors'], routes: [] } as const;
+  const incidents = [
+    { ...incident, from: at(10), to: at(12) },
+    { ...incident, from: at(30), to: at(60) },
+  ];
+  const lines: Logged[] = [
+    [10, 'rotating the index'],
+    [29, 'reloading the configuration'],
+    [55, 'sweeping sessions'],
+  ];
+  expect(await clueTexts({ ...failingBy({}), faults: [], incidents }, lines)).toEqual(['reloading the configuration']);
+});

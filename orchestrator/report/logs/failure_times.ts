@@ -4,6 +4,7 @@ import type { ExitRecord } from '../../model/exits.ts';
 import { reasonsOf } from '../../model/reasons.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { intersect, subtract, union } from '../../model/spans.ts';
+import { worstFirst } from '../../model/timeline/worst.ts';
 import type { CriterionResult, EpochMs, Span } from '../../model/verdict.ts';
 import { reportWindow } from '../input.ts';
 import { differencesAfterFaults } from './suspects.ts';
@@ -30,6 +31,7 @@ const FINDING_LEAD_MS = 4000;
 /** A node logs a moment before or after its clients notice, and k6 begins a moment before its start is recorded. */
 export const SLACK_MS = 1000;
 const AFTER_FAULT_MS = 3000;
+const ONSET_MS = 10_000;
 
 /**
  * Returns null if the run passed, or if nothing in it failed.
@@ -51,7 +53,16 @@ export function findFailureTimes(record: RunRecord, failedRequests: readonly Spa
     last !== undefined &&
     last.healedAt! < loadEnd &&
     (differences.length > 0 || reasons.some(({ kind, result }) => kind === 'recovery' && result === 'fail'));
+  // The cause of an incident is logged around its start, and its symptoms all the time.
+  const onset = worstFirst(record.incidents)
+    .slice(0, 1)
+    .map(({ from, to }) => ({
+      from: from - Math.min(FINDING_LEAD_MS, (from - run.from) / 5),
+      to: Math.min(to, from + ONSET_MS),
+      at: from,
+    }));
   const dated = [
+    ...onset,
     ...failed.flatMap((criterion) => criterionSpans(criterion, run.from, faults)),
     ...exits.filter((exit) => !exit.isAllowed && isReason(exit)).map(({ at }) => ({ from: at - SLACK_MS, to: at })),
     // The cause of what stays different lies in the fault before it.
@@ -71,6 +82,7 @@ export function findFailureTimes(record: RunRecord, failedRequests: readonly Spa
   const failing = union([...padded, ...faults.filter((fault) => intersect([fault], padded).length > 0)]);
   const turns = [
     ...padded.flatMap(({ from, to }) => [from + SLACK_MS, to - SLACK_MS]),
+    ...onset.map(({ at }) => at),
     ...failed.flatMap(({ provenBy }) => provenBy?.from ?? []),
     ...record.faults.flatMap(({ injectedAt, healedAt }) => [injectedAt ?? [], healedAt ?? []].flat()),
     ...members.flatMap(({ states }) => states.slice(1).map(({ at }) => at)),

@@ -2,6 +2,7 @@
 
 import { mapConcurrently } from '../../../basics/map_concurrently.ts';
 import { messageOf } from '../../../basics/message_of.ts';
+import { BEFORE_POINTS_MIN, type Places } from '../../model/comparison.ts';
 import { formatDuration } from '../../model/duration.ts';
 import { formatValue } from '../../model/format.ts';
 import { type FaultRecord, injectionName, type RunRecord, struckMembers } from '../../model/record.ts';
@@ -19,7 +20,7 @@ import {
   seriesOf,
   windowOf,
 } from '../panels.ts';
-import { BEFORE_POINTS_MIN, type Movement, movementsOf, type Places } from './movement.ts';
+import { type Movement, movementsOf } from './movement.ts';
 import {
   answer,
   chooseScope,

@@ -6,6 +6,7 @@ import type { ClusterNode } from '../../members/types.ts';
 import type { Holdings } from '../../programs/process/holdings.ts';
 
 const GAUGES = {
+  cpuLimitCores: ['gameday_member_cpu_limit_cores', "CPU limit of the member's container."],
   memoryBytes: ['gameday_member_memory_bytes', 'Memory of the member, without cached files.'],
   memoryLimitBytes: [
     'gameday_member_memory_limit_bytes',

@@ -1,28 +1,31 @@
 /** Compares the end of a load with the healthy time before its faults, and words what differs. Pure. */
 
 import { listText } from '../../../basics/list_text.ts';
+import type { Yardstick } from '../../model/comparison.ts';
 import type { Difference, DifferenceKind } from '../../model/differences.ts';
 import { formatDuration } from '../../model/duration.ts';
 import { formatOffset } from '../../model/format.ts';
 import { changesMembers } from '../../model/membership.ts';
 import type { RunRecord } from '../../model/record.ts';
-import { type Groups, groupOf } from './groups.ts';
-import type { RouteSignals } from './routes.ts';
-import { OF_CONNECTIONS } from './series.ts';
-import { type Shift, shiftOf } from './shifts.ts';
-import { chartOf, halves, meanIn, type Signal, sumIn, summed, valuesIn, valueText } from './signal.ts';
+import { groupOf } from './groups.ts';
+import { byGroups, changeText, isOfUsers, OF_COUNTS, OF_ERRORS, type Signals, shiftOf, titleOf } from './shifts.ts';
+import { chartOf, halves, meanIn, type Signal, sumIn, valuesIn, valueText } from './signal.ts';
 import type { Windows } from './windows.ts';
-import { type Backlog, backlogOf, findStops, followsLoad, gainOf, isCatchingUp, isUnseen, type Stop } from './work.ts';
+import {
+  AFTER_HEAL_MS,
+  type Backlog,
+  backlogOf,
+  findStops,
+  followsLoad,
+  gainOf,
+  isCatchingUp,
+  isUnseen,
+  type Stop,
+} from './work.ts';
 
-export interface Seen {
+export interface Seen extends Signals {
   readonly record: RunRecord;
-  readonly groups: Groups;
   readonly windows: Windows;
-  /** Those of members and links are not yet summed over groups. */
-  readonly signals: readonly Signal[];
-  readonly routes: readonly RouteSignals[];
-  /** The number of k6's virtual users. */
-  readonly users: number;
 }
 
 export interface Ranked extends Difference {
@@ -46,6 +49,18 @@ const RECONNECT_MS = 5000;
 const CHANCE_MAX = { alone: 1e-4, disconnected: 1e-2 };
 /** A backlog that is worked off within this time is no news. */
 const DRAIN_SECONDS = 120;
+/** An error that comes too rarely to have been in so many cells before the fault may have nothing to do with it. */
+const BUSY_CELLS_MIN = 2.5;
+const OF_LEVELS: Yardstick = { factor: 3, least: 1 };
+/** The least rise of what a member uses or a client waits, by the signal's title. A fall is no finding. */
+const OF_COSTS: Readonly<Record<string, Yardstick>> = {
+  'CPU time': { factor: 5, least: 0.4 },
+  memory: { factor: 3, least: 2 ** 28 },
+  'open descriptors': { factor: 3, least: 100 },
+  threads: { factor: 3, least: 100 },
+  connections: { factor: 3, least: 100 },
+  latency: { factor: 5, least: 0.2 },
+};
 const SOURCES: readonly Signal['source'][] = ['log', 'metric', 'link', 'usage', 'route'];
 
 export function compareAfterFault(given: Seen): AfterFault {
@@ -62,7 +77,7 @@ export function compareAfterFault(given: Seen): AfterFault {
   const told = new Set([...stops, ...backlogs].map(({ signal }) => signal));
   const shifts = [...signals, ...routes.flatMap(({ failed, latency }) => [failed, latency])]
     .filter((signal) => !told.has(signal))
-    .flatMap((signal) => shiftOf(signal, windows) ?? [])
+    .flatMap((signal) => lastingShift(signal, windows) ?? [])
     .filter((shift) => !isOfUsers(shift, seen));
   const differences = [
     ...stopped.flatMap(([group, own]) => stopDifference(group, own, seen) ?? []),
@@ -80,18 +95,6 @@ export function compareAfterFault(given: Seen): AfterFault {
     work.some((signal) => signal.unit !== 'cores' && isCatchingUp(signal, windows)) ||
     work.some((signal) => signal.source !== 'metric' && isUnseen(signal, windows));
   return { differences, isUnsettled, use: useText(signals.filter(isTraffic), seen) };
-}
-
-/** Sums the members of a group, and both directions of a link. */
-function byGroups(signals: readonly Signal[]): Signal[] {
-  return summed(
-    signals.map((signal) => {
-      if (signal.source === 'usage') return { ...signal, owner: groupOf(signal.owner) };
-      if (signal.source !== 'link') return signal;
-      const [owner, peer] = [signal.owner, signal.peer!].map(groupOf).sort();
-      return { ...signal, owner: owner!, peer };
-    }),
-  );
 }
 
 /**
@@ -185,7 +188,7 @@ function stopDifference(group: string, stops: readonly Stop[], seen: Seen): Rank
   const told = SOURCES.flatMap((source) => (bySource.has(source) ? busiest(bySource.get(source)!) : []));
   const chosen = told.length > CLAUSES_MAX ? [told[0]!, told.at(-1)!] : told;
   const clauses = chosen.map(({ signal }) =>
-    changeText(signal, meanIn(signal, before, cells), meanIn(signal, late, cells), group, groups),
+    changeText({ signal, before: meanIn(signal, before, cells), after: meanIn(signal, late, cells) }, group, groups),
   );
   const state =
     peer === undefined ? silenceText(chosen, seen) : `; it is not connected to ${groups.nameOf(peer)} any more`;
@@ -217,7 +220,7 @@ function backlogDifference(backlogs: readonly Backlog[], seen: Seen): Ranked {
   const ordered = backlogs.toSorted((a, b) => Number(b.isRising) - Number(a.isRising) || b.length - a.length);
   const { signal, length, isRising, secondsLeft } = ordered[0]!;
   const subject = groups.nameOf(signal.owner);
-  const change = changeText(signal, meanIn(signal, before, cells), length, signal.owner, groups);
+  const change = changeText({ signal, before: meanIn(signal, before, cells), after: length }, signal.owner, groups);
   const left = formatDuration(1000 * Math.ceil(secondsLeft));
   const sequel = Number.isFinite(secondsLeft) ? `needs ${left} more to drain` : 'is not shrinking';
   const [usual, now] = [before, late].map((range) =>
@@ -240,24 +243,39 @@ function isLate({ cells, late, fault }: Windows): boolean {
   return cells.spanOf(late).from >= (fault.recoveredAt ?? fault.healedAt) + RECONNECT_MS;
 }
 
-/** While requests wait in a fault, k6 calls on more of its users, and each keeps a connection with each node. */
-function isOfUsers({ signal, before, after }: Shift, { groups, users }: Seen): boolean {
-  const { title, owner } = signal;
-  return (
-    OF_CONNECTIONS.includes(title) && groups.takesLoad(owner) && after - before <= 1.2 * users * groups.sizeOf(owner)
-  );
+/** Adds to a shift whether it is worth a line also in a run that passes, and whether it is a logged error that the fault began. */
+function lastingShift(signal: Signal, windows: Windows) {
+  const { cells, before, late, fault } = windows;
+  const { source, title, unit, values } = signal;
+  const cost = source === 'usage' || source === 'route' ? OF_COSTS[title] : undefined;
+  const isError = kindOf(signal) === 'errors';
+  const ofLevel = source === 'metric' ? OF_LEVELS : undefined;
+  const yardstick = cost ?? (isError ? OF_ERRORS : unit === 'count/s' ? OF_COUNTS : ofLevel);
+  const shift = yardstick && shiftOf(signal, windows, yardstick);
+  if (shift === undefined || ((cost || isError) && shift.after < shift.before)) return undefined;
+  // Errors have ended if the last one is longer ago than their rate and the delay of a sample explain.
+  const quiet = { from: values.findLastIndex((value) => value > 0) + 1, to: late.to };
+  if (isError && cells.secondsOf(quiet) > 2 + 3 / shift.after) return undefined;
+  const busyShare = valuesIn(signal, late).filter((value) => value > 0).length / cells.secondsOf(late);
+  const isGrave = cost !== undefined || (isError && busyShare * cells.secondsOf(before) >= BUSY_CELLS_MIN);
+  const first = values.findIndex((value) => value > 0);
+  const isOfFault =
+    first >= before.to - 1 && cells.edges[first]! <= (fault.recoveredAt ?? fault.healedAt) + AFTER_HEAL_MS;
+  return { ...shift, isGrave, isFailure: isGrave && signal.isFailure === true && isOfFault };
 }
+
+type Lasting = NonNullable<ReturnType<typeof lastingShift>>;
 
 function kindOf({ isError, unit }: Signal): DifferenceKind {
   return isError && unit === 'count/s' ? 'errors' : 'changed';
 }
 
 /** Makes one difference of the signals of one group, or of all routes, that have moved together. */
-function shiftDifference(shifts: readonly Shift[], seen: Seen): Ranked {
+function shiftDifference(shifts: readonly Lasting[], seen: Seen): Ranked {
   const { groups, windows, record } = seen;
   const { cells, after } = windows;
   // A line that is new says more than one that is only more or less frequent.
-  const isNew = ({ before }: Shift) => Number(before === 0);
+  const isNew = ({ before }: Lasting) => Number(before === 0);
   const ordered = shifts.toSorted(
     (a, b) =>
       Number(b.isFailure) - Number(a.isFailure) ||
@@ -273,7 +291,7 @@ function shiftDifference(shifts: readonly Shift[], seen: Seen): Ranked {
   const clauses = ordered
     .filter((shift) => shift.signal.owner === signal.owner && shift.isGrave === isGrave)
     .slice(0, kind === 'errors' ? 1 : CLAUSES_MAX)
-    .map((shift) => changeText(shift.signal, shift.before, shift.after, signal.owner, groups));
+    .map((shift) => changeText(shift, signal.owner, groups));
   // Errors hold the load from the first moment on, so in such a load they are never too early to tell.
   const isLasting = (kind === 'errors' && record.scenario.load.endsAtRecovery) || isLate(windows);
   const isKnown = (signal.source === 'route' || /="5(\d\d|xx)"/.test(signal.title)) && areClientsUnserved(record);
@@ -287,18 +305,6 @@ function shiftDifference(shifts: readonly Shift[], seen: Seen): Ranked {
     chart: chartOf(signal, cells),
     weight: weight === 'grave' && fails ? 'decides' : weight,
   };
-}
-
-function titleOf({ source, title, owner, peer }: Signal, group: string, groups: Groups): string {
-  if (source !== 'link') return title;
-  return owner === peer
-    ? `${title} between its members`
-    : `${title} with ${groups.nameOf(owner === group ? peer! : owner)}`;
-}
-
-function changeText(signal: Signal, before: number, after: number, group: string, groups: Groups): string {
-  const [from, to] = [before, after].map((value) => valueText(value, signal.unit));
-  return `${titleOf(signal, group, groups)} ${after > before ? 'rose' : 'fell'} from ${from} to ${to}`;
 }
 
 function useText(traffic: readonly Signal[], { signals, groups, windows }: Seen): string | undefined {

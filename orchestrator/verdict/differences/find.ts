@@ -9,6 +9,7 @@ import { SCRAPE_MS } from '../../model/scrape_times.ts';
 import { type AfterFault, compareAfterFault, type Ranked } from './after_fault.ts';
 import { Groups } from './groups.ts';
 import { findGrowth, growthDifferences, type Level, type Resource, type Watched } from './growth.ts';
+import { compareIncident } from './in_incident.ts';
 import { logSignals } from './logs.ts';
 import type { Routes } from './routes.ts';
 import {
@@ -16,15 +17,18 @@ import {
   freshSampler,
   isQueue,
   measuredSignal,
+  needs,
   type Queries,
   type Sampled,
   sample,
   selector,
+  showsTrouble,
   showsWork,
   unitOf,
 } from './series.ts';
+import type { Signals } from './shifts.ts';
 import { Cells, meanIn, type Signal, summed } from './signal.ts';
-import { type Windows, windowsOf } from './windows.ts';
+import { type Compared, troublesOf, type Windows, windowsOf } from './windows.ts';
 
 export interface Sources {
   readonly api: Queries;
@@ -35,6 +39,8 @@ export interface Sources {
 
 export interface Found extends Pick<AfterFault, 'use'> {
   readonly afterFault: readonly Ranked[];
+  /** What moved in incidents, the most telling first. */
+  readonly moved: readonly Difference[];
   readonly growth: readonly Difference[];
   /** The fault after which the work was compared. */
   readonly fault?: Windows['fault'] | undefined;
@@ -53,6 +59,7 @@ const GROWTH_CELLS = 120;
 export function findDifferences(sources: Sources): Promise<Found> {
   return compareRun(sources).catch((error: unknown) => ({
     afterFault: [],
+    moved: [],
     growth: [],
     end: 0,
     problem: messageOf(error),
@@ -71,18 +78,39 @@ async function compareRun(sources: Sources): Promise<Found> {
   const end = Math.min(Date.now(), ...ends.filter((time) => time !== undefined));
   const [after, watched] = await Promise.all([lookAfterFault(sources, end), readWatched(sources, loading.from, end)]);
   const growth = growthDifferences(findGrowth(watched), watched);
-  return { afterFault: after?.differences ?? [], use: after?.use, fault: after?.fault, growth, end };
+  const moved = await lookInIncidents(sources, end);
+  return { afterFault: after?.differences ?? [], moved, use: after?.use, fault: after?.fault, growth, end };
 }
 
 /** Compares the load up to `end` with the time before the faults. Undefined if there is nothing to compare. */
-export async function lookAfterFault({ api, record, runDirectory, routes }: Sources, end: number) {
+export async function lookAfterFault(sources: Sources, end: number) {
+  const { record } = sources;
   const windows = windowsOf(record, end);
   if (windows === undefined) return undefined;
-  const { cells, fault } = windows;
+  const signals = await readSignals(sources, windows, 'stops');
+  return { ...compareAfterFault({ ...signals, record, windows }), fault: windows.fault };
+}
+
+/** What has moved in the same way in several incidents is told for the worst. */
+async function lookInIncidents(sources: Sources, end: number): Promise<Difference[]> {
+  const { record } = sources;
+  const found: Difference[] = [];
+  for (const trouble of troublesOf(record, new Groups(record), end))
+    found.push(...compareIncident(await readSignals(sources, trouble, 'rises'), trouble, record));
+  const alike = Map.groupBy(found, ({ subject, chart }) => `${subject} ${chart.title}`);
+  return [...alike.values()].map(([first]) => first!);
+}
+
+/** What is looked for in counters. */
+type Sought = 'stops' | 'rises';
+
+async function readSignals(sources: Sources, compared: Compared, sought: Sought): Promise<Signals> {
+  const { api, record, runDirectory, routes } = sources;
+  const { cells } = compared;
   const groups = new Groups(record);
   const [sampleFresh, names] = await Promise.all([
     freshSampler(api, cells, record),
-    changedMetrics(api, record, groups, windows),
+    changedMetrics(sources, groups, compared, sought),
   ]);
   const [measured, exported, logged, users] = await Promise.all([
     sampleFresh(MEASURED),
@@ -90,35 +118,40 @@ export async function lookAfterFault({ api, record, runDirectory, routes }: Sour
     logSignals(runDirectory, cells),
     countUsers(api, cells),
   ]);
-  const signals = [...measured.flatMap(measuredSignal), ...exportedSignals(exported, groups, record), ...logged];
-  return { ...compareAfterFault({ record, groups, windows, signals, users, routes: routes.signals(cells) }), fault };
+  const usage = measured.flatMap(measuredSignal).map((signal) => withLimit(signal, measured));
+  const signals = [...usage, ...exportedSignals(exported, groups, record), ...logged];
+  return { groups, signals, users, routes: routes.signals(cells) };
 }
 
-/** Looks at all exported series at four moments, and returns the metrics that are worth a closer look. */
-async function changedMetrics(api: Queries, record: RunRecord, groups: Groups, windows: Windows): Promise<string[]> {
-  const names = (await api.metricNames()).filter(showsWork);
+/** Looks at all exported series at a few moments, and returns the metrics that are worth a closer look. */
+async function changedMetrics({ api, record }: Sources, groups: Groups, compared: Compared, sought: Sought) {
+  const names = (await api.metricNames()).filter(sought === 'stops' ? showsWork : showsTrouble);
   if (names.length === 0) return [];
-  const { cells, before, late } = windows;
+  const { cells, before, late } = compared;
   const coarse = new Cells(cells.edges[before.from]!);
-  const [early, , last] = [before.to, late.from, late.to].map((edge) => coarse.extend(cells.edges[edge]!, 1, 1));
-  const all = await sample(api, selector(names), coarse);
-  const distanceOf = (signal: Signal) => {
-    const [one, other] = [early!, last!].map((range) => Math.abs(meanIn(signal, range, coarse)) || 0);
-    return Math.abs(one! - other!) / (one! + other!) || 0;
-  };
-  // Work that has stopped comes first, then queues and errors.
-  const interestOf = (signal: Signal) =>
-    distanceOf(signal) +
-    (signal.unit === 'count/s' && signal.values[0]! > 0 ? 2 : Number(isQueue(signal.family!) || signal.isError));
-  const changed = exportedSignals(all, groups, record)
-    .filter((signal) => distanceOf(signal) >= 1 / 3)
-    .map((signal) => ({ name: signal.family!, interest: interestOf(signal) }))
-    .sort((a, b) => b.interest - a.interest);
-  return [...new Set(changed.map(({ name }) => name))].slice(0, METRICS_MAX);
+  const extend = (edge: number, count = 1) => coarse.extend(cells.edges[edge]!, SCRAPE_MS / 2, count);
+  // A queue may be empty again at the end of an incident.
+  const [early, , last] = [extend(before.to), extend(late.from), extend(late.to, sought === 'stops' ? 1 : 3)];
+  const changed = exportedSignals(await sample(api, selector(names), coarse), groups, record).flatMap((signal) => {
+    const [one, other] = [early, last].map((range) => Math.abs(meanIn(signal, range, coarse)) || 0) as [number, number];
+    const distance = Math.abs(one - other) / (one + other) || 0;
+    const isCounter = signal.unit === 'count/s';
+    const isWanted = sought === 'stops' ? distance >= 1 / 3 : isCounter ? other > 2 * one : distance >= 0.1;
+    // Work that has stopped comes first, or else the levels, and then queues and errors.
+    const isFirst = sought === 'stops' ? isCounter && one > 0 : !isCounter && distance >= 1 / 3;
+    const interest = distance + (isFirst ? 2 : Number(isQueue(signal.family!) || signal.isError));
+    return isWanted ? { name: signal.family!, interest } : [];
+  });
+  const chosen = [...new Set(changed.sort((a, b) => b.interest - a.interest).map(({ name }) => name))].slice(
+    0,
+    METRICS_MAX,
+  );
+  return names.filter((other) => chosen.some((name) => name === other || (sought === 'rises' && needs(name, other))));
 }
 
 /** The resource of each level, and the series of its limit. */
-const LIMITS: Readonly<Record<string, readonly [Resource, limit: string]>> = {
+const LIMITS: Readonly<Record<string, readonly [Resource | undefined, limit: string]>> = {
+  'CPU time': [undefined, 'gameday_member_cpu_limit_cores'],
   memory: ['memory', 'gameday_member_memory_limit_bytes'],
   'open descriptors': ['descriptors', 'gameday_member_max_fds'],
   threads: ['threads', 'gameday_member_max_threads'],

@@ -1,7 +1,7 @@
 /** Says what the differences mean for the verdict: which fail the recovery, and which are shown. Pure. */
 
 import { CALM_MS } from '../../model/clients.ts';
-import type { Difference, DifferenceKind } from '../../model/differences.ts';
+import { type Difference, type DifferenceKind, tellingDifferences } from '../../model/differences.ts';
 import { formatDuration } from '../../model/duration.ts';
 import { injectionName } from '../../model/record.ts';
 import { shown } from '../../model/requests/names.ts';
@@ -15,12 +15,15 @@ const MOST_TELLING_FIRST: readonly DifferenceKind[] = [
   'errors',
   'stopped',
   'backlog',
+  'moved',
   'growth',
   'changed',
   'stored',
   'too short',
 ];
 const KEPT_MAX = 15;
+/** More of what moved in incidents is left to the reports. */
+const MOVED_SHOWN_MAX = 3;
 
 export function workFindings({ record, differences }: EvidenceInput): RawFinding[] {
   const { afterFault = [], fault, end = 0, problem } = differences ?? {};
@@ -55,18 +58,19 @@ export function workFindings({ record, differences }: EvidenceInput): RawFinding
 
 /** Returns the differences as the verdict stores them. What only explains a result is left out of a run that passes. */
 export function listedDifferences(found: Found | undefined, result: Result): Difference[] | undefined {
-  const { afterFault = [], growth = [] } = found ?? {};
-  const kept = afterFault.filter(({ weight }) => weight !== 'explains' || result !== 'pass');
-  const ranked = [
-    ...kept.map(({ weight, ...difference }) => {
+  const { afterFault = [], moved = [], growth = [] } = found ?? {};
+  const lasting = afterFault
+    .filter(({ weight }) => weight !== 'explains' || result !== 'pass')
+    .map(({ weight, ...difference }) => {
       const isDetail = weight === 'explains' && (result !== 'fail' || difference.kind !== 'stopped');
-      return {
-        isDeciding: weight === 'decides' && difference.kind !== 'errors',
-        difference: { ...difference, ...(isDetail && { isDetail }) },
-      };
-    }),
-    ...growth.map((difference) => ({ isDeciding: false, difference })),
-  ];
+      const isDeciding = weight === 'decides' && difference.kind !== 'errors';
+      return { isDeciding, difference: { ...difference, ...(isDetail && { isDetail }) } };
+    });
+  const told = tellingDifferences(lasting.map(({ difference }) => difference));
+  const passing = moved
+    .filter(({ subject, chart }) => !told.some((each) => each.subject === subject && each.chart.title === chart.title))
+    .map((each, place): Difference => (place < MOVED_SHOWN_MAX ? each : { ...each, isDetail: true }));
+  const ranked = [...lasting, ...[...passing, ...growth].map((difference) => ({ isDeciding: false, difference }))];
   const rankOf = ({ isDeciding, difference }: (typeof ranked)[number]) =>
     isDeciding
       ? -1

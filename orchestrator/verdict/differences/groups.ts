@@ -1,6 +1,6 @@
 /** Says which member a series or a log belongs to, and which members share their work. Pure. */
 
-import { type RunRecord, struckMembers } from '../../model/record.ts';
+import { type FaultRecord, type RunRecord, struckMembers } from '../../model/record.ts';
 import { shown } from '../../model/requests/names.ts';
 
 /** The parts of a name that tell replicas apart: `db2`, `redis-replica`, `mongo_a`, `worker:1`. */
@@ -52,11 +52,14 @@ export class Groups {
     return this.#record.nodes.some(({ index }) => groupOf(this.labels[index] ?? 'node') === group);
   }
 
-  isStruck(group: string): boolean {
-    return this.#record.faults.some((fault) => {
-      const names = struckMembers(fault).map((position) => this.labels[position] ?? 'node');
-      return [...names, fault.target.replace(/^service:/, '')].some((name) => groupOf(name) === group);
-    });
+  /** The members that a fault struck, and the name of its target. */
+  struckBy(fault: FaultRecord): string[] {
+    const names = struckMembers(fault).map((position) => this.labels[position] ?? 'node');
+    return [...names, fault.target.replace(/^service:/, '')];
+  }
+
+  isStruck(group: string, faults = this.#record.faults): boolean {
+    return faults.some((fault) => this.struckBy(fault).some((name) => groupOf(name) === group));
   }
 
   /** Whether a member of the group has claimed a role, such as that of the leader. */

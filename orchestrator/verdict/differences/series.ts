@@ -53,6 +53,12 @@ const FAILURE =
   /(?<![a-z])(err(or)?s?|fail[a-z]*|time_?d?_?outs?|retry|retrie[sd]|reject[a-z]*|refused|drop(s|ped)?|dead|exceptions?|lost|abort[a-z]*|reconnect[a-z]*)(?![a-z])|="5(\d\d|xx)"/i;
 /** What says nothing about a member's work: Prometheus' and Gameday's own series, parts of histograms, clocks and recorded series. */
 const NO_WORK = /^(up$|scrape_|ALERTS|k6_|gameday_)|_(bucket|sum|created|info)$|time(stamp)?(_seconds)?$|uptime|:/;
+/** The parts of a timer. Its mean shows what a member waits for. */
+const TIMER_SUM = /_(milli)?seconds_sum$/;
+/** What a runtime says about its waits and its pools. */
+const RUNTIME_WAIT =
+  /eventloop_lag_p99|_gc_(pause|duration|collection)_seconds|^go_(goroutines|sql_)|^jvm_threads_state|thread_?pool/;
+const LIMIT = wordsMatcher('max|maximum|limit|capacity|size');
 /** The labels of a target. Those whose values have digits, such as a peer's number, are left out, too. */
 const OF_TARGET = new Set(['__name__', 'job', 'instance', 'node', 'pod', 'hostname', 'host', 'quantile']);
 
@@ -144,6 +150,22 @@ export function showsWork(name: string): boolean {
   return !NO_WORK.test(name) && !RUNTIME_METRIC.test(name);
 }
 
+/** Whether the metric may show why requests fail or wait. */
+export function showsTrouble(name: string): boolean {
+  const counted = TIMER_SUM.test(name) ? name.replace(/sum$/, 'count') : name;
+  return showsWork(counted) || (RUNTIME_WAIT.test(counted) && !NO_WORK.test(counted));
+}
+
+/** Whether the first metric may state the limit of the second, as `hikaricp_connections_max` does for `…_active`. */
+export function isLimitOf(limit: string, name: string): boolean {
+  return limit !== name && LIMIT.test(limit) && limit.split('_')[0] === name.split('_')[0];
+}
+
+/** Whether a metric cannot be read without the other one: its limit, or the count of its timer. */
+export function needs(name: string, other: string): boolean {
+  return TIMER_SUM.test(name) ? other === name.replace(/sum$/, 'count') : isLimitOf(other, name);
+}
+
 export function isQueue(name: string): boolean {
   return showsWork(name) && QUEUE.test(name) && !NOT_LENGTH.test(name);
 }
@@ -153,7 +175,7 @@ export function exportedSignals(series: readonly Sampled[], groups: Groups, { is
   const signals = series.map((each): Signal => {
     const { labels } = each;
     const name = labels.__name__!;
-    const counts = isCounter?.[name] ?? /_(total|count)$/.test(name);
+    const counts = TIMER_SUM.test(name) || (isCounter?.[name] ?? /_(total|count)$/.test(name));
     const title = name + labelsText(labels);
     return {
       source: 'metric',
@@ -165,7 +187,24 @@ export function exportedSignals(series: readonly Sampled[], groups: Groups, { is
       values: counts ? increments(each) : levels(each),
     };
   });
-  return summed(signals).map((signal) => ({ ...signal, title: shown(signal.title) }));
+  const sums = new Map(summed(signals).map((signal) => [`${signal.owner} ${signal.title}`, signal]));
+  return [...sums]
+    .map(([key, signal]) =>
+      TIMER_SUM.test(signal.family!) ? meanTime(signal, sums.get(key.replace('seconds_sum', 'seconds_count'))) : signal,
+    )
+    .map((signal) => ({ ...signal, title: shown(signal.title) }));
+}
+
+function meanTime(sum: Signal, count: Signal | undefined): Signal {
+  const scale = sum.family!.includes('milliseconds') ? 1000 : 1;
+  const values = sum.values.map((value, cell) => value / scale / (count?.values[cell] || Number.NaN));
+  return {
+    ...sum,
+    title: `${sum.title.replace('seconds_sum', 'seconds')} on average`,
+    unit: 'seconds',
+    isError: false,
+    values,
+  };
 }
 
 export function unitOf(name: string): Unit {

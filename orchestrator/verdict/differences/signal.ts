@@ -24,6 +24,8 @@ export interface Signal {
   readonly isFailure?: boolean;
   /** Set if the values are estimated from a part of the data. */
   readonly isEstimate?: boolean;
+  /** What the member may use of it, if that is known. */
+  readonly limit?: number | undefined;
   /** For a rate the amount in each cell, and for a level its value at the cell's end. NaN where it is unknown. */
   readonly values: readonly number[];
 }

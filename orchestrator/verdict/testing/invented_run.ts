@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { appendStampedLog } from '../../files/log_marks.ts';
 import type { FaultRecord, RunRecord } from '../../model/record.ts';
 import { RequestTally } from '../../model/requests/tally.ts';
+import type { Incident } from '../../model/timeline/incident.ts';
 import { findDifferences, type Sources } from '../differences/find.ts';
 import { Routes } from '../differences/routes.ts';
 
@@ -21,7 +22,8 @@ export interface InventedRun {
   readonly logs?: Readonly<Record<string, OfSecond>>;
   /** The served requests in each second, by `METHOD /path`. The default is 10 reads. */
   readonly requests?: Readonly<Record<string, OfSecond>>;
-  readonly latency?: OfSecond;
+  readonly latency?: (second: number, route: string) => number;
+  readonly incidents?: readonly Incident[];
   /** A kill from second 8 to 16, with these changes. */
   readonly fault?: Partial<FaultRecord>;
   readonly scenario?: object;
@@ -47,7 +49,7 @@ export function inventedDifferences(run: InventedRun) {
   return withInventedRun(run, async (sources) => ({ ...(await findDifferences(sources)), record: sources.record }));
 }
 
-function recordOf({ seconds, members, fault, scenario, states = {} }: InventedRun): RunRecord {
+function recordOf({ seconds, members, fault, scenario, incidents, states = {} }: InventedRun): RunRecord {
   const times = { injectedAt: at(8), healedAt: at(16), recoveredAt: at(17) };
   const load = { from: START, to: at(seconds) };
   return {
@@ -55,6 +57,7 @@ function recordOf({ seconds, members, fault, scenario, states = {} }: InventedRu
     scenario: { load: { durationMs: 1000 * seconds }, objectives: {}, ...scenario },
     phases: [{ name: 'loading', ...load }],
     load,
+    incidents,
     nodes: [{ index: 0 }],
     members: members.map((name) => ({
       name,
@@ -77,7 +80,11 @@ function apiOf({ series = {}, seconds }: InventedRun): Sources['api'] {
     const values = Array.from({ length: seconds + IDLE_SECONDS + 1 }, (_, place) => {
       const value = valueAt(place - IDLE_SECONDS - Number(name.endsWith('_total')));
       total += value || 0;
-      return name.endsWith('_total') && !Number.isNaN(value) ? Math.floor(total) : value;
+      return name.endsWith('_total') && !Number.isNaN(value)
+        ? name.includes('_cpu_')
+          ? total
+          : Math.floor(total)
+        : value;
     });
     return { name, labels: { __name__: name, ...labels }, values };
   });
@@ -128,7 +135,7 @@ function routesOf({ requests = { 'GET /items': () => 10 }, latency, seconds }: I
     for (let second = 0; second < seconds; second++) {
       const [method, name] = route.split(' ') as [string, string];
       const to = at(second + 0.5);
-      const tally = new RequestTally(countAt(second), 0, countAt(second) * (latency?.(second) ?? 0.01));
+      const tally = new RequestTally(countAt(second), 0, countAt(second) * (latency?.(second, route) ?? 0.01));
       routes.add({ kind: 'http', tags: { method, name, scenario: 'default' }, startedAt: to, from: to, to, tally });
     }
   return routes;
