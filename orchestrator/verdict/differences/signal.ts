@@ -157,5 +157,5 @@ const FORMATS: Readonly<Record<Unit, string>> = {
 export function valueText(value: number, unit: Unit): string {
   if (value === 0) return '0';
   const isRounded = unit !== 'bytes' && (unit !== 'count' || value < 10);
-  return formatValue(isRounded ? Number(value.toPrecision(2)) : value, FORMATS[unit]);
+  return formatValue(isRounded ? Number(value.toPrecision(2)) : Math.round(value), FORMATS[unit]);
 }
