@@ -58,6 +58,18 @@ const VOTING: readonly { readonly code: RegExp; readonly places: readonly string
   { code: /\bnew Ballots\b/, places: ['core/consensus.ts', 'model/'] },
 ];
 
+/** The usual names of PromQL and of a rule's description. */
+const PROMQL = String.raw`(?:\w+\.)*(?:expr|expression\.text|selector\.text|description|textOf\([^()]*\))`;
+const TEXT_MATCH = new RegExp(
+  String.raw`\.(?:test|exec)\(${PROMQL}\)|\b${PROMQL}\.(?:includes|match|matchAll|search|startsWith|endsWith)\(`,
+);
+
+/** Files that take part in a verdict and match such text, each with its reason. */
+const MATCHES_TEXT: Readonly<Record<string, string>> = {
+  'orchestrator/verdict/short_timeout.ts': 'looks for the word `up`',
+  'orchestrator/verdict/slow_pages.ts': 'looks for the word `up`',
+};
+
 const LINES_MAX = 500;
 
 /** Files over the limit, each with its reason. */
@@ -76,6 +88,7 @@ export function violations(path: string, source: string): string[] {
     ...impure(path, facts),
     ...pastTheTerminal(path, source),
     ...pastTheVoter(path, source),
+    ...pastTheParser(path, source),
     ...forbiddenImports(path, facts),
   ].map((problem) => `${path}: ${problem}`);
 }
@@ -121,6 +134,15 @@ function pastTheVoter(path: string, source: string): string[] {
   return VOTING.filter(({ places }) => !places.some(isIn))
     .flatMap(({ code }) => code.exec(source)?.[0] ?? [])
     .map((use) => `uses ${use}: ask the process's voter (core/voter/), which checks that a vote is safe`);
+}
+
+/** A comment, a label's value or a part of a longer name must not decide a verdict. */
+function pastTheParser(path: string, source: string): string[] {
+  const isJudging = /^orchestrator\/(verdict|model|dependencies|gate|drill|report\/team)\/.*\.ts$/.test(path);
+  const use = isJudging && !isTest(path) && !MATCHES_TEXT[path] ? TEXT_MATCH.exec(source)?.[0] : undefined;
+  return use === undefined
+    ? []
+    : [`matches a rule as text, with ${use}: ask inputs/rules/analysis.ts, or the parser's tree`];
 }
 
 /** The terminal of a command shows control characters as text. Nothing may go around it. */

@@ -76,6 +76,15 @@ test.each([
   expect(violations('services/avalanche/core/voter/ballots.ts', source)).toEqual([]);
 });
 
+test.each([
+  '/up/.test(rule.expr);',
+  "criterion.expr.includes('up');",
+  'FORMAT.exec(description);',
+  "textOf(node, text).includes('rate');",
+])('a verdict may not depend on %s', (source) => {
+  expect(complaint('orchestrator/verdict/bad.ts', source)).toContain('matches a rule as text');
+});
+
 describe('a core is pure', () => {
   test.each([
     ['Date.now();', 'Date.now: time arrives as a tick'],

@@ -1,6 +1,6 @@
 /** Makes a run: nodes, load, faults, series and checkers. */
 
-export { OF_THE_RUN, Probe, whyNoSeries, withoutMatcher } from '../verdict/index.ts';
+export { Probe, whyNoSeries, withoutMatcher } from '../verdict/index.ts';
 export type {
   Backend,
   ClusterDriver,

@@ -46,7 +46,7 @@ export function uncapped(rule: Rule, rules: RuleSet): Uncapped | null {
 }
 
 function hasQuantile({ root, text }: Expression): boolean {
-  return text.includes(QUANTILE) && histogramsIn(root, text).length > 0;
+  return histogramsIn(root, text).length > 0;
 }
 
 /** Adds a very large bucket as a copy of `+Inf`. Native histograms have no label `le` and stay unchanged. */

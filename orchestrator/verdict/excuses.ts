@@ -59,11 +59,11 @@ export function excuseSoFar(criterion: Alert, record: RunRecord, rules?: RuleSet
 }
 
 /** An alert has two more excuses. If the run's own set-up decided it, then its silence says as little as its firing. */
-export function excusedCriterion(criterion: CriterionResult, input: EvidenceInput): CriterionResult {
+export function excusedCriterion(judged: CriterionResult, input: EvidenceInput): CriterionResult {
+  const criterion = { ...judged, ...input.blind?.get(judged) };
+  if (criterion.excuse === 'left out') return criterion;
   const undecided = (change: Partial<CriterionResult>) =>
     withSlowPages(input.record, [{ ...criterion, result: 'inconclusive', ...change }])[0]!;
-  const lack = input.lacks?.get(criterion);
-  if (lack) return undecided({ excuse: 'left out', reason: lack, couldFire: undefined, subjects: undefined });
   const timeout = input.timeouts && timeoutReason(criterion, input.timeouts);
   if (timeout) return undecided({ excuse: 'scrape timeout', reason: timeout });
   const raw = { result: criterion.result, text: criterion.reason, excuse: criterion.excuse, criterion };

@@ -1,6 +1,6 @@
 /** Describes the firings of an alert: when, for how long, with which value against which limit, and where. Pure. */
 import { counted } from '../../basics/counted.ts';
-import { readExpression } from '../inputs/rules/expression.ts';
+import { calledFunction, readExpression } from '../inputs/rules/expression.ts';
 import { comparisonOf } from '../inputs/rules/limit.ts';
 import {
   formatApart,
@@ -92,14 +92,17 @@ function valueText(firings: readonly Firing[], rule: QuotedRule, run: Circumstan
   return `; ${measured(value)}, ${limitText(limit, comparison?.limit ?? '', firings, run)}`;
 }
 
-/** Matches an expression that is an objective and nothing else. */
-const BARE_OBJECTIVE = /^(last_over_time\()?gameday_objective_\w+(\[\w+\]\))?$/;
+/** Whether the expression is a series or its last value, and computes nothing. */
+function isBare(expr: string): boolean {
+  const { root, text } = readExpression(expr);
+  return root.name === 'VectorSelector' || calledFunction(root, text) === 'last_over_time';
+}
 
 /** @param expr the side of the comparison that gives the limit */
 function limitText(limit: string, expr: string, firings: readonly Firing[], run: Circumstances): string {
   const objective = objectiveIn(expr, run.objectives);
   if (objective === null) return `limit ${limit}`;
-  if (BARE_OBJECTIVE.test(expr)) return `objective ${objective.name} ${limit}`;
+  if (isBare(expr)) return `objective ${objective.name} ${limit}`;
   // A fault may have an objective of its own, so its value is quoted only if it did not change meanwhile.
   const times = firings.flatMap(({ since, to }) => [since, to]);
   const [stated, ...others] = new Set(

@@ -2,9 +2,8 @@
 
 export { compareFindings, findingsSoFar } from './conclusion.ts';
 export { findDeadEnd } from './dead_ends/find.ts';
-export { withMoreWords } from './dead_ends/names.ts';
 export { Probe } from './dead_ends/probe.ts';
-export { type NoSeries, OF_THE_RUN, whyNoSeries, withoutMatcher } from './dead_ends/selector.ts';
+export { whyNoSeries, withoutMatcher } from './dead_ends/selector.ts';
 export { lookAfterFault, readWatched } from './differences/find.ts';
 export { outlookOf, SECONDS_TO_TELL } from './differences/growth.ts';
 export { Routes } from './differences/routes.ts';

@@ -22,7 +22,7 @@ import { type SeriesAccess, withStoredSeries } from '../programs/prometheus/stor
 import { Seconds } from './blocked.ts';
 import { withCheckerReasons } from './checker_reasons.ts';
 import { concludeRun } from './conclusion.ts';
-import { withDeadEnds } from './dead_ends/criteria.ts';
+import { findBlind } from './dead_ends/criteria.ts';
 import { findDifferences } from './differences/find.ts';
 import { Routes } from './differences/routes.ts';
 import { judgeAlert, judgeCriterion } from './evaluate.ts';
@@ -33,7 +33,6 @@ import { faultWindows, hasLoaded, judgedPhases } from './facts.ts';
 import { readHeartbeats } from './heartbeat.ts';
 import type { MachineSeries, RunFacts } from './inputs.ts';
 import { readK6Output } from './k6_output.ts';
-import { findLacks } from './left_out.ts';
 import { ASSUMED_INTERVAL_MS } from './lengthen/forecast.ts';
 import { Lengthened } from './lengthen/lengthened.ts';
 import { machineSeries } from './machine.ts';
@@ -106,10 +105,10 @@ export async function judge(options: JudgeOptions): Promise<Verdict> {
     const differences = await findDifferences({ api, record, runDirectory, routes });
     const idle = load === null ? [] : idleServices(record, load.traffic);
     const results = withSlowPages(record, withCheckerReasons(record, judged.criteria));
-    const lacks = await findLacks(api, record, rules, results, idle);
+    const blind = await findBlind(results, { reader: judged.reader, record, teamRules, idle });
     const timeouts = await findTimeouts(api, record);
     const facts = { rules, alerts: await alertFacts(rules), machine: judged.machine, history: options.history };
-    const verdict = concludeRun({ record, results, load, lacks, timeouts, differences, ...facts });
+    const verdict = concludeRun({ record, results, load, blind, timeouts, differences, ...facts });
     return { ...verdict, ifFaultsLasted: forecasts(judged, timeouts) };
   });
 }
@@ -194,6 +193,8 @@ interface JudgeContext {
 
 interface Judged extends Pick<Verdict, 'criteria' | 'ifFaultsLasted'> {
   readonly machine: MachineSeries | undefined;
+  /** Reads in real time. */
+  readonly reader: RuleReader;
 }
 
 /**
@@ -224,8 +225,7 @@ async function judgeAll(api: PromApi, context: JudgeContext): Promise<Judged> {
     if (asksFaults) ifFaultsLasted = await lengthened.ifFaultsLasted();
   }
   const judged = criteria.map((each) => results.get(each)!);
-  const checked = await withDeadEnds(judged, reader, options.record, context.teamRules);
-  return { criteria: checked, ifFaultsLasted, machine: realTime.run.machine };
+  return { criteria: judged, ifFaultsLasted, reader, machine: realTime.run.machine };
 }
 
 async function realTimeOptions(

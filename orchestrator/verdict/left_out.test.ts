@@ -1,11 +1,11 @@
 import { expect, test } from '@jest/globals';
-import { labelMatchers, parseExpression, selectorsOf } from '../inputs/rules/expression.ts';
-import { meets } from '../inputs/rules/matching.ts';
+import { parseSelector } from '../inputs/rules/expression.ts';
+import { meetsAll } from '../inputs/rules/matching.ts';
 import { parseRules } from '../inputs/rules/rule_set.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { CriterionResult } from '../model/verdict.ts';
+import { type BlindOptions, findBlind } from './dead_ends/criteria.ts';
 import { excusedCriterion } from './excuses.ts';
-import { findLacks } from './left_out.ts';
 import { inputOf } from './testing/evidence.ts';
 
 type Labels = Readonly<Record<string, string>>;
@@ -21,16 +21,16 @@ const SERIES: readonly Labels[] = [
   { __name__: 'backups', job: 'pushed' },
 ];
 
-/** Answers as a Prometheus would that has `SERIES`, and never reached the worker. */
+/** Answers as a Prometheus would that has `SERIES`, and never reached the worker. Each rule has a value, and so no dead end. */
 const api = {
   metricNames: async () => SERIES.map(({ __name__ }) => __name__!),
   query: async () => [API, WORKER].map((labels) => ({ labels, value: Number(labels === API) })),
   series: async ([selector]: readonly string[]) => {
-    const { name } = selectorsOf(parseExpression(selector!))[0]!;
+    const { name, matchers } = parseSelector(selector!.replace('judged:', ''));
     const isNamed = ({ __name__ }: Labels) => (name === null ? __name__ !== 'up' : __name__ === name);
-    return SERIES.filter((labels) => isNamed(labels) && labelMatchers(selector!).every((each) => meets(labels, each)));
+    return SERIES.filter((labels) => isNamed(labels) && meetsAll(matchers)(labels));
   },
-} as unknown as Parameters<typeof findLacks>[0];
+};
 
 interface Case {
   readonly firedFor?: Labels;
@@ -50,12 +50,14 @@ async function reasonOf(expr: string, { firedFor, beside = 'jobs_total > 9', lab
     ? { result: 'fail', firing: [{ labels: firedFor }] }
     : { result: 'inconclusive', couldFire: false };
   const results = [
-    { alert: 'A', expr, byDefault: true, firing: [], annotations: {}, ...own },
-    { alert: 'B', result: 'pass', firing: [] },
+    { alert: 'A', expr, reason: '', byDefault: true, firing: [], annotations: {}, ...own },
+    { alert: 'B', result: 'pass', reason: '', firing: [] },
   ] as unknown as CriterionResult[];
   const run = { startedAt: 0, phases: [], scenario: {}, ...record } as RunRecord;
-  const lacks = await findLacks(api, run, rules, results, idle);
-  const result = excusedCriterion(results[0]!, { ...inputOf(), lacks });
+  const options = { api, rules, run: { window: { from: 0, to: 1 }, faults: [], scrapeIntervalMs: 1000 } };
+  const reader = { options, prepare: async () => {} } as unknown as BlindOptions['reader'];
+  const blind = await findBlind(results, { reader, record: run, teamRules: () => rules, idle });
+  const result = excusedCriterion(results[0]!, { ...inputOf(), blind });
   if (result.excuse === undefined) return undefined;
   expect(result).toMatchObject({ result: 'inconclusive', couldFire: undefined });
   return result.reason;
@@ -72,6 +74,7 @@ test.each([
   ['errors_total{env="prod"} > 0', 'no series with env="prod"'],
   ['node_network_receive_errs_total > 0', '`- { alert: A, not_judged: the run does not have node-exporter }`'],
   ['pg_up == 0', 'no target of the run exports pg_up'],
+  ['kafka_underreplicated > 0', 'no target of the run exports kafka_underreplicated'],
 ])('%s cannot pass', async (expr, text) => {
   expect(await reasonOf(expr)).toContain(text);
 });

@@ -3,7 +3,7 @@
  * five minutes, so only the times of their samples show whether a rule had anything to read.
  */
 
-import { labelMatchers, type Selector } from '../inputs/rules/expression.ts';
+import type { Selector } from '../inputs/rules/expression.ts';
 import { targetMatchers } from '../inputs/rules/lacks.ts';
 import { SCRAPES_MIN } from '../inputs/rules/stretch/plan.ts';
 import { formatDuration } from '../model/duration.ts';
@@ -130,7 +130,7 @@ export class Pushes {
 function ofTargets(selectors: readonly Selector[]): string[] {
   const matchersOf = (each: Selector) => [
     ...targetMatchers(each),
-    ...labelMatchers(each.text).filter(({ label }) => label === 'exported_job'),
+    ...each.matchers.filter(({ label }) => label === 'exported_job'),
   ];
   return selectors
     .filter(({ name }) => name !== null && !/^(k6|gameday)_/.test(name))

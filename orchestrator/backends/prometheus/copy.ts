@@ -3,7 +3,8 @@
  * only the query API, which compatible servers have too.
  */
 
-import { type LabelMatcher, parseExpression, type Selector, selectorsOf } from '../../inputs/rules/expression.ts';
+import { type LabelMatcher, parseSelector, type Selector } from '../../inputs/rules/expression.ts';
+import { OF_THE_RUN } from '../../inputs/rules/lacks.ts';
 import { formatDuration } from '../../model/duration.ts';
 import { GamedayError } from '../../model/error.ts';
 import { anyOf } from '../../model/jobs.ts';
@@ -13,7 +14,7 @@ import { type MatrixSeries, type NativeHistogram, type PromApi, timesOf } from '
 import { type ExponentialHistogram, exponentialHistogram } from '../../programs/prometheus/histogram.ts';
 import { keyOf } from '../../programs/prometheus/pieces.ts';
 import type { WrittenSample, WrittenSeries } from '../../programs/prometheus/remote_write.ts';
-import { OF_THE_RUN, Probe, whyNoSeries, withoutMatcher } from '../../run/index.ts';
+import { Probe, whyNoSeries, withoutMatcher } from '../../run/index.ts';
 import { type ForeignSelector, foreignSelector } from './selectors.ts';
 
 /** The most samples to copy. Each takes about 100 bytes of memory. */
@@ -102,12 +103,12 @@ class Copier {
   /** Copies what a mistaken selector was meant to match, so that the judge can tell it from one that has no series yet. */
   async addMeant(): Promise<void> {
     const { source, data, selectors, matchers, system } = this.#options;
-    const foreign = (text: string) => foreignSelector(selectorsOf(parseExpression(text))[0]!, matchers, system);
+    const foreign = (text: string) => foreignSelector(parseSelector(text), matchers, system);
     const probe = new Probe({ api: source, span: data, rewrite: (text) => foreign(text).text });
     for (const { text, name } of selectors) {
       if (OF_THE_RUN.test(name!) || this.#asked.get(JSON.stringify(foreign(text)))!.keys.size > 0) continue;
       try {
-        const why = await whyNoSeries(probe, text);
+        const why = await whyNoSeries(probe, parseSelector(text));
         if (why?.kind !== 'mistake') continue;
         const meant = why.matcher === undefined ? why.mended : withoutMatcher(text, why.matcher);
         if (meant !== undefined) await this.#copy(foreign(meant), meant);

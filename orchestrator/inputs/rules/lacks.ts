@@ -2,11 +2,14 @@
 
 import { listText } from '../../../basics/list_text.ts';
 import type { AlertNotJudged } from '../../model/scenario.ts';
-import { type LabelMatcher, labelMatchers, readExpression, type Selector, selectorsOf } from './expression.ts';
+import { type LabelMatcher, readExpression, type Selector, selectorsOf } from './expression.ts';
 import type { FileRule } from './file.ts';
-import { meets } from './matching.ts';
+import { meets, meetsAll } from './matching.ts';
 
 type Labels = Readonly<Record<string, string>>;
+
+/** Matches the metrics that do not come from the system. */
+export const OF_THE_RUN = /^(k6|gameday)[_:]|^ALERTS/;
 
 /** The programs that a run never has, by the start of their metrics' names. */
 const PROGRAMS: Readonly<Record<string, string>> = {
@@ -27,14 +30,18 @@ export function notJudgedLine({ alert, reason }: AlertNotJudged): string {
 }
 
 /** Returns the matchers that choose among targets. Only `up` is known to have no labels but those of its target. */
-export function targetMatchers({ name, text }: Selector): LabelMatcher[] {
-  return labelMatchers(text).filter(({ label }) => name === 'up' || label === 'job' || label === 'instance');
+export function targetMatchers({ name, matchers }: Selector): LabelMatcher[] {
+  return matchers.filter(({ label }) => name === 'up' || label === 'job' || label === 'instance');
+}
+
+export function namesTarget(selector: Selector): boolean {
+  return targetMatchers(selector).some(({ operator }) => operator === '=');
 }
 
 /** Returns a text such as `the run has no target with job="node"`, or undefined if one of the targets fits. */
 export function lackingTarget(selector: Selector, targets: readonly Labels[]): string | undefined {
   const matchers = targetMatchers(selector);
-  if (targets.some((labels) => matchers.every((matcher) => meets(labels, matcher)))) return undefined;
+  if (targets.some(meetsAll(matchers))) return undefined;
   const unmet = matchers.filter((matcher) => !targets.some((labels) => meets(labels, matcher)));
   const named = (unmet.length > 0 ? unmet : matchers).map(({ text }) => text);
   return named.length === 0 ? 'the run has no target' : `the run has no target with ${listText(named)}`;
@@ -71,10 +78,9 @@ export function lackingAlerts(
         const each = followed.includes(name!) ? [] : recordings.map((rule) => lackOf(rule, [...followed, name!]));
         return each.every(Boolean) ? each[0] : undefined;
       }
-      if (/^(k6|gameday)[_:]|^ALERTS/.test(name ?? '')) return undefined;
+      if (OF_THE_RUN.test(name ?? '')) return undefined;
       if (hasOtherLabels && name !== 'up' && lackingProgram(selector) === undefined) return undefined;
-      const namesJob = targetMatchers(selector).some(({ operator }) => operator === '=');
-      return lackingTarget(selector, targets) ?? (namesJob ? undefined : lackingProgram(selector));
+      return lackingTarget(selector, targets) ?? (namesTarget(selector) ? undefined : lackingProgram(selector));
     });
     return lacks.find((lack, place) => lack && (selectors[place]!.required || lacks.every(Boolean)));
   };

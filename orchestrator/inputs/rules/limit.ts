@@ -58,20 +58,21 @@ function comparisonIn(node: SyntaxNode, text: string): Comparison | null {
   const isSwapped = isScalar(left, text) && !isScalar(right, text);
   const value = textOf(isSwapped ? right : left, text);
   const limit = textOf(isSwapped ? left : right, text);
-  const matching = node.getChild('MatchingModifierClause');
   return {
     value,
     limit,
     operator: OPERATORS[sign.name as keyof typeof OPERATORS][isSwapped ? 1 : 0],
     // The first factor is 1 for each series, so the product joins the two sides as the comparison does.
-    limitBySeries: `((${value}) >= bool -Inf) * ${matching === null ? '' : withLabelList(textOf(matching, text))} (${limit})`,
+    limitBySeries: `((${value}) >= bool -Inf) * ${matchingOf(node, text)} (${limit})`,
   };
 }
 
 /**
- * Adds an empty label list if there is none. After `group_left` without a list, PromQL would read the parenthesis of
- * the operand as that list.
+ * Returns an operator's `on` or `ignoring` with its grouping, for use before a parenthesis. After `group_left` without a
+ * list, PromQL would read the parenthesis as that list.
  */
-function withLabelList(matching: string): string {
-  return /group_(left|right)$/i.test(matching) ? `${matching} ()` : matching;
+export function matchingOf(node: SyntaxNode, text: string): string {
+  const matching = node.getChild('MatchingModifierClause');
+  if (matching === null) return '';
+  return textOf(matching, text) + (matching.lastChild!.name === 'GroupingLabels' ? '' : ' ()');
 }

@@ -25,3 +25,8 @@ export function compileMatcher(matcher: LabelMatcher): Predicate | null {
 export function meets(labels: Readonly<Record<string, string>>, matcher: LabelMatcher): boolean {
   return compileMatcher(matcher)?.(labels[matcher.label] ?? '') ?? true;
 }
+
+/** Returns the predicate for labels that meet all the matchers. */
+export function meetsAll(matchers: readonly LabelMatcher[]): (labels: Readonly<Record<string, string>>) => boolean {
+  return (labels) => matchers.every((matcher) => meets(labels, matcher));
+}

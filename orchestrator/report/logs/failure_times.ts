@@ -1,5 +1,6 @@
 /** Says when a run failed, and when all was well. The logs of these times are compared. */
 
+import { analysisOf } from '../../inputs/rules/analysis.ts';
 import type { ExitRecord } from '../../model/exits.ts';
 import { reasonsOf } from '../../model/reasons.ts';
 import type { RunRecord } from '../../model/record.ts';
@@ -117,7 +118,7 @@ function criterionSpans(criterion: CriterionResult, start: EpochMs, faults: read
     return [{ from: from - Math.min(FINDING_LEAD_MS, (from - start) / 5), to: provenBy.to }];
   }
   // A checker's alert fires after the load, which says nothing of when the damage was done.
-  if (expr.includes('gameday_checker_pending')) return [];
+  if (analysisOf({ expr }).metrics.includes('gameday_checker_pending')) return [];
   const pendingSince = new Map(pending.map(({ from, to }) => [to, from]));
   const all = union(firing);
   const unexcused = outside === undefined ? all : all.filter((span) => subtract([span], faults).length > 0);

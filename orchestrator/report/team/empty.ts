@@ -1,9 +1,16 @@
 /** Says why a query of a panel shows nothing, and whether it would show nothing at home, too. */
 
-import { parseExpression, type Selector, selectorsOf } from '../../inputs/rules/expression.ts';
-import { lackingProgram } from '../../inputs/rules/lacks.ts';
+import {
+  binaryOperands,
+  parseExpression,
+  parseSelector,
+  readExpression,
+  type Selector,
+  selectorsOf,
+} from '../../inputs/rules/expression.ts';
+import { hasCall, isZero, partsIn } from '../../inputs/rules/stretch/parts.ts';
 import { hasCode } from '../../model/error.ts';
-import { findDeadEnd, type NoSeries, type Probe, whyNoSeries, withMoreWords } from '../../verdict/index.ts';
+import { findDeadEnd, type Probe, whyNoSeries } from '../../verdict/index.ts';
 import { variablesIn } from '../interpolate.ts';
 import { type Answer, errorText } from './open.ts';
 import type { Scope, Selection } from './variables.ts';
@@ -11,13 +18,9 @@ import type { Scope, Selection } from './variables.ts';
 export interface Cause {
   readonly isDead: boolean;
   readonly reason: string;
+  /** Set if the run lacks a whole program. That explains a query better than anything else in it. */
+  readonly isOfRun?: true;
 }
-
-/** An exporter with so many metrics has optional parts, such as the collectors of node-exporter. */
-const EXPORTER_METRICS_MIN = 50;
-
-/** Matches the metrics that depend on the kernel and the hardware. */
-const OF_THE_MACHINE = /^(node|container)_[^:]*$/;
 
 const dead = (reason: string): Cause => ({ isDead: true, reason });
 const onlyEmpty = (reason: string): Cause => ({ isDead: false, reason });
@@ -27,14 +30,18 @@ export async function whyEmpty(answer: Answer, scope: Scope, probe: Probe): Prom
   const { expr, matrices, error } = answer;
   if (error !== undefined) return whyRefused(answer, scope, probe);
   const hasNumbers = matrices.some(({ points }) => points.some(([, value]) => !Number.isNaN(value)));
-  if (hasNumbers && !/\bvector\s*\(/.test(expr)) return undefined;
-  const all = selectorsOf(parseExpression(expr));
+  const expression = hasNumbers ? readExpression(expr) : parseExpression(expr);
+  const whole = { node: expression.root, text: expression.text };
+  if (hasNumbers && !hasCall(whole, 'vector')) return undefined;
+  const all = selectorsOf(expression);
   const selectors = hasNumbers ? all : all.filter(({ required }) => required);
   const found = [];
   for (const selector of selectors) found.push(await whyUnselected(selector, answer.target.expr, scope, probe));
   const causes = found.filter((cause) => cause !== undefined);
   // `or` often joins the names that a metric has had in different versions.
-  const hasAlternatives = /\bor\b(?!\s*(on\s*\(\)\s*)?vector\b)/i.test(expr);
+  const hasAlternatives = partsIn(whole).some(
+    ({ node, text }) => node.getChild('Or') !== null && !isZero({ node: binaryOperands(node)[1], text }),
+  );
   const isDead = hasAlternatives ? found.every((cause) => cause?.isDead) : causes.some((cause) => cause.isDead);
   const cause = causes.find(({ isOfRun }) => isOfRun) ?? causes.find((each) => each.isDead === isDead);
   if (hasNumbers) return cause?.isDead ? dead(`its default value hides a problem: ${cause.reason}`) : undefined;
@@ -61,62 +68,30 @@ async function whyRefused(answer: Answer, scope: Scope, probe: Probe): Promise<C
   );
 }
 
-/** `isOfRun` is set if the run lacks a whole program. That explains a query better than anything else in it. */
-async function whyUnselected(selector: Selector, written: string, scope: Scope, probe: Probe) {
-  const found = await whyNoSeries(probe, selector.text);
+async function whyUnselected(
+  selector: Selector,
+  written: string,
+  scope: Scope,
+  probe: Probe,
+): Promise<Cause | undefined> {
+  const found = await whyNoSeries(probe, selector);
   if (found === undefined) return undefined;
+  // With its variables, the written query is no PromQL yet.
   const blame = (labels: readonly string[]) => {
     const matchers = [...written.matchAll(/\b(\w+)\s*(?:=~?|![=~])\s*["']([^"']*)/g)];
     const values = matchers.flatMap(([, label, value]) => (labels.includes(label!) ? value : []));
     return ofVariables(values.join(' '), scope, probe);
   };
-  const { matcher, kind } = found;
-  if (matcher !== undefined) return { ...((await blame([matcher.label])) ?? causeOf(found, selector)), isOfRun: false };
-  if (kind === 'mistake' || selector.name === null) return { ...causeOf(found, selector), isOfRun: false };
+  const { matcher, kind, text, meant, lack, harmless } = found;
+  const cause = harmless ? onlyEmpty(harmless) : dead(meant === undefined ? text : `${text}; try \`${meant.text}\``);
+  if (matcher !== undefined) return (await blame([matcher.label])) ?? cause;
+  if (kind === 'mistake' || selector.name === null) return cause;
   // Without a target, the metric's new name has no series either.
   const ofTarget = await blame(['job', 'instance']);
-  const ofName = ofTarget && (await whyNoSeries(probe, `{__name__=${JSON.stringify(selector.name)}}`));
-  if (ofName?.kind === 'mistake') return { ...dead(ofName.text), isOfRun: false };
-  const names = await probe.names();
-  const lack = lackOfProgram(selector, names);
-  if (lack !== undefined) return { ...onlyEmpty(lack), isOfRun: true };
-  const cause = ofTarget?.isDead ? ofTarget : (lackOfPart(selector.name, names) ?? causeOf(found, selector));
-  const isUnknown = cause.isDead && cause !== ofTarget && mayComeWithUse(selector.name, names);
-  return {
-    ...(isUnknown ? onlyEmpty(`its series may appear on first use: ${found.text}`) : cause),
-    isOfRun: false,
-  };
-}
-
-function causeOf({ kind, text, matcher, meant }: NoSeries, { name }: Selector): Cause {
-  if (kind === 'no errors')
-    return onlyEmpty(`its series may appear with the first failure: ${text.replace(/; the nearest name .*/, '')}`);
-  if (kind === 'mistake') return dead(meant === undefined ? text : `${text}; try \`${meant.text}\``);
-  if (matcher === undefined && OF_THE_MACHINE.test(name ?? ''))
-    return onlyEmpty(`there is no metric \`${name}\` on this machine`);
-  // At home a label has other values, and a rule that the run does not load may record the name.
-  return matcher !== undefined || name === null || name.includes(':') ? onlyEmpty(text) : dead(text);
-}
-
-/** A counter or a histogram with labels has no series until it is used. One that exists with more words is renamed. */
-function mayComeWithUse(metric: string, names: readonly string[]): boolean {
-  return /_(total|count|sum|bucket)$/.test(metric) && withMoreWords(metric, names) === undefined;
-}
-
-/** Names the program of which the run has no metric at all. */
-function lackOfProgram(selector: Selector, names: readonly string[]): string | undefined {
-  const [, prefix] = /^([^_:]+_)[^:]*$/.exec(selector.name ?? '') ?? [];
-  if (prefix === undefined || names.some((name) => name.startsWith(prefix))) return undefined;
-  return lackingProgram(selector) ?? `the run has no metric that begins with \`${prefix}\``;
-}
-
-/** Names the part of an exporter of which the run has no metric at all. */
-function lackOfPart(metric: string, names: readonly string[]): Cause | undefined {
-  const [, part, program = ''] = /^(([^_:]+_)[^_:]+_)[^:]*$/.exec(metric) ?? [];
-  const ofProgram = names.filter((name) => name.startsWith(program));
-  if (part === undefined || ofProgram.length < EXPORTER_METRICS_MIN) return undefined;
-  if (ofProgram.some((name) => name.startsWith(part))) return undefined;
-  return onlyEmpty(`the run has \`${program}\` metrics, but none that begins with \`${part}\``);
+  const ofName = ofTarget && (await whyNoSeries(probe, parseSelector(`{__name__=${JSON.stringify(selector.name)}}`)));
+  if (ofName?.kind === 'mistake') return dead(ofName.text);
+  if (lack?.of === 'program') return { ...onlyEmpty(lack.what), isOfRun: true };
+  return ofTarget?.isDead ? ofTarget : cause;
 }
 
 /** Blames a variable in the text that is not defined, or has no values. */

@@ -9,6 +9,7 @@ import {
   exceededLimit,
   operands,
   readExpression,
+  selectorsOf,
 } from '../../inputs/rules/expression.ts';
 import { partsIn } from '../../inputs/rules/stretch/parts.ts';
 import { promDuration, type QueryWindow } from '../interpolate.ts';
@@ -19,11 +20,11 @@ export type Fit = 'chart' | 'tile' | 'sharp';
 const NEEDS_TWO_SAMPLES = /^(i?rate|increase|i?delta|deriv|changes|resets|predict_linear)$/;
 /** The unit of these functions does not depend on their range. */
 const PER_SECOND = /^(rate|deriv)$/;
-/** The selectors that also match series of Gameday, each with the matcher that excludes those. */
+/** The metrics of which Gameday has series, too. `matcher` excludes those, unless a selector pins one of the `labels`. */
 const WITHOUT_GAMEDAY = [
-  [/^up\b(?!:)(?!.*\bjob\s*=\s*["'])/s, 'job!="gameday"'],
-  [/^ALERTS\b(?!.*\b(alertname|system)\s*=\s*["'])/s, 'system!="gameday"'],
-] as const;
+  { metric: 'up', labels: ['job'], matcher: 'job!="gameday"' },
+  { metric: 'ALERTS', labels: ['alertname', 'system'], matcher: 'system!="gameday"' },
+];
 
 /**
  * Throws if the query is too large. One that cannot be parsed stays as it is.
@@ -64,16 +65,18 @@ export function fitted(expr: string, fit: Fit, shortMs: number, { from, to, step
 
 /** Adds matchers to each selector. Gameday's own target and alerts, which the team does not have, are filtered out too. */
 export function filtered(expr: string, filters: readonly string[]): string {
-  if ((filters.length === 0 && !/\b(up|ALERTS)\b/.test(expr)) || exceededLimit(expr) !== null) return expr;
+  if (exceededLimit(expr) !== null) return expr;
   const { root, text, unreadAt } = readExpression(expr);
   const selectors = unreadAt ? [] : partsIn({ node: root, text }).filter(({ node }) => node.name === 'VectorSelector');
   const edits = selectors.flatMap(({ node }): Edit[] => {
-    const own = WITHOUT_GAMEDAY.filter(([selector]) => selector.test(text.slice(node.from, node.to)));
-    const added = [...own.map(([, matcher]) => matcher), ...filters].join(', ');
+    const { name, matchers } = selectorsOf({ root: node, text })[0]!;
+    const isPinned = (label: string) => matchers.some((each) => each.label === label && each.operator === '=');
+    const own = WITHOUT_GAMEDAY.filter(({ metric, labels }) => metric === name && !labels.some(isPinned));
+    const added = [...own.map(({ matcher }) => matcher), ...filters].join(', ');
     const braces = node.getChild('LabelMatchers');
     if (added === '') return [];
     if (braces === null) return [{ from: node.to, to: node.to, text: `{${added}}` }];
     return [{ from: braces.from + 1, to: braces.from + 1, text: `${added}, ` }];
   });
-  return edited(text, edits);
+  return edits.length === 0 ? expr : edited(text, edits);
 }

@@ -124,6 +124,8 @@ test('dead panels have their reason, and those that are only empty in this run a
     panel('Unused', 'rate(shop_refunds_total[5m])'),
     panel('Longer', 'rate(shop_orders_total[5m])'),
     panel('Machine', 'node_load1{job="$gone"}'),
+    panel('Program', 'rate(mail_errors_total[5m])'),
+    panel('Recorded', 'job:mails:rate5m'),
     panel('Filter', 'shop_queue_length > 5'),
   );
   const reasons = (panels: typeof found.dead) => Object.fromEntries(panels.map((each) => [each.panel, each.reason]));
@@ -142,6 +144,8 @@ test('dead panels have their reason, and those that are only empty in this run a
     Errors: expect.stringContaining('first failure'),
     Unused: expect.stringContaining('first use'),
     Machine: 'the run does not have node-exporter',
+    Program: 'no target of the run exports mail_errors_total',
+    Recorded: 'there is no metric `job:mails:rate5m`',
     Filter: expect.stringContaining('its condition'),
   });
 });

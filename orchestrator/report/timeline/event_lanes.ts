@@ -2,6 +2,7 @@
 
 import { counted } from '../../../basics/counted.ts';
 import type { Moment } from '../../../checkers/index.ts';
+import { analysisOf } from '../../inputs/rules/analysis.ts';
 import { type FaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
 import { isWait } from '../../model/recovery.ts';
 import { union } from '../../model/spans.ts';
@@ -114,7 +115,7 @@ function criterionBars(criterion: CriterionResult, axis: Span): Bar[] {
   const state = ifLasted ? 'would fire' : 'firing';
   const failed = result === 'fail' && expect === 'silent' ? `${state} (forbidden)` : state;
   const fired = result === 'pass' ? `${state} (${expect === 'firing' ? 'expected' : 'allowed'})` : failed;
-  const text = expr.includes('gameday_checker_pending') ? FOUND : fired;
+  const text = analysisOf({ expr }).metrics.includes('gameday_checker_pending') ? FOUND : fired;
   if (provenBy === undefined) return [...waiting, ...mergedBars(firing, kind, text)];
   return [...proofBars(provenBy, kind, expr, axis), ...mergedBars(firing, 'found', FOUND)];
 }
@@ -137,7 +138,7 @@ function proofBars(proof: NonNullable<CriterionResult['provenBy']>, kind: string
     if (last === undefined || moment.from - last.to > (axis.to - axis.from) * GAP_SHARE_MIN) bursts.push(moment);
     else bursts[bursts.length - 1] = { from: last.from, to: moment.to, count: last.count + moment.count };
   }
-  const isLoss = expr.includes('gameday_acknowledged_writes_lost');
+  const isLoss = analysisOf({ expr }).metrics.includes('gameday_acknowledged_writes_lost');
   return bursts.map(({ from, to, count }) => ({
     from,
     to,

@@ -7,12 +7,11 @@ import {
   isAbsent,
   isComparison,
   isUnfiltered,
-  labelMatchers,
   operands,
   textOf,
 } from '../../inputs/rules/expression.ts';
-import { evaluateConstant, type Part, partsIn, withoutParentheses } from '../../inputs/rules/stretch/parts.ts';
-import { isAboutErrors } from '../error_series.ts';
+import { evaluateConstant, hasCall, type Part, partsIn, withoutParentheses } from '../../inputs/rules/stretch/parts.ts';
+import { isAboutErrors } from './outcomes.ts';
 import {
   aggregationOf,
   editedPart,
@@ -97,7 +96,7 @@ function isShare({ node, text }: Part): boolean {
   if (node.getChild('Div') === null || isScaled || shapeOf(left) !== shapeOf(right)) return false;
   const [part, whole, ...more] = selectorsIn({ node, text });
   if (whole === undefined || whole.range === '' || more.length > 0) return false;
-  const [ofPart, ofWhole] = [part!, whole].map((each) => labelMatchers(each.text).map((matcher) => matcher.text));
+  const [ofPart, ofWhole] = [part!, whole].map((each) => each.matchers.map((matcher) => matcher.text));
   return ofPart!.length > ofWhole!.length && ofWhole!.every((matcher) => ofPart!.includes(matcher));
 }
 
@@ -125,7 +124,8 @@ export async function neverAbsent(site: Site): Promise<Found | undefined> {
   if (calledFunction(node, text) !== 'absent') return undefined;
   const argument = resolved({ node: operands(node)[0]!, text }, site);
   const inner = textOf(argument.node, argument.text);
-  if (!/\b(vector|absent)/.test(inner) || isAbsent(argument.node, argument.text)) return undefined;
+  if (!hasCall(argument, 'vector', 'absent', 'absent_over_time') || isAbsent(argument.node, argument.text))
+    return undefined;
   if (!(await probe.hasValueWithoutSeries(inner)) || (await probe.hasValue(textOf(node, text)))) return undefined;
   const isDefault = argument.text === text && argument.node.getChild('Or') !== null;
   if (isDefault && !isUnfiltered(operands(argument.node)[0]!, text)) return undefined;
@@ -190,9 +190,9 @@ export async function missesFirstFailure(site: Site): Promise<Found | undefined>
   const name = calledFunction(call, text);
   if (!/^(i?rate|increase)$/.test(name) || operands(call)[0]!.name !== 'MatrixSelector') return undefined;
   const selector = selectorsIn(site)[0]!;
+  const selectsServerErrors = selector.matchers.some(({ value }) => /^5(\d\d|\.\.|xx)$/.test(value));
   const isCovered = alternatives.flatMap(selectorsIn).some((each) => each.name === selector.name);
-  if (!site.isAlive || isCovered || !(isAboutErrors(selector) || /"5(\d\d|\.\.|xx)"/.test(selector.text)))
-    return undefined;
+  if (!site.isAlive || isCovered || !(isAboutErrors(selector) || selectsServerErrors)) return undefined;
   const before = `offset ${2 * probe.stepMs}ms`;
   const wasSeen = `(up ${before} == 1 or target_info ${before})`;
   const begun = `(${selector.text} > 0 unless ${selector.text} ${before}) and on (job, instance) ${wasSeen}`;

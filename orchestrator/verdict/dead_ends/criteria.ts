@@ -1,67 +1,124 @@
-/** Makes the criteria inconclusive whose alerts have a rule with a dead end. */
+/** Finds the system's own alerts whose results say nothing, since a rule has a dead end or the run lacks its series. */
 
 import { mapConcurrently } from '../../../basics/map_concurrently.ts';
 import { readExpression, type Selector } from '../../inputs/rules/expression.ts';
 import { notJudgedLine } from '../../inputs/rules/lacks.ts';
-import { type AlertingRule, checkJudgeable, type RuleSet } from '../../inputs/rules/rule_set.ts';
+import { type AlertingRule, checkJudgeable, type RuleSet, rawSelectors } from '../../inputs/rules/rule_set.ts';
 import { isOwnRule } from '../../model/other_alerts.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { CriterionResult, DeadEnd } from '../../model/verdict.ts';
 import { distinguishingLabels } from '../evaluate.ts';
+import { decisiveLack, type Run } from '../left_out.ts';
 import { judgedExpression } from '../materialise.ts';
-import { isFrom, Pushes, SDK_INTERVAL_MS } from '../pushes.ts';
+import { isFrom, Pushes, pushObjection, SDK_INTERVAL_MS } from '../pushes.ts';
 import { RULES_AT_ONCE, type RuleReader, tolerated } from '../rule_reader.ts';
 import { findDeadEnd } from './find.ts';
 import { SEVERAL_MATCHES } from './joins.ts';
+import { readSources } from './lack.ts';
 import { Probe } from './probe.ts';
 import { endedByGaps, renewedByValue } from './restarts.ts';
+import type { Surroundings } from './site.ts';
 
-/**
- * @param reader reads in real time
- * @param teamRules returns the same rules with the team's evaluation interval
- */
-export async function withDeadEnds(
+/** The fields that take the place of a result's own. `excuses.ts` applies them. */
+type Change = Partial<CriterionResult>;
+
+export interface BlindOptions extends Pick<Run, 'idle'> {
+  /** Reads in real time. */
+  readonly reader: Pick<RuleReader, 'options' | 'prepare'>;
+  readonly record: RunRecord;
+  /** Returns the same rules with the team's evaluation interval. */
+  readonly teamRules: () => RuleSet;
+}
+
+export async function findBlind(
   results: readonly CriterionResult[],
-  reader: RuleReader,
-  record: RunRecord,
-  teamRules: () => RuleSet,
-): Promise<readonly CriterionResult[]> {
+  { reader, record, teamRules, idle }: BlindOptions,
+): Promise<ReadonlyMap<CriterionResult, Change>> {
   const { api, rules, run } = reader.options;
-  const rulesOf = ({ alert, result, firing }: CriterionResult) => {
-    const applies = !record.scenario.inapplicable?.some((each) => each.alert === alert);
-    // A forbidden firing says more.
-    return applies && (result === 'pass' || firing.length === 0)
-      ? (rules.alerts.get(alert) ?? []).filter(isOwnRule)
-      : [];
-  };
-  await reader.prepare(results.flatMap(rulesOf));
+  const ownRules = ({ alert }: CriterionResult) => (rules.alerts.get(alert) ?? []).filter(isOwnRule);
+  const applies = ({ alert }: CriterionResult) => !record.scenario.inapplicable?.some((each) => each.alert === alert);
+  const asked = results.filter((result) => ownRules(result).length > 0 && applies(result));
+  await reader.prepare(asked.flatMap(ownRules));
   const probe = new Probe({
     api,
     span: run.window,
     stepMs: Math.max(run.scrapeIntervalMs, rules.evaluationIntervalMs),
     rewrite: (expr) => judgedExpression(readExpression(expr), rules),
   });
-  const intervalAtHome = intervalsAtHome(reader, probe, record, record.teamIntervals ? teamRules() : rules);
+  const pushes = new Pushes(api, record);
+  const intervalAtHome = intervalsAtHome(reader, probe, pushes, record, record.teamIntervals ? teamRules() : rules);
   const around = { recordings: rules.recordings, faults: run.faults, intervalAtHome };
-  return mapConcurrently(results, RULES_AT_ONCE, async (result) => {
-    const seen = { hasFailed: SEVERAL_MATCHES.test(result.reason), hasFired: result.firing.length > 0 };
-    for (const rule of rulesOf(result)) {
-      const found = await tolerated(async () => {
-        checkJudgeable(rule, rules);
-        const inExpression = await findDeadEnd(probe, rule.expression.text, { ...around, ...seen });
-        if (inExpression !== undefined || seen.hasFired || rule.forMs === 0) return inExpression;
-        return (await renewedByValue(probe, rule)) ?? endedByGaps(probe, rule, result.pending, run.faults);
-      });
-      if ('value' in found && found.value !== undefined) return withDeadEnd(result, rule, rules, found.value);
-    }
-    return result;
+  const changes = new Map<CriterionResult, Change>();
+  await mapConcurrently(asked, RULES_AT_ONCE, async (result) => {
+    const change = await byDeadEnd(result, rules, probe, around);
+    if (change !== undefined) changes.set(result, change);
   });
+  // A run leaves nothing out of an existing system.
+  if (asked.length === 0 || record.observed !== undefined) return changes;
+  const judged = results.filter((each) => (changes.get(each)?.result ?? each.result) !== 'inconclusive');
+  const had = { probe, sources: await readSources(api, record, rules), rules, idle, judged: judged.flatMap(ownRules) };
+  for (const result of asked.filter((each) => !changes.has(each))) {
+    const own = ownRules(result);
+    const reason = (await tooFewPushes(result, own, pushes, had)) ?? (await lackReason(result, own, had));
+    if (reason) changes.set(result, { ...undecided(reason), excuse: 'left out', subjects: undefined });
+  }
+  return changes;
+}
+
+/** An alert that nobody named counts then, too. */
+function undecided(reason: string): Change {
+  return { result: 'inconclusive', reason, couldFire: undefined };
+}
+
+function howToWaive({ alert, byDefault }: CriterionResult, reason: string): string {
+  const line = notJudgedLine({ alert, reason });
+  return `to pass without it, ${byDefault ? `add \`${line}\` to the scenario's criteria` : `write its criterion as \`${line}\``}`;
+}
+
+async function byDeadEnd(result: CriterionResult, rules: RuleSet, probe: Probe, around: Surroundings) {
+  const seen = { hasFailed: SEVERAL_MATCHES.test(result.reason), hasFired: result.firing.length > 0 };
+  // A forbidden firing says more.
+  if (seen.hasFired && result.result !== 'pass') return undefined;
+  for (const rule of rules.alerts.get(result.alert)!.filter(isOwnRule)) {
+    const found = await tolerated(async () => {
+      checkJudgeable(rule, rules);
+      const inExpression = await findDeadEnd(probe, rule.expression.text, { ...around, ...seen });
+      if (inExpression !== undefined || seen.hasFired || rule.forMs === 0) return inExpression;
+      return (await renewedByValue(probe, rule)) ?? endedByGaps(probe, rule, result.pending, around.faults);
+    });
+    if ('value' in found && found.value !== undefined) return withDeadEnd(result, rule, rules, found.value);
+  }
+  return undefined;
+}
+
+async function tooFewPushes({ firing }: CriterionResult, own: readonly AlertingRule[], pushes: Pushes, run: Run) {
+  // What has fired on few samples has fired.
+  if (firing.length > 0) return undefined;
+  const found = await tolerated(async () => {
+    const selectors = own.flatMap((rule) => rawSelectors(rule, run.rules));
+    return [...(await pushes.of(selectors)), ...(await pushes.behindCollector(selectors))];
+  });
+  if ('value' in found) return pushObjection(found.value, run.sources.record);
+  return found.mayHaveFired ? found.because : undefined;
+}
+
+async function lackReason(result: CriterionResult, own: readonly AlertingRule[], run: Run) {
+  const found = await tolerated(() => decisiveLack(result, own, run));
+  if (!('value' in found) || found.value === undefined) return undefined;
+  const { of, what, detail, remedy } = found.value;
+  const effect = of === 'load' ? 'it was not tested' : 'it had no series';
+  return `${effect}, since ${what}${detail ? ` (${detail})` : ''}: ${remedy}; ${howToWaive(result, what)}`;
 }
 
 /** Returns the function that gives the shortest time between two samples among a selector's series. */
-function intervalsAtHome({ options }: RuleReader, probe: Probe, record: RunRecord, atHome: RuleSet) {
-  const { api, existing } = options;
-  const pushes = new Pushes(api, record);
+function intervalsAtHome(
+  { options }: BlindOptions['reader'],
+  probe: Probe,
+  pushes: Pushes,
+  record: RunRecord,
+  atHome: RuleSet,
+) {
+  const { existing } = options;
   const byJob = record.teamIntervals?.byJob ?? {};
   return async (selector: Selector): Promise<number | undefined> => {
     const recordings = atHome.recordings.get(selector.name ?? '');
@@ -77,15 +134,12 @@ function intervalsAtHome({ options }: RuleReader, probe: Probe, record: RunRecor
   };
 }
 
-function withDeadEnd(result: CriterionResult, rule: AlertingRule, rules: RuleSet, deadEnd: DeadEnd): CriterionResult {
-  const { alert, byDefault } = result;
-  const differing = distinguishingLabels(rule, rules.alerts.get(alert)!);
+function withDeadEnd(result: CriterionResult, rule: AlertingRule, rules: RuleSet, deadEnd: DeadEnd): Change {
+  const differing = distinguishingLabels(rule, rules.alerts.get(result.alert)!);
   const { when, recordingRule, cause, advice } = deadEnd;
   const where = recordingRule === undefined ? '' : `in the recording rule ${recordingRule}, `;
   const finding = `${differing && `${differing}: `}it cannot fire${when ? ` ${when}` : ''}: ${where}${cause}`;
   const step = mendText(deadEnd) ?? advice ?? 'correct the rule';
-  const line = notJudgedLine({ alert, reason: 'it cannot fire' });
-  const accept = byDefault ? `add \`${line}\` to the scenario's criteria` : `write its criterion as \`${line}\``;
   const facts = {
     deadEnd,
     expr: rule.expression.text,
@@ -94,13 +148,10 @@ function withDeadEnd(result: CriterionResult, rule: AlertingRule, rules: RuleSet
     annotations: rule.annotations,
   };
   // An alert that had to fire and did not has failed, and this says why.
-  if (result.result === 'fail') return { ...result, ...facts, reason: `${result.reason}; ${finding}; ${step}` };
+  if (result.result === 'fail') return { ...facts, reason: `${result.reason}; ${finding}; ${step}` };
   return {
-    ...result,
     ...facts,
-    result: 'inconclusive',
-    reason: `${finding}; ${step}; to pass without it, ${accept}`,
-    couldFire: undefined,
+    ...undecided(`${finding}; ${step}; ${howToWaive(result, 'it cannot fire')}`),
     excuse: undefined,
     caveat: undefined,
     // Nothing rests on lengthened data any more.

@@ -198,6 +198,8 @@ test.each([
   ['histogram_quantile(0.9, rate(pause_seconds_bucket[1m])) > 1', { cause: expect.stringContaining('summary') }],
   ['histogram_quantile(0.9, rate(latency_seconds_bucket{le="1.0"}[1m])) > 1', { advice: 'give it all buckets' }],
   ['jobs_total{result="failed", result="success"} > 1', { cause: expect.stringContaining('two values') }],
+  ['queue_length > on (job) group_left rate(freeze[1m]) and maintenance == 0', { part: 'and' }],
+  ['count(up{job!="gameday", job="api"} == 0) == 0', { part: 'count(up{job="api"} == 0) == 0' }],
   ['queue_length > 1 unless queue_length', { part: 'unless queue_length' }],
   ['(queue_length > 100) * on (job) group_left (version) build_info', { cause: expect.stringContaining('rejects') }],
   ['count(up{job!="gameday"} == 0) == 0', { part: 'count(up == 0) == 0' }],

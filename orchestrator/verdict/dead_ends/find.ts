@@ -5,23 +5,23 @@
 
 import type { SyntaxNode } from '@lezer/common';
 import {
-  binaryOperands,
   calledFunction,
+  children,
   type Edit,
   type Expression,
   edited,
   isAbsent,
   isComparison,
   isUnfiltered,
-  labelMatchers,
   operands,
   readExpression,
   textOf,
 } from '../../inputs/rules/expression.ts';
+import { OF_THE_RUN } from '../../inputs/rules/lacks.ts';
 import { meets } from '../../inputs/rules/matching.ts';
 import { isScalar } from '../../inputs/rules/required_series.ts';
 import type { RecordingRule } from '../../inputs/rules/rule_set.ts';
-import { evaluateConstant, type Part, partsIn, withoutParentheses } from '../../inputs/rules/stretch/parts.ts';
+import { isZero, type Part, partsIn } from '../../inputs/rules/stretch/parts.ts';
 import type { DeadEnd } from '../../model/verdict.ts';
 import { tolerated } from '../rule_reader.ts';
 import {
@@ -35,10 +35,11 @@ import {
 import { neverMatches } from './joins.ts';
 import { twinsOf } from './names.ts';
 import type { Probe } from './probe.ts';
-import { type NoSeries, OF_THE_RUN, renamed, whyNoSeries } from './selector.ts';
+import { type NoSeries, renamed, whyNoSeries } from './selector.ts';
 import {
   type Check,
   type Found,
+  groupedBy,
   numbersOf,
   opened,
   replacing,
@@ -122,17 +123,16 @@ export function asWritten(expr: string): string {
 /** Returns the edits that take out what a run adds to the team's rules, so that a reader finds their own text. */
 function editsOfRun(expr: string): Edit[] {
   const { root, text } = readExpression(expr);
-  const matchers = [...text.matchAll(/\{job!="gameday"\}|job!="gameday", /g)];
-  const wrappers = partsIn({ node: root, text }).flatMap(({ node }) => {
+  return partsIn({ node: root, text }).flatMap(({ node }) => {
+    const list = node.getChild('LabelMatchers');
+    const [first, second] = list ? children(list) : [];
+    if (first !== undefined && textOf(first, text) === 'job!="gameday"')
+      return replacing(second ? { from: first.from, to: second.from } : list!, '');
     if (calledFunction(node, text) !== 'label_replace') return [];
     const [inner] = operands(node) as [SyntaxNode];
     if (text.slice(inner.to, node.to) !== ', "node", "", "node", "[0-9]+")') return [];
     return [replacing({ from: node.from, to: inner.from }, ''), replacing({ from: inner.to, to: node.to }, '')];
   });
-  return [
-    ...wrappers,
-    ...matchers.map(({ index, 0: { length } }) => replacing({ from: index, to: index + length }, '')),
-  ];
 }
 
 type Outside = Pick<Site, 'isAlive' | 'threshold' | 'alternatives'>;
@@ -216,29 +216,20 @@ class Search {
   }
 }
 
-/** Whether the part is a default such as `vector(0)` or `0 * requests`. */
-function isZero({ node: outer, text }: Part): boolean {
-  const node = withoutParentheses(outer);
-  if (calledFunction(node, text) === 'vector') return true;
-  return (
-    node.getChild('Mul') !== null && binaryOperands(node).some((side) => evaluateConstant({ node: side, text }) === 0)
-  );
-}
-
 /** The rules that record the selector's metric, without those whose own labels contradict it. */
 function fittingRecordings(site: Site): RecordingRule[] {
-  const { name, text } = selectorsIn(site)[0]!;
+  const { name, matchers } = selectorsIn(site)[0]!;
   const rules = site.recordings?.get(name ?? '') ?? [];
-  const matchers = rules.length === 0 ? [] : labelMatchers(text);
   return rules.filter(({ labels }) => matchers.every((each) => !(each.label in labels) || meets(labels, each)));
 }
 
 async function wrongSelector(site: Site): Promise<Found | undefined> {
-  const { node, text, probe, recordings } = site;
+  const { node, probe, recordings } = site;
   if (site.isAlive || node.name !== 'VectorSelector') return undefined;
-  const { name } = selectorsIn(site)[0]!;
+  const selector = selectorsIn(site)[0]!;
+  const { name } = selector;
   if (name === null || OF_THE_RUN.test(name)) return undefined;
-  const why = await whyNoSeries(probe, textOf(node, text));
+  const why = await whyNoSeries(probe, selector);
   if (why === undefined) return undefined;
   if (recordings?.has(name)) {
     const { matcher } = why;
@@ -281,13 +272,10 @@ function besideRecordings({ node, text, recordings }: Site, name: string): Found
 async function dropsLabel({ probe }: Site, rules: readonly RecordingRule[], label: string): Promise<boolean> {
   const hasLabel = async (selector: string) => (await probe.series(selector)).some((labels) => label in labels);
   for (const { name, expression } of rules) {
-    const read = selectorsIn({ node: expression.root, text: expression.text });
-    if (
-      textOf(expression.root, expression.text).match(/\w+/g)?.includes(label) &&
-      !/\b(without|ignoring)\b/.test(expression.text)
-    )
-      continue;
-    for (const { text } of read) if ((await hasLabel(text)) && !(await hasLabel(name))) return true;
+    const whole = { node: expression.root, text: expression.text };
+    // A rule that keeps the label may only have had nothing to record.
+    if (partsIn(whole).some((part) => groupedBy(part).includes(label))) continue;
+    for (const { text } of selectorsIn(whole)) if ((await hasLabel(text)) && !(await hasLabel(name))) return true;
   }
   return false;
 }
@@ -302,10 +290,10 @@ async function isForOtherVersion(site: Site, name: string, { matcher, meant }: N
   for (const other of site.alternatives.flatMap(selectorsIn)) {
     if (other.name === null) continue;
     const isRelated = family(other.name) === family(name) || twinsOf(name, [other.name]).length > 0;
-    if (other.name !== name && isRelated && (await site.probe.series(other.text)).length > 0) return true;
+    if (other.name !== name && isRelated && (await site.probe.hasSeries(other.text))) return true;
     if (other.name !== name || matcher === undefined) continue;
-    const own = labelMatchers(textOf(site.node, site.text)).map(({ label }) => label);
-    const isMeant = labelMatchers(other.text).some(({ label, value }) =>
+    const own = selectorsIn(site)[0]!.matchers.map(({ label }) => label);
+    const isMeant = other.matchers.some(({ label, value }) =>
       meant?.label === matcher.label ? label === meant.label && value === meant.value : !own.includes(label),
     );
     if (isMeant) return true;

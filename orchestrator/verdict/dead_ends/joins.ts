@@ -4,24 +4,24 @@ import type { SyntaxNode } from '@lezer/common';
 import { listText } from '../../../basics/list_text.ts';
 import {
   binaryOperands,
-  calledFunction,
   type Edit,
   isComparison,
   isUnfiltered,
   type LabelMatcher,
-  labelMatchers,
   textOf,
 } from '../../inputs/rules/expression.ts';
-import { meets } from '../../inputs/rules/matching.ts';
+import { meetsAll } from '../../inputs/rules/matching.ts';
 import { isScalar } from '../../inputs/rules/required_series.ts';
-import { partsIn, withoutParentheses } from '../../inputs/rules/stretch/parts.ts';
-import { errorSelector } from '../error_series.ts';
+import { hasCall, partsIn, withoutParentheses } from '../../inputs/rules/stretch/parts.ts';
 import { tolerated } from '../rule_reader.ts';
 import { isOfPlace } from './matchers.ts';
+import { errorSelector } from './outcomes.ts';
 import { type Labels, labelNames, valuesOf, valuesText } from './probe.ts';
 import {
+  aggregationOf,
   type Found,
   firstWorking,
+  groupedBy,
   labelList,
   listedLabels,
   opened,
@@ -34,6 +34,7 @@ import {
 /** Matches Prometheus' errors for a join in which a side has several series with the same labels. */
 export const SEVERAL_MATCHES = /found duplicate series for the match group|multiple matches for labels/;
 
+const RATES = ['rate', 'irate', 'increase'];
 const STATUSES = Array.from({ length: 500 }, (_, place) => String(100 + place));
 
 interface Side {
@@ -122,10 +123,9 @@ async function lacksInfo({ site, left, right }: Join): Promise<Found | undefined
 /** The series of errors that have not happened would have the labels of the other outcomes, so those stand in. */
 async function otherOutcomes(site: Site): Promise<Map<string, string>> {
   const instead = new Map<string, string>();
-  for (const { text, required } of selectorsIn(site)) {
-    if (!required || (await site.probe.series(text)).length > 0) continue;
-    const anyOutcome = errorSelector(text)?.anyOutcome;
-    if (anyOutcome !== undefined) instead.set(text, anyOutcome);
+  for (const selector of selectorsIn(site).filter(({ required }) => required)) {
+    const anyOutcome = errorSelector(selector)?.anyOutcome;
+    if (anyOutcome && !(await site.probe.hasSeries(selector.text))) instead.set(selector.text, anyOutcome);
   }
   return instead;
 }
@@ -139,15 +139,14 @@ function withExclusiveOutcomes(join: Join, instead: ReadonlyMap<string, string>)
   const [ofLeft, ofRight, ...more] = selectorsIn(site);
   if (ofRight === undefined || more.length > 0 || !instead.has(ofLeft!.text) || instead.has(ofRight.text))
     return undefined;
-  if (selectorsIn({ node: left.node, text: site.text }).length !== 1 || /\blabel_/.test(textOf(site.node, site.text)))
+  if (selectorsIn({ node: left.node, text: site.text }).length !== 1 || hasCall(site, 'label_replace', 'label_join'))
     return undefined;
-  for (const asked of labelMatchers(ofLeft!.text).filter(({ label }) => compared.includes(label))) {
+  for (const asked of ofLeft!.matchers.filter(({ label }) => compared.includes(label))) {
     const { label, value } = asked;
-    const other = labelMatchers(ofRight.text).find((each) => each.label === label);
+    const other = ofRight.matchers.find((each) => each.label === label);
     if (other === undefined || !left.series.every((labels) => label in labels)) continue;
     const candidates = asked.operator === '=' ? [value] : other.operator === '=' ? [other.value] : STATUSES;
-    const meeting = (...all: LabelMatcher[]) =>
-      candidates.some((each) => all.every((matcher) => meets({ [label]: each }, matcher)));
+    const meeting = (...all: LabelMatcher[]) => candidates.some((each) => meetsAll(all)({ [label]: each }));
     if (asked.operator.startsWith('!') || meeting(asked, other) || (candidates === STATUSES && !meeting(asked)))
       continue;
     return { ...join, left: { ...left, series: left.series.map((labels) => ({ ...labels, [label]: value })) } };
@@ -197,9 +196,11 @@ function differentValues(join: Join): string | undefined {
   const isCondition = isComparison(site.node) || ['And', 'Mul'].some((name) => site.node.getChild(name) !== null);
   const plain = (value: string) => value.toLowerCase().replaceAll(/^\w+:\/\/|:\d+$|\.0$|[^a-z\d]/g, '');
   const isPinned = (label: string, { node }: Side) =>
-    selectorsIn({ node, text: site.text }).some(({ text }) => new RegExp(`[{,\\s]${label}\\s*=`).test(text));
+    selectorsIn({ node, text: site.text }).some(({ matchers }) =>
+      matchers.some((each) => each.label === label && each.operator.startsWith('=')),
+    );
   const isForGood = (label: string) => {
-    if (label === 'job' || (/^\w+$/.test(label) && isPinned(label, left) && isPinned(label, right))) return true;
+    if (label === 'job' || (isPinned(label, left) && isPinned(label, right))) return true;
     if (label === 'instance') return !sharesValue('job', join);
     const others = new Set(valuesOf(label, right.series).map(plain));
     return valuesOf(label, left.series).some((value) => others.has(plain(value)));
@@ -223,11 +224,11 @@ async function matchesSeveral(join: Join): Promise<Found | undefined> {
   const error = seen ?? (await errorOf(() => probe.hasValueMidway(opened(site))));
   if (error === undefined || matchesOnLabelOfHome(join)) return undefined;
   const isGrouped =
-    /grouping labels must ensure/.test(error) && /group_right/i.test(text.slice(join.at.from, join.at.to));
+    error.includes('grouping labels must ensure') && node.getChild('MatchingModifierClause')?.getChild('GroupRight');
   const side = error.includes('on the right hand-side') || isGrouped ? 'right' : 'left';
   if (seen === undefined && !isUnfiltered(join[side].node, text)) return undefined;
   const summed = `sum by ${labelList(join.compared)} (${textOf(join.left.node, text)})`;
-  const isShare = side === 'left' && node.getChild('Div') !== null && /rate|increase/.test(summed);
+  const isShare = side === 'left' && node.getChild('Div') !== null && hasCall({ node: join.left.node, text }, ...RATES);
   const mends = [
     ...(isShare ? [[replacing(join.left.node, summed)]] : []),
     ...regrouped(join, join.compared),
@@ -244,11 +245,8 @@ async function matchesSeveral(join: Join): Promise<Found | undefined> {
 
 /** At home `on (pod)` tells the series apart, although in a run none has that label. */
 function matchesOnLabelOfHome({ site, left, right }: Join): boolean {
-  const matching = site.node.getChild('MatchingModifierClause');
-  if (matching?.getChild('On') == null) return false;
   const present = labelNames([...left.series, ...right.series]);
-  const listed = listedLabels(matching.getChild('GroupingLabels'), site.text);
-  return listed.some((label) => isOfPlace(label) && !present.includes(label));
+  return groupedBy(site).some((label) => isOfPlace(label) && !present.includes(label));
 }
 
 function sharedLabels(join: Join): string[] {
@@ -281,10 +279,9 @@ function mendsOf(join: Join): Edit[][] {
   const kept = [...keeping(left, ofRight), ...keeping(right, ofLeft)];
   // A sum of ratios or of quantiles means nothing.
   const isRate = ({ node: side }: Side) =>
-    /\b(rate|irate|increase)\b/.test(textOf(side, text)) &&
-    !partsIn({ node: side, text }).some(
-      (part) => part.node.getChild('Div') !== null || calledFunction(part.node, text) === 'histogram_quantile',
-    );
+    hasCall({ node: side, text }, ...RATES) &&
+    !hasCall({ node: side, text }, 'histogram_quantile') &&
+    partsIn({ node: side, text }).every((part) => part.node.getChild('Div') === null);
   const summing = (side: Side, labels: readonly string[]) => {
     if (labels.length === 0 || !isRate(side)) return [];
     const inner = withoutParentheses(side.node);
@@ -325,7 +322,7 @@ function mendsOf(join: Join): Edit[][] {
 export function keepingLabels(part: Pick<Site, 'node' | 'text'>, labels: readonly string[]): Edit[] {
   return partsIn(part).flatMap(({ node, text }) => {
     const operator = node.getChild('AggregateOp');
-    if (operator === null || /^(top|bottom|limit)/i.test(textOf(operator, text))) return [];
+    if (operator === null || /^(top|bottom|limit)/.test(aggregationOf(node, text))) return [];
     const modifier = node.getChild('AggregateModifier');
     if (modifier === null) return replacing(operator, `${textOf(operator, text)} by ${labelList(labels)} `);
     const list = modifier.getChild('GroupingLabels')!;

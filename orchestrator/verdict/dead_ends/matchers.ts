@@ -2,8 +2,8 @@
 
 import type { LabelMatcher } from '../../inputs/rules/expression.ts';
 import { compileMatcher } from '../../inputs/rules/matching.ts';
-import { isFailureWord, OUTCOME, selectsErrors } from '../error_series.ts';
 import { isTypo, stem } from './names.ts';
+import { isFailureWord, OUTCOME, selectsErrors } from './outcomes.ts';
 import { type Labels, labelNames, valuesOf, valuesText } from './probe.ts';
 
 /** Matches the labels that say where a system is deployed. */

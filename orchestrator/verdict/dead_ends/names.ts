@@ -5,7 +5,7 @@
 
 import { distance } from 'fastest-levenshtein';
 import { nearest } from '../../../basics/suggestion.ts';
-import { isFailureWord } from '../error_series.ts';
+import { isFailureWord } from './outcomes.ts';
 
 const TIME_UNIT = /^((milli|micro|nano)?seconds?|secs?|ms|millis)$/;
 /** The words that come and go between versions, libraries and OpenTelemetry's conventions. */
@@ -21,6 +21,9 @@ const OF_EXPORTERS = ['build_info', 'exporter_build_info', 'server_version', 'up
 
 /** A prefix is the namespace of a program if so many metrics have it. */
 const NAMESPACE_METRICS_MIN = 3;
+
+/** An exporter with so many metrics has optional parts, such as the collectors of node-exporter. */
+const EXPORTER_METRICS_MIN = 50;
 
 /** Whether two words differ by a slip of the finger: one letter, or two that are swapped. */
 export function isTypo(one: string, other: string): boolean {
@@ -130,4 +133,26 @@ export function withMoreWords(name: string, names: readonly string[]): string | 
 /** Returns the most similar name, for a reader to judge. */
 export function nearestName(name: string, names: readonly string[]): string | undefined {
   return twinsOf(name, names)[0] ?? withMoreWords(name, names) ?? nearest(name, names);
+}
+
+/**
+ * Says why a program that has these names may have another one at home, or later.
+ * @param absent the clause that says that it does not exist
+ */
+export function whyOptional(name: string, names: readonly string[], absent: string): string | undefined {
+  // A rule that the run does not load may record it.
+  if (name.includes(':')) return absent;
+  const [part, program = ''] = /^([^_]+_)[^_]+_/.exec(name) ?? [];
+  const ofProgram = names.filter((each) => each.startsWith(program));
+  if (
+    part !== undefined &&
+    ofProgram.length >= EXPORTER_METRICS_MIN &&
+    !ofProgram.some((each) => each.startsWith(part))
+  )
+    return `the run has \`${program}\` metrics, but none that begins with \`${part}\``;
+  // These depend on the kernel and the hardware.
+  if (/^(node|container)_/.test(name)) return `there is no metric \`${name}\` on this machine`;
+  // A counter or a histogram with labels has no series until it is used. One that exists with more words is renamed.
+  const mayComeWithUse = /_(total|count|sum|bucket)$/.test(name) && withMoreWords(name, names) === undefined;
+  return mayComeWithUse ? `its series may appear on first use: ${absent}` : undefined;
 }

@@ -45,6 +45,14 @@ export class Probe {
     return this.#once(`series ${selector}`, () => api.series([this.#rewritten(selector)], span.from, span.to));
   }
 
+  seriesOfMetric(name: string): Promise<Labels[]> {
+    return this.series(`{__name__=${JSON.stringify(name)}}`);
+  }
+
+  async hasSeries(selector: string): Promise<boolean> {
+    return (await this.series(selector)).length > 0;
+  }
+
   /** The label sets that an instant vector had at any time of the span. */
   results(expr: string, { from, to } = this.#options.span): Promise<Labels[]> {
     const lengthMs = Math.max(1, Math.round(to - from));

@@ -1,16 +1,18 @@
-/** Says why a selector matches no stored series. */
+/** The one answer to why a selector matches no stored series. Alerts, forecasts and dashboards all ask here. */
 
 import {
   forRangeQuery,
   type LabelMatcher,
   labelMatchers,
   parseExpression,
-  parseSelector,
+  type Selector,
 } from '../../inputs/rules/expression.ts';
-import { meets } from '../../inputs/rules/matching.ts';
-import { isAboutErrors } from '../error_series.ts';
+import { OF_THE_RUN } from '../../inputs/rules/lacks.ts';
+import { meets, meetsAll } from '../../inputs/rules/matching.ts';
+import { type Lack, lackOfLabel, lackOfMetric, lackOfTarget, type Sources } from './lack.ts';
 import { matcherOf, type Unmet, whyUnmet } from './matchers.ts';
-import { differInUnit, nearestName, twinsOf, twinsWithoutWord, withMoreWords } from './names.ts';
+import { differInUnit, nearestName, twinsOf, twinsWithoutWord, whyOptional, withMoreWords } from './names.ts';
+import { isAboutErrors } from './outcomes.ts';
 import { type Labels, labelNames, type Probe, valuesOf, valuesText } from './probe.ts';
 
 export interface NoSeries extends Unmet {
@@ -20,59 +22,75 @@ export interface NoSeries extends Unmet {
   readonly matcher?: LabelMatcher;
   /** The selector that was probably meant. */
   readonly mended?: string | undefined;
+  /** The metric that was perhaps meant. */
+  readonly nearest?: string | undefined;
+  /** What the run would need to give the selector series as it is written. */
+  readonly lack?: Lack | undefined;
+  /** Why it may have series at home, or later. Absent for a mistake, and for a metric that should always exist. */
+  readonly harmless?: string | undefined;
 }
-
-/** Matches the metrics that do not come from the system. */
-export const OF_THE_RUN = /^(k6|gameday)[_:]|^ALERTS/;
 
 /**
- * Returns undefined if the selector has series. Throws EXPRESSION_INVALID for anything but an instant selector, and
- * like `PromApi`.
+ * Returns undefined if the selector has series. Throws like `PromApi`.
+ * @param sources with them, `lack` also tells of targets
  */
-export async function whyNoSeries(probe: Probe, selector: string): Promise<NoSeries | undefined> {
-  const { name, matchers } = parseSelector(selector);
-  if ((await probe.series(selector)).length > 0) return undefined;
-  if (name === null) return { kind: 'lack', text: `no series matches \`${selector}\`` };
-  const ofMetric = await probe.series(byName(name));
-  if (ofMetric.length === 0) return whyNoMetric(probe, name, selector);
+export async function whyNoSeries(probe: Probe, selector: Selector, sources?: Sources): Promise<NoSeries | undefined> {
+  const { name, text } = selector;
+  if (await probe.hasSeries(text)) return undefined;
+  if (name === null) return withHarmless({ kind: 'lack', text: `no series matches \`${text}\`` });
+  const ofMetric = await probe.seriesOfMetric(name);
   // Two programs may export one name with different labels.
-  const ofTargets = ofMetric.filter((labels) => isOfTarget(labels, matchers));
-  const replaced = ofTargets.length === 0 ? await whyJobReplaced(probe, name, selector, ofMetric) : undefined;
-  if (replaced !== undefined) return replaced;
-  const series = ofTargets.length > 0 ? ofTargets : ofMetric;
-  const unmet = matchers
-    .filter((matcher) => !series.some((labels) => meets(labels, matcher)))
-    .map((matcher): NoSeries => {
-      const { kind, text, meant } = whyUnmet(name, matcher, series);
-      const mended = meant && selector.replace(matcher.text, () => meant.text);
-      return { kind, text: `no \`${name}\` has \`${matcher.text}\`: ${text}`, matcher, meant, mended };
-    });
-  const first = (kind: NoSeries['kind']) => unmet.find((each) => each.kind === kind);
-  // The series of another job say nothing about the labels of this one.
-  const ofOtherTarget = unmet.find(({ matcher }) => ofTargets.length === 0 && choosesTarget(matcher!));
-  return ofOtherTarget ?? first('mistake') ?? first('lack') ?? unmet[0] ?? whyNotTogether(name, selector, matchers);
+  const ofTargets = ofMetric.filter(isOfTargets(selector));
+  const noTarget = sources && (await lackOfTarget(probe, selector, sources));
+  if (ofTargets.length > 0) {
+    const found = whyNoLabels(name, selector, ofTargets);
+    return withHarmless({ ...found, lack: noTarget ?? found.lack });
+  }
+  const lack = noTarget ?? (await lackOfMetric(probe, selector, sources));
+  if (ofMetric.length === 0) return { ...(await whyNoMetric(probe, name, selector)), lack };
+  const replaced = await whyJobReplaced(probe, name, selector, ofMetric);
+  return withHarmless({ ...(replaced ?? whyNoLabels(name, selector, ofMetric)), lack });
 }
 
-function byName(name: string): string {
-  return `{__name__=${JSON.stringify(name)}}`;
+/** At home a label has other values, and the series of a failure come with the first one. */
+function withHarmless(found: NoSeries): NoSeries {
+  const { kind, text } = found;
+  const when = kind === 'no errors' ? 'its series may appear with the first failure: ' : '';
+  return kind === 'mistake' ? found : { ...found, harmless: when + text };
 }
 
-function choosesTarget({ label }: LabelMatcher): boolean {
+export function choosesTarget({ label }: LabelMatcher): boolean {
   return label === 'job' || label === 'instance';
 }
 
-function isOfTarget(labels: Labels, matchers: readonly LabelMatcher[]): boolean {
-  return matchers.filter(choosesTarget).every((matcher) => meets(labels, matcher));
+function isOfTargets({ matchers }: Selector): (labels: Labels) => boolean {
+  return meetsAll(matchers.filter(choosesTarget));
+}
+
+/** @param series those of the metric */
+function whyNoLabels(name: string, selector: Selector, series: readonly Labels[]): NoSeries {
+  const unmet = selector.matchers
+    .filter((matcher) => !series.some((labels) => meets(labels, matcher)))
+    .map((matcher): NoSeries => {
+      const { kind, text, meant } = whyUnmet(name, matcher, series);
+      const mended = meant && selector.text.replace(matcher.text, () => meant.text);
+      const lack = kind === 'no errors' ? undefined : lackOfLabel(name, matcher, text);
+      return { kind, text: `no \`${name}\` has \`${matcher.text}\`: ${text}`, matcher, meant, mended, lack };
+    });
+  const first = (kind: NoSeries['kind']) => unmet.find((each) => each.kind === kind);
+  // The series of another job say nothing about the labels of this one.
+  const ofOtherTarget = unmet.find(({ matcher }) => choosesTarget(matcher!));
+  return ofOtherTarget ?? first('mistake') ?? first('lack') ?? unmet[0] ?? whyNotTogether(name, selector);
 }
 
 /** With `honor_labels`, as for a Pushgateway, series keep a job of their own in place of their target's. */
 async function whyJobReplaced(
   probe: Probe,
   name: string,
-  selector: string,
+  selector: Selector,
   series: readonly Labels[],
 ): Promise<NoSeries | undefined> {
-  const matcher = labelMatchers(selector).find(({ label }) => label === 'job');
+  const matcher = selector.matchers.find(({ label }) => label === 'job');
   if (matcher === undefined || name.includes(':')) return undefined;
   const targets = await probe.series('up');
   const chosen = targets.filter((labels) => meets(labels, matcher));
@@ -85,7 +103,7 @@ async function whyJobReplaced(
   const why =
     jobs === '' ? 'the metric has no label `job`' : `that target's series keep a \`job\` of their own, ${jobs}`;
   const text = `no \`${name}\` has \`${matcher.text}\`: ${why}`;
-  return { kind: 'mistake', text, matcher, mended: withoutMatcher(selector, matcher) };
+  return { kind: 'mistake', text, matcher, mended: withoutMatcher(selector.text, matcher) };
 }
 
 export function withoutMatcher(selector: string, { text }: LabelMatcher): string {
@@ -93,7 +111,7 @@ export function withoutMatcher(selector: string, { text }: LabelMatcher): string
   return (before + after.replace(/^\s*,\s*/, '')).replace(/\{\s*\}$/, '');
 }
 
-function whyNotTogether(name: string, selector: string, matchers: readonly LabelMatcher[]): NoSeries {
+function whyNotTogether(name: string, { text: selector, matchers }: Selector): NoSeries {
   const equal = matchers.filter(({ operator }) => operator === '=');
   const twice = equal.find((one) => equal.some(({ label, value }) => label === one.label && value !== one.value));
   if (twice !== undefined)
@@ -104,13 +122,13 @@ function whyNotTogether(name: string, selector: string, matchers: readonly Label
   };
 }
 
-async function whyNoMetric(probe: Probe, name: string, selector: string): Promise<NoSeries> {
+async function whyNoMetric(probe: Probe, name: string, written: Selector): Promise<NoSeries> {
+  const { text: selector, matchers } = written;
   const names = (await probe.names()).filter(
     (each) => each !== name && OF_THE_RUN.test(each) === OF_THE_RUN.test(name),
   );
-  const matchers = labelMatchers(selector);
-  const isExported = async (other: string) =>
-    (await probe.series(byName(other))).some((labels) => isOfTarget(labels, matchers));
+  const exported = async (other: string) => (await probe.seriesOfMetric(other)).filter(isOfTargets(written));
+  const isExported = async (other: string) => (await exported(other)).length > 0;
   const absent = `there is no metric \`${name}\``;
   const base = name.replace(/_bucket$/, '');
   if (base === name && names.includes(`${name}_bucket`) && (await isExported(`${name}_bucket`))) {
@@ -126,14 +144,15 @@ async function whyNoMetric(probe: Probe, name: string, selector: string): Promis
         text: `${absent}: \`${base}\` is a summary or a native histogram, and has no such series`,
       };
   }
-  for (const twin of twinsOf(name, names)) {
-    if (!(await isExported(twin))) continue;
-    const mended = renamed(selector, twin);
-    const unit = differInUnit(name, twin) ? ', which has a different unit' : '';
-    return { kind: 'mistake', text: `${absent}; the nearest name is \`${twin}\`${unit}`, mended };
-  }
+  const beside = (nearest?: string) =>
+    nearest === undefined ? absent : `${absent}; the nearest name is \`${nearest}\``;
+  const misspelt = (nearest: string): NoSeries => {
+    const unit = differInUnit(name, nearest) ? ', which has a different unit' : '';
+    return { kind: 'mistake', text: beside(nearest) + unit, nearest, mended: renamed(selector, nearest) };
+  };
+  for (const twin of twinsOf(name, names)) if (await isExported(twin)) return misspelt(twin);
   for (const { word, twin } of twinsWithoutWord(name, names)) {
-    const series = (await probe.series(byName(twin))).filter((labels) => isOfTarget(labels, matchers));
+    const series = await exported(twin);
     const label = labelNames(series).find((each) => each !== 'job' && valuesOf(each, series).includes(word));
     if (label === undefined) continue;
     const moved = matcherOf(label, '=', word).text;
@@ -143,13 +162,12 @@ async function whyNoMetric(probe: Probe, name: string, selector: string): Promis
   // More words alone may mean another thing, but hardly if the series also have the values that the selector asks for.
   const longer = withMoreWords(name, names);
   const asksForValue = matchers.some((matcher) => matcher.operator === '=' && !choosesTarget(matcher));
-  if (longer !== undefined && asksForValue && (await probe.series(renamed(selector, longer))).length > 0)
-    return { kind: 'mistake', text: `${absent}; the nearest name is \`${longer}\``, mended: renamed(selector, longer) };
-  const near = nearestName(name, names);
-  return {
-    kind: isAboutErrors({ name, text: selector }) ? 'no errors' : 'lack',
-    text: near === undefined ? absent : `${absent}; the nearest name is \`${near}\``,
-  };
+  if (longer !== undefined && asksForValue && (await probe.hasSeries(renamed(selector, longer))))
+    return misspelt(longer);
+  if (isAboutErrors(written)) return withHarmless({ kind: 'no errors', text: absent });
+  const nearest = nearestName(name, names);
+  const text = beside(nearest);
+  return { kind: 'lack', text, nearest, harmless: whyOptional(name, names, text) };
 }
 
 export function renamed(selector: string, name: string): string {

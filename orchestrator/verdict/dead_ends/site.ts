@@ -14,6 +14,7 @@ import {
   selectorsOf,
   textOf,
 } from '../../inputs/rules/expression.ts';
+import { matchingOf } from '../../inputs/rules/limit.ts';
 import { isScalar } from '../../inputs/rules/required_series.ts';
 import type { RecordingRule, RuleSet } from '../../inputs/rules/rule_set.ts';
 import { type Part, withoutParentheses } from '../../inputs/rules/stretch/parts.ts';
@@ -83,6 +84,14 @@ export function listedLabels(list: SyntaxNode | null | undefined, text: string):
   return names.map((name) => textOf(name, text).replaceAll(/^["'`]|["'`]$/g, ''));
 }
 
+/** The labels of an aggregation's `by`, or of an operator's `on`. */
+export function groupedBy({ node, text }: Part): string[] {
+  const modifier = node.getChild('AggregateModifier') ?? node.getChild('MatchingModifierClause');
+  return (modifier?.getChild('By') ?? modifier?.getChild('On'))
+    ? listedLabels(modifier?.getChild('GroupingLabels'), text)
+    : [];
+}
+
 export function labelList(labels: readonly string[]): string {
   return `(${labels.map((label) => (/^[a-z_]\w*$/i.test(label) ? label : JSON.stringify(label))).join(', ')})`;
 }
@@ -112,7 +121,7 @@ export function opened({ node, text }: Part, instead: ReadonlyMap<string, string
   if (isAbsent(node, text)) {
     // The result has the labels that a plain selector names.
     const argument = withoutParentheses(operands(node)[0]!);
-    if (!/^(Vector|Matrix)Selector$/.test(argument.name)) return 'vector(1)';
+    if (!argument.name.endsWith('Selector')) return 'vector(1)';
     return `absent(${renamed(selectorsIn({ node, text })[0]!.text, 'gameday_nothing')})`;
   }
   if (node.getChild('Unless') !== null) return `(${open(operands(node)[0]!)})`;
@@ -120,8 +129,7 @@ export function opened({ node, text }: Part, instead: ReadonlyMap<string, string
     const [left, right] = binaryOperands(node);
     const [vector, other] = [left, right].filter((side) => !isScalar(side, text));
     if (other === undefined) return `(${open(vector!)})`;
-    const matching = node.getChild('MatchingModifierClause');
-    return `((${open(left)}) + ${matching === null ? '' : textOf(matching, text)} (${open(right)}))`;
+    return `((${open(left)}) + ${matchingOf(node, text)} (${open(right)}))`;
   }
   return editedPart(
     { node, text },

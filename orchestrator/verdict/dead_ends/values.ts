@@ -3,27 +3,21 @@
 import type { SyntaxNode } from '@lezer/common';
 import { listText } from '../../../basics/list_text.ts';
 import { computedDuration } from '../../inputs/rules/computed_duration.ts';
-import {
-  binaryOperands,
-  calledFunction,
-  type Edit,
-  labelMatchers,
-  operands,
-  textOf,
-} from '../../inputs/rules/expression.ts';
+import { binaryOperands, calledFunction, type Edit, operands, textOf } from '../../inputs/rules/expression.ts';
 import { SAMPLES_IN_RANGE_MIN } from '../../inputs/rules/short_range.ts';
-import { type Part, partsIn, selectedMetric, withoutParentheses } from '../../inputs/rules/stretch/parts.ts';
+import { hasCall, type Part, partsIn, selectedMetric, withoutParentheses } from '../../inputs/rules/stretch/parts.ts';
 import { formatDuration } from '../../model/duration.ts';
 import { durationLiteral } from '../../model/units.ts';
-import { errorSelector, isAboutErrors } from '../error_series.ts';
 import { isJoin, keepingLabels, readJoin } from './joins.ts';
+import { errorSelector, isAboutErrors } from './outcomes.ts';
 import { valuesOf, valuesText } from './probe.ts';
-import { renamed } from './selector.ts';
+import { choosesTarget, renamed } from './selector.ts';
 import {
   aggregationOf,
   editedPart,
   type Found,
   firstWorking,
+  groupedBy,
   labelList,
   numbersOf,
   opened,
@@ -71,8 +65,18 @@ export async function scalarOfSeveral({ node, text, probe }: Site): Promise<Foun
   if (await probe.hasValue(`count(${inner}) == 1`)) return undefined;
   const { length } = await probe.results(inner);
   if (length < 2) return undefined;
-  const mend = [replacing(argument, `${/\b(rate|increase)\b/.test(inner) ? 'sum' : 'max'}(${inner})`)];
+  const mend = [
+    replacing(argument, `${hasCall({ node: argument, text }, 'rate', 'increase') ? 'sum' : 'max'}(${inner})`),
+  ];
   return { at: node, cause: `\`scalar\` is NaN unless it gets exactly one series, and it gets ${length}`, mend };
+}
+
+/** A division and a quantile can, and so can a recording rule or a summary that has one. */
+function canGiveNaN(part: Part): boolean {
+  const [selector] = part.node.name === 'VectorSelector' ? selectorsIn(part) : [];
+  if (selector) return selector.name?.includes(':') || selector.matchers.some(({ label }) => label === 'quantile');
+  const call = calledFunction(part.node, part.text) || aggregationOf(part.node, part.text);
+  return part.node.getChild('Div') !== null || call.includes('quantile');
 }
 
 /** One series that is 0/0 makes the sum of all NaN. */
@@ -81,7 +85,8 @@ export async function sumOfNaN({ node, text, probe, isAlive }: Site): Promise<Fo
   if (isAlive || (aggregation !== 'sum' && aggregation !== 'avg')) return undefined;
   const [argument] = operands(node) as [SyntaxNode];
   const [whole, inner] = [textOf(node, text), textOf(argument, text)];
-  if (!/\/|:|quantile/.test(inner) || !(await probe.hasValue(numbersOf(inner)))) return undefined;
+  const mayBeNaN = partsIn({ node: argument, text }).some(canGiveNaN);
+  if (!mayBeNaN || !(await probe.hasValue(numbersOf(inner)))) return undefined;
   if (await probe.hasValue(numbersOf(whole))) return undefined;
   return {
     at: node,
@@ -98,13 +103,14 @@ export async function meetsItself(site: Site): Promise<Found | undefined> {
   const sides = binaryOperands(node).map((side) => ({ node: side, text }));
   if (shapeOf(sides[0]!) !== shapeOf(sides[1]!) || selectorsIn(site).length !== 2) return undefined;
   if (new Set(selectorsIn(site).map(({ name }) => name)).size > 1) return undefined;
-  const [one, other] = selectorsIn(site).map((selector) => labelMatchers(selector.text));
+  const [one, other] = selectorsIn(site).map((selector) => selector.matchers);
   const all = [...one!, ...other!];
   const differing = all.filter((matcher) => all.filter((each) => each.text === matcher.text).length === 1);
   if (differing.length === 0 || !keepsLabel(sides[0]!, differing[0]!.label)) return undefined;
   const { compared, at } = await readJoin(site);
   const labels = [...new Set(differing.map(({ label }) => label))];
-  if (!labels.every((label) => compared.includes(label)) || labels.some(isOfTarget)) return undefined;
+  // A matcher on one side is enough to choose the targets of both.
+  if (!labels.every((label) => compared.includes(label)) || differing.some(choosesTarget)) return undefined;
   if (!(await probe.hasValue(numbersOf(textOf(node, text))))) return undefined;
   if (await probe.hasValue(textOf(threshold.node, threshold.text))) return undefined;
   const summed = sides.map(({ node: side }) =>
@@ -128,9 +134,9 @@ export async function lacksOutcome(site: Site): Promise<Found | undefined> {
   const [left, right] = binaryOperands(node);
   for (const [empty, other] of [[left, right] as const, ...(node.getChild('Div') ? [] : [[right, left] as const])]) {
     const [selector, ...more] = selectorsIn({ node: empty, text });
-    if (selector?.required !== true || more.length > 0 || (await probe.series(selector.text)).length > 0) continue;
-    const anyOutcome = errorSelector(selector.text)?.anyOutcome;
-    const isOutcome = anyOutcome !== undefined && (await probe.series(anyOutcome)).length > 0;
+    if (selector?.required !== true || more.length > 0 || (await probe.hasSeries(selector.text))) continue;
+    const anyOutcome = errorSelector(selector)?.anyOutcome;
+    const isOutcome = anyOutcome !== undefined && (await probe.hasSeries(anyOutcome));
     if (!isOutcome && !isAboutErrors(selector) && !/succe(ss|ed).*_total$/.test(selector.name ?? '')) continue;
     const mend = [replacing(empty, `(${textOf(empty, text)} or 0 * (${textOf(other, text)}))`)];
     if (!(await probe.hasValue(editedPart(threshold, mend)))) continue;
@@ -138,11 +144,6 @@ export async function lacksOutcome(site: Site): Promise<Found | undefined> {
     return { at: empty, when: `until \`${selector.text}\` has a series`, cause, mend };
   }
   return undefined;
-}
-
-/** A matcher on one side is enough to choose the targets of both. */
-function isOfTarget(label: string): boolean {
-  return label === 'job' || label === 'instance';
 }
 
 /** The calls, metrics, ranges and offsets of a part. The buckets of a histogram are parts of its count. */
@@ -159,11 +160,10 @@ export function shapeOf(part: Part): string {
 
 /** Saves the queries for the usual ratio, whose sides are sums without the label. */
 function keepsLabel(part: Part, label: string): boolean {
-  return partsIn(part).every(({ node, text }) => {
-    const modifier = node.getChild('AggregateModifier');
-    const isListed = modifier !== null && textOf(modifier, text).includes(label);
-    return node.name !== 'AggregateExpr' || isListed || modifier?.getChild('Without') != null;
-  });
+  const sums = partsIn(part).filter(({ node }) => node.name === 'AggregateExpr');
+  return sums.every(
+    (sum) => groupedBy(sum).includes(label) || sum.node.getChild('AggregateModifier')?.getChild('Without'),
+  );
 }
 
 const OF_TWO_SAMPLES = /^(i?rate|increase|i?delta|deriv|predict_linear)$/;

@@ -40,8 +40,8 @@ export interface EvidenceInput {
   /** Null if k6 did not run, did not finish or left no summary. */
   readonly load: Load | null;
   readonly machine?: MachineSeries;
-  /** The results that are due to a job, a label or a service which the run lacks, each with the reason. */
-  readonly lacks?: ReadonlyMap<CriterionResult, string>;
+  /** The results that are due to a dead end or to something that the run lacks, each with its new fields. */
+  readonly blind?: ReadonlyMap<CriterionResult, Partial<CriterionResult>>;
   /** The faults in which a target seemed down only because a scrape timed out, each with the reason. */
   readonly timeouts?: ReadonlyMap<string | undefined, string>;
   /** What is different at the end of the load than at its beginning. */

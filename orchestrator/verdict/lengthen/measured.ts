@@ -1,13 +1,14 @@
 /** Reads what a run measured for a rule: the raw series behind it, and which missing ones mean "no errors". */
 
-import { parseExpression, selectorsOf } from '../../inputs/rules/expression.ts';
-import { type AlertingRule, dependencies } from '../../inputs/rules/rule_set.ts';
+import { analysisOf } from '../../inputs/rules/analysis.ts';
+import { parseExpression, parseSelector } from '../../inputs/rules/expression.ts';
+import type { AlertingRule } from '../../inputs/rules/rule_set.ts';
 import type { Span } from '../../model/verdict.ts';
 import type { MatrixSeries } from '../../programs/prometheus/api.ts';
 import { keyOf } from '../../programs/prometheus/pieces.ts';
+import { errorSelector, selectsErrors } from '../dead_ends/outcomes.ts';
 import { type Labels, Probe } from '../dead_ends/probe.ts';
 import { whyNoSeries } from '../dead_ends/selector.ts';
-import { errorSelector, selectsErrors } from '../error_series.ts';
 import { judgedExpression } from '../materialise.ts';
 import { isFrom, type Pusher, SDK_INTERVAL_MS, silenceMsMax } from '../pushes.ts';
 import { type RuleReaderOptions, tolerated } from '../rule_reader.ts';
@@ -86,13 +87,12 @@ export class Measured {
     });
   }
 
-  /** Returns the rule's selectors of errors whose absence would mean "no errors"; see error_series.ts. */
+  /** Returns the rule's selectors of errors whose absence would mean "no errors"; see dead_ends/outcomes.ts. */
   async errorSelectors(rule: AlertingRule): Promise<ErrorsAbsent[]> {
-    const parts = [rule, ...dependencies(rule, this.#options.rules)];
-    const required = parts.flatMap(({ expression }) => selectorsOf(expression)).filter((each) => each.required);
+    const required = analysisOf(rule, this.#options.rules).selectors.filter((each) => each.required);
     const accepted: ErrorsAbsent[] = [];
-    for (const selector of new Set(required.map(({ text }) => text))) {
-      const found = errorSelector(selector);
+    for (const [selector, [same]] of Map.groupBy(required, ({ text }) => text)) {
+      const found = errorSelector(same!);
       if (found === null) continue;
       const { matcher, anyOutcome } = found;
       const values = (await this.labelSets(anyOutcome)).map((labels) => labels[matcher.label]!);
@@ -104,10 +104,9 @@ export class Measured {
 
   /** Says what is wrong with a selector that matches nothing, if the other series show it. */
   async mismatch(selector: string): Promise<string | undefined> {
-    const found = await tolerated(() => whyNoSeries(this.#probe, selector));
+    const found = await tolerated(() => whyNoSeries(this.#probe, parseSelector(selector)));
     const why = 'value' in found ? found.value : undefined;
-    const saysMore = why?.matcher !== undefined || (why?.kind !== 'no errors' && why?.text.includes('nearest'));
-    return saysMore ? why?.text : undefined;
+    return (why?.matcher ?? why?.nearest) && why?.text;
   }
 
   /** The label sets that a selector matched at some time of the run. */

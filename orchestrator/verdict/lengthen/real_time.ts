@@ -27,7 +27,7 @@ export interface Written {
  */
 export function judgeCertainFirings(criterion: Criterion, written: Written): CriterionResult {
   const { rule, data, run, traits } = written;
-  const isCount = traits.readsEvents && traits.isRising && !traits.followsTrend && !/\birate\b/.test(rule.expr);
+  const isCount = traits.readsEvents && traits.isRising && !traits.followsTrend && !traits.isMomentary;
   const isCertain = (from: number) =>
     isCount || (traits.age !== undefined && from > settledAt(written)) || isLate(from, written);
   const firing = data.life.firing.filter((fired) => {

@@ -12,7 +12,7 @@ import type { Interval } from '../../model/verdict.ts';
 import type { PromApi } from '../../programs/prometheus/api.ts';
 import { keyOf, labelsAgree } from '../../programs/prometheus/pieces.ts';
 import { store } from '../../programs/prometheus/write_series.ts';
-import { withSelectors } from '../error_series.ts';
+import { withSelectors } from '../dead_ends/outcomes.ts';
 import type { QueriedRule } from '../evaluate.ts';
 import type { RunFacts } from '../inputs.ts';
 import { judgedExpression } from '../materialise.ts';

@@ -3,7 +3,7 @@
 import { open, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parseJson } from '../../../basics/or_undefined.ts';
-import { parsePrometheusDuration } from '../../model/duration.ts';
+import { analysisOf } from '../../inputs/rules/analysis.ts';
 import type { Finding } from '../../model/findings.ts';
 import { describeFaultRecord, type FaultRecord, injectionName, RUN_FILES, type RunRecord } from '../../model/record.ts';
 import { isExcused } from '../../model/scenario.ts';
@@ -13,9 +13,9 @@ import type { CriterionResult, Span, Verdict } from '../../model/verdict.ts';
 import { buildWaterfall } from './waterfall.ts';
 
 const SHOWN = 3;
-/** These match the name or the expression of an alert, the metric of a threshold, or the name of an objective. */
+/** These match the name of an alert with its metrics and matchers, the metric of a threshold, or the name of an objective. */
 const LATENCY = /latency|duration|quantile|_bucket|(?<!Too)Slow|_p99|^http_req_|response_?time/i;
-const ERRORS = /availab|error|fail|exception|success|5(xx|\.|\\\\d|\[|\d\d")|^checks\b|^operations\b/i;
+const ERRORS = /availab|error|fail|exception|success|5(xx|\.|\\\\d|\[|\d\d\b)|^checks\b|^operations\b/i;
 /** A rule on errors may read the count of a histogram of durations, and one on latency may leave errors out. */
 const SURELY_LATENCY = /latency|quantile|_bucket|(?<!Too)Slow/i;
 /**
@@ -71,10 +71,15 @@ export async function slowTraces(
 /** An alert that fired on a busy machine is inconclusive, and its traces show where the time went. */
 function ofAlert(criterion: CriterionResult, faults: readonly FaultRecord[]): Question | undefined {
   const { alert, expr, result, expect, firing, outside, during, ifLasted } = criterion;
-  const text = `${alert} ${expr}`;
   if (result === 'pass' || expect !== 'silent' || firing.length === 0) return undefined;
+  const { selectors } = analysisOf({ expr });
+  const words = selectors.flatMap(({ name, matchers }) => [
+    name,
+    ...matchers.flatMap(({ label, value }) => [label, value]),
+  ]);
+  const text = [alert, ...words].join(' ');
   if (!LATENCY.test(text) && !ERRORS.test(text)) return undefined;
-  const ranges = [...expr.matchAll(/\[(\w+)[\]:]/g)].flatMap(([, range]) => parsePrometheusDuration(range!) ?? []);
+  const ranges = selectors.flatMap(({ reachMs }) => reachMs || []);
   // The firing of an alert that would fire is the part of the run that was continued.
   const beforeMs = ifLasted ? 0 : criterion.for + (ranges.length === 0 ? RANGE_MS_DEFAULT : Math.max(...ranges));
   const isOnErrors = ERRORS.test(text) && !SURELY_LATENCY.test(text);

@@ -2,7 +2,7 @@
 import type { SyntaxNode } from '@lezer/common';
 import { parsePrometheusDuration } from '../../../model/duration.ts';
 import { computedDuration } from '../computed_duration.ts';
-import { binaryOperands, operands, selectorsOf, textOf } from '../expression.ts';
+import { binaryOperands, calledFunction, operands, selectorsOf, textOf } from '../expression.ts';
 import { dependencies, type Rule, type RuleSet } from '../rule_set.ts';
 
 /** A node with the text of its whole expression. */
@@ -20,6 +20,20 @@ export function partsIn({ node, text }: Part): Part[] {
 export function partsOf(rule: Rule, rules: RuleSet): Part[] {
   return [rule, ...dependencies(rule, rules)].flatMap(({ expression: { root, text } }) =>
     partsIn({ node: root, text }),
+  );
+}
+
+/** Whether one of the functions is called within the part. */
+export function hasCall(part: Part, ...functions: readonly string[]): boolean {
+  return partsIn(part).some(({ node, text }) => functions.includes(calledFunction(node, text)));
+}
+
+/** Whether the part is a default such as `vector(0)` or `0 * requests`. */
+export function isZero({ node: outer, text }: Part): boolean {
+  const node = withoutParentheses(outer);
+  if (calledFunction(node, text) === 'vector') return true;
+  return (
+    node.getChild('Mul') !== null && binaryOperands(node).some((side) => evaluateConstant({ node: side, text }) === 0)
   );
 }
 

@@ -34,6 +34,8 @@ export interface Traits {
   readonly isRising: boolean;
   /** Whether it asks how fast a gauge rises or falls. */
   readonly followsTrend: boolean;
+  /** Whether it reads only the last two samples of a range. */
+  readonly isMomentary: boolean;
   /** Whether it has a negative number or `abs`. */
   readonly expectsNegative: boolean;
   /** Whether its value depends on the number of samples in a range. */
@@ -49,6 +51,9 @@ const OF_EVENTS = new Set([...OF_COUNTERS, 'delta', 'idelta', 'changes']);
 const OF_SAMPLES = new Set(['count_over_time', 'sum_over_time', 'changes', 'resets', 'irate', 'idelta']);
 const TRENDS = new Set(['predict_linear', 'deriv', 'double_exponential_smoothing', 'holt_winters']);
 
+const isNegativeNumber = (part: Part) =>
+  part.node.name === 'NumberDurationLiteral' && part.text[part.node.from] === '-';
+
 export function findTraits(rule: AlertingRule, rules: RuleSet): Traits {
   const parts = partsOf(rule, rules);
   const calling = (names: ReadonlySet<string>) =>
@@ -56,8 +61,9 @@ export function findTraits(rule: AlertingRule, rules: RuleSet): Traits {
   const [age] = parts
     .filter(isAge)
     .map((part) => {
-      const text = quoted(part.node.name === 'FunctionCall' ? around(part) : part);
-      return { quoted: text, limitMs: ageLimitMs(part), isOfProcess: /uptime|(start|boot)_time/i.test(text) };
+      const whole = part.node.name === 'FunctionCall' ? around(part) : part;
+      const isOfProcess = partsIn(whole).some((inner) => /uptime|(start|boot)_time/i.test(selectedMetric(inner)));
+      return { quoted: quoted(whole), limitMs: ageLimitMs(part), isOfProcess };
     })
     .sort((a, b) => b.limitMs - a.limitMs);
   return {
@@ -67,8 +73,11 @@ export function findTraits(rule: AlertingRule, rules: RuleSet): Traits {
     age,
     readsEvents: calling(OF_EVENTS).length > 0 && !parts.some(isRatio),
     isRising: age === undefined && calling(TRENDS).length === 0 && !parts.some(mayHoldWhenIdle),
+    isMomentary: calling(new Set(['irate'])).length > 0,
     followsTrend: calling(new Set([...TRENDS, 'delta', 'idelta'])).length > 0,
-    expectsNegative: parts.some(({ node, text }) => node.name === 'UnaryExpr' || /^(-|abs\b)/.test(textOf(node, text))),
+    expectsNegative:
+      calling(new Set(['abs'])).length > 0 ||
+      parts.some((part) => part.node.name === 'UnaryExpr' || isNegativeNumber(part)),
     countsSamples: calling(OF_SAMPLES).length > 0,
     rated: calling(OF_COUNTERS).flatMap((call) => partsIn(call).flatMap((part) => selectedMetric(part) || [])),
   };

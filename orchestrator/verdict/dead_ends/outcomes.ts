@@ -7,11 +7,11 @@ import {
   type Expression,
   edited,
   type LabelMatcher,
-  labelMatchers,
   readExpression,
-} from '../inputs/rules/expression.ts';
-import { compileMatcher } from '../inputs/rules/matching.ts';
-import { partsIn } from '../inputs/rules/stretch/parts.ts';
+  type Selector,
+} from '../../inputs/rules/expression.ts';
+import { compileMatcher } from '../../inputs/rules/matching.ts';
+import { partsIn } from '../../inputs/rules/stretch/parts.ts';
 
 /** The labels that tell how something ended. `job`, `handler` and the like must always match. */
 export const OUTCOME = /(^|_)(r?code|status|statuscode|result|outcome|error|exception|success|level)$/i;
@@ -48,7 +48,8 @@ const NOTATIONS: readonly Notation[] = [
   { success: /^(ok|success|successful|succeeded|completed|none|info|debug|warn|warning)$/i },
 ];
 
-const FAILURE_WORD = /err|fail|fatal|crit|panic|time_?out|timed_?out|reject|denied|abort|drop/i;
+/** `err` counts only as a word, since it is also in `interrupts` and `underreplicated`. */
+const FAILURE_WORD = /(?<![a-z])err|err(or|no|s)|fail|fatal|crit|panic|time_?out|timed_?out|reject|denied|abort|drop/i;
 
 /** Matches the names of counters that a healthy system may never touch. */
 const FAILURE_COUNTER = /exception|retr(y|ies)|refus|invalid|dead_?letter|dlq|throttl|unavailable|lost|5xx|4xx|crash/i;
@@ -58,8 +59,8 @@ export function isFailureWord(word: string): boolean {
 }
 
 /** Whether a selector is about errors by the name of its metric, or by a matcher. Its series may appear with the first one. */
-export function isAboutErrors({ name, text }: { readonly name: string | null; readonly text: string }): boolean {
-  return isFailureWord(name ?? '') || labelMatchers(text).some(({ value }) => isFailureWord(value));
+export function isAboutErrors({ name, matchers }: Selector): boolean {
+  return isFailureWord(name ?? '') || matchers.some(({ value }) => isFailureWord(value));
 }
 
 export interface ErrorSelector {
@@ -70,10 +71,10 @@ export interface ErrorSelector {
 }
 
 /** Splits a selector that has one matcher on an outcome; null for any other. */
-export function errorSelector(selector: string): ErrorSelector | null {
-  const [matcher, ...more] = labelMatchers(selector).filter(({ label }) => OUTCOME.test(label));
+export function errorSelector({ text, matchers }: Selector): ErrorSelector | null {
+  const [matcher, ...more] = matchers.filter(({ label }) => OUTCOME.test(label));
   if (matcher === undefined || more.length > 0) return null;
-  return { matcher, anyOutcome: selector.replace(matcher.text, () => `${JSON.stringify(matcher.label)}!=""`) };
+  return { matcher, anyOutcome: text.replace(matcher.text, () => `${JSON.stringify(matcher.label)}!=""`) };
 }
 
 /**

@@ -1,9 +1,9 @@
 import { expect, test } from '@jest/globals';
-import { parseExpression } from '../inputs/rules/expression.ts';
-import { errorSelector, selectsErrors, withSelectors } from './error_series.ts';
+import { parseExpression, parseSelector } from '../../inputs/rules/expression.ts';
+import { errorSelector, selectsErrors, withSelectors } from './outcomes.ts';
 
 function isAccepted(matchers: string, ...values: string[]): boolean {
-  const found = errorSelector(`requests{${matchers}}`);
+  const found = errorSelector(parseSelector(`requests{${matchers}}`));
   return found !== null && selectsErrors(found.matcher, values) !== 'no';
 }
 
@@ -52,7 +52,7 @@ test('a pattern has the syntax of RE2', () => expect(isAccepted('code=~"(?P<a>5)
 
 test('the series of any outcome have to match all other labels, and have that of the outcome', () => {
   const selector = 'requests{job="shop",code=~"5.."}';
-  const instead = new Map([[selector, errorSelector(selector)!.anyOutcome]]);
+  const instead = new Map([[selector, errorSelector(parseSelector(selector))!.anyOutcome]]);
   expect(withSelectors(parseExpression(`rate(${selector}[5m]) / rate(requests[5m])`), instead).text).toBe(
     'rate(requests{job="shop","code"!=""}[5m]) / rate(requests[5m])',
   );
