@@ -39,7 +39,7 @@ type Script = { readonly options?: Options } & Readonly<Record<string, Step | un
 /** The share of a turn in which operations start. The rest lets the last operations finish. */
 const STARTING_SHARE = 0.85;
 /** The gate reads these tags of samples. */
-const TAGS_NEEDED = ['url', 'name', 'method', 'group', 'status', 'check'];
+const TAGS_NEEDED = ['url', 'name', 'method', 'group', 'status', 'expected_response', 'check'];
 
 const begun = new Counter('gate_begun');
 const skipped = new Counter('gate_skipped');

@@ -17,8 +17,7 @@ const NODE = '127.0.0.1:4000';
 type Event = [number, string, number, Record<string, string>?];
 
 const get = (endMs: number, tookMs: number, address = NODE, failed = 0): Event[] => [
-  [endMs, 'http_req_duration', tookMs, { url: `http://${address}/items` }],
-  [endMs, 'http_req_failed', failed, { url: `http://${address}/items` }],
+  [endMs, 'http_req_duration', tookMs, { url: `http://${address}/items`, status: failed ? '500' : '200' }],
 ];
 const call = (status: string): Event[] => [[5, 'grpc_req_duration', 5, { url: `${NODE}/p.S/M`, status }]];
 const socket = (sent: number[], received: number[], status = '101'): Event[] => [
@@ -38,10 +37,8 @@ function loadOf(parts: Record<string, Part>, metrics: object = {}): LoadResult {
   for (const [part, { events, wallMs = 20, count = 100 }] of Object.entries(parts)) {
     const all: Event[] = [[0, 'gate_begun', 1, { part }], ...events, [wallMs, 'iteration_duration', wallMs]];
     for (let index = 0; index < count; index++)
-      for (const [atMs, metric, value, tags] of all) {
-        const time = new Date(1_000_000 + atMs).toISOString();
-        samples.add({ metric, data: { time, value, tags, metadata: { gate_user: '1' } } });
-      }
+      for (const [atMs, metric, value, tags = {}] of all)
+        samples.add({ metric, at: 1_000_000 + atMs, value, tags, metadata: { gate_user: '1' } });
   }
   const summary = parseLoadSummary(JSON.stringify({ metrics: { iterations: { count: 100 }, ...metrics } }))!;
   return { summary: new Summary(summary), samples, errors: [], isCutShort: false };

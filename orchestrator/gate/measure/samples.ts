@@ -1,30 +1,17 @@
 /** Reads the samples that k6 wrote with `--out json`: where the requests went, which failed, and how long each iteration waited for the nodes. */
-import { createReadStream } from 'node:fs';
-import { createInterface } from 'node:readline';
-import type { Protocol } from '../../model/requests/batch.ts';
+import { readNewLines } from '../../files/growing_file.ts';
+import { type Sample, sampleParser } from '../../inputs/requests/samples.ts';
+import { hasFailed, isAboutData, type Protocol } from '../../model/requests/batch.ts';
 import { type Route, routeOf } from '../../model/requests/names.ts';
 import { type Iteration, type IterationTime, pairMessages, type Session, timeIteration } from './iteration.ts';
 
-/** Matches the lines that are needed. Most lines are of other metrics, and need not be parsed. */
-const WANTED =
-  /"metric":"(?:gate_(?:begun|exceptions|handler_blocked)|operations|(?:iteration|operation|http_req|grpc_req)_duration|http_req_(?:failed|blocked)|checks|ws_(?:connecting|msgs_\w+)|grpc_streams\w*)"/;
-/**
- * The gRPC statuses that no script expects: UNKNOWN, DEADLINE_EXCEEDED, PERMISSION_DENIED, RESOURCE_EXHAUSTED, UNIMPLEMENTED, INTERNAL,
- * UNAVAILABLE, DATA_LOSS and UNAUTHENTICATED. The others, such as NOT_FOUND, may be right answers.
- */
-const GRPC_FAILURES = ['2', '4', '7', '8', '12', '13', '14', '15', '16'];
+const sampleOf = sampleParser(
+  'gate_(begun|exceptions|handler_blocked)|operations|(iteration|operation|http_req|grpc_req)_duration|http_req_blocked|checks|ws_(connecting|msgs_\\w+)|grpc_streams\\w*',
+);
+/** The gRPC status of a stream that the script has cancelled. */
+const CANCELLED = '1';
 /** A ready-made workload names its requests with this, followed by the method. */
 const BRIDGE_CALL = '/calls/';
-
-export interface Sample {
-  readonly metric: string;
-  readonly data: {
-    readonly time: string;
-    readonly value: number;
-    readonly tags?: Readonly<Record<string, string>> | null;
-    readonly metadata?: Readonly<Record<string, string>>;
-  };
-}
 
 export interface Tally {
   all: number;
@@ -62,8 +49,6 @@ interface Open extends Iteration {
   /** The latest session for each value of the tag `url`. */
   readonly lastSessions: Map<string, Session>;
   readonly sessionRoutes: Map<Session, RouteSamples>;
-  /** k6 writes the time of a request before its outcome. */
-  lastMs?: number;
   /** The method of `connect` that the operation in progress has called. */
   method?: string | undefined;
   hasOperationFailed?: boolean;
@@ -86,21 +71,22 @@ export class Samples {
 
   static async read(file: string, serviceAt: ServiceFinder): Promise<Samples> {
     const samples = new Samples(serviceAt);
-    for await (const line of createInterface({ input: createReadStream(file) }))
-      if (WANTED.test(line) && line.includes('"type":"Point"')) samples.add(JSON.parse(line));
+    await readNewLines(file, 0, (line) => {
+      const sample = sampleOf(line);
+      if (sample !== undefined) samples.add(sample);
+    });
     return samples;
   }
 
   /** The samples of each virtual user must be added in their order. */
-  add({ metric, data }: Sample): void {
-    const { value, tags, metadata } = data;
-    const user = metadata?.gate_user;
+  add(sample: Sample): void {
+    const { metric, at: atMs, value, tags, metadata } = sample;
+    const user = metadata.gate_user;
     if (user === undefined) {
-      if (metric === 'checks' && value === 0) this.failedOutside.add(tags?.check ?? '');
+      if (metric === 'checks' && value === 0) this.failedOutside.add(tags.check ?? '');
       return;
     }
-    const atMs = epochMs(data.time);
-    if (metric === 'gate_begun') this.#open.set(user, this.#begin(tags!.part!, atMs, tags!.waited === 'true'));
+    if (metric === 'gate_begun') this.#open.set(user, this.#begin(tags.part!, atMs, tags.waited === 'true'));
     const open = this.#open.get(user);
     if (open === undefined) return;
     if (metric === 'iteration_duration') {
@@ -108,18 +94,19 @@ export class Samples {
       for (const [session, { latenciesMs }] of open.sessionRoutes)
         latenciesMs.push(...pairMessages(session).map(({ from, to }) => to - from));
       this.#open.delete(user);
-    } else if (metric === 'checks') this.#check(tags?.check ?? '', value === 0);
+    } else if (metric === 'checks') this.#check(tags.check ?? '', value === 0);
     else if (metric === 'gate_exceptions') open.scenario.exceptions += 1;
     else if (metric === 'gate_handler_blocked') open.handlerBlockedMs += value;
-    else if (metric === 'operation_duration') this.#addOperation(open, data, atMs);
-    else if (metric === 'operations') open.hasOperationFailed ||= value > 0 && tags?.outcome === 'failed';
-    else if (metric !== 'gate_begun') this.#addTraffic(open, { metric, data }, atMs);
+    else if (metric === 'operation_duration') this.#addOperation(open, sample);
+    else if (metric === 'operations')
+      open.hasOperationFailed ||= value > 0 && 'outcome' in tags && hasFailed('operation', tags);
+    else if (metric !== 'gate_begun') this.#addTraffic(open, sample);
   }
 
-  #addOperation(open: Open, { value, tags }: Sample['data'], atMs: number): void {
+  #addOperation(open: Open, { at: atMs, value, tags }: Sample): void {
     open.operations.push({ from: atMs - value, to: atMs });
-    const kind = open.method ?? tags?.operation ?? tags?.name ?? 'operation';
-    const route = this.#route(routeOf('http', { name: kind, group: tags?.group ?? '' }), true);
+    const kind = open.method ?? tags.operation ?? tags.name ?? 'operation';
+    const route = this.#route(routeOf('http', { name: kind, group: tags.group ?? '' }), true);
     add(route, open.hasOperationFailed === true);
     if (!open.hasOperationFailed) route.latenciesMs.push(value);
     open.hasOperationFailed = false;
@@ -131,43 +118,46 @@ export class Samples {
     return this.routes.get(key)!;
   }
 
-  #addTraffic(open: Open, { metric, data }: Sample, atMs: number): void {
+  #addTraffic(open: Open, sample: Sample): void {
+    const { metric, at: atMs, value, tags } = sample;
+    const protocol = metric.split('_')[0] as Protocol;
     const { scenario, requests, lastSessions } = open;
-    const { url = '', status = '', name = '' } = data.tags ?? {};
-    const origins = sampleOrigins({ metric, data });
+    const { url = '', status = '', name = '' } = tags;
+    const origins = sampleOrigins(sample);
     const services = origins.map(this.#serviceAt);
     const isToNodes = !services.includes(undefined);
     const ownRoute = () => {
-      const route = routeOf(metric.split('_')[0] as Protocol, data.tags ?? {});
+      const route = routeOf(protocol, tags);
       return this.#route({ ...route, host: route.host && services[0]! });
     };
-    const count = (hasFailed: boolean, latencyMs?: number) => {
-      add(isToNodes ? scenario.requests : scenario.others, hasFailed);
+    const count = (latencyMs?: number) => {
+      // A script cannot tell k6 which gRPC statuses it expects.
+      const mayBeExpected = protocol === 'grpc' && (isAboutData(protocol, tags) || status === CANCELLED);
+      const isFailed = hasFailed(protocol, tags) && !mayBeExpected;
+      add(isToNodes ? scenario.requests : scenario.others, isFailed);
       if (!isToNodes) return void scenario.otherAddresses.add(origins.join(' ').replaceAll(/\w+:\/+/g, ''));
       const route = ownRoute();
-      add(route, hasFailed);
-      if (hasFailed) route.status = status;
+      add(route, isFailed);
+      if (isFailed) route.status = status;
       else if (latencyMs !== undefined) route.latenciesMs.push(latencyMs);
     };
-    if (metric === 'http_req_duration') open.lastMs = data.value;
     if (name.startsWith(BRIDGE_CALL)) open.method = name.slice(BRIDGE_CALL.length);
-    if (metric === 'http_req_failed') count(data.value === 1, open.lastMs);
-    if (metric === 'grpc_req_duration')
-      count(GRPC_FAILURES.includes(status), lastSessions.has(url) ? undefined : data.value);
-    if (metric === 'ws_connecting') count(status !== '101');
+    if (metric === 'http_req_duration') count(value);
+    if (metric === 'grpc_req_duration') count(lastSessions.has(url) ? undefined : value);
+    if (metric === 'ws_connecting') count();
     if (!isToNodes) return;
 
     if (metric === 'grpc_req_duration' || metric === 'ws_connecting') scenario.answers.calls += 1;
     if (metric.endsWith('_received') || (metric === 'grpc_req_duration' && status === '0')) scenario.answers.good += 1;
     // A stream lasts for as long as the script holds it open, so only its messages tell times.
     if (metric === 'http_req_duration' || (metric === 'grpc_req_duration' && !lastSessions.has(url)))
-      requests.push({ from: atMs - data.value, to: atMs });
+      requests.push({ from: atMs - value, to: atMs });
     // The wait for a connection comes before the request, whose duration k6 has just written.
     if (metric === 'http_req_blocked') {
       const sentMs = requests.at(-1)?.from ?? atMs;
-      requests.push({ from: sentMs - data.value, to: sentMs });
+      requests.push({ from: sentMs - value, to: sentMs });
     }
-    if (metric === 'ws_connecting') requests.push({ from: atMs, to: atMs + data.value });
+    if (metric === 'ws_connecting') requests.push({ from: atMs, to: atMs + value });
     if (metric === 'ws_connecting' || metric === 'grpc_streams') {
       const session = { isWebSocket: metric === 'ws_connecting', sent: [], received: [] };
       open.sessions.push(session);
@@ -201,28 +191,22 @@ export class Samples {
     };
   }
 
-  #check(name: string, hasFailed: boolean): void {
+  #check(name: string, isFailed: boolean): void {
     const tally = this.checks.get(name) ?? { all: 0, failed: 0 };
     this.checks.set(name, tally);
-    add(tally, hasFailed);
+    add(tally, isFailed);
   }
 }
 
-function add(tally: Tally, hasFailed: boolean): void {
+function add(tally: Tally, isFailed: boolean): void {
   tally.all += 1;
-  if (hasFailed) tally.failed += 1;
+  if (isFailed) tally.failed += 1;
 }
 
 /** Returns the origin of a sample, or several for a batch of named requests. If the tag `url` holds a name, it returns that name. */
-function sampleOrigins({ metric, data }: Sample): string[] {
-  const [, scheme = '', address] = /^(\w+:\/\/\/?)?(?:[^/?#]*@)?([^/?#]*)/.exec(data.tags?.url ?? '')!;
+function sampleOrigins({ metric, tags, metadata }: Sample): string[] {
+  const [, scheme = '', address] = /^(\w+:\/\/\/?)?(?:[^/?#]*@)?([^/?#]*)/.exec(tags.url ?? '')!;
   const ofTag = scheme + address;
-  const noted = metric.startsWith('http_') ? data.metadata?.gate_addresses?.split(' ') : undefined;
+  const noted = metric.startsWith('http_') ? metadata.gate_addresses?.split(' ') : undefined;
   return noted === undefined || noted.includes(ofTag) ? [ofTag] : noted;
-}
-
-/** Parses a time, keeping the fractions of a millisecond that `Date` drops. */
-function epochMs(time: string): number {
-  const fraction = /\.\d+/.exec(time)?.[0] ?? '';
-  return Date.parse(time.replace(fraction, '')) + 1000 * Number(fraction);
 }

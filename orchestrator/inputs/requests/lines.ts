@@ -2,7 +2,8 @@
 import { type Batch, hasFailed, type Kind, PROTOCOLS, TIMED_BY } from '../../model/requests/batch.ts';
 import { RequestTally } from '../../model/requests/tally.ts';
 import type { Tags } from '../../model/traffic.ts';
-import { parsed, parseTimedLine } from '../history/timings.ts';
+import { parseTimedLine } from '../history/timings.ts';
+import { type Sample, sampleParser } from './samples.ts';
 
 /** k6's metrics that count, and those that time. A request is counted by its duration. */
 const COUNTERS: Readonly<Record<string, Kind>> = {
@@ -19,7 +20,7 @@ const TIMERS: Readonly<Record<string, Kind>> = {
   iteration_duration: 'iteration',
 };
 export const METRICS = Object.keys({ ...COUNTERS, ...TIMERS }).join('|');
-const WANTED = new RegExp(`"metric":"(${METRICS})"`);
+const sampleOf = sampleParser(METRICS);
 
 /** Returns the kind of a metric. It has none if a script has given a counter of its own the name of one of the library. */
 export function kindOf(metric: string, { outcome }: Tags): Kind | undefined {
@@ -34,18 +35,19 @@ export function batchOfHistory(line: string): Batch | undefined {
 }
 
 export function batchOfSample(line: string): Batch | undefined {
-  const metric = WANTED.exec(line)?.[1];
-  if (metric === undefined) return undefined;
-  const { type, data } = parsed<{ type: string; data: { time: string; value: number; tags?: Tags | null } }>(line);
-  const tags = data?.tags ?? {};
+  const sample = sampleOf(line);
+  return sample && batchOf(sample);
+}
+
+export function batchOf({ metric, at, value, tags }: Sample): Batch | undefined {
   const kind = kindOf(metric, tags);
-  if (type !== 'Point' || data === undefined || kind === undefined) return undefined;
-  const to = Date.parse(data.time);
-  if (metric in TIMERS) return timed(kind, tags, to, data.value, Number(kind in TIMED_BY));
-  const count = kind === 'check' ? 1 : data.value;
+  if (kind === undefined) return undefined;
+  const to = Math.floor(at);
+  if (metric in TIMERS) return timed(kind, tags, to, value, Number(kind in TIMED_BY));
+  const count = kind === 'check' ? 1 : value;
   // The library counts 0 of each outcome, so that its series exist.
   if (count === 0 && kind !== 'users') return undefined;
-  const isFailed = kind === 'check' ? data.value === 0 : hasFailed(kind, tags);
+  const isFailed = kind === 'check' ? value === 0 : hasFailed(kind, tags);
   return { kind, tags, startedAt: to, from: to, to, tally: new RequestTally(count, isFailed ? count : 0) };
 }
 

@@ -52,6 +52,14 @@ export function hasFailed(kind: Kind, { status, expected_response: expected, out
   return (kind === 'operation' || kind === 'attempt') && outcome !== 'ok';
 }
 
+/**
+ * Whether a failed request got an answer about its data, which may be right: 404, 409, 410 or 422, or gRPC's INVALID_ARGUMENT,
+ * NOT_FOUND, ALREADY_EXISTS, FAILED_PRECONDITION, ABORTED or OUT_OF_RANGE.
+ */
+export function isAboutData(kind: Kind, { status = '' }: Tags): boolean {
+  return (kind === 'grpc' ? /^(3|5|6|9|10|11)$/ : /^4(04|09|10|22)$/).test(status);
+}
+
 /** Whether the tags are those of setup() or teardown(). A group that the script itself names "setup" has a scenario. */
 export function isOutsideLoad({ [ADDRESS_TAG]: address, group = '', scenario }: Tags): boolean {
   return address === OUTSIDE_LOAD || (scenario === undefined && /^::(setup|teardown)(::|$)/.test(group));
