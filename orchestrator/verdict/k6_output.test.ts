@@ -26,3 +26,20 @@ test('the exceptions of iterations are counted, and that of handleSummary is not
     exception: 'TypeError: no id',
   });
 });
+
+const counts = (iterations: number, completed: number) =>
+  JSON.stringify({
+    metrics: { iterations: { count: iterations }, gameday_iterations_completed: { count: completed } },
+  });
+
+test('an iteration that did not complete counts, although the log says nothing', async () => {
+  expect(await seen(counts(10, 0))).toMatchObject({ thrown: 10, exception: undefined });
+  // k6 may interrupt an iteration after its function has returned.
+  expect(await seen(counts(10, 11))).toMatchObject({ thrown: 0 });
+});
+
+test('a rejection that nothing awaits counts once, with or without a stack', async () => {
+  const log =
+    'Uncaught (in promise) no key\nUncaught (in promise) Error: two\nlines\n\tat pay (file:///load.js:7:4(6))\n';
+  expect(await seen(counts(10, 10), log)).toMatchObject({ thrown: 2, exception: 'no key' });
+});

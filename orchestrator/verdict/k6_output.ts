@@ -9,17 +9,26 @@ import { readLogMarks } from '../files/log_marks.ts';
 import { readLogLines } from '../inputs/logs/lines.ts';
 import type { SampledThreshold } from '../model/k6_thresholds.ts';
 import { RUN_FILES } from '../model/record.ts';
-import { type LoadSummary, matchingFiles, mergeSummaryTexts, readSummaryTexts } from '../programs/k6/summary.ts';
+import {
+  type LoadSummary,
+  matchingFiles,
+  mergeSummaryTexts,
+  readSummaryTexts,
+  totalOf,
+} from '../programs/k6/summary.ts';
 import { type CrossedThreshold, crossedThresholds } from './thresholds.ts';
 
 const LOG = /^k6(-\d+)?\.log$/;
 const MARKED = /^test marked as failed(: )?/;
+const REJECTED = 'Uncaught (in promise) ';
+/** `loadtests/iterations.ts` counts it. Gameday's own scripts and the runs of older releases lack it. */
+const COMPLETED = 'gameday_iterations_completed';
 
 export interface K6Output {
   readonly summary: LoadSummary;
   /** The crossed thresholds of all k6 processes. */
   readonly crossed: readonly CrossedThreshold[];
-  /** The number of iterations that ended with an exception. `exception` is the first message. */
+  /** The number of iterations that ended before the script was through. `exception` is k6's first message. */
   readonly thrown: number;
   readonly exception?: string;
   /** The number of requests that k6 gave up after too many redirects. It counts each redirect as a success. */
@@ -36,7 +45,21 @@ export async function readK6Output(runDirectory: string): Promise<K6Output | nul
   const summary = mergeSummaryTexts(texts);
   if (summary === null) return null;
   const logged = await readLogs(await matchingFiles(join(runDirectory, RUN_FILES.logs), LOG));
-  return { summary, crossed: texts.flatMap(crossedThresholds), ...logged, ...(await readOwnChecks(runDirectory)) };
+  // An exception in a callback, such as that of a timer, comes after the function has returned. Only the log has it.
+  const thrown = Math.max(incomplete(summary), logged.thrown);
+  return {
+    summary,
+    crossed: texts.flatMap(crossedThresholds),
+    ...logged,
+    thrown,
+    ...(await readOwnChecks(runDirectory)),
+  };
+}
+
+/** An iteration that k6 interrupts is in neither count. */
+function incomplete(summary: LoadSummary): number {
+  const isCounted = summary.metrics.some(({ name }) => name === COMPLETED);
+  return isCounted ? totalOf(summary, 'iterations') - totalOf(summary, COMPLETED) : 0;
 }
 
 async function readOwnChecks(runDirectory: string): Promise<Pick<K6Output, 'sampled' | 'marks'>> {
@@ -51,8 +74,8 @@ async function readOwnChecks(runDirectory: string): Promise<Pick<K6Output, 'samp
 }
 
 /**
- * Counts exceptions and redirect loops. k6 logs an exception with its stack, whose lines begin with a tab and "at". An
- * exception in `handleSummary` belongs to no iteration.
+ * Counts exceptions and redirect loops. k6 logs an exception with its stack, whose lines begin with a tab and "at". A
+ * rejected promise may have none. An exception in `handleSummary` belongs to no iteration.
  */
 async function readLogs(logFiles: readonly string[]): Promise<Omit<K6Output, 'summary' | 'crossed'>> {
   let redirectLoops = 0;
@@ -60,11 +83,14 @@ async function readLogs(logFiles: readonly string[]): Promise<Omit<K6Output, 'su
   let exception: string | undefined;
   for (const file of logFiles) {
     let before = '';
+    let isRejection = false;
     for await (const line of createInterface({ input: createReadStream(file), crlfDelay: Number.POSITIVE_INFINITY })) {
-      if (line.startsWith('\tat ') && !before.startsWith('\tat ')) {
+      const isStack = line.startsWith('\tat ') && !before.startsWith('\tat ');
+      if (line.startsWith(REJECTED) || (isStack && !isRejection)) {
         thrown += 1;
-        exception ??= mask(before.trim(), 'message');
+        exception ??= mask((isStack ? before : line.slice(REJECTED.length)).trim(), 'message');
       }
+      isRejection = line.startsWith(REJECTED) || (isRejection && !isStack);
       if (/^Stopped after \d+ redirects/.test(line)) redirectLoops += 1;
       // `handleSummary` runs once, at the end.
       if (line.startsWith('\tat handleSummary')) {

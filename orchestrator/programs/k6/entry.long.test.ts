@@ -9,6 +9,7 @@ import { ProcessRegistry } from '../process/registry.ts';
 import { entryFor } from './entry.ts';
 import { fittedLoad, inspect } from './own_load.ts';
 import { runK6 } from './run.ts';
+import { parseLoadSummary, totalOf } from './summary.ts';
 
 const root = join(import.meta.dirname, '../../..');
 const top = mkdtempSync(join(tmpdir(), 'k6-entry-'));
@@ -93,4 +94,26 @@ describe.each(['real', 'newer'] as const)('on the %s k6', (kind) => {
   ])('%j makes %d iterations', async (options, count) =>
     expect(await (await loadOf(options)).iterations()).toBe(count),
   );
+});
+
+test('only the iterations that reach their end are completed, and those that k6 interrupts are in no count', async () => {
+  const source = `
+import { sleep } from 'k6';
+const times = (iterations, exec, more) => ({ executor: 'shared-iterations', iterations, exec, ...more });
+export const options = { scenarios: {
+  plain: times(1), pays: times(2, 'pays', { env: { WHO: 'Ann' } }), throws: times(4, 'throws'), rejects: times(8, 'rejects'),
+  waits: times(16, 'waits'), sleeps: times(1, 'sleeps', { maxDuration: '1s', gracefulStop: '0s' }),
+} };
+export const setup = () => 'token';
+export default () => {};
+export const pays = async (data) => console.log(await data, __ENV.WHO);
+export const throws = () => null.id;
+export const rejects = () => Promise.reject('no');
+export const waits = () => new Promise(() => {});
+export const sleeps = () => sleep(30);`;
+  const home = homeWith('counts', { 'k6/load.js': source });
+  const script = join(home, 'k6/load.js');
+  expect(await run(binaries.real, home, script, entryFor(script, root, home))).toBe('token Ann\n'.repeat(2));
+  const summary = parseLoadSummary(readFileSync(join(home, 'summary.json'), 'utf8'))!;
+  expect([totalOf(summary, 'iterations'), totalOf(summary, 'gameday_iterations_completed')]).toEqual([31, 3]);
 });

@@ -1,6 +1,6 @@
 /**
  * Generates the wrapper module that k6 runs in place of a user's script. It keeps the script to the system under test, shows the
- * addresses of its requests in the metrics, and changes where and for how long it sends them.
+ * addresses of its requests in the metrics, changes where and for how long it sends them, and counts the iterations that it completes.
  */
 import { join, sep } from 'node:path';
 import { importSpecifier } from '../../../tools/k6/interface.ts';
@@ -64,10 +64,12 @@ export function entryFor(
   const tagger = `import { keepOutcomeTags, tagBy } from ${importSpecifier(join(own, 'addresses.ts'))};\n`;
   const tagging = `keepOutcomeTags(script.options);\ntagBy(${changes.isRouted ? '{}' : 'script.options?.hosts'});\n`;
   return `${addressImports(changes, root)}${isTagged ? tagger : ''}import * as script from ${itself};
+import { counted } from ${importSpecifier(join(own, 'iterations.ts'))};
 ${changes.endsAtRecovery ? ownChecks(own) : ''}
-${isTagged ? tagging : ''}${changedOptions(changes)}
+${isTagged ? tagging : ''}const load = counted(script, ${changedOptions(changes)});
 export * from ${itself};
-${DEFAULT_EXPORT}
+export const options = load.options, gamedayExec = load.exec;
+export default load.default;
 
 const placed = (path) => (/^(stdout$|stderr$|\\/)/.test(path) ? path : ${JSON.stringify(workingDirectory + sep)} + path);
 
@@ -126,5 +128,5 @@ function changedOptions(changes: ScriptChanges): string {
       ? [`vus: null, duration: null, stages: null, iterations: null, scenarios: ${JSON.stringify(scenarios)}`]
       : []),
   ];
-  return fields.length === 0 ? '' : `export const options = { ...script.options, ${fields.join(', ')} };\n`;
+  return fields.length === 0 ? 'script.options' : `{ ...script.options, ${fields.join(', ')} }`;
 }

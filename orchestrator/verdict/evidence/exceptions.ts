@@ -16,9 +16,7 @@ export function exceptionFindings(load: Load): RawFinding[] {
     ? thrown > iterations * THROWN_MAX
     : isTooMany(thrown, iterations, load, THROWN_MAX);
   if (!isHiding) return thrown === 0 ? [] : [shown(`${counted(thrown, 'iteration')} ended with an exception`)];
-  return [
-    missing(
-      `the load script threw an exception in ${grouped(thrown)} of ${grouped(iterations)} iterations: ${exception}`,
-    ),
-  ];
+  const share = `${grouped(thrown)} of ${grouped(iterations)} iterations`;
+  if (exception !== undefined) return [missing(`the load script threw an exception in ${share}: ${exception}`)];
+  return [missing(`the load script did not reach its end in ${share}: look for a promise that is never settled`)];
 }
