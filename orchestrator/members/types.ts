@@ -19,8 +19,6 @@ export interface Ingredients {
   readonly image: string | undefined;
   /** This is equal for images with the same files and settings. */
   readonly imageContent: string;
-  /** Whether it ends by itself, as a migration does. */
-  readonly isJob: boolean;
   readonly builtFrom: readonly string[];
   readonly mounted: readonly string[];
   /** They may hold secrets. */

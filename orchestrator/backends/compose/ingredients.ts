@@ -2,7 +2,6 @@
 
 import { resolve } from 'node:path';
 import type { Layout } from '../../inputs/compose/layout.ts';
-import { isJob } from '../../inputs/compose/members.ts';
 import type { Ingredients } from '../../members/types.ts';
 import { docker } from '../../programs/docker.ts';
 import { hostPathOf } from './mounts/binds.ts';
@@ -28,7 +27,6 @@ export async function ingredientsOf(layout: Layout, copy: RunningCopy): Promise<
       service: name,
       image: isBuilt ? undefined : image,
       imageContent: JSON.stringify([RootFS.Layers, IMAGE_SETTINGS.map((key) => Config?.[key])]),
-      isJob: isJob(name, layout),
       builtFrom: build && isBuilt ? [context, resolve(context, build.dockerfile ?? 'Dockerfile')] : [],
       mounted: [
         ...(settings.volumes ?? []).flatMap((mount) => hostPathOf(project, mount) ?? []),

@@ -186,3 +186,24 @@ test('errors count against the head only if the base lacks them, and fail it onl
   expect([after([5, 0]), after([5, 5]), after([0, 1]), after([0, 20])]).toEqual(['fine', 'fine', 'doubt', 'doubt']);
   expect([after([0, 20], [0, 20]), after([5, 5], [5, 5], [5, 5])]).toEqual(['fail', 'unfit']);
 });
+
+test('a tested service without load is a doubt if it has changed, and a note if not', () => {
+  const used = (receivedBytes: number) => ({ cpuSeconds: 1, memoryBytes: 1, receivedBytes });
+  const bill = {
+    usage: new Map([
+      ['api', used(9000)],
+      ['admin', used(0)],
+    ]),
+    requests: new Map([['GET /', 100]]),
+  };
+  const after = (difference: string) => {
+    const evidence = new Evidence(() => {});
+    evidence.addArrival(['api', 'admin'], bill, [difference]);
+    return [evidence.doubts, evidence.notes];
+  };
+  expect(after('api: a different image')).toEqual([[], ['hardly any load reached admin']]);
+  expect(after('admin: a different image')).toEqual([
+    [expect.stringContaining('change to admin was not measured')],
+    [],
+  ]);
+});

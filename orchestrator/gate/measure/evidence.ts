@@ -1,6 +1,9 @@
 /** Checks that the whole script ran against the nodes, and that it found their answers right. */
+import { listText } from '../../../basics/list_text.ts';
+import type { Bill } from '../costs/changes.ts';
 import type { Side } from '../record.ts';
 import { percent } from '../regression/measures.ts';
+import { UNTESTED } from '../versions/services.ts';
 import type { LoadResult } from './figures.ts';
 import type { ScenarioSamples, Tally } from './samples.ts';
 
@@ -8,6 +11,8 @@ const FAILED_SHARE_MAX = 0.01;
 const UNCLEAR_SHARE_MAX = 0.05;
 /** A count of the head is too low if it is below this share of the base's count, and lower by this many standard deviations. */
 const FEWER = { share: 0.9, deviations: 4 };
+/** A request is many times larger, so a service that receives less for each gets hardly any. */
+const BYTES_PER_REQUEST_MIN = 10;
 const TIMING_ADVICE = 'add the time of each operation to a Trend named `operation_duration`';
 
 /** Returns why a load is unusable even as a warm-up, or undefined if it is usable. */
@@ -125,6 +130,27 @@ export class Evidence {
     if (samples === undefined || isWarmUp) return;
     for (const [name, scenario] of samples.scenarios)
       this.#addScenario(samples.scenarios.size === 1 ? 'the script' : `the scenario ${name}`, scenario);
+  }
+
+  /**
+   * A proxy or a cache may answer without the services under test. One that is the same on both sides needs no load.
+   * @param differences each begins with the name of its service
+   */
+  addArrival(
+    tested: readonly string[],
+    { usage, requests }: Pick<Bill, 'usage' | 'requests'>,
+    differences: readonly string[] = [],
+  ): void {
+    const bytesMin = BYTES_PER_REQUEST_MIN * [...requests.values()].reduce((sum, count) => sum + count, 0);
+    const idle = tested.filter((service) => (usage?.get(service)?.receivedBytes ?? bytesMin) < bytesMin);
+    if (idle.length === 0) return;
+    const text = `hardly any load reached ${listText(idle)}`;
+    const changed = idle.find((service) => differences.some((each) => each.startsWith(`${service}: `)));
+    if (idle.length === tested.length)
+      this.doubt(`${text}: make the script send requests that no proxy or cache can answer`);
+    else if (changed !== undefined)
+      this.doubt(`${text}, so the change to ${changed} was not measured: make the script call it, or ${UNTESTED}`);
+    else this.note(text);
   }
 
   #addScenario(subject: string, scenario: ScenarioSamples): void {

@@ -30,8 +30,6 @@ const SLOWING_ATTEMPTS_MIN = 50;
 const DROPPED_SHARE_MAX = 0.05;
 /** Clusters that take longer to start serve two pairs. */
 const SLOW_START_MS = 10_000;
-/** A request is many times larger, so a service that receives less for each gets hardly any. */
-const BYTES_PER_REQUEST_MIN = 10;
 /** At full speed, the work for a new route delays the others. A larger factor may be a loss of capacity. */
 const SLOWDOWN_BESIDE_NEW_MAX = 1.5;
 
@@ -241,22 +239,12 @@ export class TrialRunner {
         counters: await readers[index]!(),
         requests: new Map(counted.map(([name, { all }]) => [name, all])),
       };
-      this.#checkArrival(one, bill);
+      if (one.side === 'head')
+        this.#evidence.addArrival(one.run.journal.record.routes?.tested ?? [], bill, this.#differences);
       return bill;
     });
     if (head !== undefined) this.#bills.push({ base: base!, head });
     return all;
-  }
-
-  /** A proxy or a cache may answer without the services under test. */
-  #checkArrival({ run, side }: Running, { usage, requests }: Bill): void {
-    const { tested = [] } = run.journal.record.routes ?? {};
-    const bytesMin = BYTES_PER_REQUEST_MIN * [...requests.values()].reduce((sum, count) => sum + count, 0);
-    const idle = tested.filter((service) => (usage?.get(service)?.receivedBytes ?? bytesMin) < bytesMin);
-    if (side === 'base' || idle.length === 0) return;
-    const text = `hardly any load reached ${listText(idle)}`;
-    if (idle.length < tested.length) this.#evidence.note(text);
-    else this.#evidence.doubt(`${text}: make the script send requests that no proxy or cache can answer`);
   }
 
   #prepare(shape: Shape): Promise<unknown> {

@@ -11,7 +11,6 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const TREES = { base: join(folder, 'base'), head: join(folder, 'head') };
 const API = {
   service: 'api',
-  isJob: false,
   image: 'shop:1',
   imageContent: 'same',
   builtFrom: [],
@@ -78,16 +77,11 @@ test('uploads are no program, so a changed migration does not hide that changed 
 });
 
 test('changed code that only another service is built from has not run in the tested one', () => {
-  const builtFromApi = (isJob: boolean) => (tree: string) => ({
-    isJob,
-    image: undefined,
-    imageContent: tree,
-    builtFrom: [`${tree}/api`],
-  });
-  const beside = (file: string, isJob: boolean) => inspect([file], () => ({}), builtFromApi(isJob));
-  expect(beside('api/orders.js', true).doubt).toContain('the change to api/orders.js was not measured');
-  expect(beside('api/2.sql', true)).toEqual({ differences: ['other: a different image, after changes to api/2.sql'] });
-  expect(beside('api/orders.js', false).note).toContain('api did not run the changed code');
+  const builtFromApi = (tree: string) => ({ image: undefined, imageContent: tree, builtFrom: [`${tree}/api`] });
+  const beside = (file: string) => inspect([file], () => ({}), builtFromApi);
+  expect(beside('api/orders.js').doubt).toMatch(/the change to api\/orders.js was not measured in api.*compose.tested/);
+  expect(beside('api/2.sql')).toEqual({ differences: ['other: a different image, after changes to api/2.sql'] });
+  expect(inspect(['api/orders.js'], builtFromApi, () => ({})).doubt).toBeUndefined();
 });
 
 test.each([

@@ -10,6 +10,8 @@ import { isCode, mountedCode, rebuiltCode } from './mounted_code.ts';
 const INERT = /\.md$|^(docs?|tests?|spec|e2e)\/|(^|\/)\.[^/]|(^|\/)(docker-)?compose[^/]*\.ya?ml$/;
 const NAMED_MAX = 3;
 
+export const UNTESTED = 'leave it out of `compose.tested` in the manifest';
+
 export interface Inspection {
   readonly differences?: readonly string[];
   /** Why both sides may have run the same code, with advice. */
@@ -48,17 +50,14 @@ export function compareServices(
       each.imageContent === named(base, each.service)?.imageContent &&
       (differences.length === 0 || mountedCode(each, checkouts.trees.head).length === 0),
   );
-  const same = `both sides ran the image ${shared?.image}, which neither builds`;
   const unproven = unprovenChanges(all, checkouts);
   if (shared !== undefined && unproven.length > 0)
     return {
       differences,
-      doubt: `${same}, so the change to ${some(unproven)} was not measured: add \`build\` to ${shared.service}`,
+      doubt: `both sides ran the image ${shared.image}, which neither builds, so the change to ${some(unproven)} was not measured in ${shared.service}: add \`build\` to it or, if it runs none of your code, ${UNTESTED}`,
     };
   const unused = changesOutside(sourcesOf(all), checkouts);
   if (unused.length > 0) return { differences, note: `no container mounts or is built from ${some(unused)}` };
-  if (shared !== undefined && changedIn(sourcesOf(all), checkouts).some(isCode))
-    return { differences, note: `${same}, so ${shared.service} did not run the changed code` };
   return {
     differences,
     note: base && differences.length === 0 ? 'both sides ran the same images, files and settings' : undefined,
@@ -76,17 +75,12 @@ function changesOutside(paths: readonly string[], checkouts: Checkouts): string[
 }
 
 /**
- * Returns the changes that may not have run. A service that takes the whole repository is no evidence for any file, and a job's
- * image is none for code, since a migration is often built from the application's folder.
+ * Returns the changes that a ready image may lack. That another service has changed code proves nothing, since a worker or a
+ * migration is often built from the application's folder. A service that takes the whole repository is no evidence for any file.
  */
 function unprovenChanges(services: readonly Ingredients[], checkouts: Checkouts): string[] {
-  const outside = (paths: readonly string[]) =>
-    changesOutside(
-      paths.filter((path) => !Object.values(checkouts.trees).includes(path)),
-      checkouts,
-    );
-  const withoutJobImages = services.map((each) => (each.isJob ? { ...each, builtFrom: [] } : each));
-  return [...new Set([...outside(sourcesOf(services)), ...outside(sourcesOf(withoutJobImages)).filter(isCode)])];
+  const sources = sourcesOf(services).filter((path) => !Object.values(checkouts.trees).includes(path));
+  return [...new Set([...changesOutside(sources, checkouts), ...changesOutside([], checkouts).filter(isCode)])];
 }
 
 function changesOf(base: Ingredients, head: Ingredients, checkouts: Checkouts | undefined): string[] {
