@@ -92,7 +92,8 @@ export async function noteEarlierEntries({ options, journal, targets }: LoadCont
   const urls = readAll === entriesAtBridge ? targets : journal.record.nodes.map(({ url }) => url);
   const problem = await noteEarlierKeys(journal.directory.path, urls, options.signal, readAll);
   if (problem === undefined) return;
-  const message = `\`readAll()\` failed before the load (${problem}), so entries that nobody wrote will not be noticed`;
-  journal.update({ limits: [...(journal.record.limits ?? []), message] });
+  const message = `\`readAll()\` failed before the load (${problem}), so entries that nobody wrote will not be noticed: let it return no entries for an empty store`;
+  const change = { text: message, alerts: ['ImpossibleRead'], isOfLoad: true } as const;
+  journal.update({ changes: [...(journal.record.changes ?? []), change] });
   options.emit({ type: 'warning', message });
 }

@@ -23,3 +23,13 @@ export const NO_QUERIES =
  * with this header, and the run stores only when they came, as this metric.
  */
 export const ARRIVALS = { header: 'x-gameday-arrivals', metric: 'gameday_push_arrival' } as const;
+
+/** Pushes that the run takes, and the team's own stack refuses. */
+export interface PushLoss {
+  readonly services: readonly string[];
+  /** Why, as a clause: `your Prometheus is missing --web.enable-otlp-receiver`. */
+  readonly reason: string;
+  readonly remedy: string;
+  /** The names under which the other services push. A program may choose any name, so all others count as lost. */
+  readonly spared: readonly string[];
+}

@@ -18,7 +18,7 @@ import type { Hold, Impact } from './impact.ts';
 import type { MemberRecord } from './members.ts';
 import type { PagingRecord } from './paging.ts';
 import type { CapacityRecord, PeakRecord } from './peak.ts';
-import type { PushRecord } from './pushes.ts';
+import type { PushLoss, PushRecord } from './pushes.ts';
 import type { RoutesRecord } from './routes.ts';
 import { describeParameters, type FaultParameters, type FaultPlan, type Scenario } from './scenario.ts';
 import type { UnscrapedTarget } from './scrape_targets.ts';
@@ -131,6 +131,8 @@ export interface Change {
   readonly text: string;
   /** The alerts whose meaning the change alters. They must not pass. */
   readonly alerts?: readonly string[];
+  /** Set if it happened to the load, and so holds for any rules. */
+  readonly isOfLoad?: true;
 }
 
 /** The intervals that the team's `prometheus.yml` states, with Prometheus' defaults for those that it omits. */
@@ -186,6 +188,8 @@ export interface RunRecord {
   readonly isCounter?: Readonly<Record<string, boolean>>;
   /** Absent if no metrics were pushed, and in older records. */
   readonly pushed?: PushRecord;
+  /** Absent if the team's own stack takes all pushes, and in older records. */
+  readonly lostAtHome?: readonly PushLoss[];
   /** A sentence for each node whose scrapes timed out outside faults; absent if there is none. */
   readonly slowPages?: readonly string[];
   /** The version that all nodes reported, if the manifest has `release`. */

@@ -127,6 +127,26 @@ function describeCases(
   });
 }
 
+test("pushes that the team's stack loses judge nothing, unless the alert fails", async () => {
+  const processes = { shop: {}, 'team/cart': {}, broken: { failed: 10 } };
+  const jobs = Object.keys(processes);
+  const loss = { services: ['api'], reason: 'jaeger accepts only traces', remedy: 'fix it', spared: ['cart'] };
+  const rules = jobs.map((job, place) => ({ alert: `A${place}`, expr: FAILING.replaceAll('J', `job="${job}"`) }));
+  const { criteria } = await judgeStored({
+    binary: (await obtain(['prometheus'], {})).get('prometheus')!.path,
+    rules: JSON.stringify({ groups: [{ name: 'pushed', rules }] }),
+    series: Object.entries(processes).flatMap(([job, own]) => seriesOf(job, { pushedAt: every(1), ...own }, 0)),
+    criteria: rules.map(({ alert }) => ({ alert, expect: 'silent', stretch: 'auto' })),
+    changes: { lostAtHome: [loss] },
+    loadAt: Math.floor(Date.now() / 60_000) * 60_000 - 120_000,
+    loadSeconds: LOAD,
+    settleSeconds: END - LOAD,
+  });
+  const [shop, cart, broken] = rules.map(({ alert }) => criteria.find((each) => each.alert === alert)!);
+  expect([shop!.result, cart!.result, broken!.result]).toEqual(['inconclusive', 'pass', 'fail']);
+  expect(shop!.reason).toMatch(/in your own stack they are lost, since jaeger accepts only traces.*fix it.*not_judged/);
+}, 120_000);
+
 describeCases('without a fault', STEADY, []);
 describeCases('with a kill', WITH_FAULT, [FAULT], (verdict) =>
   test('work that goes on under another instance has resumed', () => {

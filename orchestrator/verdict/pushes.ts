@@ -3,12 +3,13 @@
  * five minutes, so only the times of their samples show whether a rule had anything to read.
  */
 
+import { listText } from '../../basics/list_text.ts';
 import type { Selector } from '../inputs/rules/expression.ts';
 import { targetMatchers } from '../inputs/rules/lacks.ts';
 import { SCRAPES_MIN } from '../inputs/rules/stretch/plan.ts';
 import { formatDuration } from '../model/duration.ts';
 import { cadenceMs } from '../model/observed.ts';
-import { ARRIVALS } from '../model/pushes.ts';
+import { ARRIVALS, type PushLoss } from '../model/pushes.ts';
 import type { RunRecord } from '../model/record.ts';
 import { shown } from '../model/requests/names.ts';
 import { SCRAPE_MS } from '../model/scrape_times.ts';
@@ -171,6 +172,15 @@ export function pushObjection(pushers: readonly Pusher[], record: RunRecord): st
     }
   }
   return undefined;
+}
+
+/** Says what the team's own stack loses of these pushes. A job may have a namespace before its name. */
+export function lossesAmong(sources: readonly Pick<Pusher, 'job'>[], { lostAtHome = [] }: RunRecord) {
+  const isLost = ({ spared }: PushLoss) => sources.some(({ job }) => !spared.includes(job.split('/').at(-1)!));
+  return lostAtHome.filter(isLost).map(({ services, reason, remedy }) => ({
+    text: `the run receives the metrics that ${listText(services)} pushed, but in your own stack they are lost, since ${reason}`,
+    remedy,
+  }));
 }
 
 /** Finds a time in which a job was silent, or one of its instances that no fault has ended and no other has replaced. */

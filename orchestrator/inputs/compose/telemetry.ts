@@ -59,11 +59,11 @@ function whyReplaced(project: ComposeProject, name: string): string | undefined 
 }
 
 /** Whether the service is a Prometheus that takes pushes. */
-function takesPushes(service: Service): boolean {
+export function takesPushes(service: Service): boolean {
   return RECEIVER_FLAG.test([service.entrypoint, service.command, dockerfileOf(service)].flat().join(' '));
 }
 
-function isStore(service: Service): boolean {
+export function isStore(service: Service): boolean {
   const { image = '', command, volumes = [], configs = [] } = service;
   const programs = programsOf(service);
   // With a configuration of its own, Jaeger may compute metrics from the spans.
@@ -90,7 +90,11 @@ function ledSettings(project: ComposeProject, service: Service): Setting[] {
   return settings.map(({ where, text }) => ({ where, text: leadText(text, { intake: INTAKE.url }).text }));
 }
 
-function isAgent(service: Service): boolean {
+export function isTraceStore(name: string, service: Service): boolean {
+  return [name, ...programsOf(service)].some((word) => TRACE_STORE.test(word));
+}
+
+export function isAgent(service: Service): boolean {
   return programsOf(service).some((each) => AGENT.test(each)) || /(^|\/)grafana\/agent\b/.test(service.image ?? '');
 }
 
@@ -117,7 +121,7 @@ export function destinationOf({ project, started, nodes }: Planned, from: string
   if (!started.includes(name)) return 'store';
   const service = project.services[name]!;
   if (isCollector(service, project) || isAgent(service)) return 'collector';
-  if ([name, ...programsOf(service)].some((word) => TRACE_STORE.test(word))) return 'traces';
+  if (isTraceStore(name, service)) return 'traces';
   if (!OTLP_PORTS.includes(address.port)) return 'member';
   if (isProxy(name, service)) return 'collector';
   // An unknown receiver may be a collector whose image says where it sends to.

@@ -146,12 +146,17 @@ export function intervalAtHomeMs(environment: Variables): number {
 
 /** Whether the environment shows that the program pushes metrics. */
 export function exportsMetrics(environment: Variables): boolean {
+  const isExporter = (each: Setting & { isTaken: boolean }) =>
+    each.isTaken && ['metrics', undefined].includes(signalOf(each));
+  return choosesOtlpMetrics(environment) ?? exportersAmong(settingsIn(environment)).some(isExporter);
+}
+
+/** Whether the environment turns an SDK's OTLP exporter of metrics on or off; undefined if it does neither. */
+export function choosesOtlpMetrics(environment: Variables): boolean | undefined {
   const settings = settingsIn(environment);
   const settingOf = (wanted: string) => settings.findLast(({ key }) => key === wanted)?.value.toLowerCase();
   if (settingOf('OTEL_SDK_DISABLED') === 'true') return false;
-  const chosen = settingOf('OTEL_METRICS_EXPORTER');
-  if (chosen !== undefined) return chosen.includes('otlp');
-  return exportersAmong(settings).some((each) => each.isTaken && ['metrics', undefined].includes(signalOf(each)));
+  return settingOf('OTEL_METRICS_EXPORTER')?.includes('otlp');
 }
 
 function settingsIn(environment: Variables): Setting[] {
@@ -208,7 +213,7 @@ function pastProxy(environment: Variables, intake: string): Record<string, strin
   return Object.fromEntries(names.map((name) => [name, `${environment[name]},${new URL(intake).hostname}`]));
 }
 
-function signalOf({ key, value }: Setting): string | undefined {
+export function signalOf({ key, value }: Setting): string | undefined {
   const word = /\/v1\/(trace|metric|log)s\/?$/.exec(value)?.[1] ?? /_(TRAC|METRIC|LOG)(E?S|G?ING)_/.exec(key)?.[1];
   return word && { t: 'traces', m: 'metrics', l: 'logs' }[word[0]!.toLowerCase()];
 }

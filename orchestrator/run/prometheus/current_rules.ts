@@ -37,7 +37,7 @@ export async function judgeByCurrentRules(
   const found = isScraped
     ? await storedChanges(input, home, files.rules, mappings)
     : await changesOfFiles(home, files.rules);
-  const all = [...targetChanges(record), ...found];
+  const all = [...(record.changes ?? []).filter(({ isOfLoad }) => isOfLoad), ...targetChanges(record), ...found];
   const changes = all.length > 0 ? all : undefined;
   const scratch = mkdtempSync(join(tmpdir(), 'gameday-rules-'));
   try {

@@ -10,7 +10,7 @@ import type { CriterionResult, DeadEnd } from '../../model/verdict.ts';
 import { distinguishingLabels } from '../evaluate.ts';
 import { decisiveLack, type Run } from '../left_out.ts';
 import { judgedExpression } from '../materialise.ts';
-import { isFrom, Pushes, pushObjection, SDK_INTERVAL_MS } from '../pushes.ts';
+import { isFrom, lossesAmong, Pushes, pushObjection, SDK_INTERVAL_MS } from '../pushes.ts';
 import { RULES_AT_ONCE, type RuleReader, tolerated } from '../rule_reader.ts';
 import { findDeadEnd } from './find.ts';
 import { SEVERAL_MATCHES } from './joins.ts';
@@ -59,7 +59,7 @@ export async function findBlind(
   const had = { probe, sources: await readSources(api, record, rules), rules, idle, judged: judged.flatMap(ownRules) };
   for (const result of asked.filter((each) => !changes.has(each))) {
     const own = ownRules(result);
-    const reason = (await tooFewPushes(result, own, pushes, had)) ?? (await lackReason(result, own, had));
+    const reason = (await pushReason(result, own, pushes, had)) ?? (await lackReason(result, own, had));
     if (reason) changes.set(result, { ...undecided(reason), excuse: 'left out', subjects: undefined });
   }
   return changes;
@@ -91,15 +91,22 @@ async function byDeadEnd(result: CriterionResult, rules: RuleSet, probe: Probe, 
   return undefined;
 }
 
-async function tooFewPushes({ firing }: CriterionResult, own: readonly AlertingRule[], pushes: Pushes, run: Run) {
-  // What has fired on few samples has fired.
-  if (firing.length > 0) return undefined;
+/** Explains pushes that the team's Prometheus never gets, or that were too few. */
+async function pushReason(result: CriterionResult, own: readonly AlertingRule[], pushes: Pushes, run: Run) {
+  const { record } = run.sources;
+  const hasFired = result.firing.length > 0;
+  if (hasFired && result.result !== 'pass') return undefined;
   const found = await tolerated(async () => {
     const selectors = own.flatMap((rule) => rawSelectors(rule, run.rules));
-    return [...(await pushes.of(selectors)), ...(await pushes.behindCollector(selectors))];
+    return { direct: await pushes.of(selectors), scraped: await pushes.behindCollector(selectors) };
   });
-  if ('value' in found) return pushObjection(found.value, run.sources.record);
-  return found.mayHaveFired ? found.because : undefined;
+  if (!('value' in found)) return found.mayHaveFired && !hasFired ? found.because : undefined;
+  const { direct, scraped } = found.value;
+  const [loss] = result.result === 'fail' ? [] : lossesAmong(direct, record);
+  if (loss !== undefined)
+    return `it cannot fire: ${loss.text}; ${loss.remedy}; ${howToWaive(result, 'its metrics do not reach Prometheus')}`;
+  // What has fired on few samples has fired.
+  return hasFired ? undefined : pushObjection([...direct, ...scraped], record);
 }
 
 async function lackReason(result: CriterionResult, own: readonly AlertingRule[], run: Run) {

@@ -9,6 +9,7 @@ import { PLACEHOLDERS } from '../../model/evidence.ts';
 import { injectionName } from '../../model/record.ts';
 import { ADDRESS_TAG } from '../../model/traffic.ts';
 import type { CriterionResult } from '../../model/verdict.ts';
+import { lossesAmong } from '../pushes.ts';
 import { type EvidenceInput, isLeftOpen, missing, type RawFinding, shown } from './inputs.ts';
 
 export function changeFindings({ record, results, load }: EvidenceInput): RawFinding[] {
@@ -17,6 +18,7 @@ export function changeFindings({ record, results, load }: EvidenceInput): RawFin
   const texts = [
     ...(record.blocked ?? []).map(countText),
     ...(record.allow?.length ? [`the manifest allows ${listText(record.allow)}`] : []),
+    ...lossesAmong(record.pushed?.sources ?? [], record).map(({ text }) => text),
     ...record.faults.flatMap((fault) => (fault.deviation ? [`${injectionName(fault)}: ${fault.deviation}`] : [])),
     ...(record.observed?.renamed ?? []),
     ...(record.observed?.notJudged ?? []).map((criterion) => `${criterion} was skipped: no fault was injected`),

@@ -28,10 +28,8 @@ export async function leadPushes(layout: Layout, copy: RunningCopy, folder: stri
   const all = started.map((name) => ({ name, ...leadService(layout, name, ofImages.get(name)) }));
   for (const { name, warnings } of all)
     for (const warning of warnings) run.options.emit({ type: 'warning', message: `${name} ${warning}` });
-  const losses = lostAtHome(layout);
-  for (const message of losses) run.options.emit({ type: 'warning', message });
-  if (losses.length > 0)
-    run.journal.update({ changes: [...(run.journal.record.changes ?? []), ...losses.map((text) => ({ text }))] });
+  const losses = lostAtHome(layout, ofImages);
+  if (losses.length > 0) run.journal.update({ lostAtHome: losses });
   if (!mayPush(layout) && all.every(({ notes }) => notes.length === 0)) return [];
   const say = (text: string) => run.options.emit({ type: 'backend', label: 'compose', text });
   for (const [name, reason] of replaced)

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { dependenciesOf } from '../../../inputs/compose/dependencies.ts';
-import { layoutOf } from '../../../inputs/compose/layout.ts';
+import { type Layout, layoutOf } from '../../../inputs/compose/layout.ts';
 import { containersOf } from '../../../inputs/compose/members.ts';
 import type { ComposeProject, Service } from '../../../inputs/compose/project.ts';
 import { pushesMetrics } from '../../../inputs/compose/pushing.ts';
@@ -21,6 +21,12 @@ const relay: Service = {
 function layoutWith(services: ComposeProject['services'], content = COLLECTOR) {
   const project = { name: 'shop', services: { api: { image: 'api' }, ...services }, configs: { otel: { content } } };
   return layoutOf(project, undefined, { compose: { file: 'compose.yaml', services: ['api:80'] } });
+}
+
+function reasonsOf(layout: Layout): string {
+  return lostAtHome(layout)
+    .map(({ reason }) => reason)
+    .join();
 }
 
 test('a collector is known by its configuration, and gets another in place of its config', () => {
@@ -102,5 +108,33 @@ test.each([
 ])('pushes to "%s" of a Prometheus 3 with %j: %s', (path, command, said) => {
   const api = { image: 'api', environment: { OTEL_EXPORTER_OTLP_ENDPOINT: `http://prometheus:9090${path}` } };
   const layout = layoutWith({ api, prometheus: { image: 'prom/prometheus:v3.5.0', command } });
-  expect(lostAtHome(layout).join()).toMatch(said);
+  expect(reasonsOf(layout)).toMatch(said);
+});
+
+const JAEGER = { OTEL_EXPORTER_OTLP_ENDPOINT: 'http://jaeger:4318' };
+const TO_PROMETHEUS = 'http://prometheus:9090/api/v1/otlp';
+const METRICS = 'OTEL_EXPORTER_OTLP_METRICS_ENDPOINT';
+const TRACES = { OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: 'http://jaeger:4318/v1/traces' };
+
+function withJaeger(environment: Record<string, string>, command: string[], others: ComposeProject['services'] = {}) {
+  const stores = { jaeger: { image: 'jaegertracing/all-in-one' }, prometheus: { image: 'prom/prometheus', command } };
+  return layoutWith({ api: { image: 'api', environment }, ...stores, ...others });
+}
+
+test.each([
+  [JAEGER, true, /^jaeger accepts only traces$/],
+  [{ ...JAEGER, OTEL_METRICS_EXPORTER: 'none' }, true, /^$/],
+  [{ ...JAEGER, [METRICS]: `${TO_PROMETHEUS}/v1/metrics` }, true, /^$/],
+  [{ [METRICS]: TO_PROMETHEUS }, true, /needs the whole path/],
+  [{ OTEL_EXPORTER_OTLP_ENDPOINT: TO_PROMETHEUS, OTEL_EXPORTER_OTLP_PROTOCOL: 'grpc' }, true, /not over gRPC/],
+  [TRACES, false, /only the traces have an address/],
+  // The code may have the address of the receiver.
+  [TRACES, true, /^$/],
+])('an SDK with %j, and a Prometheus that receives: %s', (environment, receives, said) =>
+  expect(reasonsOf(withJaeger(environment, receives ? ['--web.enable-otlp-receiver'] : []))).toMatch(said),
+);
+
+test('the pushes of other services are spared', () => {
+  const others = { cart: { image: 'cart', environment: { OTEL_SERVICE_NAME: 'basket' } } };
+  expect(lostAtHome(withJaeger(JAEGER, [], others))).toMatchObject([{ services: ['api'], spared: ['basket'] }]);
 });
