@@ -157,7 +157,7 @@ class LiveRun {
       beforeStart: () => this.#startWatching(intakePort),
       steps: async (experiment) => {
         this.experiment = experiment;
-        this.#sampler = new MemberSampler(experiment.cluster, this.#metrics.metrics);
+        this.#sampler = new MemberSampler(experiment.cluster, this.#metrics.metrics, this.#journal.directory.path);
         await this.#sampler.start();
         const metered = this.#startLinks(this.#sampler);
         if (hidesNodes) await this.#serveStatuses();

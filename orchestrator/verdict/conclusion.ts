@@ -8,6 +8,7 @@ import { isReason } from '../model/reasons.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { CriterionResult, Verdict } from '../model/verdict.ts';
 import { listedDifferences, workFindings } from './differences/findings.ts';
+import { limitFindings } from './differences/limits.ts';
 import { alertFindings, alertsLeftOut, checkerFindings } from './evidence/alerts.ts';
 import { changeFindings } from './evidence/changes.ts';
 import { damageFindings, exitFindings } from './evidence/exits.ts';
@@ -37,6 +38,7 @@ const PRODUCERS: readonly Producer[] = [
   ['recovery', workFindings],
   ['breakdown', damageFindings],
   ['coverage', judgedFindings],
+  ['objective', limitFindings],
   ['change', changeFindings],
   ['history', ({ history = [] }) => history],
 ];

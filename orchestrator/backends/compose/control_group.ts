@@ -38,7 +38,7 @@ export class ControlGroup {
     if (nanoseconds === undefined || anon === undefined) return undefined;
     return {
       cpu_stats: { cpu_usage: { total_usage: nanoseconds } },
-      memory_stats: { stats: { anon } },
+      memory_stats: { stats: { anon, shmem: this.#number('memory', 'memory.stat', 'shmem ') } },
       pids_stats: { current: this.#number('pids', 'pids.current'), limit: this.#number('pids', 'pids.max') },
       networks: hasOwnNetwork ? this.#networks() : undefined,
     };

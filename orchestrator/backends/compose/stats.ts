@@ -17,9 +17,9 @@ export interface Stats {
   readonly networks?: Readonly<Record<string, { readonly rx_bytes: number; readonly tx_bytes?: number }>>;
   /** In nanoseconds. */
   readonly cpu_stats?: { readonly cpu_usage?: { readonly total_usage: number } };
-  /** The memory without cached files is `anon` with cgroup v2, and `total_rss` with v1. */
+  /** The memory without cached files is `anon` with cgroup v2, and `total_rss` with v1. `shmem` has the files in a tmpfs. */
   readonly memory_stats?: {
-    readonly stats?: { readonly anon?: number; readonly total_rss?: number };
+    readonly stats?: { readonly anon?: number; readonly total_rss?: number; readonly shmem?: number };
     /** That of the container, or else the memory of Docker's machine. */
     readonly limit?: number;
   };

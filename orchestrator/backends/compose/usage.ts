@@ -8,7 +8,7 @@ import { withTimeLimit } from '../../../basics/time_limit.ts';
 import type { Usage } from '../../members/member.ts';
 import { bytesIn, type DiskUse, fileSystemUse, fromDu, WALK_MS_MAX } from '../../programs/disk/disk_use.ts';
 import { docker } from '../../programs/docker.ts';
-import { descriptorsOf, type Holdings } from '../../programs/process/holdings.ts';
+import { descriptorsOf, type Holdings, threadLimit } from '../../programs/process/holdings.ts';
 import { ControlGroup } from './control_group.ts';
 import { type AskEngine, engineAsker, receivedBytes, type Stats } from './stats.ts';
 
@@ -27,6 +27,8 @@ interface Inspected {
     readonly NetworkMode: string;
   };
   readonly Mounts?: readonly Mount[];
+  /** A file in Docker's folder. */
+  readonly HostnamePath?: string;
   /** The size of the writable layer, if it was asked for. */
   readonly SizeRw?: number;
 }
@@ -65,7 +67,8 @@ export function usageReader(ask: AskEngine = engineAsker()): (id: string) => Pro
     const stats = direct ?? (await ask<Stats>(`/containers/${id}/stats?stream=false&one-shot=true`));
     if (!stats?.cpu_stats?.cpu_usage?.total_usage) return undefined;
     const { networks, memory_stats: memory } = stats;
-    const memoryBytes = memory?.stats?.anon ?? memory?.stats?.total_rss ?? 0;
+    // Shared memory and the files in a tmpfs count against the limit, and the kernel cannot drop them.
+    const memoryBytes = (memory?.stats?.anon ?? memory?.stats?.total_rss ?? 0) + (memory?.stats?.shmem ?? 0);
     return {
       cpuSeconds: stats.cpu_stats.cpu_usage.total_usage / 1e9,
       memoryBytes,
@@ -95,11 +98,12 @@ function groupOf({ Id, State }: Inspected): ControlGroup | undefined {
 async function holdingsOf({ inspected, group }: Life, stats: Partial<Stats>, memoryBytes: number): Promise<Holdings> {
   const { current, limit = 0 } = stats.pids_stats ?? {};
   const { NanoCpus = 0, CpuQuota = 0, CpuPeriod } = inspected.HostConfig;
+  const stated = limit > 0 && limit <= THREADS_MAX ? limit : undefined;
   return {
     cpuLimitCores: NanoCpus / 1e9 || Math.max(0, CpuQuota) / (CpuPeriod || CPU_PERIOD_US) || undefined,
     ...(group && (await descriptorsOf(group.processes()))),
     threads: current || undefined,
-    maxThreads: limit > 0 && limit <= THREADS_MAX ? limit : undefined,
+    maxThreads: group && current ? threadLimit(inspected.State.Pid, current) : stated,
     memoryLimitBytes: inspected.HostConfig.Memory || (group ? memoryBytes + freemem() : stats.memory_stats?.limit),
   };
 }
@@ -117,9 +121,13 @@ async function diskUse({ inspected, group }: Life, ask: AskEngine, signal: Abort
 }
 
 /** Only root may read Docker's volumes from outside. */
-async function fromOutside({ State }: Inspected, mounts: readonly Mount[], signal: AbortSignal): Promise<DiskUse> {
+async function fromOutside(
+  { HostnamePath = '' }: Inspected,
+  mounts: readonly Mount[],
+  signal: AbortSignal,
+): Promise<DiskUse> {
   const sources = mounts.map(({ Source }) => Source);
-  const { diskFreeBytes } = await fileSystemUse(sources[0] ?? `/proc/${State.Pid}/root`);
+  const { diskFreeBytes } = await fileSystemUse(sources[0] ?? HostnamePath.replace(/\/containers\/.*/, ''));
   return { diskBytes: await bytesIn(sources, signal), diskFreeBytes };
 }
 

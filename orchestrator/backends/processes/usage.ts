@@ -5,11 +5,11 @@ import { memoryLimitBytes } from '../../../basics/memory_limit.ts';
 import type { Usage } from '../../members/member.ts';
 import type { Disk } from '../../programs/disk/disk.ts';
 import { bytesIn, type DiskUse, fileSystemUse } from '../../programs/disk/disk_use.ts';
-import { descriptorsOf, type Holdings, softLimit, threadsOf } from '../../programs/process/holdings.ts';
+import { descriptorsOf, type Holdings, threadLimit, threadsOf, writtenBy } from '../../programs/process/holdings.ts';
 import { usageOfLiving } from '../../programs/process/usage.ts';
 
 /** The processor time for a member and for each of its processes with `/proc`, and for one run of `ps`. */
-const COST_MS = { member: 0.6, process: 0.2, ps: 3 };
+const COST_MS = { member: 0.8, process: 0.25, ps: 3 };
 
 interface Measured {
   /** The id of its command's process. */
@@ -37,10 +37,12 @@ export async function usageOfMember(pids: readonly number[], member: Measured): 
 }
 
 async function holdingsOf(pids: readonly number[], memoryBytes: number): Promise<Holdings> {
+  const threads = threadsOf(pids);
   return {
     ...(await descriptorsOf(pids)),
-    threads: threadsOf(pids),
-    maxThreads: softLimit(pids[0]!, 'processes'),
+    threads,
+    maxThreads: threads && threadLimit(pids[0]!, threads),
+    writtenBytes: writtenBy(pids),
     memoryLimitBytes: memoryBytes + freemem(),
     // The members are in the control group of this process.
     sharedMemoryBytes: memoryLimitBytes(),

@@ -36,3 +36,10 @@ export async function fileSystemUse(path: string): Promise<DiskUse> {
   if (found === undefined) return {};
   return { diskBytes: (found.blocks - found.bfree) * found.bsize, diskFreeBytes: found.bavail * found.bsize };
 }
+
+/** Returns the space that would be free if the folder were empty. What is written into the folder does not change it. */
+export async function roomAround(folder: string, signal: AbortSignal): Promise<number | undefined> {
+  const bytes = await bytesIn([folder], signal);
+  const { diskFreeBytes } = await fileSystemUse(folder);
+  return bytes === undefined || diskFreeBytes === undefined ? undefined : diskFreeBytes + bytes;
+}

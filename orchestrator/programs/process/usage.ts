@@ -33,8 +33,10 @@ function total(all: readonly ProcessUsage[]): ProcessUsage {
 function fromProc(pid: number): ProcessUsage[] {
   const stat = processStat(pid);
   if (stat === undefined) return [];
-  const kibibytes = /^RssAnon:\s*(\d+)/m.exec(textOrEmpty(`/proc/${pid}/status`))?.[1] ?? 0;
-  return [{ cpuSeconds: (stat.ticks + stat.childTicks) / TICKS_PER_SECOND, memoryBytes: 1024 * Number(kibibytes) }];
+  // What has leaked is never used again, and so is the first to be swapped out.
+  const parts = textOrEmpty(`/proc/${pid}/status`).matchAll(/^(?:RssAnon|VmSwap):\s*(\d+)/gm);
+  const kibibytes = [...parts].reduce((sum, [, part]) => sum + Number(part), 0);
+  return [{ cpuSeconds: (stat.ticks + stat.childTicks) / TICKS_PER_SECOND, memoryBytes: 1024 * kibibytes }];
 }
 
 /** `ps` may fail if one of the processes has ended, and still lists the others. */

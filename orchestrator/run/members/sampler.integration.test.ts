@@ -1,10 +1,14 @@
+import { statfsSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { temporaryFolder } from '../../../basics/testing/folders.ts';
 import { describeOnLinux } from '../../../basics/testing/needs.ts';
 import { until } from '../../../basics/until.ts';
 import { inData, ShortClusters } from '../../backends/processes/testing/short_cluster.ts';
 import type { Cluster } from '../../members/types.ts';
 import { MemberSampler } from './sampler.ts';
 import { scrapedMetrics } from './testing/scrape.ts';
+
+const TMPFS = 0x01021994;
 
 /** A request for `/PORT` makes it take 700 files, 2 threads, 32 MB of memory, 1 MB of disk, and 3 connections to that port. */
 const PROGRAM = `
@@ -23,6 +27,7 @@ require("http").createServer((request, answer) => {
 describeOnLinux('the sampler of processes', () => {
   const clusters = new ShortClusters();
   const { metrics, scrape } = scrapedMetrics();
+  const runDirectory = temporaryFolder();
   let cluster: Cluster;
   let sampler: MemberSampler;
 
@@ -37,7 +42,7 @@ describeOnLinux('the sampler of processes', () => {
     // The shell stays, so that a member has two processes.
     const script = (port?: number) => `ulimit -n 1000; '${process.execPath}' --eval '${PROGRAM}' ${port}; true`;
     cluster = await clusters.start({ start: (place) => inData(place, script(place.ports.http)) }, { count: 2 });
-    sampler = new MemberSampler(cluster, metrics);
+    sampler = new MemberSampler(cluster, metrics, runDirectory);
     await sampler.startLinks(cluster, new AbortController().signal);
   });
   afterAll(() => clusters.remove());
@@ -61,6 +66,11 @@ describeOnLinux('the sampler of processes', () => {
     await sampler.sampleDisks();
     expect(Math.round((await ofFirst('disk_bytes')) / 1e6)).toBe(1);
     expect(await ofFirst('disk_free_bytes')).toBeGreaterThan(0);
+    expect(await ofFirst('disk_room_bytes')).toBeGreaterThan(0);
+    // The kernel counts nothing for a tmpfs.
+    if (statfsSync(runDirectory).type !== TMPFS)
+      expect(Math.round((await ofFirst('written_bytes_total')) / 1e6)).toBe(1);
+    expect(await ofFirst('max_threads')).toBeGreaterThan(threads);
   });
 
   test('follows a member that starts again', async () => {

@@ -7,6 +7,7 @@ import { setTimeout as delay, setImmediate as nextTurn } from 'node:timers/promi
 import type { Metrics } from '../../../basics/metrics.ts';
 import type { Probes, Usage } from '../../members/member.ts';
 import type { Cluster, ClusterNode } from '../../members/types.ts';
+import { roomAround } from '../../programs/disk/disk_use.ts';
 import { ConnectionTables } from '../../programs/process/connection_tables.ts';
 import type { ConnectionEnd } from '../../programs/process/proc_net.ts';
 import { type ProcessTable, readProcessTable } from '../../programs/process/process_table.ts';
@@ -48,16 +49,18 @@ export class MemberSampler {
   readonly #members: readonly Sampled[];
   readonly #stopper = new AbortController();
   readonly #metrics: Metrics;
+  readonly #runDirectory: string;
   #links: LinkWatch | undefined;
   /** Takes the place of the meters if the members share a network. */
   #loopback: LinkSeries | undefined;
   #nextSearchAt = 0;
 
-  constructor({ all }: Pick<Cluster, 'all'>, metrics: Metrics) {
+  constructor({ all }: Pick<Cluster, 'all'>, metrics: Metrics, runDirectory: string) {
     const nodes = all.filter(({ member }) => member.usage !== undefined);
     const series = MemberSeries.create(nodes, metrics);
     this.#members = nodes.map((node, index) => ({ node, series: series[index]! }));
     this.#metrics = metrics;
+    this.#runDirectory = runDirectory;
   }
 
   /** Resolves with the first sample, or without it if that is slow. */
@@ -121,14 +124,18 @@ export class MemberSampler {
   /** Other programs do this work, so its cost is taken to be the time that has passed. */
   async sampleDisks(): Promise<number> {
     const { signal } = this.#stopper;
-    let costMs = 0;
+    const isProcess = ({ node }: Sampled) => node.member.processes !== undefined;
+    const passBegunAt = performance.now();
+    // Docker counts all files of a container. Those that a process leaves anywhere show only in the file system.
+    const room = this.#members.some(isProcess) ? await roomAround(this.#runDirectory, signal) : undefined;
+    let costMs = performance.now() - passBegunAt;
     for (const member of this.#members) {
       const begunAt = performance.now();
       // Nothing can be run in a paused container, and its disk does not change.
       if (member.node.state === 'paused') continue;
       await this.#probe(member, async (probes) => {
         const { diskBytes, diskFreeBytes } = await probes.disk(signal);
-        return { diskBytes, diskFreeBytes };
+        return { diskBytes, diskFreeBytes, diskRoomBytes: isProcess(member) ? room : undefined };
       });
       costMs += performance.now() - begunAt;
       await delay(DISK_GAP_MS, undefined, { signal, ref: false });

@@ -7,7 +7,7 @@ import type { Holdings } from '../../programs/process/holdings.ts';
 
 const GAUGES = {
   cpuLimitCores: ['gameday_member_cpu_limit_cores', "CPU limit of the member's container."],
-  memoryBytes: ['gameday_member_memory_bytes', 'Memory of the member, without cached files.'],
+  memoryBytes: ['gameday_member_memory_bytes', 'Memory of the member, without cached files that the kernel can drop.'],
   memoryLimitBytes: [
     'gameday_member_memory_limit_bytes',
     "Memory limit of the member, or its usage plus the machine's available memory if it has no limit.",
@@ -28,11 +28,19 @@ const GAUGES = {
     "Size of the member's data directory, or of its container's volumes and writable layer.",
   ],
   diskFreeBytes: ['gameday_member_disk_free_bytes', "Free space of the file system that holds the member's data."],
+  diskRoomBytes: [
+    'gameday_member_disk_room_bytes',
+    "For a process: free space of the file system that holds the run's folder, plus the size of that folder.",
+  ],
 } as const;
 
 const COUNTERS = {
   cpu: ['gameday_member_cpu_seconds_total', 'CPU time of the member, across restarts.'],
   network: ['gameday_member_network_bytes_total', 'Bytes that the member has received and sent, across restarts.'],
+  written: [
+    'gameday_member_written_bytes_total',
+    'For a process: bytes that it has written to disks, across restarts.',
+  ],
 } as const;
 
 const LABELS = ['member', 'group'] as const;
@@ -64,6 +72,7 @@ export class MemberSeries {
     const counters = {
       cpu: metrics.counter(describe(COUNTERS.cpu)),
       network: metrics.counter(describe(COUNTERS.network)),
+      written: metrics.counter(describe(COUNTERS.written)),
     };
     const all = nodes.map((node) => new MemberSeries(node, counters));
     for (const figure of Object.keys(GAUGES) as (keyof Figures)[])
@@ -99,9 +108,11 @@ export class MemberSeries {
     }
     this.#count('cpu', cpuSeconds);
     if (receivedBytes !== undefined) this.#count('network', receivedBytes + sentBytes);
-    const { connections, diskBytes, diskFreeBytes } = this.#figures;
+    if (holdings?.writtenBytes !== undefined) this.#count('written', holdings.writtenBytes);
+    const { connections, diskBytes, diskFreeBytes, diskRoomBytes } = this.#figures;
+    const probed = { connections, diskBytes, diskFreeBytes, diskRoomBytes };
     // Docker says 0 if the kernel does not count a container's memory.
-    this.#figures = { connections, diskBytes, diskFreeBytes, ...holdings, memoryBytes: memoryBytes || undefined };
+    this.#figures = { ...probed, ...holdings, memoryBytes: memoryBytes || undefined };
   }
 
   note(figures: Figures): void {

@@ -7,8 +7,17 @@ import type { RunRecord } from '../../model/record.ts';
 import { shown } from '../../model/requests/names.ts';
 import { SCRAPE_MS } from '../../model/scrape_times.ts';
 import { type AfterFault, compareAfterFault, type Ranked } from './after_fault.ts';
+import { filesElsewhere } from './disk.ts';
 import { Groups } from './groups.ts';
-import { findGrowth, growthDifferences, type Level, type Resource, type Watched } from './growth.ts';
+import {
+  findGrowth,
+  growthDifferences,
+  type Level,
+  type Prospect,
+  prospectsOf,
+  type Resource,
+  type Watched,
+} from './growth.ts';
 import { compareIncident } from './in_incident.ts';
 import { logSignals } from './logs.ts';
 import type { Routes } from './routes.ts';
@@ -42,6 +51,7 @@ export interface Found extends Pick<AfterFault, 'use'> {
   /** What moved in incidents, the most telling first. */
   readonly moved: readonly Difference[];
   readonly growth: readonly Difference[];
+  readonly prospects?: readonly Prospect[];
   /** The fault after which the work was compared. */
   readonly fault?: Windows['fault'] | undefined;
   /** The end of the load. */
@@ -77,9 +87,10 @@ async function compareRun(sources: Sources): Promise<Found> {
   ];
   const end = Math.min(Date.now(), ...ends.filter((time) => time !== undefined));
   const [after, watched] = await Promise.all([lookAfterFault(sources, end), readWatched(sources, loading.from, end)]);
-  const growth = growthDifferences(findGrowth(watched), watched);
   const moved = await lookInIncidents(sources, end);
-  return { afterFault: after?.differences ?? [], moved, use: after?.use, fault: after?.fault, growth, end };
+  const growing = findGrowth(watched);
+  const [growth, prospects] = [growthDifferences(growing, watched), prospectsOf(watched, growing)];
+  return { afterFault: after?.differences ?? [], moved, use: after?.use, fault: after?.fault, growth, prospects, end };
 }
 
 /** Compares the load up to `end` with the time before the faults. Undefined if there is nothing to compare. */
@@ -199,7 +210,7 @@ export async function readWatched(
   return {
     cells,
     groups,
-    levels: [...usage, ...summed(own)].map((signal) => withLimit(signal, measured)),
+    levels: [...[...usage, ...summed(own)].map((signal) => withLimit(signal, measured)), ...filesElsewhere(measured)],
     links: signals.filter(({ source }) => source === 'link'),
     routes: routes.signals(cells),
     writtenPerSecond: routes.writes ? (1000 * sentBytes) / (to - from) : 0,

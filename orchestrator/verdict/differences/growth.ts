@@ -10,7 +10,14 @@ import { type Cells, chartOf, halves, meanIn, type Range, type Signal, summed, v
 import { trendOf } from './trend.ts';
 
 /** What can run out. These are the values of the label `resource`. */
-export type Resource = 'memory' | 'descriptors' | 'threads' | 'disk';
+export const RESOURCES = ['memory', 'descriptors', 'threads', 'disk'] as const;
+export type Resource = (typeof RESOURCES)[number];
+
+/** Why the run cannot tell whether a rise is the member's lasting growth, and how a run could. */
+interface Doubt {
+  readonly doubt: string;
+  readonly remedy: string;
+}
 
 /** A level of a member or a route that may grow. */
 export interface Level extends Signal {
@@ -19,6 +26,8 @@ export interface Level extends Signal {
   readonly limit?: number | undefined;
   /** Its limit in each cell. It falls if others use up the same memory or disk. */
   readonly limits?: readonly number[] | undefined;
+  /** Set if the values are only an upper bound. */
+  readonly unclear?: Doubt | undefined;
 }
 
 export interface Watched {
@@ -33,16 +42,23 @@ export interface Watched {
   readonly users: number;
 }
 
-export interface Growth {
+export interface Growth extends Partial<Doubt> {
   readonly level: Level;
   readonly range: Range;
   readonly perSecond: number;
   readonly kind: 'growth' | 'stored' | 'too short';
-  /** Why the run cannot tell. */
-  readonly doubt?: string | undefined;
   readonly secondsToLimit: number;
   /** Set if the growth of other members brings the limit nearer. */
   readonly isShared?: boolean;
+}
+
+/** What the run has seen of one resource of a member. */
+export interface Prospect {
+  readonly level: Level;
+  /** Its last value. */
+  readonly now: number;
+  readonly isLongEnough: boolean;
+  readonly growth: Growth | undefined;
 }
 
 /** Memory needs longer than a count to show that it is not warming up. */
@@ -71,25 +87,34 @@ export function findGrowth(watched: Watched): Growth[] {
   const rising = alone.map((each) => withSharedLimit(each, alone, watched.cells));
   return rising.map((each) => {
     const doubt = doubtOf(each, rising, watched);
-    if (isStored(each, rising, watched)) return { ...each, doubt, kind: 'stored' };
-    return { ...each, doubt, kind: doubt === undefined ? 'growth' : 'too short' };
+    if (isStored(each, rising, watched)) return { ...each, ...doubt, kind: 'stored' };
+    return { ...each, ...doubt, kind: doubt === undefined ? 'growth' : 'too short' };
   });
+}
+
+export function prospectsOf(watched: Watched, found = findGrowth(watched)): Prospect[] {
+  return watched.levels
+    .filter(({ resource }) => resource !== undefined)
+    .map((level) => ({
+      level,
+      now: level.values.findLast(Number.isFinite) ?? 0,
+      isLongEnough: Math.round(watched.cells.secondsOf(lifeOf(level, watched))) >= secondsNeeded(level),
+      growth: found.find((each) => each.level === level),
+    }));
 }
 
 /** Says for each resource of each member how fast it grows, and when it runs out if its limit is known. One that was seen too briefly is left out. */
 export function outlookOf(watched: Watched) {
-  const sure = findGrowth(watched).filter(({ doubt }) => doubt === undefined);
-  return watched.levels.flatMap((level) => {
-    const { owner: member, resource } = level;
-    const seconds = watched.cells.secondsOf(lifeOf(level, watched));
-    if (resource === undefined || Math.round(seconds) < secondsNeeded(level)) return [];
-    const { perSecond = 0, secondsToLimit = Number.POSITIVE_INFINITY } =
-      sure.find((each) => each.level === level) ?? {};
-    return [{ member, resource, perSecond, secondsToLimit: level.limit === undefined ? undefined : secondsToLimit }];
+  const seen = prospectsOf(watched).filter(({ isLongEnough }) => isLongEnough);
+  return [...Map.groupBy(seen, ({ level }) => `${level.owner} ${level.resource}`).values()].map((parts) => {
+    const { owner: member, resource, limit } = parts[0]!.level;
+    const sure = parts.flatMap(({ growth }) => (growth !== undefined && growth.doubt === undefined ? growth : []));
+    const secondsToLimit = limit === undefined ? undefined : Math.min(...sure.map((each) => each.secondsToLimit));
+    return { member, resource: resource!, perSecond: sumOfRates(sure), secondsToLimit };
   });
 }
 
-type Rising = Omit<Growth, 'kind' | 'doubt'>;
+type Rising = Omit<Growth, 'kind' | keyof Doubt>;
 
 /** Returns the longest time in which the level's member did not start again. */
 function lifeOf({ owner }: Signal, { cells, groups }: Pick<Watched, 'cells' | 'groups'>): Range {
@@ -134,12 +159,12 @@ function secondsNeeded({ unit }: Signal): number {
   return unit === 'count' ? SECONDS_MIN.count : SECONDS_MIN.other;
 }
 
-function doubtOf({ level, range, perSecond }: Rising, rising: readonly Rising[], watched: Watched): string | undefined {
+function doubtOf({ level, range, perSecond }: Rising, rising: readonly Rising[], watched: Watched): Doubt | undefined {
   const { cells, routes, users } = watched;
   const seconds = cells.secondsOf(range);
   const [middle, last] = halves({ from: Math.floor((2 * range.from + range.to) / 3), to: range.to });
   if (requestRate(routes, last, cells) > RISING_LOAD * requestRate(routes, middle, cells))
-    return 'the load is rising too';
+    return { doubt: 'the load is rising too', remedy: 'keep the load steady' };
   const isYoungHeap =
     level.resource === 'memory' && seconds < YOUNG_HEAP.seconds && perSecond * seconds < YOUNG_HEAP.bytes;
   const values = valuesIn(level, range);
@@ -148,8 +173,11 @@ function doubtOf({ level, range, perSecond }: Rising, rising: readonly Rising[],
     values.at(-1)! - values[0]! <= 1.2 * users &&
     mayUsersConnect(rising, watched);
   if (Math.round(seconds) < secondsNeeded(level) || isYoungHeap || mayBeUsers)
-    return `${formatDuration(1000 * Math.round(seconds))} is too short to tell growth from a warm-up`;
-  return undefined;
+    return {
+      doubt: `${formatDuration(1000 * Math.round(seconds))} is too short to tell growth from a warm-up`,
+      remedy: isYoungHeap ? 'make the load last over 10 min' : 'make the load longer',
+    };
+  return level.unclear;
 }
 
 /** Whether the connections of the members that take the load rise, or are not known. */
@@ -236,12 +264,16 @@ function peerText({ level, range, perSecond }: Growth, { links, cells }: Watched
 
 function limitText({ level, secondsToLimit, isShared }: Growth, told: Growth): string {
   if (!Number.isFinite(secondsToLimit)) return '';
-  const days = Math.round(secondsToLimit / 86_400);
-  const roundedMs = secondsToLimit < 120 ? 1000 * Math.ceil(secondsToLimit) : 60_000 * Math.round(secondsToLimit / 60);
-  const when = days > 2 ? `${days} days` : formatDuration(roundedMs);
+  const when = timeText(secondsToLimit);
   const noun = level === told.level ? '' : ' descriptors';
   if (isShared && secondsToLimit > 0)
     return `; together with other members, it will use up the machine's ${level.resource} in ${when}`;
   const limit = `its limit of ${valueText(level.limit!, level.unit)}${noun}`;
   return secondsToLimit === 0 ? `; it has reached ${limit}` : `; it will reach ${limit} in ${when}`;
+}
+
+export function timeText(seconds: number): string {
+  const days = Math.round(seconds / 86_400);
+  const roundedMs = seconds < 120 ? 1000 * Math.ceil(seconds) : 60_000 * Math.round(seconds / 60);
+  return days > 2 ? `${days} days` : formatDuration(roundedMs);
 }
