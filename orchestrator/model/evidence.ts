@@ -47,3 +47,13 @@ export const PLACEHOLDERS = {
 export function isPlaceholder({ result, text }: Pick<Finding, 'result' | 'text'>): boolean {
   return result === 'pass' && Object.values<string>(PLACEHOLDERS).includes(text);
 }
+
+/** A change that Gameday made to the system's rules or series, or an omission. */
+export interface Change {
+  /** One sentence, with the next step where there is one. */
+  readonly text: string;
+  /** The alerts whose meaning the change alters. They must not pass. */
+  readonly alerts?: readonly string[];
+  /** Set if it happened to the load, and so holds for any rules. */
+  readonly isOfLoad?: true;
+}

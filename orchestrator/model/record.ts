@@ -11,6 +11,7 @@ import type { ClientsRecord, NotBack, RecoveryWait } from './clients.ts';
 import type { Clue } from './clues.ts';
 import type { DashboardRemarks } from './dashboards.ts';
 import type { ErrorRecord, InterruptionSignal } from './error.ts';
+import type { Change } from './evidence.ts';
 import type { ExitRecord } from './exits.ts';
 import type { SeenEvent } from './fault_events.ts';
 import type { FaultKind } from './fault_kinds.ts';
@@ -123,16 +124,6 @@ export interface KubernetesRecord {
    * The value of the run's label, and the kinds of resources that carry it. Present while `down --all` may remove them.
    */
   readonly owned?: { readonly mark: string; readonly resources: string };
-}
-
-/** A change that Gameday made to the system's rules or series, or an omission. */
-export interface Change {
-  /** One sentence, with the next step where there is one. */
-  readonly text: string;
-  /** The alerts whose meaning the change alters. They must not pass. */
-  readonly alerts?: readonly string[];
-  /** Set if it happened to the load, and so holds for any rules. */
-  readonly isOfLoad?: true;
 }
 
 /** The intervals that the team's `prometheus.yml` states, with Prometheus' defaults for those that it omits. */

@@ -7,8 +7,9 @@ import { EVALUATION_INTERVAL_MS, whyUnjudged } from '../../inputs/rules/catalogu
 import { labelMatchers, type Selector } from '../../inputs/rules/expression.ts';
 import { type RuleSource, readRuleFile, warningsOf } from '../../inputs/rules/file.ts';
 import { dependencies, parseRules, type Rule, type RuleSet, readRuleSources } from '../../inputs/rules/rule_set.ts';
+import type { Change } from '../../model/evidence.ts';
 import { jobMatcher } from '../../model/jobs.ts';
-import type { Change, RunRecord } from '../../model/record.ts';
+import type { RunRecord } from '../../model/record.ts';
 import type { Span } from '../../model/verdict.ts';
 import type { PromApi } from '../../programs/prometheus/api.ts';
 import { labelChanges, type Reader, selectorsIn } from './label_changes.ts';

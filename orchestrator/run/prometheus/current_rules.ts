@@ -10,7 +10,8 @@ import { type RuleSource, readRuleFile, rulesYaml } from '../../inputs/rules/fil
 import { HomeRules } from '../../inputs/rules/home_rules.ts';
 import { readRuleSources } from '../../inputs/rules/rule_set.ts';
 import { SERIES_FILE } from '../../inputs/rules/series_rules.ts';
-import { type Change, RUN_FILES, type RunRecord } from '../../model/record.ts';
+import type { Change } from '../../model/evidence.ts';
+import { RUN_FILES, type RunRecord } from '../../model/record.ts';
 import type { Verdict } from '../../model/verdict.ts';
 import { openRunSeries } from '../../programs/prometheus/stored.ts';
 import { judgeRun } from '../../verdict/index.ts';

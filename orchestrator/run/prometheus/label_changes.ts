@@ -3,7 +3,7 @@ import { listText } from '../../../basics/list_text.ts';
 import { type LabelMatcher, labelMatchers, type Selector, selectorsOf } from '../../inputs/rules/expression.ts';
 import { compileMatcher } from '../../inputs/rules/matching.ts';
 import type { Rule } from '../../inputs/rules/rule_set.ts';
-import type { Change } from '../../model/record.ts';
+import type { Change } from '../../model/evidence.ts';
 import { groupingLabels } from './label_use.ts';
 import { nodeNumberEdits } from './run_rules.ts';
 
