@@ -52,6 +52,12 @@ const NEVER = Number.POSITIVE_INFINITY;
 test.each<[string, Figures, number, RegExp | null]>([
   ['leaves files anywhere', { ...writes(2), ...loses(2) }, 81, null],
   ['writes nothing while another program fills the disk', loses(2), NEVER, /^pass .*none grows$/],
+  [
+    'overwrites its files while another program writes once',
+    { ...writes(2), disk_room_bytes: (s) => ROOM - (s > 99 ? 80 * MIB : 0) },
+    NEVER,
+    /^pass .*disk 1 MiB of/,
+  ],
   ['overwrites its files', writes(2), NEVER, /^pass .*none grows$/],
   [
     'deletes its files each minute',

@@ -33,9 +33,11 @@ export function limitFindings({ record, results, differences }: EvidenceInput): 
   return found.map((finding) => ({ ...finding, subject: 'time_to_limit' }));
 }
 
-/** A figure may be lost on the way, as when a folder grows too large to walk. */
-function isKnown({ level: { limit, values } }: Prospect): boolean {
-  return limit !== undefined && values.slice(-Math.ceil(values.length / 4)).some(Number.isFinite);
+/** A figure may be lost on the way, as when a folder grows too large to walk. An upper bound is none. */
+function isKnown({ level: { limit, values, unclear } }: Prospect): boolean {
+  return (
+    limit !== undefined && unclear === undefined && values.slice(-Math.ceil(values.length / 4)).some(Number.isFinite)
+  );
 }
 
 /** Replicas run the same program, so one of them is enough. */
