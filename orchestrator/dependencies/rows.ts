@@ -53,8 +53,12 @@ export function readRow(attempt: Attempt, record: RunRecord, subject: Subject): 
   const named = `${attempt.service} ${attempt.fault}`;
   if (!verdict || !clients || clients.noBaseline !== undefined || fault?.effect === undefined || fault.noEffect) {
     const blocked = verdict?.findings.find(({ excuse }) => excuse === 'blocked host');
-    const why = blocked?.text ?? clients?.noBaseline ?? fault?.noEffect ?? explainOutcome(record);
-    return { ...unrunRow(attempt, record.interrupted ? [] : [`${named}: ${why}`]), result, run: record.id };
+    const unhealthy =
+      clients?.noBaseline && verdict?.findings.find(({ text }) => text.startsWith(clients.noBaseline!))?.text;
+    const why = blocked?.text ?? unhealthy ?? clients?.noBaseline ?? fault?.noEffect ?? explainOutcome(record);
+    const said = [why, ...(clients?.noBaseline === undefined ? [] : bestClue(record, [why]))];
+    const findings = record.interrupted ? [] : said.map((text) => `${named}: ${text}`);
+    return { ...unrunRow(attempt, findings), result, run: record.id };
   }
   const alerts = alertsIfLasting(record, subject);
   const isSilent = alerts.length > 0 && alerts.every(({ outcome, isNearing }) => outcome === 'silent' && !isNearing);
@@ -83,7 +87,8 @@ export function readRow(attempt: Attempt, record: RunRecord, subject: Subject): 
 }
 
 /** Returns what the run saw, the most telling first: why it did not pass, what changed, and the best clue of the logs. */
-function observations({ verdict, clues = [], faults }: RunRecord): string[] {
+function observations(record: RunRecord): string[] {
+  const { verdict, faults } = record;
   const { notBack } = faults[0]!;
   const all = reasonsOf(verdict!).filter(({ result }) => result === verdict!.result);
   // Alerts fail for the same cause as the rest, and say less about it.
@@ -102,9 +107,13 @@ function observations({ verdict, clues = [], faults }: RunRecord): string[] {
     ...differences.slice(0, reasons.length > 0 ? 1 : SHOWN_MAX),
     ...remarks.slice(0, SHOWN_MAX),
   ];
-  const [clue] = verdict!.result === 'pass' ? [] : clues;
-  if (clue === undefined || said.some((text) => quotes(text, clue.text))) return said;
-  return [...said, `${clue.source} logs: ${clue.text}`];
+  return verdict!.result === 'pass' ? said : [...said, ...bestClue(record, said)];
+}
+
+function bestClue({ clues: [clue] = [] }: RunRecord, said: readonly string[]): string[] {
+  return clue === undefined || said.some((text) => quotes(text, clue.text))
+    ? []
+    : [`${clue.source} logs: ${clue.text}`];
 }
 
 /** Whether a sentence has a log line, which it may have shortened, or taken from another time. */

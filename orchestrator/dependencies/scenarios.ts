@@ -52,15 +52,20 @@ export interface RowOptions {
   /** Whether an earlier row has shown that the load uses the service. */
   readonly isUsed: boolean;
   readonly ci: boolean;
+  /** The time that the service took for its first start, if an earlier row has shown it. */
+  readonly startMs?: number | undefined;
   /** Whether the load goes on for all the time that the recovery may take. */
   readonly isPatient?: boolean;
 }
 
 /** @param base the scenario as it is written. Its faults, and the criteria and objectives that go with them, are left out. */
 export function rowScenario(base: ScenarioSource, attempt: Attempt, options: RowOptions): string {
-  const { target, isUsed, ci, isPatient, faultMs } = options;
+  const { target, isUsed, ci, isPatient, faultMs, startMs = 0 } = options;
   const { service, fault } = attempt;
-  const recovery = base.objectives?.recovery ?? durationLiteral(Math.max(RECOVERY_MS_MIN, faultMs + RECONNECT_MS));
+  // A new start may take twice as long as the first.
+  const restartMs = fault === 'kill' ? 1000 * Math.ceil((2 * startMs) / 1000) : 0;
+  const recoveryMs = Math.max(RECOVERY_MS_MIN, Math.max(faultMs, restartMs) + RECONNECT_MS);
+  const recovery = base.objectives?.recovery ?? durationLiteral(recoveryMs);
   const settle = isPatient ? recovery : (base.settle ?? durationLiteral(CALM_MS));
   const afterMs = parseDuration(recovery)! + Math.max(CALM_MS, parseDuration(settle)!);
   const durationMs = BEFORE_MS + faultMs + afterMs + SLACK_MS;

@@ -152,9 +152,11 @@ async function runRow(
   attempt: Attempt,
   earlier: readonly RowResult[],
 ): Promise<RowResult> {
-  const isUsed = earlier.some(({ row }) => row.service === attempt.service && row.clients?.isNoticed);
+  const ofService = earlier.filter(({ row }) => row.service === attempt.service);
+  const isUsed = ofService.some(({ row }) => row.clients?.isNoticed);
+  const startMs = ofService[0]?.run?.record.faults[0]?.firstStartMs;
   try {
-    const { run, row, variant } = await runs.decide({ attempt, isUsed, faultMs: runs.firstFaultMs });
+    const { run, row, variant } = await runs.decide({ attempt, isUsed, startMs, faultMs: runs.firstFaultMs });
     // The file has to repeat the run that counts, which need not be the last.
     return { run, row: { ...row, scenario: writeScenario(sweep, variant) } };
   } catch (error) {

@@ -10,10 +10,10 @@ import { batchOfHistory, batchOfSample } from '../inputs/requests/lines.ts';
 import { PROCESSES_AT_ONCE, type PushQueries, PushReader } from '../inputs/requests/pushed.ts';
 import type { RunRecord } from '../model/record.ts';
 import { type Batch, PUSH_MS, type TakeBatch } from '../model/requests/batch.ts';
-import { SLOT_MS } from '../model/requests/outages.ts';
 import { TagFilter } from '../model/requests/tags.ts';
 import type { LoadPlan } from '../model/scenario.ts';
 import { historyFile } from '../model/segment.ts';
+import { SLOT_MS } from '../model/timeline/gaps.ts';
 
 /** Samples cost k6 much more than sums. It writes them only for a load that needs each request, or has no other source. */
 export function needsSamples({ endsAtRecovery, history, own }: LoadPlan, hasPrometheus: boolean): boolean {
@@ -39,9 +39,12 @@ export class Recorder {
     this.#pushes = api && !needsSamples(scenario.load, true) ? new PushReader(api, startedAt) : undefined;
   }
 
-  /** Stores what has ended since the last call, and passes it on. If Prometheus fails, it rejects after storing the rest. */
-  async record(take: TakeBatch): Promise<void> {
-    this.#positions ??= await this.#earlierPositions();
+  /**
+   * Stores what has ended since the last call, and passes it on. If Prometheus fails, it rejects after storing the rest.
+   * @param takeEarlier gets what was stored before the run was resumed
+   */
+  async record(take: TakeBatch, takeEarlier?: TakeBatch): Promise<void> {
+    this.#positions ??= await this.#earlierPositions(takeEarlier);
     const positions = this.#positions;
     const moved: Positions = {};
     try {
@@ -57,7 +60,7 @@ export class Recorder {
       });
       Object.assign(positions, moved);
       if ('timed' in positions) for (const [key] of counted) this.#pending.delete(key);
-      for (const batch of this.#pending.values()) {
+      for (const batch of [...this.#pending.values()].sort((one, other) => one.to - other.to)) {
         const stored = batch.isPushed ? batch : { ...batch, tags: this.#filter.apply(batch.tags) };
         this.#writer.add(stored);
         take(stored);
@@ -73,10 +76,13 @@ export class Recorder {
   }
 
   /** A resumed run goes on where the killed one stopped reading. */
-  async #earlierPositions(): Promise<Positions> {
+  async #earlierPositions(take: TakeBatch | undefined): Promise<Positions> {
     const reader = new RequestReader(this.#directory);
     this.earlierBatches = 0;
-    await reader.read(() => this.earlierBatches++);
+    await reader.read((batch) => {
+      this.earlierBatches += 1;
+      take?.(batch);
+    });
     if (reader.positions.pushed) await this.#pushes?.skipTo(reader.positions.pushed);
     return reader.positions;
   }
@@ -96,9 +102,10 @@ export class Recorder {
   }
 
   /** Joins a batch with those of the same tags that ended in the same slot. Pushed series that differ by an id become one. */
-  #add(batch: Batch | undefined, slotMs: number): void {
+  #add(batch: Batch | undefined, givenSlotMs: number): void {
     if (batch === undefined) return;
     const { kind, to } = batch;
+    const slotMs = kind === 'waiting' ? PUSH_MS : givenSlotMs;
     const tags = batch.isPushed ? this.#filter.apply(batch.tags) : batch.tags;
     const isAlone = slotMs === 0 || kind === 'users';
     const key = isAlone ? this.#pending.size : JSON.stringify([kind, tags, slotMs, Math.floor(to / slotMs)]);

@@ -1,43 +1,51 @@
-/** Computes from the record of the load whether and when the clients came back, for a run and for `recheck`. */
+/** Computes the incidents and the recoveries from the stored record of the load, for a run and for `recheck`. */
 import { type RequestSource, readRequests } from '../inputs/requests/file.ts';
 import type { RecoveryWait } from '../model/clients.ts';
 import { sendingEnd } from '../model/early_end.ts';
 import { type FaultRecord, injectionName, type RunRecord } from '../model/record.ts';
-import type { Batch } from '../model/requests/batch.ts';
-import { experienceOf } from '../model/requests/experience.ts';
-import { withRecoveries } from '../model/requests/recovered.ts';
-import { TallyCollector } from '../model/requests/tallies.ts';
+import { experienceOf } from '../model/timeline/experience.ts';
+import { findIncidents } from '../model/timeline/incidents.ts';
+import { withRecoveries } from '../model/timeline/recoveries.ts';
+import { TimelineBuilder } from '../model/timeline/timeline.ts';
 
 /** Returns the healed faults with their recoveries, and the other fields of the run's record that go with them. */
 export async function readRecoveries(source: RequestSource, wait: RecoveryWait) {
   const { record } = source;
-  const { endsAtRecovery } = record.scenario.load;
-  // k6 may wait much longer than the load lasts for requests that hang.
-  const until = Math.min(wait.loadedUntil, sendingEnd(record));
-  const collector = new TallyCollector(record, until);
-  const kept: Batch[] = [];
+  const builder = new TimelineBuilder(() => record);
   let batches = 0;
   await readRequests(source, (batch) => {
     if (batches === wait.batches) return;
     batches += 1;
-    if (!endsAtRecovery) collector.add(batch);
-    else if (batches > wait.earlierBatches) kept.push(batch);
+    builder.add(batch);
   });
-  const seen = endsAtRecovery ? experienceOf(kept, record, wait.loadedUntil) : undefined;
-  const tallies = endsAtRecovery ? seen?.tallies : collector.result();
-  const healed = tallies === undefined ? [] : withRecoveries(record, tallies, until, wait.unready);
-  return { healed, clients: seen?.clients, recoveryWait: { ...wait, batches } };
+  // k6 may wait much longer than the load lasts for requests that hang.
+  const timeline = builder.until(Math.min(wait.loadedUntil, sendingEnd(record)));
+  const seen = { record, timeline, incidents: findIncidents(timeline, record) };
+  return {
+    healed: withRecoveries(seen, wait.unready),
+    incidents: seen.incidents,
+    clients: record.scenario.load.endsAtRecovery && experienceOf(seen),
+    recoveryWait: { ...wait, batches },
+  };
 }
 
-/** A run keeps its stored recoveries if the record of its load is missing or has lost rows, which would look like an outage. */
+/** A run keeps what it has stored if the record of its load is missing or has lost rows, which would look like an outage. */
 export async function recheckRecoveries(source: RequestSource): Promise<RunRecord> {
   const stored = source.record;
-  if (stored.recoveryWait === undefined) return stored;
+  const wait = stored.recoveryWait ?? waitWithoutFaults(stored);
+  if (wait === undefined) return stored;
   const record = { ...stored, faults: stored.faults.map(withoutRecovery) };
-  const { healed, clients, recoveryWait } = await readRecoveries({ ...source, record }, stored.recoveryWait);
-  if (recoveryWait.batches < stored.recoveryWait.batches) return stored;
+  const { healed, recoveryWait, ...found } = await readRecoveries({ ...source, record }, wait);
+  if (recoveryWait.batches < (stored.recoveryWait?.batches ?? 1)) return stored;
   const byName = new Map(healed.map((fault) => [injectionName(fault), fault]));
-  return { ...record, clients, faults: record.faults.map((fault) => byName.get(injectionName(fault)) ?? fault) };
+  return { ...record, ...found, faults: record.faults.map((fault) => byName.get(injectionName(fault)) ?? fault) };
+}
+
+/** Before 0.7.0, a run without faults did not look at the end of its load. */
+function waitWithoutFaults({ load, faults, scenario }: RunRecord): RecoveryWait | undefined {
+  if (load?.to === undefined || faults.length > 0 || scenario.ignores?.includes('recovery')) return undefined;
+  const unready = { at: load.to, members: [] };
+  return { loadedUntil: load.to, batches: Number.POSITIVE_INFINITY, earlierBatches: 0, unready };
 }
 
 function withoutRecovery(fault: FaultRecord): FaultRecord {

@@ -106,8 +106,14 @@ test("a plain script is followed by k6's counts", async () => {
 });
 
 test('a script whose requests all hang is not served again', async () => {
-  const { fault, servedAt } = await watched([requests('200', [3, 4, 5])]);
-  expect(clientsText(fault)).toBe('no answers for 15 s and ongoing');
+  const series = (__name__: string, seconds: number[]) => ({
+    labels: { __name__, method: 'GET', name: '/' },
+    points: seconds.map((second) => [1000 * second, 3] as const),
+    histograms: [],
+  });
+  const [waiting, users] = [series('k6_gameday_waiting_total', [5]), series('k6_vus', [4, 6, 8, 10, 20])];
+  const { fault, servedAt } = await watched([requests('200', [3, 4, 5]), waiting, users]);
+  expect(clientsText(fault)).toBe('no answers for 15 s and ongoing, and 3 requests failed');
   expect([fault.serviceRecoveredAt, servedAt]).toEqual([undefined, []]);
 });
 

@@ -1,15 +1,20 @@
-/** Records the load while it runs, shows its progress, and adds to each fault what the clients saw of it and when they were served again. */
+/** Records the load while it runs, shows its progress, and follows its timeline: the incidents, and what the clients saw of each fault. */
 import { setTimeout as delay } from 'node:timers/promises';
 import { messageOf } from '../../basics/message_of.ts';
 import type { RunContext } from '../context/run_context.ts';
 import type { PushQueries } from '../inputs/requests/pushed.ts';
 import type { ClusterNode } from '../members/types.ts';
 import { CALM_MS, type Unready } from '../model/clients.ts';
+import { sendingEnd } from '../model/early_end.ts';
 import { remainingNodes } from '../model/permanent_faults.ts';
-import { type FaultRecord, loadedMs } from '../model/record.ts';
+import { type FaultRecord, loadedMs, struckMembers } from '../model/record.ts';
 import { type Batch, countedAs } from '../model/requests/batch.ts';
-import { isRecoveryDecided, isRecoveryOverdue } from '../model/requests/recovered.ts';
 import { Totals } from '../model/requests/totals.ts';
+import { experienceOf, isRecoveryDecided } from '../model/timeline/experience.ts';
+import type { Incident } from '../model/timeline/incident.ts';
+import { findIncidents } from '../model/timeline/incidents.ts';
+import { isRecoveryOverdue, type Seen } from '../model/timeline/recoveries.ts';
+import { type Timeline, TimelineBuilder } from '../model/timeline/timeline.ts';
 import { type ImpactListener, Impacts } from './impacts.ts';
 import { Recorder } from './recorder.ts';
 import { readRecoveries } from './recoveries.ts';
@@ -17,6 +22,8 @@ import { readRecoveries } from './recoveries.ts';
 const POLL_MS = 500;
 /** The watch rests this many times as long as a look took, so that it costs the run little. News of an outage cannot wait long. */
 const REST_FACTOR = 5;
+/** Incidents are sought in the whole run, so in a long one that rests for longer. */
+const INCIDENTS_REST_FACTOR = 50;
 /** The rate of the progress line is that of this time. */
 const RATE_MS = 4000;
 /** k6 buffers its samples. */
@@ -27,7 +34,7 @@ interface Watched extends ImpactListener {
   readonly api: PushQueries | undefined;
   readonly members: readonly ClusterNode[];
   /** Whether the work of the members is as before the fault, or is no longer worth waiting for. */
-  hasWorkSettled?(batches: readonly Batch[], until: number): Promise<boolean>;
+  hasWorkSettled?(timeline: Timeline): Promise<boolean>;
   endLoad(): void;
 }
 
@@ -38,10 +45,11 @@ export class LoadWatch {
   readonly #impacts: Impacts;
   readonly #stopped = new AbortController();
   readonly #following: Promise<void>;
-  /** All batches of a load that ends at the recovery, which is short. */
-  readonly #kept: Batch[] = [];
-  /** When such a load had shown enough. */
-  #decidedAt: number | undefined;
+  readonly #timeline: TimelineBuilder;
+  #batches = 0;
+  #incidentsDueAt = 0;
+  /** When a load that ends at the recovery had shown enough, and with how many batches. */
+  #decided: { readonly loadedUntil: number; readonly batches: number } | undefined;
   #isComplete = true;
   readonly #totals = new Totals();
   /** The batches that give the present rate. */
@@ -54,12 +62,16 @@ export class LoadWatch {
     this.#watched = watched;
     this.#recorder = new Recorder(context.journal.directory.path, context.journal.record, watched.api);
     this.#impacts = new Impacts(context, watched.members, watched);
+    this.#timeline = new TimelineBuilder(() => context.journal.record);
     this.#following = this.#follow();
   }
 
   /** Notes the scheduler's latest record of a fault, and returns it with what the load saw. A trial shows no outages. */
   withImpact(fault: FaultRecord): FaultRecord {
-    return this.#watched.api === undefined ? fault : this.#impacts.withImpact(fault);
+    if (this.#watched.api === undefined) return fault;
+    const starts = struckMembers(fault).flatMap((position) => this.#watched.members[position]?.startMs ?? []);
+    const firstStartMs = starts.length > 0 ? starts.reduce((most, each) => Math.max(most, each)) : fault.firstStartMs;
+    return { ...this.#impacts.withImpact(fault), firstStartMs };
   }
 
   /** Completes the record. Call it when the load has ended. */
@@ -69,7 +81,8 @@ export class LoadWatch {
     await this.#following;
     try {
       await this.#record();
-      this.#impacts.update(true);
+      const end = Math.min(journal.record.load!.to ?? Date.now(), sendingEnd(journal.record));
+      if (this.#watched.api !== undefined) this.#impacts.update(this.#timeline.until(end), true);
     } catch (error) {
       this.#impacts.discard();
       const reason = `the record of the load is not complete: ${messageOf(error)}`;
@@ -80,15 +93,17 @@ export class LoadWatch {
     }
   }
 
-  /** Returns the healed faults with whether and when the clients came back. Call it when the wait for the members is over. */
+  /** Records the incidents, and returns the healed faults with whether and when the clients came back. Call it when the wait for the members is over. */
   async recoveries(): Promise<FaultRecord[]> {
     const { options, journal } = this.#context;
     const { record, directory } = journal;
-    if (!this.#isComplete || record.faults.length === 0 || record.scenario.ignores?.includes('recovery')) return [];
-    const unready = await unreadyOf(remainingNodes(this.#watched.members, record.faults));
+    if (!this.#isComplete || record.scenario.ignores?.includes('recovery')) return [];
+    const unready = await unreadyOf(
+      record.faults.length > 0 ? remainingNodes(this.#watched.members, record.faults) : [],
+    );
     const { earlierBatches } = this.#recorder;
-    const batches = this.#decidedAt === undefined ? Number.POSITIVE_INFINITY : earlierBatches + this.#kept.length;
-    const wait = { loadedUntil: this.#decidedAt ?? record.load!.to!, batches, earlierBatches, unready };
+    const whole = { loadedUntil: record.load!.to!, batches: Number.POSITIVE_INFINITY };
+    const wait = { ...(this.#decided ?? whole), earlierBatches, unready };
     const source = { record, runDirectory: directory.path, signal: options.signal };
     const { healed, ...found } = await readRecoveries(source, wait);
     journal.update(found);
@@ -111,27 +126,49 @@ export class LoadWatch {
   async #look(): Promise<void> {
     const seenUntil = Date.now() - DELAY_MS;
     await this.#record();
-    this.#impacts.update(false);
+    if (this.#decided !== undefined) this.#watched.endLoad();
     const { record } = this.#context.journal;
-    if (!record.scenario.load.endsAtRecovery) return;
-    if (this.#decidedAt === undefined && (await this.#isDecided(seenUntil))) this.#decidedAt = seenUntil;
-    if (this.#decidedAt !== undefined) this.#watched.endLoad();
+    const { endsAtRecovery } = record.scenario.load;
+    if (this.#watched.api === undefined && !endsAtRecovery) return;
+    const timeline = this.#timeline.until(Math.min(seenUntil, sendingEnd(record)));
+    this.#impacts.update(timeline, false);
+    const isDue = endsAtRecovery || performance.now() >= this.#incidentsDueAt;
+    if (!isDue || this.#decided !== undefined || record.scenario.ignores?.includes('recovery')) return;
+    const startedAt = performance.now();
+    const incidents = findIncidents(timeline, record);
+    this.#incidentsDueAt = startedAt + INCIDENTS_REST_FACTOR * (performance.now() - startedAt);
+    this.#showIncidents(incidents);
+    if (!endsAtRecovery || !(await this.#isDecided({ record, timeline, incidents }))) return;
+    this.#decided = { loadedUntil: timeline.end, batches: this.#recorder.earlierBatches + this.#batches };
+    this.#watched.endLoad();
   }
 
-  async #isDecided(until: number): Promise<boolean> {
-    const { record } = this.#context.journal;
-    if (!isRecoveryDecided(this.#kept, record, until)) return false;
-    return isRecoveryOverdue(record, until) || ((await this.#watched.hasWorkSettled?.(this.#kept, until)) ?? true);
+  /** The live page reads them from the record. The terminal tells of those that no fault explains, once they are sure. */
+  #showIncidents(all: readonly Incident[]): void {
+    const { options, journal } = this.#context;
+    const { incidents: known = [] } = journal.record;
+    const isKnown = ({ from, to }: Incident) => known.some((other) => other.from <= to && from <= other.to + CALM_MS);
+    const incidents = all.filter((each) => !each.isUnclear || isKnown(each));
+    const stateOf = (some: readonly Incident[]) => some.map(({ isOpen, symptoms }) => [isOpen, symptoms[0]]).join();
+    if (stateOf(incidents) === stateOf(known)) return;
+    for (const { text } of incidents.filter((each) => each.cause !== 'fault' && !isKnown(each)))
+      options.emit({ type: 'backend', label: 'incident', text });
+    journal.update({ incidents });
+  }
+
+  async #isDecided(seen: Seen): Promise<boolean> {
+    if (!isRecoveryDecided(seen)) return false;
+    if (isRecoveryOverdue(seen.record, seen.timeline.end) || experienceOf(seen)!.noBaseline !== undefined) return true;
+    return (await this.#watched.hasWorkSettled?.(seen.timeline)) ?? true;
   }
 
   #record(): Promise<void> {
-    const keeps = this.#context.journal.record.scenario.load.endsAtRecovery && this.#decidedAt === undefined;
     return this.#recorder.record((batch) => {
-      this.#impacts.add(batch);
-      if (keeps) this.#kept.push(batch);
+      this.#timeline.add(batch);
+      this.#batches += 1;
       this.#totals.add(batch);
       this.#recent.push(batch);
-    });
+    }, this.#timeline.add);
   }
 
   #showProgress(now: number): void {

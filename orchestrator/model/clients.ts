@@ -4,11 +4,15 @@ import type { Statement } from './evidence.ts';
 
 /** The clients are back when they have been served as before the fault for this long. */
 export const CALM_MS = 4000;
+/** The time that Docker or a signal may need to put a fault in force. */
+export const STRIKE_MS = 1000;
+/** The time that a service gets to reconnect, unless the scenario has the objective `recovery`. */
+export const RECONNECT_MS = 5000;
 
 /** What had not come back after a heal, be it the clients or a container. */
 export interface NotBack extends Statement {
   /** Set if the clients were only served slowly, which a busy machine may explain. */
-  readonly isSlow?: true;
+  readonly isSlow?: true | undefined;
 }
 
 /** The members that ran and were not ready when the wait for the recovery ended. `RunRecord.exits` has those that ended. */
@@ -26,7 +30,7 @@ export interface RecoveryWait {
   readonly loadedUntil: number;
   /** How many rows the record of the load had by then. */
   readonly batches: number;
-  /** How many of them are from before the run was resumed. A load that ends at the recovery is judged without these. */
+  /** How many of them are from before the run was resumed. */
   readonly earlierBatches: number;
   readonly unready: Unready;
 }
@@ -37,7 +41,7 @@ export interface Served {
   /** The requests that got no answer before the load ended. They are among the failed ones. */
   readonly unanswered: number;
   /** The 95th percentile of the time to an answer; absent without one. */
-  readonly p95Ms?: number;
+  readonly p95Ms?: number | undefined;
   readonly checks: number;
   readonly failedChecks: number;
 }
@@ -47,7 +51,7 @@ export interface ClientsRecord {
   /** From a second after the injection, when the fault is surely in force, until the heal. */
   readonly during: Served;
   /** Why the time before the fault is nothing to compare with; absent if it is. */
-  readonly noBaseline?: string;
+  readonly noBaseline?: string | undefined;
   /** Whether more requests or checks failed than before the fault, or requests took longer. */
   readonly isNoticed: boolean;
   /** Set if requests waited from the first half of the fault until the heal. A longer fault may reach a timeout. */

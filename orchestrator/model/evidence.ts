@@ -14,6 +14,7 @@ export type EvidenceKind = keyof typeof EVIDENCE_TITLES;
 /** The kind of evidence under which findings are shown. The other findings stand only among the criteria and the reasons. */
 export const EVIDENCE_KINDS: Readonly<Partial<Record<FindingKind, EvidenceKind>>> = {
   load: 'load',
+  incident: 'load',
   fault: 'faults',
   exit: 'faults',
   breakdown: 'faults',

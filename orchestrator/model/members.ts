@@ -26,6 +26,16 @@ export interface MemberState {
   readonly leads?: readonly string[];
 }
 
+/** Returns the name by which its owners know a member: that of its container, if it has one. */
+export function labelOf({ name, log = '' }: MemberRecord): string {
+  return /container-(.+)\.log$/.exec(log)?.[1] ?? name;
+}
+
+/** Returns a member's label without the number of the replica. */
+export function serviceOf(label: string): string {
+  return label.replace(/[: ]\d+$/, '');
+}
+
 /** The name of a sidecar's process in messages and in `processes.json`: `sentinel of node 0`. */
 export function sidecarName(sidecar: string, node: string): string {
   return `${sidecar} of ${node}`;

@@ -374,6 +374,8 @@ export interface FaultRecord {
   /** For a fault that waits for a call: when it began to wait. `healthBefore` is from that time. */
   readonly armedAt?: EpochMs;
   readonly injectedAt?: EpochMs;
+  /** The longest time that one of its targets took for its first start; absent if that is not known. */
+  readonly firstStartMs?: number | undefined;
   /** When the injection was complete. Absent for a fault that strikes step by step, and in older records. */
   readonly inForceAt?: EpochMs;
   readonly healedAt?: EpochMs;

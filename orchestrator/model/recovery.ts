@@ -1,6 +1,8 @@
 /** The outage and the recovery of a fault. Metrics, verdict, terminal and reports all take their figures and sentences from here. */
 import { counted } from '../../basics/counted.ts';
+import { RECONNECT_MS } from './clients.ts';
 import { formatDuration } from './duration.ts';
+import { FAULTS } from './fault_kinds.ts';
 import type { Outage } from './impact.ts';
 import { losesNodes, recoveryStart } from './permanent_faults.ts';
 import { type FaultRecord, injectionName, type RunRecord } from './record.ts';
@@ -18,6 +20,17 @@ export interface Recovery {
   readonly judgedMs: number;
   /** If false, the times are those so far. */
   readonly isOver: boolean;
+}
+
+export function objectiveMs({ scenario }: RunRecord): number | undefined {
+  const { recovery } = scenario.objectives;
+  return recovery?.unit === 'seconds' ? recovery.value * 1000 : undefined;
+}
+
+/** The time after the heal that still belongs to a fault: the objective, or else what a new start of its targets may take. */
+export function allowedRecoveryMs(record: RunRecord, { kind, firstStartMs }: FaultRecord): number {
+  const restarts = firstStartMs !== undefined && FAULTS[kind].restartsNode;
+  return objectiveMs(record) ?? (restarts ? RECONNECT_MS + 2 * firstStartMs : 0);
 }
 
 /** Returns the times in which the clients were not served. Without a load, that is the time until a probe succeeded. */
@@ -65,8 +78,9 @@ export function slowestRecovery(faults: readonly FaultRecord[]): (Recovery & { f
 }
 
 /** Whether a recovery took longer than the objective allows, or the clients never came back. */
-export function missesRecovery({ faults, scenario }: RunRecord): boolean {
-  const limitMs = 1000 * (scenario.objectives.recovery?.value ?? Number.POSITIVE_INFINITY);
+export function missesRecovery(record: RunRecord): boolean {
+  const { faults } = record;
+  const limitMs = objectiveMs(record) ?? Number.POSITIVE_INFINITY;
   return faults.some(({ notBack }) => notBack?.result === 'fail') || (slowestRecovery(faults)?.judgedMs ?? 0) > limitMs;
 }
 
@@ -143,13 +157,11 @@ export function slowestRecoveryText(faults: readonly FaultRecord[]): string | un
 
 /** Like `outageText`, with the time after the heal if the recovery waited for the clients. */
 export function clientsText(fault: FaultRecord): string | undefined {
-  const { healedAt = Number.POSITIVE_INFINITY, recoveredAt = healedAt, clientsServedAt = 0, notBack } = fault;
-  const late = fault.impact?.outages.findLast(({ to, isStall }) => to > recoveredAt && !isStall);
-  const backAt = late?.isOpen || notBack ? 0 : Math.max(clientsServedAt, late?.to ?? 0);
+  const { healedAt = Number.POSITIVE_INFINITY, clientsServedAt = 0, notBack } = fault;
   const clauses = [
     outageText(fault),
-    backAt > healedAt && `recovered ${formatDuration(backAt - healedAt)} after the heal`,
-    notBack?.result === 'fail' && !late?.isOpen && 'never back to normal',
+    clientsServedAt > healedAt && `recovered ${formatDuration(clientsServedAt - healedAt)} after the heal`,
+    notBack?.result === 'fail' && !fault.impact?.outages.at(-1)?.isOpen && 'never back to normal',
   ];
   return clauses.filter(Boolean).join('; ') || undefined;
 }

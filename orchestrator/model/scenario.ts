@@ -134,6 +134,8 @@ export interface LoadPlan {
     readonly limitMs: number;
     /** k6's `scenarios` as they were fitted to the run's length; absent if the script runs as it is. */
     readonly scenarios?: Readonly<Record<string, object>>;
+    /** The load that each executor asks for. Absent in older records. */
+    readonly levels?: readonly Levels[];
     /** The script's thresholds; absent if it has none. */
     readonly thresholds?: readonly { readonly metric: string; readonly expression: string }[];
   };
@@ -176,6 +178,9 @@ export interface LoadPlan {
    */
   readonly readsMayLag?: true;
 }
+
+/** The corners of a line: iterations a second, or virtual users, over the time of the load. It is 0 before and after them. */
+export type Levels = readonly (readonly [atMs: number, level: number])[];
 
 export interface ClosedLoad {
   /** The total number of operations. */

@@ -4,8 +4,9 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { Metrics } from '../../basics/metrics.ts';
 import type { Journal } from '../context/journal.ts';
 import { RequestReader } from '../inputs/requests/file.ts';
+import { type Timeline, TimelineBuilder } from '../model/timeline/timeline.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
-import { outlookOf, Routes, readWatched, SECONDS_TO_TELL } from '../verdict/index.ts';
+import { outlookOf, readWatched, SECONDS_TO_TELL } from '../verdict/index.ts';
 
 /** The watch rests for this time, for this share of the load so far, and this many times as long as a look took. */
 const REST = { ms: 3000, ofLoad: 1 / 60, ofLook: 50 };
@@ -39,13 +40,13 @@ export class GrowthWatch {
   async follow(api: PromApi): Promise<void> {
     const { signal } = this.#stopped;
     const reader = new RequestReader(this.#journal.directory.path);
-    const routes = new Routes(this.#journal.record);
+    const timeline = new TimelineBuilder(() => this.#journal.record);
     for (let restMs = 1000 * SECONDS_TO_TELL; await delay(restMs, true, { signal }).catch(() => false);) {
       const startedAt = Date.now();
       // The next look makes up for one that fails.
       await reader
-        .read(routes.add)
-        .then(() => this.#look(api, routes))
+        .read(timeline.add)
+        .then(() => this.#look(api, timeline.until(startedAt)))
         .catch(() => undefined);
       const loadedMs = startedAt - (this.#journal.record.load?.from ?? startedAt);
       restMs = Math.max(REST.ms, REST.ofLoad * loadedMs, REST.ofLook * (Date.now() - startedAt));
@@ -56,11 +57,11 @@ export class GrowthWatch {
     this.#stopped.abort();
   }
 
-  async #look(api: PromApi, routes: Routes): Promise<void> {
+  async #look(api: PromApi, timeline: Timeline): Promise<void> {
     const { record } = this.#journal;
     const { durationMs } = record.scenario.load;
     const loadedMs = Date.now() - record.load!.from;
-    const outlook = outlookOf(await readWatched({ api, record, routes }, record.load!.from, Date.now()));
+    const outlook = outlookOf(await readWatched({ api, record, timeline }, record.load!.from, Date.now()));
     const isEarly = loadedMs < Math.min(durationMs / 2, WARM_UP_MS_MAX);
     for (const { member, resource, perSecond, secondsToLimit } of outlook) {
       this.#growth.set({ member, resource }, perSecond);

@@ -1,12 +1,20 @@
 import { expect, test } from '@jest/globals';
 import type { RunRecord } from '../model/record.ts';
+import { RequestTally } from '../model/requests/tally.ts';
+import { TimelineBuilder } from '../model/timeline/timeline.ts';
 import { suspects, triedBeforeExit } from './blocked.ts';
 import type { EvidenceInput } from './evidence/inputs.ts';
 import { excused } from './excuses.ts';
 
 /** Each digit is the number of failures among the nine requests of a second. */
-const secondsOf = (failures: string) =>
-  [...failures].map((digit, place) => ({ at: 1000 * (place + 1), served: 9 - Number(digit), failed: Number(digit) }));
+function secondsOf(failures: string) {
+  const builder = new TimelineBuilder(() => ({ faults: [] }) as never);
+  for (const [place, digit] of [...failures].entries()) {
+    const to = 1000 * place + 500;
+    builder.add({ kind: 'http', tags: {}, startedAt: to, from: to, to, tally: new RequestTally(9, Number(digit)) });
+  }
+  return builder.until(1000 * failures.length);
+}
 
 const AT_START = { firstAt: -3000, countInLoad: 0 };
 const WITH_EACH = { firstAt: 100, countInLoad: 90 };
@@ -46,7 +54,7 @@ test.each([
   ['pay.example', { kind: 'exit', subject: 'worker' }, 'fail'],
 ] as const)('after %s was blocked at the start, %j is %s', (host, finding, result) => {
   const record = { blocked: [{ by: 'api', host, ...AT_START }], faults: [], scenario: {}, runtime: {} };
-  const input = { record, load: { seconds: secondsOf('5555555555') } } as unknown as EvidenceInput;
+  const input = { record, load: { traffic: { timeline: secondsOf('5555555555') } } } as unknown as EvidenceInput;
   expect(excused({ ...finding, result: 'fail', text: '' }, input).result).toBe(result);
 });
 

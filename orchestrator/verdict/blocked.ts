@@ -2,7 +2,8 @@
 
 import type { Blocked } from '../model/blocked.ts';
 import type { RunRecord } from '../model/record.ts';
-import { type Batch, isOutsideLoad, isRejected, isRequest } from '../model/requests/batch.ts';
+import { Counts } from '../model/timeline/counts.ts';
+import type { Route, Timeline } from '../model/timeline/timeline.ts';
 
 /** k6 pushes its counts once a second. */
 const SECOND_MS = 1000;
@@ -22,34 +23,21 @@ interface Second {
 }
 
 /** Counts the served and the failed requests in each second of the load. A failed check counts as a failure. */
-export class Seconds {
-  readonly #seconds = new Map<number, Second>();
-  readonly #record: RunRecord;
-
-  constructor(record: RunRecord) {
-    this.#record = record;
-  }
-
-  add(batch: Batch): void {
-    const { kind, tags, tally, to } = batch;
-    const isCounted = isRequest(batch) || kind === 'operation' || kind === 'check';
-    if (!isCounted || isOutsideLoad(tags) || isRejected(batch, this.#record.load?.namedStatuses)) return;
-    const at = Math.ceil(to / SECOND_MS) * SECOND_MS;
-    const { served = 0, failed = 0 } = this.#seconds.get(at) ?? {};
-    const added = kind === 'check' ? 0 : tally.count - tally.failed;
-    this.#seconds.set(at, { at, served: served + added, failed: failed + tally.failed });
-  }
-
-  get all(): Second[] {
-    return [...this.#seconds.values()].sort((one, other) => one.at - other.at);
-  }
+function secondsOf({ seconds }: Timeline): Second[] {
+  return seconds.map(({ to, routes }) => {
+    const of = (wanted: Route['kind']) => [...routes].flatMap(([{ kind }, counts]) => (kind === wanted ? counts : []));
+    const [requests, checks] = [Counts.sum(of('request')), Counts.sum(of('check'))];
+    return { at: to, served: requests.served, failed: requests.unserved + checks.failed };
+  });
 }
 
 /** What has gone wrong: requests or a recovery have failed, requests were slow, or an alert on something else has fired. */
 export type Symptom = 'errors' | 'slowness' | 'other';
 
 /** Returns the hosts that the run cannot rule out. */
-export function suspects({ blocked = [], faults }: RunRecord, seconds: readonly Second[], symptom: Symptom): Blocked[] {
+export function suspects({ blocked = [], faults }: RunRecord, timeline: Timeline, symptom: Symptom): Blocked[] {
+  if (blocked.length === 0) return [];
+  const seconds = secondsOf(timeline);
   const during = (isWanted: (at: number) => boolean) => totalOf(seconds.filter(({ at }) => isWanted(at)));
   const all = totalOf(seconds);
   const faultAt = Math.min(...faults.flatMap(({ injectedAt }) => injectedAt ?? []));

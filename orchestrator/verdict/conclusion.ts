@@ -13,6 +13,7 @@ import { alertFindings, alertsLeftOut, checkerFindings } from './evidence/alerts
 import { changeFindings } from './evidence/changes.ts';
 import { damageFindings, exitFindings } from './evidence/exits.ts';
 import { faultFindings, unhealedFindings } from './evidence/faults.ts';
+import { incidentFindings } from './evidence/incidents.ts';
 import { type EvidenceInput, missing, type RawFinding } from './evidence/inputs.ts';
 import { judgedFindings, runFindings } from './evidence/judged.ts';
 import { scriptFindings, thresholdFindings } from './evidence/k6.ts';
@@ -33,6 +34,7 @@ const PRODUCERS: readonly Producer[] = [
   ['threshold', thresholdFindings],
   ['script', scriptFindings],
   ['load', loadFindings],
+  ['incident', incidentFindings],
   ['exit', exitFindings],
   ['fault', faultFindings],
   ['recovery', workFindings],
@@ -145,6 +147,8 @@ function rankOf({ kind, result, text, subject = '', criterion }: Ranked): number
   if (kind === 'history') return -2;
   // A crash is the cause of the failed requests that come with it.
   if (kind === 'exit') return 0.5;
+  // Alerts and thresholds see only the effects of an incident.
+  if (kind === 'incident') return 0.75;
   if (kind !== 'threshold') return 3;
   if (text.includes('`count==0`')) return 0;
   if (subject.startsWith('operations')) return 1;

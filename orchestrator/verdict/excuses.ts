@@ -31,9 +31,13 @@ type Failure = Omit<RawFinding, 'criterion'> & { readonly criterion?: Alert };
 /** Returns the cause as a clause, or true if another finding names it already. Anything else excuses nothing. */
 type Cause = (failure: Failure, input: EvidenceInput) => string | boolean | null | undefined;
 
+/** The kinds of findings that say that the clients were not served again. */
+const OF_CLIENTS: readonly Failure['kind'][] = ['recovery', 'incident'];
+
 const EXCUSES: readonly (readonly [Excuse, Cause])[] = [
   ['monitoring gap', ({ criterion }) => criterion && watchesTest(criterion)],
   ['blocked host', (failure, input) => blockedCauses(failure, input).length > 0],
+  ['unhealthy before', unhealthyBefore],
   ['bridge', slowBridge],
   ['unattended', unattendedFault],
   ['busy machine', busyMachine],
@@ -87,7 +91,7 @@ export function blockedCauses(failure: Failure, input: EvidenceInput): Blocked[]
   if (kind === 'checker' || kind === 'history' || topic === 'data' || criterion?.expect === 'firing') return [];
   const isSlow = topic === 'latency' || (kind === 'objective' && LATENCY_OBJECTIVE.test(subject ?? ''));
   const symptom = isSlow ? 'slowness' : criterion === undefined || topic === 'service' ? 'errors' : 'other';
-  return load?.seconds ? suspects(record, load.seconds, symptom).filter(mayBeNeeded) : [];
+  return load?.traffic.timeline ? suspects(record, load.traffic.timeline, symptom).filter(mayBeNeeded) : [];
 }
 
 /** Lost or wrong data always count, since the bridge acknowledges only what the driver has acknowledged. */
@@ -101,7 +105,13 @@ function slowBridge(failure: Failure, input: EvidenceInput) {
   if (criterion && declaredDependence(criterion.annotations) === 'never') return false;
   const topic = (criterion ?? measure) && topicOf(failure, input);
   if (topic === 'latency') return bridge.bottleneck ?? bridge.delay;
-  return (kind === 'recovery' || topic === 'service') && bridge.bottleneck;
+  return (OF_CLIENTS.includes(kind) || topic === 'service') && bridge.bottleneck;
+}
+
+/** A run with `judge: recovery` asks what one fault does, which a service that was failing already cannot show. */
+function unhealthyBefore(failure: Failure, input: EvidenceInput): boolean {
+  const isOfData = failure.kind === 'history' || topicOf(failure, input) === 'data';
+  return input.record.clients?.noBaseline !== undefined && !isOfData;
 }
 
 /** A fault that is in force when the orchestrator is killed lasts until the run is resumed, while k6's totals keep growing. */
@@ -120,7 +130,7 @@ const RANGE_MS = 4000;
 
 /** For an alert, `evaluate.ts` asks the machine about each firing, since one without an excuse is enough to fail. */
 function busyMachine({ kind, measure }: Failure, { record, machine, alerts, results, rules }: EvidenceInput) {
-  if (kind === 'recovery' && measure === undefined)
+  if (OF_CLIENTS.includes(kind) && measure === undefined)
     return results.some(({ alert, excuse }) => isTwin('operations', alert) && excuse === 'busy machine');
   if (measure === undefined || machine === undefined) return false;
   const { metric, seconds, span } = measure;
@@ -151,7 +161,7 @@ function isPremature({ kind, criterion, measure }: Failure, { record }: Evidence
   // Shares and percentiles of a threshold hold for the part that ran, as in k6. An objective is about the whole load.
   if (kind === 'threshold') return GOAL.test(measure?.expression?.replaceAll(' ', '') ?? '');
   // A signal that ended the run at once may have reached the members, too.
-  if (kind === 'exit' || kind === 'breakdown' || kind === 'recovery') return record.cutShort === undefined;
+  if (kind === 'exit' || kind === 'breakdown' || OF_CLIENTS.includes(kind)) return record.cutShort === undefined;
   return kind === 'objective';
 }
 
@@ -167,5 +177,5 @@ function dependsOnSpeed(failure: Failure, input: EvidenceInput): boolean {
     );
   }
   if (kind === 'threshold') return topicOf(failure, input) !== 'data';
-  return kind === 'objective' || kind === 'recovery';
+  return kind === 'objective' || OF_CLIENTS.includes(kind);
 }

@@ -3,6 +3,7 @@
 import { earlyEndText } from '../model/early_end.ts';
 import { instanceOf } from '../model/node_address.ts';
 import type { FaultRecord, RunRecord } from '../model/record.ts';
+import { allowedRecoveryMs, objectiveMs } from '../model/recovery.ts';
 import type { Span } from '../model/verdict.ts';
 import type { FaultWindow } from './inputs.ts';
 
@@ -28,15 +29,13 @@ export function judgedPhases(
 
 /**
  * The window of each fault, from its injection to the end of the recovery. The recovery counts for at most the
- * objective `recovery`, so that a fault cannot excuse a system that does not recover. Without that objective the window
- * ends when the fault is healed.
+ * time that is allowed, so that a fault cannot excuse a system that does not recover.
  */
 export function faultWindows(record: RunRecord, windowEnd: number): FaultWindow[] {
-  const objective = record.scenario.objectives.recovery;
-  const allowedMs = objective?.unit === 'seconds' ? objective.value * 1000 : 0;
   return record.faults.flatMap((fault) => {
     if (fault.injectedAt === undefined) return [];
-    if (fault.isPermanent) return [permanentWindow(record, fault, allowedMs, windowEnd)];
+    if (fault.isPermanent) return [permanentWindow(record, fault, objectiveMs(record) ?? 0, windowEnd)];
+    const allowedMs = allowedRecoveryMs(record, fault);
     const healed = fault.healedAt ?? windowEnd;
     const recoveredAt = (fault.notBack ? undefined : recoveryEnd(fault)) ?? Number.POSITIVE_INFINITY;
     const recovered = Math.min(recoveredAt, healed + allowedMs);

@@ -159,7 +159,12 @@ test("k6's counts around a hundred faults read an older run once, and a series t
     }));
   };
   const faults = listOf(100, (place) => ({ injectedAt: place * 10_000 + 3000, healedAt: place * 10_000 + 4000 }));
-  const record = { startedAt: 0, faults, load: { from: 0, to: 1_000_000 }, scenario: { objectives: {}, faults: [] } };
+  const record = {
+    startedAt: 0,
+    faults,
+    load: { from: 0, to: 1_000_000 },
+    scenario: { load: { durationMs: 0 }, objectives: {}, faults: [] },
+  };
   const source = { record: record as unknown as RunRecord, runDirectory: '/older', api: { queryRange } as PromApi };
   expect((await readTraffic(source, { metrics: [], thresholds: [] })).iterations).toEqual({ all: 1007, calm: 600 });
   expect(readMs).toBe(1_000_000);

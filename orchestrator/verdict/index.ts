@@ -6,7 +6,6 @@ export { Probe } from './dead_ends/probe.ts';
 export { whyNoSeries, withoutMatcher } from './dead_ends/selector.ts';
 export { lookAfterFault, readWatched } from './differences/find.ts';
 export { outlookOf, SECONDS_TO_TELL } from './differences/growth.ts';
-export { Routes } from './differences/routes.ts';
 export { judgeFiring, reportsLastingDamage } from './expectation.ts';
 export { judgeRun } from './judge.ts';
 export { judgedExpression, materialise } from './materialise.ts';

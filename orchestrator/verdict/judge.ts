@@ -19,12 +19,10 @@ import type { Criterion } from '../model/scenario.ts';
 import type { CriterionResult, Verdict } from '../model/verdict.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
 import { type SeriesAccess, withStoredSeries } from '../programs/prometheus/stored.ts';
-import { Seconds } from './blocked.ts';
 import { withCheckerReasons } from './checker_reasons.ts';
 import { concludeRun } from './conclusion.ts';
 import { findBlind } from './dead_ends/criteria.ts';
 import { findDifferences } from './differences/find.ts';
-import { Routes } from './differences/routes.ts';
 import { judgeAlert, judgeCriterion } from './evaluate.ts';
 import type { AlertFacts, EvidenceInput, Load } from './evidence/inputs.ts';
 import { idleServices } from './evidence/received.ts';
@@ -100,9 +98,8 @@ export async function judge(options: JudgeOptions): Promise<Verdict> {
   const context = { options, asked, configuration, rules, liveRules, teamRules, phases };
   return onStoredSeries(options, async (api) => {
     const judged = await judgeAll(api, context);
-    const routes = new Routes(record);
-    const load = await readLoad(api, options, routes);
-    const differences = await findDifferences({ api, record, runDirectory, routes });
+    const load = await readLoad(api, options);
+    const differences = await findDifferences({ api, record, runDirectory, timeline: load?.traffic.timeline });
     const idle = load === null ? [] : idleServices(record, load.traffic);
     const results = withSlowPages(record, withCheckerReasons(record, judged.criteria));
     const blind = await findBlind(results, { reader: judged.reader, record, teamRules, idle });
@@ -114,16 +111,11 @@ export async function judge(options: JudgeOptions): Promise<Verdict> {
 }
 
 /** Reads k6's results; null if k6 did not run to its end or left no summary. */
-async function readLoad(api: PromApi, { record, runDirectory }: JudgeOptions, routes: Routes): Promise<Load | null> {
+async function readLoad(api: PromApi, { record, runDirectory }: JudgeOptions): Promise<Load | null> {
   if (!hasLoaded(record) || (record.interrupted !== undefined && record.cutShort === undefined)) return null;
   const seen = await readK6Output(runDirectory);
   if (!seen) return null;
-  const seconds = record.blocked && new Seconds(record);
-  const traffic = await readTraffic({ record, runDirectory, api }, seen.summary, (batch) => {
-    routes.add(batch);
-    seconds?.add(batch);
-  });
-  return { ...seen, traffic, seconds: seconds?.all };
+  return { ...seen, traffic: await readTraffic({ record, runDirectory, api }, seen.summary) };
 }
 
 function alertFacts(rules: RuleSet): Promise<AlertFacts[]> {

@@ -3,6 +3,7 @@
  * (`loadtests/lib/objectives.ts`) has a twin: the alert rule that checks the same objective.
  */
 
+import { counted } from '../../basics/counted.ts';
 import { tagsOfMetric } from '../model/k6_thresholds.ts';
 import { OTHERS } from '../model/other_alerts.ts';
 import type { AlertNotJudged, Criterion } from '../model/scenario.ts';
@@ -15,6 +16,8 @@ export interface CrossedThreshold {
   readonly expression: string;
   /** The measured value, if the summary has it. */
   readonly value: number | null;
+  /** Set if only the requests that were never answered cross it, which k6 does not count. */
+  readonly unanswered?: number;
 }
 
 /**
@@ -111,7 +114,7 @@ export function crossedFindings(
   judged: readonly Pick<Criterion, 'alert' | 'expect'>[],
   leftOut: readonly AlertNotJudged[] = [],
 ) {
-  return crossed.flatMap(({ metric, expression, value }) => {
+  return crossed.flatMap(({ metric, expression, value, unanswered }) => {
     const isItsTwin = ({ alert }: { readonly alert: string }) => isTwin(metric, alert);
     const decides = ({ expect }: Pick<Criterion, 'expect'>) =>
       expect === 'firing' || LATENCY.test(`${metric} ${expression}`);
@@ -121,7 +124,8 @@ export function crossedFindings(
     if (isLeftOut || judged.filter(isItsTwin).some(decides)) return [];
     const origin = twinOf(metric) === undefined ? '' : ', which comes from the objectives';
     const was = value === null ? '' : `: ${valueText(metric, expression, value)}`;
-    const text = `k6 crossed the threshold \`${expression}\` on ${metric}${origin}${was}`;
+    const by = unanswered ? `with ${counted(unanswered, 'request')} that got no answer, the load` : 'k6';
+    const text = `${by} crossed the threshold \`${expression}\` on ${metric}${origin}${was}`;
     const seconds = value !== null && TIME.test(metric) ? value / 1000 : undefined;
     return [{ result: 'fail', text, subject: metric, measure: { metric, expression, seconds } } as const];
   });

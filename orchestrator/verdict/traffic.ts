@@ -4,13 +4,15 @@
  */
 
 import { type RequestSource, readRequests } from '../inputs/requests/file.ts';
+import { sendingEnd } from '../model/early_end.ts';
 import { objectiveSpans } from '../model/fault_objectives.ts';
 import type { RunRecord } from '../model/record.ts';
-import { type Batch, isOutsideLoad, isRequest, type TakeBatch } from '../model/requests/batch.ts';
+import { type Batch, isOutsideLoad, isRequest } from '../model/requests/batch.ts';
 import { isSelected } from '../model/requests/tags.ts';
 import { RequestTally } from '../model/requests/tally.ts';
 import { LATENCY_OBJECTIVE } from '../model/scenario.ts';
 import { union } from '../model/spans.ts';
+import { type Timeline, TimelineBuilder } from '../model/timeline/timeline.ts';
 import { ADDRESS_TAG, type Tags } from '../model/traffic.ts';
 import type { Span } from '../model/verdict.ts';
 import { type LoadSummary, usesLibrary } from '../programs/k6/summary.ts';
@@ -21,9 +23,9 @@ export type Protocol = 'HTTP' | 'gRPC' | 'WebSocket';
 
 /**
  * `rejected`: the server refused the request, as with a 404 that the script names. `error`: the server could not serve
- * it, or did not answer.
+ * it, or k6 gave up waiting. `unanswered`: it was still waiting when k6 interrupted it, so it is in none of k6's metrics.
  */
-export type Outcome = 'served' | 'redirect' | 'rejected' | 'error' | 'unknown';
+export type Outcome = 'served' | 'redirect' | 'rejected' | 'error' | 'unanswered' | 'unknown';
 
 /** A total (`all`), and the part of it outside faults (`calm`). */
 export interface Count {
@@ -40,8 +42,6 @@ export interface Requests extends Count {
   readonly outcome: Outcome;
   /** Whether one of the script's thresholds on failures selects these requests. */
   readonly hasThreshold: boolean;
-  /** The number of requests that ended after the last recovery; 0 if the load did not continue after it. */
-  readonly late: number;
 }
 
 export interface Period {
@@ -66,14 +66,13 @@ export interface Traffic {
   readonly latencies: Readonly<Record<string, { readonly timed: number; readonly inTime: number }>>;
   /** The operation counts for each fault that states `availability`, and for the remaining time. */
   readonly periods?: readonly Period[];
+  readonly timeline?: Timeline;
   /** Whether Gameday tagged the script's requests with their addresses. */
   readonly isTagged: boolean;
 }
 
 type Mutable<T> = { -readonly [Field in keyof T]: T[Field] };
 
-/** The least time that the load must continue after a recovery: a little more than one push interval. */
-const LATE_MS_MIN = 1200;
 /** The margin around a fault. k6 pushes once a second, so requests close to a fault cannot be told from those in it. */
 const MARGIN_MS = { before: 1000, after: 2000 };
 
@@ -114,11 +113,11 @@ const PROTOCOLS = {
 
 const isIn = (at: number) => (span: Span) => span.from < at && at <= span.to;
 
-/** @param also gets each batch, too, so that the record is read only once */
-export async function readTraffic(source: RequestSource, summary: LoadSummary, also?: TakeBatch): Promise<Traffic> {
+/** Reads the record of the load once, for its traffic and its timeline. */
+export async function readTraffic(source: RequestSource, summary: LoadSummary): Promise<Traffic> {
   const { record } = source;
+  const builder = new TimelineBuilder(() => record);
   const disturbed = disturbedTimes(record);
-  const lateFrom = lastRecovery(record);
   const spans = objectiveSpans(record.scenario, record.faults, 'availability');
   const inSpans = spans.map(() => new RequestTally());
   const outsideSpans = new RequestTally();
@@ -128,14 +127,13 @@ export async function readTraffic(source: RequestSource, summary: LoadSummary, a
   const iterations = { all: 0, calm: 0 };
   const attempts = new Map<string, number>();
   const take = (batch: Batch) => {
-    also?.(batch);
+    builder.add(batch);
     const { kind, tags, tally, to } = batch;
     const isCalm = !disturbed.some(isIn(to));
     const row = isRequest(batch) ? rows.of(batch) : undefined;
     const count = kind === 'iteration' ? iterations : row;
     if (count) count.all += tally.count;
     if (count && isCalm) count.calm += tally.count;
-    if (row && to > lateFrom) row.late += tally.count;
     if (kind === timedKind && isCalm && !isOutsideLoad(tags)) durations[accessOf(batch)!]?.add(tally);
     if (kind === 'attempt') {
       const node = tags.outcome === 'refused' ? '' : (tags.node ?? '');
@@ -145,12 +143,21 @@ export async function readTraffic(source: RequestSource, summary: LoadSummary, a
     const holding = inSpans.filter((_, place) => isIn(to)(spans[place]!));
     for (const each of holding.length > 0 ? holding : [outsideSpans]) each.add(tally);
   };
-  await readRequests(source, take, [lateFrom, ...[...disturbed, ...spans].flatMap(({ from, to }) => [from, to])]);
+  await readRequests(
+    source,
+    take,
+    [...disturbed, ...spans].flatMap(({ from, to }) => [from, to]),
+  );
   const periods = spans.flatMap(({ fault, objective, ...span }, place): Period[] =>
     objective === null ? [] : [{ fault, span, ...period(objective.value, inSpans[place]!) }],
   );
   if (spans.length > 0) periods.push(period(record.scenario.objectives.availability!.value, outsideSpans));
-  const counts = { ...rows.result(), iterations, attempts };
+  const end = Math.min(record.recoveryWait?.loadedUntil ?? record.load!.to ?? Date.now(), sendingEnd(record));
+  const timeline = builder.until(end);
+  for (const { to, routes } of timeline.seconds)
+    for (const { unanswered } of routes.values())
+      if (unanswered > 0) rows.addUnanswered(unanswered, !disturbed.some(isIn(to)), record.nodes[0]?.url);
+  const counts = { ...rows.result(), iterations, attempts, timeline };
   return { ...counts, latencies: latencies(record, durations), periods: spans.length > 0 ? periods : undefined };
 }
 
@@ -181,8 +188,22 @@ class RequestRows {
       isTagged: tags[ADDRESS_TAG] !== undefined,
     };
     const key = Object.values(row).join('\n');
-    if (!this.#rows.has(key)) this.#rows.set(key, { ...row, all: 0, calm: 0, late: 0 });
+    if (!this.#rows.has(key)) this.#rows.set(key, { ...row, all: 0, calm: 0 });
     return this.#rows.get(key)!;
+  }
+
+  /** Their addresses are not known, so they count for the one that got the most requests. */
+  addUnanswered(count: number, isCalm: boolean, firstNode: string | undefined): void {
+    const row = this.#rows.getOrInsertComputed('unanswered', () => {
+      const [busiest] = [...this.#rows.values()]
+        .filter(({ isLoad }) => isLoad)
+        .sort((one, other) => other.all - one.all);
+      const { protocol = 'HTTP', address = firstNode, scenario = '' } = busiest ?? {};
+      const marks = { hasThreshold: this.#selectors.some(({ length }) => length === 0), isLoad: true, isTagged: false };
+      return { protocol, address, scenario, outcome: 'unanswered', ...marks, all: 0, calm: 0 };
+    });
+    row.all += count;
+    if (isCalm) row.calm += count;
   }
 
   result(): Pick<Traffic, 'requests' | 'outsideLoad' | 'isTagged'> {
@@ -210,13 +231,6 @@ function latencies({ scenario }: RunRecord, durations: Readonly<Record<string, R
     return tally ? [[name, { timed: tally.timed, inTime: Math.round(tally.timed - tally.slowerThan(value)) }]] : [];
   });
   return Object.fromEntries(entries);
-}
-
-/** The end of the last recovery, or that of the load if it did not go on for long enough to show that it was served again. */
-function lastRecovery({ load, faults }: RunRecord): number {
-  const { from, to = from } = load!;
-  const recoveredAt = Math.max(0, ...faults.map((fault) => fault.recoveredAt ?? to));
-  return recoveredAt > 0 && to - recoveredAt >= LATE_MS_MIN ? recoveredAt : to;
 }
 
 /** The times from each injection until the nodes were ready again, and the pauses of a resumed run, with margins. */

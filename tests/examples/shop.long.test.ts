@@ -103,7 +103,7 @@ describeWith('docker', canMakeStandIns())('the shop', () => {
     async () => {
       change('api/server.js', 'SELECT id, name', 'SELECT id, price');
       const { code, rows, results } = await sweep('redis');
-      expect(rows[0]!.findings).toEqual([expect.stringMatching(/of the requests failed before any fault/)]);
+      expect(rows[0]!.findings[0]).toMatch(/unhealthy before the fault: .* of the requests failed/);
       expect(results.slice(1)).toEqual(['kill none', 'slow none', 'failover none']);
       expect(code).not.toBe(0);
     },

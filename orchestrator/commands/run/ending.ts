@@ -197,6 +197,7 @@ const FAILURES = [
   ['exit', 'member', 'exited'],
   ['breakdown', 'member', 'crashed or did not recover'],
   ['recovery', 'fault', 'not recovered from'],
+  ['incident', 'incident', 'not recovered from'],
   ['history', 'checker', 'failed'],
 ] as const;
 

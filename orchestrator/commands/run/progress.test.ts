@@ -57,7 +57,7 @@ load       running for 1m (2.0 s)
 load       0:10 of 1:00  1000 operations, 100/s
 load       0:20 of 1:00  2000 operations, 100/s, 7 failed
 fault      0:25 dies: kill leader (node 2)
-fault      0:25 dies: the service recovered after 600ms
+fault      0:25 dies: the outage ended after 600ms
 settle     waiting 8s for the last metrics and checks
 `);
   });

@@ -287,7 +287,7 @@ function describeFault(
       const outages = outagesOf(outcome);
       const { from, to, of, isWait } = outages.find((outage) => outage.to === at) ?? outages.at(-1)!;
       if (outcome.impact === undefined) return `a probe succeeds${after(from, to)}`;
-      return `the service recovered${after(from, to)}${of === undefined ? '' : ` (${isWait ? 'slow answers' : 'outage'} of ${of})`}`;
+      return `the ${isWait ? 'wait' : 'outage'}${of === undefined ? '' : ` of ${of}`} ended${after(from, to)}`;
     }
     case 'healed':
       if (outcome.kind === 'upgrade') return `started again${after(injectedAt, healedAt)}`;

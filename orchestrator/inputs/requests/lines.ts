@@ -13,6 +13,7 @@ const COUNTERS: Readonly<Record<string, Kind>> = {
   dropped_iterations: 'dropped',
   checks: 'check',
   vus: 'users',
+  gameday_waiting: 'waiting',
 };
 const TIMERS: Readonly<Record<string, Kind>> = {
   ...Object.fromEntries(PROTOCOLS.map((protocol) => [TIMED_BY[protocol], protocol])),

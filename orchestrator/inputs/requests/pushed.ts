@@ -121,7 +121,8 @@ function added(kind: Kind, sum: RequestTally, last: Push | undefined): RequestTa
   }
   const tally = new RequestTally();
   tally.add(sum);
-  if (kind !== 'users' && last !== undefined && last.sum.count <= sum.count) tally.add(last.sum, -1);
+  const goesOn = last !== undefined && (kind === 'waiting' || last.sum.count <= sum.count);
+  if (kind !== 'users' && goesOn) tally.add(last.sum, -1);
   return tally;
 }
 

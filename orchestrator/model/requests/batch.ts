@@ -9,9 +9,9 @@ export const PROTOCOLS = Object.keys(TIMED_BY) as Protocol[];
 
 /**
  * An `operation` of Gameday's k6 library makes one `attempt` or more. `dropped` are the iterations that k6 did not start, and
- * `users` is the number of virtual users that are in an iteration.
+ * `users` is the number of virtual users that are in an iteration. `waiting` counts how many more HTTP requests began than ended.
  */
-export type Kind = Protocol | 'operation' | 'attempt' | 'check' | 'iteration' | 'dropped' | 'users';
+export type Kind = Protocol | 'operation' | 'attempt' | 'check' | 'iteration' | 'dropped' | 'users' | 'waiting';
 
 /** Requests of one kind and with the same tags. The first one ended at `from`, and the last one at `to`. */
 export interface Batch<Of extends Kind = Kind> {

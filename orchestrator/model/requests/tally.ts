@@ -36,7 +36,14 @@ export class RequestTally {
 
   /** The number of durations. */
   get timed(): number {
-    return [...this.buckets.values()].reduce((sum, count) => sum + count, 0);
+    let sum = 0;
+    for (const count of this.buckets.values()) sum += count;
+    return sum;
+  }
+
+  /** Returns the middle of each bucket in seconds, with the number of its durations. */
+  durations(): (readonly [seconds: number, times: number])[] {
+    return [...this.buckets].map(([bucket, times]) => [secondsAt(bucket - 0.5), times]);
   }
 
   /** Returns seconds, interpolated as `histogram_quantile` does. Null without durations. */

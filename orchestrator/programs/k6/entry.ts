@@ -63,7 +63,8 @@ export function entryFor(
   const isTagged = Object.values(others).some(Boolean) || mayHideAddresses(script);
   const tagger = `import { keepOutcomeTags, tagBy } from ${importSpecifier(join(own, 'addresses.ts'))};\n`;
   const tagging = `keepOutcomeTags(script.options);\ntagBy(${changes.isRouted ? '{}' : 'script.options?.hosts'});\n`;
-  return `${addressImports(changes, root)}${isTagged ? tagger : ''}import * as script from ${itself};
+  return `import ${importSpecifier(join(own, 'waiting.ts'))};
+${addressImports(changes, root)}${isTagged ? tagger : ''}import * as script from ${itself};
 import { counted } from ${importSpecifier(join(own, 'iterations.ts'))};
 ${changes.endsAtRecovery ? ownChecks(own) : ''}
 ${isTagged ? tagging : ''}const load = counted(script, ${changedOptions(changes)});

@@ -5,7 +5,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { INSPECT } from '../../../tools/k6/interface.ts';
 import { parseDuration } from '../../model/duration.ts';
 import { GamedayError } from '../../model/error.ts';
-import type { LoadPlan } from '../../model/scenario.ts';
+import type { Levels, LoadPlan } from '../../model/scenario.ts';
 import { entryWithoutLoneUsers } from './entry.ts';
 import type { K6Options } from './k6.ts';
 import { type Reading, read } from './reading.ts';
@@ -22,6 +22,7 @@ export interface Executor {
   readonly preAllocatedVUs?: number;
   readonly maxVUs?: number;
   readonly vus?: number;
+  readonly startVUs?: number;
   readonly iterations?: number;
   readonly maxDuration?: string;
 }
@@ -114,6 +115,18 @@ function atRate(scenarios: Inspection['scenarios'], ratePerSecond: number): Insp
 
 function peakRate({ rate = 0, startRate = 0, stages = [], timeUnit = '1s' }: Executor): number {
   return (1000 * Math.max(rate, startRate, ...stages.map(({ target = 0 }) => target))) / parseMs(timeUnit);
+}
+
+/** Returns the load that an executor asks for over time. One with a number of iterations is taken to go on until `limitMs`. */
+export function levelsOf(executor: Executor, limitMs: number): Levels {
+  const { rate, startRate = 0, vus = 1, startVUs = 1, stages, startTime, timeUnit = '1s' } = executor;
+  const hasRate = executor.executor.endsWith('-arrival-rate');
+  const levelOf = (count: number) => (hasRate ? (1000 * count) / parseMs(timeUnit) : count);
+  const first = levelOf(stages === undefined ? (rate ?? vus) : hasRate ? startRate : startVUs);
+  const corners: [number, number][] = [[parseMs(startTime), first]];
+  for (const { duration, target = 0 } of stages ?? [])
+    corners.push([corners.at(-1)![0] + parseMs(duration), levelOf(target)]);
+  return stages === undefined ? [...corners, [endMs(executor) || limitMs, first]] : corners;
 }
 
 function withLength(

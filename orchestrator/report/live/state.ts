@@ -56,7 +56,7 @@ export function liveState(input: StateInput): LiveState {
     whole: record === undefined ? { from: now - DAY_MS, to: now } : wholeRun(record, now),
     tiles: tilesOfReadings(readings).map((tile) => (hasCharts ? tile : { ...tile, value: '–', tone: 'plain' })),
     alerts: alertEntries(input),
-    faults: faultEntries(input),
+    faults: [...incidentEntries(input), ...faultEntries(input)],
     growth: readings.growth ?? [],
   };
 }
@@ -268,6 +268,23 @@ function alertEntry(input: StateInput, all: readonly Firing[]): Entry {
     span: { from, to: resolvedAt },
     runbook: input.runbooks.has(alert) ? `/runbooks/${encodeURIComponent(alert)}` : undefined,
   };
+}
+
+/** Returns entries for the latest incidents that no fault's entry describes. */
+function incidentEntries(input: StateInput): Entry[] {
+  const { incidents = [] } = input.record ?? {};
+  const listed = incidents.filter(({ cause, unready }) => cause !== 'fault' || unready !== undefined);
+  return listed
+    .toReversed()
+    .slice(0, FAULTS_LISTED)
+    .map(({ from, cause, fault, text, isOpen, ...incident }) => {
+      const to = isOpen ? undefined : incident.to;
+      const name = `incident ${{ fault: `under ${fault}`, load: 'after a rise in load', none: 'without a cause' }[cause]}`;
+      const state = isOpen
+        ? ({ badge: 'ongoing', tone: 'unsure' } as const)
+        : ({ badge: 'ended', tone: 'plain' } as const);
+      return { name, text, ...state, when: formatSpan(input, from, to), span: { from, to } };
+    });
 }
 
 /** Returns entries for the next fault, those in force, and the latest that have ended. */

@@ -255,7 +255,7 @@ test('a difference gives the clues its member and its time', async () => {
 });
 
 test('the clues look around the start of the worst incident', async () => {
-  const incident = { cause: 'none', symptoms: ['errors'], routes: [] } as const;
+  const incident = { cause: 'none', symptoms: ['errors'], routes: [], text: '' } as const;
   const incidents = [
     { ...incident, from: at(10), to: at(12) },
     { ...incident, from: at(30), to: at(60) },

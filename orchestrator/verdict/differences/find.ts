@@ -6,6 +6,7 @@ import { sendingEnd } from '../../model/early_end.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { shown } from '../../model/requests/names.ts';
 import { SCRAPE_MS } from '../../model/scrape_times.ts';
+import type { Timeline } from '../../model/timeline/timeline.ts';
 import { type AfterFault, compareAfterFault, type Ranked } from './after_fault.ts';
 import { filesElsewhere } from './disk.ts';
 import { Groups } from './groups.ts';
@@ -20,7 +21,7 @@ import {
 } from './growth.ts';
 import { compareIncident } from './in_incident.ts';
 import { logSignals } from './logs.ts';
-import type { Routes } from './routes.ts';
+import { routeSignals } from './routes.ts';
 import {
   exportedSignals,
   freshSampler,
@@ -43,7 +44,8 @@ export interface Sources {
   readonly api: Queries;
   readonly record: RunRecord;
   readonly runDirectory: string;
-  readonly routes: Routes;
+  /** Absent if k6 did not run to its end. */
+  readonly timeline: Timeline | undefined;
 }
 
 export interface Found extends Pick<AfterFault, 'use'> {
@@ -116,7 +118,7 @@ async function lookInIncidents(sources: Sources, end: number): Promise<Differenc
 type Sought = 'stops' | 'rises';
 
 async function readSignals(sources: Sources, compared: Compared, sought: Sought): Promise<Signals> {
-  const { api, record, runDirectory, routes } = sources;
+  const { api, record, runDirectory, timeline } = sources;
   const { cells } = compared;
   const groups = new Groups(record);
   const [sampleFresh, names] = await Promise.all([
@@ -131,7 +133,7 @@ async function readSignals(sources: Sources, compared: Compared, sought: Sought)
   ]);
   const usage = measured.flatMap(measuredSignal).map((signal) => withLimit(signal, measured));
   const signals = [...usage, ...exportedSignals(exported, groups, record), ...logged];
-  return { groups, signals, users, routes: routes.signals(cells) };
+  return { groups, signals, users, routes: routeSignals(timeline, cells) };
 }
 
 /** Looks at all exported series at a few moments, and returns the metrics that are worth a closer look. */
@@ -180,7 +182,7 @@ const EXPORTED: Readonly<Record<string, string>> = {
 
 /** Reads all that may grow. */
 export async function readWatched(
-  { api, record, routes }: Omit<Sources, 'runDirectory'>,
+  { api, record, timeline }: Omit<Sources, 'runDirectory'>,
   from: number,
   to: number,
 ): Promise<Watched> {
@@ -212,8 +214,8 @@ export async function readWatched(
     groups,
     levels: [...[...usage, ...summed(own)].map((signal) => withLimit(signal, measured)), ...filesElsewhere(measured)],
     links: signals.filter(({ source }) => source === 'link'),
-    routes: routes.signals(cells),
-    writtenPerSecond: routes.writes ? (1000 * sentBytes) / (to - from) : 0,
+    routes: routeSignals(timeline, cells),
+    writtenPerSecond: timeline?.writes ? (1000 * sentBytes) / (to - from) : 0,
     users,
   };
 }

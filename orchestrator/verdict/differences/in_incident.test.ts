@@ -7,7 +7,7 @@ import { listedDifferences } from './findings.ts';
 type Case = [name: string, run: Partial<InventedRun>, line: string];
 
 function incident(from: number, to: number, more: Partial<Incident> = {}): Incident {
-  return { from: at(from), to: at(to), cause: 'none', symptoms: ['errors'], routes: ['GET /items'], ...more };
+  return { from: at(from), to: at(to), cause: 'none', symptoms: ['errors'], routes: ['GET /items'], text: '', ...more };
 }
 
 const between = (from: number, to: number) => (usual: number, then: number) => (second: number) =>

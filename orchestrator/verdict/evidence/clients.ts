@@ -8,7 +8,7 @@ import { type EvidenceInput, failed, missing, type RawFinding, shown } from './i
 export function clientFindings({ record, differences }: EvidenceInput): RawFinding[] {
   const { clients, faults, scenario } = record;
   if (clients === undefined) return [missing('the load ended before the fault was healed')];
-  if (clients.noBaseline !== undefined) return [missing(clients.noBaseline)];
+  if (clients.noBaseline !== undefined) return [missing(clients.noBaseline + earlyExitText(record))];
   const { target, clientsServedAt, notBack } = faults[0]!;
   if ((clientsServedAt ?? notBack) === undefined) return [missing('the run ended before the recovery was judged')];
   if (clients.isNoticed) return [shown(`during the fault ${sawText(clients)}`)];
@@ -18,10 +18,9 @@ export function clientFindings({ record, differences }: EvidenceInput): RawFindi
   return [missing(`${doubt}: if it does, set \`may_go_unnoticed: true\``)];
 }
 
-/** Whether the load still failed at its end, although the nodes were ready, and no probe succeeded after that. */
-function isLeftUnserved({ impact, recoveredAt, serviceRecoveredAt }: FaultRecord): boolean {
-  const last = impact?.outages.at(-1);
-  return last?.isOpen === true && serviceRecoveredAt === undefined && last.to > (recoveredAt ?? last.to);
+function earlyExitText({ exits = [], faults }: RunRecord): string {
+  const exit = exits.find(({ at }) => at < faults[0]!.injectedAt!);
+  return exit === undefined ? '' : `; ${exit.name} ${exit.how}${exit.cause ? `, and its log says: ${exit.cause}` : ''}`;
 }
 
 /** Returns what speaks against the recovery from a fault. */
@@ -35,8 +34,6 @@ function objections(fault: FaultRecord, record: RunRecord): RawFinding[] {
   const subject = `the fault "${injectionName(fault)}" (${kind} ${target})`;
   if (record.clients?.noBaseline !== undefined) return [];
   if (notBack === undefined) {
-    if (objectives.recovery && fault.clientsServedAt === undefined && isLeftUnserved(fault))
-      return [missing(`the load ended before the service recovered from ${subject}`)];
     // In other scenarios the alert RecoveryTooSlow judges this, as their criteria say.
     const limitMs = load.endsAtRecovery ? objectives.recovery!.value * 1000 : Number.POSITIVE_INFINITY;
     if (clientsServedAt - healedAt <= limitMs) return [];

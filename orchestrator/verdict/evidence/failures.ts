@@ -2,7 +2,6 @@
 
 import { grouped } from '../../../basics/counted.ts';
 import type { Selector } from '../../inputs/rules/expression.ts';
-import type { RunRecord } from '../../model/record.ts';
 import { type LoadCheck, type LoadSummary, operationsOf, totalOf, usesLibrary } from '../../programs/k6/summary.ts';
 import { canFail } from '../thresholds.ts';
 import type { Requests } from '../traffic.ts';
@@ -10,6 +9,7 @@ import {
   type AlertFacts,
   alertsOnObjective,
   type EvidenceInput,
+  expectsFiringUnderLoad,
   isDrill,
   isWaived,
   type Load,
@@ -70,12 +70,7 @@ export function failureFindings(input: EvidenceInput, load: Load): RawFinding[] 
     return [...(isRead(input, 'operations') ? [] : failedOperations(load, most, next)), ...checks];
   const isHttpRead = isRead(input, 'requests');
   const rows = nodeResponses(record, load.traffic).filter(({ protocol }) => protocol !== 'HTTP' || !isHttpRead);
-  const failed = failedRequests(rows, load, most, next);
-  return [...(failed.length > 0 ? failed : deadAfterFaults(rows)), ...checks];
-}
-
-function expectsFiringUnderLoad({ scenario }: RunRecord): boolean {
-  return scenario.criteria.some(({ expect, during }) => expect === 'firing' && during === undefined);
+  return [...failedRequests(rows, load, most, next), ...checks];
 }
 
 const hasMatcherOn = ({ matchers }: Selector, ...labels: string[]) =>
@@ -136,27 +131,14 @@ function failedRequests(
     };
     const scenarios = Map.groupBy(rows, ({ scenario }) => scenario);
     const errors = [...scenarios].flatMap(([scenario, some]) => {
-      const failed = some.filter(({ outcome }) => outcome === 'error');
+      const failed = some.filter(({ outcome }) => outcome === 'error' || outcome === 'unanswered');
       return judge(some, failed, most, scenarios.size > 1 ? ` of k6's scenario "${scenario}"` : '');
     });
-    const unserved = rows.filter(({ outcome }) => outcome === 'error' || outcome === 'rejected');
+    const unserved = rows.filter(
+      ({ outcome }) => outcome === 'error' || outcome === 'unanswered' || outcome === 'rejected',
+    );
     return errors.length > 0 ? errors : judge(rows, unserved, rejectedMax);
   });
-}
-
-/**
- * Finds nodes that served nothing after the last fault. Failures in the seconds after a recovery are excused, and those
- * seconds may be all that is left of the load.
- */
-function deadAfterFaults(all: readonly Requests[]): RawFinding[] {
-  const rows = all.filter(({ hasThreshold }) => !hasThreshold);
-  return [...Map.groupBy(rows, ({ address }) => address)]
-    .filter(([, some]) => sum(some, 'late') > FAILED_FEW && sum(served(some), 'late') === 0)
-    .map(([address, some]) =>
-      missing(
-        `${address} served none of its ${sum(some, 'late')} requests after the last fault: if it needs more time, make the load longer`,
-      ),
-    );
 }
 
 /** Judges each check separately, so that one that always fails cannot hide among others that pass. */

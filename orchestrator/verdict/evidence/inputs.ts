@@ -8,7 +8,6 @@ import type { RunRecord } from '../../model/record.ts';
 import { objectiveMetricName } from '../../model/scenario.ts';
 import type { SpeedDependence } from '../../model/speed.ts';
 import type { CriterionResult, Span } from '../../model/verdict.ts';
-import type { Seconds } from '../blocked.ts';
 import type { Found } from '../differences/find.ts';
 import type { MachineSeries } from '../inputs.ts';
 import type { K6Output } from '../k6_output.ts';
@@ -26,8 +25,6 @@ export interface AlertFacts {
 /** Everything that k6 reported about a completed load. */
 export interface Load extends K6Output {
   readonly traffic: Traffic;
-  /** Present if the run has blocked something. */
-  readonly seconds?: Seconds['all'] | undefined;
 }
 
 export interface EvidenceInput {
@@ -112,4 +109,8 @@ export function isWaived({ record, results }: EvidenceInput, alert: string): boo
 /** Whether the scenario is a drill, which judges only the alerts that it names and may break everything else. */
 export function isDrill({ scenario }: RunRecord): boolean {
   return scenario.notJudged?.some(({ alert }) => alert === OTHERS) === true;
+}
+
+export function expectsFiringUnderLoad({ scenario }: RunRecord): boolean {
+  return scenario.criteria.some(({ expect, during }) => expect === 'firing' && during === undefined);
 }

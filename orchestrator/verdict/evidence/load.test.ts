@@ -186,18 +186,6 @@ describe('failures that nothing judges', () => {
     expect(redirected({ all: 60 }, { all: 60, address: OTHER, outcome: 'error' })).toEqual(one(/^60 of 120 HTTP/));
   });
 
-  test('a node has to serve again after the last fault', () => {
-    const serving = (late: number) =>
-      reasons({
-        requests: [
-          { all: 80, late },
-          { all: 40, outcome: 'error', calm: 0, late: 20 },
-        ],
-      });
-    expect(serving(0)).toEqual(one(/served none of its 20 requests after the last fault/));
-    expect(serving(5)).toEqual([]);
-  });
-
   test('operations of the library', () => {
     expect(reasons(operations(120, 72))).toEqual(one(/^48 of 120 operations failed/));
     expect(reasons({ ...operations(120, 72), traffic: { iterations: { all: 120, calm: 70 } } })).toEqual([]);

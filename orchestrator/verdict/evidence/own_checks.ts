@@ -5,7 +5,7 @@
 import { listText } from '../../../basics/list_text.ts';
 import { isOnService, parseThreshold, type SampledThreshold, type ThresholdSample } from '../../model/k6_thresholds.ts';
 import type { RunRecord } from '../../model/record.ts';
-import { FAILED_FEW } from '../../model/requests/way_back.ts';
+import { FAILED_FEW } from '../../model/timeline/stretches.ts';
 import { totalOf } from '../../programs/k6/summary.ts';
 import { canFail, crossedFindings } from '../thresholds.ts';
 import { type EvidenceInput, failed, isLeftOpen, type Load, missing, type RawFinding, shown } from './inputs.ts';

@@ -134,13 +134,19 @@ function protocolFinding(
   if (count === sum(rows)) return shown(`${what}: all served`);
   const having = (wanted: Outcome) => sum(rows.filter(({ outcome }) => outcome === wanted));
   const redirected = sum(served(rows)) - count;
-  const parts = Object.entries({ served: count, redirected, rejected: having('rejected'), failed: having('error') });
+  const parts = Object.entries({
+    served: count,
+    redirected,
+    rejected: having('rejected'),
+    failed: having('error'),
+    'never answered': having('unanswered'),
+  });
   const outcomes = parts.flatMap(([word, some]) => (some > 0 ? `${some.toLocaleString('en')} ${word}` : [])).join(', ');
   if (count > 0) return shown(`${what}: ${outcomes}`);
   let next = 'see the logs of the nodes and of k6';
   if (redirected > 0 && having('error') + having('rejected') === 0)
     next = 'if the redirect is the expected response, set `maxRedirects: 0`';
-  else if (protocol === 'HTTP' && having('error') === 0)
+  else if (protocol === 'HTTP' && having('error') + having('unanswered') === 0)
     next = 'if their status is expected, say so with `http.expectedStatuses`';
   return missing(`none of the ${what} succeeded (${outcomes}): ${next}`);
 }

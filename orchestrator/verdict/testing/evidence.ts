@@ -42,7 +42,6 @@ export function inputOf(given: Given = {}): EvidenceInput {
       hasThreshold: false,
       all,
       calm: all,
-      late: 0,
       ...row,
     })),
     outsideLoad: [],

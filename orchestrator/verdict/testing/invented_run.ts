@@ -7,8 +7,8 @@ import { appendStampedLog } from '../../files/log_marks.ts';
 import type { FaultRecord, RunRecord } from '../../model/record.ts';
 import { RequestTally } from '../../model/requests/tally.ts';
 import type { Incident } from '../../model/timeline/incident.ts';
+import { TimelineBuilder } from '../../model/timeline/timeline.ts';
 import { findDifferences, type Sources } from '../differences/find.ts';
-import { Routes } from '../differences/routes.ts';
 
 type OfSecond = (second: number) => number;
 
@@ -39,7 +39,7 @@ export async function withInventedRun<T>(run: InventedRun, work: (sources: Sourc
   try {
     const record = recordOf(run);
     await writeLogs(run, join(runDirectory, 'logs'));
-    return await work({ api: apiOf(run), record, runDirectory, routes: routesOf(run, record) });
+    return await work({ api: apiOf(run), record, runDirectory, timeline: timelineOf(run, record) });
   } finally {
     await rm(runDirectory, { recursive: true, force: true });
   }
@@ -129,14 +129,15 @@ async function writeLogs({ logs = {}, seconds, members }: InventedRun, directory
   }
 }
 
-function routesOf({ requests = { 'GET /items': () => 10 }, latency, seconds }: InventedRun, record: RunRecord): Routes {
-  const routes = new Routes(record);
+function timelineOf({ requests = { 'GET /items': () => 10 }, latency, seconds }: InventedRun, record: RunRecord) {
+  const builder = new TimelineBuilder(() => record);
   for (const [route, countAt] of Object.entries(requests))
     for (let second = 0; second < seconds; second++) {
       const [method, name] = route.split(' ') as [string, string];
-      const to = at(second + 0.5);
-      const tally = new RequestTally(countAt(second), 0, countAt(second) * (latency?.(second, route) ?? 0.01));
-      routes.add({ kind: 'http', tags: { method, name, scenario: 'default' }, startedAt: to, from: to, to, tally });
+      const took = latency?.(second, route) ?? 0.01;
+      const to = at(second + 0.5 + took);
+      const tally = new RequestTally(countAt(second), 0, countAt(second) * took).addDuration(took, countAt(second));
+      builder.add({ kind: 'http', tags: { method, name, scenario: 'default' }, startedAt: to, from: to, to, tally });
     }
-  return routes;
+  return builder.until(at(seconds));
 }

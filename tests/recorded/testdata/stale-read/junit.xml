@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="gameday" tests="30" failures="1" errors="1" time="35.342">
-  <testsuite name="gameday.shop.shop-smoke" tests="30" failures="1" errors="1" time="35.342" skipped="25" timestamp="2027-01-05T21:51:36" hostname="linux-x64">
+<testsuites name="gameday" tests="31" failures="1" errors="2" time="35.342">
+  <testsuite name="gameday.shop.shop-smoke" tests="31" failures="1" errors="2" time="35.342" skipped="25" timestamp="2027-01-05T21:51:36" hostname="linux-x64">
     <properties>
       <property name="run" value="20270105T215136Z-shop-smoke-1da8"/>
       <property name="seed" value="1782821667"/>
@@ -17,6 +17,7 @@ active faults: none</failure></testcase>
     <testcase classname="gameday.shop.shop-smoke" name="ShopNodeDown silent" time="12.753"></testcase>
     <testcase classname="gameday.shop.shop-smoke" name="ShopErrors silent" time="12.753"></testcase>
     <testcase classname="gameday.shop.shop-smoke" name="the run as a whole, 1" time="0.000"><error type="inconclusive" message="10 of 79 operations failed, and no alert or threshold covers that: set the `availability` objective">10 of 79 operations failed, and no alert or threshold covers that: set the `availability` objective</error></testcase>
+    <testcase classname="gameday.shop.shop-smoke" name="the run as a whole, 2" time="0.000"><error type="inconclusive" message="the run does not show the service healthy at its end: from +0:06 on, without a fault or a rise in load: 30 % of the operations failed; make the load longer">the run does not show the service healthy at its end: from +0:06 on, without a fault or a rise in load: 30 % of the operations failed; make the load longer</error></testcase>
     <testcase classname="gameday.shop.shop-smoke" name="AvailabilityBelowObjective" time="0.000"><skipped>the scenario has no objective `availability`</skipped></testcase>
     <testcase classname="gameday.shop.shop-smoke" name="RecoveryTooSlow" time="0.000"><skipped>the scenario has no objective `recovery`</skipped></testcase>
     <testcase classname="gameday.shop.shop-smoke" name="TwoLeaders" time="0.000"><skipped>it needs gameday_role_leader, but the manifest of shop has no `connect`</skipped></testcase>

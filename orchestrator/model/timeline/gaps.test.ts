@@ -2,8 +2,8 @@ import { describe, expect, test } from '@jest/globals';
 import { Prng } from '../../../basics/prng.ts';
 import type { FaultRecord } from '../record.ts';
 import { clientsText, recoveryOf } from '../recovery.ts';
-import { outagesOfFault } from './blame.ts';
-import { type Ended, OutageFinder } from './outages.ts';
+import { outagesByFault } from './causes.ts';
+import { type Ended, GapFinder } from './gaps.ts';
 
 type Answer = (second: number) => { readonly fails?: boolean; readonly seconds?: number } | undefined;
 
@@ -43,12 +43,14 @@ function pushed(requests: readonly Ended[]): Ended[] {
   });
 }
 
+const outagesOf = (finder: GapFinder, faults = [FAULT]) =>
+  outagesByFault(faults, finder.gaps(FAULT.injectedAt!)).get(faults[0]!)!;
+
 function outages(requests: readonly Ended[], faults = [FAULT], blurMs = 0): string[] {
-  const finder = new OutageFinder(blurMs);
+  const finder = new GapFinder(blurMs);
   for (const request of requests) finder.add(request);
-  finder.learnUsual(FAULT.injectedAt!);
   const second = (ms: number) => Math.round(ms / 100) / 10;
-  return outagesOfFault(faults[0]!, faults, finder.gaps()).map(({ from, to, of, isOpen }) =>
+  return outagesOf(finder, faults).map(({ from, to, of, isOpen }) =>
     [`${second(from)}-${second(to)}`, of, isOpen && 'open'].filter(Boolean).join(' '),
   );
 }
@@ -115,15 +117,11 @@ test('waits do not add up, but one after the heal counts', () => {
   expect(outages(load(slow))).toEqual(['15-18', '24-26.5']);
 });
 
-test('a paused k6 sees no outage', () => {
-  expect(outages(load(hanging(10, 20)), [{ ...FAULT, kind: 'silence', target: 'load' }])).toEqual([]);
-});
-
 test('a stall long after the recovery counts with its length, and a relapse from the heal', () => {
   const judgedSeconds = (answer: Answer) => {
-    const finder = new OutageFinder(0);
+    const finder = new GapFinder(0);
     for (const request of load(answer)) finder.add(request);
-    const impact = { outages: outagesOfFault(FAULT, [FAULT], finder.gaps()), failed: 0, counted: 'requests' } as const;
+    const impact = { outages: outagesOf(finder), failed: 0, counted: 'requests' } as const;
     return Math.round(recoveryOf({ ...FAULT, impact }, []).judgedMs / 1000);
   };
   expect([judgedSeconds(hanging(45, 48)), judgedSeconds(failing(45, 48))]).toEqual([3, 28]);
@@ -142,14 +140,13 @@ test.each<[string, Answer]>([
   ['is a long wait', hanging(2, 57)],
   ['is absent, while one request hangs', (at) => (at === 2 ? { seconds: 55 } : {})],
 ])('settling drops old requests, and keeps an outage that %s', (_, answer) => {
-  const finder = new OutageFinder(0);
+  const finder = new GapFinder(0);
   for (const request of [...load(answer), ...load((at) => ({ fails: at === 1 }), 'reads')]) finder.add(request);
-  const spans = () => finder.gaps().map(({ failed, ...gap }) => ({ ...gap, hasFailed: failed > 0 }));
+  const spans = () => finder.gaps(0).map(({ failed, ...gap }) => ({ ...gap, hasFailed: failed > 0 }));
   const before = spans();
-  finder.settle(40_000);
-  finder.settle(50_000);
+  finder.settle(40_000, 0);
+  finder.settle(50_000, 0);
   expect(spans()).toEqual(before);
-  expect(finder.failuresOf([{ from: 0, to: 1500 }])).toEqual([0]);
 });
 
 test.each<[Answer, string]>([
@@ -157,10 +154,10 @@ test.each<[Answer, string]>([
   [failing(10, 14), 'outage for 4 s'],
   [(at) => (at < 15 ? failing(10, 12) : hanging(16, 19))(at), 'outage for 2 s, slow answers for 3 s'],
 ])('only a time with failed requests is called an outage (%#)', (answer, text) => {
-  const finder = new OutageFinder(0);
+  const finder = new GapFinder(0);
   for (const request of load((at) => ({ seconds: 0, ...answer(at) }))) finder.add(request);
-  const [failed = 0] = finder.failuresOf([{ from: 0, to: 60_000 }]);
-  const impact = { outages: outagesOfFault(FAULT, [FAULT], finder.gaps()), failed, counted: 'requests' } as const;
+  const failed = load(answer).filter(({ bad }) => bad).length;
+  const impact = { outages: outagesOf(finder), failed, counted: 'requests' } as const;
   expect(clientsText({ ...FAULT, impact })).toBe(text);
 });
 

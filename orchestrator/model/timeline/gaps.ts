@@ -3,11 +3,15 @@
 import type { Outage } from '../impact.ts';
 import { intersect, lengthOf, longest, union } from '../spans.ts';
 import type { Span } from '../verdict.ts';
-import type { Tally } from './tallies.ts';
 
-/** A tally with the time at which its first request began. One without counts only shows that a request waited. */
-export interface Ended extends Tally {
+/** Requests of one name that ended from `since` to `at`. The first began at `from`. Without counts, they only waited. */
+export interface Ended {
+  readonly name: string;
   readonly from: number;
+  readonly since?: number;
+  readonly at: number;
+  readonly good: number;
+  readonly bad: number;
 }
 
 export interface Gap extends Outage {
@@ -43,72 +47,43 @@ const KINDS_MAX = 50;
 /** A gap is judged by the requests before it too, so these are kept for so long. */
 const LOOK_BACK_MS = 30_000;
 
-export class OutageFinder {
+export class GapFinder {
   readonly #blurMs: number;
   readonly #all: Track;
   readonly #kinds = new Map<string, Track>();
   /** The gaps that began before `#settledUntil`. */
   #settled: Gap[] = [];
   #settledUntil = 0;
-  /** When the latest request ended; 0 before the first. */
-  lastAt = 0;
 
-  /** @param blurMs how much earlier than its `at` the requests of a tally may have ended */
+  /** @param blurMs how much earlier than its `at` the requests of one `Ended` may have ended */
   constructor(blurMs: number) {
     this.#blurMs = blurMs;
     this.#all = new Track(blurMs);
   }
 
   add(ended: Ended): void {
-    if (ended.isRejected) return;
-    const { name, at, good } = ended;
+    const { name, good } = ended;
     // A kind that has never worked has no outage.
     if (good > 0 && !this.#kinds.has(name) && this.#kinds.size < KINDS_MAX)
       this.#kinds.set(name, new Track(this.#blurMs));
     this.#kinds.get(name)?.add(ended);
     this.#all.add(ended);
-    this.lastAt = Math.max(this.lastAt, at);
-  }
-
-  /** Takes the pace before this time as the usual one. */
-  learnUsual(before: number): void {
-    for (const track of [this.#all, ...this.#kinds.values()]) track.learnUsual(before);
-  }
-
-  forget(before: number): void {
-    this.#settled = this.#settled.filter(({ to }) => to >= before);
-    this.#dropRequests(before);
   }
 
   /** Keeps only the gaps of the time before `until`, and no longer its requests. */
-  settle(until: number): void {
-    this.#settled = this.gaps().filter(({ from }) => from < until);
+  settle(until: number, usualUntil: number): void {
+    this.#settled = this.gaps(usualUntil).filter(({ from }) => from < until);
     this.#settledUntil = until;
-    this.#dropRequests(until - LOOK_BACK_MS);
+    for (const track of [this.#all, ...this.#kinds.values()]) track.forget(until - LOOK_BACK_MS);
   }
 
-  #dropRequests(before: number): void {
-    for (const track of [this.#all, ...this.#kinds.values()]) track.forget(before);
-  }
-
-  /** Whether a request succeeded within the span. */
-  hasServed({ from, to }: Span): boolean {
-    return this.#all.slots().some(({ good, at }) => good > 0 && from <= at && at <= to);
-  }
-
-  /** Counts the failed requests of each span. One that was under way in several counts for the one that began last. */
-  failuresOf(spans: readonly Span[]): number[] {
-    const counts = spans.map(() => 0);
-    const inOrder = [...spans.entries()].sort(([, one], [, other]) => one.from - other.from);
-    for (const slot of this.#all.slots().filter(({ bad }) => bad > 0)) {
-      const [place] = inOrder.findLast(([, { from, to }]) => slot.lastBadAt >= from && slot.from <= to) ?? [];
-      if (place !== undefined) counts[place]! += slot.bad;
-    }
-    return counts;
-  }
-
-  /** Returns the gaps of the whole load and of each kind of request, in order. Those that overlap are one. */
-  gaps(): Gap[] {
+  /**
+   * Returns the gaps of the whole load and of each kind of request, in order. Those that overlap are one.
+   * @param usualUntil the pace before this time is the usual one
+   */
+  gaps(usualUntil: number): Gap[] {
+    if (this.#settledUntil === 0)
+      for (const track of [this.#all, ...this.#kinds.values()]) track.learnUsual(usualUntil);
     const recent = this.#recentGaps().filter(({ to }) => to > this.#settledUntil);
     const [head, tail] = [this.#settled.at(-1), recent[0]];
     if (head === undefined || tail === undefined || tail.from >= head.to) return [...this.#settled, ...recent];

@@ -1,0 +1,52 @@
+/** The load that a run asks for over time, and whether a rise of it explains an incident. Pure. */
+import { PROFILES, rateAt } from '../../../loadtests/profiles.ts';
+import { loadedMs, type RunRecord } from '../record.ts';
+import type { Levels } from '../scenario.ts';
+
+/** A system that has served a level for this long can take it. */
+const PROVEN_MS = 5000;
+/** A level is a peak if it is this many times the median. */
+const PEAK_FACTOR = 1.2;
+const STEP_MS = 250;
+const MEDIAN_OF = 101;
+
+/** Returns iterations a second, or virtual users for an executor without a rate. It is constant if the plan is not known. */
+export function offeredAt(record: RunRecord, at: number): number {
+  const { own, profile, ratePerSecond, durationMs, segmentMs = durationMs } = record.scenario.load;
+  const elapsedMs = Math.max(0, Math.min(loadedMs(record, at), durationMs - 1));
+  const ms = elapsedMs % segmentMs || 0;
+  if (own?.levels !== undefined) return own.levels.reduce((sum, levels) => sum + levelAt(levels, ms), 0);
+  if (!Object.hasOwn(PROFILES, profile)) return 1;
+  const segment = Math.floor(elapsedMs / segmentMs);
+  return rateAt({ profile, ratePerSecond, durationSeconds: segmentMs / 1000, segment }, ms / 1000);
+}
+
+export function levelAt(levels: Levels, ms: number): number {
+  const next = levels.findIndex(([at]) => at > ms);
+  if (next <= 0) return 0;
+  const [[from, before], [to, after]] = [levels[next - 1]!, levels[next]!];
+  return before + ((after - before) * (ms - from)) / (to - from);
+}
+
+/**
+ * Returns undefined if the load had not risen when an incident began. Otherwise `relievedAt` is when it was back at the level
+ * that the system had served.
+ */
+export function riseAt(record: RunRecord, onset: number, end: number): { readonly relievedAt?: number } | undefined {
+  const level = (at: number) => offeredAt(record, at);
+  const start = record.load!.from;
+  const recent = Array.from({ length: (PROVEN_MS + 2000) / STEP_MS }, (_, step) => onset - PROVEN_MS + step * STEP_MS);
+  const peakAt = recent.reduce((highest, at) => (level(at) > level(highest) ? at : highest));
+  const all = Array.from({ length: MEDIAN_OF }, (_, step) => level(start + ((end - start) * step) / MEDIAN_OF));
+  const median = all.sort((one, other) => one - other)[Math.floor(MEDIAN_OF / 2)]!;
+  const earlier = recent.filter((at) => at <= peakAt).map(level);
+  const proven = 1.01 * Math.min(...earlier, ...(level(peakAt) > PEAK_FACTOR * median ? [median] : []));
+  if (level(peakAt) <= proven) return undefined;
+  for (let at = peakAt; at < end; at += STEP_MS) if (level(at) <= proven) return { relievedAt: Math.round(at) };
+  return {};
+}
+
+/** Whether the load is clearly higher at the later time. */
+export function hasRisen(record: RunRecord, earlier: number, later: number): boolean {
+  return offeredAt(record, later) > PEAK_FACTOR * offeredAt(record, earlier);
+}
