@@ -175,7 +175,7 @@ export interface SystemMetrics {
   readonly job?: string;
   /** The scrape interval, at most 60. @defaultValue `1` */
   readonly intervalSeconds?: number;
-  /** If set alone, it also sets the interval. @defaultValue the interval, which is also the maximum */
+  /** At most the interval. If set alone, it also sets the interval. @defaultValue that of your `prometheus.yml`, or `10` */
   readonly timeoutSeconds?: number;
   /**
    * Maps the metric names of the shared rules to PromQL: `{ raft_has_leader: 'etcd_server_has_leader' }`. `up`,
@@ -316,7 +316,8 @@ export interface SystemManifest {
    * How nodes are scraped. Omit it if they only push metrics.
    *
    * Gameday reads the Prometheus text format, unless `Content-Type` names OpenMetrics or protobuf. It stores native
-   * histograms and their classic buckets, and ignores timestamps. A node whose scrape times out counts as down.
+   * histograms and their classic buckets. A node is down if its page
+   * [takes longer than the timeout](metrics.md#slow-pages). With `timeoutSeconds`, a page's own timestamps are ignored.
    *
    * With a longer interval, faults must last one interval longer, and a rule's range must still span four scrapes, or
    * its criteria are inconclusive.
@@ -430,7 +431,7 @@ export interface SystemManifest {
     /** Grafana JSON files, which the report also draws. @see `docs/reference/reports.md#your-own-dashboards` */
     readonly dashboards?: readonly string[];
     /**
-     * A `prometheus.yml` whose `otlp` and `out_of_order_time_window` apply to pushed metrics.
+     * A `prometheus.yml` whose `otlp` and `out_of_order_time_window` apply to pushed metrics, and its `scrape_timeout` to the nodes.
      * @defaultValue `compose.prometheus`
      */
     readonly prometheus?: string;

@@ -42,6 +42,7 @@ const RAW_OUTPUT: Readonly<Record<string, string>> = {
   'orchestrator/backends/kubernetes/pods/node_main.ts': "writes a pod's log",
   'orchestrator/backends/kubernetes/pods/runner_main.ts': "writes a pod's log",
   'orchestrator/backends/kubernetes/pods/link_main.ts': 'answers the orchestrator',
+  'orchestrator/run/prometheus/proxy/main.ts': 'answers the orchestrator',
   'orchestrator/members/bridge/program/main.ts': "writes the bridge's log",
   'orchestrator/members/bridge/program/hook_main.ts': "writes a hook's log",
   'orchestrator/load/speed_program.ts': 'answers the orchestrator',

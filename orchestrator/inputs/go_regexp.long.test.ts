@@ -5,7 +5,8 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { until } from '../../basics/until.ts';
 import type { Prometheus } from '../programs/prometheus/server.ts';
-import { type ScrapeProxy, startScrapeProxy } from '../run/prometheus/scrape_proxy.ts';
+import type { ScrapeProxy } from '../run/prometheus/proxy/start.ts';
+import { startProxyIn } from '../run/prometheus/proxy/testing/proxy.ts';
 import { startScraper } from '../testing/prometheus.ts';
 import { relabelled } from './compose/scrape_relabelling.ts';
 import { labelMatchers } from './rules/expression.ts';
@@ -57,7 +58,7 @@ let refuser: ScrapeProxy;
 let prometheus: Prometheus;
 
 beforeAll(async () => {
-  refuser = await startScrapeProxy(new Map());
+  refuser = await startProxyIn(directory, {});
   const groups = TARGETS.map((labels) => ({ targets: ['api:80'], labels }));
   const settings = { static_configs: groups, proxy_url: refuser.url };
   const jobs = [

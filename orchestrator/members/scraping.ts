@@ -18,4 +18,5 @@ export interface ScrapedContainers {
   publishedPort(place: ReplicaPort): number | undefined;
   ipOf(container: Replica): string | undefined;
   isStopped(container: Replica): boolean;
+  isRunning(container: Replica): boolean;
 }

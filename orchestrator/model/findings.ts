@@ -21,6 +21,7 @@ export type FindingKind =
 /** A cause outside the system, which makes a finding inconclusive. */
 export type Excuse =
   | 'blocked host'
+  // Only in runs before 0.7.0.
   | 'scrape timeout'
   | 'left out'
   | 'monitoring gap'

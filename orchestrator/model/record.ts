@@ -22,7 +22,7 @@ import type { CapacityRecord, PeakRecord } from './peak.ts';
 import type { PushLoss, PushRecord } from './pushes.ts';
 import type { RoutesRecord } from './routes.ts';
 import { describeParameters, type FaultParameters, type FaultPlan, type Scenario } from './scenario.ts';
-import type { UnscrapedTarget } from './scrape_targets.ts';
+import type { MissedScrapes, UnscrapedTarget } from './scrape_targets.ts';
 import type { ShardMap } from './shards.ts';
 import type { Incident } from './timeline/incident.ts';
 import type { NodeVersion, UpgradedNode } from './upgrades.ts';
@@ -181,7 +181,9 @@ export interface RunRecord {
   readonly pushed?: PushRecord;
   /** Absent if the team's own stack takes all pushes, and in older records. */
   readonly lostAtHome?: readonly PushLoss[];
-  /** A sentence for each node whose scrapes timed out outside faults; absent if there is none. */
+  /** The times in which a slow metrics page left a target without scrapes; absent if there are none. */
+  readonly missedScrapes?: readonly MissedScrapes[];
+  /** Only before 0.7.0: a sentence for each node whose scrapes timed out outside faults. */
   readonly slowPages?: readonly string[];
   /** The version that all nodes reported, if the manifest has `release`. */
   readonly release?: string;

@@ -1,4 +1,15 @@
-/** The targets of a team's `prometheus.yml` in a run's record. */
+/** The targets of a team's `prometheus.yml` in a run's record, and the scrapes that a run has missed. */
+
+import type { Span } from './verdict.ts';
+
+/** The name of the proxy among the processes of a run. */
+export const SCRAPE_PROXY = 'scrape proxy';
+
+/** A time without samples of a target, in which the run waited for its page. */
+export interface MissedScrapes extends Span {
+  readonly job: string;
+  readonly instance: string;
+}
 
 /** A target that has no series in the run. */
 export interface UnscrapedTarget {

@@ -6,6 +6,7 @@ export const SCRAPE_MS = 1000;
 
 export interface ScrapeTimes {
   readonly intervalMs: number;
+  /** How long the run's Prometheus waits. Unless the manifest sets it, the scrape proxy waits on for the team's timeout. */
   readonly timeoutMs: number;
   /** How much later the last scrape of a run arrives than with the default interval and timeout. */
   readonly lateMs: number;

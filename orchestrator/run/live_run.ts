@@ -31,7 +31,7 @@ import { absencesOf, changesMembers } from '../model/membership.ts';
 import { remainingNodes } from '../model/permanent_faults.ts';
 import { RUN_FILES } from '../model/record.ts';
 import { missesRecovery } from '../model/recovery.ts';
-import { QUERY_OFFSET_MS, RESULTS_SEEN_MS, type ScrapeTimes, scrapeTimes } from '../model/scrape_times.ts';
+import { QUERY_OFFSET_MS, RESULTS_SEEN_MS, scrapeTimes } from '../model/scrape_times.ts';
 import { Rehearsal } from '../programs/alertmanager/rehearsal.ts';
 import { pidsExceptK6, splitCores } from '../programs/k6/own_core.ts';
 import type { ProcessRegistry } from '../programs/process/registry.ts';
@@ -52,8 +52,9 @@ import { writePrometheusFiles, writeTargets } from './prometheus/files.ts';
 import { configureReceivers, keepOwnSeriesPlain, receiverFeatures } from './prometheus/receivers.ts';
 import { RemoteCopy } from './prometheus/remote_copy.ts';
 import { rewriterOf } from './prometheus/run_rules.ts';
-import { delayRules, slowPages, targetsOfRun, unboundedSeries, untilScraped } from './prometheus/scrape.ts';
+import { delayRules, targetsOfRun, unboundedSeries, untilScraped } from './prometheus/scrape.ts';
 import { removeScrapeCredentials, scrapeWithCredentials } from './prometheus/scrape_credentials.ts';
+import { Scraping } from './prometheus/scraping.ts';
 import { TeamScrapes } from './prometheus/team_scrapes.ts';
 import { explainRefusal, noTargetAnswers, targetChanges, untilTeamScraped, withDead } from './prometheus/team_start.ts';
 import { Pushes } from './pushes.ts';
@@ -102,6 +103,7 @@ class LiveRun {
   #teamNodes = Number.NaN;
   #measuringHealthy: Promise<void> | undefined;
   readonly #pushes: Pushes;
+  readonly #scraping: Scraping;
 
   constructor(context: RunContext) {
     const { options, journal, registry, tools } = context;
@@ -111,6 +113,7 @@ class LiveRun {
     this.#tools = tools;
     this.#registry = registry;
     this.#pushes = new Pushes(context);
+    this.#scraping = new Scraping(context);
     this.#logClock = new LogClock(join(journal.directory.path, RUN_FILES.logs));
     this.#copy = options.remoteWrite && new RemoteCopy(options.remoteWrite, journal.directory);
     this.#rehearsal =
@@ -240,14 +243,16 @@ class LiveRun {
     const { path } = this.#journal.directory;
     this.#ownRules = await readOwnRules(home, manifest.files.rules);
     const files = ruleFilesOfRun(root, home, manifest.files.rules, scenario);
-    const addTeamJobs = await this.#startTeamScrapes();
-    const features = receiverFeatures(this.experiment.cluster.scrapedContainers?.layout);
+    const { cluster } = this.experiment;
+    this.#planTeamScrapes();
+    const addProxy = await this.#scraping.start(cluster, this.#team);
+    const features = receiverFeatures(cluster.scrapedContainers?.layout);
     const change = (document: Document) => {
-      addTeamJobs?.(document);
       delayRules(document, manifest.metrics);
       configureReceivers(document, manifest, home);
       keepOwnSeriesPlain(document, features);
       scrapeWithCredentials(document, manifest, path);
+      addProxy(document);
       this.#copy?.configure(document);
       this.#rehearsal?.configure(document);
     };
@@ -267,6 +272,7 @@ class LiveRun {
       environment: { ...this.#registry.environment(), ...trustForGo(process.env, () => path) },
       onProcess: (pid) => this.#registry.add('prometheus', pid),
     }).catch(explainRefusal);
+    this.#scraping.follow(this.#prometheus.url, cluster, this.#team);
   }
 
   /** Starts Prometheus afresh, since the failed scrapes would show the rules nodes that are down. */
@@ -281,16 +287,15 @@ class LiveRun {
     await this.#awaitScrapes();
   }
 
-  async #startTeamScrapes(): Promise<((document: Document) => void) | undefined> {
+  #planTeamScrapes(): void {
     const { scrapedContainers } = this.experiment.cluster;
-    if (scrapedContainers === undefined) return undefined;
+    if (scrapedContainers === undefined) return;
     const sources = [...this.#ownRules, ...seriesRules(this.#options.loaded.manifest)];
     const rules = sources.flatMap((source) => readRuleFile(source).groups.flatMap((group) => group.rules));
     this.#team = new TeamScrapes(scrapedContainers, rules, (span) =>
       this.#journal.update({ undiscovered: [...(this.#journal.record.undiscovered ?? []), span] }),
     );
     this.#journal.update(this.#team.facts(this.#journal.record.nodes));
-    return this.#team.start();
   }
 
   async #awaitTeamScrapes(team: TeamScrapes): Promise<void> {
@@ -330,6 +335,7 @@ class LiveRun {
     this.#ownRules = await readOwnRules(home, manifest.files.rules);
     for (const fault of this.#journal.record.faults) this.#metrics.fault(fault);
     this.#writeTargets();
+    this.#scraping.follow(this.#prometheus!.url, this.experiment.cluster, undefined);
   }
 
   /** Starts what receives the nodes' telemetry. */
@@ -372,7 +378,7 @@ class LiveRun {
     this.#pushes.assertMetrics();
     if (this.#prometheus?.hasEnded())
       broken.push('Prometheus stopped before the run was over: see logs/prometheus.log');
-    else await this.#noteSlowPages(times);
+    else await this.#warnOfUnboundedSeries();
     await this.#noteReceived();
     if (this.#rehearsal) this.#journal.update({ paging: await this.#rehearsal.finish() });
     broken.push(...experiment.clockProblems());
@@ -418,20 +424,15 @@ class LiveRun {
     this.#journal.update({ routes: { ...record.routes!, intakes } });
   }
 
-  async #noteSlowPages(times: ScrapeTimes): Promise<void> {
-    // Both queries only produce warnings, so their errors are ignored.
-    const { loadStartedAt } = this.experiment;
-    const found = await slowPages(this.#prometheus!.api, loadStartedAt, times, this.#journal.record.faults).catch(
-      (): string[] => [],
-    );
-    if (found.length > 0) this.#journal.update({ slowPages: found });
+  /** This is only a warning, so an error of its queries is ignored. */
+  async #warnOfUnboundedSeries(): Promise<void> {
     const growth = await unboundedSeries(this.#prometheus!.api, this.#journal.record.load!.from).catch(() => undefined);
-    for (const message of found.concat(growth ?? [])) this.#options.emit({ type: 'warning', message });
+    if (growth !== undefined) this.#options.emit({ type: 'warning', message: growth });
   }
 
   #cleanUp(graceMs: number) {
     return {
-      beforeHeal: [() => this.#logClock.stop(), () => this.#members?.show(undefined)],
+      beforeHeal: [() => this.#logClock.stop(), () => this.#members?.show(undefined), () => this.#scraping.finish()],
       afterHeal: [
         () => this.#sampler?.stop(),
         () => this.#measuringHealthy,
@@ -444,7 +445,7 @@ class LiveRun {
       afterStop: [
         () => this.#statuses?.stop(),
         () => this.#server?.stop(),
-        () => this.#team?.stop(),
+        () => this.#scraping.stop(),
         () => removeResumeState(this.#journal.directory.path),
         () => this.#pushes.stop(),
         () => this.#machine.stop(),

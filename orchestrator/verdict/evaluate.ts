@@ -14,6 +14,7 @@ import type { NoRuleData, RuleData, RuleFacts, RunFacts } from './inputs.ts';
 import { commonStall, gapCause, machineReason, starvationOf } from './machine.ts';
 import { permanenceNote, seenBy } from './permanent_faults.ts';
 import { Scope } from './scope.ts';
+import { gapAdvice } from './scrapes.ts';
 import { activeFaults, at, describeMissing, excusedBy } from './sentence.ts';
 
 /**
@@ -176,7 +177,7 @@ class Judgement {
       (unable && (this.#pendingAtEnd(scope) ?? this.#pendingUnderLoad(scope) ?? unable)) ??
       this.#inputGap(scope) ??
       this.#capped(scope) ??
-      this.#monitoringGap() ??
+      this.#monitoringGap([this.#run.window], scope) ??
       this.#pendingAtEnd(scope);
     // The time of a fault includes its shadow.
     const when = `${this.#scopeText()}${this.#criterion.during === undefined ? '' : ' and after it'}`;
@@ -262,7 +263,7 @@ class Judgement {
       this.#faultTooShort(target) ??
       this.#undecidable([allowed]) ??
       this.#capped([allowed]) ??
-      this.#monitoringGap() ??
+      this.#monitoringGap([this.#run.window], [allowed]) ??
       this.#pendingAtEnd([allowed]) ??
       (this.#run.interrupted && allowed.to >= (this.#run.loadStoppedAt ?? this.#run.loading.to)
         ? inconclusive('did not fire before the run was interrupted')
@@ -398,8 +399,8 @@ class Judgement {
     );
   }
 
-  /** Objects if evaluations or scrapes were missed in the spans. */
-  #monitoringGap(spans: readonly Span[] = [this.#run.window]): Conclusion | null {
+  /** Objects if evaluations or scrapes were missed in the spans. A slow page counts only in the time that is `judged`. */
+  #monitoringGap(spans: readonly Span[], judged = spans): Conclusion | null {
     const scope = this.#scope.unpaused(spans);
     const [missed] = intersect(this.data.missedEvaluations, scope);
     if (missed !== undefined) {
@@ -407,8 +408,8 @@ class Judgement {
       const stalled = this.#run.machine && commonStall(this.#run.machine, missed);
       return this.#gap('Prometheus missed evaluations of its group', missed, advice, stalled);
     }
-    const gap = this.#run.scrapeGaps.find((candidate) => intersect([candidate], scope).length > 0);
-    return gap === undefined ? null : this.#gap(`no scrape of ${gap.target}`, gap, 'what happened then is unknown');
+    const gap = this.#run.scrapeGaps.find((each) => intersect([each], each.slow ? judged : scope).length > 0);
+    return gap === undefined ? null : this.#gap(`no scrape of ${gap.target}`, gap, gapAdvice(gap));
   }
 
   /** Describes a gap in monitoring, with the machine's load as its cause if that was measured. */

@@ -19,8 +19,6 @@ import { type EvidenceInput, type RawFinding, watchesTest } from './evidence/inp
 import { faultWindows } from './facts.ts';
 import { machineCause, starvation, starvationOf } from './machine.ts';
 import { excusedBy } from './sentence.ts';
-import { timeoutReason } from './short_timeout.ts';
-import { withSlowPages } from './slow_pages.ts';
 import { isTwin } from './thresholds.ts';
 
 /** What the excuses read of an alert. All of it is known as soon as the alert fires. */
@@ -62,14 +60,10 @@ export function excuseSoFar(criterion: Alert, record: RunRecord, rules?: RuleSet
   return excused(failure, { record, rules, results: [], alerts: [], load: null }).excuse;
 }
 
-/** An alert has two more excuses. If the run's own set-up decided it, then its silence says as little as its firing. */
+/** An alert has one more excuse. If the run's own set-up decided it, then its silence says as little as its firing. */
 export function excusedCriterion(judged: CriterionResult, input: EvidenceInput): CriterionResult {
   const criterion = { ...judged, ...input.blind?.get(judged) };
   if (criterion.excuse === 'left out') return criterion;
-  const undecided = (change: Partial<CriterionResult>) =>
-    withSlowPages(input.record, [{ ...criterion, result: 'inconclusive', ...change }])[0]!;
-  const timeout = input.timeouts && timeoutReason(criterion, input.timeouts);
-  if (timeout) return undecided({ excuse: 'scrape timeout', reason: timeout });
   const raw = { result: criterion.result, text: criterion.reason, excuse: criterion.excuse, criterion };
   const { result, text, excuse } = excused(raw, input);
   return { ...criterion, result, reason: text, excuse };

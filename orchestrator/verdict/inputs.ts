@@ -26,6 +26,12 @@ export interface FaultWindow extends Span {
   readonly lost?: readonly { readonly node: string; readonly instance?: string }[];
 }
 
+export interface ScrapeGap extends Span {
+  readonly target: string;
+  /** Set if only this target's page was slow. The gap then concerns only the rules that read its series. */
+  readonly slow?: { readonly job: string; readonly instance: string };
+}
+
 /** The facts that are the same for every criterion of a run. */
 export interface RunFacts {
   /** From the start of the load to the end of settling. */
@@ -39,7 +45,7 @@ export interface RunFacts {
   /** The objectives that hold at a given time. A fault may have objectives of its own. */
   readonly objectivesAt?: (time: number) => RunFacts['objectives'];
   /** The time ranges in which a target's scrapes failed or are missing. */
-  readonly scrapeGaps: readonly (Span & { readonly target: string })[];
+  readonly scrapeGaps: readonly ScrapeGap[];
   /** The interval between two scrapes of a node. */
   readonly scrapeIntervalMs: number;
   /** Whether a signal ended the run, so that an expected firing might still have come. */

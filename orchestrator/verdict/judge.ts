@@ -35,9 +35,7 @@ import { ASSUMED_INTERVAL_MS } from './lengthen/forecast.ts';
 import { Lengthened } from './lengthen/lengthened.ts';
 import { machineSeries } from './machine.ts';
 import { RULES_AT_ONCE, RuleReader, type RuleReaderOptions, tolerated } from './rule_reader.ts';
-import { scrapeGaps } from './scrapes.ts';
-import { findTimeouts, forecasts } from './short_timeout.ts';
-import { withSlowPages } from './slow_pages.ts';
+import { scrapeGaps, slowGaps } from './scrapes.ts';
 import { Stretch, storeStretched, stretchableSelectors } from './stretch.ts';
 import { eachSpan, slowTraces } from './traces/slowest.ts';
 import { readTraffic } from './traffic.ts';
@@ -101,12 +99,11 @@ export async function judge(options: JudgeOptions): Promise<Verdict> {
     const load = await readLoad(api, options);
     const differences = await findDifferences({ api, record, runDirectory, timeline: load?.traffic.timeline });
     const idle = load === null ? [] : idleServices(record, load.traffic);
-    const results = withSlowPages(record, withCheckerReasons(record, judged.criteria));
+    const results = withCheckerReasons(record, judged.criteria);
     const blind = await findBlind(results, { reader: judged.reader, record, teamRules, idle });
-    const timeouts = await findTimeouts(api, record);
     const facts = { rules, alerts: await alertFacts(rules), machine: judged.machine, history: options.history };
-    const verdict = concludeRun({ record, results, load, blind, timeouts, differences, ...facts });
-    return { ...verdict, ifFaultsLasted: forecasts(judged, timeouts) };
+    const verdict = concludeRun({ record, results, load, blind, differences, ...facts });
+    return { ...verdict, ifFaultsLasted: judged.ifFaultsLasted };
   });
 }
 
@@ -252,7 +249,7 @@ async function realTimeOptions(
               .map((node) => ({ ...node, absences: absencesOf(node, record.faults) })),
             window,
             { nodes: scrapeIntervalMs, orchestrator: configuration.scrapeIntervalMs },
-          ),
+          ).then((gaps) => [...gaps, ...slowGaps(record.missedScrapes)]),
     scrapeIntervalMs,
     interrupted: endedEarlyAt(record) !== undefined,
     loadStoppedAt: wasLoadStopped(record) ? record.cutShort?.at : undefined,

@@ -8,6 +8,7 @@ import {
   dependencies,
   type RecordingRule,
   type RuleSet,
+  rawSelectors,
 } from '../inputs/rules/rule_set.ts';
 import { shortRangeOfNodes } from '../inputs/rules/short_range.ts';
 import { type ErrorCode, GamedayError } from '../model/error.ts';
@@ -19,6 +20,7 @@ import type { ExistingSystem } from './existing_queries.ts';
 import type { NoRuleData, RunFacts } from './inputs.ts';
 import { judgedExpression, materialise } from './materialise.ts';
 import { type LiveRun, RuleQuerier, ruleFacts } from './rule_queries.ts';
+import { gapsOf } from './scrapes.ts';
 
 /** The number of rules that are queried at once, which bounds the memory for their results. */
 export const RULES_AT_ONCE = 4;
@@ -96,10 +98,16 @@ export class RuleReader {
     });
     if ('because' in queried) return { rule: ruleFacts(rule, rules), data: queried, run };
     const { facts, data } = queried.value;
-    if (system === undefined) return { rule: facts, data, run };
+    if (system === undefined) return { rule: facts, data, run: { ...run, scrapeGaps: await this.#gapsOf(rule) } };
     const unmatched = await system.unmatched(rule);
     const scrapeGaps = await system.scrapeGaps(rule);
     return { rule: facts, data: { ...data, ...unmatched }, run: { ...run, scrapeGaps } };
+  }
+
+  async #gapsOf(rule: AlertingRule): Promise<RunFacts['scrapeGaps']> {
+    const { api, rules, run, data } = this.options;
+    const selectors = run.scrapeGaps.some(({ slow }) => slow) ? rawSelectors(rule, rules).map(({ text }) => text) : [];
+    return gapsOf(run.scrapeGaps, selectors.length === 0 ? [] : await api.series(selectors, data.from, data.to));
   }
 }
 

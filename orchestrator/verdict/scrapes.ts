@@ -2,11 +2,12 @@
 
 import { instanceOf } from '../model/node_address.ts';
 import type { NodeRecord } from '../model/record.ts';
+import type { MissedScrapes } from '../model/scrape_targets.ts';
 import { lengthOf, subtract, union } from '../model/spans.ts';
 import type { Span } from '../model/verdict.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
 import { samplesInPieces } from '../programs/prometheus/pieces.ts';
-import type { Point } from './inputs.ts';
+import type { Point, ScrapeGap } from './inputs.ts';
 
 /**
  * The most scrape intervals between two samples. The range of a rule spans at least four, so it tolerates a lost
@@ -31,7 +32,7 @@ export async function scrapeGaps(
   nodes: readonly ScrapedNode[],
   window: Span,
   intervalMs: { readonly nodes: number; readonly orchestrator: number },
-): Promise<(Span & { readonly target: string })[]> {
+): Promise<ScrapeGap[]> {
   const from = window.from - INTERVALS_MAX * Math.max(intervalMs.nodes, intervalMs.orchestrator);
   const targets = nodes.map(({ index, url, target, absences = [] }) => ({
     absences,
@@ -69,6 +70,25 @@ export async function scrapeGaps(
       .filter((span) => absences.length === 0 || lengthOf(span) > INTERVALS_MAX * intervalMs.nodes)
       .map((span) => ({ ...span, target })),
   );
+}
+
+/** Returns the gaps in which the run waited for a slow page. `up` does not show them. */
+export function slowGaps(missed: readonly MissedScrapes[] = []): ScrapeGap[] {
+  return missed.map(({ from, to, ...slow }) => ({ from, to, target: slow.instance, slow }));
+}
+
+/** Returns the gaps that concern a rule which reads these series. */
+export function gapsOf(all: readonly ScrapeGap[], series: readonly Readonly<Record<string, string>>[]): ScrapeGap[] {
+  return all.filter(
+    ({ slow }) => !slow || series.some(({ job, instance }) => job === slow.job && instance === slow.instance),
+  );
+}
+
+/** Says what a gap means for the reader. */
+export function gapAdvice({ slow }: ScrapeGap): string {
+  const cause =
+    'its metrics page was slow, so what happened then is unknown; if that is usual, raise `metrics.intervalSeconds`';
+  return slow === undefined ? 'what happened then is unknown' : cause;
 }
 
 function timesOf(points: readonly Point[]): number[] {

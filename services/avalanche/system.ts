@@ -70,6 +70,8 @@ export default {
   roles: {},
   metrics: {
     path: '/metrics',
+    // The rules were written for prometheus/prometheus.yml.
+    timeoutSeconds: 1,
     // The lag is the number of checkpoints that a process is behind.
     lag: 'scalar(max(avalanche_checkpoint_height{job="avalanche"})) - avalanche_checkpoint_height{job="avalanche"}',
   },

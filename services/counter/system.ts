@@ -102,6 +102,8 @@ export default {
   roles: {},
   metrics: {
     path: '/metrics',
+    // The rules were written for prometheus/prometheus.yml.
+    timeoutSeconds: 1,
     // The lag is the number of the stream's messages that a node has not applied.
     lag: 'clamp_min(scalar(max(counter_stream_last_sequence{job="counter"})) - counter_applied_sequence{job="counter"}, 0)',
   },

@@ -83,6 +83,8 @@ export default {
   roles: {},
   metrics: {
     path: '/metrics',
+    // The rules were written for prometheus/prometheus.yml.
+    timeoutSeconds: 1,
     // The lag is the number of operations that a node knows of but lacks.
     lag: 'graph_missing_operations{job="graph"}',
   },

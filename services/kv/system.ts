@@ -126,6 +126,8 @@ export default {
   paths: { ready: '/ready', probe: '/api/kv?limit=1' },
   metrics: {
     path: '/metrics',
+    // The rules were written for prometheus/prometheus.yml.
+    timeoutSeconds: 1,
     // The lag is the number of entries that a follower lacks.
     lag: 'label_replace(max by (job, peer) (raft_follower_lag_entries{job="kv"}), "node", "$1", "peer", "(.*)")',
   },

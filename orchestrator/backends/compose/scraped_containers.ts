@@ -1,6 +1,6 @@
 /** The containers that a team's `prometheus.yml` scrapes: where they are, and when they are ready. */
 
-import { isSameReplica, type ReplicaPort } from '../../inputs/compose/hosts.ts';
+import { isSameReplica, type Replica, type ReplicaPort } from '../../inputs/compose/hosts.ts';
 import type { Layout } from '../../inputs/compose/layout.ts';
 import { isProxy } from '../../inputs/compose/roles.ts';
 import type { Cluster } from '../../members/types.ts';
@@ -27,6 +27,7 @@ export async function withScrapedContainers(
   const members = cluster.all.map(({ member }) => member).filter((member) => member instanceof ContainerNode);
   const lines = await docker(['inspect', '--format', ADDRESSES, ...members.map(({ id }) => id)]);
   const ips = lines.split('\n').map((line) => /[\d.]+/.exec(line)?.[0]);
+  const stateOf = (replica: Replica) => members.find(({ container }) => isSameReplica(container, replica))?.state;
   return {
     ...cluster,
     scrapedContainers: {
@@ -34,8 +35,8 @@ export async function withScrapedContainers(
       folder,
       publishedPort: (place) => publishedPort(publications, place),
       ipOf: (replica) => ips[members.findIndex(({ container }) => isSameReplica(container, replica))],
-      isStopped: (replica) =>
-        members.some(({ container, state }) => isSameReplica(container, replica) && state === 'stopped'),
+      isStopped: (replica) => stateOf(replica) === 'stopped',
+      isRunning: (replica) => (stateOf(replica) ?? 'running') === 'running',
     },
   };
 }

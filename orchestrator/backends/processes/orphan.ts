@@ -12,6 +12,7 @@ import type { ClusterNode, ClusterOptions } from '../../members/types.ts';
 import { BRIDGE } from '../../model/bridge.ts';
 import { FAULTS } from '../../model/fault_kinds.ts';
 import { type FaultRecord, RUN_FILES, type RunRecord } from '../../model/record.ts';
+import { SCRAPE_PROXY } from '../../model/scrape_targets.ts';
 import { k6Name, loadFiles, type Segment } from '../../model/segment.ts';
 import { stopTimeoutMs } from '../../model/stop_timeout.ts';
 import { K6 } from '../../programs/k6/k6.ts';
@@ -64,6 +65,8 @@ export class Orphan implements KilledRun {
     if (this.#process('alertmanager') !== undefined) return 'it is a drill with --page';
     const needed = ['prometheus', ...(this.state.toxiproxyUrl === undefined ? [] : ['toxiproxy'])];
     if (this.record.bridge !== undefined) needed.push(BRIDGE);
+    const started = readRegistry(join(this.path, RUN_FILES.processes))?.processes ?? [];
+    if (started.some(({ name }) => name === SCRAPE_PROXY)) needed.push(SCRAPE_PROXY);
     const gone = needed.find((name) => this.#process(name) === undefined);
     if (gone !== undefined) return `its ${gone} is no longer running`;
     const { segment, earlierSegments = [] } = this.state;

@@ -56,7 +56,7 @@ export function readRulePatterns(file: string): string[] {
 /** Returns the interval and the timeout that a target has at home, from its labels. */
 export function timesAtHome(labels: Fields): { readonly intervalMs: number; readonly timeoutMs: number } {
   const intervalMs = durationMs(labels.__scrape_interval__, INTERVAL_MS);
-  return { intervalMs, timeoutMs: durationMs(labels.__scrape_timeout__, Math.min(TIMEOUT_MS, intervalMs)) };
+  return { intervalMs, timeoutMs: Math.min(durationMs(labels.__scrape_timeout__, TIMEOUT_MS), intervalMs) };
 }
 
 function durationMs(value: unknown, usualMs: number): number {

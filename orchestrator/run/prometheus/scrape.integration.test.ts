@@ -10,12 +10,11 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { SystemMetrics } from '../../../api/system.ts';
 import { until } from '../../../basics/until.ts';
-import { scrapeTimes } from '../../model/scrape_times.ts';
 import type { Prometheus } from '../../programs/prometheus/server.ts';
 import { store } from '../../programs/prometheus/write_series.ts';
 import { startScraper } from '../../testing/prometheus.ts';
 import { writePrometheusFiles, writeTargets } from './files.ts';
-import { memberTarget, slowPages, unboundedSeries, untilScraped } from './scrape.ts';
+import { memberTarget, unboundedSeries, untilScraped } from './scrape.ts';
 import { renamedMetrics } from './taken_names.ts';
 
 const root = resolve(import.meta.dirname, '../../..');
@@ -169,25 +168,8 @@ test('native histograms are there, and their classic buckets as well', async () 
   expect(await read('wait_bucket{le="1.0"}')).toMatchObject([{ node: '4', value: 3 }]);
 });
 
-test('a slow page has the time that the manifest gives it; without that, it is told as slow', async () => {
+test('a slow page has the time that the manifest gives it', async () => {
   expect(await read('slow')).toMatchObject([{ node: '5', value: 1 }]);
-  const since = Date.now();
-  // Node 7 is down too, but not slow. Whether the others answer within a second depends on the machine.
-  nodes.push({ ...nodes[0]!, index: 7, url: 'http://127.0.0.1:1' });
-  target({});
-  const told = async () =>
-    (await slowPages(prometheus.api, since, scrapeTimes())).filter((text) => /node [57] /.test(text));
-  const isDown = async () => (await prometheus.api.query('count_over_time(up{node="7"}[1m]) > 2')).length > 0;
-  await until(async () => (await isDown()) && (await told()).length > 0);
-  expect(await told()).toEqual([
-    expect.stringMatching(
-      /^for \d+ s node 5 seemed down to Prometheus: the scrape timed out after 1 s: raise `metrics.timeoutSeconds`/,
-    ),
-  ]);
-  const pause = { name: 'still', kind: 'pause', target: 'all', injectedAt: since } as const;
-  expect(await slowPages(prometheus.api, since, scrapeTimes(), [pause])).toEqual([]);
-  const earlier = { ...pause, injectedAt: since - 9000, recoveredAt: since - 5000 };
-  expect(await slowPages(prometheus.api, since, scrapeTimes(), [earlier])).not.toEqual([]);
 });
 
 test('a metric whose label has no bound is named', async () => {

@@ -64,7 +64,7 @@ test('an answer that does not parse is said in the words of Prometheus, or in pl
     'Prometheus gets metrics from only 1 of 4 targets\n' +
       'node 1 (http://n1/metrics): its metrics cannot be parsed: expected value after metric, got "is"\n' +
       'node 1 (http://n1/metrics): it answers with HTML, not with metrics: check `metrics.path`\n' +
-      'node 1 (http://n1/metrics): the scrape timed out after 1 s: raise `metrics.timeoutSeconds`',
+      'node 1 (http://n1/metrics): the scrape timed out: raise `metrics.timeoutSeconds`',
   );
   await scraped([target('', 'up')]);
 });

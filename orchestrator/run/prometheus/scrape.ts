@@ -11,8 +11,7 @@ import { scrapedMembers } from '../../model/membership.ts';
 import { baseUrl, instanceOf } from '../../model/node_address.ts';
 import type { FaultRecord } from '../../model/record.ts';
 import { pathLabels } from '../../model/scrape_targets.ts';
-import { SCRAPE_MS, type ScrapeTimes, scrapeTimes } from '../../model/scrape_times.ts';
-import { union } from '../../model/spans.ts';
+import { SCRAPE_MS, scrapeTimes } from '../../model/scrape_times.ts';
 import type { PromApi, ScrapeTarget } from '../../programs/prometheus/api.ts';
 
 export const SCRAPED_TIMEOUT_MS = 12_000;
@@ -24,13 +23,8 @@ const POLL_MS = 20;
 const NEW_SERIES_MAX = 5000;
 
 /** Returns the error for targets that Prometheus cannot scrape. */
-function missingTelemetry(
-  up: number,
-  expected: number,
-  down: readonly ScrapeTarget[],
-  timeoutMs: number,
-): GamedayError {
-  const lacking = down.map((target) => `${describeTarget(target)}: ${explainFailure(target, timeoutMs)}`);
+function missingTelemetry(up: number, expected: number, down: readonly ScrapeTarget[]): GamedayError {
+  const lacking = down.map((target) => `${describeTarget(target)}: ${explainFailure(target)}`);
   return new GamedayError(
     'TELEMETRY_MISSING',
     [`Prometheus gets metrics from only ${up} of ${expected} targets`, ...lacking].join('\n'),
@@ -125,7 +119,7 @@ export async function untilScraped(
   api: PromApi,
   expected: number,
   signal: AbortSignal,
-  { intervalMs, timeoutMs } = scrapeTimes(),
+  { intervalMs } = scrapeTimes(),
 ): Promise<GamedayError | undefined> {
   const definiteMs = DEFINITE_SCRAPES * intervalMs;
   let startedAt: number | undefined;
@@ -141,7 +135,7 @@ export async function untilScraped(
     const waitedMs = performance.now() - startedAt;
     const isDefinite = targets.length >= expected && down.some(hasInvalidResponse);
     if (waitedMs > SCRAPED_TIMEOUT_MS + definiteMs || (isDefinite && waitedMs > definiteMs)) {
-      const error = missingTelemetry(up, expected, down, timeoutMs);
+      const error = missingTelemetry(up, expected, down);
       const isNode = ({ labels }: ScrapeTarget) => labels.node !== undefined;
       if (isDefinite && targets.every((target) => isNode(target) === down.includes(target))) return error;
       throw error;
@@ -163,10 +157,12 @@ function describeTarget({ labels, scrapeUrl }: ScrapeTarget): string {
   return `${labels.node === undefined ? other : `node ${labels.node}`} (${scrapeUrl})`;
 }
 
-export function explainFailure(target: ScrapeTarget, timeoutMs: number): string {
+export function explainFailure(target: ScrapeTarget): string {
   const { lastError } = target;
   if (lastError === '') return 'not scraped yet';
-  if (/context deadline exceeded/.test(lastError)) return tooSlow(timeoutMs);
+  if (/context deadline exceeded|No Answer Within/.test(lastError))
+    return 'the scrape timed out: raise `metrics.timeoutSeconds` in the manifest';
+  if (lastError.includes('Nothing Answers')) return 'nothing answers at its port';
   if (lastError.includes('got "<"')) return 'it answers with HTML, not with metrics: check `metrics.path`';
   const isStatus = lastError.startsWith('server returned HTTP status');
   return hasInvalidResponse(target) && !isStatus ? `its metrics cannot be parsed: ${lastError}` : lastError;
@@ -175,38 +171,6 @@ export function explainFailure(target: ScrapeTarget, timeoutMs: number): string 
 /** Returns `node 0`, or the address of a target that has no number. */
 function targetName({ node, instance }: ScrapeTarget['labels']): string {
   return node === undefined ? String(instance) : `node ${node}`;
-}
-
-function tooSlow(timeoutMs: number): string {
-  return `the scrape timed out after ${timeoutMs / 1000} s: raise \`metrics.timeoutSeconds\` in the manifest`;
-}
-
-/**
- * Returns a sentence for each target whose scrapes timed out, so that Prometheus saw it as down. Times during faults are
- * ignored, because a paused node cannot answer.
- */
-export async function slowPages(
-  api: PromApi,
-  sinceMs: number,
-  { timeoutMs, intervalMs }: ScrapeTimes,
-  faults: readonly FaultRecord[] = [],
-): Promise<string[]> {
-  const now = Date.now();
-  // A scrape has the time at which it began, and stands until the next. A node that has just woken up may still be slow.
-  const struck = faults.flatMap(({ injectedAt, isPermanent, recoveredAt = now }) =>
-    injectedAt === undefined
-      ? []
-      : { from: injectedAt - timeoutMs, to: isPermanent ? now : recoveredAt + timeoutMs + intervalMs },
-  );
-  const outsideFaults = union(struck).map(
-    ({ from, to }) => ` unless on () (vector(time()) >= ${from / 1000} <= ${to / 1000})`,
-  );
-  const slow = `up{job!="gameday"} == 0 and scrape_duration_seconds >= ${timeoutMs / 1000}`;
-  const times = `count_over_time((${slow}${outsideFaults.join('')})[${now - sinceMs}ms:1s])`;
-  const found = await api.query(`max by (node, instance) (${times})`);
-  return found.map(
-    ({ labels, value }) => `for ${value} s ${targetName(labels)} seemed down to Prometheus: ${tooSlow(timeoutMs)}`,
-  );
 }
 
 // Finds a metric with unbounded cardinality, such as one series for each key. It slows scrapes down until they fail.

@@ -3,31 +3,35 @@
  * relabelling. It gets its targets from a file, a shorter interval, and the run's proxy.
  */
 
+import type { SystemMetrics } from '../../../api/system.ts';
 import type { PrometheusContainer } from '../../inputs/compose/scrape_container.ts';
-import { timesAtHome } from '../../inputs/compose/scrape_file.ts';
 import { scrapeSettings, type TeamTarget, withFiles } from '../../inputs/compose/scrape_jobs.ts';
 import { type Fields, isFields, mappings } from '../../inputs/compose/yaml_file.ts';
 import { labelMatchers, readExpression, selectorsOf } from '../../inputs/rules/expression.ts';
 import type { FileRule } from '../../inputs/rules/file.ts';
 import { anyOf } from '../../model/jobs.ts';
-import type { ScrapeTimes } from '../../model/scrape_times.ts';
+import { type ScrapeTimes, scrapeTimes } from '../../model/scrape_times.ts';
+import { REPEATABLE } from './proxy/start.ts';
 import { relabelTaken } from './taken_names.ts';
 
 export interface JobContext {
   readonly container: PrometheusContainer;
   readonly proxyUrl: string;
-  readonly times: ScrapeTimes;
+  readonly metrics: SystemMetrics | undefined;
   /** The system's own rules. */
   readonly rules: readonly FileRule[];
   /** Stores a secret for as long as the run lasts, and returns its path. */
   readonly keep: (text: string) => string;
 }
 
-/** The time for a probe. The blackbox exporter gives up half a second before the scrape does. */
-const PROBE_MS = 3000;
+/** Whether the proxy waits for the job's slow pages. A job that ignores timestamps would take a repeated page for a new one. */
+export function isWaitedFor(job: Fields, metrics: SystemMetrics | undefined): boolean {
+  return metrics?.timeoutSeconds === undefined && job.honor_timestamps !== false;
+}
 
 /** Returns how the job asks its targets, without which targets they are and what becomes of their series. */
-export function requestSettings(job: Fields, { container, proxyUrl, times, keep }: JobContext): Fields {
+export function requestSettings(job: Fields, { container, proxyUrl, metrics, keep }: JobContext): Fields {
+  const times = scrapeTimes(metrics);
   const { scrape_classic_histograms: classic, ...settings } = withFiles(scrapeSettings(job), (path) =>
     keep(container.read(path)!),
   );
@@ -37,6 +41,7 @@ export function requestSettings(job: Fields, { container, proxyUrl, times, keep 
     scrape_native_histograms: container.hasFeature('native-histograms'),
     always_scrape_classic_histograms: classic,
     ...settings,
+    ...(isWaitedFor(job, metrics) && REPEATABLE),
     ...(isFields(settings.oauth2) && { oauth2: { ...settings.oauth2, proxy_url: proxyUrl } }),
     proxy_url: proxyUrl,
     scrape_interval: `${times.intervalMs}ms`,
@@ -55,7 +60,7 @@ export function jobOfRun(targets: readonly TeamTarget[], context: JobContext): F
       ...mappings(job.relabel_configs),
       keepOnly(targets),
       ...(container.isBeforeVersion3 ? DEFAULT_PORTS : []),
-      ...relabelTimes(targets, context.times),
+      ...relabelTimes(scrapeTimes(context.metrics)),
     ],
     metric_relabel_configs: [
       ...(container.isBeforeVersion3 ? wholeBounds(rules) : []),
@@ -72,11 +77,9 @@ function keepOnly(targets: readonly TeamTarget[]): Fields {
 }
 
 /** A target may have its own interval as a label, which would override that of the job. */
-function relabelTimes(targets: readonly TeamTarget[], times: ScrapeTimes): Fields[] {
-  const probes = targets.filter(({ isProbe }) => isProbe).map(({ relabelled }) => timesAtHome(relabelled).timeoutMs);
-  const timeoutMs = Math.max(times.timeoutMs, ...probes.map((ms) => Math.min(ms, PROBE_MS)));
+function relabelTimes({ intervalMs, timeoutMs }: ScrapeTimes): Fields[] {
   return [
-    { target_label: '__scrape_interval__', replacement: `${Math.max(times.intervalMs, timeoutMs)}ms` },
+    { target_label: '__scrape_interval__', replacement: `${intervalMs}ms` },
     { target_label: '__scrape_timeout__', replacement: `${timeoutMs}ms` },
   ];
 }

@@ -8,7 +8,7 @@ import { TeamScrapes } from './team_scrapes.ts';
 const folder = temporaryFolder();
 afterEach(() => void jest.useRealTimers());
 
-test('a replica that starts again is not expected until Prometheus can have discovered it', async () => {
+test('a replica that starts again is not expected until Prometheus can have discovered it', () => {
   jest.useFakeTimers({ doNotFake: ['nextTick', 'setImmediate', 'queueMicrotask'] });
   const file = join(folder, 'prometheus.yml');
   writeFileSync(file, 'scrape_configs: [{ job_name: api, dns_sd_configs: [{ names: [api], type: A, port: 3000 }] }]');
@@ -22,11 +22,12 @@ test('a replica that starts again is not expected until Prometheus can have disc
       publishedPort: () => undefined,
       ipOf: ({ replica }) => `172.30.0.${replica + 2}`,
       isStopped: ({ replica }) => isDown && replica === 1,
+      isRunning: () => true,
     },
     [],
     ({ from, to }) => undiscoveredMs.push(to - from),
   );
-  await team.start();
+  team.start('http://127.0.0.1:1');
   const after = (ms: number) => {
     jest.advanceTimersByTime(ms);
     return { listed: JSON.parse(readFileSync(team.listed[0]!.file, 'utf8')).length, excused: team.undiscoveredNodes };
@@ -40,6 +41,28 @@ test('a replica that starts again is not expected until Prometheus can have disc
     expect(after(3000)).toEqual({ listed: 2, excused: 0 });
     expect(undiscoveredMs).toEqual([1000 + 8000]);
   } finally {
-    await team.stop();
+    team.freeze();
   }
+});
+
+test("each target has the timeout of the team's file, and is halted only if all its containers are", () => {
+  const file = join(folder, 'timeouts.yml');
+  const job = (name: string, more = '') =>
+    `{ job_name: ${name}, static_configs: [{ targets: ['${name}:80'] }], ${more} }`;
+  const jobs = [job('api'), job('cart', 'scrape_timeout: 25s'), job('mail', 'scrape_interval: 4s')];
+  writeFileSync(file, `scrape_configs: [${jobs}]`);
+  const service = { image: 'x', expose: ['80'] };
+  const project = { name: 'shop', services: { api: service, cart: { ...service, scale: 2 }, mail: service } };
+  const containers = {
+    layout: layoutOf(project, file, { compose: { file: '', services: ['api', 'cart', 'mail'] } }),
+    folder,
+    publishedPort: () => 1,
+    ipOf: () => undefined,
+    isStopped: () => false,
+    isRunning: ({ replica }: { replica: number }) => replica === 1,
+  };
+  const team = new TeamScrapes(containers, [], () => undefined);
+  const names = ['api', 'cart', 'mail'];
+  expect(names.map((name) => team.routes().get(`${name}:80`)?.timeoutMs)).toEqual([10_000, 25_000, 4000]);
+  expect(names.map((name) => team.halted().includes(`${name}:80`))).toEqual([true, false, true]);
 });

@@ -25,9 +25,10 @@ import type { NodeRecord, RunRecord } from '../../model/record.ts';
 import { pathLabels } from '../../model/scrape_targets.ts';
 import { REDISCOVERY_MS, scrapeTimes } from '../../model/scrape_times.ts';
 import type { Span } from '../../model/verdict.ts';
-import { proxiedAddress, type ScrapeProxy, startScrapeProxy } from './scrape_proxy.ts';
+import type { Routes } from './proxy/main.ts';
+import { proxiedAddress } from './proxy/start.ts';
 import { relabelTaken } from './taken_names.ts';
-import { type JobContext, jobOfRun, requestSettings } from './team_jobs.ts';
+import { isWaitedFor, type JobContext, jobOfRun, requestSettings } from './team_jobs.ts';
 
 /** A target that Prometheus is given. */
 export interface Listed {
@@ -42,8 +43,8 @@ export interface Listed {
   readonly node?: number | undefined;
 }
 
-/** The settings of `prometheus/prometheus.yml` that a node keeps if the team's file lacks it. */
-const AS_ANY_NODE = { honor_timestamps: false, fallback_scrape_protocol: 'PrometheusText0.0.4' };
+/** The setting of `prometheus/prometheus.yml` that a node keeps if the team's file lacks it. */
+const AS_ANY_NODE = { fallback_scrape_protocol: 'PrometheusText0.0.4' };
 const DISCOVERY_POLL_MS = 500;
 /** A stopped container stays a target for at least this long, so that rules without `for` see it down. */
 const SEEN_DOWN_MS = 2500;
@@ -63,7 +64,6 @@ export class TeamScrapes {
   readonly #onReturn: (undiscovered: Span) => void;
   readonly #written = new Map<string, string>();
   #files = 0;
-  #proxy: ScrapeProxy | undefined;
   #timer: NodeJS.Timeout | undefined;
 
   /**
@@ -112,13 +112,12 @@ export class TeamScrapes {
     };
   }
 
-  /** Starts the proxy and writes the jobs. The returned function adds them to the run's configuration. */
-  async start(): Promise<(configuration: Document) => void> {
-    this.#proxy = await startScrapeProxy(this.#routes());
+  /** Writes the jobs. The returned function adds them to the run's configuration. */
+  start(proxyUrl: string): (configuration: Document) => void {
     const context: JobContext = {
       container: this.#containers.layout.scrapeSources.file!.container,
-      proxyUrl: this.#proxy.url,
-      times: scrapeTimes(this.#metrics),
+      proxyUrl,
+      metrics: this.#metrics,
       rules: this.#rules,
       keep: (text) => this.#keep('secret', text),
     };
@@ -152,22 +151,35 @@ export class TeamScrapes {
     clearInterval(this.#timer);
   }
 
-  async stop(): Promise<void> {
-    this.freeze();
-    await this.#proxy?.stop();
+  /** Returns the addresses whose containers are all paused or stopped. */
+  halted(): string[] {
+    const isHalted = (place: ReplicaPort) => !this.#containers.isRunning(place);
+    return this.#addresses().flatMap(({ address, places }) => (places.every(isHalted) ? address : []));
   }
 
-  #routes(): Map<string, number[]> {
+  /** Returns what the proxy has to know. An address that several targets share gets the longest of their timeouts. */
+  routes(): Routes {
+    return new Map(
+      [...Map.groupBy(this.#addresses(), ({ address }) => address)].map(([address, same]) => {
+        const ports = same.at(-1)!.places.flatMap((each) => this.#containers.publishedPort(each) ?? []);
+        const timeoutMs = Math.max(...same.map(({ target }) => timesAtHome(target?.relabelled ?? {}).timeoutMs));
+        const waits = same.every(({ target }) => isWaitedFor(target?.job ?? {}, this.#metrics));
+        return [address, { places: ports.map((port) => ({ host: '127.0.0.1', port })), ...(waits && { timeoutMs }) }];
+      }),
+    );
+  }
+
+  #addresses() {
     const { scrapes } = this.#plan;
-    const ports = (places: readonly ReplicaPort[]) =>
-      places.flatMap((each) => this.#containers.publishedPort(each) ?? []);
-    const routes = scrapes.flatMap(({ target }) => [target ?? [], target?.login ?? []].flat());
-    return new Map([
-      ...scrapes
-        .filter(hasNoTargetAlone)
-        .map((scrape) => [this.#addressOf(scrape), ports([scrape])] as [string, number[]]),
-      ...routes.map(({ url, places }) => [proxiedAddress(url), ports(places)] as [string, number[]]),
-    ]);
+    const alone = scrapes
+      .filter(hasNoTargetAlone)
+      .map((each) => ({ address: this.#addressOf(each), places: [each], target: each.target }));
+    const listed = scrapes.flatMap(({ target }) =>
+      [target ?? [], target?.login ?? []]
+        .flat()
+        .map(({ url, places }) => ({ address: proxiedAddress(url), places, target })),
+    );
+    return [...alone, ...listed];
   }
 
   #addressOf(place: ReplicaPort): string {
@@ -204,7 +216,13 @@ export class TeamScrapes {
     const request = Object.entries(target?.relabelled ?? pathLabels(scrape.path));
     const labels = target === undefined ? scrape.labels : { job: 'gameday', instance: address, node: String(node) };
     const hidden = Object.fromEntries(request.filter(([name]) => /^__(param_|scheme__|metrics_path__)/.test(name)));
-    this.#listed.push({ group: { targets: [address], labels: { ...hidden, ...labels } }, labels, file, node });
+    this.#listed.push({
+      group: { targets: [address], labels: { ...hidden, ...labels } },
+      labels,
+
+      file,
+      node,
+    });
     const settings = requestSettings(target?.job ?? AS_ANY_NODE, context);
     const tls = isFields(settings.tls_config) ? settings.tls_config : {};
     const recorded = this.#rules.flatMap(({ record }) => record || []);

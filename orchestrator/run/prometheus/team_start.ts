@@ -41,7 +41,7 @@ export async function untilTeamScraped(options: FirstScrapes): Promise<Map<Liste
     if ((down.length === 0 && isOrchestratorUp) || performance.now() - startedAt > waitMs) break;
     await delay(POLL_MS, undefined, { signal });
   }
-  const dead = new Map(down.map(([each, found]) => [each, reasonOf(found, times)]));
+  const dead = new Map(down.map(([each, found]) => [each, reasonOf(found)]));
   const added = [...dead.keys()].filter(({ target }) => target === undefined);
   for (const each of added) team.withdraw(each);
   while (added.length > 0 && (await api.targets().then((active) => added.some((each) => activeAs(each, active)))))
@@ -75,10 +75,9 @@ function activeAs({ labels }: Listed, active: readonly ScrapeTarget[]): ScrapeTa
 }
 
 /** The address in an error of Prometheus has the job's parameters, which may hold a token. */
-function reasonOf(found: ScrapeTarget | undefined, { timeoutMs }: ScrapeTimes): string {
+function reasonOf(found: ScrapeTarget | undefined): string {
   if (found === undefined) return 'Prometheus does not list it: see logs/prometheus.log';
-  if (/Nothing Answers|Does Not Run/.test(found.lastError)) return 'nothing answers at its port';
-  return explainFailure(found, timeoutMs).replaceAll(/"https?:\/\/[^"]*"/g, (url) => url.replace(/\?.*/, '"'));
+  return explainFailure(found).replaceAll(/"https?:\/\/[^"]*"/g, (url) => url.replace(/\?.*/, '"'));
 }
 
 /** Returns the record's nodes and unscraped targets, with those that never answered. */

@@ -8,6 +8,7 @@ import { isOwnRule } from '../../model/other_alerts.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { CriterionResult, DeadEnd } from '../../model/verdict.ts';
 import { distinguishingLabels } from '../evaluate.ts';
+import type { RunFacts } from '../inputs.ts';
 import { decisiveLack, type Run } from '../left_out.ts';
 import { judgedExpression } from '../materialise.ts';
 import { isFrom, lossesAmong, Pushes, pushObjection, SDK_INTERVAL_MS } from '../pushes.ts';
@@ -50,7 +51,7 @@ export async function findBlind(
   const around = { recordings: rules.recordings, faults: run.faults, intervalAtHome };
   const changes = new Map<CriterionResult, Change>();
   await mapConcurrently(asked, RULES_AT_ONCE, async (result) => {
-    const change = await byDeadEnd(result, rules, probe, around);
+    const change = await byDeadEnd(result, rules, probe, around, run);
     if (change !== undefined) changes.set(result, change);
   });
   // A run leaves nothing out of an existing system.
@@ -75,7 +76,7 @@ function howToWaive({ alert, byDefault }: CriterionResult, reason: string): stri
   return `to pass without it, ${byDefault ? `add \`${line}\` to the scenario's criteria` : `write its criterion as \`${line}\``}`;
 }
 
-async function byDeadEnd(result: CriterionResult, rules: RuleSet, probe: Probe, around: Surroundings) {
+async function byDeadEnd(result: CriterionResult, rules: RuleSet, probe: Probe, around: Surroundings, run: RunFacts) {
   const seen = { hasFailed: SEVERAL_MATCHES.test(result.reason), hasFired: result.firing.length > 0 };
   // A forbidden firing says more.
   if (seen.hasFired && result.result !== 'pass') return undefined;
@@ -84,7 +85,10 @@ async function byDeadEnd(result: CriterionResult, rules: RuleSet, probe: Probe, 
       checkJudgeable(rule, rules);
       const inExpression = await findDeadEnd(probe, rule.expression.text, { ...around, ...seen });
       if (inExpression !== undefined || seen.hasFired || rule.forMs === 0) return inExpression;
-      return (await renewedByValue(probe, rule)) ?? endedByGaps(probe, rule, result.pending, around.faults);
+      return (
+        (await renewedByValue(probe, rule)) ??
+        endedByGaps(probe, rule, result.pending, [...run.faults, ...run.scrapeGaps])
+      );
     });
     if ('value' in found && found.value !== undefined) return withDeadEnd(result, rule, rules, found.value);
   }

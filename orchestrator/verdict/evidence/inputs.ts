@@ -39,8 +39,6 @@ export interface EvidenceInput {
   readonly machine?: MachineSeries;
   /** The results that are due to a dead end or to something that the run lacks, each with its new fields. */
   readonly blind?: ReadonlyMap<CriterionResult, Partial<CriterionResult>>;
-  /** The faults in which a target seemed down only because a scrape timed out, each with the reason. */
-  readonly timeouts?: ReadonlyMap<string | undefined, string>;
   /** What is different at the end of the load than at its beginning. */
   readonly differences?: Found | undefined;
   /** Of `recheck`: where the stored history contradicts the recorded results of the checkers. */

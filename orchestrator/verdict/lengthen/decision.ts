@@ -47,7 +47,7 @@ interface Case<Kind extends Outlook = Outlook> {
 
 const WITHOUT_FAULT = 'it would fire without the fault, too';
 /** The part of a reason that says why a rule whose target is down stays silent. */
-export const BLINDED = 'its series disappear during the fault';
+const BLINDED = 'its series disappear during the fault';
 
 export function answerFor(
   rule: RuleFacts,

@@ -9,9 +9,10 @@ import type { Schedule, Situation } from '../../inputs/rules/stretch/plan.ts';
 import { findTraits, fitsInto } from '../../inputs/rules/stretch/traits.ts';
 import { formatDuration } from '../../model/duration.ts';
 import type { RunRecord } from '../../model/record.ts';
-import { intersect, lengthOf } from '../../model/spans.ts';
+import { intersect, lengthOf, totalMs, union } from '../../model/spans.ts';
 import type { Interval } from '../../model/verdict.ts';
 import type { RuleReaderOptions } from '../rule_reader.ts';
+import { gapAdvice, gapsOf } from '../scrapes.ts';
 import { at } from '../sentence.ts';
 import { GROWTH_MS, type Subject, windowOf } from './layout.ts';
 import type { ErrorsAbsent, Measured } from './measured.ts';
@@ -23,6 +24,8 @@ import { Trial } from './trial.ts';
 
 /** The interval of scrapes and evaluations that is assumed for a team without a `prometheus.yml`. */
 export const ASSUMED_INTERVAL_MS = 15_000;
+/** Any gap may hide a firing. A firing is in doubt only if most of the time that it rests on was not seen. */
+const UNSEEN_SHARE_MAX = 0.5;
 
 /** So many scrapes after a recovery never go on. */
 const AFTER_FAULT_TICKS_MIN = 3;
@@ -158,7 +161,8 @@ export class Forecast {
     }
     const because =
       outlook.kind === 'fires'
-        ? await this.#doubt(outlook.firing, situation, outlook.afterMs)
+        ? (this.#scrapeGap(situation, UNSEEN_SHARE_MAX) ??
+          (await this.#doubt(outlook.firing, situation, outlook.afterMs)))
         : outlook.kind === 'silent'
           ? this.#scrapeGap(situation)
           : undefined;
@@ -182,12 +186,14 @@ export class Forecast {
       : undefined;
   }
 
-  #scrapeGap({ played }: Situation): string | undefined {
+  /** Objects if the rule's series were not scraped for more than this share of the time that is continued. */
+  #scrapeGap({ played }: Situation, share = 0): string | undefined {
     const { scrapeGaps, loading } = this.#around.realTime.run;
-    const gap = scrapeGaps.find((each) => intersect([each], [played]).length > 0);
+    const read = this.subject.tracks.map(({ labels }) => labels);
+    const gaps = gapsOf(scrapeGaps, read).filter((each) => intersect([each], [played]).length > 0);
+    const [gap] = totalMs(intersect(union(gaps), [played])) > share * lengthOf(played) ? gaps : [];
     return (
-      gap &&
-      `no scrape of ${gap.target} from ${at(gap.from, loading)} to ${at(gap.to, loading)}: what happened then is unknown`
+      gap && `no scrape of ${gap.target} from ${at(gap.from, loading)} to ${at(gap.to, loading)}: ${gapAdvice(gap)}`
     );
   }
 }

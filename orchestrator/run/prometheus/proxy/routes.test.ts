@@ -3,8 +3,10 @@ import { createServer, request, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { expect, test } from '@jest/globals';
-import { startScrapeProxy } from './scrape_proxy.ts';
+import { temporaryFolder } from '../../../../basics/testing/folders.ts';
+import { startProxyIn } from './testing/proxy.ts';
 
+const folder = temporaryFolder();
 const portOf = (server: Server) => (server.address() as AddressInfo).port;
 
 test('the proxy leads a name to the replica that runs, and refuses every other address', async () => {
@@ -12,7 +14,7 @@ test('the proxy leads a name to the replica that runs, and refuses every other a
     createServer(({ url, headers }, response) => response.end(`${name} ${headers.host}${url}`)).listen(0, '127.0.0.1'),
   );
   await Promise.all(replicas.map((server) => once(server, 'listening')));
-  const proxy = await startScrapeProxy(new Map([['api:80', replicas.map(portOf)]]));
+  const proxy = await startProxyIn(folder, { 'api:80': replicas.map(portOf) });
   const ask = async (host: string, method = 'GET') => {
     const path = method === 'GET' ? `http://${host}/metrics?a=1` : host;
     const sent = request(proxy.url, { method, path, headers: { host }, agent: false }).end();

@@ -7,11 +7,12 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { until } from '../../../basics/until.ts';
-import { httpAnswer } from '../../programs/http_answer.ts';
-import type { Prometheus } from '../../programs/prometheus/server.ts';
-import { startScraper } from '../../testing/prometheus.ts';
-import { type ScrapeProxy, startScrapeProxy } from './scrape_proxy.ts';
+import { until } from '../../../../basics/until.ts';
+import { httpAnswer } from '../../../programs/http_answer.ts';
+import type { Prometheus } from '../../../programs/prometheus/server.ts';
+import { startScraper } from '../../../testing/prometheus.ts';
+import type { ScrapeProxy } from './start.ts';
+import { startProxyIn } from './testing/proxy.ts';
 
 const OK = 'HTTP/1.1 200 OK\r\n';
 const PAGE = 'moons 2\n';
@@ -80,7 +81,7 @@ let prometheus: Prometheus;
 beforeAll(async () => {
   await once(server.listen(0, '127.0.0.1'), 'listening');
   port = (server.address() as AddressInfo).port;
-  proxy = await startScrapeProxy(new Map([[`127.0.0.1:${port}`, [port]]]));
+  proxy = await startProxyIn(directory, { [`127.0.0.1:${port}`]: [port] }, 3000);
   const groups = NAMES.map((name, index) => ({
     targets: [`127.0.0.1:${port}`],
     labels: { name, __param_answer: String(index) },
