@@ -6,7 +6,7 @@ import { type FaultRecord, injectionName, type RunRecord } from '../model/record
 import { experienceOf } from '../model/timeline/experience.ts';
 import { findIncidents } from '../model/timeline/incidents.ts';
 import { withRecoveries } from '../model/timeline/recoveries.ts';
-import { TimelineBuilder } from '../model/timeline/timeline.ts';
+import { countsIn, TimelineBuilder } from '../model/timeline/timeline.ts';
 
 /** Returns the healed faults with their recoveries, and the other fields of the run's record that go with them. */
 export async function readRecoveries(source: RequestSource, wait: RecoveryWait) {
@@ -24,6 +24,7 @@ export async function readRecoveries(source: RequestSource, wait: RecoveryWait) 
   return {
     healed: withRecoveries(seen, wait.unready),
     incidents: seen.incidents,
+    unanswered: countsIn(timeline, timeline.routes, { from: 0, to: Number.POSITIVE_INFINITY }).unanswered || undefined,
     clients: record.scenario.load.endsAtRecovery && experienceOf(seen),
     recoveryWait: { ...wait, batches },
   };

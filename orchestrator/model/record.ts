@@ -226,6 +226,8 @@ export interface RunRecord {
   readonly faults: readonly FaultRecord[];
   /** In the order of time. Absent if the load was not recorded, and in older records. */
   readonly incidents?: readonly Incident[];
+  /** The number of requests that were never answered, and so are in none of k6's figures; absent if there were none. */
+  readonly unanswered?: number | undefined;
   /** The processes and containers that ended without a fault; absent if there are none, and in older records. */
   readonly exits?: readonly ExitRecord[];
   /** What was served before a load with `of_peak_max`. `scenario.load` then has the rate derived from it. */

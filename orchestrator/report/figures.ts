@@ -66,7 +66,14 @@ export async function measureLoad(
   if (coverage === 'answered' && figures?.failed === 0)
     return { figures: { ...figures, ...tally.latencies(), source: SOURCES.answered }, coverage };
   const recorded = await figuresFromRecord({ record, runDirectory, signal }, figures).catch(() => null);
-  return { figures: recorded ?? figures, coverage };
+  return { figures: withUnanswered(recorded ?? figures, record), coverage };
+}
+
+function withUnanswered(figures: Figures | null, { unanswered }: RunRecord): Figures | null {
+  if (unanswered === undefined || figures?.counted !== 'requests') return figures;
+  const [total, failed] = [figures.total + unanswered, figures.failed! + unanswered];
+  const source = `${figures.source} The requests that were never answered count as failed, and have no latency.`;
+  return { ...figures, total, failed, availability: (total - failed) / total, source };
 }
 
 const SOURCES = {

@@ -2,8 +2,8 @@
 
 import type { Blocked } from '../model/blocked.ts';
 import type { RunRecord } from '../model/record.ts';
-import { Counts } from '../model/timeline/counts.ts';
-import type { Route, Timeline } from '../model/timeline/timeline.ts';
+import { Counts, type Route } from '../model/timeline/counts.ts';
+import type { Timeline } from '../model/timeline/timeline.ts';
 
 /** k6 pushes its counts once a second. */
 const SECOND_MS = 1000;

@@ -1,6 +1,13 @@
 /** What became of the requests of one route that began in one second. */
 import { RequestTally } from '../requests/tally.ts';
 
+export interface Route {
+  /** Such as `GET /items/#`, `writes` or `the checks "has items"`. Each scenario of a script has routes of its own. */
+  readonly name: string;
+  /** With Gameday's k6 library the requests are its operations, since it may retry a request or expect a status such as 404. */
+  readonly kind: 'request' | 'check' | 'iteration';
+}
+
 /** A quicker answer is never slow. */
 export const SLOW_MS_MIN = 300;
 

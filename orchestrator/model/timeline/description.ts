@@ -1,23 +1,26 @@
 /** Says what the clients saw of an incident. Pure. */
 import { counted } from '../../../basics/counted.ts';
-import { shareText } from '../clients.ts';
+import { STRIKE_MS, shareText } from '../clients.ts';
 import { formatDuration } from '../duration.ts';
 import { shown } from '../requests/names.ts';
 import type { Span } from '../verdict.ts';
+import type { Route } from './counts.ts';
 import type { Incident } from './incident.ts';
-import { clientRoutes, countsIn, type Route, type Timeline } from './timeline.ts';
+import { clientRoutes, countsIn, type Timeline } from './timeline.ts';
 import type { Trouble } from './troubles.ts';
 
 const GRAVEST_FIRST = ['no answers', 'errors', 'slowness'] as const;
 const ROUTES_MAX = 10;
 
-/** @param span the time whose requests give the figures */
+/** @param wanted the time whose requests give the figures, if they show the troubles */
 export function describe(
   timeline: Timeline,
   troubles: readonly Trouble[],
-  span: Span,
+  wanted: Span,
 ): Pick<Incident, 'symptoms' | 'text' | 'routes'> {
   const symptoms = GRAVEST_FIRST.filter((symptom) => troubles.some((trouble) => trouble.symptom === symptom));
+  const isTelling = troubles.some(({ measure }) => (measure?.(wanted).bad ?? 0) >= 1);
+  const span = isTelling ? wanted : { from: troubles[0]!.from - STRIKE_MS / 2, to: wanted.to };
   const badOf = ({ measure }: Trouble) => measure?.(span).bad ?? 0;
   const ordered = troubles.toSorted(
     (one, other) =>

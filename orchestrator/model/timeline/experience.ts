@@ -1,11 +1,11 @@
 /** What the clients saw of the one fault of a run with `judge: recovery`, and whether its load may end. Pure. */
 import { counted } from '../../../basics/counted.ts';
 import { CALM_MS, type ClientsRecord, type Served, STRIKE_MS, shareText } from '../clients.ts';
-import { Counts } from './counts.ts';
+import { Counts, type Route } from './counts.ts';
 import { isOnlySlow } from './incident.ts';
 import { isRecoveryOverdue, type Seen } from './recoveries.ts';
 import { FAILED_FEW } from './stretches.ts';
-import { clientRoutes, countsIn, type Route, secondsIn } from './timeline.ts';
+import { clientRoutes, countsIn, secondsIn } from './timeline.ts';
 import { REQUESTS_MIN } from './troubles.ts';
 
 /** A system is unhealthy if more than this share fails, and more than `FAILED_FEW` requests or checks. */

@@ -21,7 +21,7 @@ export function offeredAt(record: RunRecord, at: number): number {
   return rateAt({ profile, ratePerSecond, durationSeconds: segmentMs / 1000, segment }, ms / 1000);
 }
 
-export function levelAt(levels: Levels, ms: number): number {
+function levelAt(levels: Levels, ms: number): number {
   const next = levels.findIndex(([at]) => at > ms);
   if (next <= 0) return 0;
   const [[from, before], [to, after]] = [levels[next - 1]!, levels[next]!];

@@ -1,7 +1,8 @@
 /** Finds the routes that are no longer answered. k6 has counted no failure there, so they are no gap in its record. Pure. */
 import { CALM_MS } from '../clients.ts';
+import type { Route } from './counts.ts';
 import type { Gap } from './gaps.ts';
-import { clientRoutes, type Route, type Timeline } from './timeline.ts';
+import { clientRoutes, type Timeline } from './timeline.ts';
 
 /** A silence must be this many times as long as the longest earlier one. */
 const TIMES_USUAL = 3;

@@ -4,16 +4,9 @@ import { firstWhere } from '../../../basics/first_where.ts';
 import type { RunRecord } from '../record.ts';
 import { type Batch, isOutsideLoad, isRejected, isRequest, nameOf, PUSH_MS } from '../requests/batch.ts';
 import type { Span } from '../verdict.ts';
-import { Counts, SLOW_MS_MIN } from './counts.ts';
+import { Counts, type Route, SLOW_MS_MIN } from './counts.ts';
 import { type Gap, GapFinder } from './gaps.ts';
 import { Waiting } from './waiting.ts';
-
-export interface Route {
-  /** Such as `GET /items/#`, `writes` or `the checks "has items"`. Each scenario of a script has routes of its own. */
-  readonly name: string;
-  /** With Gameday's k6 library the requests are its operations, since it may retry a request or expect a status such as 404. */
-  readonly kind: 'request' | 'check' | 'iteration';
-}
 
 /** A request counts for the second in which it began. Far in the past, seconds that are alike are joined. */
 export interface Second extends Span {

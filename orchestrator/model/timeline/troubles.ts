@@ -2,10 +2,10 @@
 import { CALM_MS } from '../clients.ts';
 import { lengthOf } from '../spans.ts';
 import type { Span } from '../verdict.ts';
-import { Counts, SLOW_MS_MIN } from './counts.ts';
+import { Counts, type Route, SLOW_MS_MIN } from './counts.ts';
 import type { Symptom } from './incident.ts';
 import { differ, findStretches, healthiest, type Share, type Stretch, sumOf, windowsOf } from './stretches.ts';
-import { clientRoutes, type Route, type Second, secondsIn, type Timeline } from './timeline.ts';
+import { clientRoutes, type Second, secondsIn, type Timeline } from './timeline.ts';
 
 /** One symptom of one route, or of all. An incident consists of the troubles that overlap. */
 export interface Trouble extends Span {

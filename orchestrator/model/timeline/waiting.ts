@@ -6,7 +6,7 @@ import { firstWhere } from '../../../basics/first_where.ts';
 import { CALM_MS } from '../clients.ts';
 import type { Batch } from '../requests/batch.ts';
 import { RequestTally } from '../requests/tally.ts';
-import type { Route } from './timeline.ts';
+import type { Route } from './counts.ts';
 
 export interface Unanswered {
   readonly route: Route;

@@ -35,6 +35,8 @@ const WORD_UNPROVEN = 'only a run with errors can confirm that the rule matches 
 
 /** What the forecasts of a run share. A rule on pushed series has its own `measured` and `schedule`. */
 export interface Surroundings {
+  /** Whether requests failed in an incident that no fault caused. */
+  readonly haveClientsFailed?: boolean | undefined;
   readonly realTime: RuleReaderOptions;
   /** The rules with the team's evaluation interval. */
   readonly rules: RuleSet;
@@ -103,7 +105,7 @@ export class Forecast {
       readsTotals: tracks.some(isTotal),
     };
     return new Forecast(
-      { subject, remarks: await absentErrors(errors, measured), errors, isOverdue },
+      { subject, remarks: await absentErrors(errors, around), errors, isOverdue },
       around,
       scrapeMsOf,
     );
@@ -232,11 +234,12 @@ function ageObstacle({ traits: { age }, tracks }: Subject): string | undefined {
     : `it compares the age ${age.quoted}${limit}, and nothing reset it during the run: a periodic job may not have run yet`;
 }
 
-async function absentErrors(errors: readonly ErrorsAbsent[], measured: Measured): Promise<string[]> {
+async function absentErrors(errors: readonly ErrorsAbsent[], { measured, haveClientsFailed }: Surroundings) {
   const found = await Promise.all(errors.map(({ selector }) => measured.labelSets(selector)));
   const absent = errors.filter((_, i) => found[i]!.length === 0);
   if (absent.length === 0) return [];
   const selectors = listText(absent.map(({ selector }) => `\`${selector}\``));
   const unproven = absent.some(({ isPresumed }) => isPresumed) ? [WORD_UNPROVEN] : [];
-  return [`no errors: ${selectors} had no series, while other outcomes did`, ...unproven];
+  const meaning = haveClientsFailed ? 'it saw none of the failed requests' : 'no errors';
+  return [`${meaning}: ${selectors} had no series, while other outcomes did`, ...unproven];
 }

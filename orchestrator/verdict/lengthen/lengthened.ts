@@ -60,13 +60,16 @@ export class Lengthened {
   static async open(reader: RuleReader, rules: RuleSet, record: RunRecord): Promise<Lengthened> {
     const realTime = reader.options;
     const measured = new Measured(realTime, record.isCounter ?? {});
+    const haveClientsFailed = record.incidents?.some(
+      ({ cause, symptoms }) => cause !== 'fault' && (symptoms.includes('errors') || symptoms.includes('no answers')),
+    );
     let trials = 0;
     const nextName = () => `longer${++trials}`;
     const { faults, pauses } = realTime.run;
     const schedule = { loading: await measured.busyTime(), faults, pauses, scrapeMs: measured.ticks.grid.stepMs };
     return new Lengthened(
       reader,
-      { realTime, rules, intervals: record.teamIntervals, measured, schedule, nextName },
+      { realTime, rules, intervals: record.teamIntervals, measured, schedule, nextName, haveClientsFailed },
       record,
     );
   }

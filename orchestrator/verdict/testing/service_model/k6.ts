@@ -2,12 +2,17 @@
 import { Prng } from '../../../../basics/prng.ts';
 import { RequestTally } from '../../../model/requests/tally.ts';
 import type { Levels } from '../../../model/scenario.ts';
-import { levelAt } from '../../../model/timeline/offered.ts';
 import type { MatrixSeries } from '../../../programs/prometheus/api.ts';
 import { answerOf, type Case, THRESHOLDS } from './cases.ts';
 
 const TIMEOUT_MS = 60_000;
 const TICK_MS = 50;
+
+function levelAt(levels: Levels, at: number): number {
+  const next = levels.findIndex(([time]) => time > at);
+  const [[from, before], [to, after]] = [levels[next - 1]!, levels[next]!];
+  return before + ((after - before) * (at - from)) / (to - from);
+}
 
 /** What one series has gained in one push, and when it last changed. */
 interface Gain {

@@ -1,0 +1,77 @@
+import { expect, test } from '@jest/globals';
+import type { Incident } from '../../model/timeline/incident.ts';
+import { concludeRun } from '../conclusion.ts';
+import { faultWindows } from '../facts.ts';
+import { type Given, inputOf } from '../testing/evidence.ts';
+import { incidentFindings } from './incidents.ts';
+
+const ERRORS = {
+  from: 11_000,
+  to: 41_000,
+  cause: 'none',
+  symptoms: ['errors'],
+  text: 'all failed',
+  routes: [],
+} as const;
+const OPEN = { isOpen: true } as const;
+const RECOVERY = { scenario: { objectives: { recovery: { unit: 'seconds', value: 10 } } } };
+const ON_LATENCY = { metrics: { http_req_duration: { 'p(95)': 1, thresholds: { 'p(95)<9000': false } } } };
+
+const inputWith = (incident: Partial<Incident>, given: Given = {}) =>
+  inputOf({ ...given, record: { incidents: [{ ...ERRORS, ...incident }], ...given.record } });
+
+test.each<[string, Partial<Incident>, Given, string, RegExp]>([
+  ['that ended', {}, {}, 'pass', /^from \+0:10 to \+0:40, without a fault or a rise in load: all failed$/],
+  ['longer than the objective', {}, RECOVERY, 'fail', /the recovery took 30 s, but the objective is 10 s$/],
+  ['that lasts', OPEN, {}, 'fail', /^the service did not recover: from \+0:10 on, without a fault/],
+  ['that has only just begun', { ...OPEN, from: 39_000 }, {}, 'inconclusive', /make the load longer$/],
+  ['that ends soon after a peak', { cause: 'load', relievedAt: 35_000 }, RECOVERY, 'pass', /after a peak/],
+  ['that outlasts a peak', { ...OPEN, cause: 'load', relievedAt: 16_000 }, {}, 'fail', /peak in the load: 25 s later/],
+  ['just after a peak', { ...OPEN, cause: 'load', relievedAt: 35_000 }, {}, 'inconclusive', /longer after its peak$/],
+  ['under a rising load', { ...OPEN, cause: 'load' }, {}, 'pass', /^overload from \+0:10 on/],
+  ['of slowness under it', { ...OPEN, cause: 'load', symptoms: ['slowness'] }, {}, 'inconclusive', /a threshold/],
+  ['that a threshold judges', { ...OPEN, cause: 'load', symptoms: ['slowness'] }, ON_LATENCY, 'pass', /^overload/],
+  ['that no threshold can see', { ...OPEN, cause: 'load', symptoms: ['no answers'] }, ON_LATENCY, 'fail', /hangs/],
+  ['of a drill', OPEN, { scenario: { notJudged: [{ alert: 'others' }] } }, 'pass', /^from/],
+])('an incident %s', (_, incident, given, result, text) => {
+  expect(incidentFindings(inputWith(incident, given))).toMatchObject([{ result, text: expect.stringMatching(text) }]);
+});
+
+test('requests that were never answered count for a threshold and for the availability', () => {
+  const { reasons } = concludeRun(
+    inputOf({
+      requests: [{ all: 120 }, { all: 30, outcome: 'unanswered', hasThreshold: true }],
+      metrics: { http_req_failed: { passes: 0, fails: 120, thresholds: { 'rate<0.1': false, 'rate<0.5': false } } },
+      scenario: { objectives: { availability: { unit: 'ratio', value: 0.95 } } },
+    }),
+  );
+  expect(reasons).toEqual([
+    'with 30 requests that got no answer, the load crossed the threshold `rate<0.1` on http_req_failed: 20 % of the requests failed',
+    'the availability was 80%, but the objective is 95%: 30 of 150 requests failed',
+  ]);
+});
+
+test('a row whose service crashed before the fault is inconclusive, and says why', () => {
+  const { result, reasons } = concludeRun(
+    inputOf({
+      scenario: { judge: 'recovery' },
+      faults: [{ name: 'dies', kind: 'kill', injectedAt: 5000, healedAt: 6000 }],
+      record: {
+        clients: { noBaseline: 'it was unhealthy' },
+        exits: [{ name: 'api', at: 3000, how: 'exited with code 1', cause: 'no such table', count: 1 }],
+      },
+    }),
+  );
+  expect([result, reasons[0]]).toEqual([
+    'inconclusive',
+    'it was unhealthy; api exited with code 1, and its log says: no such table',
+  ]);
+});
+
+test('a restart belongs to its fault for as long as it takes, up to 5 s plus twice the first start', () => {
+  const end = (kind: 'kill' | 'pause', recoveredAt: number) => {
+    const faults = [{ kind, injectedAt: 1000, healedAt: 2000, recoveredAt, firstStartMs: 15_000 }];
+    return faultWindows(inputOf({ faults }).record, 90_000)[0]!.to;
+  };
+  expect([end('kill', 17_000), end('kill', 60_000), end('pause', 17_000)]).toEqual([17_000, 37_000, 2000]);
+});
