@@ -43,6 +43,10 @@ export const PROMISES: readonly ReadmePromise[] = [
     // One defect for each way in which a run fails: no recovery, an exit, an alert, a threshold of k6 and a checker.
     guards: long('tests/backends/local', 'half-fail:', 'crash:', 'dead-worker:', 'stale-alone:', 'lost-writes:'),
   },
+  {
+    quotes: ['A run passes only if it shows the service healthy at the end'],
+    guards: long('orchestrator/verdict/service_model'),
+  },
   { quotes: ['npm test'], guards: long('dev/checks/run') },
   {
     quotes: ['npm install -g .', 'You need Node 26.10 or later'],

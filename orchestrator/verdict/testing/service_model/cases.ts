@@ -38,6 +38,7 @@ export interface Case {
 const SPIKE = { from: 12_000, to: 17_000, factor: 5 };
 const SLOW_MS = 1500;
 
+/** @param rateMax the highest rate that may be drawn; the lowest is 2 */
 export function drawCase(seed: number, rateMax = 2000): Case {
   const random = new Prng(seed).fork('case');
   const between = (from: number, to: number) => Math.round(from + (to - from) * random.float());
