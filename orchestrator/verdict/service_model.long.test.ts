@@ -69,5 +69,7 @@ test('from 30 requests a second on, an incident has the right times and the righ
     return Math.max(Math.abs(from - troubles[0]!.from), Math.abs(to - (troubles.at(-1)!.to ?? to)));
   };
   expect(shareOf(plain, (run) => errorMs(run) <= 2000)).toBeGreaterThan(0.97);
-  expect(seeds(plain.filter((run) => run.shape !== 'ramp' && run.incidents[0]?.cause !== run.cause))).toEqual([]);
+  const isMisread = ({ shape, incidents, cause }: Run) =>
+    shape !== 'ramp' && incidents.some((each) => each.cause !== cause);
+  expect(seeds(plain.filter(isMisread))).toEqual([]);
 });

@@ -21,10 +21,8 @@ const CASES = (['hang', 'errors', 'slow'] as const).flatMap((symptom) =>
       const given = drawCase(seed, 60);
       const { rate, thinkMs, graceMs, durationMs, troubles, isBroken } = given;
       const isQuick = rate >= 20 && thinkMs > 0 && graceMs <= 5000 && durationMs >= 32_000 && durationMs <= 36_000;
-      const isWanted =
-        cause === undefined
-          ? !isBroken && troubles[0]?.to! - troubles[0]?.from! > 5000
-          : isBroken && given.cause === cause;
+      const { from = 0, to } = troubles[0] ?? {};
+      const isWanted = cause === undefined ? !isBroken && (to ?? 0) - from > 5000 : isBroken && given.cause === cause;
       if (isQuick && isWanted && troubles.at(-1)?.symptom === symptom) return given;
     }
   }),
@@ -71,7 +69,7 @@ function outline({ incidents = [], load }: Pick<RunRecord, 'incidents' | 'load'>
   };
 }
 
-test.concurrent.each(CASES)(
+test.each(CASES)(
   'the case $seed has the same incidents with the real k6',
   async (given) => {
     const playground = new Playground();
