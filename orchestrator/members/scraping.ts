@@ -18,5 +18,6 @@ export interface ScrapedContainers {
   publishedPort(place: ReplicaPort): number | undefined;
   ipOf(container: Replica): string | undefined;
   isStopped(container: Replica): boolean;
-  isRunning(container: Replica): boolean;
+  /** Returns its position in the cluster, if it is a member. */
+  positionOf(container: Replica): number | undefined;
 }

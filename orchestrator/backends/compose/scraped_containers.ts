@@ -27,7 +27,8 @@ export async function withScrapedContainers(
   const members = cluster.all.map(({ member }) => member).filter((member) => member instanceof ContainerNode);
   const lines = await docker(['inspect', '--format', ADDRESSES, ...members.map(({ id }) => id)]);
   const ips = lines.split('\n').map((line) => /[\d.]+/.exec(line)?.[0]);
-  const stateOf = (replica: Replica) => members.find(({ container }) => isSameReplica(container, replica))?.state;
+  const nodeOf = (replica: Replica) =>
+    cluster.all.find(({ member }) => member instanceof ContainerNode && isSameReplica(member.container, replica));
   return {
     ...cluster,
     scrapedContainers: {
@@ -35,8 +36,8 @@ export async function withScrapedContainers(
       folder,
       publishedPort: (place) => publishedPort(publications, place),
       ipOf: (replica) => ips[members.findIndex(({ container }) => isSameReplica(container, replica))],
-      isStopped: (replica) => stateOf(replica) === 'stopped',
-      isRunning: (replica) => (stateOf(replica) ?? 'running') === 'running',
+      isStopped: (replica) => nodeOf(replica)?.member.state === 'stopped',
+      positionOf: (replica) => nodeOf(replica)?.index,
     },
   };
 }

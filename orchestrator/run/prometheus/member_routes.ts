@@ -4,7 +4,8 @@ import type { Document } from 'yaml';
 import type { SystemManifest } from '../../../api/system.ts';
 import { timesAtHome } from '../../inputs/compose/scrape_file.ts';
 import { type Fields, mappings, readYamlFields } from '../../inputs/compose/yaml_file.ts';
-import type { Cluster } from '../../members/types.ts';
+import type { Cluster, ClusterNode } from '../../members/types.ts';
+import { type FaultRecord, struckMembers } from '../../model/record.ts';
 import { hostPortOfUrl } from '../../model/routes.ts';
 import type { Routes } from './proxy/main.ts';
 import { proxiedAddress, REPEATABLE } from './proxy/start.ts';
@@ -27,10 +28,21 @@ export function memberRoutes(cluster: Cluster, manifest: SystemManifest, home: s
   );
 }
 
-/** Returns the addresses of the members that are paused or stopped. */
-export function haltedMembers(cluster: Cluster, manifest: SystemManifest): string[] {
+/** Returns the positions of the members that cannot answer a scrape: they do not run, or a partition cuts Prometheus off. */
+export function haltedMembers(
+  members: readonly Pick<ClusterNode, 'index' | 'state'>[],
+  faults: readonly FaultRecord[],
+): number[] {
+  const cutOff = faults
+    .filter(({ injectedAt, healedAt, undoneAt }) => injectedAt !== undefined && (healedAt ?? undoneAt) === undefined)
+    .flatMap((fault) => (fault.parameters?.clients ? (fault.groups?.[0] ?? struckMembers(fault)) : []));
+  return members.flatMap(({ index, state }) => (state !== 'running' || cutOff.includes(index) ? index : []));
+}
+
+/** Returns the addresses of the pages of these members. */
+export function memberAddresses(cluster: Cluster, manifest: SystemManifest, positions: readonly number[]): string[] {
   return pagesOf(cluster, manifest).flatMap(({ url, member }) =>
-    member.state === 'running' ? [] : proxiedAddress(url),
+    positions.includes(member.index) ? proxiedAddress(url) : [],
   );
 }
 

@@ -4,7 +4,7 @@ import { orUndefined } from '../../../basics/or_undefined.ts';
 import type { RunContext } from '../../context/run_context.ts';
 import type { Cluster } from '../../members/types.ts';
 import { scrapeTimes } from '../../model/scrape_times.ts';
-import { haltedMembers, memberRoutes, scrapeThrough } from './member_routes.ts';
+import { haltedMembers, memberAddresses, memberRoutes, scrapeThrough } from './member_routes.ts';
 import { readMissedScrapes, type ScrapeProxy, startScrapeProxy, tellProxy } from './proxy/start.ts';
 import type { TeamScrapes } from './team_scrapes.ts';
 
@@ -43,7 +43,8 @@ export class Scraping {
     const { journal, options } = this.#context;
     let told: string | undefined;
     const tell = () => {
-      const halted = team?.halted() ?? haltedMembers(cluster, options.loaded.manifest);
+      const positions = haltedMembers(cluster.all, journal.record.faults);
+      const halted = team?.addressesOf(positions) ?? memberAddresses(cluster, options.loaded.manifest, positions);
       if (told !== halted.join()) tellProxy(journal.directory.path, { prometheusUrl, halted });
       told = halted.join();
     };

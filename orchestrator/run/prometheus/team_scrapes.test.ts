@@ -22,7 +22,7 @@ test('a replica that starts again is not expected until Prometheus can have disc
       publishedPort: () => undefined,
       ipOf: ({ replica }) => `172.30.0.${replica + 2}`,
       isStopped: ({ replica }) => isDown && replica === 1,
-      isRunning: () => true,
+      positionOf: () => undefined,
     },
     [],
     ({ from, to }) => undiscoveredMs.push(to - from),
@@ -59,10 +59,10 @@ test("each target has the timeout of the team's file, and is halted only if all 
     publishedPort: () => 1,
     ipOf: () => undefined,
     isStopped: () => false,
-    isRunning: ({ replica }: { replica: number }) => replica === 1,
+    positionOf: ({ replica }: { replica: number }) => replica,
   };
   const team = new TeamScrapes(containers, [], () => undefined);
   const names = ['api', 'cart', 'mail'];
   expect(names.map((name) => team.routes().get(`${name}:80`)?.timeoutMs)).toEqual([10_000, 25_000, 4000]);
-  expect(names.map((name) => team.halted().includes(`${name}:80`))).toEqual([true, false, true]);
+  expect(names.map((name) => team.addressesOf([0]).includes(`${name}:80`))).toEqual([true, false, true]);
 });

@@ -151,10 +151,10 @@ export class TeamScrapes {
     clearInterval(this.#timer);
   }
 
-  /** Returns the addresses whose containers are all paused or stopped. */
-  halted(): string[] {
-    const isHalted = (place: ReplicaPort) => !this.#containers.isRunning(place);
-    return this.#addresses().flatMap(({ address, places }) => (places.every(isHalted) ? address : []));
+  /** Returns the addresses whose containers are all among these members. */
+  addressesOf(positions: readonly number[]): string[] {
+    const isAmong = (place: ReplicaPort) => positions.includes(this.#containers.positionOf(place) ?? -1);
+    return this.#addresses().flatMap(({ address, places }) => (places.every(isAmong) ? address : []));
   }
 
   /** Returns what the proxy has to know. An address that several targets share gets the longest of their timeouts. */

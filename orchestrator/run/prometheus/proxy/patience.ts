@@ -20,7 +20,7 @@ const SENT_SHARE = 0.75;
 /** What the orchestrator tells the proxy while it runs. */
 export interface News {
   readonly prometheusUrl: string;
-  /** The addresses whose members Gameday has paused or stopped. They cannot answer, so nobody waits for them. */
+  /** The addresses whose members Gameday has paused, stopped or cut off. They cannot answer, so nobody waits for them. */
   readonly halted: readonly string[];
 }
 
