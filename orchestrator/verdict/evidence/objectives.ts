@@ -94,11 +94,16 @@ function recovery(limitMs: number, { record }: EvidenceInput): RawFinding | unde
 /** Judges `availability` over the whole load, faults included. */
 function availability(wanted: number, input: EvidenceInput, load: Load): RawFinding | undefined {
   const hasLibrary = usesLibrary(load.summary);
-  const { all, failed } = hasLibrary ? operationsOf(load.summary) : requestTotals(input, load);
+  const totals = hasLibrary ? { ...operationsOf(load.summary), unclear: 0 } : requestTotals(input, load);
+  const { all, failed, unclear } = totals;
   if (all === 0) return undefined;
   const budget = (1 - wanted) * all + 1e-9;
   const share = servedShare(all, failed);
   const counts = `${grouped(failed)} of ${counted(all, hasLibrary ? 'operation' : 'request')} failed`;
+  if (failed > budget && failed - unclear <= budget)
+    return missing(
+      `the objective "availability" was not judged: ${counted(unclear, 'iteration')} ended early without a failed request, more than the objective allows to fail; fix the script's error, or turn it into a check`,
+    );
   if (failed > budget) {
     const text = `the availability was ${share}, but the objective is ${percent(wanted)}: ${counts}`;
     return { ...missed(text, { metric: 'operations{outcome:failed}' }), count: failed };
@@ -129,16 +134,18 @@ function availabilityIn({ fault, span, wanted, all, failed }: Period): RawFindin
   return { ...missed(text, { metric: 'operations', span }), count: failed };
 }
 
+/** `unclear` are those of the failures that may be a mistake in the script. */
 function requestTotals({ record }: EvidenceInput, { summary, traffic, thrown }: Load) {
   const rows = nodeResponses(record, traffic);
-  if (rows.length === 0) return { all: 0, failed: 0 };
+  if (rows.length === 0) return { all: 0, failed: 0, unclear: 0 };
   const failed = sum(rows) - sum(served(rows));
   // The summary is exact, unlike the pushed series. The "passes" of `http_req_failed` are the failed requests.
   const http = [...traffic.requests.filter(({ protocol }) => protocol === 'HTTP'), ...traffic.outsideLoad];
   const unpushed = Math.max(0, totalOf(summary, 'http_req_failed', 'passes') - (sum(http) - sum(served(http))));
-  // A gRPC client that cannot connect throws, and k6 counts no call.
-  const uncounted = unpushed + Math.max(0, thrown - failed - unpushed);
-  return { all: sum(rows) + uncounted, failed: failed + uncounted };
+  // A gRPC client that cannot connect throws, and k6 counts no call. It counts every HTTP request that fails.
+  const unexplained = Math.max(0, thrown - failed - unpushed);
+  const unclear = rows.every(({ protocol }) => protocol === 'HTTP') ? unexplained : 0;
+  return { all: sum(rows) + unpushed + unexplained, failed: failed + unpushed + unexplained, unclear };
 }
 
 function latency(name: string, seconds: number, { record }: EvidenceInput, load: Load): RawFinding | undefined {
