@@ -134,6 +134,9 @@ test.each([
   expect(reasonsOf(withJaeger(environment, receives ? ['--web.enable-otlp-receiver'] : []))).toMatch(said),
 );
 
+test('a collector that is named after Jaeger may take metrics', () =>
+  expect(reasonsOf(withJaeger(JAEGER, [], { jaeger: relay }))).toBe(''));
+
 test('the pushes of other services are spared', () => {
   const others = { cart: { image: 'cart', environment: { OTEL_SERVICE_NAME: 'basket' } } };
   expect(lostAtHome(withJaeger(JAEGER, [], others))).toMatchObject([{ services: ['api'], spared: ['basket'] }]);

@@ -32,8 +32,10 @@ export function lostAtHome(layout: Layout, ofImages?: ReadonlyMap<string, Variab
   if (prometheus.service === undefined || !programsOf(prometheus.service).includes('prometheus')) return [];
   const hosts = new Hosts(project, started);
   const isRelay = (service: Service) => isCollector(service, project) || isAgent(service);
+  // A collector takes what its configuration says, whatever its name is, and does so in the run as at home.
+  const takesOnlyTraces = (name: string, service: Service) => isTraceStore(name, service) && !isRelay(service);
   const hasReceiver = Object.entries(project.services).some(
-    ([name, each]) => !isTraceStore(name, each) && (takesPushes(each) || isStore(each) || isRelay(each)),
+    ([name, each]) => !takesOnlyTraces(name, each) && (takesPushes(each) || isStore(each) || isRelay(each)),
   );
   const environmentOf = (name: string) => ({ ...ofImages?.get(name), ...variablesOf(project.services[name]!) });
   const causesOf = (name: string): Cause[] => {
@@ -49,7 +51,7 @@ export function lostAtHome(layout: Layout, ofImages?: ReadonlyMap<string, Variab
       const refusal = behind === prometheus.service && whyRefused(found, environmentOf(name), prometheus);
       if (refusal) return { reason: `your Prometheus ${refusal}`, remedy: 'correct that in your Compose project' };
       // A collector's address says nothing of its pipelines.
-      const isRefused = behind !== undefined && isTraceStore(receiver, behind) && !isRelay(service);
+      const isRefused = behind !== undefined && takesOnlyTraces(receiver, behind) && !isRelay(service);
       return isRefused ? { reason: `${receiver} accepts only traces`, remedy: ELSEWHERE } : [];
     });
   };
