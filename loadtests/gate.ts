@@ -76,7 +76,7 @@ export function inTurns(script: Script, order: Order) {
       begun.add(1, isSampled ? { part: isAlone ? 'default' : name, waited: String(waitMs > 0) } : undefined);
       k6 ??= exec.instance;
       const begunMs = k6.currentTestRunDuration;
-      await follow(functionOf(script, scenarios[name]!.exec)!, data, (isCompleted) => {
+      await follow(functionOf(script, scenarios[name]!.exec ?? 'default')!, data, (isCompleted) => {
         if (!isCompleted) thrown.add(1);
         const tookMs = k6!.currentTestRunDuration - begunMs;
         // The first operations of a turn find the queues empty. They count only where a turn has few others.
