@@ -65,12 +65,6 @@ const TEXT_MATCH = new RegExp(
   String.raw`\.(?:test|exec)\(${PROMQL}\)|\b${PROMQL}\.(?:includes|match|matchAll|search|startsWith|endsWith)\(`,
 );
 
-/** Files that take part in a verdict and match such text, each with its reason. */
-const MATCHES_TEXT: Readonly<Record<string, string>> = {
-  'orchestrator/verdict/short_timeout.ts': 'looks for the word `up`',
-  'orchestrator/verdict/slow_pages.ts': 'looks for the word `up`',
-};
-
 const LINES_MAX = 500;
 
 /** Files over the limit, each with its reason. */
@@ -140,7 +134,7 @@ function pastTheVoter(path: string, source: string): string[] {
 /** A comment, a label's value or a part of a longer name must not decide a verdict. */
 function pastTheParser(path: string, source: string): string[] {
   const isJudging = /^orchestrator\/(verdict|model|dependencies|gate|drill|report\/team)\/.*\.ts$/.test(path);
-  const use = isJudging && !isTest(path) && !MATCHES_TEXT[path] ? TEXT_MATCH.exec(source)?.[0] : undefined;
+  const use = isJudging && !isTest(path) ? TEXT_MATCH.exec(source)?.[0] : undefined;
   return use === undefined
     ? []
     : [`matches a rule as text, with ${use}: ask inputs/rules/analysis.ts, or the parser's tree`];

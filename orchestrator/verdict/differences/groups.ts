@@ -1,5 +1,6 @@
 /** Says which member a series or a log belongs to, and which members share their work. Pure. */
 
+import { labelOf } from '../../model/members.ts';
 import { type FaultRecord, type RunRecord, struckMembers } from '../../model/record.ts';
 import { shown } from '../../model/requests/names.ts';
 
@@ -25,7 +26,7 @@ export class Groups {
   constructor(record: RunRecord) {
     const { members = [], nodes } = record;
     this.#record = record;
-    this.labels = members.map(({ name, log = '' }) => /container-(.+)\.log$/.exec(log)?.[1] ?? name);
+    this.labels = members.map(labelOf);
     this.#members = Map.groupBy(this.labels, groupOf);
     this.#byInstance = new Map(nodes.flatMap(({ target, index }) => (target ? [[target.instance, index]] : [])));
   }
