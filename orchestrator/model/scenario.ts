@@ -134,8 +134,8 @@ export interface LoadPlan {
     readonly limitMs: number;
     /** k6's `scenarios` as they were fitted to the run's length; absent if the script runs as it is. */
     readonly scenarios?: Readonly<Record<string, object>>;
-    /** The load that each executor asks for. Absent in older records. */
-    readonly levels?: readonly Levels[];
+    /** Absent in older records. */
+    readonly executors?: readonly PlannedExecutor[];
     /** The script's thresholds; absent if it has none. */
     readonly thresholds?: readonly { readonly metric: string; readonly expression: string }[];
   };
@@ -181,6 +181,14 @@ export interface LoadPlan {
 
 /** The corners of a line: iterations a second, or virtual users, over the time of the load. It is 0 before and after them. */
 export type Levels = readonly (readonly [atMs: number, level: number])[];
+
+/** The load that one scenario of a script asks for. */
+export interface PlannedExecutor {
+  readonly name: string;
+  readonly levels: Levels;
+  /** How long k6 lets an iteration go on after the scenario has ended, and after it has ramped down. */
+  readonly gracesMs: readonly number[];
+}
 
 export interface ClosedLoad {
   /** The total number of operations. */

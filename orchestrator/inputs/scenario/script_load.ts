@@ -9,7 +9,7 @@ import type { LoadPlan } from '../../model/scenario.ts';
 import { parseRate } from '../../model/units.ts';
 import { addressValues, addressVariables } from '../../programs/k6/address_variables.ts';
 import { mayLoadMore, scriptProblems, usesName } from '../../programs/k6/imports.ts';
-import { type Executor, fittedLoad, inspect, levelsOf } from '../../programs/k6/own_load.ts';
+import { type Executor, fittedLoad, inspect, plannedExecutor } from '../../programs/k6/own_load.ts';
 import type { Locator } from './document.ts';
 import { findScript } from './folders.ts';
 import type { ScenarioOptions } from './resolve.ts';
@@ -85,8 +85,8 @@ async function withOwnLength(
     all.map((each) => ({ metric, expression: typeof each === 'string' ? each : each.threshold })),
   );
   const own = fitted.own!;
-  const levels = Object.values(own.scenarios ?? inspection.scenarios).map((each) =>
-    levelsOf(each as Executor, own.limitMs),
+  const executors = Object.entries(own.scenarios ?? inspection.scenarios).map(([name, executor]) =>
+    plannedExecutor(name, executor as Executor, own.limitMs),
   );
-  return { ...load, ...fitted, own: { ...own, levels, ...(thresholds.length > 0 && { thresholds }) } };
+  return { ...load, ...fitted, own: { ...own, executors, ...(thresholds.length > 0 && { thresholds }) } };
 }

@@ -4,6 +4,7 @@ import { RequestTally } from '../requests/tally.ts';
 export interface Route {
   /** Such as `GET /items/#`, `writes` or `the checks "has items"`. Each scenario of a script has routes of its own. */
   readonly name: string;
+  readonly scenario?: string | undefined;
   /** With Gameday's k6 library the requests are its operations, since it may retry a request or expect a status such as 404. */
   readonly kind: 'request' | 'check' | 'iteration';
 }

@@ -1,4 +1,5 @@
 /** An incident, as `run.json` stores it. */
+import { RECONNECT_MS } from '../clients.ts';
 import type { EpochMs } from '../verdict.ts';
 
 /**
@@ -18,6 +19,8 @@ export interface Incident {
   readonly isOpen?: true | undefined;
   /** Set if it is open, and the run does not show that it lasts either. */
   readonly isUnclear?: true | undefined;
+  /** Set if it is open, and some route is no longer served at all. */
+  readonly isOutage?: true | undefined;
   /** A fault, a rise in load, or nothing that Gameday did. */
   readonly cause: 'fault' | 'load' | 'none';
   /** With the cause `fault`: the name of the injection. */
@@ -37,4 +40,11 @@ export interface Incident {
 /** Whether the clients were only served slowly, which a busy machine may explain. */
 export function isOnlySlow({ symptoms }: Pick<Incident, 'symptoms'>): boolean {
   return symptoms[0] === 'slowness';
+}
+
+/** Whether the service is surely failing at the end of an incident, and no fault or overload accounts for that. */
+export function isLeftFailing(incident: Incident): boolean {
+  const { isOpen, isUnclear, isOutage, cause, to, relievedAt = to } = incident;
+  if (!isOpen || isUnclear || isOnlySlow(incident) || cause === 'fault') return false;
+  return cause === 'none' || isOutage === true || to - relievedAt >= RECONNECT_MS;
 }

@@ -25,6 +25,8 @@ interface Given {
   readonly faults?: readonly object[];
   readonly seconds?: number;
   readonly perSecond?: number;
+  /** How long an iteration goes on after a request that was served. */
+  readonly lastsSeconds?: number;
   readonly recovery?: number;
   readonly load?: object;
   readonly scenario?: object;
@@ -34,7 +36,10 @@ interface Given {
   readonly protocol?: 'http' | 'grpc' | 'other';
 }
 
-function batchesOf(service: Service, { seconds = 20, perSecond = 20, protocol = 'http' }: Given): Batch[] {
+function batchesOf(
+  service: Service,
+  { seconds = 20, perSecond = 20, protocol = 'http', lastsSeconds }: Given,
+): Batch[] {
   const batches: Batch[] = [];
   const add = (kind: Batch['kind'], tags: Batch['tags'], to: number, tally: RequestTally) =>
     batches.push({ kind, tags, startedAt: to - 1000 * tally.seconds, from: to, to, tally });
@@ -51,7 +56,8 @@ function batchesOf(service: Service, { seconds = 20, perSecond = 20, protocol = 
     const tally = new RequestTally(1, Number(status !== 200), ms / 1000).addDuration(ms / 1000);
     if (protocol !== 'other') add(protocol, { name, status: `${status}` }, from + ms, tally);
     add('check', { check: 'has items' }, from + ms, new RequestTally(1, Number(failsCheck)));
-    add('iteration', {}, from + ms, new RequestTally(1, 0, ms / 1000).addDuration(ms / 1000));
+    if (!lastsSeconds || status !== 200)
+      add('iteration', {}, from + ms, new RequestTally(1, 0, ms / 1000).addDuration(ms / 1000));
   }
   for (let second = 0; second <= seconds; second++) add('users', {}, 1000 * second, new RequestTally(500));
   return batches.sort((one, other) => one.to - other.to);
@@ -236,6 +242,66 @@ test('a route that a script begins later may provoke the statuses that it names,
   expect(incidents((second, nth) => second >= 10 && nth % 2 === 0 && { name: 'GET /report', ms: 900 })).toEqual([]);
 });
 
+test('a route that turns to a status which the script names is unclear without a fault', () => {
+  expect(incidents((second) => second >= 12 && { status: 404 })).toMatchObject([{ isOpen: true, isUnclear: true }]);
+});
+
+test('a route that is not called again after the fault has not failed to recover', () => {
+  const logins: Service = (second, nth) =>
+    second < 8 && nth % 2 === 0 && { name: 'POST /login', ...(second >= 5 && ERROR) };
+  expect(results(logins)).toEqual([undefined]);
+});
+
+test('users that hold a session are back when they have connected again', () => {
+  const sessions: Service = (second) =>
+    second < 1 || within(second, 8, 8.5) ? false : within(second, 5, 8) ? ERROR : null;
+  expect(results(sessions, { seconds: 40, protocol: 'grpc', lastsSeconds: 120 })).toEqual([undefined]);
+});
+
+test('steps that are always slow, and that all users take at the same time, do not last', () => {
+  for (const seconds of [40, 44, 47, 50, 53]) {
+    const found = incidents((second) => second % 13 >= 6 && { ms: 700 }, { seconds });
+    expect(found.filter(({ isOpen }) => isOpen)).toEqual([]);
+  }
+});
+
+test('a request that k6 interrupts when one scenario takes over from another is not unanswered', () => {
+  const executor = (name: string, from: number) => ({
+    name,
+    gracesMs: [0],
+    levels: [from, from + 10_000].map((at) => [at, 20]),
+  });
+  const load = { own: { executors: [executor('first', 0), executor('second', 10_000)] } };
+  const service: Service = (second) => (second >= 10 ? { name: 'GET /b' } : second > 9.7 && { ms: NEVER });
+  expect([incidents(service, { load }).length, incidents(service).length]).toEqual([0, 1]);
+});
+
+test('a fault that cures a service which an overload has killed shows nothing', () => {
+  const load = {
+    own: {
+      executors: [
+        {
+          levels: [
+            [0, 1],
+            [5000, 20],
+            [30_000, 20],
+          ],
+        },
+      ],
+    },
+  };
+  expect(results((second) => within(second, 6, 21) && ERROR, { load, seconds: 30, faults: [later(20)] })).toEqual([
+    'inconclusive',
+  ]);
+});
+
+test('what a permanent fault costs is an incident', () => {
+  const faults = [{ name: 'lost', kind: 'kill', isPermanent: true, injectedAt: 5000, recoveredAt: 5500 }];
+  expect(incidents(failing(NEVER, 3), { faults })).toMatchObject([
+    { fault: 'lost', isOpen: true, isOutage: undefined },
+  ]);
+});
+
 test('a quick fallback during the fault does not make the usual time look slow', () => {
   expect(seen((second) => ({ ms: within(second, 5, 13) ? 2 : 600 })).incidents).toEqual([]);
 });
@@ -286,7 +352,7 @@ test.each<[string, [number, number][], object]>([
     { cause: 'none' },
   ],
 ])('the cause of an incident under %s', (_, corners, expected) => {
-  const load = { own: { levels: [corners.map(([second, level]) => [1000 * second, level])] } };
+  const load = { own: { executors: [{ levels: corners.map(([second, level]) => [1000 * second, level]) }] } };
   const [{ cause, relievedAt }] = incidents((second) => second >= 10 && ERROR, { load }) as [never];
   expect({ cause, relievedAt }).toEqual(expected);
 });

@@ -9,11 +9,11 @@ import { faultAt, isOutage, RELAPSE_MS } from './causes.ts';
 import { Counts } from './counts.ts';
 import { describe } from './description.ts';
 import type { Gap } from './gaps.ts';
-import { type Incident, isOnlySlow } from './incident.ts';
+import { type Incident, isLeftFailing, isOnlySlow } from './incident.ts';
 import { hasRisen, riseAt } from './offered.ts';
 import { gapsWithSilence } from './silences.ts';
 import { showsHealth, sumOf } from './stretches.ts';
-import { clientRoutes, secondsIn, type Timeline } from './timeline.ts';
+import { clientRoutes, countsIn, secondsIn, type Timeline } from './timeline.ts';
 import { Baseline, LONG_CALM_MS, REQUESTS_MIN, type Trouble } from './troubles.ts';
 import { unreadyIncidents } from './unready.ts';
 
@@ -60,10 +60,10 @@ export function findIncidents(timeline: Timeline, record: RunRecord): Incident[]
       const incident = incidentOf(chain, chain === chains.at(-1), scene);
       const last = found.at(-1);
       // A fault that strikes a system which is failing already is not the cause.
-      const goesOn = last?.isOpen && !last.isUnclear && last.cause === 'none' && !isOnlySlow(last);
-      if (goesOn && incident.from < last.to + CALM_MS)
-        found[found.length - 1] = { ...incident, from: last.from, cause: 'none', fault: undefined };
-      else found.push(incident);
+      if (last !== undefined && isLeftFailing(last) && incident.from < last.to + CALM_MS) {
+        const { from, cause, relievedAt } = last;
+        found[found.length - 1] = { ...incident, from, cause, relievedAt, fault: undefined };
+      } else found.push(incident);
     }
   }
   return [...found, ...unreadyIncidents(record, faults, timeline.end)].sort((one, other) => one.from - other.from);
@@ -79,9 +79,10 @@ function periodsOf(timeline: Timeline, record: RunRecord, faults: readonly Fault
     const next = during[place]?.injectedAt;
     const span = { from: fault?.injectedAt ?? record.load!.from, to: next ?? timeline.end };
     const last = periods.at(-1);
-    // What a permanent fault leaves is the new normal.
-    const healthy = { from: fault?.injectedAt ?? 0, to: next ?? Number.POSITIVE_INFINITY };
-    const baseline = last && !fault!.isPermanent ? last.baseline : new Baseline(timeline, healthy, allowedSeconds);
+    // For later faults, what a permanent one has left is the new normal.
+    const healthy = last ?? { from: 0, to: next ?? Number.POSITIVE_INFINITY };
+    const isSame = last !== undefined && !during[place - 2]?.isPermanent;
+    const baseline = isSame ? last.baseline : new Baseline(timeline, healthy, allowedSeconds);
     const from = last?.begun.to ?? 0;
     const to =
       next === undefined ? Number.POSITIVE_INFINITY : Math.max(from, next - 1.5 * STRIKE_MS - baseline.usualMs);
@@ -101,7 +102,8 @@ function troubleOfGap(gap: Gap, { timeline, record, faults, period }: Scene): Tr
   const isHang = gap.isOpen && gap.failed === 0;
   const symptom = isHang ? 'no answers' : gap.failed > 0 ? 'errors' : 'slowness';
   const route = timeline.routes.find(({ name }) => name === gap.of);
-  const lasts = gap.isOpen || (gap.to > period.to && !isLastPeriod);
+  // A route that failed only under the fault may not have been called since.
+  const lasts = gap.isOpen ? gap.to > period.settledAt + STRIKE_MS : gap.to > period.to && !isLastPeriod;
   return [{ ...span, to: isLastPeriod ? gap.to : span.to, symptom, route, sequel: lasts ? 'lasts' : 'ended' }];
 }
 
@@ -128,23 +130,26 @@ function incidentOf(chain: readonly Trouble[], isLast: boolean, scene: Scene): I
   const span = { from: chain[0]!.from, to: chain.reduce((last, { to }) => Math.max(last, to), chain[0]!.from) };
   const open = chain.filter(({ sequel }) => sequel !== 'ended');
   const isSlow = chain.every(({ symptom }) => symptom === 'slowness');
-  // Users that were answered after a wait show by that alone that it is over.
-  const isStall = isSlow && span.from > period.settledAt && chain.every(({ measure }) => measure === undefined);
+  // Requests that were slow have been answered, which shows that the service is there.
+  const isStall = isSlow && span.from > period.settledAt;
   const isOpen = open.length > 0 || (isLast && !isStall && !isFollowedByCalm(chain, span.to, scene));
   // A slow moment long after a recovery does not prolong it.
   const fault = faultAt(span, faults, isSlow && !isOpen ? 0 : RELAPSE_MS);
   const rise = fault ? undefined : riseAt(record, span.from, timeline.end);
   const since = Math.min(period.to, Math.max(span.from, rise?.relievedAt ?? period.settledAt));
-  const lasting = open.filter(({ sequel }) => sequel === 'lasts');
+  // A route that is no longer called says nothing about the end.
+  const isRecent = (trouble: Trouble) => period.to - trouble.to <= Math.max(2 * CALM_MS, lengthOf(trouble) / 2);
+  const lasting = open.filter((trouble) => trouble.sequel === 'lasts' && isRecent(trouble));
   const told = lasting.length > 0 ? lasting : open.length > 0 ? open : chain;
   const late = open.length > 0 && span.to > since ? { from: (since + span.to) / 2, to: period.begun.to } : span;
   const seen = describe(timeline, told, late);
   const isDoubtful = isOnlySlow(seen) && (isEasing(since, scene) || (!rise && hasRisen(record, span.from, period.to)));
   return {
     from: Math.round(span.from),
-    to: Math.round(isOpen ? period.to : span.to),
+    to: Math.round(isOpen ? Math.max(period.to, span.from) : span.to),
     isOpen: isOpen || undefined,
     isUnclear: (isOpen && (lasting.length === 0 || isDoubtful)) || undefined,
+    isOutage: lasting.some(({ measure, symptom }) => measure === undefined && symptom !== 'slowness') || undefined,
     cause: fault ? 'fault' : rise ? 'load' : 'none',
     fault: fault && injectionName(fault),
     ...rise,
@@ -159,7 +164,10 @@ function isFollowedByCalm(chain: readonly Trouble[], to: number, { timeline, rec
   const calmMs = loadedMs(record, period.to) - loadedMs(record, to);
   const { shareOf, usual } = period.baseline.overall;
   const after = secondsIn(timeline.seconds, { from: to, to: period.begun.to });
-  const share = sumOf(after.map(shareOf));
+  // Users that hold a session all come back within the last second of the trouble, and then send no more.
+  const last = countsIn(timeline, clientRoutes(timeline), { from: to - 1000, to });
+  const returned = after.length === 0 && last.servedUntil >= last.failedUntil ? last.served : 0;
+  const share = sumOf([...after.map(shareOf), { all: returned, bad: 0 }]);
   const isEnough =
     showsHealth(share, usual) || (calmMs >= LONG_CALM_MS && share.all - share.bad >= REQUESTS_MIN + 9 * share.bad);
   return isEnough && calmMs >= Math.max(CALM_MS_MIN, 2 * lullMs);

@@ -2,6 +2,7 @@
 import { PROFILES, rateAt } from '../../../loadtests/profiles.ts';
 import { loadedMs, type RunRecord } from '../record.ts';
 import type { Levels } from '../scenario.ts';
+import type { Span } from '../verdict.ts';
 
 /** A system that has served a level for this long can take it. */
 const PROVEN_MS = 5000;
@@ -15,7 +16,7 @@ export function offeredAt(record: RunRecord, at: number): number {
   const { own, profile, ratePerSecond, durationMs, segmentMs = durationMs } = record.scenario.load;
   const elapsedMs = Math.max(0, Math.min(loadedMs(record, at), durationMs - 1));
   const ms = elapsedMs % segmentMs || 0;
-  if (own?.levels !== undefined) return own.levels.reduce((sum, levels) => sum + levelAt(levels, ms), 0);
+  if (own?.executors !== undefined) return own.executors.reduce((sum, { levels }) => sum + levelAt(levels, ms), 0);
   if (!Object.hasOwn(PROFILES, profile)) return 1;
   const segment = Math.floor(elapsedMs / segmentMs);
   return rateAt({ profile, ratePerSecond, durationSeconds: segmentMs / 1000, segment }, ms / 1000);
@@ -49,4 +50,13 @@ export function riseAt(record: RunRecord, onset: number, end: number): { readonl
 /** Whether the load is clearly higher at the later time. */
 export function hasRisen(record: RunRecord, earlier: number, later: number): boolean {
   return offeredAt(record, later) > PEAK_FACTOR * offeredAt(record, earlier);
+}
+
+/** Whether k6 may interrupt users of a scenario in the span, while another scenario hides that from their total. */
+export function mayHandOver(record: RunRecord, scenario: string | undefined, span: Span): boolean {
+  const { executors = [] } = record.scenario.load.own ?? {};
+  const [from, to] = [loadedMs(record, span.from) - 2000, loadedMs(record, span.to)];
+  const interrupts = ({ name, levels, gracesMs }: (typeof executors)[number]) =>
+    name === (scenario ?? name) && gracesMs.some((ms) => levelAt(levels, to - ms) < levelAt(levels, from - ms));
+  return executors.length > 1 && executors.some(interrupts);
 }

@@ -38,7 +38,8 @@ export function withRecoveries(seen: Seen, unready: Unready): FaultRecord[] {
     );
     const notReady = next === undefined ? stuck(fault, record, unready) : undefined;
     const last = own.at(-1);
-    if (own[0] !== undefined && own[0].cause === 'none') return [{ ...fault, notBack: failedBefore(own[0], fault) }];
+    if (own[0] !== undefined && own[0].cause !== 'fault' && own[0].symptoms[0] !== 'slowness')
+      return [{ ...fault, notBack: failedBefore(own[0], fault) }];
     if (!last?.isOpen && (last !== undefined || wasTried(fault, timeline, until))) {
       const clientsServedAt = Math.max(healedAt, last?.to ?? 0);
       const served = { clientsServedAt, nodesReadyAt: recoveredAt, notBack: notReady };

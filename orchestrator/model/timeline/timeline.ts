@@ -83,7 +83,7 @@ export class TimelineBuilder {
     const exact = new Map(this.#seconds);
     const routes = [...this.#routes.values()];
     // An operation has a deadline, so it cannot hang. Its users may wait for their turn.
-    const unanswered = this.#counted === 'operations' ? [] : this.#waiting.unanswered(end);
+    const unanswered = this.#counted === 'operations' ? [] : this.#waiting.unanswered(this.#record(), end);
     for (const { route, at, count, interrupted } of unanswered.filter(({ at }) => !this.#marks.isPaused(at))) {
       const from = this.#startOfSecond(at);
       const known = new Map(exact.get(from)?.routes);
@@ -125,7 +125,10 @@ export class TimelineBuilder {
         .values()
         .filter((route) => route.kind === kind)
         .toArray().length < ROUTES_MAX;
-    return this.#routes.getOrInsert(hasRoom ? key : kind, { name: hasRoom ? name : `other ${kind}s`, kind });
+    return this.#routes.getOrInsert(
+      hasRoom ? key : kind,
+      hasRoom ? { name, kind, scenario: batch.tags.scenario } : { name: `other ${kind}s`, kind },
+    );
   }
 
   /** Spreads the requests of a batch over the seconds in which they began, by their durations. */

@@ -44,6 +44,8 @@ interface Track extends Pick<Trouble, 'symptom' | 'route' | 'slowSeconds'> {
   readonly healthy: Share;
   /** The highest share of bad requests that is usual. */
   readonly usual: number;
+  /** Set for the statuses that the script names. It may have begun to provoke them, unless a fault came in between. */
+  readonly mayBeProvoked?: boolean;
 }
 
 /** What is usual for the clients, and what departs from it. */
@@ -73,8 +75,10 @@ export class Baseline {
       bad: counts.slowerThan(this.#slowSeconds.get(route)!),
     });
     const failed: Measure = ({ served, unserved }) => ({ all: served + unserved, bad: unserved });
+    const rejected: Measure = (counts) => ({ all: counts.served + counts.rejected, bad: counts.rejected });
     const ofRoutes = [
-      ...routes.map((route) => this.#track('errors', [route], this.#failuresOf(route, healthy) ?? failed, route)),
+      ...routes.map((route) => this.#track('errors', [route], failed, route)),
+      ...routes.map((route) => ({ ...this.#track('errors', [route], rejected, route), mayBeProvoked: true })),
       ...timed.map((route) => this.#track('slowness', [route], slow, route)),
     ];
     this.overall = this.#track('errors', clientRoutes(timeline), failed);
@@ -121,13 +125,6 @@ export class Baseline {
     return { symptom, route, slowSeconds, shareOf, badSpanOf, healthy, usual };
   }
 
-  /** A script may provoke the statuses that it names. They count only on a route that got none of them before the faults. */
-  #failuresOf(route: Route, healthy: Span): Measure | undefined {
-    const isProvoked = this.#healthy.some((second) => second.routes.get(route)?.rejected);
-    if (isProvoked || healthy.to >= this.#timeline.end) return undefined;
-    return ({ started, served }) => ({ all: started, bad: started - served });
-  }
-
   /** Returns the mean time of the served requests in the route's quickest window, or 0. */
   #usualMean(route: Route): number {
     if (route.kind !== 'request') return 0;
@@ -151,15 +148,26 @@ function troublesOf(track: Track, seconds: readonly Second[], settledAt: number)
     const from = Math.min(first.to, track.badSpanOf(first).from);
     const span = { from, to: Math.max(from + 1, to) };
     const isClear = isClearlyWorse(track, stretch, shares);
-    // A rare route has too few requests to show its own recovery. That of all requests stands for it.
-    const hasEndedInTime = route !== undefined && span.to <= settledAt + 1000;
-    const isLast = stretch.last === stretches.at(-1)!.last && !hasEndedInTime;
+    // A rare route has too few requests to show its own recovery. The calm of all requests stands for it.
+    const hasEndedInTime = span.to <= settledAt + 1000;
+    // Users that go through the same steps at the same time are slow again and again.
+    const isRepeat = (other: Stretch) =>
+      other !== stretch && seconds[other.first]!.from >= settledAt && isAsLong(other, stretch);
+    const repeats = symptom === 'slowness' && stretch === stretches.at(-1) ? stretches.filter(isRepeat).length : 0;
+    const isLast = stretch === stretches.at(-1) && !hasEndedInTime && repeats < 2;
     const calmMs = seconds.at(-1)!.to - span.to;
     const isLongCalm = calmMs >= Math.max(LONG_CALM_MS, span.to - Math.max(span.from, settledAt));
     const sequel = isLast ? sequelOf(stretch, shares, usual, isLongCalm) : 'ended';
     if (sequel === 'ended' && !isClear) return [];
-    return [{ ...span, symptom, route, slowSeconds, measure, sequel: isClear ? sequel : 'unclear' }];
+    const isSure = isClear && repeats === 0 && !(track.mayBeProvoked && settledAt === 0);
+    return [
+      { ...span, symptom, route, slowSeconds, measure, sequel: isSure || sequel === 'ended' ? sequel : 'unclear' },
+    ];
   });
+}
+
+function isAsLong(one: Stretch, other: Stretch): boolean {
+  return one.last - one.first + 2 >= other.last - other.first;
 }
 
 /** Returns how much of its last second a stretch may have filled. At a high rate, the last bad request of that is a stray one. */

@@ -4,9 +4,11 @@
  */
 import { firstWhere } from '../../../basics/first_where.ts';
 import { CALM_MS } from '../clients.ts';
+import type { RunRecord } from '../record.ts';
 import type { Batch } from '../requests/batch.ts';
 import { RequestTally } from '../requests/tally.ts';
 import type { Route } from './counts.ts';
+import { mayHandOver } from './offered.ts';
 
 export interface Unanswered {
   readonly route: Route;
@@ -61,14 +63,16 @@ export class Waiting {
   noteEnd(route: Route, { kind, tally, startedAt, to }: Batch, isBeforeFaults: boolean): void {
     if (isBeforeFaults && route.kind === 'request' && tally.failed === 0)
       this.#usual.getOrInsertComputed(route, () => new RequestTally()).add(tally);
-    if (kind === 'iteration') this.#iterations += tally.count;
+    // A fault cuts sessions short, so only earlier iterations show that the script has short ones.
+    if (kind === 'iteration' && isBeforeFaults) this.#iterations += tally.count;
     if (kind === 'iteration') this.#longestMs = Math.max(this.#longestMs, to - startedAt);
     this.#lastEndAt = Math.max(this.#lastEndAt, to);
   }
 
   /** @param end when the load stopped sending, or the present */
-  unanswered(end: number): Unanswered[] {
+  unanswered(record: RunRecord, end: number): Unanswered[] {
     const counted = this.#withInterrupted(
+      record,
       [...this.#series].flatMap(([route, series]) =>
         [...series.values()].flatMap(({ floors }) =>
           floors.map(({ at, count }, place) => ({ route, at, count: count - (floors[place - 1]?.count ?? 0) })),
@@ -80,15 +84,18 @@ export class Waiting {
   }
 
   /** As many requests were interrupted as k6 took users away soon after they began. At its end it takes all. */
-  #withInterrupted(found: readonly Omit<Unanswered, 'interrupted'>[]): Unanswered[] {
+  #withInterrupted(record: RunRecord, found: readonly Omit<Unanswered, 'interrupted'>[]): Unanswered[] {
     const patiences = new Map([...this.#usual].map(([route, tally]) => [route, 1000 * (tally.quantile(0.99) ?? 0)]));
+    // k6 times the requests of a batch under their own names.
+    const longestMs = Math.max(0, ...patiences.values());
     /** The users that are known to have been taken away, by the second in which their requests began. */
     const taken = new Map<number, number>();
     const latestFirst = found.toSorted((one, other) => other.at - one.at);
     return latestFirst.map(({ route, at, count }) => {
-      const dueAt = at + PATIENCE_MS + (patiences.get(route) ?? 0);
+      const dueAt = at + PATIENCE_MS + (patiences.get(route) ?? longestMs);
       const left = this.#mostUsers(dueAt, dueAt + USERS_MS);
-      if (left === 0) return { route, at, count, interrupted: count };
+      if (left === 0 || mayHandOver(record, route.scenario, { from: at, to: dueAt }))
+        return { route, at, count, interrupted: count };
       const second = Math.floor(at / 1000);
       let gone = this.#mostUsers(at - 2000, at + 1000) - left;
       for (let later = second; 1000 * later <= dueAt; later++) gone -= taken.get(later) ?? 0;

@@ -5,7 +5,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { INSPECT } from '../../../tools/k6/interface.ts';
 import { parseDuration } from '../../model/duration.ts';
 import { GamedayError } from '../../model/error.ts';
-import type { Levels, LoadPlan } from '../../model/scenario.ts';
+import type { Levels, LoadPlan, PlannedExecutor } from '../../model/scenario.ts';
 import { entryWithoutLoneUsers } from './entry.ts';
 import type { K6Options } from './k6.ts';
 import { type Reading, read } from './reading.ts';
@@ -25,6 +25,8 @@ export interface Executor {
   readonly startVUs?: number;
   readonly iterations?: number;
   readonly maxDuration?: string;
+  readonly gracefulStop?: string;
+  readonly gracefulRampDown?: string;
 }
 
 export interface Inspection {
@@ -117,8 +119,15 @@ function peakRate({ rate = 0, startRate = 0, stages = [], timeUnit = '1s' }: Exe
   return (1000 * Math.max(rate, startRate, ...stages.map(({ target = 0 }) => target))) / parseMs(timeUnit);
 }
 
+export function plannedExecutor(name: string, executor: Executor, limitMs: number): PlannedExecutor {
+  const gracesMs = [executor.gracefulStop, executor.gracefulRampDown].map((text) =>
+    text ? parseMs(text) : GRACEFUL_STOP_MS,
+  );
+  return { name, levels: levelsOf(executor, limitMs), gracesMs };
+}
+
 /** Returns the load that an executor asks for over time. One with a number of iterations is taken to go on until `limitMs`. */
-export function levelsOf(executor: Executor, limitMs: number): Levels {
+function levelsOf(executor: Executor, limitMs: number): Levels {
   const { rate, startRate = 0, vus = 1, startVUs = 1, stages, startTime, timeUnit = '1s' } = executor;
   const hasRate = executor.executor.endsWith('-arrival-rate');
   const levelOf = (count: number) => (hasRate ? (1000 * count) / parseMs(timeUnit) : count);

@@ -17,6 +17,8 @@ const OPEN = { isOpen: true } as const;
 const RECOVERY = { scenario: { objectives: { recovery: { unit: 'seconds', value: 10 } } } };
 const ON_LATENCY = { metrics: { http_req_duration: { 'p(95)': 1, thresholds: { 'p(95)<9000': false } } } };
 
+const ON_FAILURES = { metrics: { http_req_failed: { passes: 1, thresholds: { 'rate<0.9': false } } } };
+
 const inputWith = (incident: Partial<Incident>, given: Given = {}) =>
   inputOf({ ...given, record: { incidents: [{ ...ERRORS, ...incident }], ...given.record } });
 
@@ -28,10 +30,18 @@ test.each<[string, Partial<Incident>, Given, string, RegExp]>([
   ['that ends soon after a peak', { cause: 'load', relievedAt: 35_000 }, RECOVERY, 'pass', /after a peak/],
   ['that outlasts a peak', { ...OPEN, cause: 'load', relievedAt: 16_000 }, {}, 'fail', /peak in the load: 25 s later/],
   ['just after a peak', { ...OPEN, cause: 'load', relievedAt: 35_000 }, {}, 'inconclusive', /longer after its peak$/],
-  ['under a rising load', { ...OPEN, cause: 'load' }, {}, 'pass', /^overload from \+0:10 on/],
+  ['under a rising load', { ...OPEN, cause: 'load' }, ON_FAILURES, 'pass', /^overload from \+0:10 on/],
+  ['that only a threshold on latency sees', { ...OPEN, cause: 'load' }, ON_LATENCY, 'inconclusive', /http_req_failed/],
+  [
+    'that a fault may have cured',
+    OPEN,
+    { faults: [{ name: 'dies', injectedAt: 41_000 }] },
+    'inconclusive',
+    /cured it$/,
+  ],
   ['of slowness under it', { ...OPEN, cause: 'load', symptoms: ['slowness'] }, {}, 'inconclusive', /a threshold/],
   ['that a threshold judges', { ...OPEN, cause: 'load', symptoms: ['slowness'] }, ON_LATENCY, 'pass', /^overload/],
-  ['that no threshold can see', { ...OPEN, cause: 'load', symptoms: ['no answers'] }, ON_LATENCY, 'fail', /hangs/],
+  ['that leaves the service down', { ...OPEN, cause: 'load', isOutage: true }, ON_FAILURES, 'fail', /is down/],
   ['of a drill', OPEN, { scenario: { notJudged: [{ alert: 'others' }] } }, 'pass', /^from/],
 ])('an incident %s', (_, incident, given, result, text) => {
   expect(incidentFindings(inputWith(incident, given))).toMatchObject([{ result, text: expect.stringMatching(text) }]);

@@ -8,7 +8,8 @@ import { injectionName, loadedMs, type RunRecord } from '../../model/record.ts';
 import { objectiveMs } from '../../model/recovery.ts';
 import { LATENCY_OBJECTIVE } from '../../model/scenario.ts';
 import { lengthOf } from '../../model/spans.ts';
-import { type Incident, isOnlySlow } from '../../model/timeline/incident.ts';
+import { type Incident, isLeftFailing, isOnlySlow } from '../../model/timeline/incident.ts';
+import type { LoadThreshold } from '../../programs/k6/summary.ts';
 import { canFail } from '../thresholds.ts';
 import {
   type EvidenceInput,
@@ -48,9 +49,13 @@ function findingOf(incident: Incident, input: EvidenceInput): RawFinding | undef
   const requests = input.load?.traffic.requests ?? [];
   if (requests.length > 0 && served(requests).length === 0) return undefined;
   const isMeant = isDrill(record) || expectsFiringUnderLoad(record);
-  const isExpected = fault?.isPermanent && (fault.impact?.countsFromHeal || incident.symptoms[0] === 'not ready');
-  const isOvertaken = isOpen && record.faults.some(({ injectedAt }) => injectedAt === incident.to);
-  if (isMeant || isExpected || isOvertaken || fault?.notBack !== undefined) return named;
+  // A permanent fault may take a share of the service with it, which thresholds and objectives judge.
+  const isExpected = fault?.isPermanent && (fault.impact?.countsFromHeal || !incident.isOutage);
+  if (isMeant || isExpected || fault?.notBack !== undefined) return named;
+  if (isOpen && record.faults.some(({ injectedAt }) => injectedAt === incident.to))
+    return isLeftFailing(incident)
+      ? missing(`${named.text}, until a fault was injected, which may have cured it`)
+      : named;
   if (!isOpen) return tooLong(incident, record) ?? named;
   if (cause === 'load' && incident.relievedAt === undefined) return overload(incident, input) ?? named;
   return open(incident, record);
@@ -82,17 +87,18 @@ function tooLong(incident: Incident, record: RunRecord): RawFinding | undefined 
   return failure(`${whenText(incident, record)}: ${incident.text}; ${took}`, incident);
 }
 
-/** A load that only rises is meant to find a limit, so the thresholds judge it. They cannot see a service that hangs. */
+/** A load that only rises is meant to find a limit, so the thresholds judge it. But it must leave the service alive. */
 function overload(incident: Incident, { record, load }: EvidenceInput): RawFinding | undefined {
   const seen = `${whenText(incident, record)}: ${incident.text}`;
-  if (incident.symptoms[0] === 'no answers') return failure(`the service hangs after an ${seen}`, incident);
-  const isOnTime = ({ metric, expression }: { metric: string; expression: string }) =>
-    /^(avg|max|p\d)/.test(parseThreshold(metric, expression)?.statistic ?? '');
-  const isJudged =
-    load?.summary.thresholds.some((each) => canFail(each) && isOnTime(each)) ||
-    Object.keys(record.scenario.objectives).some((name) => LATENCY_OBJECTIVE.test(name));
-  if (!isOnlySlow(incident) || isJudged) return undefined;
-  return missing(`${seen}, and nothing judges that: give the script a threshold on \`http_req_duration\``);
+  if (incident.isOutage) return failure(`the service is down after an ${seen}`, incident);
+  const isSlow = isOnlySlow(incident);
+  // Durations have a mean, a maximum or a percentile, and failures a rate or a count.
+  const judges = ({ metric, expression }: LoadThreshold) =>
+    canFail({ expression }) && isSlow === /^(avg|max|p\d)/.test(parseThreshold(metric, expression)?.statistic ?? '');
+  const states = (objective: string) => (isSlow ? LATENCY_OBJECTIVE.test(objective) : objective === 'availability');
+  if (load?.summary.thresholds.some(judges) || Object.keys(record.scenario.objectives).some(states)) return undefined;
+  const metric = isSlow ? 'http_req_duration' : 'http_req_failed';
+  return missing(`${seen}, and nothing judges that: give the script a threshold on \`${metric}\``);
 }
 
 function open(incident: Incident, record: RunRecord): RawFinding {

@@ -101,7 +101,7 @@ export function answerOf(given: Case, random: Prng, route: number, at: number): 
 }
 
 /** Returns the executor as the script's options have it. */
-export function executorOf(given: Case): Executor & { readonly gracefulStop: string } {
+export function executorOf(given: Case): Executor {
   const { executor, shape, rate, routes, thinkMs, latencyMs, graceMs, durationMs } = given;
   const perSecond = rate / routes;
   // Rates are by the minute, since k6 takes only whole numbers.
@@ -136,7 +136,7 @@ export function executorOf(given: Case): Executor & { readonly gracefulStop: str
     .map(([at, factor], place) => ({ duration: `${at - corners[place]![0]}ms`, target: Math.ceil(level * factor) }));
   const gracefulStop = `${graceMs}ms`;
   if (executor === 'users')
-    return { executor: 'ramping-vus', startVUs: first, stages, gracefulStop, ...{ gracefulRampDown: gracefulStop } };
+    return { executor: 'ramping-vus', startVUs: first, stages, gracefulStop, gracefulRampDown: gracefulStop };
   const preAllocatedVUs = Math.ceil((perSecond * durationMs) / 500) + 10;
   return { executor: 'ramping-arrival-rate', startRate: first, timeUnit: '1m', stages, preAllocatedVUs, gracefulStop };
 }

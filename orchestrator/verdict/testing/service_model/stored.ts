@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { Recorder } from '../../../load/recorder.ts';
 import { readRecoveries } from '../../../load/recoveries.ts';
-import { levelsOf } from '../../../programs/k6/own_load.ts';
+import { plannedExecutor } from '../../../programs/k6/own_load.ts';
 import { parseLoadSummary } from '../../../programs/k6/summary.ts';
 import { concludeRun } from '../../conclusion.ts';
 import { crossedThresholds } from '../../thresholds.ts';
@@ -19,8 +19,8 @@ export async function judgeCase(given: Case, folder: string) {
   const { fault, durationMs, seed } = given;
   // The recorder reads what was pushed up to the present, and the phase of the second follows from the seed.
   const from = 8000 * Math.floor(Date.now() / 8000) - 200_000 + ((seed * 7919) % 1000);
-  const levels = levelsOf(executorOf(given), durationMs);
-  const played = new PlayedLoad(given, levels, from);
+  const executor = plannedExecutor('default', executorOf(given), durationMs);
+  const played = new PlayedLoad(given, executor.levels, from);
   const to = from + Math.round(played.endMs);
   const times = fault && {
     injectedAt: from + fault.from,
@@ -30,7 +30,7 @@ export async function judgeCase(given: Case, folder: string) {
   const input = inputOf({
     load: { from, to },
     faults: times ? [{ name: 'dies', kind: 'kill', target: 'db', ...times }] : [],
-    scenario: { load: { durationMs, own: { levels: [levels] } } },
+    scenario: { load: { durationMs, own: { executors: [executor] } } },
     record: { startedAt: from },
   });
   const runDirectory = mkdtempSync(join(folder, 'run-'));
