@@ -55,6 +55,8 @@ const OF_OTHERS =
 const COMPARED = [
   ...Object.keys(USAGE).map((name) => `gameday_member_${name}`),
   'gameday_member_cpu_limit_cores',
+  'gameday_member_disk_room_bytes',
+  'gameday_member_written_bytes_total',
   'gameday_link_bytes_total',
   'gameday_link_connections',
 ];

@@ -1,11 +1,11 @@
-/** The lanes of phases, faults, outages and alerts. */
+/** The lanes of phases, faults, incidents, outages and alerts. */
 
 import { counted } from '../../../basics/counted.ts';
 import type { Moment } from '../../../checkers/index.ts';
 import { analysisOf } from '../../inputs/rules/analysis.ts';
 import { type FaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
 import { isWait } from '../../model/recovery.ts';
-import { union } from '../../model/spans.ts';
+import { Overlaps, union } from '../../model/spans.ts';
 import type { CriterionResult, Span } from '../../model/verdict.ts';
 import { type ReportInput, reportWindow, runEnd, sortedCriteria } from '../input.ts';
 import type { FiringInterval } from '../panels.ts';
@@ -61,6 +61,16 @@ function outageLanes({ faults }: RunRecord): Lane[] {
   return bars.length === 0 ? [] : [{ name: 'clients not served', bars }];
 }
 
+/** Leaves out an incident that is no more than an outage, since that has a bar already. */
+function incidentLanes({ incidents = [], faults }: RunRecord): Lane[] {
+  const outages = new Overlaps(faults.flatMap(({ impact }) => impact?.outages ?? []));
+  const hasBar = ({ from, to }: Span) =>
+    [from + 1000, to - 1000].every((at) => outages.indicesIn({ from: at - 1000, to: at + 1000 }).length > 0);
+  const shown = incidents.filter((incident) => incident.unready !== undefined || !hasBar(incident));
+  const bars = shown.map(({ from, to, text }): Bar => ({ from, to, kind: 'outage', text }));
+  return bars.length === 0 ? [] : [{ name: 'incidents', bars }];
+}
+
 export function eventLanes({ record, panels }: ReportInput): Lane[] {
   const end = runEnd(record);
   const phases = record.phases.map(({ name, from, to = end }) => ({
@@ -71,7 +81,13 @@ export function eventLanes({ record, panels }: ReportInput): Lane[] {
   }));
   // A run on an existing system starts no load, so it has no phases to show.
   const phaseLanes = record.observed === undefined ? [{ name: 'phase', bars: phases }] : [];
-  return [...phaseLanes, ...faultLanes(record), ...outageLanes(record), ...alertLanes(record, panels?.firing ?? [])];
+  return [
+    ...phaseLanes,
+    ...faultLanes(record),
+    ...incidentLanes(record),
+    ...outageLanes(record),
+    ...alertLanes(record, panels?.firing ?? []),
+  ];
 }
 
 /**

@@ -18,6 +18,7 @@ import {
   type TeamTarget,
 } from '../../inputs/compose/scrape_jobs.ts';
 import { type Fields, isFields } from '../../inputs/compose/yaml_file.ts';
+import { analysisOf } from '../../inputs/rules/analysis.ts';
 import type { FileRule } from '../../inputs/rules/file.ts';
 import type { ScrapedContainers, TargetGroup } from '../../members/scraping.ts';
 import { parsePrometheusDuration } from '../../model/duration.ts';
@@ -259,7 +260,7 @@ export class TeamScrapes {
     }
     if (!this.#stoppedAt.has(listed)) this.#stoppedAt.set(listed, performance.now());
     const waits = this.#rules
-      .filter(({ expr }) => /\bup\b/.test(expr))
+      .filter(({ expr }) => analysisOf({ expr }).metrics.includes('up'))
       .map((rule) => parsePrometheusDuration(rule.for ?? '') ?? 0);
     const neededMs = SEEN_DOWN_MS + Math.max(0, ...waits.filter((ms) => ms < container.refreshMs));
     const isDue = performance.now() - this.#stoppedAt.get(listed)! > neededMs;

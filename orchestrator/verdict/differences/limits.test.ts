@@ -101,7 +101,11 @@ test('a service needs one replica that ran long enough, and a job that has ended
   const restarts = [80, 160].flatMap((second) => [{ second, state: 'stopped' }, { second: second + 1 }]);
   const ended = Object.entries(CALM).map(([figure, at]) => [figure, (s: number) => (s < 9 ? at(s) : Number.NaN)]);
   const members = { 'api:0': {}, 'api:1': {}, db: {}, migrate: Object.fromEntries(ended) };
-  const lines = (await findingsOf(soakOf(members, { states: { 'api:0': restarts, db: restarts } }))).split('\n');
+  const states = { 'api:0': restarts, db: restarts, migrate: [{ second: 9, state: 'stopped' }] };
+  const lines = (await findingsOf(soakOf(members, { states }))).split('\n');
+  expect(await findingsOf(soakOf({ api: members.migrate }))).toMatch(
+    /^inconclusive .* the use or the limit is unknown/,
+  );
   expect(lines).toEqual([
     expect.stringMatching(/^pass api:0 and 1 replica, the highest: memory 64 MiB/),
     expect.stringMatching(/^inconclusive .* the memory and disk of db: let it run for 2 min/),

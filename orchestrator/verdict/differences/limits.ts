@@ -3,6 +3,7 @@
 import { counted } from '../../../basics/counted.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { notJudgedLine } from '../../inputs/rules/lacks.ts';
+import { labelOf } from '../../model/members.ts';
 import { type EvidenceInput, missing, type RawFinding, shown } from '../evidence/inputs.ts';
 import { groupOf } from './groups.ts';
 import { type Prospect, RESOURCES, type Resource, timeText } from './growth.ts';
@@ -20,11 +21,12 @@ export function limitFindings({ record, results, differences }: EvidenceInput): 
   if (wanted === undefined || !isSilent) return [];
   const groups = Map.groupBy(differences?.prospects ?? [], ({ level }) => groupOf(level.owner));
   // A job that has ended cannot run out of anything.
-  const lasting = [...groups.values()].filter((all) =>
-    all.some(
-      ({ level }) => level.source === 'usage' && Number.isFinite(level.values.at(-1)) && level.resource !== 'disk',
-    ),
-  );
+  const running = (record.members ?? []).filter(({ states }) => states.at(-1)?.state === 'running').map(labelOf);
+  const runs = ({ level }: Prospect) =>
+    level.source === 'usage' &&
+    level.resource !== 'disk' &&
+    (running.includes(level.owner) || Number.isFinite(level.values.at(-1)));
+  const lasting = [...groups.values()].filter((all) => all.some(runs));
   const found = lasting.flatMap((all, place): RawFinding | RawFinding[] => {
     const lacks = [...unmeasured(all), ...unsettled(all, wanted.value)];
     if (lacks.length > 0) return lacks.map(missing);
