@@ -88,7 +88,7 @@ describeWith('docker', canMakeStandIns())('the shop', () => {
       expect(results).toEqual(['pause pass', 'kill fail', 'slow none', 'failover none']);
       expect(rows[1]).toMatchObject({ faultMs: 4000, runOnKeptStack: expect.any(String) });
       expect(rows[1]!.findings[0]).toMatch(
-        /^redis kill: did not recover after the heal: .* 10 virtual users waited for an answer$/,
+        /^redis kill: did not recover after the heal: .* was answered any more, and 10 requests kept waiting$/,
       );
       expect(code).toBe(1);
       const again = await playground.run('run', rows[1]!.scenario!, ...system);
