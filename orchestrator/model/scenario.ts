@@ -186,6 +186,8 @@ export type Levels = readonly (readonly [atMs: number, level: number])[];
 export interface PlannedExecutor {
   readonly name: string;
   readonly levels: Levels;
+  /** Set if it runs a number of iterations, so that only the run shows when it ends. */
+  readonly endsWhenDone?: true | undefined;
   /** How long k6 lets an iteration go on after the scenario has ended, and after it has ramped down. */
   readonly gracesMs: readonly number[];
 }

@@ -17,6 +17,7 @@ interface Answer {
   readonly status?: number;
   readonly name?: string;
   readonly failsCheck?: boolean;
+  readonly scenario?: string;
 }
 /** How the nth request is answered, which begins in this second. `null` means that it is not sent. */
 type Service = (second: number, nth: number) => Answer | false | null;
@@ -47,14 +48,14 @@ function batchesOf(
     const from = (1000 * nth) / perSecond;
     const answer = service(from / 1000, nth);
     if (answer === null) continue;
-    const { ms = 5, status = 200, name = 'GET /items', failsCheck = status === 500 } = answer || {};
+    const { ms = 5, status = 200, name = 'GET /items', failsCheck = status === 500, scenario } = answer || {};
     const slot = { name, gameday_slot: `${Math.floor(from / 1000) % 8}` };
     const isAnswered = from + ms < 1000 * seconds;
     if (protocol === 'http' && ms > 1000) add('waiting', slot, from, new RequestTally(1));
     if (!isAnswered) continue;
     if (protocol === 'http' && ms > 1000) add('waiting', slot, from + ms, new RequestTally(-1));
     const tally = new RequestTally(1, Number(status !== 200), ms / 1000).addDuration(ms / 1000);
-    if (protocol !== 'other') add(protocol, { name, status: `${status}` }, from + ms, tally);
+    if (protocol !== 'other') add(protocol, { name, status: `${status}`, scenario }, from + ms, tally);
     add('check', { check: 'has items' }, from + ms, new RequestTally(1, Number(failsCheck)));
     if (!lastsSeconds || status !== 200)
       add('iteration', {}, from + ms, new RequestTally(1, 0, ms / 1000).addDuration(ms / 1000));
@@ -355,6 +356,18 @@ test.each<[string, [number, number][], object]>([
   const load = { own: { executors: [{ levels: corners.map(([second, level]) => [1000 * second, level]) }] } };
   const [{ cause, relievedAt }] = incidents((second) => second >= 10 && ERROR, { load }) as [never];
   expect({ cause, relievedAt }).toEqual(expected);
+});
+
+test('a burst of iterations is a peak, which is over with its last request', () => {
+  const executor = (name: string, from: number, users: number) => ({
+    name,
+    levels: [from, 600_000].map((at) => [at, users]),
+  });
+  const load = {
+    own: { executors: [executor('steady', 0, 5), { ...executor('burst', 8000, 100), endsWhenDone: true }] },
+  };
+  const service: Service = (second) => second >= 8 && { ...ERROR, scenario: second < 10 ? 'burst' : 'steady' };
+  expect(incidents(service, { load })).toMatchObject([{ cause: 'load', relievedAt: 10_000 }]);
 });
 
 test('a service is not ready only while none of its replicas is, and no fault has struck it', () => {

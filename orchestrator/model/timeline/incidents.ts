@@ -10,7 +10,7 @@ import { Counts } from './counts.ts';
 import { describe } from './description.ts';
 import type { Gap } from './gaps.ts';
 import { type Incident, isLeftFailing, isOnlySlow } from './incident.ts';
-import { hasRisen, riseAt } from './offered.ts';
+import { hasRisen, riseAt, withRealEnds } from './offered.ts';
 import { gapsWithSilence } from './silences.ts';
 import { showsHealth, sumOf } from './stretches.ts';
 import { clientRoutes, countsIn, secondsIn, type Timeline } from './timeline.ts';
@@ -45,8 +45,12 @@ export function injectedFaults({ faults }: RunRecord): FaultRecord[] {
     .sort((one, other) => one.injectedAt! - other.injectedAt!);
 }
 
-/** @param record its faults must not yet have the clients' recoveries */
-export function findIncidents(timeline: Timeline, record: RunRecord): Incident[] {
+/** @param given its faults must not yet have the clients' recoveries */
+export function findIncidents(timeline: Timeline, given: RunRecord): Incident[] {
+  const record = withRealEnds(
+    given,
+    (name) => timeline.seconds.findLast(({ routes }) => routes.keys().some(({ scenario }) => scenario === name))?.to,
+  );
   const faults = injectedFaults(record);
   const gaps = gapsWithSilence(timeline).filter((gap) => isOutage(gap, faults));
   const found: Incident[] = [];

@@ -22,6 +22,23 @@ export function offeredAt(record: RunRecord, at: number): number {
   return rateAt({ profile, ratePerSecond, durationSeconds: segmentMs / 1000, segment }, ms / 1000);
 }
 
+/**
+ * Returns the record with the real end of each executor that runs a number of iterations, as a burst of users does.
+ * @param lastAt returns when the last request of a scenario began
+ */
+export function withRealEnds(record: RunRecord, lastAt: (scenario: string) => number | undefined): RunRecord {
+  const { scenario } = record;
+  const { own } = scenario.load;
+  if (own?.executors === undefined || own.executors.length === 1) return record;
+  const executors = own.executors.map((executor) => {
+    const [end, [first]] = [executor.endsWhenDone && lastAt(executor.name), executor.levels];
+    return end
+      ? { ...executor, levels: [first!, [Math.max(first![0], loadedMs(record, end)), first![1]] as const] }
+      : executor;
+  });
+  return { ...record, scenario: { ...scenario, load: { ...scenario.load, own: { ...own, executors } } } };
+}
+
 function levelAt(levels: Levels, ms: number): number {
   const next = levels.findIndex(([at]) => at > ms);
   if (next <= 0) return 0;

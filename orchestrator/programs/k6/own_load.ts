@@ -123,7 +123,7 @@ export function plannedExecutor(name: string, executor: Executor, limitMs: numbe
   const gracesMs = [executor.gracefulStop, executor.gracefulRampDown].map((text) =>
     text ? parseMs(text) : GRACEFUL_STOP_MS,
   );
-  return { name, levels: levelsOf(executor, limitMs), gracesMs };
+  return { name, levels: levelsOf(executor, limitMs), gracesMs, endsWhenDone: endMs(executor) === 0 || undefined };
 }
 
 /** Returns the load that an executor asks for over time. One with a number of iterations is taken to go on until `limitMs`. */
