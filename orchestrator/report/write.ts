@@ -9,7 +9,7 @@ import { mask } from '../../basics/secrets/mask.ts';
 import { replaceFile } from '../files/replace_file.ts';
 import type { PushQueries } from '../inputs/requests/pushed.ts';
 import { comparisonFile, RUN_FILES, type RunRecord } from '../model/record.ts';
-import { readLoadSummary } from '../programs/k6/summary.ts';
+import { readLoadSummary, withUnansweredCrossed } from '../programs/k6/summary.ts';
 import { withShortValues } from './checkers.ts';
 import type { Comparison } from './comparison.ts';
 import { collectCriterionCharts } from './criterion_charts.ts';
@@ -191,7 +191,10 @@ export async function collectInput(options: ReportOptions, problems: string[] = 
     attempts,
     figures,
     performance,
-    load: await readLoadSummary(runDirectory).catch(() => null),
+    load: await readLoadSummary(runDirectory).then(
+      (summary) => summary && withUnansweredCrossed(summary, record.unanswered),
+      () => null,
+    ),
     reference: await readReference(options.reference, problems),
     runbooks: await readRunbooks(options),
   };

@@ -2,6 +2,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parseJson } from '../../../basics/or_undefined.ts';
+import { parseThreshold } from '../../model/k6_thresholds.ts';
 
 export interface LoadMetric {
   readonly name: string;
@@ -182,4 +183,28 @@ export async function matchingFiles(folder: string, pattern: RegExp): Promise<st
     .filter((name) => pattern.test(name))
     .sort()
     .map((name) => join(folder, name));
+}
+
+/** Returns the thresholds on the share of failures that k6 took for met, since it leaves out the requests that were never answered. */
+export function crossedByUnanswered(summary: LoadSummary, unanswered = 0) {
+  const metric = 'http_req_failed';
+  // The "passes" of this metric are the failed requests.
+  const failures = totalOf(summary, metric, 'passes') + unanswered;
+  const value = failures / (failures + totalOf(summary, metric, 'fails'));
+  return summary.thresholds.flatMap(({ expression, ...threshold }) => {
+    const { operator = '', limit = 1 } = parseThreshold(metric, expression) ?? {};
+    const isCrossed = threshold.metric === metric && threshold.ok && /^[<=]/.test(operator) && value > limit;
+    return isCrossed && unanswered > 0 ? { metric, expression, value, unanswered } : [];
+  });
+}
+
+/** Marks those thresholds as crossed. */
+export function withUnansweredCrossed(summary: LoadSummary, unanswered: number | undefined): LoadSummary {
+  const crossed = crossedByUnanswered(summary, unanswered);
+  const isCrossed = (each: LoadThreshold) =>
+    crossed.some(({ metric, expression }) => metric === each.metric && expression === each.expression);
+  return {
+    ...summary,
+    thresholds: summary.thresholds.map((each) => (isCrossed(each) ? { ...each, ok: false } : each)),
+  };
 }

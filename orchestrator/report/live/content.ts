@@ -94,7 +94,7 @@ function renderShell(
 <div class="bar"><div><h1>${subject.title}</h1> <p class="facts"><span id="progress"></span>${subject.facts.map((fact) => html`<span>${fact}</span>`)}</p></div><div class="controls"><div role="group" aria-label="Time range">${ranges}</div>${TOOLS}</div></div>
 <div class="columns">
 <section aria-label="Rates and charts"><ul class="tiles" id="tiles" aria-label="Now"></ul><div id="large"><div class="panels"></div><p class="lead"></p></div></section>
-<aside><h2>Alerts</h2><ul id="alerts"></ul><div hidden><h2>Growth</h2><ul id="growth"></ul></div><h2>Faults</h2><ul id="faults"></ul></aside>
+<aside><h2>Alerts</h2><ul id="alerts"></ul><div hidden><h2>Growth</h2><ul id="growth"></ul></div><h2>Faults and incidents</h2><ul id="faults"></ul></aside>
 </div>
 ${dashboards}${problems.map((problem) => html`<p class="error">${problem}</p>`)}
 </div>`;

@@ -193,6 +193,11 @@ function runHeadline(input: StateInput, record: RunRecord): Headline {
   const wrong = describeOutage(input);
   const details = [...faultsInForce(input), wrong ?? [], ...firing].flat().join(' ');
   const failed = input.faults.find(({ error }) => error !== undefined);
+  const incident = record.incidents?.findLast(({ isOpen, cause }) => isOpen && cause !== 'fault');
+  if (incident !== undefined && failed === undefined) {
+    const seen = `Since ${formatTime(input, incident.from)}, ${incident.text}.`;
+    return { tone: 'unsure', symbol: '!', word: 'DEGRADED', what: seen, details: `${what} ${details}`.trim() };
+  }
   if (failed === undefined) {
     const isExplained = input.faults.some((fault) => fault.injectedAt !== undefined && fault.recoveredAt === undefined);
     // Do not show green while the deciding rules cannot fire yet.

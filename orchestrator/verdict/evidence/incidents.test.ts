@@ -50,6 +50,7 @@ test.each<[string, Partial<Incident>, Given, string, RegExp]>([
 test('requests that were never answered count for a threshold and for the availability', () => {
   const { reasons } = concludeRun(
     inputOf({
+      record: { unanswered: 30 },
       requests: [{ all: 120 }, { all: 30, outcome: 'unanswered', hasThreshold: true }],
       metrics: { http_req_failed: { passes: 0, fails: 120, thresholds: { 'rate<0.1': false, 'rate<0.5': false } } },
       scenario: { objectives: { availability: { unit: 'ratio', value: 0.95 } } },
