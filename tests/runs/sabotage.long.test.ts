@@ -74,7 +74,8 @@ describe.each(SCRIPTS)('%s', (script, served, refused, wrong) => {
   test.concurrent('passes with a healthy node, also while that is killed', async () => {
     const faults = [{ name: 'dies', at: '2s', kill: 'any', heal_after: '1s' }];
     const criteria = ['ShopNodeDown', 'TargetMissing'].map((alert) => ({ alert, not_judged: 'it is killed' }));
-    const verdict = await run({ script, scenario: { faults, criteria } });
+    const longer = { load: { duration: '13s' }, variables: { SHOP_DURATION: '13s' } };
+    const verdict = await run({ script, ...longer, scenario: { faults, criteria } });
     expectPass(verdict, served);
   });
 

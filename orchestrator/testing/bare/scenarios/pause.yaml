@@ -2,7 +2,7 @@ version: 1
 id: bare-pause
 title: A node stands still
 system: bare
-load: { script: steady.ts, rate: 20/s, duration: 5s }
+load: { script: steady.ts, rate: 20/s, duration: 9s }
 settle: 5s
 objectives: { recovery: 5s }
 faults:
