@@ -25,7 +25,7 @@ async function run(alone: string, load: string) {
 id: cut
 title: A follower is cut off
 system: followers
-load: { workload: register, rate: 15/s, duration: 16s, keys: 2, ${load} }
+load: { workload: register, rate: 15/s, duration: 20s, keys: 2, ${load} }
 settle: 6s
 faults: [{ name: cut, at: 3s, partition: node:1, heal_after: 10s }]
 `,
@@ -40,7 +40,7 @@ test('a follower that guesses fails the run, and the readers count in no figure 
   expect(verdict.criteria.find(({ alert }) => alert === 'NotLinearizable')!.result).toBe('fail');
   expect(follower.reads.answered).toBeGreaterThan(4);
   expect(stdout).toMatch(/during cut, node 1 answered \d+ reads and no write/);
-  expect(Number(/(\d+) operations: /.exec(stdout)![1])).toBeLessThanOrEqual(15 * 16);
+  expect(Number(/(\d+) operations: /.exec(stdout)![1])).toBeLessThanOrEqual(15 * 20);
 });
 
 test.each(['wait', 'close'])('a follower that does not guess, but does `%s`, passes', async (alone) => {
