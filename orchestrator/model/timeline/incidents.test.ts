@@ -154,7 +154,7 @@ test.each<[string, Service, Given]>([
     failing(NEVER, 2),
     { faults: [{ ...FAULT, healedAt: 18_000, recoveredAt: 18_300, serviceRecoveredAt: 18_300 }] },
   ],
-  ['a second of load is left', failing(19), { recovery: 30 }],
+  ['a second of load is left', failing(18.5), { perSecond: 200, recovery: 30 }],
   ['few requests are left', failing(16), { perSecond: 2, recovery: 30 }],
   ['the service flaps', (second) => second >= 5 && (second - 5) % 6 < 3 && ERROR, { seconds: 23 }],
   ['a queue is still being worked off', (second) => second >= 5 && { ms: 3000 - 120 * second }, {}],
