@@ -1,8 +1,10 @@
 /** Writes `issue.md`: the text for the system's issue tracker. Its input has no secrets any more. Pure. */
+
 import { counted } from '../../basics/counted.ts';
 import { asCodeBlock, asWritten } from '../../basics/markdown_text.ts';
 import { printableLine } from '../../basics/printable.ts';
 import { FAULTS } from '../model/fault_kinds.ts';
+import { memberLabels } from '../model/members.ts';
 import { describeFaultRecord, type RunRecord } from '../model/record.ts';
 import { shellWord } from '../model/shell_word.ts';
 import type { StartedCommand } from '../programs/process/started_commands.ts';
@@ -104,7 +106,7 @@ function steps(record: RunRecord): string[] {
     .flatMap((fault) => [
       {
         at: fault.injectedAt,
-        text: `inject the fault "${fault.name}": ${describeFaultRecord(fault)}${fault.effect ? `. Effect: ${fault.effect}` : ''}`,
+        text: `inject the fault "${fault.name}": ${describeFaultRecord(fault, memberLabels(record))}${fault.effect ? `. Effect: ${fault.effect}` : ''}`,
       },
       {
         at: FAULTS[fault.kind].needsNoHeal ? undefined : fault.healedAt,

@@ -8,7 +8,14 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Claims, SystemCheckers, SystemManifest } from '../../api/system.ts';
 import { messageOf } from '../../basics/message_of.ts';
-import { appliesTo, type History, HistoryReader, type NoResult, withoutFirst } from '../../checkers/index.ts';
+import {
+  appliesTo,
+  FINAL_READER,
+  type History,
+  HistoryReader,
+  type NoResult,
+  withoutFirst,
+} from '../../checkers/index.ts';
 import { isReaderProcess } from '../../loadtests/workloads/list.ts';
 import {
   CHECKERS,
@@ -169,7 +176,12 @@ async function checkHistory(
 function historyRecord(input: Recorded | NoResult): CheckersRecord['history'] {
   if ('problem' in input) return { operations: 0, files: 0, truncatedLines: 0, clockSteps: [] };
   const { length, files, truncatedLines, clockSteps } = input.history;
-  return { operations: length, files, truncatedLines, clockSteps };
+  const besideLoad = { readers: 0, finalReads: 0 };
+  for (const process of input.history.processes.subarray(0, length)) {
+    if (process === FINAL_READER) besideLoad.finalReads += 1;
+    else if (input.isReader?.(process)) besideLoad.readers += 1;
+  }
+  return { operations: length, besideLoad, files, truncatedLines, clockSteps };
 }
 
 class CheckersStage {

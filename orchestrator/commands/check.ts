@@ -10,6 +10,7 @@ import { HomeRules } from '../inputs/rules/home_rules.ts';
 import { type ScenarioCheck, scenarioFinder } from '../inputs/rules/links.ts';
 import { ScenarioCatalogue } from '../inputs/scenario/catalogue.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
+import { scriptFile } from '../inputs/scenario/script_file.ts';
 import { LINES_HOME } from '../model/drill.ts';
 import { GamedayError, hasCode } from '../model/error.ts';
 import { EXIT, type ExitCode } from '../model/exit_code.ts';
@@ -39,15 +40,14 @@ export async function checkCommand(called: Context, named: readonly string[], gi
   const loader = scenarioLoader(context.root, context.systems, rules);
   const names = words.length === 0 ? context.systems.names() : [...new Set(entries.map(({ system }) => system))];
   const manifests = await loadManifests(context, names);
-  const limits = await listLimits(manifests, rules);
-  if ((await rules.promtool()) === undefined)
-    limits.push('no promtool yet: functions and templates in rules are checked once a run has installed Prometheus');
+  const scripts: Script[] = [];
   const scenarioProblems: Problem[] = [];
   const version1Files = new Set<string>();
   for (const { file } of entries) {
     for (const ci of [false, true]) {
       const problems = await loader.load(file, choice.scenarioOptions({ ci, timeScale: 1, set: flags.set })).then(
         async (loaded) => {
+          scripts.push({ system: loaded.manifest.name, file: scriptFile(loaded.home, loaded.scenario.load) });
           // Version 2 says of all other alerts either what is expected, or why they are not judged.
           if ((loaded.scenario.others ?? loaded.scenario.notJudged) === undefined) version1Files.add(file);
           return [...loaded.warnings, ...(await backendProblems(loaded, choice))];
@@ -77,6 +77,9 @@ export async function checkCommand(called: Context, named: readonly string[], gi
   );
   const problems = [...found.values()];
   const errors = problems.filter((problem) => problem.severity === 'error').length;
+  const limits = await listLimits(manifests, scripts, rules);
+  if ((await rules.promtool()) === undefined)
+    limits.push('no promtool yet: functions and templates in rules are checked once a run has installed Prometheus');
   if (flags.json) printJson(context, { checked: entries.map((entry) => entry.file), problems, limits });
   else for (const text of [...limits, ...found.keys()]) print(context, text);
   note(
@@ -128,10 +131,23 @@ function missingDefaultScenario(
   return [{ severity: 'error', ...place, message: `\`defaultScenario\`: ${mistake}` }];
 }
 
+/** The k6 script of a scenario. */
+interface Script {
+  readonly system: string;
+  readonly file: string;
+}
+
 /** Lists the optional parts that the manifests leave out. They are notes, not mistakes. */
-async function listLimits(manifests: readonly SystemManifest[], rules: HomeRules): Promise<string[]> {
+async function listLimits(
+  manifests: readonly SystemManifest[],
+  scripts: readonly Script[],
+  rules: HomeRules,
+): Promise<string[]> {
+  const scriptsOf = ({ name }: SystemManifest) => [
+    ...new Set(scripts.flatMap(({ system, file }) => (system === name ? file : []))),
+  ];
   const limits = manifests.map(async (manifest) =>
-    limitsOfSystem(manifest, await rules.of(manifest), await rules.alerts(manifest)).map(
+    limitsOfSystem(manifest, scriptsOf(manifest), await rules.of(manifest), await rules.alerts(manifest)).map(
       (limit) => `${manifest.name}: ${limit}`,
     ),
   );

@@ -10,7 +10,13 @@ export type RunEvent =
   /** Names a check that is skipped because the manifest omits a field. */
   | { readonly type: 'limit'; readonly text: string }
   | { readonly type: 'tool'; readonly progress: ToolProgress }
-  | { readonly type: 'phase'; readonly phase: PhaseName; readonly expectedMs: number }
+  /** `labels` are those of `memberLabels`, once the members are known. */
+  | {
+      readonly type: 'phase';
+      readonly phase: PhaseName;
+      readonly expectedMs: number;
+      readonly labels?: readonly string[];
+    }
   | { readonly type: 'nodes'; readonly ready: number; readonly total: number }
   /** A status line from the backend. With `isPassing`, the next event replaces it. */
   | { readonly type: 'backend'; readonly label: string; readonly text: string; readonly isPassing?: boolean }

@@ -68,11 +68,11 @@ export class RowRuns {
     if (faultMs === undefined) return shorter;
     const was = formatDuration(shorter.variant.faultMs);
     note(
-      `\n${was} is too short to show whether an alert would fire: running again with a fault of ${formatDuration(faultMs)}`,
+      `${was} is too short to show whether an alert would fire: running again with a fault of ${formatDuration(faultMs)}`,
     );
     const longer = await this.#withResultDecided({ ...shorter.variant, faultMs });
     if (isLongerCounted(shorter.row, longer.row)) return this.#withAlertsDecided(longer);
-    note(`\nthe result of ${longer.run.record.id} is ${longer.row.result}, so the run with the fault of ${was} counts`);
+    note(`the result of ${longer.run.record.id} is ${longer.row.result}, so the run with the fault of ${was} counts`);
     return shorter;
   }
 
@@ -81,9 +81,7 @@ export class RowRuns {
     if (outcome.row.isOnKeptStack && outcome.row.result !== 'pass' && !this.#wasEnded(outcome))
       outcome = await this.#onNewStack(outcome);
     if (this.#wasEnded(outcome) || outcome.run.record.cutShort || !hasFailedEarly(outcome.run.record)) return outcome;
-    this.#options.note(
-      '\nthe result was still unclear at the end of the load: running again with more time to recover',
-    );
+    this.#options.note('the result was still unclear at the end of the load: running again with more time to recover');
     return this.#run({ ...outcome.variant, isPatient: true });
   }
 
@@ -91,10 +89,10 @@ export class RowRuns {
   async #onNewStack({ variant, row, run: { record } }: Outcome): Promise<Outcome> {
     const { note } = this.#options;
     const what = isUnusable(record) ? 'the load was not served' : 'the row did not pass';
-    note(`\n${what} on the stack that earlier rows used: running it again on a new stack`);
+    note(`${what} on the stack that earlier rows used: running it again on a new stack`);
     const outcome = await this.#run({ ...variant, attempt: { ...variant.attempt, runOnKeptStack: record.id } });
     if (isUnusable(record) && !isUnusable(outcome.run.record)) {
-      note('\nthe load needs a new stack, so every remaining run gets its own');
+      note('the load needs a new stack, so every remaining run gets its own');
       this.#keepsStack = false;
       await this.#removeStack();
     }

@@ -50,6 +50,9 @@ interface Sweep extends Engine, SweepOptions {
   readonly builds: SharedBuilds;
 }
 
+/** Tells a process in namespaces which row it runs, such as `2 of 4`. */
+const ROW_VARIABLE = 'GAMEDAY_ROW';
+
 /** A row that was not run has no `run`. */
 export interface RowResult {
   readonly row: DependencyRow;
@@ -65,7 +68,8 @@ export async function sweepDependencies(engine: Engine, options: SweepOptions): 
   const sweep = { ...options, ...engine, found, subject, builds: new SharedBuilds() };
   // A process in namespaces makes the run of one row, and ends there.
   const ownRow = scenarioOfChild();
-  if (ownRow !== undefined) await conduct(sweep, await planRow(sweep, resolve(base.home, ownRow)));
+  if (ownRow !== undefined)
+    await conduct(sweep, await planRow(sweep, resolve(base.home, ownRow)), process.env[ROW_VARIABLE]);
   const unmoved = await whyNoFailovers(sweep, services);
   const attempts = services
     .flatMap((service) => BREAKS.map((fault) => ({ service, fault })))
@@ -122,14 +126,16 @@ async function ownAlerts({ root }: Engine, base: LoadedScenario): Promise<string
 
 async function runRows(sweep: Sweep, attempts: readonly Attempt[]): Promise<RowResult[]> {
   const { signal } = sweep.signals;
+  let place = '';
   const runs = new RowRuns({
     ...sweep,
     signal,
-    conduct: async (variant, stack) => conduct(sweep, await planRow(sweep, writeScenario(sweep, variant)), stack),
+    conduct: async (variant, stack) =>
+      conduct(sweep, await planRow(sweep, writeScenario(sweep, variant)), place, stack),
     read: (attempt, record) => readRow(attempt, record, sweep.subject),
   });
   const perform = async (attempt: Attempt, earlier: readonly RowResult[]) => {
-    sweep.note(`\n${earlier.length + 1} of ${attempts.length}`);
+    place = `${earlier.length + 1} of ${attempts.length}`;
     const result = await runRow(sweep, runs, attempt, earlier);
     if (!signal.aborted) sweep.onRow?.(result.row);
     return result;
@@ -166,13 +172,13 @@ async function runRow(
   }
 }
 
-async function conduct(sweep: Sweep, plan: PlannedRun, stack?: SharedStack): Promise<StoredRun> {
+async function conduct(sweep: Sweep, plan: PlannedRun, row = '', stack?: SharedStack): Promise<StoredRun> {
   const { builds, remoteWrite, signals } = sweep;
   // A kept stack may be the one that has built the images. Their removal would take it away from under the run.
   using _ = stack?.isKept ? undefined : builds.removeOnAbort(signals.signal);
-  // Every row would repeat these events.
-  const request = { builds, stack, remoteWrite, unshown: ['limit', 'prometheus'] as const };
-  return await runInNamespaces(sweep, plan, () => sweep.run(plan, request), request);
+  const request = { builds, stack, remoteWrite, row };
+  const childEnvironment = { ...sweep.childEnvironment, [ROW_VARIABLE]: row };
+  return await runInNamespaces({ ...sweep, childEnvironment }, plan, () => sweep.run(plan, request), request);
 }
 
 function planRow({ catalogue, workingDirectory, load, plan }: Sweep, file: string): Promise<PlannedRun> {

@@ -1,8 +1,10 @@
 /** Connects the scenario loader to a system's manifest, rules and scripts. */
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { SystemManifest } from '../../api/system.ts';
 import { SCRAPE_MS, scrapeTimes } from '../model/scrape_times.ts';
+import { usesName } from '../programs/k6/imports.ts';
 import { loadScripts, ruleFilesOfRun, type Systems } from './manifest/systems.ts';
 import { alertShapes, EVALUATION_INTERVAL_MS, readRules, whyUnjudged } from './rules/catalogue.ts';
 import { HomeRules } from './rules/home_rules.ts';
@@ -42,6 +44,7 @@ export function rulesOf(root: string, { home, manifest, scenario }: LoadedScenar
 /** Returns one sentence for each check or fault that the manifest rules out. */
 export function limitsOfSystem(
   manifest: SystemManifest,
+  scripts: readonly string[],
   rules: RuleSet,
   alerts: readonly JudgedRule[] = alertShapes(rules),
 ): string[] {
@@ -50,7 +53,9 @@ export function limitsOfSystem(
   const atRisk = intervalMs > SCRAPE_MS ? [...rules.alerts.values()].flat() : [];
   const judged = atRisk.filter((rule) => whyUnjudged(rule, rules) === null);
   const short = judged.flatMap((rule) => shortRangeOfNodes(rule, rules, intervalMs) ?? []);
-  return [...limitsOf(manifest, alerts), ...short];
+  const hasLibrary =
+    manifest.checkers === undefined && scripts.some((script) => usesName(script, 'operations_succeeded'));
+  return [...limitsOf(manifest, alerts, hasLibrary), ...short];
 }
 
 export function projectVersion(root: string): string {

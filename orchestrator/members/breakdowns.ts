@@ -193,7 +193,7 @@ async function startAgain(ended: Ended): Promise<void> {
 
 function judgeEnded(ended: Ended, excuses: Excuses, { arePeersAway = false, isUnready = false }): Diagnosis | [] {
   const { name, member, position, at, first, last, isAllowed, starts, obstacle } = ended;
-  const who = (member?.label ?? name) === name ? name : `${name} (${member!.label})`;
+  const who = member?.label ?? name;
   const describe = (ending: Ending, sequel: string, kind: Breakdown['kind'], excuse: string | undefined): Diagnosis => {
     const remark = excuse === undefined ? '' : `, which does not count as a finding because ${excuse}`;
     const text = `${who} stopped unexpectedly (it ${ending.how})${sequel}${remark}${ending.cause ? `: ${ending.cause}` : ''}`;

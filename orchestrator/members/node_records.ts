@@ -2,6 +2,7 @@
 
 import { relative } from 'node:path';
 import type { SystemManifest } from '../../api/system.ts';
+import { NODE_GROUP } from '../model/groups.ts';
 import type { NodeRecord } from '../model/record.ts';
 import type { Cluster } from './types.ts';
 
@@ -16,6 +17,7 @@ export function nodeRecords(
     index: node.index,
     url: node.url,
     ports: node.place.ports,
+    group: node.group === NODE_GROUP ? undefined : node.group,
     pid: node.pid,
     isOutside: node.isOutside || undefined,
     log: node.logFile === undefined ? undefined : relative(runDirectory, node.logFile),

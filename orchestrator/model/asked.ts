@@ -1,6 +1,8 @@
 /** What the nodes that a fault struck were asked while it lasted, and what they answered. */
+
 import { counted } from '../../basics/counted.ts';
 import { listText } from '../../basics/list_text.ts';
+import { nodeLabel } from './members.ts';
 
 /** Requests by what became of them. Each attempt of an operation counts. */
 export interface Answers {
@@ -37,11 +39,11 @@ const NAMED_MAX = 3;
  * Returns a clause for each node, or one for all if they are many: `node 2 answered 30 reads and no write; 4 writes got no
  * answer`. A node may occur several times, as for a fault that repeats.
  */
-export function askedClauses(asked: readonly AskedNode[]): string[] {
+export function askedClauses(asked: readonly AskedNode[], labels?: readonly string[]): string[] {
   const nodes = [...new Set(asked.map(({ node }) => node))].sort((a, b) => a - b);
   if (nodes.length > NAMED_MAX) return [clause(`${nodes.length} nodes`, asked, 'were')];
   const of = (node: number) => asked.filter((each) => each.node === node);
-  return nodes.map((node) => clause(`node ${node}`, of(node), 'was'));
+  return nodes.map((node) => clause(nodeLabel(node, labels), of(node), 'was'));
 }
 
 function clause(subject: string, asked: readonly AskedNode[], be: string): string {

@@ -19,6 +19,8 @@ export interface CheckersRecord {
   readonly claims?: Claims;
   readonly history: {
     readonly operations: number;
+    /** How many of the operations are not the load's: those of the reader at each node, and the final reads. Absent in older records. */
+    readonly besideLoad?: { readonly readers: number; readonly finalReads: number };
     readonly files: number;
     /** The number of files whose last line was cut off because the writer was killed. */
     readonly truncatedLines: number;

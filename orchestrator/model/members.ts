@@ -16,6 +16,8 @@ export interface MemberState {
   readonly state: 'running' | 'paused' | 'stopped' | 'silent' | 'unknown';
   /** Set while it is not added yet, is removed, or is being replaced. Its state is then `stopped`. */
   readonly isOutside?: true;
+  /** Set once it has ended and may do so, as a migration does. Its state is then `stopped`. */
+  readonly isFinished?: true;
   /** Set while it runs and fails its readiness check. Absent in older records. */
   readonly isUnready?: true | undefined;
   /** The role that it claims, such as `leader`. */
@@ -26,9 +28,41 @@ export interface MemberState {
   readonly leads?: readonly string[];
 }
 
-/** Returns the name by which its owners know a member: that of its container, if it has one. */
-export function labelOf({ name, log = '' }: MemberRecord): string {
-  return /container-(.+)\.log$/.exec(log)?.[1] ?? name;
+/** What a run's record says of its members. */
+interface Roster {
+  readonly nodes: readonly { readonly log?: string; readonly group?: string }[];
+  readonly members?: readonly Pick<MemberRecord, 'name' | 'log'>[];
+}
+
+/**
+ * Returns the name by which people know each member, by position: `api` or `db` for the only one of a service or group, `api:1`
+ * among the replicas of a container, `broker 1` in a group, and `node 0` in a cluster whose nodes have only numbers.
+ */
+export function memberLabels({ nodes, members }: Roster): string[] {
+  const all = (members ?? nodes.map(({ log }, position) => ({ name: `node ${position}`, log }))).map(
+    ({ name, log = '' }, position) => {
+      const container = /container-(.+?)(?:-replica-\d+)?\.log$/.exec(log)?.[1];
+      return { name, service: container ?? nodes[position]?.group ?? serviceOf(name), joint: container ? ':' : ' ' };
+    },
+  );
+  const replicas = Map.groupBy(all, ({ service }) => service);
+  return all.map((member) => {
+    const { name, service, joint } = member;
+    if (service === 'node') return name;
+    const same = replicas.get(service)!;
+    return same.length === 1 ? service : `${service}${joint}${same.indexOf(member)}`;
+  });
+}
+
+/** @param labels those of `memberLabels` */
+export function nodeLabel(node: number | string, labels: readonly string[] = []): string {
+  return labels[Number(node)] ?? `node ${node}`;
+}
+
+/** Returns the names of the nodes, or undefined if they have only numbers. A list of those is shorter: `nodes 0, 1`. */
+export function namesOfNodes(nodes: readonly (number | string)[], labels?: readonly string[]): string[] | undefined {
+  const names = nodes.map((node) => nodeLabel(node, labels));
+  return names.some((name, place) => name !== `node ${nodes[place]}`) ? names : undefined;
 }
 
 /** Returns a member's label without the number of the replica. */

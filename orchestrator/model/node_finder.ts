@@ -1,4 +1,5 @@
 /** Matches the addresses that the load used to the nodes. */
+import { memberLabels, nodeLabel } from './members.ts';
 import type { RunRecord } from './record.ts';
 import { routeOf } from './routes.ts';
 
@@ -21,7 +22,9 @@ function canonical(address: string): string {
  * Returns a function that names the owner of an address: `node 1`, `orders at http://localhost:8082`, an entry of
  * `load.via`, or undefined.
  */
-export function nodeFinder({ nodes, scenario, bridge, routes }: RunRecord): (address: string) => string | undefined {
+export function nodeFinder(record: RunRecord): (address: string) => string | undefined {
+  const { nodes, scenario, bridge, routes } = record;
+  const labels = memberLabels(record);
   const known = new Map((scenario.load.via ?? []).map((url) => [canonical(url), canonical(url)]));
   if (bridge !== undefined) known.set(canonical(bridge.url), 'the bridge');
   const listeners = nodes.flatMap(({ index, url, ports }) => {
@@ -31,10 +34,10 @@ export function nodeFinder({ nodes, scenario, bridge, routes }: RunRecord): (add
   });
   // Nodes behind one proxy differ only by path, and requests are not counted by path.
   for (const [address, some] of Map.groupBy(listeners, (listener) => listener.address))
-    known.set(address, some.length === 1 ? `node ${some[0]!.index}` : `the nodes at ${address}`);
+    known.set(address, some.length === 1 ? nodeLabel(some[0]!.index, labels) : `the nodes at ${address}`);
   return (address) => {
     const route = routeOf(routes, address);
     if (route === undefined) return known.get(canonical(address));
-    return route.node === undefined ? `${route.service} at ${address}` : `node ${route.node}`;
+    return route.node === undefined ? `${route.service} at ${address}` : nodeLabel(route.node, labels);
   };
 }

@@ -16,7 +16,7 @@ import type { ExitRecord } from './exits.ts';
 import type { SeenEvent } from './fault_events.ts';
 import type { FaultKind } from './fault_kinds.ts';
 import type { Hold, Impact } from './impact.ts';
-import type { MemberRecord } from './members.ts';
+import { type MemberRecord, namesOfNodes, nodeLabel } from './members.ts';
 import type { PagingRecord } from './paging.ts';
 import type { CapacityRecord, PeakRecord } from './peak.ts';
 import type { PushLoss, PushRecord } from './pushes.ts';
@@ -333,6 +333,8 @@ export interface NodeRecord {
   /** The base URL of the first port, such as `http://127.0.0.1:40123`. */
   readonly url: string;
   readonly ports: Readonly<Record<string, number>>;
+  /** Its group in the manifest, if that has a name. */
+  readonly group?: string;
   /** The process id at the last start. Absent, like `log`, for a node that runs elsewhere. */
   readonly pid?: number;
   /** The log file, relative to the run directory. */
@@ -436,24 +438,31 @@ export function struckMembers({ node, nodes, servers = [], groups }: FaultRecord
   );
 }
 
-/** Returns `node 1`, `nodes 0 | 1, 2` or `controller 2`. Servers are left out where the target names them anyway. */
-function describeStruck({ kind, target, node, nodes, servers = [], groups }: FaultRecord): string | undefined {
+/** Returns `node 1`, `nodes 0 | 1, 2`, `api:1` or `controller 2`. Members are left out where the target names them anyway. */
+function describeStruck(
+  { kind, target, node, nodes, servers = [], groups }: FaultRecord,
+  labels: readonly string[],
+): string | undefined {
   const lists = groups ?? (nodes === undefined ? [] : [nodes]);
   if (lists.some(({ length }) => length > LISTED_MAX)) return lists.map(({ length }) => `${length} nodes`).join(' | ');
-  const nameAt = (at: number) => servers.find(({ position }) => position === at)?.name ?? `node ${at}`;
-  if (groups !== undefined && servers.length > 0) return groups.map((side) => side.map(nameAt).join(', ')).join(' | ');
-  if (node !== undefined) return `node ${node}`;
+  const nameAt = (at: number) => labels[at] ?? servers.find(({ position }) => position === at)?.name ?? nodeLabel(at);
+  if ((groups !== undefined && servers.length > 0) || namesOfNodes(lists.flat(), labels))
+    return lists.map((side) => side.map(nameAt).join(', ')).join(' | ');
+  if (node !== undefined) return nameAt(node) === target ? undefined : nameAt(node);
   if (lists.length > 0) return `nodes ${lists.map((list) => list.join(', ')).join(' | ')}`;
   // The step of an upgrade strikes only a part of its target.
   const isUnnamed = kind === 'upgrade' || /:[a-z]+$/.test(target);
-  return servers.length > 0 && isUnnamed ? servers.map(({ name }) => name).join(', ') : undefined;
+  return servers.length > 0 && isUnnamed ? servers.map(({ position }) => nameAt(position)).join(', ') : undefined;
 }
 
-/** Describes an injection and its nodes: `partition leader, in only (node 1)`. */
-export function describeFaultRecord(fault: FaultRecord): string {
+/**
+ * Describes an injection and its nodes: `partition leader, in only (node 1)`.
+ * @param labels those of `memberLabels`
+ */
+export function describeFaultRecord(fault: FaultRecord, labels: readonly string[] = []): string {
   const { kind, target, parameters, hasLeader, isPermanent } = fault;
   const how = parameters === undefined ? '' : describeParameters(parameters);
-  const targets = describeStruck(fault);
+  const targets = describeStruck(fault, labels);
   const leader = hasLeader === undefined ? '' : `, ${hasLeader ? 'with' : 'without'} the leader`;
   const where = targets === undefined ? '' : ` (${targets}${leader})`;
   return `${kind} ${target}${how && `, ${how}`}${where}${fault.event ? `, when ${fault.event.text}` : ''}${isPermanent ? ', never healed' : ''}`;

@@ -106,3 +106,10 @@ test('the charts mark what fired in stretched time, which `ALERTS` lacks', () =>
     { alert: 'Errors', from: START + 20_400, to: START + 22_400 },
   ]);
 });
+
+test('an alternative that had no value gets no chart beside one that had', async () => {
+  const api = prometheus({ memory: [], descriptors: [[{}, () => 3]], '5': [[{}, () => 5]] });
+  const { text } = await charted({ expr: 'memory < 5 or descriptors < 5', firing }, api);
+  expect(text).toContain('It alerts while this is below 5:</b> <code>descriptors</code>');
+  expect(text).not.toContain('memory');
+});

@@ -83,7 +83,11 @@ class RuleQueries {
     if (rule !== undefined && computed !== undefined) await this.#compute(dependencies(rule, computed), computed);
     const window = this.#windowOf(criterion, (criterion.stretched === undefined && rule?.group.intervalMs) || 1000);
     const conditions = conditionsOf(readExpression(criterion.expr));
-    return Promise.all(conditions.map((condition) => this.#queryChart(condition, window, computed)));
+    const charts = await Promise.all(conditions.map((condition) => this.#queryChart(condition, window, computed)));
+    // An alternative without a value is about something else than the finding, such as memory where descriptors run out.
+    const drawn = charts.filter(({ lines }) => lines.length > 0);
+    if (drawn.length === 0 || charts.slice(1).some(({ joined }) => joined !== 'or')) return charts;
+    return drawn.with(0, { ...drawn[0]!, joined: undefined });
   }
 
   /** The rules whose recordings a chart has to compute; undefined if a Prometheus recorded them during the run. */

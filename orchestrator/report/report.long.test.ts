@@ -222,6 +222,26 @@ withBrowser('the report in a browser', () => {
     await page.close();
   });
 
+  test('the legends have the last and the highest values of the visible time', async () => {
+    const page = await visit('light', 1200);
+    await waitForCharts(page);
+    const columns = `[2, 3].map((column) => [...document.querySelectorAll('.legend td:nth-child(' + column + ')')].map((cell) => cell.textContent).join())`;
+    const whole = (await page.evaluate(columns)) as string[];
+    const chart = page.locator('.chart .u-over').first();
+    await chart.scrollIntoViewIfNeeded();
+    const { x, y } = (await chart.boundingBox())!;
+    await page.mouse.move(x + 5, y + 40);
+    await page.mouse.down();
+    await page.mouse.move(x + 60, y + 40, { steps: 3 });
+    await page.mouse.up();
+    await page.mouse.move(0, 0);
+    await until(page, `${columns}.every((texts, place) => texts !== ${JSON.stringify(whole)}[place])`);
+    await page.click('#reset');
+    await until(page, `${columns}.join() === ${JSON.stringify(whole.join())}`);
+    expect(complaints).toEqual([]);
+    await page.close();
+  });
+
   test('an interrupted run has a readable page', async () => {
     const partial = path.join(directory, 'partial');
     await mkdir(partial);

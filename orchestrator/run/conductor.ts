@@ -17,6 +17,7 @@ import { programsOf } from '../inputs/manifest/programs.ts';
 import type { Systems } from '../inputs/manifest/systems.ts';
 import { limitsOfSystem, rulesOf } from '../inputs/project.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
+import { scriptFile } from '../inputs/scenario/script_file.ts';
 import { keepOwnFiles } from '../inputs/system_files.ts';
 import { supports } from '../model/capabilities.ts';
 import { lackOfCores } from '../model/cores.ts';
@@ -133,7 +134,8 @@ function updateView(view: LiveView, event: RunEvent): void {
 /** Reports what the manifest leaves unjudged. This comes first, so that users do not wait for an impossible result. */
 async function reportLimits({ options, journal }: RunContext): Promise<void> {
   const { root, loaded, emit } = options;
-  const limits = limitsOfSystem(loaded.manifest, await rulesOf(root, loaded));
+  const script = scriptFile(loaded.home, loaded.scenario.load);
+  const limits = limitsOfSystem(loaded.manifest, [script], await rulesOf(root, loaded));
   if (limits.length > 0) journal.update({ limits });
   for (const text of limits) emit({ type: 'limit', text });
 }

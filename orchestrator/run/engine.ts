@@ -55,6 +55,6 @@ export interface RunRequest extends Partial<ConductOptions> {
   /** Gets the events of the run, and may answer one with a link to Grafana. */
   readonly observer?: { follow(event: RunEvent): string | undefined };
   readonly home?: Home;
-  /** The kinds of events that the progress leaves out. */
-  readonly unshown?: readonly RunEvent['type'][];
+  /** Its place among many, such as `2 of 4`. The progress of such a run is one line. */
+  readonly row?: string | undefined;
 }

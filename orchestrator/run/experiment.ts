@@ -39,6 +39,7 @@ import { givenNodes } from '../model/containers.ts';
 import { wasLoadStopped, wasStoppedUnrecovered } from '../model/early_end.ts';
 import { leadsExporters } from '../model/exporters.ts';
 import { sizeOfScenario } from '../model/groups.ts';
+import { memberLabels } from '../model/members.ts';
 import { changesMembers, unfinishedChanges } from '../model/membership.ts';
 import { withCredentials } from '../model/node_address.ts';
 import { remainingNodes } from '../model/permanent_faults.ts';
@@ -136,7 +137,12 @@ export class Experiment {
   enter(phase: PhaseName, expectedMs: number): void {
     this.#context.journal.enter(phase);
     if (phase === 'starting' || phase === 'loading' || phase === 'settling') this.#watcher.phase?.(phase);
-    this.#context.options.emit({ type: 'phase', phase, expectedMs });
+    this.#context.options.emit({
+      type: 'phase',
+      phase,
+      expectedMs,
+      labels: memberLabels(this.#context.journal.record),
+    });
   }
 
   /** Resolves when all nodes are ready. */
@@ -313,7 +319,7 @@ export class Experiment {
     const leftMs = Math.floor((endsAt - Date.now()) / 1000) * 1000;
     this.#loadStartedAt = endsAt - loaded.scenario.load.durationMs;
     this.#watcher.phase?.('loading');
-    emit({ type: 'phase', phase: 'loading', expectedMs: leftMs });
+    emit({ type: 'phase', phase: 'loading', expectedMs: leftMs, labels: memberLabels(this.#context.journal.record) });
   }
 
   get #targets(): string[] {

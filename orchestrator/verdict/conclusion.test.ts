@@ -201,3 +201,30 @@ test('a shared alert that cannot apply is marked as such, unless it was judged a
     { alert: 'C', reason: 'no series' },
   ]);
 });
+
+/** Of a run in which a shared alert on stale reads had no series. */
+function staleReadOf(metric: string, changes: Partial<RunRecord> = {}) {
+  const input = inputOf({ alerts: [{ alert: 'StaleRead', result: 'inconclusive', couldFire: false, reason: 'none' }] });
+  const summary = { ...input.load!.summary, metrics: [{ name: metric, values: { count: 9 } }] };
+  return concludeRun({
+    ...input,
+    record: { ...input.record, checkers: undefined, ...changes },
+    alerts: [{ name: 'StaleRead', isOwn: false, selectors: [{ name: 'k6_stale_reads_total', matchers: [] }] }],
+    load: { ...input.load, summary },
+  } as unknown as typeof input);
+}
+
+const CHECKED = { problems: {}, history: { besideLoad: { readers: 48, finalReads: 10 } } } as RunRecord['checkers'];
+
+test("an alert on the library's operations does not apply to a plain script on a system without checkers", () => {
+  const blindSpot = { alert: 'StaleRead', reason: 'none' };
+  expect(staleReadOf('http_reqs').notJudged).toEqual([{ ...blindSpot, applies: false }]);
+  expect(staleReadOf('operations_succeeded').notJudged).toEqual([blindSpot]);
+  expect(staleReadOf('http_reqs', { checkers: CHECKED }).notJudged).toEqual([blindSpot]);
+});
+
+test('the evidence says why the checkers count more operations than the load', () => {
+  expect(staleReadOf('operations_succeeded', { checkers: CHECKED }).findings.map(({ text }) => text)).toContain(
+    "the checkers also count 58 reads by Gameday's own readers: 48 during the load and 10 after it",
+  );
+});

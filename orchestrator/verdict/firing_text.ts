@@ -6,9 +6,9 @@ import {
   formatApart,
   formatRuleValue,
   isMeasure,
-  labelsText,
   objectiveIn,
   objectiveText,
+  placesOfLabels,
   ruleUnit,
 } from '../inputs/rules/text.ts';
 import { formatDuration } from '../model/duration.ts';
@@ -18,7 +18,7 @@ import type { RuleFacts, RunFacts } from './inputs.ts';
 import { at, underFault } from './sentence.ts';
 
 type QuotedRule = Pick<RuleFacts, 'expr' | 'lowIsBad' | 'annotations'>;
-type Circumstances = Pick<RunFacts, 'faults' | 'loading' | 'objectives' | 'objectivesAt'>;
+type Circumstances = Pick<RunFacts, 'faults' | 'loading' | 'objectives' | 'objectivesAt' | 'names'>;
 
 /** The part of a firing that a criterion looks at, with the worst value in that part. */
 export interface Firing extends Interval {
@@ -58,15 +58,18 @@ export function describeFirings(
 
 /** Returns a text such as `; highest value 249 ms, limit 125 ms, at node 0`. */
 export function describeValue(firings: readonly Firing[], rule: QuotedRule, run: Circumstances): string {
-  return valueText(firings, rule, run) + placeText(firings);
+  return valueText(firings, rule, run) + placeText(firings, run);
 }
 
 function spanText({ from, to }: Span, { loading }: Circumstances): string {
   return `${at(from, loading)} to ${at(to, loading)}`;
 }
 
-function placeText(firings: readonly Firing[]): string {
-  const place = labelsText(...firings.map(({ labels }) => labels));
+function placeText(firings: readonly Firing[], { names }: Circumstances): string {
+  const place = placesOfLabels(
+    firings.map(({ labels }) => labels),
+    names,
+  );
   return place === '' ? '' : `, at ${place}`;
 }
 
@@ -74,7 +77,7 @@ function otherTimes(firings: readonly Firing[], run: Circumstances): string {
   const episodes = union(firings);
   if (episodes.length === 0) return '';
   const whole = { from: episodes[0]!.from, to: episodes.at(-1)!.to };
-  return `; ${counted(episodes.length, 'more time')} (${spanText(whole, run)})${placeText(firings)}`;
+  return `; ${counted(episodes.length, 'more time')} (${spanText(whole, run)})${placeText(firings, run)}`;
 }
 
 function valueText(firings: readonly Firing[], rule: QuotedRule, run: Circumstances): string {

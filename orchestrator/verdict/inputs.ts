@@ -38,6 +38,8 @@ export interface RunFacts {
   readonly window: Span;
   readonly loading: Span;
   readonly faults: readonly FaultWindow[];
+  /** What people call each member, by position. */
+  readonly names?: readonly string[];
   /** The pauses of a resumed run. Only alerts with the annotation `stays` are judged in them. */
   readonly pauses?: readonly Pause[];
   /** The scenario's objectives, which reasons quote beside a value. */

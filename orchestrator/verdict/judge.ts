@@ -12,6 +12,7 @@ import { neededSelectors, parseRules, type RuleSet, readRuleSources } from '../i
 import { endedEarlyAt, wasLoadStopped } from '../model/early_end.ts';
 import { GamedayError } from '../model/error.ts';
 import { objectivesAt } from '../model/fault_objectives.ts';
+import { memberLabels } from '../model/members.ts';
 import { absencesOf } from '../model/membership.ts';
 import { isAutomatic, isOwnRule, withOthers } from '../model/other_alerts.ts';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
@@ -236,6 +237,7 @@ async function realTimeOptions(
   const run: RunFacts = {
     ...phases,
     faults: faultWindows(record, window.to),
+    names: memberLabels(record),
     pauses: record.pauses,
     objectives: record.scenario.objectives,
     objectivesAt: (time) => objectivesAt(record.scenario, record.faults, time, record.healthy),

@@ -37,6 +37,7 @@ export interface Context {
    * Whether npx or a script of a user's package.json started this process. The program then need not be on the PATH.
    */
   readonly isCalledByNpm?: boolean;
+  readonly isVerbose?: boolean;
   /** It is set if k6 scripts on the command line stand for scenarios. */
   readonly scripts?: {
     /** The script of each generated scenario. Both are absolute paths. */

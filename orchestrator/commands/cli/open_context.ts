@@ -32,6 +32,7 @@ export async function openContext(cli: Cli, isVerbose: boolean): Promise<Context
     root,
     workingDirectory,
     isCalledByNpm,
+    isVerbose,
     terminal,
     signals,
     ownCommand: [process.execPath, ...process.execArgv, ...process.argv.slice(1)],

@@ -103,14 +103,18 @@ function recordedArguments(flags: Partial<RunFlags>): string[] {
 export async function runOne(
   context: Context,
   plan: PlannedRun,
-  { observer, unshown = [], keep = false, ...options }: RunRequest,
+  { observer, row, keep = false, ...options }: RunRequest,
 ): Promise<StoredRun> {
-  const progress = new RunProgress(context.terminal);
+  const progress = new RunProgress(
+    context.terminal,
+    Date.now,
+    row === undefined ? undefined : { place: row, isBrief: !context.isVerbose },
+  );
   using parent = ParentLink.open(progress.show);
   const emit = (event: RunEvent) => {
     parent?.forward(event);
     if (event.type === 'created') context.signals.watch(event.directory);
-    if (!unshown.includes(event.type)) progress.show(event);
+    progress.show(event);
     const link = observer?.follow(event);
     if (link !== undefined) progress.show({ type: 'backend', label: 'grafana', text: link });
   };

@@ -4,11 +4,11 @@ import type { FaultRecord, RunRecord } from '../../model/record.ts';
 import { createTerminal } from '../cli/terminal.ts';
 import { RunProgress } from './progress.ts';
 
-function setUp(isTTY: boolean, environment: Record<string, string> = {}) {
+function setUp(isTTY: boolean, environment: Record<string, string> = {}, row?: { place: string; isBrief: boolean }) {
   const written: string[] = [];
   const stream = { isTTY, columns: 100, write: (text: string) => written.push(text) };
   const time = { now: 0 };
-  const progress = new RunProgress(createTerminal(stream, stream, environment), () => time.now);
+  const progress = new RunProgress(createTerminal(stream, stream, environment), () => time.now, row);
   progress.show({
     type: 'created',
     directory: '/runs/1',
@@ -152,5 +152,30 @@ describe('on a terminal', () => {
     const plain = setUp(true, { NO_COLOR: '1' });
     play(plain);
     expect(plain.text().replaceAll('\u001b[2K', '')).not.toContain('\u001b');
+  });
+});
+
+describe('a row of many', () => {
+  function playRow(isTTY: boolean, isBrief = true) {
+    const run = setUp(isTTY, { NO_COLOR: '1' }, { place: '2 of 4', isBrief });
+    run.progress.show({ type: 'tool', progress: { label: 'k6', step: 'ready', detail: '1.2.3 (cache)' } });
+    run.progress.show({ type: 'live', url: 'http://127.0.0.1:1/' });
+    run.progress.show({ type: 'warning', message: 'the disk is slow' });
+    play(run);
+    return run.text();
+  }
+
+  test('is one line in a file, and its warnings', () => {
+    expect(playRow(false)).toBe('2 of 4  kv-x  A title\nwarning    the disk is slow\n');
+  });
+
+  test('is one live line on a terminal, with the address of the live page', () => {
+    const text = playRow(true);
+    expect(text.split('\n')).toEqual([expect.stringContaining('the disk is slow'), expect.any(String)]);
+    expect(text).toContain('2 of 4  kv-x  fault 0:25 dies: kill leader (node 2)  http://127.0.0.1:1/');
+  });
+
+  test('has all its lines with --verbose', () => {
+    expect(playRow(false, false)).toContain('cluster    3 of 3 nodes ready');
   });
 });

@@ -3,7 +3,7 @@
  * runs.
  */
 
-import { printableLine } from '../../../basics/printable.ts';
+import { printableLine, withoutColors } from '../../../basics/printable.ts';
 import { CLEAR_LINE } from '../../../basics/text_stream.ts';
 import { createProgressRenderer, type ProgressRenderer } from '../../../tools/progress.ts';
 import type { RunEvent } from '../../context/events.ts';
@@ -28,14 +28,25 @@ interface CheckerLine {
   readonly good: boolean;
 }
 
+/** A run that is one of many. */
+interface Row {
+  /** Such as `2 of 4`. */
+  readonly place: string;
+  /** Whether its progress is one line: a live one on a terminal, and else one when it begins. Warnings stay. */
+  readonly isBrief: boolean;
+}
+
 export class RunProgress {
+  readonly #row: Row | undefined;
   readonly #terminal: Terminal;
   readonly #now: () => number;
   readonly #tools: ProgressRenderer;
   /** The scenario, until its plan has been shown. */
   #scenario: Scenario | undefined;
+  #id = '';
   #runId = '';
   #paged: PagedRun = { directory: '' };
+  #labels: readonly string[] = [];
   #startedAt = 0;
   #loadStartedAt = Number.POSITIVE_INFINITY;
   #live = false;
@@ -43,7 +54,8 @@ export class RunProgress {
   #lastLoadLineMs = 0;
   readonly #faults = new Map<string, FaultRecord>();
 
-  constructor(terminal: Terminal, now: () => number = Date.now) {
+  constructor(terminal: Terminal, now: () => number = Date.now, row?: Row) {
+    this.#row = row;
     this.#terminal = terminal;
     this.#now = now;
     this.#tools = createProgressRenderer(terminal.stderr, now);
@@ -54,9 +66,10 @@ export class RunProgress {
       case 'created':
         this.#startedAt = this.#now();
         this.#scenario = event.record.scenario;
+        this.#id = this.#scenario.id;
         this.#runId = event.record.id;
         this.#paged = { home: event.record.home, directory: event.directory };
-        this.#write(`${this.#terminal.errColors.bold(this.#scenario.id)}  ${printableLine(this.#scenario.title)}\n`);
+        this.#heading(this.#scenario);
         if (this.#scenario.parameters) this.#line('parameters', describeValues(this.#scenario.parameters));
         break;
       case 'limit':
@@ -129,7 +142,15 @@ export class RunProgress {
     this.#clear();
   }
 
+  #heading({ id, title }: Scenario): void {
+    const { stderr, errColors } = this.#terminal;
+    if (this.#row?.isBrief && stderr.isTTY) this.#temporary('start', printableLine(title));
+    else this.#write(`${this.#row ? `${this.#row.place}  ` : ''}${errColors.bold(id)}  ${printableLine(title)}\n`);
+  }
+
   #tool({ progress }: RunEvent & { type: 'tool' }): void {
+    // A download or a build takes long enough to be shown in a row, too.
+    if (this.#row?.isBrief && progress.step === 'ready' && !this.#obtaining) return;
     this.#obtaining = true;
     // A build takes minutes, so show the plan of the run meanwhile.
     if (progress.step === 'explaining' && this.#scenario) this.#plan(this.#scenario);
@@ -158,7 +179,8 @@ export class RunProgress {
     this.#obtaining = false;
   }
 
-  #phase({ phase, expectedMs }: RunEvent & { type: 'phase' }): void {
+  #phase({ phase, expectedMs, labels = this.#labels }: RunEvent & { type: 'phase' }): void {
+    this.#labels = labels;
     this.#endTools();
     if (phase === 'loading') {
       this.#loadStartedAt = this.#now();
@@ -193,7 +215,7 @@ export class RunProgress {
   #fault({ step, outcome, loadStartedAt, at = this.#now() }: RunEvent & { type: 'fault' }): void {
     const { errColors } = this.#terminal;
     this.#faults.set(injectionName(outcome), outcome);
-    const what = describeFault(step, outcome, [...this.#faults.values()], at);
+    const what = describeFault(step, outcome, [...this.#faults.values()], at, this.#labels);
     const text = `${clock(at - loadStartedAt)} ${injectionName(outcome)}: ${what}`;
     const paint = step === 'injected' || step === 'failed' ? errColors.yellow : errColors.green;
     this.#line('fault', paint(text));
@@ -206,7 +228,7 @@ export class RunProgress {
     const { red, yellow, green } = this.#terminal.errColors;
     const { from, forbiddenAt = from, resolvedAt = from, expectation, summary } = firing;
     const line = (at: number, text: string) =>
-      printableLine(`${clock(roundedToSeconds(at - loadStartedAt))} ${firingName(firing)} ${text}`);
+      printableLine(`${clock(roundedToSeconds(at - loadStartedAt))} ${firingName(firing, this.#labels)} ${text}`);
     if (step === 'resolved') {
       const text = line(resolvedAt, `is resolved after ${durationLiteral(roundedToSeconds(resolvedAt - from))}`);
       // A forbidden alert fails the run even if it resolves, so this line is not green.
@@ -239,10 +261,15 @@ export class RunProgress {
   }
 
   #warn(message: string): void {
-    this.#line('warning', this.#terminal.errColors.yellow(message));
+    this.#lasting('warning', this.#terminal.errColors.yellow(message));
   }
 
   #line(what: string, text: string): void {
+    if (this.#row?.isBrief) this.#temporary(what, withoutColors(text));
+    else this.#lasting(what, text);
+  }
+
+  #lasting(what: string, text: string): void {
     this.#write(`${this.#terminal.errColors.dim(what.padEnd(10))} ${text}\n`);
   }
 
@@ -250,8 +277,17 @@ export class RunProgress {
   #temporary(what: string, text: string): void {
     const { stderr, errColors } = this.#terminal;
     if (!stderr.isTTY) return;
-    const width = widthOf(stderr) - 12;
-    this.#write(`${errColors.dim(what.padEnd(10))} ${shorten(text, width)}`);
+    const isBrief = this.#row?.isBrief;
+    const start = isBrief ? `${this.#row!.place}  ${this.#id}  ${what}` : what.padEnd(10);
+    const width = widthOf(stderr) - start.length - 2;
+    // The address of the live page has no line of its own in a row.
+    const withLink = `${text}  ${this.#paged.live}`;
+    const hasLink = isBrief && this.#paged.live !== undefined && what !== 'live' && withLink.length <= width;
+    this.#write(
+      width > 0
+        ? `${errColors.dim(start)} ${shorten(hasLink ? withLink : text, width)}`
+        : shorten(start, widthOf(stderr) - 1),
+    );
     this.#live = true;
   }
 
@@ -276,13 +312,14 @@ function describeFault(
   outcome: FaultRecord,
   faults: readonly FaultRecord[],
   at: number,
+  labels: readonly string[],
 ): string {
   const { injectedAt, healedAt, healthAfter, rivalLeaders } = outcome;
   const after = (from: number | undefined, to: number | undefined) =>
     from === undefined || to === undefined ? '' : ` after ${durationLiteral(to - from)}`;
   switch (step) {
     case 'injected':
-      return describeFaultRecord(outcome);
+      return describeFaultRecord(outcome, labels);
     case 'service-recovered': {
       const outages = outagesOf(outcome);
       const { from, to, of, isWait } = outages.find((outage) => outage.to === at) ?? outages.at(-1)!;

@@ -29,6 +29,16 @@ export function isSerious(line: string): boolean {
   return SERIOUS.test(line.replace(NO_ERROR, '')) || (STATUS.exec(line)?.[1]?.startsWith('5') ?? false);
 }
 
+/** Whether the line belongs to an access log: it has a request, and the status of the answer. */
+export function isAccessLine(line: string): boolean {
+  return /\b(?:GET|HEAD|POST|PUT|PATCH|DELETE) +"?\/\S*.*\b[1-5]\d\d\b/.test(line);
+}
+
+/** Whether the line speaks of what its writer has stored. A path or the name of a setting does not. */
+export function isAboutData(line: string): boolean {
+  return /(?<!\S)(?:data|entries|keys|records|messages|snapshot|checkpoint|journal|wal)(?![\w/=-]| dir)/i.test(line);
+}
+
 /** Whether the line is serious, or says that something is thrown away. */
 export function isAlarming(line: string): boolean {
   return isSerious(line) || LOSS.test(line);

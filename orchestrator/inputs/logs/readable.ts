@@ -14,10 +14,13 @@ const LEVELS = ['', 'trace', 'debug', 'info', 'warn', 'error', 'fatal'];
 const LEADING_TIME =
   /^(?:time=|ts=)?(?:[\d\W]|(?<=\d):[A-Z] |(?<=\d)T|\b(?:Jan|Feb|Mar|Apr|May|Ju[nl]|Aug|Sep|Oct|Nov|Dec)\b){0,40}?\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z| UTC| ?[+-]\d\d:?\d\d)?["\]]?\s+/;
 
+/** A date and time among the first fields, as in `INFO 2027-01-05 12:00:00 …` or `[2027-01-05 12:00:00,123: INFO/Worker-1] …`. */
+const EARLY_TIME = /^(\W?(?:[A-Za-z]{1,8}\W{1,3})?)\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d(?:[.,]\d+)?Z?:? +/;
+
 /** Formats a JSON line as `error the state differs  peer=2`, and removes the time from the start of any other line. */
 export function readableLine(line: string): string {
   const fields = line.startsWith('{') ? orUndefined(() => JSON.parse(line) as Record<string, unknown>) : undefined;
-  if (fields === undefined) return line.replace(LEADING_TIME, '');
+  if (fields === undefined) return line.replace(LEADING_TIME, '').replace(EARLY_TIME, '$1');
   const { level, msg, message, ...others } = fields;
   const head = [typeof level === 'number' ? (LEVELS[level / 10] ?? level) : level, msg, message];
   const rest = Object.entries(others)

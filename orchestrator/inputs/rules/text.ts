@@ -5,6 +5,7 @@
 
 import { listText } from '../../../basics/list_text.ts';
 import { formatDuration } from '../../model/duration.ts';
+import { namesOfNodes, nodeLabel } from '../../model/members.ts';
 import type { Objective } from '../../model/scenario.ts';
 import type { Interval } from '../../model/verdict.ts';
 import { analysisOf } from './analysis.ts';
@@ -88,6 +89,11 @@ export function objectiveText(expr: string, objectives: Readonly<Record<string, 
  * injection 2`. Empty if they concern the whole run.
  */
 export function labelsText(...sets: readonly Texts[]): string {
+  return placesOfLabels(sets);
+}
+
+/** As `labelsText`, and calls the nodes by the `names` of `memberLabels`. */
+export function placesOfLabels(sets: readonly Texts[], names?: readonly string[]): string {
   const valuesOf = (label: string, from = sets) =>
     [...new Set(from.flatMap((labels) => labels[label] ?? []))].sort((a, b) =>
       a.localeCompare(b, 'en', { numeric: true }),
@@ -98,6 +104,8 @@ export function labelsText(...sets: readonly Texts[]): string {
     sets.filter(({ node }) => node !== undefined),
   );
   const isOneNode = nodes.length === 1 && address !== undefined && moreAddresses.length === 0;
+  const named = namesOfNodes(nodes, names);
+  const ofNodes = named ? valuesText('', named).trim() : valuesText(nodes.length > 1 ? 'nodes' : 'node', nodes);
   // The orchestrator's own address is of no use, but for a user's rule `instance` may be the only label.
   const instances = valuesOf(
     'instance',
@@ -107,7 +115,7 @@ export function labelsText(...sets: readonly Texts[]): string {
     (label) => label !== 'node' && label !== 'instance' && !RUN_LABELS.has(label),
   );
   return [
-    isOneNode ? `node ${nodes[0]} (${address})` : valuesText(nodes.length > 1 ? 'nodes' : 'node', nodes),
+    isOneNode ? `${nodeLabel(nodes[0]!, names)} (${address})` : ofNodes,
     valuesText(instances.length > 1 ? 'instances' : 'instance', instances),
     ...others.map((label) => valuesText(label, valuesOf(label))),
   ]

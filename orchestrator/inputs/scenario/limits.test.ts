@@ -45,6 +45,12 @@ describe('what a manifest leaves out', () => {
     );
   });
 
+  test('checkers are missed only by a script that uses the library', () => {
+    const service = without('checkers', 'connect');
+    expect(limitsOf(service, RULES, true).join()).toContain('linearizability');
+    expect(limitsOf(service, RULES, false)).toEqual([]);
+  });
+
   test('is nothing if a Compose file with labels starts the nodes', () => {
     const containers = { members: [], nodes: 0, refusals: new Map(), networks: new Map() };
     expect(limitsOf({ ...without('start', 'roles'), containers }, RULES)).toEqual([]);

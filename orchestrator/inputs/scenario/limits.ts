@@ -62,8 +62,11 @@ function isNodeMetric(metric: string): boolean {
   return metric === NODES_EXPECTED || !NOT_A_NODE_METRIC.test(metric);
 }
 
-/** Returns one sentence for each thing that the manifest leaves out. The list is empty if everything can be judged. */
-export function limitsOf(manifest: WithContainers, alerts: Iterable<JudgedRule>): string[] {
+/**
+ * Returns one sentence for each thing that the manifest leaves out. The list is empty if everything can be judged.
+ * @param hasLibrary whether a script uses Gameday's k6 library. A plain one records nothing that checkers could judge.
+ */
+export function limitsOf(manifest: WithContainers, alerts: Iterable<JudgedRule>, hasLibrary = true): string[] {
   const { elsewhere, metrics, checkers, roles, faults, compose, containers } = manifest;
   // With `connect`, the connection reports readiness and roles.
   const hasOnlyHttp = manifest.connect === undefined;
@@ -85,7 +88,7 @@ export function limitsOf(manifest: WithContainers, alerts: Iterable<JudgedRule>)
       'no `paths.ready`: a node counts as ready when it accepts a TCP connection',
     ],
     [
-      checkers === undefined,
+      checkers === undefined && (hasLibrary || !hasOnlyHttp),
       `no \`checkers\`: linearizability, lost writes and diverged states are not checked${alertsNeeding(isCheckerMetric)}`,
     ],
     ...withoutHook.map((checker): [boolean, string] => [

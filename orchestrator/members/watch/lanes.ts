@@ -66,6 +66,7 @@ export class Lanes implements Glance {
         last.role === next.role &&
         last.isUnready === next.isUnready &&
         last.isOutside === next.isOutside &&
+        last.isFinished === next.isFinished &&
         last.shards === next.shards &&
         last.leads?.join() === next.leads?.join();
       return isSame ? known : { ...known, states: [...known.states, next] };
@@ -76,8 +77,9 @@ export class Lanes implements Glance {
   }
 
   #stateOf(view: MemberView): Omit<MemberState, 'at'> {
-    const { index, state, isOutside } = view.node;
+    const { index, state, isOutside, hasFinished } = view.node;
     if (isOutside) return { state: 'stopped', isOutside };
+    if (state === 'stopped' && hasFinished) return { state, isFinished: true };
     if (state !== 'running') return { state };
     const role = this.roles.filter((name) => view.has(name)).join(', ') || this.#cluster.bridge?.roleAt(index);
     if (role === null) return { state: 'silent' };

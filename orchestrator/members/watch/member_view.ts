@@ -6,7 +6,8 @@ import type { ClusterNode } from '../node.ts';
 export type WatchedNode = Pick<
   ClusterNode,
   'index' | 'name' | 'service' | 'state' | 'pid' | 'isOutside' | 'isReady' | 'hasRole'
->;
+> &
+  Partial<Pick<ClusterNode, 'hasFinished'>>;
 
 export type Change =
   | { readonly type: 'ready' }

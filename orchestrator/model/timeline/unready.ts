@@ -1,6 +1,6 @@
 /** Finds the times in which no replica of a service was ready. A load balancer would then have had nowhere to send requests. Pure. */
 import { CALM_MS } from '../clients.ts';
-import { labelOf, type MemberRecord, serviceOf } from '../members.ts';
+import { type MemberRecord, memberLabels, serviceOf } from '../members.ts';
 import { type FaultRecord, injectionName, type RunRecord, struckMembers } from '../record.ts';
 import { intersect, lengthOf, union } from '../spans.ts';
 import type { Span } from '../verdict.ts';
@@ -13,7 +13,8 @@ const LEAST_MS = 2000;
 
 export function unreadyIncidents(record: RunRecord, faults: readonly FaultRecord[], end: number): Incident[] {
   const { members = [] } = record;
-  return [...Map.groupBy(members, (member) => serviceOf(labelOf(member)))].flatMap(([service, replicas]) => {
+  const labels = memberLabels(record);
+  return [...Map.groupBy(members, (_, position) => serviceOf(labels[position]!))].flatMap(([service, replicas]) => {
     const unready = union(replicas.flatMap((member) => timesOf(member, (state) => state.isUnready === true)));
     const away = replicas
       .map((member) =>

@@ -177,6 +177,14 @@ export function createChart(
     return null;
   };
 
+  const zoomLegend = ({ scales }: uPlotType) => {
+    const { min = Number.NEGATIVE_INFINITY, max = Number.POSITIVE_INFINITY } = scales.x ?? {};
+    legend?.zoom(
+      data.times.findLastIndex((time) => time < min) + 1,
+      data.times.findLastIndex((time) => time <= max) + 1,
+    );
+  };
+
   const make = (width: number): uPlotType =>
     new uPlot(
       {
@@ -201,7 +209,7 @@ export function createChart(
         hooks: {
           drawClear: [(chart) => drawFaults(chart, data)],
           drawSeries: panel.kind === 'heatmap' ? [(chart) => drawCells(chart, panel, data)] : [],
-          draw: [(chart) => drawPhasesAndAlerts(chart, data)],
+          draw: [(chart) => drawPhasesAndAlerts(chart, data), zoomLegend],
           setCursor: [
             (chart) =>
               legend?.at(

@@ -1,4 +1,4 @@
-/** The table under a chart: each series with its last value and its extreme, or its value under the cursor. */
+/** The table under a chart: each series with its last value and its extreme in the visible time, or its value under the cursor. */
 
 import { formatClock, formatOffset, formatValue } from '../../model/format.ts';
 import type { ChartData } from '../page/data.ts';
@@ -7,6 +7,8 @@ import { isLimit } from '../series_colors.ts';
 export interface Legend {
   /** Shows the values at a point of the grid, or the last ones with null. */
   at(index: number | null, time: number | null): void;
+  /** Limits the last value and the extreme to the points `from` up to, but without, `to`. */
+  zoom(from: number, to: number): void;
   /** Takes newer values of the same series. */
   update(chart: ChartData): void;
 }
@@ -42,6 +44,8 @@ export function createLegend(
   hidden: ReadonlySet<number> = new Set(),
 ): Legend {
   let chart = firstChart;
+  let visible = [0, Number.POSITIVE_INFINITY];
+  const visibleValues = (row: number) => chart.series[row]?.values.slice(...visible) ?? [];
   const text = (value: number | null) => formatValue(value, chart.unit, chart.decimals);
   const table = document.createElement('table');
   const head = document.createElement('tr');
@@ -73,21 +77,27 @@ export function createLegend(
     return { cell, max };
   });
   host.replaceChildren(table);
+  const refresh = () => {
+    for (const [row, { cell, max }] of cells.entries()) {
+      if (now.textContent === 'last') cell.textContent = text(lastValue(visibleValues(row)));
+      max.textContent = text(extremeValue(visibleValues(row), chart));
+    }
+  };
   return {
     at(index, time) {
       now.textContent = time === null ? 'last' : timeText(time, origin);
-      for (const [row, { cell }] of cells.entries()) {
-        const values = chart.series[row]?.values ?? [];
-        cell.textContent = text(index === null ? lastValue(values) : (values[index] ?? null));
-      }
+      for (const [row, { cell }] of cells.entries())
+        cell.textContent = text(
+          index === null ? lastValue(visibleValues(row)) : (chart.series[row]?.values[index] ?? null),
+        );
+    },
+    zoom(from, to) {
+      visible = [from, to];
+      refresh();
     },
     update(newer) {
       chart = newer;
-      for (const [row, { cell, max }] of cells.entries()) {
-        const values = chart.series[row]?.values ?? [];
-        if (now.textContent === 'last') cell.textContent = text(lastValue(values));
-        max.textContent = text(extremeValue(values, chart));
-      }
+      refresh();
     },
   };
 }

@@ -261,7 +261,7 @@ function bucketLabel(panel           , row        )         {
   return `≤ ${formatValue(Number(bound), panel.unit)}`;
 }
 
-/** The table under a chart: each series with its last value and its extreme, or its value under the cursor. */
+/** The table under a chart: each series with its last value and its extreme in the visible time, or its value under the cursor. */
 
 /** Formats a time for an axis or for a legend. Both arguments are epoch seconds; see `PageData.origin`. */
 function timeText(time        , origin        )         {
@@ -294,6 +294,8 @@ function createLegend(
   hidden                      = new Set(),
 )         {
   let chart = firstChart;
+  let visible = [0, Number.POSITIVE_INFINITY];
+  const visibleValues = (row        ) => chart.series[row]?.values.slice(...visible) ?? [];
   const text = (value               ) => formatValue(value, chart.unit, chart.decimals);
   const table = document.createElement('table');
   const head = document.createElement('tr');
@@ -325,21 +327,27 @@ function createLegend(
     return { cell, max };
   });
   host.replaceChildren(table);
+  const refresh = () => {
+    for (const [row, { cell, max }] of cells.entries()) {
+      if (now.textContent === 'last') cell.textContent = text(lastValue(visibleValues(row)));
+      max.textContent = text(extremeValue(visibleValues(row), chart));
+    }
+  };
   return {
     at(index, time) {
       now.textContent = time === null ? 'last' : timeText(time, origin);
-      for (const [row, { cell }] of cells.entries()) {
-        const values = chart.series[row]?.values ?? [];
-        cell.textContent = text(index === null ? lastValue(values) : (values[index] ?? null));
-      }
+      for (const [row, { cell }] of cells.entries())
+        cell.textContent = text(
+          index === null ? lastValue(visibleValues(row)) : (chart.series[row]?.values[index] ?? null),
+        );
+    },
+    zoom(from, to) {
+      visible = [from, to];
+      refresh();
     },
     update(newer) {
       chart = newer;
-      for (const [row, { cell, max }] of cells.entries()) {
-        const values = chart.series[row]?.values ?? [];
-        if (now.textContent === 'last') cell.textContent = text(lastValue(values));
-        max.textContent = text(extremeValue(values, chart));
-      }
+      refresh();
     },
   };
 }
@@ -549,6 +557,14 @@ function createChart(
     return null;
   };
 
+  const zoomLegend = ({ scales }           ) => {
+    const { min = Number.NEGATIVE_INFINITY, max = Number.POSITIVE_INFINITY } = scales.x ?? {};
+    legend?.zoom(
+      data.times.findLastIndex((time) => time < min) + 1,
+      data.times.findLastIndex((time) => time <= max) + 1,
+    );
+  };
+
   const make = (width        )            =>
     new uPlot(
       {
@@ -573,7 +589,7 @@ function createChart(
         hooks: {
           drawClear: [(chart) => drawFaults(chart, data)],
           drawSeries: panel.kind === 'heatmap' ? [(chart) => drawCells(chart, panel, data)] : [],
-          draw: [(chart) => drawPhasesAndAlerts(chart, data)],
+          draw: [(chart) => drawPhasesAndAlerts(chart, data), zoomLegend],
           setCursor: [
             (chart) =>
               legend?.at(

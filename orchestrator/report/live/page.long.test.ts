@@ -9,6 +9,7 @@ import { launchChromium, withBrowser } from '../testing/chromium.ts';
 import { LivePage } from './server.ts';
 import { forbiddenFiring, runningRecord, SteadyMonitoring, subjectOf } from './testing/invented.ts';
 
+const WHERE = 'The report is /runs/<1>/report.html, and "gameday open 1" shows it.';
 const SCRIPT = '<img src=x onerror=alert(1)>';
 
 withBrowser('the live page in a browser', () => {
@@ -31,7 +32,9 @@ withBrowser('the live page in a browser', () => {
     const from = Date.now() - 30_000;
     const monitoring = new SteadyMonitoring();
     const dashboards = [join(PROJECT_ROOT, 'grafana/dashboards/faults.json')];
-    server = new LivePage(subjectOf(runningRecord(from, { node: 1, injectedAt: from + 10_000 }), { dashboards }));
+    server = new LivePage(
+      subjectOf(runningRecord(from, { node: 1, injectedAt: from + 10_000 }), { dashboards, whereIsReport: WHERE }),
+    );
     server.monitor(monitoring);
     page = await browser.newPage({ viewport: { width, height: 720 } });
     complaints = [];
@@ -110,11 +113,21 @@ withBrowser('the live page in a browser', () => {
     await server.stop();
     await says('OFFLINE');
     expect(await page.textContent('#details')).toContain('gameday resume');
+    expect(await page.textContent('#details')).toContain(WHERE);
   });
 
   test('ends as the report', async () => {
     await visit();
-    await server.stop(async () => '<!doctype html><h1 id="final">The report</h1>', 60_000);
+    await server.stop(async () => '<!doctype html><body><h1 id="final">The report</h1>', 60_000);
     expect(await page.textContent('#final')).toBe('The report');
+    expect(await page.textContent('.notice')).toContain(WHERE);
+  });
+
+  test('says where the report is if the server is gone before the page asks for it', async () => {
+    await visit();
+    await page.route(/\/(ready)?$/, (route) => route.abort());
+    await server.stop(async () => 'The report', 500);
+    expect(await page.textContent('#word')).toBe('ENDED');
+    expect(await page.textContent('#details')).toBe(WHERE);
   });
 });

@@ -19,6 +19,8 @@ import { trafficOfLoad } from './traffic.ts';
 interface LiveViewOptions {
   /** The root of Gameday's own files. */
   readonly root: string;
+  /** How the user calls Gameday, such as `npx gameday`. */
+  readonly program?: string;
   readonly signal: AbortSignal;
   readonly emit: (event: LiveViewEvent) => void;
 }
@@ -54,6 +56,7 @@ export class LiveView {
       drawsOwnMetrics: ownMetricsOf !== undefined,
       scrapeIntervalMs: record.scrapeIntervalMs ?? SCRAPE_MS,
       traffic: trafficOfLoad(directory.path),
+      whereIsReport: `The report is ${join(directory.path, RUN_FILES.reportHtml)}, and "${options.program ?? 'gameday'} open ${record.id}" shows it.`,
       record: () => journal.record,
       faults: () => journal.record.faults,
     });

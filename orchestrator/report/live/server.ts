@@ -2,11 +2,13 @@
  * Serves the live page on loopback: the page itself, its state as server-sent events, and its charts as JSON. While no
  * page is open, it sends no query.
  */
+
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { basename } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { html } from '../../../basics/markup.ts';
 import { messageOf } from '../../../basics/message_of.ts';
 import { mask } from '../../../basics/secrets/mask.ts';
 import { decoded, findPage } from '../../inputs/pages.ts';
@@ -100,8 +102,10 @@ export class LivePage {
         left -= 1;
         if (left <= 0) allSent.abort();
       };
-      this.#report = { text, onSent };
-      for (const viewer of this.#viewers) viewer.write('event: report\ndata: ready\n\n');
+      const where = mask(this.#subject.whereIsReport ?? '');
+      const notice = html`<p class="notice" role="status">The run has ended, so this address stops answering. ${where}</p>`;
+      this.#report = { text: text.replace(/<body[^>]*>/, (tag) => tag + notice.text), onSent };
+      for (const viewer of this.#viewers) viewer.write(`event: report\ndata: ${JSON.stringify(where)}\n\n`);
       await delay(waitMs, undefined, { signal: allSent.signal }).catch(() => undefined);
     }
     this.#server.close().closeAllConnections();
@@ -111,6 +115,7 @@ export class LivePage {
     return liveState({
       now: Date.now(),
       record: this.#subject.record?.(),
+      whereIsReport: this.#subject.whereIsReport,
       faults: this.#subject.faults(),
       alerts: this.#alerts,
       isMonitored: this.#source !== undefined,

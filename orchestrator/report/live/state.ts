@@ -3,6 +3,7 @@
 import { counted } from '../../../basics/counted.ts';
 import type { Firing } from '../../model/firing.ts';
 import { formatClock, formatOffset, formatSeconds } from '../../model/format.ts';
+import { memberLabels, namesOfNodes } from '../../model/members.ts';
 import { describeFaultRecord, type FaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
 import { clientsText, recoveryOf, recoveryText } from '../../model/recovery.ts';
 import { findingsSoFar } from '../../verdict/index.ts';
@@ -15,6 +16,7 @@ export interface StateInput {
   readonly now: number;
   /** Absent for a standing cluster. */
   readonly record?: RunRecord;
+  readonly whereIsReport?: string | undefined;
   readonly faults: readonly FaultRecord[];
   /** Absent until Prometheus is watched. */
   readonly alerts?: Monitoring['alerts'];
@@ -52,7 +54,7 @@ export function liveState(input: StateInput): LiveState {
     adviceIfGone:
       record === undefined
         ? '"gameday status" shows whether the cluster is still up.'
-        : '"gameday resume" continues a run that was killed, and "gameday open" shows the report of one that has ended.',
+        : `"gameday resume" continues a run that was killed. If it has ended: ${input.whereIsReport ?? '"gameday open" shows the report.'}`,
     whole: record === undefined ? { from: now - DAY_MS, to: now } : wholeRun(record, now),
     tiles: tilesOfReadings(readings).map((tile) => (hasCharts ? tile : { ...tile, value: '–', tone: 'plain' })),
     alerts: alertEntries(input),
@@ -98,20 +100,27 @@ function formatSpan(input: StateInput, from: number, to: number | undefined): st
   return to === undefined ? `since ${formatTime(input, from)}` : `${formatTime(input, from)} for ${length}`;
 }
 
-function nodesText(nodes: readonly string[]): string {
+function labelsOf({ record }: StateInput): string[] {
+  return record === undefined ? [] : memberLabels(record);
+}
+
+function nodesText(nodes: readonly string[], labels?: readonly string[]): string {
   if (nodes.length > NODES_LISTED) return `${nodes.length} nodes`;
+  // A target of the team's Prometheus has an address in place of a number.
+  const names = nodes.some((node) => Number.isNaN(Number(node))) ? nodes : namesOfNodes(nodes, labels);
+  if (names !== undefined) return names.join(', ');
   return `${nodes.length === 1 ? 'node' : 'nodes'} ${nodes.join(', ')}`;
 }
 
 /** The alert's name, with the nodes that it is about: `KvDiskFull (node 1)`. */
-export function firingName({ alert, nodes }: Pick<Firing, 'alert' | 'nodes'>): string {
-  return nodes.length === 0 ? alert : `${alert} (${nodesText(nodes)})`;
+export function firingName({ alert, nodes }: Pick<Firing, 'alert' | 'nodes'>, labels?: readonly string[]): string {
+  return nodes.length === 0 ? alert : `${alert} (${nodesText(nodes, labels)})`;
 }
 
 /** `The fault "dies" is in force since +0:22: kill leader (node 1).` A fault by hand has no name of its own. */
-function faultSentence(fault: FaultRecord, state: string): string {
+function faultSentence(input: StateInput, fault: FaultRecord, state: string): string {
   const name = fault.name === fault.kind ? 'A fault' : `The fault "${injectionName(fault)}"`;
-  return `${name} ${state}: ${describeFaultRecord(fault)}.`;
+  return `${name} ${state}: ${describeFaultRecord(fault, labelsOf(input))}.`;
 }
 
 /** Returns sentences on the faults that were in force at a time, or else on the last one before it. */
@@ -119,10 +128,12 @@ function faultsAt(input: StateInput, at: number): string[] {
   const before = input.faults.filter(({ injectedAt }) => injectedAt !== undefined && injectedAt <= at);
   const active = before.filter(({ healedAt }) => healedAt === undefined || healedAt > at);
   if (active.length > 0)
-    return active.map((fault) => faultSentence(fault, `was active from ${formatTime(input, fault.injectedAt!)}`));
+    return active.map((fault) =>
+      faultSentence(input, fault, `was active from ${formatTime(input, fault.injectedAt!)}`),
+    );
   const last = before.sort((one, other) => one.healedAt! - other.healedAt!).at(-1);
   if (last === undefined) return ['No fault had been injected.'];
-  return [faultSentence(last, `had ended at ${formatTime(input, last.healedAt!)}`)];
+  return [faultSentence(input, last, `had ended at ${formatTime(input, last.healedAt!)}`)];
 }
 
 function isInForce({ injectedAt, healedAt }: FaultRecord): boolean {
@@ -132,7 +143,7 @@ function isInForce({ injectedAt, healedAt }: FaultRecord): boolean {
 function faultsInForce(input: StateInput): string[] {
   return input.faults
     .filter(isInForce)
-    .map((fault) => faultSentence(fault, `has been active since ${formatTime(input, fault.injectedAt!)}`));
+    .map((fault) => faultSentence(input, fault, `has been active since ${formatTime(input, fault.injectedAt!)}`));
 }
 
 /** Describes an obvious outage, whether or not a rule covers it. */
@@ -142,9 +153,9 @@ function describeOutage(input: StateInput): string | undefined {
   return nodesDown(input) ?? (isOutage ? `All ${traffic?.of ?? 'requests'} fail.` : undefined);
 }
 
-function nodesDown({ readings }: StateInput): string | undefined {
-  const down = readings.nodes.filter(({ isUp }) => !isUp).map(({ node }) => node);
-  return down.length === 0 ? undefined : `No answer from ${nodesText(down)}.`;
+function nodesDown(input: StateInput): string | undefined {
+  const down = input.readings.nodes.filter(({ isUp }) => !isUp).map(({ node }) => node);
+  return down.length === 0 ? undefined : `No answer from ${nodesText(down, labelsOf(input))}.`;
 }
 
 /** Names the first critical alert that was forbidden, or else the first of any severity. */
@@ -154,7 +165,7 @@ function failingHeadline(input: StateInput, record: RunRecord, forbidden: readon
   const at = first.forbiddenAt!;
   const verb = at === first.from ? 'fired' : 'still fired';
   const isAfterLoad = record.load?.to !== undefined && first.from > record.load.to;
-  const when = `${firingName(first)} ${verb} at ${formatTime(input, at)}${isAfterLoad ? ', after the load' : ''}`;
+  const when = `${firingName(first, labelsOf(input))} ${verb} at ${formatTime(input, at)}${isAfterLoad ? ', after the load' : ''}`;
   const others = new Set(forbidden.map(({ alert }) => alert)).size - 1;
   const details = [
     `${when}, but ${first.expectation!.because}.`,
@@ -189,7 +200,7 @@ function runHeadline(input: StateInput, record: RunRecord): Headline {
   }
   const firing = firings
     .filter(({ resolvedAt }) => resolvedAt === undefined)
-    .map((each) => `${firingName(each)} is firing (${each.expectation?.kind}).`);
+    .map((each) => `${firingName(each, labelsOf(input))} is firing (${each.expectation?.kind}).`);
   const wrong = describeOutage(input);
   const details = [...faultsInForce(input), wrong ?? [], ...firing].flat().join(' ');
   const failed = input.faults.find(({ error }) => error !== undefined);
@@ -265,7 +276,7 @@ function alertEntry(input: StateInput, all: readonly Firing[]): Entry {
     ...(latest !== firing && latest.resolvedAt === undefined ? ['firing again'] : []),
   ];
   return {
-    name: firingName(firing),
+    name: firingName(firing, labelsOf(input)),
     tone,
     badge: expectation?.kind ?? (isFiring ? firing.severity || 'firing' : 'resolved'),
     when: when.join(', '),
@@ -303,7 +314,7 @@ function faultEntries(input: StateInput): Entry[] {
 function faultEntry(input: StateInput, fault: FaultRecord): Entry {
   const { injectedAt, healedAt, recoveredAt, error } = fault;
   const name = injectionName(fault);
-  const text = [describeFaultRecord(fault), error ?? fault.noEffect ?? []].flat().join(': ');
+  const text = [describeFaultRecord(fault, labelsOf(input)), error ?? fault.noEffect ?? []].flat().join(': ');
   if (injectedAt === undefined) return { name, text, tone: 'unsure', badge: 'failed', when: '' };
   // The recovery from a fault that was injected by hand is not measured.
   const isRecovering = input.record !== undefined && !recoveryOf(fault, input.faults).isOver;

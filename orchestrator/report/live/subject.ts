@@ -27,6 +27,8 @@ export interface Subject {
   readonly traffic: TrafficSource;
   /** The run as it is now; absent for a standing cluster. */
   readonly record?: () => RunRecord;
+  /** Says where the report is once the run has ended; absent for a standing cluster. */
+  readonly whereIsReport?: string;
   readonly faults: () => readonly FaultRecord[];
 }
 

@@ -1,5 +1,5 @@
 /** Ranks the new lines around a failure by their words, their time and their writer. */
-import { isSerious } from '../../inputs/logs/patterns.ts';
+import { isAboutData, isAccessLine, isSerious } from '../../inputs/logs/patterns.ts';
 import { readableLine } from '../../inputs/logs/readable.ts';
 import type { Clue } from '../../model/clues.ts';
 import { RUN_FILES } from '../../model/record.ts';
@@ -9,8 +9,6 @@ import type { NewLine } from './novelty.ts';
 const CLUES_MAX = 10;
 const TEXT_LENGTH_MAX = 300;
 
-/** A line of an access log. */
-const REQUEST = /\b(?:GET|HEAD|POST|PUT|PATCH|DELETE) +"?\/\S*.*\b[1-5]\d\d\b/;
 /** An ordinary line falls below this when it is a few seconds away from the failure. */
 const SCORE_MIN = 0.25;
 
@@ -21,19 +19,25 @@ interface Topic {
   readonly halfMs?: number;
 }
 
+/** Lost connections are the symptom of every fault. */
+const LOST_CONNECTION: Topic = {
+  words:
+    /connect(?:ion|ing)?\b.*\b(?:lost|closed|refused|reset)|(?:error|fail|could not|unable|lost).*\bconnect|ECONN|EAI_AGAIN|ENOTFOUND|is starting up|broken pipe|\bEOF\b/i,
+  weight: 2,
+};
+/** Where data are wrong, what a member says of its data counts at any level. */
+const STORED_DATA: Topic = { words: { test: isAboutData }, weight: 3 };
+/** The weights of a mere symptom, and of an error. */
+const WEIGHTS = { symptom: 2, error: 5 };
+
 /** What a line is about, and how much that usually explains. The first match counts. */
 const TOPICS: readonly Topic[] = [
   // The exception of a stack trace.
   { words: /^(?:Caused by: |[\w.$]+(?:Error|Exception): )/, weight: 6 },
   // Failed requests are in the report anyway, and served ones explain nothing.
-  { words: { test: (text) => REQUEST.test(text) && !/error|fail|warn|slow|\b[45]\d\d\b/i.test(text) }, weight: 0 },
-  { words: { test: (text) => REQUEST.test(text) && !/error|fail/i.test(text) }, weight: 2 },
-  // Lost connections are the symptom of every fault.
-  {
-    words:
-      /connect(?:ion|ing)?\b.*\b(?:lost|closed|refused|reset)|(?:error|fail|could not|unable|lost).*\bconnect|ECONN|EAI_AGAIN|ENOTFOUND|is starting up|broken pipe|\bEOF\b/i,
-    weight: 2,
-  },
+  { words: { test: (text) => isAccessLine(text) && !/error|fail|warn|slow|\b[45]\d\d\b/i.test(text) }, weight: 0 },
+  { words: { test: (text) => isAccessLine(text) && !/error|fail/i.test(text) }, weight: 2 },
+  LOST_CONNECTION,
   {
     words: /\b(?:panic|assert|segfault|segmentation|out of memory|no space|ENOSPC|uncaught|unhandled)/i,
     weight: 6,
@@ -96,30 +100,45 @@ export function rankClues(lines: readonly NewLine[], times: FailureTimes): Clue[
     const { source, line, wasHarmless, wasAtStart, suspicion } = found;
     const text = readableLine(line.text);
     if (CONTINUATION.test(text) || isOwnNoise(source, text) || isWrapper(found)) return [];
-    const topic = TOPICS.find(({ words }) => words.test(text.slice(0, TEXT_LENGTH_MAX)))!;
+    const topic = topicOf(text.slice(0, TEXT_LENGTH_MAX), times);
+    // That a client cannot connect during a fault only repeats the fault.
+    if (source.member === undefined && topic === LOST_CONNECTION && distance(line.at, times.faults) === 0) return [];
     if (wasAtStart && topic.weight <= 1) return [];
     let score = topic.weight / (1 + away(found) / (topic.halfMs ?? HALF_MS.outside));
     score *= 1 + 0.5 / (1 + distance(line.at, turns) / HALF_MS.turn);
     if (source.member === undefined) score *= FACTORS.client;
     if (suspicion !== undefined) score *= FACTORS[suspicion];
-    if (found.goesOn && !REQUEST.test(text)) score *= FACTORS.goesOn;
+    if (found.goesOn && !isAccessLine(text)) score *= FACTORS.goesOn;
     const logs = new Set(alike.map((each) => each.source.name)).size;
     if (logs > 1) score *= FACTORS.severalLogs;
     if (wasHarmless) score *= FACTORS.harmlessBefore;
-    return score < SCORE_MIN && topic.weight <= 1 ? [] : [{ ...found, text, logs, topic, score }];
+    const isTelling = found.goesOn || (suspicion === 'named' && topic.weight > WEIGHTS.symptom);
+    const explains = source.member !== undefined && isTelling && !isAccessLine(text);
+    return score < SCORE_MIN && topic.weight <= 1 ? [] : [{ ...found, text, logs, topic, score, explains }];
   });
+  // Once a member has explained itself, that comes first, and of the unsuspected others only errors are news.
+  const explanations = candidates.filter(({ explains }) => explains);
+  if (explanations.length > 0)
+    candidates = candidates.filter(
+      ({ source, suspicion, topic }) =>
+        suspicion !== undefined || topic.weight >= WEIGHTS.error || explanations.some((each) => each.source === source),
+    );
+  const ofNamed = explanations.filter(({ suspicion }) => suspicion === 'named');
   const clues: Clue[] = [];
   while (candidates.length > 0 && clues.length < CLUES_MAX) {
-    const { source, line, text, count, logs, pattern, topic } = candidates.reduce((a, b) =>
+    const choice = clues.length === 0 && ofNamed.length > 0 ? ofNamed : candidates;
+    const { source, line, text, count, until, logs, pattern, topic } = choice.reduce((a, b) =>
       b.score > a.score ? b : a,
     );
     clues.push({
       at: line.at,
       source: source.name,
+      ...(source.member !== undefined && { isOfMember: true as const }),
       file: `${RUN_FILES.logs}/${source.file}`,
       line: line.number,
       text: text.length > TEXT_LENGTH_MAX ? `${text.slice(0, TEXT_LENGTH_MAX)}…` : text,
       count,
+      ...(count > 1 && { until }),
       ...(logs > 1 && { logs }),
     });
     candidates = candidates.filter((each) => each.pattern !== pattern);
@@ -129,6 +148,12 @@ export function rankClues(lines: readonly NewLine[], times: FailureTimes): Clue[
     }
   }
   return clues;
+}
+
+function topicOf(text: string, { isOfData }: FailureTimes): Topic {
+  const topic = TOPICS.find(({ words }) => words.test(text))!;
+  const isPlain = topic.weight < STORED_DATA.weight && topic !== LOST_CONNECTION && !isAccessLine(text);
+  return isOfData && isPlain && STORED_DATA.words.test(text) ? STORED_DATA : topic;
 }
 
 /** Apart from a script's exceptions, k6 logs what the verdict says anyway. */

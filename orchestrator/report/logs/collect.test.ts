@@ -54,6 +54,7 @@ test('a clue is new: no usual error, no line of the start and none of the shutdo
     {
       at: at(30),
       source: 'agent of node 1',
+      isOfMember: true,
       file: 'logs/node_1.agent.log',
       line: 2,
       text: 'starting afresh',
@@ -266,4 +267,39 @@ test('the clues look around the start of the worst incident', async () => {
     [55, 'sweeping sessions'],
   ];
   expect(await clueTexts({ ...failingBy({}), faults: [], incidents }, lines)).toEqual(['reloading the configuration']);
+});
+
+test('where data are lost, what a member says of its data at each start is the cause', async () => {
+  const start = (second: number): Logged[] => [
+    [second, 'listening, data directory /var/data'],
+    [second, 'started without any data'],
+  ];
+  const record = { ...losingWrites(0, 30), faults: [fault('kill', 30)] };
+  const { clues } = await collected(record, {
+    'node_0.log': [...start(-3), ...start(32)],
+    'bridge.log': [[30, 'node 0: `write` failed: connect ECONNREFUSED']],
+  });
+  expect(clues).toMatchObject([{ text: 'started without any data', isOfMember: true }]);
+});
+
+test('a member that has explained itself leaves no room for the routine and the start of healthy ones', async () => {
+  const members = ['node 0', 'nginx', 'redis'].map((name, position) => ({
+    name,
+    log: `logs/container-${position === 0 ? 'api' : name}.log`,
+    states: [],
+  }));
+  const record = { ...failingBy({}), members, faults: [{ ...fault('kill', 20), name: 'redis' }] };
+  const findings = [{ kind: 'recovery', subject: 'redis', result: 'fail', text: 'not back' } as const];
+  const { clues } = await collected(
+    { ...record, verdict: { ...record.verdict!, findings } },
+    {
+      'container-api.log': eachSecond(() => 'the client is closed').slice(20),
+      'container-nginx.log': eachSecond(() => '"GET /cart HTTP/1.1" 500 5').slice(20),
+      'container-redis.log': [
+        [22, 'WARNING Memory overcommit must be enabled'],
+        [22, 'Ready to accept connections'],
+      ],
+    },
+  );
+  expect(clues).toMatchObject([{ source: 'api', text: 'the client is closed', count: 40, until: at(59) }]);
 });

@@ -5,6 +5,7 @@ import { messageOf } from '../../../basics/message_of.ts';
 import { readLogMarks } from '../../files/log_marks.ts';
 import { type LogSource, listLogs, readLogLines } from '../../inputs/logs/lines.ts';
 import type { Clue } from '../../model/clues.ts';
+import { memberLabels } from '../../model/members.ts';
 import { RUN_FILES, type RunRecord, struckMembers } from '../../model/record.ts';
 import type { Span } from '../../model/verdict.ts';
 import { loadStart, runEnd } from '../input.ts';
@@ -90,12 +91,16 @@ export async function collectLogs(
   };
 }
 
-/** Adds to the name of a container which node it is. */
-function withMember(source: LogSource, { members }: RunRecord): LogSource {
-  const member = members?.find(({ log }) => log === `${RUN_FILES.logs}/${source.file}`)?.name;
-  return member === undefined || member === source.name
-    ? source
-    : { ...source, member, name: `${source.name} (${member})` };
+/** Says which member of the record has written the log, and calls it as people do. */
+function withMember(source: LogSource, record: RunRecord): LogSource {
+  if (source.member === undefined) return source;
+  const names = memberNames(record);
+  const ofFile = record.members?.findIndex(({ log }) => log === `${RUN_FILES.logs}/${source.file}`) ?? -1;
+  const position = ofFile >= 0 ? ofFile : names.indexOf(source.member);
+  if (position < 0) return source;
+  // The name of a sidecar ends with that of its node.
+  const name = source.name.slice(0, -source.member.length) + memberLabels(record)[position];
+  return { ...source, member: names[position], name };
 }
 
 /** The times in which a fault shut the log's writer down gracefully. */

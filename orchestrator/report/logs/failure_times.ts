@@ -19,6 +19,10 @@ export interface FailureTimes {
   readonly well: readonly Span[];
   /** Whether the writes of `well` are lost, too. The cause may then have been there from the start. */
   readonly isWellInDoubt: boolean;
+  /** Whether a checker has found wrong data. */
+  readonly isOfData: boolean;
+  /** The times of the faults, with the recovery from each. */
+  readonly faults: readonly Span[];
   /** The last part of the load, if the system has not recovered by then from a fault that was healed. */
   readonly unhealed: readonly Span[];
   /** The moments at which something turned: a failure began or ended, a fault struck or healed, a role changed. */
@@ -93,6 +97,8 @@ export function findFailureTimes(record: RunRecord, failedRequests: readonly Spa
     failing,
     well: subtract([{ from: run.from, to: failing[0]!.from }], faults),
     isWellInDoubt: failed.some((criterion) => isLostFromStart(criterion, run.from)),
+    isOfData: failed.some(({ provenBy }) => provenBy !== undefined),
+    faults,
     unhealed: isUnhealed ? [{ from: (last.healedAt! + loadEnd) / 2, to: loadEnd }] : [],
     turns: turns.filter((at) => distance(at, failing) === 0),
   };

@@ -1,7 +1,7 @@
 /** Finds the patterns of log lines that are new around a failure: those that did not occur while all was well. */
 
 import type { LogLine, LogSource } from '../../inputs/logs/lines.ts';
-import { isAlarming, LogPatterns } from '../../inputs/logs/patterns.ts';
+import { isAboutData, isAlarming, LogPatterns } from '../../inputs/logs/patterns.ts';
 import { readableLine } from '../../inputs/logs/readable.ts';
 import { totalMs } from '../../model/spans.ts';
 import type { Span } from '../../model/verdict.ts';
@@ -15,6 +15,8 @@ export interface NewLine {
   readonly line: LogLine;
   /** The number of its lines in all logs, from the start of the load to its shutdown. */
   readonly count: number;
+  /** When the last of them arrived. */
+  readonly until: number;
   /** Whether it also occurred in an earlier fault, which did no harm. */
   readonly wasHarmless: boolean;
   /** Whether the same process also logged it when it first started. */
@@ -31,6 +33,7 @@ interface Sighting {
   /** The number of its lines in each period. */
   readonly periods: Partial<Record<Period, number>>;
   count: number;
+  until: number;
   /** The number of its lines in `FailureTimes.unhealed`. */
   late: number;
   nearest?: { readonly line: LogLine; readonly distance: number; readonly isStopping: boolean };
@@ -66,12 +69,13 @@ export class Novelty {
     if (!this.#sightings.has(source)) this.#sightings.set(source, new Map());
     const own = this.#sightings.get(source)!;
     const isFirst = !own.has(id);
-    if (isFirst) own.set(id, { id, source, periods: {}, count: 0, late: 0 });
+    if (isFirst) own.set(id, { id, source, periods: {}, count: 0, until: 0, late: 0 });
     const sighting = own.get(id)!;
     const period = this.#period(line.at, isFirst);
     sighting.periods[period] = (sighting.periods[period] ?? 0) + 1;
     if (period === 'start-up' || period === 'shutdown') return { id, isFirst };
     sighting.count += 1;
+    sighting.until = line.at;
     if (distance(line.at, this.#times.unhealed) === 0) sighting.late += 1;
     if (sighting.nearest?.distance === 0) return { id, isFirst };
     const away = distance(line.at, this.#times.failing);
@@ -97,6 +101,7 @@ export class Novelty {
   #newLines(sightings: readonly Sighting[], suspicionOf: Suspect): (NewLine & { readonly id: number })[] {
     if (!occurs(sightings, 'failure') && !occurs(sightings, 'later')) return [];
     const count = sightings.reduce((sum, each) => sum + each.count, 0);
+    const until = Math.max(...sightings.map((each) => each.until));
     const beginsWithLoad = ({ nearest }: Sighting) =>
       nearest !== undefined && nearest.line.at < this.#times.start + SLACK_MS && !alarms(nearest.line);
     if (count >= ROUTINE_LINES && sightings.some(beginsWithLoad)) return [];
@@ -109,12 +114,14 @@ export class Novelty {
     const wasHarmless = occurs(sightings, 'harmless fault');
     return sightings.flatMap(({ id, source, nearest, late }) => {
       const about = { wasAtStart: started.has(source), goesOn: late > 1, suspicion: suspicionOf(source) };
-      // A member that comes back wrong may say so in the words of its first start.
-      if (nearest === undefined || (about.wasAtStart && about.suspicion !== 'named')) return [];
+      if (nearest === undefined) return [];
       const { line, isStopping } = nearest;
+      // A member that comes back wrong may say so in the words of its first start. Where data are wrong, it need not be named.
+      const mayExplain = about.suspicion === 'named' || (this.#times.isOfData && isAboutData(readableLine(line.text)));
+      if (about.wasAtStart && !mayExplain) return [];
       // Of a shutdown that a fault has ordered, only an error that the last shutdown lacks is news.
       if (isStopping && (occurs(sightings, 'shutdown') || !alarms(line))) return [];
-      return [{ id, pattern: this.#patterns.resolve(id), source, line, count, wasHarmless, ...about }];
+      return [{ id, pattern: this.#patterns.resolve(id), source, line, count, until, wasHarmless, ...about }];
     });
   }
 

@@ -1,6 +1,8 @@
 /** Says which members a failure is about, so that the clues can come from their logs. */
+
 import type { LogSource } from '../../inputs/logs/lines.ts';
 import { type Difference, tellingDifferences } from '../../model/differences.ts';
+import type { Finding } from '../../model/findings.ts';
 import { reasonsOf } from '../../model/reasons.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { CriterionResult } from '../../model/verdict.ts';
@@ -18,11 +20,15 @@ export function suspicionOf({ name, member }: LogSource, record: RunRecord): Sus
   const isOdd =
     (isAmong(convergence?.odd) && convergence!.odd.length < convergence!.nodes.length) ||
     (isAmong(states?.odd) && states!.odd.length < states!.states.length);
-  const subjects = [
-    ...reasonsOf(record.verdict).filter(({ kind }) => kind === 'exit' || kind === 'breakdown' || kind === 'recovery'),
-    ...differencesAfterFaults(record),
-  ].flatMap(({ subject }) => subject ?? []);
-  const own = [member, name.replace(/ \(.*/, '')].map(plain);
+  // A fault may have the name of its target, which is healthy again after the heal.
+  const isOfMember = ({ kind, subject }: Finding) =>
+    kind === 'exit' ||
+    kind === 'breakdown' ||
+    (kind === 'recovery' && record.faults.every((fault) => fault.name !== subject));
+  const subjects = [...reasonsOf(record.verdict).filter(isOfMember), ...differencesAfterFaults(record)].flatMap(
+    ({ subject }) => subject ?? [],
+  );
+  const own = [member, name].map(plain);
   // A subject may be a group, whose members have numbers.
   const words = [...own, ...own.map((each) => each.replace(/ \d+$/, ''))];
   if (isOdd || subjects.some((subject) => words.includes(plain(subject)))) return 'named';

@@ -3,6 +3,7 @@
 import { counted } from '../../../basics/counted.ts';
 import type { Moment } from '../../../checkers/index.ts';
 import { analysisOf } from '../../inputs/rules/analysis.ts';
+import { memberLabels } from '../../model/members.ts';
 import { type FaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
 import { isWait } from '../../model/recovery.ts';
 import { Overlaps, union } from '../../model/spans.ts';
@@ -10,7 +11,6 @@ import type { CriterionResult, Span } from '../../model/verdict.ts';
 import { type ReportInput, reportWindow, runEnd, sortedCriteria } from '../input.ts';
 import type { FiringInterval } from '../panels.ts';
 import type { Bar, Lane } from './lane.ts';
-import { memberNames } from './member_lanes.ts';
 
 /** With more faults than this, they share lanes, so that the alerts stay on the first screen. */
 const FAULT_LANES_MAX = 3;
@@ -33,7 +33,7 @@ function faultBars(fault: FaultRecord, end: number, text: string): Bar[] {
 function faultLanes(record: RunRecord): Lane[] {
   const end = runEnd(record);
   const byName = [...Map.groupBy(record.faults, ({ name }) => name)];
-  const names = memberNames(record);
+  const names = memberLabels(record);
   const textOf = ({ kind, target, node, parameters }: FaultRecord) =>
     `${kind === 'operate' ? parameters?.as : kind.replaceAll('_', ' ')}: ${names[node ?? -1] ?? target}`;
   if (byName.length <= FAULT_LANES_MAX)

@@ -49,3 +49,16 @@ test('an older run has the states that its faults tell, unless they had no effec
   expect(lanes({ kind: 'power_failure', nodes: [0, 1], healedAt: undefined })[1]).toEqual(['0 up', '10 down']);
   expect(lanes({ node: 0, noEffect: 'nothing was dropped' })[0]).toEqual(['0 up']);
 });
+
+test('a lane has the name of its service, and a job that has finished is not down', () => {
+  const members = [
+    { name: 'node 0', log: 'logs/container-api.log', states: [{ at: at(0), state: 'running' }] },
+    { name: 'migrate', states: [{ at: at(0), state: 'stopped', isFinished: true }] },
+  ] as const;
+  const record = { ...syntheticRecord('fail'), faults: [], members };
+  expect(memberLanes({ ...record, checkers: undefined })).toMatchObject([
+    { name: 'api', bars: [{ kind: 'up' }] },
+    { name: 'migrate', bars: [{ kind: 'phase', text: 'finished' }] },
+  ]);
+  expect(memberLanes(record)[0]!.name).toBe('api (node 0)');
+});

@@ -2,19 +2,21 @@
 
 import { LEADER } from '../../model/bridge.ts';
 import { FAULTS } from '../../model/fault_kinds.ts';
-import type { MemberState } from '../../model/members.ts';
+import { type MemberState, memberLabels } from '../../model/members.ts';
 import { type FaultRecord, type RunRecord, struckMembers } from '../../model/record.ts';
 import { reportWindow } from '../input.ts';
 import type { Bar, Lane } from './lane.ts';
 
-/** The names of the members, by their position. */
+/** The names by which the record refers to the members, by their position. People read `memberLabels`. */
 export function memberNames({ members, nodes }: RunRecord): string[] {
   return members?.map(({ name }) => name) ?? nodes.map(({ index }) => `node ${index}`);
 }
 
 export function memberLanes(record: RunRecord): Lane[] {
   if (record.load === null) return [];
-  const names = memberNames(record);
+  const names = memberLabels(record);
+  // A history knows the nodes by their numbers, and so do the findings of the checkers.
+  const numbered = record.checkers === undefined ? [] : memberNames(record).slice(0, record.nodes.length);
   const { from, to } = reportWindow(record);
   return names.map((name, position) => {
     const states = record.members?.[position]?.states ?? [];
@@ -32,7 +34,7 @@ export function memberLanes(record: RunRecord): Lane[] {
       const start = bars.at(-1)?.text === look.text ? bars.pop()!.from : at;
       bars.push({ ...look, from: start, to: edges[place + 1] ?? to });
     }
-    return { name, bars };
+    return { name: (numbered[position] ?? name) === name ? name : `${name} (${numbered[position]})`, bars };
   });
 }
 
@@ -55,6 +57,7 @@ function describe(
   condition: (fault: FaultRecord) => string | undefined,
 ): Pick<Bar, 'kind' | 'text' | 'shortText'> {
   if (seen?.isOutside) return { kind: 'phase', text: 'not a member' };
+  if (seen?.isFinished) return { kind: 'phase', text: 'finished' };
   const isStopping = ({ kind }: FaultRecord) => FAULTS[kind].restartsNode;
   const isPausing = ({ kind }: FaultRecord) => kind === 'pause';
   const ordered = faults.some(isStopping) ? 'stopped' : faults.some(isPausing) ? 'paused' : 'running';

@@ -25,7 +25,16 @@ async function judged(run: Partial<InventedRun>) {
 
 describe('work that stands still fails the recovery', () => {
   test.each<[string, Partial<InventedRun>, string]>([
-    ['a log line', { logs: { 'worker: job # done': phases(5, 0) } }, 'lines "job # done" fell from 5/s to 0'],
+    [
+      'a log line',
+      { logs: { 'worker: job 17 done': phases(5, 0) } },
+      'it stopped logging "job 17 done" (5 a second before)',
+    ],
+    [
+      'a log line with its time and level',
+      { logs: { 'worker: [2027-01-05 12:00:00,123: INFO/Pool-1] Task render[1f] succeeded in 0.2s': phases(5, 0) } },
+      'it stopped logging "Task render[1f] succeeded in 0.2s" (5 a second before)',
+    ],
     ['a counter', { series: { [JOBS]: phases(5, 0) } }, 'jobs_total{status="done"} fell from 5/s to 0'],
     ['one job in twenty', { series: { [JOBS]: phases(5, 0.25) } }, 'fell from 5/s to 0.2'],
     ['a job a second', { series: { [JOBS]: phases(1, 0) } }, 'jobs_total'],
@@ -102,8 +111,8 @@ describe('work that stands still fails the recovery', () => {
       },
     });
     expect(lines).toEqual([
-      'worker: work has stopped since +0:08: lines "job done" fell from 5/s to 0 and traffic with store fell from 500 B/s to 0; it is not connected to store any more',
-      'worker: errors continue after the heal: lines "ERROR the connection is closed" rose from 0 to 5/s',
+      'worker: work has stopped since +0:08: it stopped logging "job done" (5 a second before) and traffic with store fell from 500 B/s to 0; it is not connected to store any more',
+      'worker: errors continue after the heal: it logs "ERROR the connection is closed" 5 times a second',
     ]);
   });
 
@@ -231,7 +240,7 @@ test.each<[string, Partial<InventedRun>, string]>([
   [
     'errors',
     { logs: { 'api: event dropped': phases(0, 9, 9) } },
-    'api: errors continue after the heal: lines "event dropped" rose from 0 to 9/s',
+    'api: errors continue after the heal: it logs "event dropped" 9 times a second',
   ],
   [
     'connections',
@@ -319,4 +328,17 @@ test.each<[string, InventedRun['series'], boolean]>([
 ])('five seconds after the heal, %s: a load waits: %s', async (_, series, waits) => {
   const found = await withInventedRun({ ...SHOP, series }, (sources) => lookAfterFault(sources, at(21)));
   expect(found!.isUnsettled).toBe(waits);
+});
+
+test('a proxy is not blamed for the failures that its access log repeats', async () => {
+  const { lines } = await judged({
+    members: ['api', 'store', 'nginx'],
+    fault: { notBack: { result: 'fail', text: 'all requests failed' } },
+    logs: {
+      'nginx: "GET /cart HTTP/1.1" 200 5': phases(9, 0),
+      'nginx: "GET /cart HTTP/1.1" 500 5': phases(0, 9, 9),
+      'api: ERROR the client is closed': phases(0, 9, 9),
+    },
+  });
+  expect(lines).toEqual(['api: errors continue after the heal: it logs "ERROR the client is closed" 9 times a second']);
 });

@@ -64,7 +64,9 @@ const OF_COSTS: Readonly<Record<string, Yardstick>> = {
 const SOURCES: readonly Signal['source'][] = ['log', 'metric', 'link', 'usage', 'route'];
 
 export function compareAfterFault(given: Seen): AfterFault {
-  const seen = { ...given, signals: byGroups(given.signals) };
+  // If the clients are not served, the access log of a healthy proxy says so too, and must not put the blame on it.
+  const own = given.signals.filter(({ isAccess }) => !isAccess || !areClientsUnserved(given.record));
+  const seen = { ...given, signals: byGroups(own) };
   const { signals, windows, routes } = seen;
   const hasLinks = signals.some(({ source, unit }) => source === 'link' && unit === 'bytes/s');
   const isTraffic = ({ source, unit }: Signal) => unit === 'bytes/s' && source === (hasLinks ? 'link' : 'usage');
@@ -145,7 +147,9 @@ function blamer(stops: readonly Stop[], work: readonly Signal[], { groups }: See
 /** After a change of members or versions, other members do the work, or it has other names. */
 function isComparable(group: string, { record, groups }: Seen): boolean {
   const isChanged = record.faults.some((fault) => changesMembers(fault) || fault.kind === 'upgrade');
-  const mayIdle = record.scenario.mayIdle?.some((name) => groupOf(name) === group);
+  const mayIdle = record.scenario.mayIdle?.some((name) =>
+    [group, groupOf(groups.nameOf(group))].includes(groupOf(name)),
+  );
   return !isChanged && !mayIdle && !areClientsUnserved(record) && !groups.hasEnded(group);
 }
 
@@ -302,7 +306,7 @@ function shiftDifference(shifts: readonly Lasting[], seen: Seen): Ranked {
     subject,
     text: `${subject}: ${kind === 'errors' ? 'errors continue' : 'not back to normal'} after the heal: ${listText(clauses)}`,
     span: cells.spanOf(after),
-    chart: chartOf(signal, cells),
+    chart: chartOf({ ...signal, title: titleOf(signal, signal.owner, groups) }, cells),
     weight: weight === 'grave' && fails ? 'decides' : weight,
   };
 }

@@ -37,7 +37,7 @@ import {
   unitOf,
 } from './series.ts';
 import type { Signals } from './shifts.ts';
-import { Cells, meanIn, type Signal, summed } from './signal.ts';
+import { Cells, figureOf, meanIn, type Signal, summed } from './signal.ts';
 import { type Compared, troublesOf, type Windows, windowsOf } from './windows.ts';
 
 export interface Sources {
@@ -110,7 +110,7 @@ async function lookInIncidents(sources: Sources, end: number): Promise<Differenc
   const found: Difference[] = [];
   for (const trouble of troublesOf(record, new Groups(record), end))
     found.push(...compareIncident(await readSignals(sources, trouble, 'rises'), trouble, record));
-  const alike = Map.groupBy(found, ({ subject, chart }) => `${subject} ${chart.title}`);
+  const alike = Map.groupBy(found, figureOf);
   return [...alike.values()].map(([first]) => first!);
 }
 

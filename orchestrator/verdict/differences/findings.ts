@@ -8,6 +8,7 @@ import { shown } from '../../model/requests/names.ts';
 import type { Result } from '../../model/verdict.ts';
 import type { EvidenceInput, RawFinding } from '../evidence/inputs.ts';
 import type { Found } from './find.ts';
+import { figureOf } from './signal.ts';
 
 /** The time that work gets to resume, unless the scenario has the objective `recovery`. */
 const RESUME_MS = 15_000;
@@ -68,7 +69,7 @@ export function listedDifferences(found: Found | undefined, result: Result): Dif
     });
   const told = tellingDifferences(lasting.map(({ difference }) => difference));
   const passing = moved
-    .filter(({ subject, chart }) => !told.some((each) => each.subject === subject && each.chart.title === chart.title))
+    .filter((difference) => !told.some((each) => figureOf(each) === figureOf(difference)))
     .map((each, place): Difference => (place < MOVED_SHOWN_MAX ? each : { ...each, isDetail: true }));
   const ranked = [...lasting, ...[...passing, ...growth].map((difference) => ({ isDeciding: false, difference }))];
   const rankOf = ({ isDeciding, difference }: (typeof ranked)[number]) =>

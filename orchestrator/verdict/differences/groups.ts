@@ -1,6 +1,6 @@
 /** Says which member a series or a log belongs to, and which members share their work. Pure. */
 
-import { labelOf } from '../../model/members.ts';
+import { memberLabels } from '../../model/members.ts';
 import { type FaultRecord, type RunRecord, struckMembers } from '../../model/record.ts';
 import { shown } from '../../model/requests/names.ts';
 
@@ -18,15 +18,19 @@ export function groupOf(name: string): string {
 
 export class Groups {
   readonly #record: RunRecord;
-  /** The name of each member as its owners know it, by position. */
+  /** The label `member` of each member's series, by position. */
   readonly labels: readonly string[];
+  /** What people call each member, by its label. */
+  readonly #names: ReadonlyMap<string, string>;
   readonly #members: ReadonlyMap<string, readonly string[]>;
   readonly #byInstance: ReadonlyMap<string | undefined, number>;
 
   constructor(record: RunRecord) {
     const { members = [], nodes } = record;
     this.#record = record;
-    this.labels = members.map(labelOf);
+    const names = memberLabels(record);
+    this.labels = members.map(({ name, log }, position) => (log?.includes('container-') ? names[position]! : name));
+    this.#names = new Map(this.labels.map((label, position) => [label, names[position]!]));
     this.#members = Map.groupBy(this.labels, groupOf);
     this.#byInstance = new Map(nodes.flatMap(({ target, index }) => (target ? [[target.instance, index]] : [])));
   }
@@ -41,8 +45,14 @@ export class Groups {
 
   /** Returns the name of the only member of a group, or else that of the group. */
   nameOf(group: string): string {
-    const members = this.#members.get(group) ?? [];
-    return members.length === 1 ? members[0]! : group;
+    const names = (this.#members.get(group) ?? []).map((member) => this.nameOfMember(member));
+    const [shared = group, ...others] = new Set(names.map(groupOf));
+    return names.length === 1 ? names[0]! : others.length === 0 ? shared : group;
+  }
+
+  /** Returns what people call the member with this label. Anything else, such as a route, keeps its name. */
+  nameOfMember(label: string): string {
+    return this.#names.get(label) ?? label;
   }
 
   sizeOf(group: string): number {

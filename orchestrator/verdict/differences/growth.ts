@@ -216,7 +216,7 @@ export function growthDifferences(found: readonly Growth[], watched: Watched): D
     const isTold = doubt === undefined && (kind === 'growth' || secondsToLimit < NEAR_SECONDS);
     return {
       kind,
-      subject: level.owner,
+      subject: watched.groups.nameOfMember(level.owner),
       text: growthText(first!, others, found, watched),
       span: watched.cells.spanOf(range),
       ...(!isTold && { isDetail: true as const }),
@@ -237,7 +237,7 @@ function growthText(growth: Growth, others: readonly Growth[], found: readonly G
   const [time, seconds] = cells.secondsOf(range) < 1800 ? ['a minute', 60] : ['an hour', 3600];
   const verb = /^(open descriptors|threads|connections|series)$/.test(level.title) ? 'grow' : 'grows';
   const rate = `${verb} by ${valueText(perSecond * seconds, level.unit)} ${time}`;
-  const start = `${level.owner}: ${level.title}${peerText(growth, watched)} ${rate}`;
+  const start = `${watched.groups.nameOfMember(level.owner)}: ${level.title}${peerText(growth, watched)} ${rate}`;
   const alike =
     others.length === 0
       ? ''
@@ -252,14 +252,14 @@ function growthText(growth: Growth, others: readonly Growth[], found: readonly G
 }
 
 /** Names the member to which most of the new connections lead. */
-function peerText({ level, range, perSecond }: Growth, { links, cells }: Watched): string {
+function peerText({ level, range, perSecond }: Growth, { links, cells, groups }: Watched): string {
   if (level.title !== 'connections') return '';
   const own = links.filter(({ unit, owner }) => unit === 'count' && owner === level.owner);
   const link = summed(own).find((each) => {
     const values = valuesIn(each, range);
     return values.at(-1)! - values[0]! >= (perSecond * cells.secondsOf(range)) / 2;
   });
-  return link === undefined ? '' : ` with ${link.peer}`;
+  return link === undefined ? '' : ` with ${groups.nameOfMember(link.peer!)}`;
 }
 
 function limitText({ level, secondsToLimit, isShared }: Growth, told: Growth): string {

@@ -34,7 +34,7 @@ test.each<Case>([
   [
     'retries that are logged',
     { logs: { 'api: ERROR no route, trying again': inFault(0, 200) } },
-    'lines "ERROR no route, trying again" rose from 0 to 200/s',
+    'it logged "ERROR no route, trying again" 200 times a second',
   ],
   [
     'retries that reach the target',
@@ -86,7 +86,11 @@ test.each<Case>([
     { series: { 'queue_length{job="db"}': (second) => (second < 30 ? 4 * Math.max(0, second - 13) : 0) } },
     'db, in the incident at +0:20: queue_length rose from 0 to 64',
   ],
-  ['a new error', { logs: { 'db: ERROR deadlock detected': inIncident(0, 1) } }, 'lines "ERROR deadlock detected"'],
+  [
+    'a new error',
+    { logs: { 'db: ERROR deadlock detected': inIncident(0, 1) } },
+    'it logged "ERROR deadlock detected" once a second',
+  ],
   [
     'the CPU limit of a container',
     {

@@ -81,7 +81,8 @@ export function compareIncident(signals: Signals, trouble: Trouble, record: RunR
   const when = fault
     ? `during the fault "${injectionName(fault)}"`
     : `in the incident at ${formatOffset(trouble.incident!.from - record.load!.from)}`;
-  const told = (subject: string, signal: Signal, text: string): Difference => {
+  const told = (owner: string, signal: Signal, text: string): Difference => {
+    const subject = groups.nameOfMember(owner);
     return { kind: 'moved', subject, text: `${subject}, ${when}: ${text}`, span, chart: chartOf(signal, cells) };
   };
   const ofGroups = [...Map.groupBy(news, ({ group }) => group)].map(([group, own]) => {
@@ -176,7 +177,7 @@ function clauseOf(news: News, { groups, rise }: Scene): string {
   const times = Math.round(after / before / rise);
   const isMultiplied = isRate(signal) && !signal.isError && times < RISE_MAX;
   const remark = limit ?? (isMultiplied ? `${times} times as much as the load explains` : undefined);
-  return `${changeText(news, group, groups)}${remark ? ` (${remark})` : ''}`;
+  return `${changeText(news, group, groups, 'logged')}${remark ? ` (${remark})` : ''}`;
 }
 
 /** A route that is well while the fault has already hit another one does not need the target. Returns those that suffer later. */

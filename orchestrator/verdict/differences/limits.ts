@@ -3,9 +3,9 @@
 import { counted } from '../../../basics/counted.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { notJudgedLine } from '../../inputs/rules/lacks.ts';
-import { labelOf } from '../../model/members.ts';
+import { memberLabels } from '../../model/members.ts';
 import { type EvidenceInput, missing, type RawFinding, shown } from '../evidence/inputs.ts';
-import { groupOf } from './groups.ts';
+import { Groups, groupOf } from './groups.ts';
 import { type Prospect, RESOURCES, type Resource, timeText } from './growth.ts';
 import { valueText } from './signal.ts';
 
@@ -19,9 +19,14 @@ export function limitFindings({ record, results, differences }: EvidenceInput): 
     ({ alert, expect, result }) => alert === ALERT && expect === 'silent' && result === 'pass',
   );
   if (wanted === undefined || !isSilent) return [];
-  const groups = Map.groupBy(differences?.prospects ?? [], ({ level }) => groupOf(level.owner));
+  const members = new Groups(record);
+  const prospects = (differences?.prospects ?? []).map((each) => ({
+    ...each,
+    level: { ...each.level, owner: members.nameOfMember(each.level.owner) },
+  }));
+  const groups = Map.groupBy(prospects, ({ level }) => groupOf(level.owner));
   // A job that has ended cannot run out of anything.
-  const running = (record.members ?? []).filter(({ states }) => states.at(-1)?.state === 'running').map(labelOf);
+  const running = memberLabels(record).filter((_, at) => record.members?.[at]?.states.at(-1)?.state === 'running');
   const runs = ({ level }: Prospect) =>
     level.source === 'usage' &&
     level.resource !== 'disk' &&

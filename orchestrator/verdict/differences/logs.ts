@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { mask } from '../../../basics/secrets/mask.ts';
 import { readExcerpts } from '../../inputs/logs/excerpts.ts';
-import { isAlarming, isMasked, isSerious, LogPatterns, WORD } from '../../inputs/logs/patterns.ts';
+import { isAccessLine, isAlarming, isMasked, isSerious, LogPatterns, WORD } from '../../inputs/logs/patterns.ts';
 import { readableLine } from '../../inputs/logs/readable.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { shown } from '../../model/requests/names.ts';
@@ -16,6 +16,8 @@ const CONTINUATION = /^(\s|Traceback |[\])}]|\P{L}*$)/u;
 /** A level below that of an error: in capitals, as the first word, as a field, or as the letter of glog or MongoDB. */
 const MILD = /\b(WARN(ING)?|WRN|INFO|INF|NOTICE|DEBUG|DBG|TRACE)\b|^[WI]\d{4} |\bs=[IWD]\d?\b/;
 const MILD_WORD = /(^\W*|\b(level|lvl|severity)=\W?|\[)(warn|info|notice|debug|trace)/i;
+/** A prefix that only says that the line is routine, such as `[INFO/Worker-1]`. */
+const ROUTINE_PREFIX = /^\[(INFO|DEBUG)\b[^\]]*\] +(?=\S)/i;
 /** A count of nothing, such as `0 failed` or `skipped=0`. */
 const NONE = /\b0 [a-z]+|\b\w+[=:] ?0(?![\w.])/gi;
 
@@ -43,7 +45,7 @@ export async function logSignals(runDirectory: string, cells: Cells): Promise<Si
   return summed(counted.keys(), (signal) => counted.get(signal)!).flatMap(described);
 }
 
-/** Adds what the line in the title says. An error is quoted whole, and any other line without its numbers. */
+/** Adds what the line in the title says. The last line of a pattern stands for all. */
 function described(signal: Signal): Signal[] {
   const line = readableLine(mask(signal.title, 'message'));
   const words = line.match(WORD)?.filter((word) => !isMasked(word)) ?? [];
@@ -51,8 +53,8 @@ function described(signal: Signal): Signal[] {
   const news = line.replace(NONE, '');
   const isError = isAlarming(news);
   const isFailure = isSerious(news) && !MILD.test(line) && !MILD_WORD.test(line);
-  const quoted = isError ? line : line.replace(WORD, (word) => (/\d/.test(word) ? '#' : word));
+  const quote = `"${shown(line.replace(ROUTINE_PREFIX, ''))}"`;
   // Lines that differ only in their last word may name the server that does the work.
   const family = words.slice(0, -1).join(' ') || line;
-  return [{ ...signal, title: `lines "${shown(quoted)}"`, family, isError, isFailure }];
+  return [{ ...signal, title: `lines ${quote}`, quote, family, isError, isFailure, isAccess: isAccessLine(line) }];
 }

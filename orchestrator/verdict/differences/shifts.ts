@@ -71,7 +71,21 @@ export function titleOf({ source, title, owner, peer }: Signal, group: string, g
     : `${title} with ${groups.nameOf(owner === group ? peer! : owner)}`;
 }
 
-export function changeText({ signal, before, after }: Shift, group: string, groups: Groups): string {
+/** @param logs the verb for the lines of a log, which is `logged` if they have ended */
+export function changeText({ signal, before, after }: Shift, group: string, groups: Groups, logs = 'logs'): string {
+  if (signal.quote !== undefined) {
+    const was = before === 0 ? '' : ` (${paceText(before, '')} before)`;
+    return after === 0
+      ? `it stopped logging ${signal.quote}${was}`
+      : `it ${logs} ${signal.quote} ${paceText(after, ' times')}${was}`;
+  }
   const [from, to] = [before, after].map((value) => valueText(value, signal.unit));
   return `${titleOf(signal, group, groups)} ${after > before ? 'rose' : 'fell'} from ${from} to ${to}`;
+}
+
+/** Returns `12 times a second` or `5.3 a second`, and counts what is rarer by the minute. */
+function paceText(perSecond: number, times: string): string {
+  const [count, unit] = perSecond >= 0.995 ? [perSecond, 'second'] : [60 * perSecond, 'minute'];
+  const amount = valueText(Number(count.toPrecision(2)), 'count');
+  return `${amount === '1' && times !== '' ? 'once' : amount + times} a ${unit}`;
 }

@@ -1,7 +1,8 @@
 /** A signal is one figure of a member or of the clients over the cells of a run. Everything is compared in this form. Pure. */
 
 import { firstWhere } from '../../../basics/first_where.ts';
-import type { DifferenceChart } from '../../model/differences.ts';
+import { isMasked, WORD } from '../../inputs/logs/patterns.ts';
+import type { Difference, DifferenceChart } from '../../model/differences.ts';
 import { formatValue } from '../../model/format.ts';
 import type { Grid, Span } from '../../model/verdict.ts';
 
@@ -20,6 +21,10 @@ export interface Signal {
   readonly family?: string;
   /** Whether it counts errors, warnings, or things that are thrown away. */
   readonly isError?: boolean;
+  /** For a pattern of log lines: one of them, in quotes. */
+  readonly quote?: string;
+  /** Set for the lines of an access log. */
+  readonly isAccess?: boolean;
   /** Set for the lines of a log that report an error, and no mere warning. */
   readonly isFailure?: boolean;
   /** Set if the values are estimated from a part of the data. */
@@ -141,6 +146,11 @@ export function chartOf(signal: Signal, cells: Cells): DifferenceChart {
     return [cells.edges[cell + 1]!, Number.isFinite(shown) ? Number(shown.toPrecision(4)) : null] as const;
   });
   return { title: signal.title, unit: signal.unit, points };
+}
+
+/** Returns what differences about the same figure share. The lines of one pattern differ in their numbers. */
+export function figureOf({ subject, chart: { title } }: Difference): string {
+  return `${subject} ${title.startsWith('lines "') ? title.replace(WORD, (word) => (isMasked(word) ? '' : word)) : title}`;
 }
 
 const FORMATS: Readonly<Record<Unit, string>> = {

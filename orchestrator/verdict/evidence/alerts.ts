@@ -1,22 +1,36 @@
 /** The findings of the alerts, and those of the checkers, which in a run count as their alerts do. */
+
 import { CHECKERS, type Checker, recordedResult } from '../../inputs/checkers/list.ts';
 import type { Finding } from '../../model/findings.ts';
 import { sentenceOf } from '../../model/reasons.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { AlertLeftOut, CriterionResult } from '../../model/verdict.ts';
+import { usesLibrary } from '../../programs/k6/summary.ts';
 import { type EvidenceInput, isLeftOpen, type RawFinding } from './inputs.ts';
 
-export function alertFindings({ record, results }: Pick<EvidenceInput, 'record' | 'results'>): Finding[] {
+/** What only the clients of Gameday's k6 library count. */
+const OF_LIBRARY = /^k6_(operations|client_checks|stale_reads|repeated_writes|duplicate_writes)_total$/;
+
+export function alertFindings(input: Pick<EvidenceInput, 'record' | 'results'> & Partial<EvidenceInput>): Finding[] {
+  const { record, results } = input;
   const { notJudged = [], inapplicable = [] } = record.scenario;
   const judged = results.filter((each) => !isLeftOpen(each)).map((each) => findingOfCriterion(each, record));
   const leftOpen = results.filter(isLeftOpen).map((criterion): Finding => {
     const known = inapplicable.find(({ alert }) => alert === criterion.alert);
-    return known === undefined ? leftOut(criterion) : { ...leftOut(known), isDetail: true };
+    if (known !== undefined) return { ...leftOut(known), isDetail: true };
+    return { ...leftOut(criterion), ...(needsLibrary(criterion, input) && { isDetail: true }) };
   });
   const unasked = checkerFindings(record)
     .filter(({ subject, count }) => count && !judged.some((each) => each.subject === subject))
     .map((finding): Finding => ({ ...finding, result: 'not judged' }));
   return [...judged, ...notJudged.map(leftOut), ...leftOpen, ...unasked];
+}
+
+/** Whether it is a shared alert on the library's operations, in a run that has neither those nor checkers. */
+function needsLibrary({ alert }: CriterionResult, { record, load, alerts }: Partial<EvidenceInput>): boolean {
+  if (!load || usesLibrary(load.summary) || record?.checkers !== undefined) return false;
+  const shared = alerts?.filter(({ name, isOwn }) => name === alert && !isOwn) ?? [];
+  return shared.some(({ selectors }) => selectors.some(({ name }) => OF_LIBRARY.test(name ?? '')));
 }
 
 export function findingOfCriterion(criterion: CriterionResult, record: RunRecord): RawFinding & Finding {

@@ -6,6 +6,7 @@
 import { counted } from '../../../basics/counted.ts';
 import { type AskedNode, askedClauses } from '../../model/asked.ts';
 import { formatDuration } from '../../model/duration.ts';
+import { memberLabels } from '../../model/members.ts';
 import { injectionName, type RunRecord } from '../../model/record.ts';
 import type { FaultPlan } from '../../model/scenario.ts';
 import { missing, type RawFinding, shown } from './inputs.ts';
@@ -27,7 +28,12 @@ export function askedFindings({ name, isRapid }: FaultPlan, record: RunRecord): 
   if (unread.length > 0) return [missing(unreadText(unread[0]!, unread.length - 1, record))];
   const during = injections.length === 1 ? name : `${counted(injections.length, 'injection')} of ${name}`;
   const matters = all.some(({ reads, writes, reading }) => reading || reads.answered + writes.answered > 0);
-  return [{ ...shown(`during ${during}, ${askedClauses(all).join('; ')}`), ...(!matters && { isDetail: true }) }];
+  return [
+    {
+      ...shown(`during ${during}, ${askedClauses(all, memberLabels(record)).join('; ')}`),
+      ...(!matters && { isDetail: true }),
+    },
+  ];
 }
 
 function timesOf(asked: readonly AskedNode[]) {
@@ -43,16 +49,16 @@ function isUnread(asked: readonly AskedNode[]): boolean {
 function unreadText(
   { name, asked }: { readonly name: string; readonly asked: readonly AskedNode[] },
   others: number,
-  { scenario }: RunRecord,
+  record: RunRecord,
 ): string {
   const { neededMs, coveredMs } = timesOf(asked);
   const time = `${coveredMs === 0 ? 'none' : `only ${formatDuration(coveredMs)}`} of ${formatDuration(neededMs)}`;
   const more = others === 0 ? '' : `, and ${counted(others, 'more case is', 'more cases are')} like it`;
-  const rate = scenario.load.readersPerSecond;
+  const rate = record.scenario.load.readersPerSecond;
   const next =
     rate !== undefined && rate < 1
       ? 'remove `readers`, or raise it'
       : "check logs/bridge.log for why the node's reader had no connection";
-  const seen = `${askedClauses(asked).join('; ')}${more}`;
+  const seen = `${askedClauses(asked, memberLabels(record)).join('; ')}${more}`;
   return `during fault "${name}", reads reached the targeted node for ${time}, so a stale read could go unnoticed: ${seen}. Next, ${next}`;
 }

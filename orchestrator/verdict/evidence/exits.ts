@@ -5,6 +5,7 @@ import { rivalsText } from '../../model/bridge.ts';
 import { CALM_MS } from '../../model/clients.ts';
 import { AFTER_HEAL_MS, type ExitRecord } from '../../model/exits.ts';
 import { FAULTS } from '../../model/fault_kinds.ts';
+import { memberLabels } from '../../model/members.ts';
 import { recoveryStart } from '../../model/permanent_faults.ts';
 import { type FaultRecord, injectionName, loadedMs, type RunRecord, struckMembers } from '../../model/record.ts';
 import { durationLiteral } from '../../model/units.ts';
@@ -14,13 +15,14 @@ import { type EvidenceInput, missing, type RawFinding, shown } from './inputs.ts
 const LOOP_ENDS = 3;
 
 export function exitFindings({ record }: EvidenceInput): RawFinding[] {
-  const { exits = [], scenario, casualties, breakdowns = [] } = record;
+  const { exits = [], members = [], scenario, casualties, breakdowns = [] } = record;
   // The members were examined. What is no breakdown is among the `damageFindings`.
   if (casualties !== undefined)
     return breakdowns.map(({ name, text }) => ({ kind: 'breakdown', result: 'fail', text, subject: name }));
+  const labels = memberLabels(record);
   return exits.map((exit) => {
     const about = { subject: exit.name, count: exit.count };
-    const who = exit.member === undefined ? exit.name : `${exit.member} (${exit.name})`;
+    const who = labels[members.findIndex(({ name }) => name === (exit.member ?? exit.name))] ?? exit.name;
     const what = `${who} ${exit.how} ${whenText(exit, record)}${sequelText(exit)}`;
     if (exit.isAllowed) return { ...shown(`${what}; \`may_exit\` allows that`), ...about };
     const cause = exit.cause === undefined ? 'its log shows no cause' : `its log says: ${exit.cause}`;

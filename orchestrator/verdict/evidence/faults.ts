@@ -7,6 +7,7 @@ import { counted } from '../../../basics/counted.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { PLACEHOLDERS } from '../../model/evidence.ts';
 import { processesOf } from '../../model/hosting.ts';
+import { memberLabels, nodeLabel } from '../../model/members.ts';
 import { changesMembers, unfinishedChanges } from '../../model/membership.ts';
 import { lostNodes } from '../../model/permanent_faults.ts';
 import { type FaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
@@ -78,7 +79,7 @@ function effectFindings({ name, repeat, containers }: FaultPlan, input: Evidence
   const times = injections.length > 1 ? `${injections.length} times; the last time ` : '';
   return [
     shown(
-      `${name}: ${times}${effect}${servedText(injections.at(-1)!)}${permanenceText(injections[0]!, nodes, containers !== undefined)}`,
+      `${name}: ${times}${effect}${servedText(injections.at(-1)!)}${permanenceText(injections[0]!, nodes, containers !== undefined, memberLabels(input.record))}`,
     ),
   ];
 }
@@ -96,12 +97,15 @@ function permanenceText(
   { isPermanent, target, lost = [], servers }: FaultRecord,
   nodes: number,
   isService: boolean,
+  labels: readonly string[],
 ): string {
   if (!isPermanent) return '';
   const names = lost.map((position) =>
     position < nodes
-      ? `node ${position}`
-      : (servers?.find((server) => server.position === position)?.name ?? `backing server ${position - nodes}`),
+      ? nodeLabel(position, labels)
+      : (labels[position] ??
+        servers?.find((server) => server.position === position)?.name ??
+        `backing server ${position - nodes}`),
   );
   const listed = names.length > NAMED_MAX ? `${names.length} nodes` : listText(names);
   const subject = isService && listed !== '' ? target : listed;
@@ -173,7 +177,7 @@ function comparison(node: number, record: RunRecord): RawFinding[] {
   const { checkers } = record;
   // The final reads of logs ask every node for its copy, and say which could not be read.
   if (checkers?.model === 'log' && checkers.finalReads?.includes(`node ${node} could not be read`) !== true) return [];
-  const subject = `the data of the new node ${node}`;
+  const subject = `the data of the new ${nodeLabel(node, memberLabels(record))}`;
   if (checkers === undefined) return [shown(`${subject} was not read, nor was that of any other node`)];
   const { convergence, states, problems, finalReads } = checkers;
   const compared = [...(convergence?.nodes ?? []), ...(states?.states.map((state) => state.node) ?? [])];

@@ -7,6 +7,7 @@ import { counted } from '../../../basics/counted.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { formatDuration } from '../../model/duration.ts';
 import { earlyEndText, wasLoadStopped } from '../../model/early_end.ts';
+import { memberLabels, nodeLabel } from '../../model/members.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { LoadPlan } from '../../model/scenario.ts';
 import { intersect, lengthOf } from '../../model/spans.ts';
@@ -80,14 +81,30 @@ function operationFindings(record: RunRecord, { summary, traffic }: Load): RawFi
   if (failed === all)
     return [...astray, missing(`none of the ${all} operations of the load succeeded, so nothing was tested`)];
   if (astray.some(({ result }) => result !== 'pass')) return astray;
+  const labels = memberLabels(record);
   const places = placesText(
     [...traffic.attempts]
       .filter(([node, count]) => node !== '' && !(record.shards && (record.shards.routes || count === 0)))
-      .map(([node, count]) => [`node ${node}`, count] as const),
+      .map(([node, count]) => [nodeLabel(node, labels), count] as const),
   );
   const outcome = failed === 0 ? 'all' : (all - failed).toLocaleString('en');
   const attempts = places === '' ? '' : `; their requests went to ${places}`;
-  return [shown(`${counted(all, 'operation')}: ${outcome} served${attempts}`), ...astray];
+  return [shown(`${counted(all, 'operation')}: ${outcome} served${attempts}`), ...readerFindings(record), ...astray];
+}
+
+/** Says why the checkers count more than the load. */
+function readerFindings({ checkers }: RunRecord): RawFinding[] {
+  const { readers = 0, finalReads = 0 } = checkers?.history.besideLoad ?? {};
+  if (readers + finalReads === 0) return [];
+  const parts = [
+    readers > 0 && `${readers.toLocaleString('en')} during the load`,
+    finalReads > 0 && `${finalReads.toLocaleString('en')} after it`,
+  ];
+  return [
+    shown(
+      `the checkers also count ${counted(readers + finalReads, 'read')} by Gameday's own readers: ${listText(parts.filter((part) => part !== false))}`,
+    ),
+  ];
 }
 
 function plainFindings(record: RunRecord, load: Load): RawFinding[] {
@@ -106,7 +123,7 @@ function plainFindings(record: RunRecord, load: Load): RawFinding[] {
  * connections and the script's checks.
  */
 function otherProtocolFinding(record: RunRecord, { summary }: Load, checksPassed: number): RawFinding {
-  const nodes = (record.load!.connectedNodes ?? []).map((index) => `node ${index}`);
+  const nodes = (record.load!.connectedNodes ?? []).map((index) => nodeLabel(index, memberLabels(record)));
   const iterations = counted(totalOf(summary, 'iterations'), 'iteration');
   const none = `the ${iterations} made no HTTP request, gRPC call or WebSocket connection`;
   if (nodes.length === 0) return missing(`${none}, and k6 was not seen connected to a node, so nothing was tested`);

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { parseJson } from '../../../basics/or_undefined.ts';
 import { analysisOf } from '../../inputs/rules/analysis.ts';
 import type { Finding } from '../../model/findings.ts';
+import { memberLabels } from '../../model/members.ts';
 import { describeFaultRecord, type FaultRecord, injectionName, RUN_FILES, type RunRecord } from '../../model/record.ts';
 import { isExcused } from '../../model/scenario.ts';
 import { lengthOf } from '../../model/spans.ts';
@@ -39,9 +40,11 @@ type Found = Span & { readonly trace: string; readonly failure: number };
 /** @param eachSpan reads all spans of the run; it is called twice, so that only the shown traces are held */
 export async function slowTraces(
   { criteria, findings }: Pick<Verdict, 'criteria' | 'findings'>,
-  { faults, load }: Pick<RunRecord, 'faults' | 'load'>,
+  record: Pick<RunRecord, 'faults' | 'load'> & Partial<Pick<RunRecord, 'nodes' | 'members'>>,
   eachSpan: (take: (span: TraceSpan) => void) => Promise<void>,
 ): Promise<SlowTraces[]> {
+  const { faults, load, nodes = [], members } = record;
+  const labels = memberLabels({ nodes, members });
   const loaded = { from: load?.from ?? 0, to: load?.to ?? Number.POSITIVE_INFINITY };
   const questions = [
     ...criteria.flatMap((criterion) => ofAlert(criterion, faults) ?? []),
@@ -62,7 +65,7 @@ export async function slowTraces(
     return {
       alerts: [...new Set(same.map(({ name }) => name))],
       ...(found[0]!.failure > 0 && { haveFailed: true }),
-      faults: faults.flatMap((fault) => faultText(fault, found) ?? []),
+      faults: faults.flatMap((fault) => faultText(fault, found, labels) ?? []),
       traces: found.map((each) => buildWaterfall(spans.get(each.trace)!, each)),
     };
   });
@@ -122,12 +125,12 @@ function choose({ isOnErrors, isOnRequests, isJudged }: Question, traces: readon
 }
 
 /** Describes a fault that touched the traces, and says so if it was not active in all. Undefined if it touched none. */
-function faultText(fault: FaultRecord, traces: readonly Span[]): string | undefined {
+function faultText(fault: FaultRecord, traces: readonly Span[], labels: readonly string[]): string | undefined {
   const touched = traces.filter((trace) => isDuring(trace, fault));
   if (touched.length === 0) return undefined;
   const isHealed = touched.every(({ from }) => from > (fault.healedAt ?? Number.POSITIVE_INFINITY));
   const parts = [
-    `${injectionName(fault)}: ${describeFaultRecord(fault)}`,
+    `${injectionName(fault)}: ${describeFaultRecord(fault, labels)}`,
     isHealed && 'healed but still recovering',
     touched.length < traces.length && `in ${touched.length} of the ${traces.length} traces`,
   ];

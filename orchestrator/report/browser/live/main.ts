@@ -102,8 +102,15 @@ function startLivePage(): void {
   });
   events.addEventListener('error', () => last && showGone(last));
   // The run is over, and the server answers with its report for a moment.
-  events.addEventListener('report', () => {
+  events.addEventListener('report', async ({ data }) => {
     events.close();
+    clearTimeout(silence);
+    showHeadline(
+      { tone: 'plain', symbol: '■', word: 'ENDED', what: 'The run has ended.', details: JSON.parse(data) },
+      '',
+    );
+    // A tab that wakes up too late would reload into the browser's error page.
+    if ((await fetch('/ready').catch(() => undefined)) === undefined) return;
     scrollTo(0, 0);
     location.reload();
   });
