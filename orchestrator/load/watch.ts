@@ -194,8 +194,7 @@ async function unreadyOf(members: readonly ClusterNode[]): Promise<Unready> {
     .filter(({ state }) => state === 'running')
     .map(async (member) => {
       const reason = await member.readiness();
-      const { name, label, startMs } = member;
-      return reason === true ? [] : [{ name, startMs, reason: label === name ? reason : `${label}: ${reason}` }];
+      return reason === true ? [] : [{ name: member.label, startMs: member.startMs, reason }];
     });
   return { at: Date.now(), members: (await Promise.all(found)).flat() };
 }

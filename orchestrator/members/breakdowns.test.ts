@@ -288,11 +288,11 @@ describe('a container', () => {
   const container = { log: NO_PEERS, more: { label: 'store', isSupervised: true } };
   const exit = { name: 'store', target: 'store', at: AT, how: 'exited with code 1', cause: NO_PEERS, count: 1 };
 
-  test('is named as a node, also for a crash after an excused end', () => {
+  test('is called by its service, also for a crash after an excused end', () => {
     const exits = () => [{ ...exit, laterCrashes: [{ at: AT + 1, how: exit.how, cause: PANIC }] }];
     const given = { members: [node(0, container)], exits, faults: [CUT as FaultRecord], mayExit: () => false };
     expect(breakdownsAmongExits(given)).toMatchObject([
-      { name: 'node 0', text: `node 0 (store) stopped unexpectedly (it exited with code 1): ${PANIC}` },
+      { name: 'node 0', text: `store stopped unexpectedly (it exited with code 1): ${PANIC}` },
     ]);
   });
 

@@ -214,18 +214,18 @@ function judgeEnded(ended: Ended, excuses: Excuses, { arePeersAway = false, isUn
 }
 
 function judgeUnready(member: Examined, answer: string, excuse: string | undefined, given: Examination): Diagnosis {
-  const { name } = member;
+  const { name, label = name } = member;
   const { cause, isTelling } = endingOfNode(member);
   const log = isTelling ? `: ${cause}` : '';
   if (excuse !== undefined)
     return {
       name,
-      text: `${name} did not become ready again (${answer}), which does not count as a finding because ${excuse}${log}`,
+      text: `${label} did not become ready again (${answer}), which does not count as a finding because ${excuse}${log}`,
     };
   const waited = `${Math.round(given.patienceMs / 1000)} s more`;
   return {
     name,
     kind: 'not ready',
-    text: `${name} did not become ready again, even after ${waited} (${answer})${log}`,
+    text: `${label} did not become ready again, even after ${waited} (${answer})${log}`,
   };
 }

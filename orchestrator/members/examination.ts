@@ -49,7 +49,7 @@ export async function examineCluster(
   const moreMs = examined.length > 0 ? RESTART_MS : hasAllowedEnd ? GRACE_MS : 0;
   const giveUpAt = Math.max(settledAt, Date.now() + moreMs);
   const { nodes, unreadable, ...health } = await checkFinalHealth(members, faults, manifest, giveUpAt, signal);
-  const others = health.missing.filter((text) => !examined.some(({ name }) => text.startsWith(`${name} `)));
+  const others = health.missing.filter((text) => !examined.some(({ name }) => isAbout(text, name, members)));
   const casualties = [...examined.map(({ text }) => text), ...others];
   const breakdowns = examined.filter(isBreakdown);
   if (casualties.length > 0) journal.update({ casualties });
@@ -115,8 +115,13 @@ export function recordLateBreakdowns(members: readonly ClusterNode[], context: C
     ({ name }) => !breakdowns.some((known) => known.name === name),
   );
   if (late.length === 0) return;
-  const others = casualties.filter((text) => !late.some(({ name }) => text.startsWith(`${name} `)));
+  const others = casualties.filter((text) => !late.some(({ name }) => isAbout(text, name, members)));
   journal.update({ breakdowns: [...breakdowns, ...late], casualties: [...others, ...late.map(({ text }) => text)] });
+}
+
+/** Whether the sentence begins with the label of the member that has this name. */
+function isAbout(text: string, name: string, members: readonly ClusterNode[]): boolean {
+  return text.startsWith(`${members.find((member) => member.name === name)?.label ?? name} `);
 }
 
 function endsOf(members: readonly ClusterNode[], { options: { loaded }, journal }: Context) {

@@ -22,7 +22,7 @@ const PROBE_MS = 2000;
 const TRIES_MIN = 3;
 
 type Member = Pick<ClusterNode, 'index' | 'name' | 'state' | 'logTail' | 'readiness' | 'hasRole' | 'serves'> &
-  Partial<Pick<ClusterNode, 'service' | 'hasFinished' | 'exitStatus'>>;
+  Partial<Pick<ClusterNode, 'label' | 'service' | 'hasFinished' | 'exitStatus'>>;
 
 export interface FinalHealth<Node> {
   /** A sentence for each node or backing server that has ended by itself, or is not ready. */
@@ -55,7 +55,7 @@ export async function checkFinalHealth<Node extends Member>(
   if (absent.length === 0)
     return { ...found, servesNobody: isProbed(manifest) && !(await waitUntilServing(nodes, giveUpAt, signal)) };
   if (await hasServingLeader(nodes, manifest, signal)) return found;
-  const names = listText(absent.map(({ name }) => name));
+  const names = listText(absent.map(({ name, label = name }) => label));
   return { ...found, unreadable: `${names} may hold data that the others are missing, and no leader serves clients` };
 }
 
@@ -76,16 +76,17 @@ export async function waitUntilServing(
 }
 
 async function whyNotReady(member: Member, giveUpAt: number, signal: AbortSignal): Promise<string | undefined> {
+  const { label = member.name } = member;
   for (let tries = 1; member.state === 'running'; tries += 1) {
     const answer = await member.readiness();
     if (answer === true) return undefined;
     if (tries >= TRIES_MIN && Date.now() >= giveUpAt)
-      return `${member.name} did not become ready again before the run ended (${answer})${causeFromLog(member)}`;
+      return `${label} did not become ready again before the run ended (${answer})${causeFromLog(member)}`;
     await delay(POLL_MS, undefined, { signal });
   }
-  const { name, state, exitStatus } = member;
-  if (exitStatus === undefined) return `${name} was still ${state} when the run ended`;
-  return `${name} stopped unexpectedly (it ${exitText(exitStatus)})${causeFromLog(member)}`;
+  const { state, exitStatus } = member;
+  if (exitStatus === undefined) return `${label} was still ${state} when the run ended`;
+  return `${label} stopped unexpectedly (it ${exitText(exitStatus)})${causeFromLog(member)}`;
 }
 
 function causeFromLog(member: Member): string {

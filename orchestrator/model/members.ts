@@ -1,6 +1,25 @@
 /** What each member of the cluster did over time: the nodes, the backing servers and the other containers. */
 import type { EpochMs } from './verdict.ts';
 
+export interface NodeRecord {
+  readonly index: number;
+  /** The base URL of the first port, such as `http://127.0.0.1:40123`. */
+  readonly url: string;
+  readonly ports: Readonly<Record<string, number>>;
+  /** Its group in the manifest, if that has a name. */
+  readonly group?: string;
+  /** The process id at the last start. Absent, like `log`, for a node that runs elsewhere. */
+  readonly pid?: number;
+  /** The log file, relative to the run directory. */
+  readonly log?: string;
+  /** Set if the node is no member: it was removed, or is not added yet. */
+  readonly isOutside?: true;
+  /** False if Prometheus did not scrape the node; otherwise absent. */
+  readonly scraped?: false;
+  /** The labels of the node's target in the team's `prometheus.yml`. Its series then have no label `node`. */
+  readonly target?: Readonly<Record<string, string>>;
+}
+
 export interface MemberRecord {
   /** Such as `node 0`, `nats 1` or `db`. */
   readonly name: string;
@@ -30,7 +49,7 @@ export interface MemberState {
 
 /** What a run's record says of its members. */
 interface Roster {
-  readonly nodes: readonly { readonly log?: string; readonly group?: string }[];
+  readonly nodes?: readonly Pick<NodeRecord, 'log' | 'group'>[];
   readonly members?: readonly Pick<MemberRecord, 'name' | 'log'>[];
 }
 
@@ -38,11 +57,12 @@ interface Roster {
  * Returns the name by which people know each member, by position: `api` or `db` for the only one of a service or group, `api:1`
  * among the replicas of a container, `broker 1` in a group, and `node 0` in a cluster whose nodes have only numbers.
  */
-export function memberLabels({ nodes, members }: Roster): string[] {
+export function memberLabels({ nodes = [], members }: Roster): string[] {
   const all = (members ?? nodes.map(({ log }, position) => ({ name: `node ${position}`, log }))).map(
     ({ name, log = '' }, position) => {
       const container = /container-(.+?)(?:-replica-\d+)?\.log$/.exec(log)?.[1];
-      return { name, service: container ?? nodes[position]?.group ?? serviceOf(name), joint: container ? ':' : ' ' };
+      const own = container ?? nodes[position]?.group;
+      return { name, service: own ?? serviceOf(name), joint: own && (container ? ':' : ' ') };
     },
   );
   const replicas = Map.groupBy(all, ({ service }) => service);
@@ -50,7 +70,8 @@ export function memberLabels({ nodes, members }: Roster): string[] {
     const { name, service, joint } = member;
     if (service === 'node') return name;
     const same = replicas.get(service)!;
-    return same.length === 1 ? service : `${service}${joint}${same.indexOf(member)}`;
+    if (same.length === 1) return service;
+    return joint === undefined ? name : `${service}${joint}${same.indexOf(member)}`;
   });
 }
 

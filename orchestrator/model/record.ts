@@ -16,7 +16,7 @@ import type { ExitRecord } from './exits.ts';
 import type { SeenEvent } from './fault_events.ts';
 import type { FaultKind } from './fault_kinds.ts';
 import type { Hold, Impact } from './impact.ts';
-import { type MemberRecord, namesOfNodes, nodeLabel } from './members.ts';
+import { type MemberRecord, type NodeRecord, namesOfNodes, nodeLabel } from './members.ts';
 import type { PagingRecord } from './paging.ts';
 import type { CapacityRecord, PeakRecord } from './peak.ts';
 import type { PushLoss, PushRecord } from './pushes.ts';
@@ -328,24 +328,7 @@ export interface Phase {
   readonly to?: EpochMs;
 }
 
-export interface NodeRecord {
-  readonly index: number;
-  /** The base URL of the first port, such as `http://127.0.0.1:40123`. */
-  readonly url: string;
-  readonly ports: Readonly<Record<string, number>>;
-  /** Its group in the manifest, if that has a name. */
-  readonly group?: string;
-  /** The process id at the last start. Absent, like `log`, for a node that runs elsewhere. */
-  readonly pid?: number;
-  /** The log file, relative to the run directory. */
-  readonly log?: string;
-  /** Set if the node is no member: it was removed, or is not added yet. */
-  readonly isOutside?: true;
-  /** False if Prometheus did not scrape the node; otherwise absent. */
-  readonly scraped?: false;
-  /** The labels of the node's target in the team's `prometheus.yml`. Its series then have no label `node`. */
-  readonly target?: Readonly<Record<string, string>>;
-}
+export type { NodeRecord };
 
 /** One injection of a fault. */
 export interface FaultRecord {

@@ -205,7 +205,10 @@ test('a shared alert that cannot apply is marked as such, unless it was judged a
 /** Of a run in which a shared alert on stale reads had no series. */
 function staleReadOf(metric: string, changes: Partial<RunRecord> = {}) {
   const input = inputOf({ alerts: [{ alert: 'StaleRead', result: 'inconclusive', couldFire: false, reason: 'none' }] });
-  const summary = { ...input.load!.summary, metrics: [{ name: metric, values: { count: 9 } }] };
+  const summary = {
+    ...input.load!.summary,
+    metrics: [metric, 'operations'].map((name) => ({ name, values: { count: 9 } })),
+  };
   return concludeRun({
     ...input,
     record: { ...input.record, checkers: undefined, ...changes },

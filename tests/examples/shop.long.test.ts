@@ -25,7 +25,15 @@ describeWith('docker', canMakeStandIns())('the shop', () => {
   }
 
   async function sweep(service: string, ...flags: string[]) {
-    const { code, stdout, stderr } = await playground.run('run', '--only', service, '--json', ...flags, ...system);
+    const { code, stdout, stderr } = await playground.run(
+      'run',
+      '--only',
+      service,
+      '--json',
+      '--verbose',
+      ...flags,
+      ...system,
+    );
     const rows: DependencyRow[] = JSON.parse(stdout).dependencies;
     const runs: { directory: string }[] = JSON.parse(stdout).runs;
     return { code, stderr, rows, runs, results: rows.map(({ fault, result }) => `${fault} ${result}`) };

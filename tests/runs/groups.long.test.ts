@@ -56,7 +56,7 @@ describe('a run', () => {
   testWith('namespaces', namespaceAvailable('network') === true)('cuts one group off from the others', async () => {
     const cut = 'faults: [{ name: cut, at: 2s, partition: [[router], [primary, controller]], heal_after: 2s }]';
     const { stdout, stderr } = await playground.runScenario(scenario(cut), ...SYSTEM);
-    expect(stdout + stderr).toContain('(node 1, node 2 | node 0, controller 0, controller 1, controller 2)');
+    expect(stdout + stderr).toContain('(router 0, router 1 | primary, controller 0, controller 1, controller 2)');
     expect(playground.record().faults).toMatchObject([{ effect: expect.any(String) }]);
   });
 });

@@ -34,7 +34,7 @@ async function resultOf(command: Gameday, text?: string, error?: object) {
 test(
   '--dependencies heals and judges the row that Ctrl-C ends, and starts no other',
   async () => {
-    const result = await resultOf(project.start('run', '--dependencies', ...on('backed')), 'DatabaseAway');
+    const result = await resultOf(project.start('run', '--dependencies', '--verbose', ...on('backed')), 'DatabaseAway');
     expect(result).toMatchObject({
       exitCode: 130,
       dependencies: [{ service: 'db', result: 'inconclusive' }, { result: 'none' }, { result: 'none' }],

@@ -74,7 +74,7 @@ describeWithDocker('a repository', () => {
 
   test('passes when it is healthy, and both replicas get load', async () => {
     const { code, stdout, stderr } = await playground.runScenario(...system);
-    expect(stdout).toMatch(/requests to node 0 \(\d+\) and node 1 \(\d+\): all served/);
+    expect(stdout).toMatch(/requests to api:0 \(\d+\) and api:1 \(\d+\): all served/);
     expect(stdout).toMatch(/the system's alerts \w+ and \w+/);
     expect(code).toBe(0);
     await expectNothingLeft(stderr);

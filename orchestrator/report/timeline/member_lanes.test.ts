@@ -60,5 +60,5 @@ test('a lane has the name of its service, and a job that has finished is not dow
     { name: 'api', bars: [{ kind: 'up' }] },
     { name: 'migrate', bars: [{ kind: 'phase', text: 'finished' }] },
   ]);
-  expect(memberLanes(record)[0]!.name).toBe('api (node 0)');
+  expect(memberLanes({ ...record, checkers: {} as RunRecord['checkers'] })[0]!.name).toBe('api (node 0)');
 });

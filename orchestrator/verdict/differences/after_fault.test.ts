@@ -53,7 +53,7 @@ describe('work that stands still fails the recovery', () => {
       'done',
     ],
     ['a name that only looks like an error', { series: { 'transferred_total{job="worker"}': phases(5, 0) } }, 'to 0'],
-    ['a line that counts no errors', { logs: { 'worker: sent=5 skipped=0': phases(5, 0) } }, 'to 0'],
+    ['a line that counts no errors', { logs: { 'worker: sent=5 skipped=0': phases(5, 0) } }, 'stopped logging'],
     ['a counter that a restart has removed', { series: { [JOBS]: phases(5, Number.NaN) } }, 'to 0'],
     [
       'jobs that fail now',

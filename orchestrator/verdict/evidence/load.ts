@@ -94,7 +94,7 @@ function operationFindings(record: RunRecord, { summary, traffic }: Load): RawFi
 
 /** Says why the checkers count more than the load. */
 function readerFindings({ checkers }: RunRecord): RawFinding[] {
-  const { readers = 0, finalReads = 0 } = checkers?.history.besideLoad ?? {};
+  const { readers = 0, finalReads = 0 } = checkers?.history?.besideLoad ?? {};
   if (readers + finalReads === 0) return [];
   const parts = [
     readers > 0 && `${readers.toLocaleString('en')} during the load`,

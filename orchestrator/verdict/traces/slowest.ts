@@ -43,8 +43,8 @@ export async function slowTraces(
   record: Pick<RunRecord, 'faults' | 'load'> & Partial<Pick<RunRecord, 'nodes' | 'members'>>,
   eachSpan: (take: (span: TraceSpan) => void) => Promise<void>,
 ): Promise<SlowTraces[]> {
-  const { faults, load, nodes = [], members } = record;
-  const labels = memberLabels({ nodes, members });
+  const { faults, load } = record;
+  const labels = memberLabels(record);
   const loaded = { from: load?.from ?? 0, to: load?.to ?? Number.POSITIVE_INFINITY };
   const questions = [
     ...criteria.flatMap((criterion) => ofAlert(criterion, faults) ?? []),

@@ -38,7 +38,9 @@ function expectedOf({ place, defect, isPlanted }: Trial): object {
   if (!isPlanted) return { code: 0, reasons: [], processes: [] };
   const { exit = [], reason, unseenExit = reason } = defect;
   const reasons = place.backend === 'elsewhere' ? [unseenExit] : [exit, reason].flat();
-  return { code: 1, reasons: reasons.map((each) => expect.stringMatching(each)), processes: [] };
+  // A container is called by its service.
+  const named = ({ source }: RegExp) => (place.backend === 'compose' ? source.replace('node 0', 'store') : source);
+  return { code: 1, reasons: reasons.map((each) => expect.stringMatching(named(each))), processes: [] };
 }
 
 async function resultOf({ place, defect, isPlanted }: Trial): Promise<object> {
