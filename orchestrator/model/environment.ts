@@ -269,6 +269,11 @@ export const VARIABLES: readonly Variable[] = [
     meaning: 'The process of the command for which this one makes runs.',
   },
   {
+    names: ['GAMEDAY_ROW'],
+    group: 'internal',
+    meaning: 'The row of `--dependencies` that a process in namespaces of its own runs, such as `2 of 4`.',
+  },
+  {
     names: ['GAMEDAY_ENCLOSED_SCENARIO'],
     group: 'internal',
     meaning: 'The scenario that a process in namespaces of its own is to run.',

@@ -228,6 +228,6 @@ test("an alert on the library's operations does not apply to a plain script on a
 
 test('the evidence says why the checkers count more operations than the load', () => {
   expect(staleReadOf('operations_succeeded', { checkers: CHECKED }).findings.map(({ text }) => text)).toContain(
-    "the checkers also count 58 reads by Gameday's own readers: 48 during the load and 10 after it",
+    'the checkers also judged 48 reads by the reader at each node and 10 final reads',
   );
 });

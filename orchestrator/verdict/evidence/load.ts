@@ -95,16 +95,11 @@ function operationFindings(record: RunRecord, { summary, traffic }: Load): RawFi
 /** Says why the checkers count more than the load. */
 function readerFindings({ checkers }: RunRecord): RawFinding[] {
   const { readers = 0, finalReads = 0 } = checkers?.history?.besideLoad ?? {};
-  if (readers + finalReads === 0) return [];
   const parts = [
-    readers > 0 && `${readers.toLocaleString('en')} during the load`,
-    finalReads > 0 && `${finalReads.toLocaleString('en')} after it`,
-  ];
-  return [
-    shown(
-      `the checkers also count ${counted(readers + finalReads, 'read')} by Gameday's own readers: ${listText(parts.filter((part) => part !== false))}`,
-    ),
-  ];
+    readers > 0 ? `${counted(readers, 'read')} by the reader at each node` : [],
+    finalReads > 0 ? counted(finalReads, 'final read') : [],
+  ].flat();
+  return parts.length === 0 ? [] : [shown(`the checkers also judged ${listText(parts)}`)];
 }
 
 function plainFindings(record: RunRecord, load: Load): RawFinding[] {
