@@ -19,7 +19,7 @@ const printed = await json(process.stdin).catch(() => ({
   error: { message: 'it ended without a result' },
 }));
 const { exitCode, error, runs = [], drills = [], dependencies: rows, record: gate } = printed;
-const overview = rows && (await load('commands/run/dependencies/table')).dependencyMarkdown(rows);
+const overview = rows && printed.directories[0] && readFileSync(join(printed.directories[0], 'overview.md'), 'utf8');
 
 mkdirSync(reports, { recursive: true });
 const directories = [...(gate ? [printed] : runs).map((each) => each.directory), ...(printed.directories ?? [])];

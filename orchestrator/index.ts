@@ -2,7 +2,7 @@
 
 export { type Context, note, pathWord, print, printJson, withProgramNames } from './commands/cli/context.ts';
 export { exitCodeOfError } from './commands/cli/exit_code.ts';
-export { type Colors, columns, resultPaints, shorten, type Terminal, widthOf } from './commands/cli/terminal.ts';
+export { type Colors, type Terminal, widthOf } from './commands/cli/terminal.ts';
 export { openCluster } from './commands/operations/cluster.ts';
 export { readYamlFile, scenarioReader } from './commands/operations/input_files.ts';
 export { gamedayCommand, startJob } from './commands/operations/job.ts';
@@ -20,10 +20,12 @@ export type { LoadPlan, Scenario } from './model/scenario.ts';
 export { mean } from './model/statistics.ts';
 export { durationLiteral } from './model/units.ts';
 export type { Result } from './model/verdict.ts';
+export { columns, resultPaints, shorten } from './print/columns.ts';
+export type { Block } from './print/document.ts';
 export type { LoadInput } from './programs/k6/environment.ts';
 export type { LoadSummary } from './programs/k6/summary.ts';
 export type { WrittenSeries } from './programs/prometheus/remote_write.ts';
 export { samplesOf, sumOf } from './programs/prometheus/text_format.ts';
-export { loadAssets, OUTCOMES, renderFrame, renderTable } from './report/index.ts';
+export { writeResult } from './report/index.ts';
 export type { Firing } from './run/index.ts';
 export { compareStates, recordState, type StandingNodes, StateAgreement, type Verification } from './standing/index.ts';

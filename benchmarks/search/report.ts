@@ -1,8 +1,8 @@
 /** The tables, metrics and notes of the benchmark. They name a bug by its id, unless its title was asked for. */
 import { counted } from '../../basics/counted.ts';
-import { columns } from '../../orchestrator/commands/cli/terminal.ts';
 import type { BenchOutcome, BenchSettings, Metric } from '../../orchestrator/model/benchmark.ts';
 import { EXIT, type ExitCode } from '../../orchestrator/model/exit_code.ts';
+import { columns } from '../../orchestrator/print/columns.ts';
 import { alone, beside } from '../bench.ts';
 import { CONTENDERS, type Contender, type Subject, type Task } from './plan.ts';
 import type { Result } from './results.ts';

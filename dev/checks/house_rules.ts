@@ -46,7 +46,7 @@ const RAW_OUTPUT: Readonly<Record<string, string>> = {
   'orchestrator/members/bridge/program/main.ts': "writes the bridge's log",
   'orchestrator/members/bridge/program/hook_main.ts': "writes a hook's log",
   'orchestrator/load/speed_program.ts': 'answers the orchestrator',
-  'orchestrator/report/page/generate.ts': 'a script for developers',
+  'orchestrator/print/page/generate.ts': 'a script for developers',
 };
 
 /** Code that makes a vote of QR-Avalanche, and the paths in `services/avalanche/` that may have it beside `core/voter/`. */

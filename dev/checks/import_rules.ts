@@ -4,7 +4,7 @@ import type { SourceFacts } from './source.ts';
 
 const FOUNDATION = ['model', 'files', 'programs', 'inputs'];
 /** The rooms of which an experiment is made. Like the foundation they have no entry file, and are imported file by file. */
-const LOWER_ROOMS = [...FOUNDATION, 'context', 'members', 'checking', 'load', 'faults'];
+const LOWER_ROOMS = [...FOUNDATION, 'print', 'context', 'members', 'checking', 'load', 'faults'];
 
 /** The rooms of the orchestrator, each with the rooms that it may import. */
 export const ROOMS: Readonly<Record<string, readonly string[]>> = {
@@ -19,13 +19,14 @@ export const ROOMS: Readonly<Record<string, readonly string[]>> = {
   faults: [...FOUNDATION, 'context', 'members'],
   init: FOUNDATION,
   verdict: FOUNDATION,
-  report: [...FOUNDATION, 'verdict'],
-  bundle: [...FOUNDATION, 'verdict', 'report'],
+  print: [],
+  report: [...FOUNDATION, 'print', 'verdict'],
+  bundle: [...FOUNDATION, 'print', 'verdict', 'report'],
   run: [...LOWER_ROOMS, 'verdict', 'report', 'bundle'],
   backends: [...LOWER_ROOMS, 'run'],
-  gate: [...LOWER_ROOMS, 'run'],
-  search: [...LOWER_ROOMS, 'run'],
-  drill: [...LOWER_ROOMS, 'run'],
+  gate: [...LOWER_ROOMS, 'report', 'run'],
+  search: [...LOWER_ROOMS, 'report', 'run'],
+  drill: [...LOWER_ROOMS, 'report', 'run'],
   dependencies: [...LOWER_ROOMS, 'report', 'run'],
   standing: [...LOWER_ROOMS, 'report', 'run', 'backends'],
   commands: [
@@ -284,11 +285,17 @@ const LAYERS: readonly Layer[] = [
     why: 'a home can be moved: its files import each other, and packages',
   },
   {
-    files: 'orchestrator/report/browser/',
-    may: ['orchestrator/report/', 'orchestrator/model/format.ts'],
-    mayTypes: ['orchestrator/model/'],
+    files: 'orchestrator/print/browser/',
+    may: ['orchestrator/print/', 'orchestrator/model/format.ts'],
     packages: 'all',
     why: "a page's script is bundled, and cannot load a room",
+  },
+  {
+    files: 'orchestrator/print/',
+    may: ['basics/', 'checkers/index.ts', 'orchestrator/model/format.ts'],
+    testsMay: ['orchestrator/', 'checkers/'],
+    packages: /^(marked$|node:)/,
+    why: 'a printer lays out a result and knows no run: compute it in report/, and put it into the document',
   },
   ...Object.keys(ROOMS).map((room) => roomLayer(room)),
   ...ORCHESTRATOR_ENTRIES.map((entry) => roomLayer('commands', entry)),

@@ -3,7 +3,8 @@ import { CHECKERS, recordedFinding, recordedResult } from '../inputs/checkers/li
 import { isReason, type Reason, reasonsOf, withCausesOnce } from '../model/reasons.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { CriterionResult } from '../model/verdict.ts';
-import { describeExample, expectationText } from '../report/index.ts';
+import { describeExample } from '../print/anomaly.ts';
+import { expectationText } from '../report/index.ts';
 import { findingsSoFar } from '../verdict/index.ts';
 
 const EXAMPLES_SHOWN = 3;
@@ -22,17 +23,17 @@ export interface Failure {
   readonly examples: readonly string[];
 }
 
-/**
- * Returns the failures, the gravest first. If there are none, it returns what kept the run from passing.
- * @param worst the routes and checks of a plain script that did worst, each with its label
- */
-export function failuresOf(record: RunRecord, worst: readonly (readonly [string, string])[] = []): Failure[] {
+/** The routes and checks of a plain script that did worst. */
+export type Worst = readonly (readonly [label: string, text: string])[];
+
+/** Returns the failures, the gravest first. If there are none, it returns what kept the run from passing. */
+export function failuresOf(record: RunRecord, worst: Worst = []): Failure[] {
   const [first, ...others] = recordedFailures(record);
   if (first === undefined) return [];
   // That a threshold was crossed does not say what went wrong.
   const cause =
-    first.expected === THRESHOLDS_HOLD ? worst.find(([label]) => label !== 'slowest route')?.[1] : undefined;
-  const examples = [...first.examples, ...worst.map(([label, text]) => `${label}: ${text}`)];
+    first.expected === THRESHOLDS_HOLD ? worst.find(([label]) => label !== 'Slowest route')?.[1] : undefined;
+  const examples = [...first.examples, ...worst.map(([label, text]) => `${label.toLowerCase()}: ${text}`)];
   return [{ ...first, headline: cause?.split('; ')[0] ?? first.headline, examples }, ...others];
 }
 

@@ -22,6 +22,7 @@ export function bundledFiles(runDirectory: string): string[] {
   const ignore = [
     RUN_FILES.record,
     RUN_FILES.processes,
+    'overview.json',
     'resume.json',
     'k6-samples.json',
     `${RUN_FILES.prometheus}/targets/**`,

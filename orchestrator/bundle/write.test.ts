@@ -52,7 +52,7 @@ function bundle(options: Partial<BundleOptions> = {}) {
     directory: { path: run },
     path,
     signal,
-    report: async (copy) => copy.record,
+    report: async (copy) => ({ ...copy.record, worst: [] }),
     ...options,
   });
 }

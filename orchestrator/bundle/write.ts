@@ -6,9 +6,9 @@ import { recallSecrets } from '../files/secret_digests.ts';
 import { isBelow } from '../inputs/system_files.ts';
 import { GamedayError } from '../model/error.ts';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
-import { type MaskedCopy, readWorst } from '../report/index.ts';
+import type { MaskedCopy } from '../report/index.ts';
 import { checkDestination, writeWhole } from './destination.ts';
-import { failuresOf, titleOf } from './failure.ts';
+import { failuresOf, titleOf, type Worst } from './failure.ts';
 import { issueText } from './issue.ts';
 import { omissionsOf } from './omissions.ts';
 import { repeatScript, repetitionOf } from './repeat.ts';
@@ -22,7 +22,7 @@ export interface BundleOptions extends LocatedRun {
   readonly withData?: boolean | undefined;
   readonly signal: AbortSignal;
   /** Writes the reports of the masked copy. */
-  report(copy: MaskedCopy): Promise<Pick<RunRecord, 'clues'>>;
+  report(copy: MaskedCopy): Promise<Pick<RunRecord, 'clues'> & { readonly worst: Worst }>;
 }
 
 export interface Bundle {
@@ -46,14 +46,14 @@ export async function writeBundle(options: BundleOptions): Promise<Bundle> {
   const setup = found && { ...mask(withShortPaths(found, directory.path), 'values'), leftOut: found.leftOut };
   const masked = mask(original, 'record');
   const repetition = repetitionOf(masked, setup);
-  const copy = { ...masked, repeat: repetition?.run ?? masked.repeat };
+  const copy = { ...masked, repeat: repetition?.run ?? masked.repeat, overview: undefined };
   return writeWhole(path, signal, async (folder) => {
     const run = join(folder, 'run');
     await mkdir(run);
     if (withData) await copyData(directory.path, run, found?.commands ?? [], signal);
     for (const file of bundledFiles(directory.path)) await copyMasked(file, directory.path, run, signal);
     // The clues are found again, because a stored one may be cut off in the middle of a secret.
-    const { clues } = await options.report({ record: copy, path: run });
+    const { clues, worst } = await options.report({ record: copy, path: run });
     const record = { ...copy, clues };
     await put(run, RUN_FILES.record, jsonText(record));
     for (const [file, { text, isExecutable }] of Object.entries(setup?.files ?? {}))
@@ -68,7 +68,7 @@ export async function writeBundle(options: BundleOptions): Promise<Bundle> {
       withData,
       secrets: knownSecrets(),
     });
-    const failures = failuresOf(record, await readWorst(run));
+    const failures = failuresOf(record, worst);
     await put(folder, 'issue.md', issueText({ record, failures, setup, omissions, files: filesIn(folder) }));
     return {
       title: titleOf(record, failures[0]!),

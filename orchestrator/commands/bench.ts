@@ -11,8 +11,8 @@ import { tidyAway } from '../files/housekeeping.ts';
 import type { Bench, BenchContext, BenchRegistry, BenchSettings, Metric } from '../model/benchmark.ts';
 import { GamedayError } from '../model/error.ts';
 import { EXIT, type ExitCode } from '../model/exit_code.ts';
+import { columns } from '../print/columns.ts';
 import { type Context, note, print, printJson } from './cli/context.ts';
-import { columns } from './cli/terminal.ts';
 
 /** Loads the benchmarks by path, like a manifest: they import the orchestrator, so it does not import them. */
 export async function loadBenchmarks(root: string): Promise<BenchRegistry> {

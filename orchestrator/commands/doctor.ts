@@ -1,10 +1,10 @@
 /** `doctor`: checks this machine's tools, disk, ports and limits. */
 
 import { EXIT, type ExitCode } from '../model/exit_code.ts';
+import { columns } from '../print/columns.ts';
 import { examineMachine, type MachineFinding } from '../run/index.ts';
 import { type Context, note, print, printJson } from './cli/context.ts';
 import { withProgress } from './cli/obtain_tools.ts';
-import { columns } from './cli/terminal.ts';
 
 export async function doctorCommand(context: Context, flags: { readonly json: boolean }): Promise<ExitCode> {
   const manifests = await context.systems.manifests();

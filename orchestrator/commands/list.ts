@@ -5,9 +5,10 @@ import { listText } from '../../basics/list_text.ts';
 import { type CatalogueEntry, folderOf, isDrill, type LoadLength } from '../inputs/scenario/catalogue.ts';
 import { EXIT, type ExitCode } from '../model/exit_code.ts';
 import { durationLiteral } from '../model/units.ts';
+import { columns, headedColumns, shorten } from '../print/columns.ts';
 import { type Context, note, print, printJson, programName } from './cli/context.ts';
 import { contextOf, isChosen, type SystemFlags } from './cli/system_choice.ts';
-import { type Colors, columns, headedColumns, shorten, widthOf } from './cli/terminal.ts';
+import { type Colors, widthOf } from './cli/terminal.ts';
 
 export interface ListFlags extends SystemFlags {
   readonly drills: boolean;

@@ -57,7 +57,8 @@ export class Journal {
   }
 }
 
-export interface NewRecordOptions extends Pick<RunRecord, 'arguments' | 'manifestFile' | 'repeat' | 'seed'> {
+export interface NewRecordOptions
+  extends Pick<RunRecord, 'arguments' | 'manifestFile' | 'overview' | 'repeat' | 'seed'> {
   /** The root of Gameday's own files. */
   readonly root: string;
   readonly loaded: LoadedScenario;
@@ -80,6 +81,7 @@ export function newRecord(directory: RunDirectory, options: NewRecordOptions, st
     backend: backend.name,
     arguments: options.arguments,
     repeat,
+    overview: options.overview,
     ...(loaded.manifest.metrics && { scrapeIntervalMs: scrapeTimes(loaded.manifest.metrics).intervalMs }),
     ...jobsOf(loaded.manifest),
     seed,

@@ -1,11 +1,11 @@
 import { expect, test } from '@jest/globals';
-import { createColors } from '../../basics/text_stream.ts';
-import { dependencyTable } from '../commands/run/dependencies/table.ts';
 import { commandLine } from '../commands/testing/command_line.ts';
 import type { ClientsRecord } from '../model/clients.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { AlertIfFaultLasted, Result } from '../model/verdict.ts';
-import { hasFailedEarly, readRow, unrunRow } from './rows.ts';
+import { screenOf } from '../report/testing/printed.ts';
+import { dependenciesResult } from './result.ts';
+import { type DependencyRow, hasFailedEarly, readRow, unrunRow } from './rows.ts';
 
 const attempt = { service: 'redis', fault: 'kill' } as const;
 const served = { requests: 100, failed: 0, unanswered: 0, p95Ms: 5, checks: 0, failedChecks: 0 };
@@ -50,8 +50,10 @@ function row(outcomes: Record<string, AlertIfFaultLasted['outcome'] | undefined>
     clues: clue && [{ source: 'api', text: clue, count: 1 }],
     verdict: { result, criteria: [], findings, differences, ifFaultsLasted: [{ fault: 'dies', alerts }] },
   };
-  return readRow(attempt, record as unknown as RunRecord, { alerts: Object.keys(outcomes) });
+  return readRow(attempt, record as unknown as RunRecord);
 }
+
+const tableOf = (rows: readonly DependencyRow[]) => screenOf(dependenciesResult(rows, []));
 
 test('only a failure that rests on the first seconds after the heal asks for a longer run', () => {
   const criteria = [{ alert: 'A', reason: 'it would fire', ifLasted: {} }];
@@ -89,7 +91,6 @@ test('a missing alert is a finding', () => {
 
 test.each([
   ['could not be judged', row({ Down: 'silent', Errors: 'unknown' })],
-  ['has no outcome', row({ Down: 'silent', Errors: undefined })],
   ['may fire without the fault', row({ Errors: 'fires' }, { notJudged: [{ alert: 'Errors', reason: 'it flaps' }] })],
 ])('no alert is missed, and none is promised, if one %s', (_, { lacksAlert, findings }) => {
   expect(lacksAlert).toBe(false);
@@ -141,13 +142,13 @@ test('the table has the remarks, and the thresholds that were suspended', () => 
     { kind: 'exit', result: 'pass', text: 'worker exited', isRemark: true },
     { kind: 'threshold', result: 'not judged', subject: 'checks' },
   ];
-  const table = dependencyTable([row({ Errors: 'fires' }, { findings })], { width: 120, colors: createColors(false) });
-  expect(table).toMatch(/^! {2}redis .*suspended .* on checks$.*PASS.*redis kill: worker exited$/ms);
+  const table = tableOf([row({ Errors: 'fires' }, { findings })]);
+  expect(table).toMatch(/redis kill: worker exited$.*^! {2}redis .*suspended .* on checks$.*PASS/ms);
 });
 
 test('a row without an alert has no tick', () => {
-  const table = dependencyTable([row({ Down: 'silent' })], { width: 120, colors: createColors(false) });
-  expect(table).toMatch(/^! {2}redis .*^✔ PASS {2}1 fault: 1 pass; 1 would raise no alert$/ms);
+  const table = tableOf([row({ Down: 'silent' })]);
+  expect(table).toMatch(/^! {2}redis .*^! PASS .*^ {2}1 fault: 1 pass; 1 would raise no alert$/ms);
 });
 
 test('rows without an effect, without a baseline or without a run show no figures', () => {
@@ -157,22 +158,25 @@ test('rows without an effect, without a baseline or without a run show no figure
     row({ Down: 'silent' }, { result: 'inconclusive', clients: { noBaseline: 'it failed before' } }),
     unrunRow(attempt),
   ];
-  expect(dependencyTable(rows, { width: 120, colors: createColors(false) }).split('\n')).toEqual([
+  expect(tableOf(rows).split('\n')).toEqual([
+    'what the rows found',
+    '  redis kill: it went on running',
+    '  redis kill: it failed before',
+    '',
     '   service  fault  failed  p95          first alert, if it lasted  recovered',
     '✔  redis    kill   61 %    5 ms → 5 ms  Errors after 2 min 15 s    after 2 s',
     '?  redis    kill   –       –            –                          not judged',
     '?  redis    kill   –       –            –                          not judged',
     '–  redis    kill   –       –            –                          not run',
     '',
-    '? INCONCLUSIVE  4 faults: 1 pass, 2 inconclusive, 1 without a verdict',
-    '  redis kill: it went on running',
-    '  redis kill: it failed before',
+    expect.stringMatching(/^\? INCONCLUSIVE /),
+    '  4 faults: 1 pass, 2 inconclusive, 1 without a verdict',
   ]);
 });
 
 test('a reason that all rows give is said once', () => {
   const rows = (['kill', 'slow'] as const).map((fault) => unrunRow({ ...attempt, fault }, [`redis ${fault}: why`]));
-  expect(dependencyTable(rows, { width: 120, colors: createColors(false) })).toMatch(/verdict\n {2}all rows: why$/);
+  expect(tableOf(rows)).toMatch(/found\n {2}all rows: why\n\n/);
 });
 
 test.each([

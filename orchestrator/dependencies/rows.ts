@@ -1,13 +1,12 @@
 /** Reads from the record of a run what its row says. Pure. */
 
-import { counted } from '../../basics/counted.ts';
-import { listText } from '../../basics/list_text.ts';
 import { type ClientsRecord, sawText } from '../model/clients.ts';
 import { tellingDifferences } from '../model/differences.ts';
 import { type Reason, reasonsOf } from '../model/reasons.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { AlertIfFaultLasted } from '../model/verdict.ts';
-import { explainOutcome, type Outcome, outcomeOf } from '../report/index.ts';
+import type { Outcome } from '../print/document.ts';
+import { alertsIfLasting, explainOutcome, outcomeOf, quotes, silenceClause } from '../report/index.ts';
 import { type Attempt, STATES } from './scenarios.ts';
 
 export interface DependencyRow extends Attempt {
@@ -31,22 +30,14 @@ export interface DependencyRow extends Attempt {
   readonly suspended?: readonly string[];
 }
 
-export interface Subject {
-  /** The system's own alerts, without those that always fire. */
-  readonly alerts: readonly string[];
-}
-
-const NAMED_MAX = 3;
 /** A row shows at most this many sentences of each kind. Its report has all. */
 const SHOWN_MAX = 2;
-/** A sentence that quotes a log line has at least this many of its letters. */
-const QUOTED_LETTERS = 30;
 
 export function unrunRow(attempt: Attempt, findings: readonly string[] = []): DependencyRow {
   return { ...attempt, result: 'none', alerts: [], lacksAlert: false, findings };
 }
 
-export function readRow(attempt: Attempt, record: RunRecord, subject: Subject): DependencyRow {
+export function readRow(attempt: Attempt, record: RunRecord): DependencyRow {
   const result = outcomeOf(record);
   const [fault] = record.faults;
   const { clients, verdict } = record;
@@ -60,7 +51,7 @@ export function readRow(attempt: Attempt, record: RunRecord, subject: Subject): 
     const findings = record.interrupted ? [] : said.map((text) => `${named}: ${text}`);
     return { ...unrunRow(attempt, findings), result, run: record.id };
   }
-  const alerts = alertsIfLasting(record, subject);
+  const alerts = alertsIfLasting(record, fault) ?? [];
   const isSilent = alerts.length > 0 && alerts.every(({ outcome, isNearing }) => outcome === 'silent' && !isNearing);
   const found = verdict.findings;
   // Served clients are no recovery while work stands still.
@@ -116,12 +107,6 @@ function bestClue({ clues: [clue] = [] }: RunRecord, said: readonly string[]): s
     : [`${clue.source} logs: ${clue.text}`];
 }
 
-/** Whether a sentence has a log line, which it may have shortened, or taken from another time. */
-function quotes(sentence: string, line: string): boolean {
-  const letters = (text: string) => text.replaceAll(/\S*\d\S*|\P{L}/gu, '');
-  return letters(sentence).includes(letters(line).slice(0, QUOTED_LETTERS));
-}
-
 /**
  * Returns whether a longer load may pass, while the system still had time to recover: the row failed only by alerts that would fire
  * if its last seconds lasted, or those seconds leave a threshold or a restart open. A worker may reconnect later than the clients.
@@ -144,37 +129,8 @@ function withSettleHint(reason: string): string {
     : reason;
 }
 
-function alertsIfLasting({ verdict, scenario, faults }: RunRecord, subject: Subject): AlertIfFaultLasted[] {
-  const { name, injectedAt } = faults[0]!;
-  const judged = verdict!.ifFaultsLasted?.find(({ fault }) => fault === name)?.alerts ?? [];
-  const alerts = subject.alerts.map((alert): AlertIfFaultLasted => {
-    const found = judged.find((each) => each.alert === alert);
-    const waived = scenario.notJudged?.find((each) => each.alert === alert);
-    const criterion = verdict!.criteria.find((each) => each.alert === alert);
-    const mayFireAnyway = waived !== undefined || criterion?.firing.some(({ from }) => from < injectedAt!);
-    if (found !== undefined && !(found.outcome === 'fires' && mayFireAnyway)) return found;
-    return { alert, outcome: 'unknown', reason: waived?.reason ?? criterion?.reason ?? 'it was not judged' };
-  });
-  return alerts.sort((a, b) => (a.afterMs ?? Number.MAX_VALUE) - (b.afterMs ?? Number.MAX_VALUE));
-}
-
-function alertSentence(
-  { service, fault }: Attempt,
-  clients: ClientsRecord,
-  alerts: readonly AlertIfFaultLasted[],
-): string | undefined {
-  if (!clients.isNoticed || alerts.some(({ outcome }) => outcome === 'fires')) return undefined;
-  const start = `${service} was ${STATES[fault]}, ${sawText(clients)}`;
-  if (alerts.length === 0) return `${start}, and the manifest names no alert that could fire`;
-  const nearing = alerts.find(({ isNearing }) => isNearing);
-  if (nearing !== undefined) return `${start}, and ${nearing.alert} would fire only later: ${nearing.reason}`;
-  const unknown = alerts.filter(({ outcome }) => outcome === 'unknown');
-  if (unknown.length === 0 && clients.hasHung)
-    return `${start}; no alert would fire while requests hang, and the fault was too short for them to time out`;
-  if (unknown.length === 0) return `${start}, and no alert would fire`;
-  const names = unknown.slice(0, NAMED_MAX).map(({ alert }) => alert);
-  const listed = listText(unknown.length > NAMED_MAX ? [...names, `${unknown.length - NAMED_MAX} more`] : names);
-  const silent = alerts.length - unknown.length;
-  const others = silent === 0 ? '' : `; ${counted(silent, 'other')} would stay silent`;
-  return `${start}; it is unclear whether an alert would fire, since ${listed} could not be judged (${unknown[0]!.reason})${others}`;
+function alertSentence({ service, fault }: Attempt, clients: ClientsRecord, alerts: readonly AlertIfFaultLasted[]) {
+  const silence = clients.isNoticed ? silenceClause(alerts, clients.hasHung) : undefined;
+  const joint = silence?.includes(', ') ? ';' : ', and';
+  return silence && `${service} was ${STATES[fault]}, ${sawText(clients)}${joint} ${silence}`;
 }

@@ -8,8 +8,6 @@ import { SharedBuilds } from '../context/shared_builds.ts';
 import type { SharedStack } from '../context/shared_stack.ts';
 import { makeFolder } from '../files/data_directory.ts';
 import { replaceFile } from '../files/replace_file.ts';
-import { rulesOf } from '../inputs/project.ts';
-import { alwaysFires } from '../inputs/rules/analysis.ts';
 import type { ScenarioSource } from '../inputs/scenario/document.ts';
 import { missingFor } from '../inputs/scenario/fault_support.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
@@ -18,7 +16,6 @@ import { whyNotInjected } from '../model/capabilities.ts';
 import type { WithContainers } from '../model/containers.ts';
 import { type Dependencies, findDependencies } from '../model/dependencies.ts';
 import { GamedayError, hasCode } from '../model/error.ts';
-import { isOwnRule } from '../model/other_alerts.ts';
 import type { Endpoint } from '../programs/prometheus/endpoint.ts';
 import {
   type Engine,
@@ -31,7 +28,7 @@ import {
 } from '../run/index.ts';
 import { FAULT_LENGTHS_MS } from './fault_length.ts';
 import { isUnusable, RowRuns, type RowRunsOptions, type Variant } from './row_runs.ts';
-import { type DependencyRow, readRow, type Subject, unrunRow } from './rows.ts';
+import { type DependencyRow, readRow, unrunRow } from './rows.ts';
 import { type Attempt, BREAKS, ROW_MS, rowName, rowScenario } from './scenarios.ts';
 
 export interface SweepOptions extends Pick<RowRunsOptions, 'failFast' | 'faultFor'> {
@@ -46,7 +43,6 @@ export interface SweepOptions extends Pick<RowRunsOptions, 'failFast' | 'faultFo
 
 interface Sweep extends Engine, SweepOptions {
   readonly found: Dependencies;
-  readonly subject: Subject;
   readonly builds: SharedBuilds;
 }
 
@@ -64,8 +60,7 @@ export async function sweepDependencies(engine: Engine, options: SweepOptions): 
   const { base, only } = options;
   const found = findDependencies(base.manifest);
   const services = chosenServices(found, only);
-  const subject = { alerts: await ownAlerts(engine, base) };
-  const sweep = { ...options, ...engine, found, subject, builds: new SharedBuilds() };
+  const sweep = { ...options, ...engine, found, builds: new SharedBuilds() };
   // A process in namespaces makes the run of one row, and ends there.
   const ownRow = scenarioOfChild();
   if (ownRow !== undefined)
@@ -117,13 +112,6 @@ function usage(message: string): GamedayError {
   return new GamedayError('USAGE', message);
 }
 
-async function ownAlerts({ root }: Engine, base: LoadedScenario): Promise<string[]> {
-  const { alerts } = await rulesOf(root, base);
-  return [...alerts]
-    .filter(([, rules]) => rules.some((rule) => isOwnRule(rule) && !alwaysFires(rule.expression.text)))
-    .map(([name]) => name);
-}
-
 async function runRows(sweep: Sweep, attempts: readonly Attempt[]): Promise<RowResult[]> {
   const { signal } = sweep.signals;
   let place = '';
@@ -132,7 +120,7 @@ async function runRows(sweep: Sweep, attempts: readonly Attempt[]): Promise<RowR
     signal,
     conduct: async (variant, stack) =>
       conduct(sweep, await planRow(sweep, writeScenario(sweep, variant)), place, stack),
-    read: (attempt, record) => readRow(attempt, record, sweep.subject),
+    read: readRow,
   });
   const perform = async (attempt: Attempt, earlier: readonly RowResult[]) => {
     place = `${earlier.length + 1} of ${attempts.length}`;
@@ -176,7 +164,7 @@ async function conduct(sweep: Sweep, plan: PlannedRun, row = '', stack?: SharedS
   const { builds, remoteWrite, signals } = sweep;
   // A kept stack may be the one that has built the images. Their removal would take it away from under the run.
   using _ = stack?.isKept ? undefined : builds.removeOnAbort(signals.signal);
-  const request = { builds, stack, remoteWrite, row };
+  const request = { builds, stack, remoteWrite, row, hasOverview: true };
   const childEnvironment = { ...sweep.childEnvironment, [ROW_VARIABLE]: row };
   return await runInNamespaces({ ...sweep, childEnvironment }, plan, () => sweep.run(plan, request), request);
 }

@@ -1,8 +1,10 @@
 /** Finds the Markdown pages to which alerts and runbooks link, and the relative links in them. */
+
 import { existsSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { marked } from 'marked';
 import { orUndefined } from '../../basics/or_undefined.ts';
+import { isRelative } from '../../basics/relative_link.ts';
 
 export interface PageFolders {
   /** The root of Gameday's own files. */
@@ -56,11 +58,7 @@ function foldersOfRepository(home: string): string[] {
   return folders;
 }
 
-/** The relative links of a Markdown page, which lead nowhere once the page is shown at another place. */
-export function isRelative(href: string): boolean {
-  return !/^([a-z][a-z0-9+.-]*:|\/|#|$)/i.test(href);
-}
-
+/** The relative links of a Markdown page. */
 export function relativeLinksOf(markdown: string): RelativeLink[] {
   const hrefs = new Set<string>();
   marked.walkTokens(marked.lexer(markdown), (token) => {

@@ -67,6 +67,10 @@ export const RUN_FILES = {
   reportHtml: 'report.html',
   reportMarkdown: 'report.md',
   junit: 'junit.xml',
+  /** The result that the reports print, without what only the page draws. */
+  result: 'result.json',
+  /** In the first run of a command that has made several: the page with all of them. */
+  overview: 'overview.html',
 } as const;
 
 /** Names the page, in the folder of a run, that compares it with the run `id`. */
@@ -157,6 +161,8 @@ export interface RunRecord {
   readonly arguments?: readonly string[];
   /** The whole command that repeats the run, with paths relative to the folder in which it was started. */
   readonly repeat?: string;
+  /** The path of the page that lists the runs of its command, relative to the run directory; absent if it is the only one. */
+  readonly overview?: string | undefined;
   /** The values of the label `job` under which the system was scraped; its name when absent. */
   readonly jobs?: readonly string[];
   /** Rows that the backend adds to the report's environment, in place of the list of nodes. */

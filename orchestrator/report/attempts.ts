@@ -3,6 +3,7 @@
 import { grouped } from '../../basics/counted.ts';
 import type { FailedAttempt } from '../inputs/history/timings.ts';
 import { errorPattern } from '../model/bridge.ts';
+import { nodeLabel } from '../model/members.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { Batch } from '../model/requests/batch.ts';
 
@@ -58,9 +59,9 @@ export function errorsText({ errors = [], count }: FailedAttempts): string[] {
 }
 
 /** Formats counts by node as in `node 1 (120), node 0 (3)`, or as `–` if the nodes are not known. */
-export function nodesText(nodes: FailedAttempts['nodes']): string {
+export function nodesText(nodes: FailedAttempts['nodes'], labels?: readonly string[]): string {
   const named = nodes.filter(({ node }) => node !== '');
-  return named.map(({ node, count }) => `node ${node} (${grouped(count)})`).join(', ') || '–';
+  return named.map(({ node, count }) => `${nodeLabel(node, labels)} (${grouped(count)})`).join(', ') || '–';
 }
 
 /** The count and the time range of the failures with one outcome at one node. */

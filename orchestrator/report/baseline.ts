@@ -4,11 +4,12 @@ import { formatValue } from '../model/format.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { Objective } from '../model/scenario.ts';
 import type { CriterionResult, Result } from '../model/verdict.ts';
-import { formatObjective } from './criteria_table.ts';
-import { OUTCOMES, type ReportInput } from './input.ts';
-import { tileText, tileValue } from './page/tiles.ts';
+import { OUTCOMES } from '../print/document.ts';
+import { formatObjective } from './expectations.ts';
+import type { ReportInput } from './input.ts';
 import type { PanelData } from './panels.ts';
 import type { Reference, ReferenceRow } from './reference.ts';
+import { tileText, tileValue } from './tiles.ts';
 
 /** The section as the HTML and the Markdown report show it. */
 export interface Baseline {

@@ -1,10 +1,11 @@
 import { fileURLToPath } from 'node:url';
 import { beforeAll, expect, test } from '@jest/globals';
+import { loadAssets } from '../print/page/frame.ts';
+import { printPage } from '../print/page/page.ts';
 import { compareRuns } from './comparison.ts';
+import { comparisonResult } from './comparison_result.ts';
 import { loadDashboards } from './dashboards.ts';
 import type { ReportInput } from './input.ts';
-import { renderComparison } from './page/comparison.ts';
-import { loadAssets } from './page/frame.ts';
 import { collectPanels, type PanelData, type Panels, windowOf } from './panels.ts';
 import { START, SyntheticQueries, syntheticRecord } from './testdata/synthetic.ts';
 
@@ -83,8 +84,8 @@ test('the page draws both runs over each other, each from the start of its load'
     window: { ...panels.window, from: START + 3_600_000, to: START + 3_600_000 + 71_000 },
     times: panels.times.map((time) => time + 3_600_000),
   };
-  const page = renderComparison(
-    compareRuns(input('fail', { panels }), input('pass', { panels: later })),
+  const page = printPage(
+    comparisonResult(compareRuns(input('fail', { panels }), input('pass', { panels: later }))),
     await loadAssets(),
   );
   const data = JSON.parse(/id="data">(.*?)<\/script>/s.exec(page)![1]!) as {

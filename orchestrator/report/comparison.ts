@@ -5,11 +5,11 @@ import { describeNodes } from '../model/hosting.ts';
 import { describeFaultRecord, injectionName, plannedInjections, type RunRecord } from '../model/record.ts';
 import { recoveryOf } from '../model/recovery.ts';
 import type { Result } from '../model/verdict.ts';
-import { expectationText, formatObjective } from './criteria_table.ts';
+import { expectationText, formatObjective } from './expectations.ts';
 import { type ReportInput, sortedCriteria } from './input.ts';
-import { type TileValue, tileObjective, tileText, tileValue } from './page/tiles.ts';
 import { hasData, type PanelData } from './panels.ts';
 import { environmentFacts, formatLoad, loadName, setupFacts } from './setup_facts.ts';
+import { type TileValue, tileObjective, tileText, tileValue } from './tiles.ts';
 
 /** A fact with its value in each run. The value is `–` for a run that has none. */
 export interface ComparedText {

@@ -3,9 +3,10 @@ import type { RunRecord } from '../model/record.ts';
 import type { CriterionResult } from '../model/verdict.ts';
 import { collectCriterionCharts } from './criterion_charts.ts';
 import { firingSpans } from './input.ts';
-import { criterionChartData, renderCriterionCharts } from './page/criterion_charts.ts';
 import type { RangeQueries } from './panels.ts';
+import { criterionCharts as chartBlocks } from './result/criterion_charts.ts';
 import { START, syntheticRecord } from './testdata/synthetic.ts';
+import { htmlOf } from './testing/printed.ts';
 
 type Line = readonly [labels: Record<string, string>, value: (offsetMs: number) => number];
 
@@ -31,8 +32,8 @@ async function charted(change: Partial<CriterionResult>, api: RangeQueries, more
   const record = { ...base, ...more, verdict: { ...base.verdict!, criteria: [...passed, criterion] } };
   const criterionCharts = await collectCriterionCharts(api, record, '/nowhere');
   const input = { record, panels: null, load: null, runbooks: new Map(), criterionCharts };
-  const frames = renderCriterionCharts(input, criterion);
-  return { text: frames === false ? '' : frames.text, charts: criterionChartData(input).map(([, chart]) => chart) };
+  const blocks = chartBlocks(input, criterion);
+  return { text: htmlOf(blocks), charts: blocks.flatMap((block) => (block.kind === 'chart' && block.data) || []) };
 }
 
 const firing = [{ from: START + 20_400, to: START + 22_400, labels: {}, peak: 0.4 }];

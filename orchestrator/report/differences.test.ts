@@ -1,18 +1,16 @@
 import { expect, test } from '@jest/globals';
-import { html } from '../../basics/markup.ts';
 import type { Difference } from '../model/differences.ts';
-import { renderMarkdown } from './markdown.ts';
-import { renderDifferences, renderLesserDifferences } from './page/differences.ts';
+import { changesBlock, lesserChangesSections } from './result/changes.ts';
 import { syntheticDifference, withDifferences } from './testdata/differences.ts';
 import { START, syntheticRecord } from './testdata/synthetic.ts';
+import { htmlOf, markdownOf } from './testing/printed.ts';
 
 function reports(differences: readonly Difference[]) {
   const record = withDifferences(syntheticRecord('pass'), differences);
-  const input = { record, panels: null, load: null, runbooks: new Map<string, string>() };
-  return {
-    markdown: renderMarkdown(input),
-    page: html`${renderDifferences(input)}${renderLesserDifferences(input)}`.text,
-  };
+  const folded = lesserChangesSections(record).flatMap(({ title, blocks }) =>
+    title ? `<details>${title}${htmlOf(blocks)}` : [],
+  );
+  return { markdown: markdownOf({ record }), page: htmlOf([changesBlock(record, undefined)]) + folded.join('') };
 }
 
 const withValues = (values: readonly (number | null)[], kind: Difference['kind'] = 'stopped') =>

@@ -7,11 +7,11 @@ import { RequestWriter } from '../inputs/requests/file.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { Kind } from '../model/requests/batch.ts';
 import { RequestTally } from '../model/requests/tally.ts';
-import { readFigures } from './figures.ts';
-import { withFigures } from './page/tiles.ts';
+import { measureLoad } from './figures.ts';
 import type { Panels } from './panels.ts';
 import { collectPerformance, performanceRow } from './performance.ts';
 import { interruptedRecord, syntheticRecord } from './testdata/synthetic.ts';
+import { withFigures } from './tiles.ts';
 
 /** 60 s of load, with the leader dead for 10 s. */
 const record = syntheticRecord('pass');
@@ -36,6 +36,8 @@ const operationLine = (start: number, end: number | null, process = 1) =>
 const trend = { count: 4, med: 2, 'p(95)': 900, 'p(99)': 4000, max: 5000 };
 const rows = async () =>
   (await collectPerformance(record, directory, undefined)).performance!.periods.map(performanceRow);
+
+const readFigures = async (record: RunRecord, folder: string) => (await measureLoad(record, folder, {})).figures;
 
 describe('a history with timed lines', () => {
   test("gives the figures of all k6 processes, and ignores the checkers' lines and a line that was cut off", async () => {
@@ -107,7 +109,11 @@ describe('a history of an older version', () => {
   test('gives the latencies if no operation failed, without those of setup()', async () => {
     writeHistory('0.ndjson', [operationLine(begin - 900, begin, 0), operationLine(begin, begin + 8)]);
     writeSummary({ operations: { count: 4 }, operations_succeeded: { count: 4 }, operation_duration: trend });
-    expect(await readFigures(record, directory)).toMatchObject({ total: 4, availability: 1, latency: { max: 0.007 } });
+    expect(await readFigures(record, directory)).toMatchObject({
+      total: 4,
+      availability: 1,
+      latency: { max: 0.007 },
+    });
   });
 
   test('lacks the operations that failed, so it gives neither availability nor the latency of the whole load', async () => {
@@ -135,7 +141,10 @@ describe('a script without the library', () => {
 
   test('claims no availability where k6 counts no failures', async () => {
     writeSummary({ iterations: { count: 60 }, iteration_duration: trend });
-    expect(await readFigures(record, directory)).toMatchObject({ counted: 'iterations', availability: null });
+    expect(await readFigures(record, directory)).toMatchObject({
+      counted: 'iterations',
+      availability: null,
+    });
   });
 });
 
@@ -162,7 +171,11 @@ describe('the record of the load', () => {
   test('counts gRPC calls, as the progress line does', async () => {
     writeRecord(['iteration', 10, 0], ['grpc', 20, 5]);
     writeSummary({ iterations: { count: 10 } });
-    expect(await readFigures(record, directory)).toMatchObject({ counted: 'requests', total: 20, availability: 0.75 });
+    expect(await readFigures(record, directory)).toMatchObject({
+      counted: 'requests',
+      total: 20,
+      availability: 0.75,
+    });
   });
 });
 

@@ -25,13 +25,6 @@ export interface Figures {
   readonly source: string;
 }
 
-/** Reads the figures of a run, and never rejects. Returns null if it had no load, or nothing of it was counted. */
-export async function readFigures(record: RunRecord, runDirectory: string): Promise<Figures | null> {
-  // After an interruption, do not make the user wait for a long history to be read.
-  const signal = record.interrupted && record.verdict === undefined ? AbortSignal.abort() : undefined;
-  return (await measureLoad(record, runDirectory, { signal })).figures;
-}
-
 interface MeasureOptions {
   /** These callbacks receive each operation and each failed request, so that the history is read only once. */
   readonly take?: (timing: Timing) => void;
@@ -43,7 +36,10 @@ interface MeasureOptions {
 /** This many operations are read even after an abort, since that takes only a moment. */
 const ALWAYS_READ = 100_000;
 
-/** Like {@link readFigures}. `coverage` is null if the history was not read to its end. */
+/**
+ * Never rejects. The figures are null if the run had no load, or nothing of it was counted, and `coverage` is null if
+ * the history was not read to its end.
+ */
 export async function measureLoad(
   record: RunRecord,
   runDirectory: string,

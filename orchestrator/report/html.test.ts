@@ -4,11 +4,10 @@ import { fileURLToPath } from 'node:url';
 import { Script } from 'node:vm';
 import { beforeAll, describe, expect, test } from '@jest/globals';
 import type { CriterionResult } from '../model/verdict.ts';
+import { loadAssets, type PageAssets } from '../print/page/frame.ts';
 import { parseLoadSummary } from '../programs/k6/summary.ts';
 import { loadDashboards } from './dashboards.ts';
-import { renderHtml } from './html.ts';
 import type { ReportInput } from './input.ts';
-import { loadAssets, type PageAssets } from './page/frame.ts';
 import { collectPanels, type Panels, windowOf } from './panels.ts';
 import {
   interruptedRecord,
@@ -19,6 +18,7 @@ import {
   syntheticRecord,
   withVerdict,
 } from './testdata/synthetic.ts';
+import { pageOf } from './testing/printed.ts';
 
 const FILES = ['overview', 'kv', 'faults'].map((name) =>
   fileURLToPath(new URL(`../../grafana/dashboards/${name}.json`, import.meta.url)),
@@ -32,15 +32,15 @@ beforeAll(async () => {
 });
 
 function page(input: Partial<ReportInput> = {}): string {
-  return renderHtml(
+  return pageOf(
     { record: syntheticRecord('fail'), panels, load: parseLoadSummary(K6_SUMMARY), runbooks: RUNBOOKS, ...input },
     assets,
   );
 }
 
 describe("the page's script", () => {
-  test('is what browser/*.ts generates (else: node orchestrator/report/page/generate.ts)', () => {
-    const program = fileURLToPath(new URL('page/generate.ts', import.meta.url));
+  test('is what browser/*.ts generates (else: node orchestrator/print/page/generate.ts)', () => {
+    const program = fileURLToPath(new URL('../print/page/generate.ts', import.meta.url));
     expect(() => execFileSync(process.execPath, [program, '--check'], { stdio: 'pipe' })).not.toThrow();
   });
 
@@ -54,7 +54,7 @@ describe("the page's script", () => {
     const root = fileURLToPath(new URL('../../', import.meta.url));
     execFileSync(
       process.execPath,
-      [`${root}node_modules/typescript/bin/tsc`, '--noEmit', '-p', `${root}orchestrator/report/browser`],
+      [`${root}node_modules/typescript/bin/tsc`, '--noEmit', '-p', `${root}orchestrator/print/browser`],
       { encoding: 'utf8' },
     );
   });

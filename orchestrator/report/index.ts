@@ -1,23 +1,9 @@
-/** Writes and serves the pages of a run. */
+/** Makes the result of a run, writes it in every format, and serves its pages. */
 
-export { describeExample } from './anomaly.ts';
 export { withShortValues } from './checkers.ts';
-export type { ComparedFigure, Comparison } from './comparison.ts';
-export { expectationText } from './criteria_table.ts';
-export { deadEndLines, deadEndsOf, deadEndTitle } from './dead_end.ts';
-export { DIFFERENCES_TITLE, unsaidDifferences } from './differences.ts';
-export { type Figures, readFigures } from './figures.ts';
-export {
-  explainOutcome,
-  loadStart,
-  OUTCOMES,
-  type Outcome,
-  outcomeOf,
-  pausesText,
-  progressText,
-  reportWindow,
-  spanText,
-} from './input.ts';
+export { comparisonResult } from './comparison_result.ts';
+export { expectationText } from './expectations.ts';
+export { loadStart, outcomeOf, progressText, reportWindow } from './input.ts';
 export { noteFault } from './live/faults_by_hand.ts';
 export { LiveView } from './live/run_view.ts';
 export { standingPage } from './live/standing_page.ts';
@@ -30,13 +16,21 @@ export {
   trafficOfLoad,
   trafficOfNodes,
 } from './live/traffic.ts';
-export { CLUES_TITLE, clueLines, similarText } from './logs/clue_text.ts';
 export { serveReport } from './open.ts';
-export { loadAssets, renderFrame } from './page/frame.ts';
-export { renderTable } from './page/table.ts';
-export { readWorst } from './requests/worst.ts';
+export { countsText, gravest, hrefOfRun, overviewHref, overviewOf, suiteResult, writeOverview } from './overview.ts';
+export { similarText } from './result/changes.ts';
+export { stepsOf } from './result/setup.ts';
+export { readResult, writeResult } from './result_files.ts';
 export { environmentFacts, formatLoad, loadName, setupFacts } from './setup_facts.ts';
-export { compareStoredRuns, type MaskedCopy, reportMaskedCopy, reportRun } from './stored_run.ts';
+export {
+  compareStoredRuns,
+  type MaskedCopy,
+  reportMaskedCopy,
+  reportRun,
+  unwrittenResult,
+  writtenResult,
+} from './stored_run.ts';
+export { quotes } from './story/cause.ts';
+export { alertsIfLasting, silenceClause } from './story/paging.ts';
+export { explainOutcome } from './story/story.ts';
 export { dashboardLines } from './team/text.ts';
-export { blindSpots, whatWasTested } from './tested.ts';
-export { describeSlowTraces } from './waterfall.ts';

@@ -1,22 +1,26 @@
-/** The input of a report, and the texts and times that its formats share. */
+/** All that is read of a stored run, and the texts and times that the parts of its result share. */
 
 import { expandTemplate, labelsText } from '../inputs/rules/text.ts';
 import { noVerdictText } from '../model/early_end.ts';
 import { formatOffset } from '../model/format.ts';
-import { type Reason, reasonsOf, withCausesOnce } from '../model/reasons.ts';
+import type { SampledThreshold } from '../model/k6_thresholds.ts';
+import { type Reason, reasonsOf } from '../model/reasons.ts';
 import { loadedMs, type RunRecord } from '../model/record.ts';
 import { union } from '../model/spans.ts';
-import type { CriterionResult, Interval, Result, Span } from '../model/verdict.ts';
+import type { CriterionResult, Interval, Span } from '../model/verdict.ts';
+import type { Outcome } from '../print/document.ts';
 import type { LoadSummary } from '../programs/k6/summary.ts';
 import { compareFindings } from '../verdict/index.ts';
 import type { FailedAttempts } from './attempts.ts';
+import type { CriterionCharts } from './criterion_charts.ts';
 import type { Figures } from './figures.ts';
+import type { RunLogs } from './logs/collect.ts';
 import type { Panels } from './panels.ts';
 import type { Performance } from './performance.ts';
 import type { Reference } from './reference.ts';
 import type { Requests } from './requests/types.ts';
 import type { Review } from './team/types.ts';
-import { passText } from './tested.ts';
+import type { OperationDots } from './timeline/dots.ts';
 
 export interface ReportInput {
   readonly record: RunRecord;
@@ -36,20 +40,13 @@ export interface ReportInput {
   readonly attempts?: readonly FailedAttempts[];
   /** Runbooks by the name of their alert, as Markdown. */
   readonly runbooks: ReadonlyMap<string, string>;
+  /** The script's thresholds, if Gameday has judged them in place of k6. */
+  readonly sampled?: readonly SampledThreshold[] | undefined;
+  /** Null if the run has no history; absent if it was not read. */
+  readonly operations?: OperationDots | null;
+  readonly logs?: RunLogs;
+  readonly criterionCharts?: ReadonlyMap<CriterionResult, CriterionCharts>;
 }
-
-/** The result of a run. It is `none` if an interruption or an error ended the run before it was judged. */
-export type Outcome = Result | 'none';
-
-/** Each outcome has its own word and symbol, so that readers need not rely on colour. */
-export const OUTCOMES: Readonly<
-  Record<Outcome, { readonly word: string; readonly symbol: string; readonly emoji: string }>
-> = {
-  pass: { word: 'PASS', symbol: '✔', emoji: '✅' },
-  fail: { word: 'FAIL', symbol: '✘', emoji: '❌' },
-  inconclusive: { word: 'INCONCLUSIVE', symbol: '?', emoji: '⚠️' },
-  none: { word: 'NO VERDICT', symbol: '–', emoji: '⏹️' },
-};
 
 /** Describes the progress of a run, such as `Load: 0:25 of 1:00`. */
 export function progressText(record: RunRecord, now: number): string {
@@ -93,28 +90,6 @@ export function reasonsOfRun(record: RunRecord): readonly Reason[] {
   ];
   const unsaid = besides.filter(([core]) => !judged.some(({ text }) => text.includes(core)));
   return [...judged, ...unsaid.map(([, text]) => ({ kind: 'run', text, result: 'inconclusive' }) as const)];
-}
-
-/** Returns one sentence that says why the run ended as it did. */
-export function explainOutcome(record: RunRecord): string {
-  const [first] = withCausesOnce(reasonsOfRun(record));
-  if (first !== undefined) return first.text;
-  return record.verdict === undefined ? 'The run has not been judged.' : passText(record);
-}
-
-/**
- * Returns the summary of the alert behind the first reason, if that alert fired and should have been silent. Returns
- * null for a checker's alert, whose reason already names the problem.
- */
-export function alertHeadline(record: RunRecord): string | null {
-  const { criterion } = reasonsOfRun(record)[0] ?? {};
-  if (criterion?.expect !== 'silent' || !/\bfired\b/.test(criterion.reason)) return null;
-  return asSentence(expandSummary(criterion)) || null;
-}
-
-/** Returns the distinct reasons after the first. */
-export function furtherReasons(record: RunRecord): readonly Reason[] {
-  return withCausesOnce(reasonsOfRun(record)).slice(1);
 }
 
 /** Returns the failed criteria, then the inconclusive and the passed ones, each with the most severe first. */
@@ -200,7 +175,7 @@ export function expandSummary(criterion: CriterionResult): string {
   return rest === '' ? summary : `${asSentence(summary)} The same applies to ${rest}.`;
 }
 
-function asSentence(text: string): string {
+export function asSentence(text: string): string {
   return text.trim().replace(/[^.!?]$/, '$&.');
 }
 

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import type { RunRecord } from '../model/record.ts';
-import { renderJunit } from './junit.ts';
 import { interruptedRecord, syntheticRecord, withVerdict } from './testdata/synthetic.ts';
+import { junitOf } from './testing/printed.ts';
 
 /** Elements of junit-10.xsd of Jenkins' xUnit plugin: what each may contain, must have and may have. */
 const SCHEMA: Readonly<Record<string, { children: string[]; required: string[]; optional: string[] }>> = {
@@ -65,7 +65,7 @@ function validate(element: Element): void {
 }
 
 function casesOf(record: RunRecord): Element[] {
-  const root = parse(renderJunit(record));
+  const root = parse(junitOf(record));
   validate(root);
   return (root.children[0] as Element).children.filter((child) => child.name === 'testcase');
 }
@@ -75,7 +75,7 @@ test('an alert that was not judged is skipped', () => {
   const notJudged = [{ alert: 'SlowBurn', reason: 'could not have fired: it needs 1 h' }];
   const judged = { ...record, verdict: { ...record.verdict!, notJudged } };
   expect(casesOf(judged).at(-1)).toMatchObject({ attributes: { name: 'SlowBurn' }, children: [{ name: 'skipped' }] });
-  expect(renderJunit(judged)).toContain('<skipped>could not have fired: it needs 1 h</skipped>');
+  expect(junitOf(judged)).toContain('<skipped>could not have fired: it needs 1 h</skipped>');
 });
 
 test('one case for each criterion: fail is a failure, inconclusive an error', () => {
@@ -96,8 +96,8 @@ test('one case for each criterion: fail is a failure, inconclusive an error', ()
 });
 
 test('totals count what is there', () => {
-  expect(renderJunit(syntheticRecord('fail'))).toContain('tests="5" failures="1" errors="1"');
-  expect(renderJunit(syntheticRecord('pass'))).toContain('tests="3" failures="0" errors="0"');
+  expect(junitOf(syntheticRecord('fail'))).toContain('tests="5" failures="1" errors="1"');
+  expect(junitOf(syntheticRecord('pass'))).toContain('tests="3" failures="0" errors="0"');
 });
 
 const passed = syntheticRecord('pass');
@@ -126,7 +126,7 @@ test.each<[string, RunRecord, string]>([
     'tests="6" failures="0" errors="3"',
   ],
 ])('a run that %s: each reason is a case, and there are failures only when the run failed', (_, record, totals) => {
-  expect(renderJunit(record)).toContain(totals);
+  expect(junitOf(record)).toContain(totals);
   casesOf(record);
 });
 
@@ -140,7 +140,7 @@ test('what XML forbids is replaced, the rest is escaped', () => {
   const record = syntheticRecord('fail');
   const nasty = '\u001b[31m]]> & "quoted" <b> \u0000';
   const criteria = record.verdict?.criteria.map((criterion) => ({ ...criterion, reason: nasty })) ?? [];
-  const xml = renderJunit({ ...record, verdict: { result: 'fail', reasons: [], findings: [], judgedAt: 0, criteria } });
+  const xml = junitOf({ ...record, verdict: { result: 'fail', reasons: [], findings: [], judgedAt: 0, criteria } });
   // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what must not be there.
   expect(xml).not.toMatch(/[\u0000-\u0008\u000b\u000c\u000e-\u001f]/);
   validate(parse(xml));

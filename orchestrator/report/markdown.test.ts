@@ -3,17 +3,16 @@ import { expect, test } from '@jest/globals';
 import { Marked } from 'marked';
 import type { RunRecord } from '../model/record.ts';
 import { withTerms } from '../model/terms.ts';
-import { CRITERIA_COLUMNS } from './criteria_table.ts';
 import { loadDashboards } from './dashboards.ts';
-import { renderMarkdown } from './markdown.ts';
-import { tileText } from './page/tiles.ts';
 import { collectPanels, type PanelData, windowOf } from './panels.ts';
 import { interruptedRecord, START, SyntheticQueries, syntheticRecord, withVerdict } from './testdata/synthetic.ts';
+import { markdownOf } from './testing/printed.ts';
+import { tileText } from './tiles.ts';
 
 const rest = { panels: null, load: null, runbooks: new Map<string, string>() };
 
 test('the failing criterion comes first, under the verdict and its reason', () => {
-  const text = renderMarkdown({ record: syntheticRecord('fail'), ...rest });
+  const text = markdownOf({ record: syntheticRecord('fail'), ...rest });
   expect(text.split('\n')[0]).toBe('### ❌ FAIL: The leader is killed in the middle of a steady load');
   const rows = text.split('\n').filter((line) => line.startsWith('| ') && !line.startsWith('| Result'));
   expect(rows.map((row) => row.split('|')[2]?.trim())).toEqual([
@@ -31,7 +30,7 @@ test('the failing criterion comes first, under the verdict and its reason', () =
 test('what is wrong is said in words, each reason once, and what was met is folded away', () => {
   const failed = syntheticRecord('fail');
   const record = withVerdict(failed, { reasons: [...failed.verdict!.reasons, 'the load never started'] });
-  const text = renderMarkdown({ record, ...rest });
+  const text = markdownOf({ record, ...rest });
   expect(text).toContain('\n**A recovery takes longer than its objective.**\nRecoveryTooSlow: It fired');
   expect(text.split('There is no data for')).toHaveLength(2);
   expect(text).toContain('\n- the load never started\n');
@@ -48,13 +47,13 @@ test('with `judge: recovery`, the service is back when its clients are', () => {
     clientsServedAt: fault.injectedAt! + 9000,
   }));
   const scenario = withTerms({ ...record.scenario, judge: 'recovery' });
-  const text = renderMarkdown({ record: { ...record, scenario, faults }, ...rest });
+  const text = markdownOf({ record: { ...record, scenario, faults }, ...rest });
   expect(text).toContain('recovered 9 s after the heal');
   expect(text).toMatch(/for at most \d+ s/);
 });
 
 test('an interrupted run says so, and claims no recovery that nobody saw', () => {
-  const text = renderMarkdown({ record: interruptedRecord(), ...rest });
+  const text = markdownOf({ record: interruptedRecord(), ...rest });
   expect(text).toContain('+0:25; not all nodes ready again');
   const recovery = {
     title: 'Recovery',
@@ -77,8 +76,8 @@ test('a latency over the whole load says that the faults are in it', async () =>
   const window = windowOf(START, START + 71_000);
   const panels = await collectPanels(await loadDashboards([file]), new SyntheticQueries(), window);
   const record = syntheticRecord('pass');
-  expect(renderMarkdown({ ...rest, record, panels })).toContain('Write p99, faults included **');
-  expect(renderMarkdown({ ...rest, record: { ...record, faults: [] }, panels })).toContain('Write p99 **');
+  expect(markdownOf({ ...rest, record, panels })).toContain('Write p99, faults included **');
+  expect(markdownOf({ ...rest, record: { ...record, faults: [] }, panels })).toContain('Write p99 **');
 });
 
 /** What a reader sees of Markdown, and of that what GitHub would look through for people and issues: text outside of code. */
@@ -113,7 +112,7 @@ const NASTY = [
 test.each(NASTY)('text of a run is shown as it was written, and mentions nobody: %s', (nasty) => {
   const record = syntheticRecord('fail');
   const criteria = record.verdict!.criteria.map((criterion) => ({ ...criterion, alert: nasty, reason: nasty }));
-  const text = renderMarkdown({
+  const text = markdownOf({
     record: {
       ...record,
       scenario: { ...record.scenario, title: nasty },
@@ -130,14 +129,14 @@ test.each(NASTY)('text of a run is shown as it was written, and mentions nobody:
     text
       .split('\n')
       .filter((line) => line.startsWith('| '))
-      .every((line) => line.match(/(?<!\\)\|/g)?.length === CRITERIA_COLUMNS.length + 1),
+      .every((line) => line.match(/(?<!\\)\|/g)?.length === 5),
   ).toBe(true);
 });
 
 test('punctuation is not part of what stands as code, and a name with hyphens can be read in the file itself', () => {
   const record = { ...syntheticRecord('pass'), id: '20260304T03-kv-kill' };
   const error = { code: 'X', message: 'states differ (node 0 52f73d3e06690d74, node 1 fd52e215dbe1ff96).' };
-  const text = renderMarkdown({ record: { ...record, verdict: undefined, error } as unknown as RunRecord, ...rest });
+  const text = markdownOf({ record: { ...record, verdict: undefined, error } as unknown as RunRecord, ...rest });
   expect(text).toContain('(node 0 <code>52f73d3e06690d74</code>, node 1 <code>fd52e215dbe1ff96</code>).');
   expect(text).toContain('run <code>20260304T03-kv-kill</code>');
 });
@@ -148,20 +147,20 @@ test('what a node wrote over several lines, with colours, stays one line', () =>
     interrupted: undefined,
     error: { code: 'X', message: '\u001b[31mred\u001b[0m\r\nmore' },
   };
-  expect(shown(renderMarkdown({ record: record as unknown as RunRecord, ...rest })).all).toContain('failed: red\n');
+  expect(shown(markdownOf({ record: record as unknown as RunRecord, ...rest })).all).toContain('failed: red\n');
 });
 
 test('what nodes logged is code, whatever is in it', () => {
   const line = '```\n@somebody </details> #12 | <b>';
   const clues = [{ at: 0, source: 'node 1', file: 'logs/node_1.log', line: 1, text: line, count: 1 }];
-  const { all, linkable } = shown(renderMarkdown({ record: { ...syntheticRecord('fail'), clues }, ...rest }));
+  const { all, linkable } = shown(markdownOf({ record: { ...syntheticRecord('fail'), clues }, ...rest }));
   expect(all).toContain(line);
   expect(linkable).not.toMatch(/@\w|#\d/);
 });
 
 test('has the command that repeats the run', () => {
   const record = { ...syntheticRecord('fail'), repeat: 'gameday run smoke --seed 42' };
-  const text = renderMarkdown({ record, panels: null, load: null, runbooks: new Map() });
+  const text = markdownOf({ record, panels: null, load: null, runbooks: new Map() });
   expect(text).toContain('\n    gameday run smoke --seed 42\n');
 });
 
@@ -172,7 +171,7 @@ test('repetitions that the run did not reach share a line, but one with an error
     injection,
     ...(injection === 1 && { error: 'no leader' }),
   }));
-  const lines = renderMarkdown({ record: { ...syntheticRecord('fail'), faults }, ...rest }).split('\n');
+  const lines = markdownOf({ record: { ...syntheticRecord('fail'), faults }, ...rest }).split('\n');
   expect(lines.filter((line) => line.startsWith('- kills'))).toEqual([
     '- kills-1: kill leader was not injected: no leader',
     '- kills-2 to kills-4: kill leader was not injected',

@@ -24,6 +24,7 @@ export function reportOptions({ directory, root, program, record }: ReportedRun)
     program,
     runDirectory: directory.path,
     dashboards: dashboards(root, record, own.dashboards),
+    requests: { dashboard: requestsDashboard(root) },
     // Without a dashboard of the system, the report draws a panel for each metric.
     ownMetricsOf: record.observed === undefined && own.dashboards.length > 0 ? undefined : record.system,
     // The system's runbooks take precedence over the shared ones.

@@ -5,7 +5,8 @@ import { expect, test } from '@jest/globals';
 import { temporaryFolder } from '../../basics/testing/folders.ts';
 import { findPage } from '../inputs/pages.ts';
 import { PROJECT_ROOT } from '../inputs/project.ts';
-import { loadRunbooks, renderRunbook } from './runbooks.ts';
+import { renderRunbook } from '../print/page/runbook.ts';
+import { loadRunbooks } from './runbooks.ts';
 
 const outside = temporaryFolder();
 const home = join(outside, 'repository/shop');

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { renderRunbook } from './runbooks.ts';
+import { renderRunbook } from '../print/page/runbook.ts';
 
 /** All that is left of `<` when the tags that Markdown itself makes are taken out. */
 function foreignTags(markdown: string): string[] {

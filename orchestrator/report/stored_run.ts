@@ -1,10 +1,19 @@
 /** Writes the reports of a stored run or of its masked copy, or its comparison with another run. */
 
-import type { RunRecord } from '../model/record.ts';
+import { basename, join } from 'node:path';
+import { mask } from '../../basics/secrets/mask.ts';
+import { replaceFile } from '../files/replace_file.ts';
+import { comparisonFile, type RunRecord } from '../model/record.ts';
+import type { ResultDocument } from '../print/document.ts';
+import { loadAssets } from '../print/page/frame.ts';
+import { printPage } from '../print/page/page.ts';
 import { openRunSeries, type SeriesAccess } from '../programs/prometheus/stored.ts';
 import { type Comparison, compareRuns } from './comparison.ts';
+import { comparisonResult } from './comparison_result.ts';
+import { resultOfRun } from './result/run.ts';
+import { readResult } from './result_files.ts';
 import { type ReportedRun, reportOptions, requestsDashboard } from './run_options.ts';
-import { collectInput, type ReportOptions, type WrittenReports, writeComparison, writeReports } from './write.ts';
+import { collectInput, type ReportOptions, type WrittenReports, writeReports } from './write.ts';
 
 type StoredRun = ReportedRun & SeriesAccess & { readonly onProgress: (what: string) => void };
 
@@ -21,11 +30,25 @@ export async function reportRun(run: StoredRun): Promise<Pick<WrittenReports, 'c
   return { clues, dashboards };
 }
 
+/** Returns the result that the reports of a run have printed, or else makes one without its series. */
+export async function writtenResult(run: ReportedRun): Promise<ResultDocument> {
+  return readResult(run.directory.path) ?? unwrittenResult(run);
+}
+
+/** Makes the result of a run without its series, and writes nothing. */
+export async function unwrittenResult(run: ReportedRun): Promise<ResultDocument> {
+  // After an interruption, do not make the user wait for a long history to be read.
+  const signal = run.record.interrupted && run.record.verdict === undefined ? AbortSignal.abort() : undefined;
+  return resultOfRun(mask(await collectInput({ ...reportOptions(run), signal })));
+}
+
 /** Returns the differences between two runs, and the path of the comparison page in the directory of `a`. */
 export async function compareStoredRuns(a: StoredRun, b: StoredRun): Promise<Comparison & { readonly page: string }> {
   a.onProgress('comparing the stored series');
   const comparison = compareRuns(await withSeries(a, collectInput), await withSeries(b, collectInput));
-  return { ...comparison, page: await writeComparison(comparison, a.directory.path) };
+  const page = join(a.directory.path, comparisonFile(basename(b.record.id)));
+  replaceFile(page, printPage(comparisonResult(mask(comparison)), await loadAssets()));
+  return { ...comparison, page };
 }
 
 async function withSeries<T>(run: StoredRun, work: (options: ReportOptions) => Promise<T>): Promise<T> {

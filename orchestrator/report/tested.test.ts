@@ -1,9 +1,9 @@
 import { expect, test } from '@jest/globals';
 import type { Evidence } from '../model/evidence.ts';
 import type { RunRecord } from '../model/record.ts';
-import { renderMarkdown } from './markdown.ts';
 import { syntheticRecord } from './testdata/synthetic.ts';
-import { passText, whatWasTested } from './tested.ts';
+import { checkedText, metText, whatWasTested } from './tested.ts';
+import { markdownOf } from './testing/printed.ts';
 
 const found = (kind: Evidence['kind'], text: string): Evidence => ({
   kind,
@@ -33,14 +33,13 @@ test('evidence that says nothing is left out', () => {
 });
 
 test('a pass names its faults and counts its blind spots', () => {
-  expect(passText(record)).toMatch(
-    /^All 3 criteria were met, with 1 fault injected \(kill\)\. 1 alert was not judged\.$/,
-  );
-  expect(passText({ ...passed, faults: [] })).toBe('All 3 criteria were met, with no faults injected.');
+  expect(metText(record)).toBe('All 3 criteria were met, with 1 fault injected (kill).');
+  expect(checkedText(record)).toBe('1 alert was not judged.');
+  expect(metText({ ...passed, faults: [] })).toBe('All 3 criteria were met, with no faults injected.');
 });
 
 test('a report lists blind spots, but no alert that does not apply', () => {
-  const text = renderMarkdown({ record, panels: null, load: null, runbooks: new Map() });
+  const text = markdownOf({ record, panels: null, load: null, runbooks: new Map() });
   expect(text).toContain('- SlowBurn: it needs 1 h');
   expect(text).not.toContain('MessageLost');
 });

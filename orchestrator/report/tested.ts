@@ -1,4 +1,4 @@
-/** Says what a run has tested, for the terminal and both reports. What does not apply to it stays in `run.json`. */
+/** Says what a run has tested. What does not apply to it stays in `run.json`. */
 
 import { counted } from '../../basics/counted.ts';
 import { type Evidence, isPlaceholder } from '../model/evidence.ts';
@@ -19,18 +19,21 @@ export function whatWasTested(record: RunRecord): Evidence[] {
     .filter(({ findings }) => findings.length > 0);
 }
 
-/** Sums up a run that passed: its criteria, faults, checkers and blind spots. */
-export function passText(record: RunRecord): string {
-  const { verdict, faults } = record;
+/** Sums up a run that passed by its criteria and faults. */
+export function metText({ verdict, faults }: RunRecord): string {
   const injected = faults.filter(({ injectedAt }) => injectedAt !== undefined);
   const kinds = [...new Set(injected.map(({ kind }) => kind))].join(', ');
   const under =
     injected.length === 0 ? 'no faults injected' : `${counted(injected.length, 'fault')} injected (${kinds})`;
-  const sentences = [`${metText(verdict?.criteria.length ?? 0)}, with ${under}.`];
+  return `${criteriaText(verdict?.criteria.length ?? 0)}, with ${under}.`;
+}
+
+/** Names the checkers that passed, and counts the blind spots. It is empty if there are neither. */
+export function checkedText(record: RunRecord): string {
   const passed = passedCheckers(record);
-  if (passed.length > 0) sentences.push(`Checkers passed: ${passed.join(', ')}.`);
   const { alerts, sentence } = blindSpots(record);
-  return [...sentences, ...(alerts.length > 0 ? [sentence] : [])].join(' ');
+  const checkers = passed.length === 0 ? [] : [`Checkers passed: ${passed.join(', ')}.`];
+  return [...checkers, ...(alerts.length > 0 ? [sentence] : [])].join(' ');
 }
 
 /** Returns the alerts that apply to the run but were not judged, with a heading, a sentence and a few words on them. */
@@ -43,7 +46,7 @@ export function blindSpots({ verdict, scenario }: RunRecord) {
   return { alerts, title, sentence, words: verdict?.criteria.length ? `${alerts.length} not judged` : title };
 }
 
-function metText(criteria: number): string {
+function criteriaText(criteria: number): string {
   if (criteria === 0) return "The run passed on k6's results alone";
   if (criteria === 1) return 'The only criterion was met';
   return `${criteria === 2 ? 'Both' : `All ${criteria}`} criteria were met`;

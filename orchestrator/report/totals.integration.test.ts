@@ -11,8 +11,8 @@ import { store } from '../programs/prometheus/write_series.ts';
 import { startJudge } from '../testing/prometheus.ts';
 import { AttemptTally } from './attempts.ts';
 import { loadDashboards } from './dashboards.ts';
-import { tileValue } from './page/tiles.ts';
 import { collectPanels, windowOf } from './panels.ts';
+import { tileValue } from './tiles.ts';
 
 let prometheus: Prometheus;
 const to = Math.floor(Date.now() / 1000) * 1000;

@@ -13,7 +13,7 @@ const DASHBOARDS = ['overview', 'kv', 'faults'].map((name) =>
 
 const directory = folderForEachTest();
 
-test('writes the three reports and nothing else', async () => {
+test('writes the result in its formats and nothing else', async () => {
   await writeFile(path.join(directory, 'k6-summary.json'), K6_SUMMARY);
   await writeFile(path.join(directory, 'RecoveryTooSlow.md'), '# RecoveryTooSlow\n\nRead me at night.\n');
   const written = await writeReports({
@@ -30,6 +30,7 @@ test('writes the three reports and nothing else', async () => {
     'k6-summary.json',
     'report.html',
     'report.md',
+    'result.json',
   ]);
   const html = await readFile(written.html, 'utf8');
   expect(html).toContain('Read me at night.');

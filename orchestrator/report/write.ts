@@ -6,26 +6,18 @@
 import path from 'node:path';
 import { messageOf } from '../../basics/message_of.ts';
 import { mask } from '../../basics/secrets/mask.ts';
-import { replaceFile } from '../files/replace_file.ts';
 import type { PushQueries } from '../inputs/requests/pushed.ts';
-import { comparisonFile, RUN_FILES, type RunRecord } from '../model/record.ts';
+import { RUN_FILES, type RunRecord } from '../model/record.ts';
 import { readLoadSummary, withUnansweredCrossed } from '../programs/k6/summary.ts';
+import { readSampledThresholds } from '../verdict/index.ts';
 import { withShortValues } from './checkers.ts';
-import type { Comparison } from './comparison.ts';
 import { collectCriterionCharts } from './criterion_charts.ts';
 import { type DashboardModel, loadDashboards, type PanelModel } from './dashboards.ts';
-import { renderHtml } from './html.ts';
 import { type ReportInput, reportWindow } from './input.ts';
 import type { QueryWindow } from './interpolate.ts';
-import { renderJunit } from './junit.ts';
 import { collectLogs } from './logs/collect.ts';
 import { findFailureTimes } from './logs/failure_times.ts';
-import { renderMarkdown } from './markdown.ts';
 import { collectOwnMetrics } from './own_metrics.ts';
-import { renderComparison } from './page/comparison.ts';
-import { loadAssets } from './page/frame.ts';
-import type { PageInput } from './page/input.ts';
-import { withFigures } from './page/tiles.ts';
 import {
   byNode,
   collectPanels,
@@ -38,9 +30,13 @@ import {
 import { collectPerformance } from './performance.ts';
 import { loadReference, type Reference } from './reference.ts';
 import { withRequests } from './requests/collect.ts';
+import type { Worst } from './requests/types.ts';
+import { resultOfRun } from './result/run.ts';
+import { writeMaskedResult } from './result_files.ts';
 import { loadRunbooks } from './runbooks.ts';
 import type { Lookups } from './team/budget.ts';
 import { remarksOf, reviewDashboards } from './team/review.ts';
+import { withFigures } from './tiles.ts';
 import { readOperationDots } from './timeline/dots.ts';
 
 export interface ReportOptions {
@@ -56,7 +52,7 @@ export interface ReportOptions {
    */
   readonly dashboards: readonly string[];
   /** Where the requests of a plain script are read, and the dashboard that defines their charts. */
-  readonly requests?: { readonly api: PushQueries; readonly dashboard: string };
+  readonly requests?: { readonly api?: PushQueries; readonly dashboard: string };
   /** The job whose metrics are drawn without a dashboard. */
   readonly ownMetricsOf?: string;
   /**
@@ -74,10 +70,11 @@ export interface ReportOptions {
 }
 
 export interface WrittenReports {
-  /** This field and the next two are absolute paths. */
+  /** This field and the next are absolute paths. */
   readonly html: string;
   readonly markdown: string;
-  readonly junit: string;
+  /** The routes and checks of a plain script that did worst. */
+  readonly worst: readonly Worst[];
   readonly clues: RunRecord['clues'];
   readonly dashboards: RunRecord['dashboards'];
   /** A sentence for each thing that could not be included in the reports. */
@@ -183,7 +180,7 @@ export async function collectInput(options: ReportOptions, problems: string[] = 
   );
   const { panels, review } = await queryPanels(options, problems);
   const checkers = record.checkers && { checkers: withShortValues(record.checkers, record.id) };
-  return {
+  const input = {
     record: { ...record, ...checkers },
     program,
     panels: withFigures(panels, figures, record),
@@ -197,10 +194,13 @@ export async function collectInput(options: ReportOptions, problems: string[] = 
     ),
     reference: await readReference(options.reference, problems),
     runbooks: await readRunbooks(options),
+    sampled: readSampledThresholds(runDirectory),
   };
+  return withRequests(input, options, problems);
 }
 
-async function collectPageInput(input: ReportInput, options: ReportOptions, problems: string[]): Promise<PageInput> {
+/** Adds what only the page draws, and the clues. All of it is masked. */
+async function withPageInput(input: ReportInput, options: ReportOptions, problems: string[]): Promise<ReportInput> {
   const { record } = input;
   const { runDirectory, prometheus, signal } = options;
   const times = findFailureTimes(record, input.requests?.badTimes);
@@ -214,27 +214,19 @@ async function collectPageInput(input: ReportInput, options: ReportOptions, prob
   return { ...mask({ ...input, record: { ...record, clues: logs.clues }, criterionCharts }), logs, operations };
 }
 
-/** Writes the three reports. It rejects only when the run directory cannot be written. */
+/** Writes the result in every format. It rejects only when the run directory cannot be written. */
 export async function writeReports(options: ReportOptions): Promise<WrittenReports> {
-  const { record, runDirectory } = options;
   const problems: string[] = [];
-  const collected = await withRequests(await collectInput(options, problems), options, problems);
-  const input = await collectPageInput(collected, options, problems);
-  const files = {
-    html: path.join(runDirectory, RUN_FILES.reportHtml),
-    markdown: path.join(runDirectory, RUN_FILES.reportMarkdown),
-    junit: path.join(runDirectory, RUN_FILES.junit),
+  const input = await withPageInput(await collectInput(options, problems), options, problems);
+  const { record, review, requests } = input;
+  const html = await writeMaskedResult(options.runDirectory, resultOfRun(input));
+  const markdown = path.join(options.runDirectory, RUN_FILES.reportMarkdown);
+  return {
+    html,
+    markdown,
+    clues: record.clues,
+    dashboards: review && remarksOf(review),
+    worst: requests?.worst ?? [],
+    problems,
   };
-  replaceFile(files.junit, renderJunit(mask(record)));
-  replaceFile(files.markdown, renderMarkdown(input));
-  replaceFile(files.html, renderHtml(input, await loadAssets()));
-  const { review } = input;
-  return { ...files, clues: input.record.clues, dashboards: review && remarksOf(review), problems };
-}
-
-/** Writes a page with two runs side by side into the directory of the first, and returns its absolute path. */
-export async function writeComparison(comparison: Comparison, runDirectory: string): Promise<string> {
-  const file = path.join(runDirectory, comparisonFile(path.basename(comparison.b.record.id)));
-  replaceFile(file, renderComparison(mask(comparison), await loadAssets()));
-  return file;
 }

@@ -23,7 +23,7 @@ import { supports } from '../model/capabilities.ts';
 import { lackOfCores } from '../model/cores.ts';
 import { errorRecord, interruptedBy } from '../model/error.ts';
 import { upgradedValues } from '../model/upgrades.ts';
-import { LiveView, reportRun } from '../report/index.ts';
+import { LiveView, overviewHref, reportRun } from '../report/index.ts';
 import { judgeRun } from '../verdict/index.ts';
 import type { Backend, Source, StoredRun } from './backend.ts';
 import type { EarlyEndOptions } from './early_end.ts';
@@ -48,6 +48,8 @@ export interface ConductOptions extends RunOptions, PlannedRun, EarlyEndOptions 
   readonly repeat?: string;
   /** See `StageInput.program`. */
   readonly program?: string;
+  /** Set if the command writes a page with all of its runs, to which the report then links. */
+  readonly hasOverview?: boolean;
   /** Skips the reports, for a caller that only needs the verdict. */
   readonly withoutReport?: boolean;
 }
@@ -66,10 +68,11 @@ export async function conduct(options: ConductOptions): Promise<StoredRun> {
   const directory = killedRun
     ? { id: killedRun.record.id, path: killedRun.path }
     : directories.create(loaded.scenario.id, startedAt, options.keep);
+  const overview = options.hasOverview ? overviewHref(directories.ofCommand()[0] ?? directory.path) : undefined;
   // The stored record has masks in place of the scenario's secrets.
   const record = killedRun
     ? { ...killedRun.record, scenario: loaded.scenario }
-    : newRecord(directory, { ...options, manifestFile: systems.manifestFile }, startedAt);
+    : newRecord(directory, { ...options, overview, manifestFile: systems.manifestFile }, startedAt);
   const isLive = supports(backend, 'live');
   let view: LiveView | undefined;
   const emit = (event: RunEvent) => {

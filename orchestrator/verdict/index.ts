@@ -8,6 +8,7 @@ export { lookAfterFault, readWatched } from './differences/find.ts';
 export { outlookOf, SECONDS_TO_TELL } from './differences/growth.ts';
 export { judgeFiring, reportsLastingDamage } from './expectation.ts';
 export { judgeRun } from './judge.ts';
+export { readSampledThresholds } from './k6_output.ts';
 export { judgedExpression, materialise } from './materialise.ts';
 export { withFindings } from './older_verdict.ts';
 export { canFail } from './thresholds.ts';

@@ -63,8 +63,8 @@ function incomplete(summary: LoadSummary): number {
 }
 
 async function readOwnChecks(runDirectory: string): Promise<Pick<K6Output, 'sampled' | 'marks'>> {
-  const sampled = parseJson<SampledThreshold[]>(textOrEmpty(join(runDirectory, RUN_FILES.thresholds)));
-  if (!Array.isArray(sampled)) return {};
+  const sampled = readSampledThresholds(runDirectory);
+  if (sampled === undefined) return {};
   const directory = join(runDirectory, RUN_FILES.logs);
   const marks = [];
   for (const file of await matchingFiles(directory, LOG))
@@ -101,4 +101,10 @@ async function readLogs(logFiles: readonly string[]): Promise<Omit<K6Output, 'su
     }
   }
   return { thrown, exception, redirectLoops };
+}
+
+/** Returns the script's thresholds of a run with `judge: recovery`; undefined for any other run. */
+export function readSampledThresholds(runDirectory: string): SampledThreshold[] | undefined {
+  const sampled = parseJson<SampledThreshold[]>(textOrEmpty(join(runDirectory, RUN_FILES.thresholds)));
+  return Array.isArray(sampled) ? sampled : undefined;
 }

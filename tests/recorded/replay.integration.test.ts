@@ -33,7 +33,7 @@ test('dependencies', async () => {
   const runs = await Promise.all(folder.ids.map((id) => replayRun(folder.path, id)));
   const records = runs.map(({ record }) => record);
   assertIntended(DEPENDENCIES, records);
-  expectGolden(name, replayRows(records, ['DatabaseAway']));
+  expectGolden(name, replayRows(runs));
   for (const { record, outputs } of runs) expectGolden(`${name}/${record.faults[0]!.name}`, outputs);
 });
 

@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { pathOf } from '../../grafana/generate.ts';
-import type { PageData } from '../../orchestrator/report/page/data.ts';
+import type { PageData } from '../../orchestrator/print/page/data.ts';
 import { Playground, root } from '../../orchestrator/testing/cli.ts';
 import { Grafana, readDashboard } from '../dashboards/testing/grafana.ts';
 import { area, linesOf } from '../dashboards/testing/stage.ts';

@@ -5,7 +5,7 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
 import { until } from '../../basics/until.ts';
-import type { LiveCharts, LiveState } from '../../orchestrator/report/live/data.ts';
+import type { LiveCharts, LiveState } from '../../orchestrator/print/live_data.ts';
 import { nextState } from '../../orchestrator/report/live/testing/viewer.ts';
 import { Playground, portForUp } from '../../orchestrator/testing/cli.ts';
 

@@ -5,12 +5,12 @@ import { messageOf } from '../../../basics/message_of.ts';
 import { LEADER, rivalsText } from '../../model/bridge.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { isSharded, rivalsIn, shardRolesText } from '../../model/shards.ts';
+import { headedColumns } from '../../print/columns.ts';
 import { readStatus, type SystemStatus } from '../../standing/index.ts';
 import { systemsSeen } from '../cli/cluster_choice.ts';
 import { standingClusters } from '../cli/clusters_seen.ts';
 import { type Context, commandFor, note, print, printJson } from '../cli/context.ts';
 import { oneSystem } from '../cli/system_choice.ts';
-import { headedColumns } from '../cli/terminal.ts';
 import { replacementHint } from './running.ts';
 
 export async function statusCommand(

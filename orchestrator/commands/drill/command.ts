@@ -7,13 +7,13 @@ import { type DrillResults, Drills, type ExpectedRun } from '../../drill/index.t
 import { formatDuration } from '../../model/duration.ts';
 import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
+import { columns, headedColumns } from '../../print/columns.ts';
 import { scenarioOfChild } from '../../run/index.ts';
 import { chooseBackend } from '../cli/backend_choice.ts';
 import { type Context, note, print, printJson, programName } from '../cli/context.ts';
 import { exitCodeOfRun, worstExitCode } from '../cli/exit_code.ts';
 import type { SetFlags } from '../cli/flags.ts';
 import type { SystemFlags } from '../cli/system_choice.ts';
-import { columns, headedColumns } from '../cli/terminal.ts';
 import { createEngine } from '../run/engine.ts';
 import { drillTable, otherFailures } from './table.ts';
 

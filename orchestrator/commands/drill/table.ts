@@ -3,8 +3,9 @@
 import { type DrillOutcome, oneLine, stepSentence } from '../../drill/index.ts';
 import { formatDuration } from '../../model/duration.ts';
 import type { RunRecord } from '../../model/record.ts';
-import { type Colors, headedColumns, resultPaints } from '../cli/terminal.ts';
-import { SYMBOL } from '../run/verdict_table.ts';
+import { headedColumns, resultPaints } from '../../print/columns.ts';
+import { OUTCOMES } from '../../print/document.ts';
+import type { Colors } from '../cli/terminal.ts';
 
 const HEAD = ['alert', 'fault', 'expected', 'fired after', 'resolved after', 'without fault'];
 
@@ -22,7 +23,7 @@ export function drillTable(outcomes: readonly DrillOutcome[], colors: Colors): s
     outcome.healthy === null ? 'not run' : outcome.healthy === 'pass' ? 'silent' : outcome.healthy,
     ...(isPaged ? [notified(outcome)] : []),
     ...(hasRunbooks ? [runbookText(outcome)] : []),
-    `${SYMBOL[outcome.result]} ${outcome.result}`,
+    `${OUTCOMES[outcome.result].symbol} ${outcome.result}`,
   ]);
   const table = headedColumns([head, ...rows], colors, (cell, column, row) =>
     column === head.length - 1 ? paints[outcomes[row - 1]!.result](cell) : cell,

@@ -16,6 +16,7 @@ import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { FAULT_KINDS, FAULTS, PARAMETER_NAMES, type ParameterName, POINT_PARAMETERS } from '../../model/fault_kinds.ts';
 import { describeParameters, type FaultPlan } from '../../model/scenario.ts';
 import { durationLiteral } from '../../model/units.ts';
+import { columns } from '../../print/columns.ts';
 import { ToxiproxyApi } from '../../programs/toxiproxy.ts';
 import { noteFault } from '../../report/index.ts';
 import type { AttachedCluster } from '../../standing/index.ts';
@@ -23,7 +24,6 @@ import { standingSystem } from '../cli/cluster_choice.ts';
 import { standingClusters } from '../cli/clusters_seen.ts';
 import { type Context, commandFor, note, print, printJson, programName } from '../cli/context.ts';
 import type { SystemFlags } from '../cli/system_choice.ts';
-import { columns } from '../cli/terminal.ts';
 import { notRunningError } from '../cluster/running.ts';
 
 export type InjectFlags = SystemFlags & { readonly for?: string } & Readonly<Partial<Record<ParameterName, string>>>;

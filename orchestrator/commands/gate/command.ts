@@ -13,13 +13,13 @@ import {
 } from '../../gate/index.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { RUN_FILES } from '../../model/record.ts';
+import { headedColumns, resultPaints } from '../../print/columns.ts';
 import { hostOf } from '../cli/backend_choice.ts';
 import { type Context, note, pathWord, print, printJson } from '../cli/context.ts';
 import { errorDocument } from '../cli/error_document.ts';
 import { worstExitCode } from '../cli/exit_code.ts';
 import { remoteWriteOf } from '../cli/remote_write.ts';
 import { contextOf } from '../cli/system_choice.ts';
-import { headedColumns, resultPaints } from '../cli/terminal.ts';
 import { createEngine } from '../run/engine.ts';
 
 /** The flags that change the measurement are in `GateOptions`. These change only the output and the exit code, or need parsing. */

@@ -2,8 +2,8 @@
 import { join } from 'node:path';
 import { createHome, type InitOptions, type Summary } from '../../init/index.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
+import { columns } from '../../print/columns.ts';
 import { type Context, commandOn, MANIFEST, pathWord, print } from '../cli/context.ts';
-import { columns } from '../cli/terminal.ts';
 
 export async function initCommand(context: Context, word: string, flags: InitOptions): Promise<ExitCode> {
   const { workingDirectory, systems, terminal } = context;

@@ -9,8 +9,10 @@ import { traceShare } from '../../load/trace_share.ts';
 import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { RUN_FILES } from '../../model/record.ts';
+import type { ResultDocument } from '../../print/document.ts';
 import { isInNamespaces } from '../../programs/namespaces/own.ts';
 import { findLeftovers } from '../../programs/process/leftovers.ts';
+import { suiteResult, writeOverview, writtenResult } from '../../report/index.ts';
 import {
   conductEach,
   hasFailed,
@@ -23,12 +25,15 @@ import { chooseBackend } from '../cli/backend_choice.ts';
 import { type Context, note, printJson, programName } from '../cli/context.ts';
 import { exitCodeOfRun, worstExitCode } from '../cli/exit_code.ts';
 import { remoteWriteOf } from '../cli/remote_write.ts';
+import { printResult, reportStep } from '../cli/result.ts';
 import { withScriptScenarios } from '../cli/script_scenarios.ts';
 import { manifestHere } from '../cli/system_choice.ts';
-import { widthOf } from '../cli/terminal.ts';
 import { viewerHost, withRun } from '../runs/stored_run.ts';
-import { type EndedRun, nextSteps, resultText, suiteTable, withFigures } from './ending.ts';
 import { createEngine, type RunFlags } from './engine.ts';
+
+interface EndedRun extends StoredRun {
+  readonly result: ResultDocument;
+}
 
 /** Runs the default scenario of one system, or of every system. */
 export async function startCommand(context: Context, system: string | undefined, flags: RunFlags): Promise<ExitCode> {
@@ -69,13 +74,14 @@ export async function runCommand(called: Context, named: readonly string[], give
     flags.observe && !isInNamespaces() ? await RunObserver.start(viewerHost(context), plans) : undefined;
   const runAndShow = async (plan: PlannedRun) => {
     const share = flags.traces ?? traceShare(plan.loaded.scenario.load);
-    const result = await engine.run(plan, { observer, remoteWrite, traceShare: share });
+    const result = await engine.run(plan, { observer, remoteWrite, traceShare: share, hasOverview: found.length > 1 });
     return showResult(context, result, flags);
   };
   const isLast = (run: StoredRun) => flags.failFast === true && hasFailed(run);
   const results = await conductEach(engine, plans, { remoteWrite, observer }, runAndShow, isLast);
   const skipped = plans.length - results.length;
   if (skipped > 0) note(context, `\n${counted(skipped, 'scenario')} of ${plans.length} did not run`);
+  if (found.length > 1 && results.length > 0) await showSuite(context, results, flags);
   const exitCode = conclude(context, results, flags);
   if (observer !== undefined) await keepObserving(context, observer, results, flags);
   return exitCode;
@@ -103,16 +109,20 @@ async function keepObserving(
   }
 }
 
-/** Prints the summary of all runs, and returns the worst exit code. */
+async function showSuite(context: Context, runs: readonly EndedRun[], flags: RunFlags): Promise<void> {
+  const suite = suiteResult(runs.map(({ result }) => result));
+  const page = await writeOverview(context.directories.ofCommand(), suite);
+  if (runs.length > 1) printResult(context, { ...suite, steps: [reportStep(context, page!)] }, flags);
+}
+
+/** Prints the document of `--json`, and returns the worst exit code. */
 export function conclude(
   context: Context,
-  results: readonly EndedRun[],
+  results: readonly StoredRun[],
   flags: Pick<RunFlags, 'json' | 'inconclusive'>,
 ): ExitCode {
   const codes = results.map(({ record }) => exitCodeOfRun(record, flags.inconclusive === 'warn'));
   const exitCode = worstExitCode(codes, context.signals.signal);
-  const { stream, ...page } = outputPage(context, flags);
-  if (results.length > 1) stream.write(`\n${suiteTable(context, results, page)}\n`);
   if (flags.json)
     printJson(context, { exitCode, runs: results.map((result, index) => summary(result, codes[index]!)) });
   return exitCode;
@@ -124,18 +134,16 @@ async function chosenDefaultScenario({ systems }: Context, word: string | undefi
   return [(await systems.manifest(name)).defaultScenario];
 }
 
-/** Prints the end of a run, and returns the run with its figures. */
+/** Prints the end of a run, and returns the run with its result. */
 export async function showResult(context: Context, run: StoredRun, flags: Pick<RunFlags, 'json'>): Promise<EndedRun> {
-  const ended = await withFigures(run);
-  const { stream, ...page } = outputPage(context, flags);
-  stream.write(`\n${resultText(context, ended, page)}\n\n${nextSteps(context, ended)}\n`);
-  return ended;
+  const result = await resultOf(context, run);
+  const steps = [reportStep(context, join(run.directory.path, RUN_FILES.reportHtml)), ...(result.steps ?? [])];
+  printResult(context, { ...result, steps }, flags);
+  return { ...run, result };
 }
 
-/** Chooses the stream for the text that people read. With `--json` it is stderr, so that the log of a CI job has it. */
-export function outputPage({ terminal }: Context, { json }: Pick<RunFlags, 'json'>) {
-  const stream = json ? terminal.stderr : terminal.stdout;
-  return { stream, width: widthOf(stream), colors: json ? terminal.errColors : terminal.outColors };
+export function resultOf(context: Context, run: StoredRun): Promise<ResultDocument> {
+  return writtenResult({ ...run, root: context.root, program: programName(context) });
 }
 
 export function summary({ record, directory }: StoredRun, exitCode: ExitCode) {

@@ -4,7 +4,8 @@
  */
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { decoded, findPage, isRelative } from '../../inputs/pages.ts';
+import { isRelative } from '../../../basics/relative_link.ts';
+import { decoded, findPage } from '../../inputs/pages.ts';
 import { PROJECT_ROOT } from '../../inputs/project.ts';
 import { RUN_FILES } from '../../model/record.ts';
 

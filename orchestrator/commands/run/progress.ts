@@ -16,8 +16,10 @@ import { describeFaultRecord, type FaultRecord, injectionName, type RunRecord } 
 import { heldText, outagesOf, recoveryOf } from '../../model/recovery.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import { durationLiteral } from '../../model/units.ts';
-import { describeExample, firingName, withShortValues } from '../../report/index.ts';
-import { shorten, type Terminal, widthOf } from '../cli/terminal.ts';
+import { describeExample } from '../../print/anomaly.ts';
+import { shorten } from '../../print/columns.ts';
+import { firingName, withShortValues } from '../../report/index.ts';
+import { type Terminal, widthOf } from '../cli/terminal.ts';
 import { linkLines, type PagedRun } from './page_links.ts';
 
 /** Without a terminal, the interval between two lines about the load. */

@@ -4,9 +4,10 @@ import { isLocked, type RunDirectory, readRecord } from '../../context/directory
 import { formatDuration } from '../../model/duration.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import type { Result } from '../../model/verdict.ts';
+import { columns, headedColumns, resultPaints } from '../../print/columns.ts';
 import { type Context, note, print, printJson, programName } from '../cli/context.ts';
 import { contextOf, isChosen, type SystemFlags } from '../cli/system_choice.ts';
-import { columns, headedColumns, resultPaints, widthOf } from '../cli/terminal.ts';
+import { widthOf } from '../cli/terminal.ts';
 
 /** The state `none` means that the run was interrupted or could not run, and has no verdict. */
 type State = Result | 'running' | 'none' | 'unreadable';

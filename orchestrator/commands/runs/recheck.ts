@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import { recheckHistory, withCompletedCheckers } from '../../checking/stored_history.ts';
 import { writeRecord } from '../../context/directory.ts';
 import type { StageInput } from '../../context/options.ts';
@@ -6,15 +7,14 @@ import { homeHere } from '../../inputs/system_files.ts';
 import { recheckRecoveries } from '../../load/recoveries.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { ExitCode } from '../../model/exit_code.ts';
-import type { RunRecord } from '../../model/record.ts';
-import { reportRun } from '../../report/index.ts';
+import { RUN_FILES, type RunRecord } from '../../model/record.ts';
+import { reportRun, stepsOf, unwrittenResult, writtenResult } from '../../report/index.ts';
 import { judgeByCurrentRules } from '../../run/index.ts';
 import { judgeRun } from '../../verdict/index.ts';
 import { type Context, note, print, printJson } from '../cli/context.ts';
 import { exitCodeOfVerdict } from '../cli/exit_code.ts';
+import { printResult, reportStep } from '../cli/result.ts';
 import { contextOf, type SystemFlags } from '../cli/system_choice.ts';
-import { widthOf } from '../cli/terminal.ts';
-import { nextSteps, resultText, withFigures } from '../run/ending.ts';
 import { nameOf, withRun } from './stored_run.ts';
 
 export interface RecheckFlags extends SystemFlags {
@@ -59,15 +59,20 @@ export async function recheckCommand(
     for (const { text, same } of history) note(context, same ? text : context.terminal.errColors.yellow(text));
     const exitCode = exitCodeOfVerdict(judged.verdict, flags.inconclusive === 'warn');
     if (flags.json) printJson(context, { exitCode, directory: input.directory.path, record });
-    else {
-      const run = await withFigures({ record, directory: input.directory });
-      const page = { width: widthOf(context.terminal.stdout), colors: context.terminal.outColors };
-      print(context, `${resultText(context, run, page)}\n`);
-      if (isCurrent) print(context, 'judged by the current rules; the stored verdict and report have not changed');
-      else print(context, nextSteps(context, run, nameOf(context, input.directory)));
-    }
+    else await show(context, { ...input, record }, isCurrent);
     return exitCode;
   });
+}
+
+async function show(context: Context, run: StageInput, isCurrent: boolean): Promise<void> {
+  if (isCurrent) {
+    printResult(context, { ...(await unwrittenResult(run)), steps: [] });
+    return print(context, '\njudged by the current rules; the stored verdict and report have not changed');
+  }
+  const { record, directory, program } = run;
+  const report = reportStep(context, join(directory.path, RUN_FILES.reportHtml));
+  const steps = [report, ...stepsOf(record, program, nameOf(context, directory))];
+  printResult(context, { ...(await writtenResult(run)), steps });
 }
 
 /**

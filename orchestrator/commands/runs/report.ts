@@ -8,11 +8,18 @@ import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { pathFrom } from '../../model/shell_word.ts';
-import { compareStoredRuns, reportMaskedCopy, reportRun } from '../../report/index.ts';
+import { labelledLines } from '../../print/columns.ts';
+import { printBlock } from '../../print/terminal.ts';
+import {
+  compareStoredRuns,
+  comparisonResult,
+  dashboardLines,
+  reportMaskedCopy,
+  reportRun,
+} from '../../report/index.ts';
 import { type Context, pathWord, print, printJson } from '../cli/context.ts';
-import { labelledLines, widthOf } from '../cli/terminal.ts';
-import { dashboardBlock } from '../run/ending.ts';
-import { comparisonTable } from './comparison_table.ts';
+import { printResult, reportStep, screenOf } from '../cli/result.ts';
+import { widthOf } from '../cli/terminal.ts';
 import { withRun } from './stored_run.ts';
 
 const LABEL_WIDTH = 12;
@@ -37,9 +44,13 @@ export async function reportCommand(
     if (bundle !== undefined) return bundleRun(context, input, bundle, withData);
     if (against !== undefined) return compare(context, input, against, json);
     if (json) throw new GamedayError('USAGE', '--json needs --against: the report of one run as JSON is its run.json');
-    const page = { width: widthOf(context.terminal.stdout), colors: context.terminal.outColors };
-    const remarks = dashboardBlock(await reportRun(input), page);
-    if (remarks.length > 0) print(context, `${remarks.join('\n')}\n`);
+    const items = dashboardLines((await reportRun(input)).dashboards);
+    const title = 'Your dashboards (these remarks change no verdict)';
+    const remarks = printBlock(
+      { kind: 'group', look: 'plain', title, blocks: [{ kind: 'list', items }] },
+      screenOf(context),
+    );
+    if (remarks !== '') print(context, `${remarks}\n`);
     print(context, `report  ${pathFrom(context.workingDirectory, join(input.directory.path, RUN_FILES.reportHtml))}`);
     return EXIT.pass;
   });
@@ -55,10 +66,7 @@ async function compare(context: Context, a: StageInput, against: string, json: b
     const { page, ...comparison } = await compareStoredRuns(a, b);
     const { setup, criteria, figures } = comparison;
     if (json) printJson(context, { a: a.directory.id, b: b.directory.id, setup, criteria, figures, page });
-    else {
-      print(context, comparisonTable(comparison, widthOf(context.terminal.stdout), context.terminal.outColors));
-      print(context, `\nreport  ${pathFrom(context.workingDirectory, page)}`);
-    }
+    else printResult(context, { ...comparisonResult(comparison), steps: [reportStep(context, page)] });
     return EXIT.pass;
   });
 }

@@ -8,8 +8,8 @@ import { shellWord } from '../../model/shell_word.ts';
 import { type SearchHost, type SearchOptions, type SearchResult, searchSystem } from '../../search/index.ts';
 import { chooseBackend } from '../cli/backend_choice.ts';
 import { type Context, commandFor, pathWord, printJson, programName } from '../cli/context.ts';
+import { screenOf } from '../cli/result.ts';
 import { manifestHere, type SystemFlags } from '../cli/system_choice.ts';
-import { outputPage } from '../run/command.ts';
 import { createEngine } from '../run/engine.ts';
 import { SearchProgress } from './progress.ts';
 import { summaryText } from './summary.ts';
@@ -61,7 +61,8 @@ function show(context: Context, result: SearchResult, flags: SearchFlags): void 
       `${programName(context)} report ${pathWord(context, directory)} --bundle finding.zip`,
     repeat: flags.continue ? undefined : [again, ...given.map(shellWord)].join(' '),
   };
-  const { stream, ...page } = outputPage(context, flags);
+  const stream = flags.json ? context.terminal.stderr : context.terminal.stdout;
+  const page = screenOf(context, flags);
   stream.write(`\n${summaryText(result, words, page)}\n`);
   if (flags.json) printJson(context, result);
 }

@@ -2,8 +2,9 @@
 
 import { printableLine } from '../../../basics/printable.ts';
 import { CLEAR_LINE } from '../../../basics/text_stream.ts';
+import { shorten } from '../../print/columns.ts';
 import { type Context, note, pathWord } from '../cli/context.ts';
-import { shorten, widthOf } from '../cli/terminal.ts';
+import { widthOf } from '../cli/terminal.ts';
 
 const LABEL_WIDTH = 11;
 const LIVE_MS = 1000;

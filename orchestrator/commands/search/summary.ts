@@ -5,10 +5,10 @@ import { listText } from '../../../basics/list_text.ts';
 import { printableLine } from '../../../basics/printable.ts';
 import { describeValues } from '../../model/parameters.ts';
 import { durationLiteral } from '../../model/units.ts';
+import { labelledLines } from '../../print/columns.ts';
+import { OUTCOMES } from '../../print/document.ts';
+import type { Screen as Page } from '../../print/terminal.ts';
 import type { FindingResult, Incident, SearchResult } from '../../search/index.ts';
-import { labelledLines } from '../cli/terminal.ts';
-import type { Page } from '../run/ending.ts';
-import { SYMBOL } from '../run/verdict_table.ts';
 
 const LABEL_WIDTH = 13;
 const INCIDENTS_SHOWN = 5;
@@ -142,7 +142,7 @@ function incidentRows(label: string, incidents: readonly Incident[], { path }: W
 function findingHeadline({ system, findings, interrupted }: SearchResult, place: number, { colors }: Page): string {
   const { text, alert } = findings[place]!;
   const cut = interrupted === undefined || place > 0 ? '' : colors.yellow(`interrupted by ${interrupted}\n`);
-  const title = `${SYMBOL.fail} FINDING${findings.length === 1 ? '' : ` ${place + 1} of ${findings.length}`}`;
+  const title = `${OUTCOMES.fail.symbol} FINDING${findings.length === 1 ? '' : ` ${place + 1} of ${findings.length}`}`;
   return `${cut}${colors.red(colors.bold(title))}  ${printableLine(`${system}: ${text}${alert && ` (${alert})`}`)}`;
 }
 
@@ -150,11 +150,11 @@ function headline(result: SearchResult, { colors }: Page): string {
   const { system, reason, interrupted, casualties, unjudged } = result;
   const cut = interrupted === undefined ? '' : colors.yellow(`interrupted by ${interrupted}\n`);
   if (reason !== undefined)
-    return `${cut}${colors.yellow(colors.bold(`${SYMBOL.inconclusive} INCONCLUSIVE`))}  ${system}: ${printableLine(reason)}`;
+    return `${cut}${colors.yellow(colors.bold(`${OUTCOMES.inconclusive.symbol} INCONCLUSIVE`))}  ${system}: ${printableLine(reason)}`;
   const lost = casualties.length === 0 ? '' : `; a node was lost in ${casualties.length}`;
   const open = unjudged.length === 0 ? '' : `; ${unjudged.length} could not be judged`;
   const text = `${system}: no violation found in ${counted(result.judgedTrials, 'trial')}${lost}${open}`;
-  return `${cut}${colors.green(colors.bold(`${SYMBOL.pass} NO FINDING`))}  ${text}`;
+  return `${cut}${colors.green(colors.bold(`${OUTCOMES.pass.symbol} NO FINDING`))}  ${text}`;
 }
 
 function findingRows(finding: FindingResult, { interrupted }: SearchResult): Row[] {

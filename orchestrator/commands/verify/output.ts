@@ -2,9 +2,9 @@
 
 import { printableLine } from '../../../basics/printable.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
+import { headedColumns } from '../../print/columns.ts';
 import type { Verification } from '../../standing/index.ts';
 import { type Context, print, printJson } from '../cli/context.ts';
-import { headedColumns } from '../cli/terminal.ts';
 
 /** @returns the exit code for the result */
 export function printVerification(

@@ -4,7 +4,8 @@ import type { WatchRow, WatchText, WatchView } from '../../../api/watch.ts';
 import { printableLine } from '../../../basics/printable.ts';
 import { formatClock } from '../../model/format.ts';
 import { durationLiteral } from '../../model/units.ts';
-import { type Colors, shorten } from '../cli/terminal.ts';
+import { shorten } from '../../print/columns.ts';
+import type { Colors } from '../cli/terminal.ts';
 
 export interface Screen {
   readonly title: string;

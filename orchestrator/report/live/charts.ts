@@ -3,12 +3,11 @@
 import type { Firing } from '../../model/firing.ts';
 import { injectionName } from '../../model/record.ts';
 import type { Span } from '../../model/verdict.ts';
+import type { LiveCharts, LivePanel, Tile } from '../../print/live_data.ts';
+import type { ChartData, ChartSeries, Mark } from '../../print/page/data.ts';
 import type { DashboardModel, PanelModel, Target } from '../dashboards.ts';
 import type { QueryWindow } from '../interpolate.ts';
 import { collectOwnMetrics } from '../own_metrics.ts';
-import { toChartData } from '../page/charts.ts';
-import type { ChartData, ChartSeries, Mark } from '../page/data.ts';
-import { tileValue } from '../page/tiles.ts';
 import {
   byNode,
   collectPanels,
@@ -19,9 +18,10 @@ import {
   type RangeQueries,
   withoutEmptyPanels,
 } from '../panels.ts';
+import { toChartData } from '../result/dashboards.ts';
 import { Budget } from '../team/budget.ts';
 import { openDashboard } from '../team/open.ts';
-import type { LiveCharts, LivePanel, Tile } from './data.ts';
+import { tileValue } from '../tiles.ts';
 import { liveWindow } from './range_cache.ts';
 import type { Subject } from './subject.ts';
 import { QUANTILES, type Rates, type Traffic } from './traffic.ts';

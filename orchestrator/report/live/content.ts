@@ -5,9 +5,10 @@ import { basename } from 'node:path';
 import { html } from '../../../basics/markup.ts';
 import { messageOf } from '../../../basics/message_of.ts';
 import { mask } from '../../../basics/secrets/mask.ts';
+import { loadAssets, type PageAssets, renderFrame, TOOLS } from '../../print/page/frame.ts';
+import { renderRunbook } from '../../print/page/runbook.ts';
 import { type DashboardModel, loadDashboards } from '../dashboards.ts';
-import { loadAssets, type PageAssets, renderFrame, TOOLS } from '../page/frame.ts';
-import { loadRunbooks, renderRunbook } from '../runbooks.ts';
+import { loadRunbooks } from '../runbooks.ts';
 import type { Subject } from './subject.ts';
 
 export interface Content {

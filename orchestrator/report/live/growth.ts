@@ -1,6 +1,6 @@
 /** What grows in a run under way, as `run/growth_watch.ts` exports it, and when it reaches its limit. */
 import { formatSeconds, formatValue } from '../../model/format.ts';
-import type { Entry } from './data.ts';
+import type { Entry } from '../../print/live_data.ts';
 import type { Monitoring } from './subject.ts';
 
 const PREFIX = 'gameday_member_';

@@ -1,6 +1,6 @@
 /** Queries the current figures of a run or a cluster: its rates, its latencies, the nodes that answer, and what grows. */
 import { formatValue } from '../../model/format.ts';
-import type { Entry, Tile } from './data.ts';
+import type { Entry, Tile } from '../../print/live_data.ts';
 import { growthEntries } from './growth.ts';
 import type { Monitoring, Subject } from './subject.ts';
 import { presentRates, QUANTILES, type Rates, type Traffic } from './traffic.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, expect, test } from '@jest/globals';
 import { request } from 'undici';
 import { PROJECT_ROOT, RUNBOOKS } from '../../inputs/project.ts';
-import type { LiveCharts } from './data.ts';
+import type { LiveCharts } from '../../print/live_data.ts';
 import { LivePage } from './server.ts';
 import type { Subject } from './subject.ts';
 import { firingOf, forbiddenFiring, runningRecord, SteadyMonitoring, subjectOf } from './testing/invented.ts';

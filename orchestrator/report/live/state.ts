@@ -6,9 +6,9 @@ import { formatClock, formatOffset, formatSeconds } from '../../model/format.ts'
 import { memberLabels, namesOfNodes } from '../../model/members.ts';
 import { describeFaultRecord, type FaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
 import { clientsText, recoveryOf, recoveryText } from '../../model/recovery.ts';
+import type { Entry, Headline, LiveState, Tone } from '../../print/live_data.ts';
 import { findingsSoFar } from '../../verdict/index.ts';
 import { progressText } from '../input.ts';
-import type { Entry, Headline, LiveState, Tone } from './data.ts';
 import { type Readings, tilesOfReadings } from './readings.ts';
 import type { Monitoring } from './subject.ts';
 

@@ -18,17 +18,22 @@ export interface RouteRow {
   readonly tally: RequestTally;
   /** The most frequent error comes first. */
   readonly failures: readonly Failures[];
+  /** The requests in each of the periods that the caller tells apart. */
+  readonly periods: readonly RequestTally[];
 }
 
 export class Breakdown {
-  readonly #routes = new Map<string, { route: Route; tally: RequestTally; failures: Failures[] }>();
+  readonly #routes = new Map<string, { route: Route; failures: Failures[] } & Pick<RouteRow, 'tally' | 'periods'>>();
 
-  add({ kind: protocol, tags, tally, from, to }: Batch<Protocol>): void {
+  /** @param shares the part of the batch that belongs to each period */
+  add({ kind: protocol, tags, tally, from, to }: Batch<Protocol>, shares: readonly number[] = []): void {
     const route = routeOf(protocol, tags);
     const key = JSON.stringify(route);
-    const entry = this.#routes.get(key) ?? { route, tally: new RequestTally(), failures: [] };
-    this.#routes.set(key, entry);
+    if (!this.#routes.has(key))
+      this.#routes.set(key, { route, tally: new RequestTally(), failures: [], periods: shares.map(emptyTally) });
+    const entry = this.#routes.get(key)!;
     entry.tally.add(tally);
+    for (const [period, share] of shares.entries()) if (share > 0) entry.periods[period]!.add(tally, share);
     if (tally.failed === 0) return;
     entry.failures = byError([...entry.failures, { error: errorName(protocol, tags), count: tally.failed, from, to }]);
   }
@@ -48,12 +53,18 @@ export class Breakdown {
   }
 }
 
-type Counts = Pick<RouteRow, 'tally' | 'failures'>;
+type Counts = Pick<RouteRow, 'tally' | 'failures' | 'periods'>;
+
+const emptyTally = () => new RequestTally();
 
 export function sumOf(rows: readonly Counts[]): Counts {
-  const tally = new RequestTally();
-  for (const row of rows) tally.add(row.tally);
-  return { tally, failures: byError(rows.flatMap(({ failures }) => failures)) };
+  const tally = emptyTally();
+  const periods = rows[0]?.periods.map(emptyTally) ?? [];
+  for (const row of rows) {
+    tally.add(row.tally);
+    for (const [place, period] of periods.entries()) period.add(row.periods[place]!);
+  }
+  return { tally, periods, failures: byError(rows.flatMap(({ failures }) => failures)) };
 }
 
 function byError(failures: readonly Failures[]): Failures[] {

@@ -6,9 +6,9 @@
 import { formatValue } from '../../model/format.ts';
 import { selectionText } from '../../model/k6_thresholds.ts';
 import { shown } from '../../model/requests/names.ts';
+import type { ChartSeries } from '../../print/page/data.ts';
+import { isLimit } from '../../print/series_colors.ts';
 import type { DashboardModel, PanelModel } from '../dashboards.ts';
-import type { ChartSeries } from '../page/data.ts';
-import { isLimit } from '../series_colors.ts';
 import type { Limit } from './limits.ts';
 import type { Step, Steps } from './steps.ts';
 import type { RequestChart } from './types.ts';

@@ -7,13 +7,14 @@ import { routeOf } from '../../model/routes.ts';
 import { type LoadSummary, usesLibrary } from '../../programs/k6/summary.ts';
 import { loadDashboards } from '../dashboards.ts';
 import { type ReportInput, runEnd } from '../input.ts';
-import { Breakdown } from './breakdown.ts';
+import { Breakdown, sumOf } from './breakdown.ts';
 import { requestCharts } from './charts.ts';
+import { incidentTables, periodsAround, sharesOf } from './incidents.ts';
 import { limitsOf, selects } from './limits.ts';
 import { Steps } from './steps.ts';
 import { checksTable, errorsTable, routesTable } from './tables.ts';
 import type { Requests } from './types.ts';
-import { storeWorst, worstOf } from './worst.ts';
+import { worstOf } from './worst.ts';
 
 interface RequestSources extends RequestSource {
   readonly summary: LoadSummary | null;
@@ -23,7 +24,7 @@ interface RequestSources extends RequestSource {
 
 interface Options extends Pick<RequestSources, 'signal'> {
   readonly runDirectory: string;
-  readonly requests?: Pick<RequestSources, 'api' | 'dashboard'>;
+  readonly requests?: Pick<RequestSources, 'api' | 'dashboard'> | undefined;
 }
 
 /** Adds the requests to a report's input, where they replace the failed attempts. An error is added to `problems`. */
@@ -33,7 +34,6 @@ export async function withRequests(input: ReportInput, options: Options, problem
     const requests =
       source && (await collectRequests({ ...source, runDirectory, record: input.record, summary: input.load, signal }));
     if (requests === undefined) return input;
-    storeWorst(runDirectory, requests.worst);
     return { ...input, requests, attempts: [] };
   } catch (error) {
     problems.push(`The requests could not be read: ${messageOf(error)}`);
@@ -52,13 +52,14 @@ async function collectRequests(sources: RequestSources): Promise<Requests | unde
   const onLatency = limits.find(({ isCrossed, unit }) => isCrossed && unit === 's');
   const parts = { all: new Breakdown(), failing: new Breakdown(), slow: new Breakdown() };
   const steps = new Steps(load);
+  const around = periodsAround(record.incidents ?? [], load);
   const protocols = new Set<Protocol>();
   let hasOperations = false;
   await readRequests(sources, (batch) => {
     hasOperations ||= batch.kind === 'operation';
     if (!isRequest(batch)) return;
     protocols.add(batch.kind);
-    parts.all.add(batch);
+    parts.all.add(batch, sharesOf(batch, around));
     if (onFailures && selects(onFailures, batch)) parts.failing.add(batch);
     if (onLatency && selects(onLatency, batch)) parts.slow.add(batch);
     if (isOutsideLoad(batch.tags)) return;
@@ -70,7 +71,12 @@ async function collectRequests(sources: RequestSources): Promise<Requests | unde
   const hosts = new Set(record.nodes.flatMap(({ url }) => URL.parse(url)?.host ?? []));
   const isNode = (host: string) => hosts.has(host) || routeOf(record.routes, `http://${host}`)?.node !== undefined;
   const rows = parts.all.rows(isNode);
-  const all = [routesTable(rows, summary), errorsTable(rows, load.from), checksTable(summary)];
+  const all = [
+    ...incidentTables(rows, around, load.from),
+    routesTable(rows, summary),
+    errorsTable(rows, load.from),
+    checksTable(summary),
+  ];
   const tables = all.filter((table) => table.rows.length > 0);
   if (tables.length === 0) return undefined;
   const [dashboard] = await loadDashboards([sources.dashboard]);
@@ -80,6 +86,7 @@ async function collectRequests(sources: RequestSources): Promise<Requests | unde
     worst: worstOf({ rows, failing, slow, summary, hasFailed: record.verdict?.result === 'fail' }),
     charts: rows.length === 0 ? [] : requestCharts(dashboard!, { steps, limits, isMixed: protocols.size > 1 }),
     tables,
+    failures: sumOf(rows).failures,
     badTimes: [
       ...(onFailures?.steps ?? steps).failing(),
       ...(onLatency?.steps.slow(onLatency.statistic, onLatency.limit) ?? []),

@@ -103,7 +103,7 @@ export function checksTable(summary: LoadSummary | null): RequestTable {
   });
 }
 
-function shareText(part: number, all: number): string {
+export function shareText(part: number, all: number): string {
   if (part === 0) return '0';
   // 100 % must mean all of them.
   const share = part < all ? Math.min(part / all, 0.999) : 1;

@@ -1,10 +1,6 @@
-/** Names the worst route and the worst check, for the header of the reports and for the terminal. */
+/** Names the worst route and the worst check, which stand beside the figures of a run. */
 
-import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import { counted, grouped } from '../../../basics/counted.ts';
-import { mask } from '../../../basics/secrets/mask.ts';
-import { replaceFile } from '../../files/replace_file.ts';
 import { formatValue } from '../../model/format.ts';
 import type { LoadSummary } from '../../programs/k6/summary.ts';
 import type { RouteRow } from './breakdown.ts';
@@ -21,9 +17,6 @@ interface Candidates {
   readonly hasFailed: boolean;
   readonly summary: LoadSummary | null;
 }
-
-/** The terminal prints its last screen when the stored series are closed, so the report leaves the lines in this file. */
-const FILE = 'worst-requests.json';
 
 export function worstOf(candidates: Candidates): Worst[] {
   const worst = [...failingRoute(candidates), ...slowRoute(candidates), ...failedCheck(candidates)];
@@ -76,18 +69,4 @@ function failedCheck({ summary }: Candidates): Worst[] {
   const { name, group, passes, fails } = worst;
   const failed = `failed ${grouped(fails)} of ${counted(passes + fails, 'time')}`;
   return [['Failed check', `${inGroup(`"${name}"`, group)} ${failed}${othersText(others.length, 'check')}`]];
-}
-
-export function storeWorst(runDirectory: string, worst: readonly Worst[]): void {
-  if (worst.length > 0) replaceFile(join(runDirectory, FILE), `${JSON.stringify(mask(worst))}\n`);
-}
-
-/** Returns the stored lines with the terminal's labels. There are none if the file is missing or damaged. */
-export async function readWorst(runDirectory: string): Promise<Worst[]> {
-  try {
-    const worst = JSON.parse(await readFile(join(runDirectory, FILE), 'utf8')) as Worst[];
-    return worst.map(([label, text]) => [label.toLowerCase(), String(text)]);
-  } catch {
-    return [];
-  }
 }

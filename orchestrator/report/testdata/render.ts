@@ -2,10 +2,10 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { loadDashboards } from '../dashboards.ts';
-import { renderHtml } from '../html.ts';
+import { pageOf } from '../testing/printed.ts';
 import { type ReportInput, reportWindow } from '../input.ts';
 import { parseLoadSummary } from '../../programs/k6/summary.ts';
-import { loadAssets } from '../page/frame.ts';
+import { loadAssets } from '../../print/page/frame.ts';
 import { collectPanels, windowOf } from '../panels.ts';
 import { syntheticDifference, withDifferences } from './differences.ts';
 import { interruptedRecord, K6_SUMMARY, RUNBOOKS, SyntheticQueries, syntheticRecord } from './synthetic.ts';
@@ -22,5 +22,5 @@ for (const [name, record] of Object.entries(records)) {
   const window = reportWindow(record);
   const panels = name === 'partial' ? null : await collectPanels(dashboards, new SyntheticQueries(), windowOf(window.from, window.to));
   const input: ReportInput = { record, panels, load: name === 'partial' ? null : parseLoadSummary(K6_SUMMARY), runbooks: RUNBOOKS };
-  writeFileSync(`${directory}/${name}.html`, renderHtml(input, assets));
+  writeFileSync(`${directory}/${name}.html`, pageOf(input, assets));
 }

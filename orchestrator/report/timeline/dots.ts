@@ -6,10 +6,17 @@ import { identityOf, type Operation } from '../../../checkers/index.ts';
 import { readTimedOperations, type Timing } from '../../inputs/history/timings.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { Span } from '../../model/verdict.ts';
+import {
+  DOT_KINDS,
+  type Dot,
+  type DotKind,
+  LATENCY_MS_MIN,
+  type OperationData,
+  type Pack,
+} from '../../print/timeline/data.ts';
 import { loadStart, reportWindow } from '../input.ts';
 import type { FailureTimes } from '../logs/failure_times.ts';
 import { type MarkedOperation, readMarkedOperations } from '../marked_operations.ts';
-import { DOT_KINDS, type Dot, type DotKind, LATENCY_MS_MIN, type OperationData, type Pack } from './data.ts';
 import { Packer } from './packer.ts';
 
 const VALUE_LENGTH_MAX = 80;

@@ -8,9 +8,9 @@ import { type FaultRecord, injectionName, type RunRecord } from '../../model/rec
 import { isWait } from '../../model/recovery.ts';
 import { Overlaps, union } from '../../model/spans.ts';
 import type { CriterionResult, Span } from '../../model/verdict.ts';
+import type { Bar, Lane } from '../../print/timeline/lane.ts';
 import { type ReportInput, reportWindow, runEnd, sortedCriteria } from '../input.ts';
 import type { FiringInterval } from '../panels.ts';
-import type { Bar, Lane } from './lane.ts';
 
 /** With more faults than this, they share lanes, so that the alerts stay on the first screen. */
 const FAULT_LANES_MAX = 3;

@@ -4,8 +4,8 @@ import { LEADER } from '../../model/bridge.ts';
 import { FAULTS } from '../../model/fault_kinds.ts';
 import { type MemberState, memberLabels } from '../../model/members.ts';
 import { type FaultRecord, type RunRecord, struckMembers } from '../../model/record.ts';
+import type { Bar, Lane } from '../../print/timeline/lane.ts';
 import { reportWindow } from '../input.ts';
-import type { Bar, Lane } from './lane.ts';
 
 /** The names by which the record refers to the members, by their position. People read `memberLabels`. */
 export function memberNames({ members, nodes }: RunRecord): string[] {

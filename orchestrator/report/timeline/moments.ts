@@ -4,8 +4,8 @@ import { FAULTS } from '../../model/fault_kinds.ts';
 import { memberLabels } from '../../model/members.ts';
 import { describeFaultRecord, injectionName } from '../../model/record.ts';
 import { union } from '../../model/spans.ts';
+import type { RunMoment } from '../../print/timeline/data.ts';
 import { loadStart, type ReportInput } from '../input.ts';
-import type { RunMoment } from './data.ts';
 
 export function runMoments({ record }: ReportInput): RunMoment[] {
   const { load, faults, members = [], exits = [], verdict } = record;

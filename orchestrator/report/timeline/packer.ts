@@ -1,9 +1,9 @@
 /** Compresses rows for the page. Beyond its limit it drops those that are farthest from the failure and the faults. */
 import { deflateSync } from 'node:zlib';
 import type { RunRecord } from '../../model/record.ts';
+import type { Pack } from '../../print/timeline/data.ts';
 import { loadStart } from '../input.ts';
 import { distance, type FailureTimes } from '../logs/failure_times.ts';
-import type { Pack } from './data.ts';
 
 /** Level 6 saves a tenth more, in three times the time. */
 const LEVEL = 3;

@@ -4,6 +4,7 @@
  */
 
 import { mapConcurrently } from '../../../basics/map_concurrently.ts';
+import { alwaysFires } from '../../inputs/rules/analysis.ts';
 import { type AlertingRule, type RuleSet, rawSelectors } from '../../inputs/rules/rule_set.ts';
 import { faultSituation, listSituations } from '../../inputs/rules/stretch/plan.ts';
 import { fitsInto } from '../../inputs/rules/stretch/traits.ts';
@@ -98,7 +99,8 @@ export class Lengthened {
   /** Says for each injected fault what each of the system's own alerts would do if it lasted. */
   async ifFaultsLasted(): Promise<LastingFault[]> {
     const { rules, run } = this.#reader.options;
-    const own = [...rules.alerts].filter(([, named]) => named.some(isOwnRule));
+    const canPage = (rule: AlertingRule) => isOwnRule(rule) && !alwaysFires(rule.expression.text);
+    const own = [...rules.alerts].filter(([, named]) => named.some(canPage));
     const lasting: LastingFault[] = [];
     for (const [name, injections] of Map.groupBy(run.faults, (fault) => fault.name)) {
       const alerts = await mapConcurrently(own, RULES_AT_ONCE, async ([alert, named]): Promise<AlertIfFaultLasted> => {

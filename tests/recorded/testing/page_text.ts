@@ -1,7 +1,7 @@
 /** Reduces Gameday's own `report.html` to what a reader sees, with a line for each block and each row of a table. */
 
 /** These hold the charts, the compressed logs, and the queries of the dashboards, which have tests of their own. */
-const UNREAD = /<(script|style|svg|template)\b.*?<\/\1>|<details class="query">.*?<\/details>/gs;
+const UNREAD = /<(script|style|svg|template)\b.*?<\/\1>|<details class="aside"><summary>Query<.*?<\/details>/gs;
 /** A runbook is a page of the manual, and its wording does not depend on the run. It folds the pages that it links to. */
 const RUNBOOK = /<details class="runbook">(<details\b.*?<\/details>|.)*?<\/details>/gs;
 const BLOCK = /<\/?(title|h\d|p|div|section|header|footer|nav|li|dt|tr|summary|caption|figcaption|pre|br)\b[^>]*>/g;

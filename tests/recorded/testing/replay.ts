@@ -1,9 +1,8 @@
 /** Judges a stored run or gate again with today's code, in this process, and returns what its user would get to read. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { createColors } from 'picocolors';
-import { dependencyMarkdown, dependencyTable } from '../../../orchestrator/commands/run/dependencies/table.ts';
 import { commandLine, root } from '../../../orchestrator/commands/testing/command_line.ts';
+import { dependenciesResult } from '../../../orchestrator/dependencies/result.ts';
 import { readRow } from '../../../orchestrator/dependencies/rows.ts';
 import type { Break } from '../../../orchestrator/dependencies/scenarios.ts';
 import { GATE_FILE, type GateRecord } from '../../../orchestrator/gate/record.ts';
@@ -12,6 +11,11 @@ import { firingMeasures } from '../../../orchestrator/gate/regression/rule.ts';
 import { renderMarkdown } from '../../../orchestrator/gate/report/markdown.ts';
 import { withCause } from '../../../orchestrator/gate/report/sentences.ts';
 import type { RunRecord } from '../../../orchestrator/model/record.ts';
+import type { ResultDocument } from '../../../orchestrator/print/document.ts';
+import { printMarkdown } from '../../../orchestrator/print/markdown.ts';
+import { printPage } from '../../../orchestrator/print/page/page.ts';
+import { readResult } from '../../../orchestrator/report/index.ts';
+import { screenOf } from '../../../orchestrator/report/testing/printed.ts';
 import { runRegistry } from '../../../orchestrator/run/index.ts';
 import { obtain } from '../../../tools/obtain.ts';
 import { pageText } from './page_text.ts';
@@ -24,6 +28,10 @@ export interface Replayed<Stored> {
   readonly outputs: Outputs;
 }
 
+export interface ReplayedRun extends Replayed<RunRecord> {
+  readonly result: ResultDocument;
+}
+
 /** Fractions are rounded, because their last digits depend on the processor and on the order of a sum. */
 function asJson(document: unknown): string {
   const rounded = (_: string, value: unknown) =>
@@ -32,7 +40,7 @@ function asJson(document: unknown): string {
 }
 
 /** Calls `gameday recheck`, which also runs the checkers, reads the record of the load, and writes the reports. */
-export async function replayRun(folder: string, id: string): Promise<Replayed<RunRecord>> {
+export async function replayRun(folder: string, id: string): Promise<ReplayedRun> {
   const { code, stdout, stderr } = await commandLine(['recheck', `./${id}`], { workingDirectory: folder });
   if (stdout === '') throw new Error(`recheck exited with ${code}: ${stderr}`);
   const read = (file: string) => readFileSync(join(folder, id, file), 'utf8');
@@ -44,18 +52,23 @@ export async function replayRun(folder: string, id: string): Promise<Replayed<Ru
     'report.txt': pageText(read('report.html')).replace(/^Judged \| .* UTC$/m, 'Judged | (now)'),
     'junit.xml': read('junit.xml'),
   };
-  return { record, outputs };
+  return { record, outputs, result: readResult(join(folder, id))! };
 }
 
 /** Makes the table of `run --dependencies` from its runs. */
-export function replayRows(records: readonly RunRecord[], alerts: readonly string[]): Outputs {
-  const rows = records.map((record) => {
+export function replayRows(runs: readonly ReplayedRun[]): Outputs {
+  const rows = runs.map(({ record }) => {
     const [service, fault] = record.faults[0]!.name.split('-') as [string, Break];
-    return readRow({ service, fault }, record, { alerts });
+    return readRow({ service, fault }, record);
   });
+  const result = dependenciesResult(
+    rows,
+    runs.map((run) => run.result),
+  );
   return {
-    'table.txt': `${dependencyTable(rows, { width: Number.POSITIVE_INFINITY, colors: createColors(false) })}\n`,
-    'table.md': `${dependencyMarkdown(rows)}\n`,
+    'table.txt': `${screenOf(result, Number.POSITIVE_INFINITY)}\n`,
+    'table.md': printMarkdown(result),
+    'overview.txt': pageText(printPage(result, { script: '', style: '' })),
     'rows.json': asJson(rows),
   };
 }

@@ -1,16 +1,18 @@
 /** `run --dependencies`: breaks each service that the tested one depends on, each time in a run of its own. */
 
-import { type DependencyRow, sweepDependencies } from '../../../dependencies/index.ts';
+import { type DependencyRow, dependenciesResult, rowLine, sweepDependencies } from '../../../dependencies/index.ts';
 import { GamedayError } from '../../../model/error.ts';
 import { EXIT, type ExitCode } from '../../../model/exit_code.ts';
 import { shellWord } from '../../../model/shell_word.ts';
-import { type Context, commandFor, pathWord, printJson, programName } from '../../cli/context.ts';
+import { present, type Step } from '../../../print/document.ts';
+import { printBlock } from '../../../print/terminal.ts';
+import { writeOverview } from '../../../report/index.ts';
+import { type Context, commandFor, note, pathWord, printJson, programName } from '../../cli/context.ts';
 import { exitCodeOfRun, worstExitCode } from '../../cli/exit_code.ts';
 import { remoteWriteOf } from '../../cli/remote_write.ts';
-import { findScenarios, outputPage, summary, warnOfLeftovers } from '../command.ts';
+import { printResult, reportStep, screenOf } from '../../cli/result.ts';
+import { findScenarios, resultOf, summary, warnOfLeftovers } from '../command.ts';
 import { createEngine, type RunFlags } from '../engine.ts';
-import { rowLines } from './row_line.ts';
-import { dependencyTable } from './table.ts';
 
 export async function dependenciesCommand(
   called: Context,
@@ -26,9 +28,7 @@ export async function dependenciesCommand(
   const engine = createEngine(context, choice, flags);
   const base = await engine.load(entries[0]!.file);
   warnOfLeftovers(context);
-  // The single rows are progress, which goes to stderr as all output does with `--json`.
-  const progress = outputPage(context, { json: true });
-  const onRow = (row: DependencyRow) => progress.stream.write(`\n${rowLines(row, progress)}\n`);
+  const onRow = (row: DependencyRow) => note(context, printBlock(rowLine(row), screenOf(context, { json: true })));
   const results = await sweepDependencies(engine, { ...flags, base, remoteWrite: remoteWriteOf(flags), onRow });
   const rows = results.map(({ row }) => row);
   const runs = results.flatMap(({ run }) => run ?? []);
@@ -36,8 +36,13 @@ export async function dependenciesCommand(
   const codes = runs.map(({ record }) => exitCodeOfRun(record, isLenient));
   const ofUnrun = runs.length < rows.length && !isLenient ? [EXIT.inconclusive] : [];
   const exitCode = worstExitCode([...codes, ...ofUnrun], context.signals.signal);
-  const { stream, ...page } = outputPage(context, flags);
-  stream.write(`\n${dependencyTable(rows, page)}\n${nextSteps(context, rows, runs[0]?.record.arguments)}`);
+  const result = dependenciesResult(rows, await Promise.all(runs.map((run) => resultOf(context, run))));
+  const page = await writeOverview(context.directories.ofCommand(), result);
+  const steps = present([
+    page !== undefined && reportStep(context, page),
+    ...stepsOf(context, rows, runs[0]?.record.arguments),
+  ]);
+  printResult(context, { ...result, steps }, flags);
   const counted = runs.map((run, index) => summary(run, codes[index]!));
   // A row may have been run several times, and its findings may name an earlier run.
   const directories = context.directories.ofCommand();
@@ -46,15 +51,14 @@ export async function dependenciesCommand(
 }
 
 /** Shows, by the row that matters most, how to open and to repeat each. */
-function nextSteps(context: Context, rows: readonly DependencyRow[], words: readonly string[] = []): string {
+function stepsOf(context: Context, rows: readonly DependencyRow[], words: readonly string[] = []): Step[] {
   const ran = rows.filter(({ run }) => run !== undefined);
   const row = ran.find(({ result }) => result === 'fail') ?? ran.find(({ findings }) => findings.length > 0) ?? ran[0];
-  if (row === undefined) return '';
+  if (row === undefined) return [];
   const file = pathWord(context, row.scenario!);
   const run = commandFor(context, 'run', '');
   return [
-    '\nEach row is a run with a report, and a scenario file that you can keep:',
-    `open    ${programName(context)} open ${row.run}`,
-    `repeat  ${[run, file, ...words.map(shellWord)].join(' ')}\n`,
-  ].join('\n');
+    { label: 'open', command: `${programName(context)} open ${row.run}` },
+    { label: 'repeat', command: [run, file, ...words.map(shellWord)].join(' ') },
+  ];
 }

@@ -1,5 +1,5 @@
 /** Reads a live page as its script does. */
-import type { LiveState } from '../data.ts';
+import type { LiveState } from '../../../print/live_data.ts';
 
 /** Yields each message of the page's event stream. The connection closes when the loop is left. */
 export async function* messagesOf(url: string): AsyncGenerator<string> {

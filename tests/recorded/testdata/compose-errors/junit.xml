@@ -7,6 +7,13 @@
       <property name="gameday" value="0.7.0"/>
       <property name="k6" value="1.2.3"/>
       <property name="prometheus" value="3.15.0"/>
+      <property name="result" value="The alert HighErrorRate would fire."/>
+      <property name="Throughput" value="11.3/s"/>
+      <property name="p50" value="1.6 ms"/>
+      <property name="p95" value="6.89 ms"/>
+      <property name="p99" value="10.1 ms"/>
+      <property name="max" value="18.6 ms"/>
+      <property name="Availability" value="59.22 %"/>
     </properties>
     <testcase classname="gameday.shop.shop-load" name="TargetMissing silent" time="25.609"></testcase>
     <testcase classname="gameday.shop.shop-load" name="LoadMetricsMissing silent" time="25.609"></testcase>

@@ -7,6 +7,13 @@
       <property name="gameday" value="0.7.0"/>
       <property name="k6" value="1.2.3"/>
       <property name="prometheus" value="3.15.0"/>
+      <property name="result" value="The alert MisspeltMetric cannot fire."/>
+      <property name="Throughput" value="9.96/s"/>
+      <property name="p50" value="726 µs"/>
+      <property name="p95" value="5.96 ms"/>
+      <property name="p99" value="9.28 ms"/>
+      <property name="max" value="9.51 ms"/>
+      <property name="Availability" value="100 %"/>
     </properties>
     <testcase classname="gameday.shop.shop-smoke" name="TargetMissing silent" time="12.307"></testcase>
     <testcase classname="gameday.shop.shop-smoke" name="ShopNodeDown silent" time="12.307"></testcase>

@@ -7,6 +7,13 @@
       <property name="gameday" value="0.7.0"/>
       <property name="k6" value="1.2.3"/>
       <property name="prometheus" value="3.15.0"/>
+      <property name="result" value="A node has no worker."/>
+      <property name="Throughput" value="14/s"/>
+      <property name="p50" value="942 µs"/>
+      <property name="p95" value="2 s"/>
+      <property name="p99" value="2 s"/>
+      <property name="max" value="2 s"/>
+      <property name="Availability" value="93.36 %"/>
     </properties>
     <testcase classname="gameday.store.dead-worker" name="LoadMetricsMissing silent" time="19.462"></testcase>
     <testcase classname="gameday.store.dead-worker" name="GamedayMetricsMissing silent" time="19.462"></testcase>

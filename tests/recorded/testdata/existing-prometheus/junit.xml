@@ -6,6 +6,7 @@
       <property name="seed" value="1010280419"/>
       <property name="gameday" value="0.7.0"/>
       <property name="prometheus" value="3.15.0"/>
+      <property name="result" value="Both criteria were met, with no faults injected."/>
     </properties>
     <testcase classname="gameday.shop.shop-smoke" name="ShopNodeDown silent" time="20.000"></testcase>
     <testcase classname="gameday.shop.shop-smoke" name="ShopErrors silent" time="20.000"></testcase>

@@ -7,6 +7,13 @@
       <property name="gameday" value="0.7.0"/>
       <property name="k6" value="1.2.3"/>
       <property name="prometheus" value="3.15.0"/>
+      <property name="result" value="The service did not recover after node 0 was killed."/>
+      <property name="Throughput" value="8.53/s"/>
+      <property name="p50" value="631 µs"/>
+      <property name="p95" value="2.49 ms"/>
+      <property name="p99" value="4.04 ms"/>
+      <property name="max" value="13.5 ms"/>
+      <property name="Availability" value="56.81 %"/>
     </properties>
     <testcase classname="gameday.store.half-fail" name="LoadMetricsMissing silent" time="24.140"></testcase>
     <testcase classname="gameday.store.half-fail" name="GamedayMetricsMissing silent" time="24.140"></testcase>

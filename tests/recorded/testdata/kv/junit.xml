@@ -7,6 +7,13 @@
       <property name="gameday" value="0.7.0"/>
       <property name="k6" value="1.2.3"/>
       <property name="prometheus" value="3.15.0"/>
+      <property name="result" value="All 26 criteria were met, with 1 fault injected (kill)."/>
+      <property name="Throughput" value="20/s"/>
+      <property name="p50" value="5.45 ms"/>
+      <property name="p95" value="28 ms"/>
+      <property name="p99" value="210 ms"/>
+      <property name="max" value="619 ms"/>
+      <property name="Availability" value="100 %"/>
     </properties>
     <testcase classname="gameday.kv.kv-leader-kill" name="TargetMissing firing during leader-dies" time="65.187"></testcase>
     <testcase classname="gameday.kv.kv-leader-kill" name="KvFollowerLagging silent outside faults" time="65.187"></testcase>

@@ -7,6 +7,13 @@
       <property name="gameday" value="0.7.0"/>
       <property name="k6" value="1.2.3"/>
       <property name="prometheus" value="3.15.0"/>
+      <property name="result" value="node 0 runs out of descriptors sooner than the objective allows. The same applies to member node 1, resource descriptors."/>
+      <property name="Throughput" value="20/s"/>
+      <property name="p50" value="3.42 ms"/>
+      <property name="p95" value="12.3 ms"/>
+      <property name="p99" value="17.6 ms"/>
+      <property name="max" value="25.1 ms"/>
+      <property name="Availability" value="100 %"/>
     </properties>
     <testcase classname="gameday.lines.leak" name="TwoLeaders silent" time="50.533"></testcase>
     <testcase classname="gameday.lines.leak" name="ResourceRunningOut silent" time="50.533"><failure type="fail" message="fired for 19.2 s (+31.3 s to +50.5 s); lowest value 14 min 50 s, limit 100000 h, at member node 0 and node 1, resource descriptors">fired for 19.2 s (+31.3 s to +50.5 s); lowest value 14 min 50 s, limit 100000 h, at member node 0 and node 1, resource descriptors

@@ -7,6 +7,13 @@
       <property name="gameday" value="0.7.0"/>
       <property name="k6" value="1.2.3"/>
       <property name="prometheus" value="3.15.0"/>
+      <property name="result" value="3 of 150 acknowledged writes are lost, acknowledged from +94 ms to +291 ms with no fault active."/>
+      <property name="Throughput" value="9.99/s"/>
+      <property name="p50" value="11.8 ms"/>
+      <property name="p95" value="2.01 s"/>
+      <property name="p99" value="2.51 s"/>
+      <property name="max" value="2.55 s"/>
+      <property name="Availability" value="100 %"/>
     </properties>
     <testcase classname="gameday.store.lost-writes" name="TwoLeaders silent" time="23.790"></testcase>
     <testcase classname="gameday.store.lost-writes" name="LoadMetricsMissing silent" time="23.790"></testcase>

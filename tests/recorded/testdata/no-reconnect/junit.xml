@@ -7,6 +7,13 @@
       <property name="gameday" value="0.7.0"/>
       <property name="k6" value="1.2.3"/>
       <property name="prometheus" value="3.15.0"/>
+      <property name="result" value="The service did not recover after db was killed."/>
+      <property name="Throughput" value="3.84/s"/>
+      <property name="p50" value="1.02 ms"/>
+      <property name="p95" value="8.6 ms"/>
+      <property name="p99" value="18.4 ms"/>
+      <property name="max" value="118 ms"/>
+      <property name="Availability" value="25.58 %"/>
     </properties>
     <testcase classname="gameday.store.no-reconnect" name="LoadMetricsMissing silent" time="24.086"></testcase>
     <testcase classname="gameday.store.no-reconnect" name="GamedayMetricsMissing silent" time="24.086"></testcase>

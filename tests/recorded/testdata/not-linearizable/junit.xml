@@ -7,6 +7,13 @@
       <property name="gameday" value="0.7.0"/>
       <property name="k6" value="1.2.3"/>
       <property name="prometheus" value="3.15.0"/>
+      <property name="result" value="2 entries are not linearizable, seen by clients from +6.8 s to +11.6 s during the fault &quot;cut&quot;."/>
+      <property name="Throughput" value="14.9/s"/>
+      <property name="p50" value="6.42 ms"/>
+      <property name="p95" value="2.03 s"/>
+      <property name="p99" value="2.04 s"/>
+      <property name="max" value="2.05 s"/>
+      <property name="Availability" value="100 %"/>
     </properties>
     <testcase classname="gameday.followers.cut" name="TwoLeaders silent" time="20.441"></testcase>
     <testcase classname="gameday.followers.cut" name="LoadMetricsMissing silent" time="20.441"></testcase>

@@ -6,6 +6,13 @@
       <property name="seed" value="1"/>
       <property name="gameday" value="0.7.0"/>
       <property name="prometheus" value="3.15.0"/>
+      <property name="result" value="All 19 criteria were met, with 1 fault injected (kill)."/>
+      <property name="Throughput" value="1.8/s"/>
+      <property name="p50" value="276 ms"/>
+      <property name="p95" value="659 ms"/>
+      <property name="p99" value="725 ms"/>
+      <property name="max" value="778 ms"/>
+      <property name="Availability" value="90 %"/>
     </properties>
     <testcase classname="gameday.avalanche.simulated" name="TargetMissing firing during dies" time="43.000"></testcase>
     <testcase classname="gameday.avalanche.simulated" name="AvalanchePeersAway silent outside faults" time="43.000"></testcase>

@@ -7,6 +7,13 @@
       <property name="gameday" value="0.7.0"/>
       <property name="k6" value="1.2.3"/>
       <property name="prometheus" value="3.15.0"/>
+      <property name="result" value="ShopErrors: still pending at the end, for 11 s of the 10 min that `for` requires: make the run longer, or mark it `not_judged` if that is expected"/>
+      <property name="Throughput" value="10.1/s"/>
+      <property name="p50" value="855 µs"/>
+      <property name="p95" value="5.68 ms"/>
+      <property name="p99" value="8.88 ms"/>
+      <property name="max" value="14.8 ms"/>
+      <property name="Availability" value="100 %"/>
     </properties>
     <testcase classname="gameday.shop.shop-smoke" name="TargetMissing silent" time="12.116"></testcase>
     <testcase classname="gameday.shop.shop-smoke" name="ShopErrors silent" time="12.116"><error type="inconclusive" message="still pending at the end, for 11 s of the 10 min that `for` requires: make the run longer, or mark it `not_judged` if that is expected">still pending at the end, for 11 s of the 10 min that `for` requires: make the run longer, or mark it `not_judged` if that is expected

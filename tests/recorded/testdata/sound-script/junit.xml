@@ -7,6 +7,13 @@
       <property name="gameday" value="0.7.0"/>
       <property name="k6" value="1.2.3"/>
       <property name="prometheus" value="3.15.0"/>
+      <property name="result" value="All 3 criteria were met, with 1 fault injected (kill)."/>
+      <property name="Throughput" value="13.2/s"/>
+      <property name="p50" value="715 µs"/>
+      <property name="p95" value="5.31 ms"/>
+      <property name="p99" value="7.79 ms"/>
+      <property name="max" value="21.5 ms"/>
+      <property name="Availability" value="88.37 %"/>
     </properties>
     <testcase classname="gameday.store.half-fail" name="LoadMetricsMissing silent" time="24.355"></testcase>
     <testcase classname="gameday.store.half-fail" name="GamedayMetricsMissing silent" time="24.355"></testcase>

@@ -7,6 +7,13 @@
       <property name="gameday" value="0.7.0"/>
       <property name="k6" value="1.2.3"/>
       <property name="prometheus" value="3.15.0"/>
+      <property name="result" value="All 7 criteria were met, with 1 fault injected (kill)."/>
+      <property name="Throughput" value="9.27/s"/>
+      <property name="p50" value="15.6 ms"/>
+      <property name="p95" value="4.85 s"/>
+      <property name="p99" value="5.02 s"/>
+      <property name="max" value="5.07 s"/>
+      <property name="Availability" value="92.66 %"/>
     </properties>
     <testcase classname="gameday.store.lost-writes" name="TwoLeaders silent" time="20.100"></testcase>
     <testcase classname="gameday.store.lost-writes" name="LoadMetricsMissing silent" time="20.100"></testcase>

@@ -7,6 +7,13 @@
       <property name="gameday" value="0.7.0"/>
       <property name="k6" value="1.2.3"/>
       <property name="prometheus" value="3.15.0"/>
+      <property name="result" value="k6 crossed the threshold `count==0` on stale_answers: it was 3"/>
+      <property name="Throughput" value="14.9/s"/>
+      <property name="p50" value="5.16 ms"/>
+      <property name="p95" value="18 ms"/>
+      <property name="p99" value="24.2 ms"/>
+      <property name="max" value="32.2 ms"/>
+      <property name="Availability" value="100 %"/>
     </properties>
     <testcase classname="gameday.store.stale-alone" name="LoadMetricsMissing silent" time="19.524"></testcase>
     <testcase classname="gameday.store.stale-alone" name="GamedayMetricsMissing silent" time="19.524"></testcase>

@@ -7,6 +7,13 @@
       <property name="gameday" value="0.7.0"/>
       <property name="k6" value="1.2.3"/>
       <property name="prometheus" value="3.15.0"/>
+      <property name="result" value="An acknowledged write was not visible to a later linearizable read."/>
+      <property name="Throughput" value="8.63/s"/>
+      <property name="p50" value="4.3 ms"/>
+      <property name="p95" value="9.81 ms"/>
+      <property name="p99" value="15.4 ms"/>
+      <property name="max" value="18 ms"/>
+      <property name="Availability" value="87.34 %"/>
     </properties>
     <testcase classname="gameday.shop.shop-smoke" name="TargetMissing silent" time="12.753"></testcase>
     <testcase classname="gameday.shop.shop-smoke" name="StaleRead silent" time="12.753"><failure type="fail" message="fired for 10 s (+2.2 s to +12.2 s); stale reads: up to 18">fired for 10 s (+2.2 s to +12.2 s); stale reads: up to 18

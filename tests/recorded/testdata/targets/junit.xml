@@ -7,6 +7,13 @@
       <property name="gameday" value="0.7.0"/>
       <property name="k6" value="1.2.3"/>
       <property name="prometheus" value="3.15.0"/>
+      <property name="result" value="the availability was 69.51%, but the objective is 99%: 25 of 82 requests failed"/>
+      <property name="Throughput" value="6.98/s"/>
+      <property name="p50" value="4.04 ms"/>
+      <property name="p95" value="22.8 ms"/>
+      <property name="p99" value="34.6 ms"/>
+      <property name="max" value="38 ms"/>
+      <property name="Availability" value="69.51 %"/>
     </properties>
     <testcase classname="gameday.shop.shop-smoke" name="TargetMissing silent" time="12.362"></testcase>
     <testcase classname="gameday.shop.shop-smoke" name="ShopNodeDown silent" time="12.362"></testcase>

@@ -7,6 +7,13 @@
       <property name="gameday" value="0.7.0"/>
       <property name="k6" value="1.2.3"/>
       <property name="prometheus" value="3.15.0"/>
+      <property name="result" value="The service did not recover after db was killed."/>
+      <property name="Throughput" value="4.71/s"/>
+      <property name="p50" value="1.05 ms"/>
+      <property name="p95" value="7.4 ms"/>
+      <property name="p99" value="27.2 ms"/>
+      <property name="max" value="99.2 ms"/>
+      <property name="Availability" value="23.58 %"/>
     </properties>
     <testcase classname="gameday.backed.backed-db-kill" name="RecoveryTooSlow silent outside faults" time="34.259"><failure type="fail" message="fired for 7.2 s (+27 s to +34.3 s), 12 s after the fault &quot;db-kill&quot; was over; highest value 18.1 s, objective recovery 10 s, at fault db-kill, injection 1">fired for 7.2 s (+27 s to +34.3 s), 12 s after the fault &quot;db-kill&quot; was over; highest value 18.1 s, objective recovery 10 s, at fault db-kill, injection 1
 

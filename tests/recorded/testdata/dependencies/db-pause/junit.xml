@@ -7,6 +7,13 @@
       <property name="gameday" value="0.7.0"/>
       <property name="k6" value="1.2.3"/>
       <property name="prometheus" value="3.15.0"/>
+      <property name="result" value="The service did not recover after db was paused."/>
+      <property name="Throughput" value="4.71/s"/>
+      <property name="p50" value="1.03 ms"/>
+      <property name="p95" value="2 s"/>
+      <property name="p99" value="2.01 s"/>
+      <property name="max" value="2.01 s"/>
+      <property name="Availability" value="23.66 %"/>
     </properties>
     <testcase classname="gameday.backed.backed-db-pause" name="RecoveryTooSlow silent outside faults" time="34.818"><error type="inconclusive" message="fired for 7.7 s (+27.1 s to +34.8 s), 12.1 s after the fault &quot;db-pause&quot; was over, and had been firing since +26.1 s; highest value 18.5 s, objective recovery 10 s, at fault db-pause, injection 1; but other programs used 96 % of the CPU, and the run&#39;s processes waited 10 % of the time for a CPU: repeat it on a quiet machine">fired for 7.7 s (+27.1 s to +34.8 s), 12.1 s after the fault &quot;db-pause&quot; was over, and had been firing since +26.1 s; highest value 18.5 s, objective recovery 10 s, at fault db-pause, injection 1; but other programs used 96 % of the CPU, and the run&#39;s processes waited 10 % of the time for a CPU: repeat it on a quiet machine
 

@@ -7,6 +7,13 @@
       <property name="gameday" value="0.7.0"/>
       <property name="k6" value="1.2.3"/>
       <property name="prometheus" value="3.15.0"/>
+      <property name="result" value="The service recovered after db was slowed down, but nobody may be paged."/>
+      <property name="Throughput" value="20/s"/>
+      <property name="p50" value="3.86 ms"/>
+      <property name="p95" value="561 ms"/>
+      <property name="p99" value="1.01 s"/>
+      <property name="max" value="1.01 s"/>
+      <property name="Availability" value="100 %"/>
     </properties>
     <testcase classname="gameday.backed.backed-db-slow" name="RecoveryTooSlow silent outside faults" time="20.023"></testcase>
     <testcase classname="gameday.backed.backed-db-slow" name="TargetMissing silent outside faults" time="20.023"></testcase>

@@ -1,0 +1,69 @@
+/** Chooses what explains a problem: a member's own words, and what changed at the time. Pure. */
+import { grouped } from '../../../basics/counted.ts';
+import { analysisOf } from '../../inputs/rules/analysis.ts';
+import type { Clue } from '../../model/clues.ts';
+import { type Difference, tellingDifferences } from '../../model/differences.ts';
+import { formatOffset, formatValue } from '../../model/format.ts';
+import type { Reason } from '../../model/reasons.ts';
+import type { RunRecord } from '../../model/record.ts';
+import { asSentence, loadStart } from '../input.ts';
+import { exitOf, type Problem } from './problems.ts';
+
+/** A sentence that quotes a log line has at least this many of its letters. */
+const QUOTED_LETTERS = 30;
+const QUOTE_LENGTH_MAX = 160;
+/** A line goes on to the end if there are so many, and the last one is this close to the end of the load. */
+const LASTING = { lines: 10, gapMs: 3000 };
+const GROWTH: readonly Difference['kind'][] = ['growth', 'stored', 'too short'];
+
+export interface Cause {
+  readonly sentences: readonly string[];
+  /** The difference that one of them tells. */
+  readonly difference: Difference | undefined;
+}
+
+export function causeOf(problem: Problem, record: RunRecord): Cause {
+  const difference = differenceOf(problem, record);
+  const changed = difference === undefined ? [] : [asSentence(difference.text)];
+  const exit = problem.reasons.map((reason) => exitOf(reason, record)).find((each) => each?.cause !== undefined);
+  if (exit !== undefined)
+    return { sentences: [`${exit.name} logged "${quoted(exit.cause!)}" before it ended.`], difference: undefined };
+  const clue = record.clues?.find(({ isOfMember }) => isOfMember);
+  const logged = clue === undefined || quotes(changed.join(), clue.text) ? [] : [clueSentence(clue, record)];
+  return { sentences: [...logged, ...changed], difference };
+}
+
+/** Growth goes on all the time, so it explains only a resource that runs out. What the clients saw explains nothing. */
+function differenceOf({ incident, fault, reasons }: Problem, record: RunRecord): Difference | undefined {
+  const since = fault?.injectedAt ?? incident?.from;
+  const isOfLimit = ({ subject, criterion }: Reason) =>
+    [subject, ...(criterion ? analysisOf(criterion).objectives : [])].includes('time_to_limit');
+  const telling = tellingDifferences(record.verdict?.differences);
+  return (
+    telling.find((difference) => reasons.some(({ text }) => text.includes(difference.text))) ??
+    telling.find(({ kind, subject, span }) => {
+      if (GROWTH.includes(kind)) return reasons.some(isOfLimit);
+      return since !== undefined && span.to > since && !incident?.routes.includes(subject);
+    })
+  );
+}
+
+function clueSentence({ source, text, at, until = at, count }: Clue, record: RunRecord): string {
+  const when = formatOffset(at - loadStart(record));
+  const goesOn = count >= LASTING.lines && until - at >= LASTING.gapMs && until >= record.load!.to! - LASTING.gapMs;
+  if (!goesOn)
+    return `${source} logged "${quoted(text)}" at ${when}${count > 1 ? ` (${grouped(count)} such lines)` : ''}.`;
+  const perSecond = (1000 * count) / (until - at);
+  const [times, unit] = perSecond >= 1.5 ? [perSecond, 'second'] : [60 * perSecond, 'minute'];
+  return `${source} logs "${quoted(text)}" ${formatValue(Number(times.toPrecision(2)), 'none')} times a ${unit} since ${when}.`;
+}
+
+function quoted(line: string): string {
+  return line.length > QUOTE_LENGTH_MAX ? `${line.slice(0, QUOTE_LENGTH_MAX)}…` : line;
+}
+
+/** Whether a sentence has a log line, which it may have shortened, or taken from another time. */
+export function quotes(sentence: string, line: string): boolean {
+  const letters = (text: string) => text.replaceAll(/\S*\d\S*|\P{L}/gu, '');
+  return letters(sentence).includes(letters(line).slice(0, QUOTED_LETTERS));
+}

@@ -1,0 +1,49 @@
+/** Names a fault as an engineer would: `redis was killed`. Pure. */
+import { listText } from '../../../basics/list_text.ts';
+import { FAULTS, type FaultKind } from '../../model/fault_kinds.ts';
+import { memberLabels, nodeLabel, serviceOf } from '../../model/members.ts';
+import { type FaultRecord, type RunRecord, struckMembers } from '../../model/record.ts';
+
+/** What happened to the target. Any other kind is named as the scenario names it. */
+const PARTICIPLES: Readonly<Partial<Record<FaultKind, string>>> = {
+  kill: 'killed',
+  pause: 'paused',
+  restart: 'restarted',
+  upgrade: 'upgraded',
+  failover: 'moved to a new address',
+  partition: 'cut off',
+  latency: 'slowed down',
+  add: 'added',
+  remove: 'removed',
+  replace: 'replaced',
+};
+const NAMED_MAX = 3;
+
+function targetsOf(fault: FaultRecord, record: RunRecord): { readonly name: string; readonly verb: string } {
+  const labels = memberLabels(record);
+  const struck = struckMembers(fault).map((position) => nodeLabel(position, labels));
+  if (struck.length === 0) return { name: fault.target.replace(/^service:/, ''), verb: 'was' };
+  if (struck.length === 1)
+    return { name: fault.target === 'leader' ? `the leader (${struck[0]})` : struck[0]!, verb: 'was' };
+  const service = serviceOf(struck[0]!);
+  const replicas = labels.filter((label) => serviceOf(label) === service);
+  if (service !== 'node' && String(replicas) === String(struck)) return { name: service, verb: 'was' };
+  return { name: struck.length > NAMED_MAX ? `${struck.length} nodes` : listText(struck), verb: 'were' };
+}
+
+/** Returns a clause that can follow "after" or "when". */
+export function faultClause(fault: FaultRecord, record: RunRecord): string {
+  const { kind, groups } = fault;
+  const what = kind.replaceAll('_', ' ');
+  if (groups !== undefined) return kind === 'partition' ? 'the network was partitioned' : `the network had ${what}`;
+  const { name, verb } = targetsOf(fault, record);
+  return `${name} ${verb} ${PARTICIPLES[kind] ?? `hit by the fault "${what}"`}`;
+}
+
+/** Returns a clause on the heal, such as `redis was back`. */
+export function healClause(fault: FaultRecord, record: RunRecord): string {
+  if (fault.isPermanent) return 'the fault began';
+  if (FAULTS[fault.kind].family !== 'process') return 'the fault ended';
+  const { name, verb } = targetsOf(fault, record);
+  return `${name} ${verb} back`;
+}

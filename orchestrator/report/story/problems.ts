@@ -1,0 +1,95 @@
+/** Joins the reasons of a run that are about the same incident or fault. Pure. */
+import { analysisOf } from '../../inputs/rules/analysis.ts';
+import type { ExitRecord } from '../../model/exits.ts';
+import { isOnService } from '../../model/k6_thresholds.ts';
+import type { Reason } from '../../model/reasons.ts';
+import { type FaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
+import { LATENCY_OBJECTIVE } from '../../model/scenario.ts';
+import type { Incident } from '../../model/timeline/incident.ts';
+import { worstFirst } from '../../model/timeline/worst.ts';
+import type { CriterionResult, Span } from '../../model/verdict.ts';
+
+export interface Problem extends Scene {
+  /** The alerts and checks that saw it, the gravest first. */
+  readonly reasons: readonly Reason[];
+}
+
+/** What a problem is about. A problem without either has only one reason. */
+export interface Scene {
+  readonly incident?: Incident | undefined;
+  readonly fault?: FaultRecord | undefined;
+}
+
+/** An alert may begin to be pending this long after the incident that it is about. */
+const ALERT_DELAY_MS = 15_000;
+/** The clients may notice an exit this much later. */
+const EXIT_DELAY_MS = 3000;
+
+/** Keeps the order of the reasons, and so puts the gravest problem first. */
+export function problemsOf(reasons: readonly Reason[], record: RunRecord): Problem[] {
+  const seen = reasons.map((reason) => ({ reason, ...(reason.result === 'fail' && sceneOf(reason, record)) }));
+  return [...Map.groupBy(seen, ({ fault, incident, reason }) => fault ?? incident ?? reason).values()].map((same) => ({
+    fault: same[0]!.fault,
+    incident: worstFirst(same.flatMap(({ incident }) => incident ?? []))[0],
+    reasons: same.map(({ reason }) => reason),
+  }));
+}
+
+export function sceneOfIncident(incident: Incident | undefined, { faults }: RunRecord): Scene {
+  return { incident, fault: faults.find((fault) => injectionName(fault) === incident?.fault) };
+}
+
+export function sceneOfFault(fault: FaultRecord | undefined, { incidents }: RunRecord): Scene {
+  return { fault, incident: fault && worstFirst(incidents).find((each) => each.fault === injectionName(fault)) };
+}
+
+export function exitOf({ kind, subject }: Reason, { exits = [] }: RunRecord): ExitRecord | undefined {
+  return kind === 'exit' ? exits.find(({ name }) => name === subject) : undefined;
+}
+
+/** Whether the alert is about what the clients saw, and so says no more than the incident. */
+export function isAboutClients(criterion: CriterionResult): boolean {
+  return ['service', 'latency'].includes(analysisOf(criterion).kind);
+}
+
+function sceneOf(reason: Reason, record: RunRecord): Scene {
+  const { kind, subject = '', text, criterion } = reason;
+  const first = (fits: (incident: Incident) => boolean) =>
+    sceneOfIncident(worstFirst(record.incidents).find(fits), record);
+  if (criterion !== undefined) return sceneOfAlert(criterion, record);
+  if (kind === 'incident') return first((incident) => text.includes(incident.text));
+  if (kind === 'recovery') {
+    // The subject is a fault, or a member whose work has not resumed after the last one.
+    const healed = record.faults.filter(({ healedAt }) => healedAt !== undefined);
+    const named = record.faults.filter(({ name }) => name === subject);
+    const fault = named.find((each) => text.includes(`"${injectionName(each)}"`)) ?? healed.at(-1);
+    return sceneOfFault(fault, record);
+  }
+  const exit = exitOf(reason, record);
+  if (exit !== undefined) return first(({ from, to }) => from - EXIT_DELAY_MS <= exit.at && exit.at <= to);
+  const isOfLoad = kind === 'threshold' && (isOnService({ metric: subject }) || subject.startsWith('http_req_failed'));
+  const isOfTime = isOfLoad
+    ? /duration|waiting/.test(subject)
+    : kind === 'objective' && LATENCY_OBJECTIVE.test(subject);
+  if (!isOfLoad && !isOfTime && !(kind === 'objective' && subject === 'availability')) return {};
+  return first(
+    ({ symptoms }) => symptoms.includes('no answers') || symptoms.includes(isOfTime ? 'slowness' : 'errors'),
+  );
+}
+
+function sceneOfAlert(criterion: CriterionResult, record: RunRecord): Scene {
+  const { expect, firing, pending, subjects, faultsActive } = criterion;
+  // Wrong data are a finding of their own, whatever else happened at the time.
+  if (expect === 'firing' || firing.length === 0 || analysisOf(criterion).kind === 'data') return {};
+  const named = subjects?.map((labels) => JSON.stringify(labels));
+  const forbidden = firing.filter(({ labels }) => named?.includes(JSON.stringify(labels)) ?? true);
+  const startOf = ({ from }: Span) => pending.find(({ to }) => to === from)?.from ?? from;
+  const beginsIn = ({ from, to }: Incident) =>
+    forbidden.some((span) => from - EXIT_DELAY_MS <= startOf(span) && startOf(span) <= to + ALERT_DELAY_MS);
+  const incident = worstFirst(record.incidents).find(beginsIn);
+  if (incident !== undefined) return sceneOfIncident(incident, record);
+  const active = record.faults.filter(
+    ({ name, injectedAt }) => faultsActive.includes(name) && injectedAt !== undefined,
+  );
+  return { fault: active.findLast(({ injectedAt }) => injectedAt! <= firing[0]!.from) };
+}

@@ -1,0 +1,142 @@
+/** Tells the result of a run as an engineer would: the gravest problem first, with its cause, and who would be paged. Pure. */
+import { counted } from '../../../basics/counted.ts';
+import { listText } from '../../../basics/list_text.ts';
+import { type Difference, tellingDifferences } from '../../model/differences.ts';
+import { type Reason, withCausesOnce } from '../../model/reasons.ts';
+import type { RunRecord } from '../../model/record.ts';
+import { worstFirst } from '../../model/timeline/worst.ts';
+import { type Answer, type Optional, present, type Row } from '../../print/document.ts';
+import { outcomeOf, type ReportInput, reasonsOfRun } from '../input.ts';
+import { checkedText, metText } from '../tested.ts';
+import { causeOf } from './cause.ts';
+import { faultClause } from './fault_words.ts';
+import { clientsOf, headlineOf } from './headline.ts';
+import { capitalised, namesText, pagingOf } from './paging.ts';
+import { type Problem, problemsOf, type Scene, sceneOfFault, sceneOfIncident } from './problems.ts';
+
+/** More findings beside the first would push the verdict off the screen. */
+const FINDINGS_MAX = 2;
+
+export interface Story {
+  readonly answer: Answer;
+  /** The reasons that the answer does not have word for word. */
+  readonly details: readonly Reason[];
+  /** The difference that the answer names as the cause. */
+  readonly cause?: Difference | undefined;
+}
+
+export function tellStory(input: ReportInput): Story {
+  const { record } = input;
+  const outcome = outcomeOf(record);
+  const reasons = withCausesOnce(reasonsOfRun(record));
+  if (reasons.length === 0)
+    return {
+      answer: outcome === 'pass' ? passed(input) : { outcome, headline: 'The run has not been judged.' },
+      details: [],
+    };
+  // What is inconclusive in a run that has failed is a detail.
+  const [first, ...others] = problemsOf(
+    reasons.filter(({ result }) => result === reasons[0]!.result),
+    record,
+  );
+  const headline = headlineOf(first!, record);
+  const cause = causeOf(first!, record);
+  const story = outcome === 'none' ? [] : rowsOf(first!, headline, cause.sentences, input);
+  const findings = others.slice(0, FINDINGS_MAX).map((problem) => findingOf(problem, input));
+  const said = [headline, ...story.map(({ text }) => text), ...findings];
+  const more = others.length - findings.length;
+  if (more > 0) findings.push(`The details have ${counted(more, 'more finding')}.`);
+  return {
+    answer: { outcome, headline, story, findings },
+    details: reasons.filter(({ text }) => !said.includes(text)),
+    cause: cause.difference,
+  };
+}
+
+/** Returns one sentence that says why the run ended as it did. */
+export function explainOutcome(record: RunRecord): string {
+  return tellStory({ record, panels: null, load: null, runbooks: new Map() }).answer.headline;
+}
+
+function row(label: string, text: string | undefined): Optional<Row> {
+  return text !== undefined && text !== '' && { label, text };
+}
+
+function pagingRow(scene: Scene, record: RunRecord): Row {
+  const { text, isSilent } = pagingOf(scene, record);
+  return { label: 'Paging', text, mark: isSilent ? 'warning' : undefined };
+}
+
+function rowsOf(problem: Problem, headline: string, causes: readonly string[], input: ReportInput): Row[] {
+  const { record } = input;
+  const { incident, fault, reasons } = problem;
+  const first = reasons[0]!;
+  const hasScene = (incident ?? fault) !== undefined;
+  const unready = fault?.notBack?.result === 'fail' && !incident?.isOpen ? [fault.notBack.text] : [];
+  const isUnexplained = causes.length === 0 && incident?.isOpen && record.clues !== undefined;
+  const sentences = isUnexplained ? ['Not found: the members logged nothing new.'] : [...causes, ...unready];
+  const isShown = first.result === 'fail' || Boolean(input.figures?.failed);
+  const isQuoted = reasons.length === 1 && first.criterion !== undefined && !incident?.isOpen;
+  return present([
+    isShown && row('Clients', clientsOf(problem, input)),
+    ...(first.result === 'fail' ? sentences : []).map((text, place) => row(place === 0 ? 'Cause' : '', text)),
+    (hasScene || first.criterion?.ifLasted !== undefined) && pagingRow(problem, record),
+    isQuoted && !headline.includes(first.criterion!.reason) && row('Alert', first.text),
+    hasScene && !isQuoted && row('Seen by', `${capitalised(witnessesText(reasons))}.`),
+  ]);
+}
+
+/** Names the alerts and checks that have failed. */
+function witnessesText(reasons: readonly Reason[]): string {
+  const subjects = (wanted: Reason['kind']) =>
+    reasons.flatMap(({ kind, subject }) => (kind === wanted ? (subject ?? []) : []));
+  const alerts = [...new Set(reasons.flatMap(({ criterion }) => criterion?.alert ?? []))];
+  const named = (noun: string, names: readonly string[]) =>
+    names.length > 0 && `the ${noun.replace('(s)', names.length > 1 ? 's' : '')} ${namesText(names)}`;
+  const isOwn = ({ kind, criterion }: Reason) => !criterion && kind !== 'threshold' && kind !== 'objective';
+  return listText(
+    present([
+      reasons.some(isOwn) && "Gameday's own check",
+      named('alert(s)', alerts),
+      named('objective(s)', subjects('objective')),
+      named('threshold(s) on', [...new Set(subjects('threshold'))]),
+    ]),
+  );
+}
+
+function findingOf(problem: Problem, input: ReportInput): string {
+  if (problem.incident === undefined) return problem.reasons[0]!.text;
+  return `${headlineOf(problem, input.record)} ${clientsOf(problem, input)}`;
+}
+
+function passed(input: ReportInput): Answer {
+  const { record } = input;
+  const { clients, faults, verdict } = record;
+  const scene = clients ? sceneOfFault(faults[0], record) : sceneOfIncident(worstFirst(record.incidents)[0], record);
+  const { fault, incident } = scene;
+  const isNoticed = clients?.isNoticed ?? incident !== undefined;
+  const paging = isNoticed && pagingRow(scene, record);
+  const checked = row('Checked', checkedText(record));
+  if (clients === undefined) {
+    const when = fault === undefined ? '' : `${capitalisedClause(faultClause(fault, record))}. `;
+    const story = [
+      incident && row('Clients', `${when}${clientsOf(scene, input)}`),
+      paging && { ...paging, mark: undefined },
+    ];
+    return { outcome: 'pass', headline: metText(record), story: present([...story, checked]) };
+  }
+  // A run with `judge: recovery` asks whether the service copes with its fault, and whether anybody would be paged.
+  const isUnpaged = paging && paging.mark === 'warning';
+  const hasRemarks = tellingDifferences(verdict!.differences).length > 0 || verdict!.findings.some((it) => it.isRemark);
+  const what = isNoticed ? 'The service recovered after' : 'The clients noticed nothing when';
+  return {
+    outcome: isUnpaged || hasRemarks ? 'warning' : 'pass',
+    headline: `${what} ${faultClause(fault!, record)}${isUnpaged ? ', but nobody may be paged' : ''}.`,
+    story: present([isNoticed && row('Clients', clientsOf(scene, input)), paging]),
+  };
+}
+
+/** The name of a member keeps its case. */
+function capitalisedClause(clause: string): string {
+  return clause.replace(/^the /, capitalised);
+}
