@@ -16,7 +16,12 @@ import type { ExitCode } from '../../orchestrator/model/exit_code.ts';
 import type { Problem } from '../../orchestrator/model/problems.ts';
 import type { RunRecord } from '../../orchestrator/model/record.ts';
 import type { EpochMs, Interval, Result } from '../../orchestrator/model/verdict.ts';
-import type { ComparedCriterion, ComparedFigure, ComparedText } from '../../orchestrator/report/comparison.ts';
+import type {
+  ComparedCriterion,
+  ComparedFigure,
+  ComparedPart,
+  ComparedText,
+} from '../../orchestrator/report/comparison.ts';
 import type { MachineFinding } from '../../orchestrator/run/machine/doctor.ts';
 import type { Firing } from '../../orchestrator/run/prometheus/command_rules.ts';
 import type { SearchResult } from '../../orchestrator/search/index.ts';
@@ -49,9 +54,12 @@ export interface Documents {
   comparison: {
     a: string;
     b: string;
+    headline: string;
     setup: ComparedText[];
     criteria: ComparedCriterion[];
     figures: ComparedFigure[];
+    routes: ComparedPart[];
+    members: ComparedPart[];
     page: string;
   };
   scenarios: { scenarios: Pick<CatalogueEntry, 'name' | 'file' | 'id' | 'title' | 'system'>[] };

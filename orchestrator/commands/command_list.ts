@@ -29,7 +29,7 @@ const OWN_COMMANDS: Readonly<Record<string, CommandGroup>> = {
       load: async () => (await import('./run/flags.ts')).declareRun,
     },
     open: {
-      summary: "Open a run's report, with its metrics and Grafana",
+      summary: "Open the history of runs, and a run's report with its metrics",
       load: async () => (await import('./runs/flags.ts')).declareOpen,
     },
     gate: {

@@ -8,7 +8,7 @@ export function declareList(command: Command, cli: Cli): void {
   withSystem(command)
     .argument('[system]', 'List only this system: its name, or the path of its manifest')
     .addOption(new Option('--drills', 'Also list alert drills; --json always includes them').conflicts('runs'))
-    .option('--runs', 'List past runs with their verdicts', false)
+    .option('--runs', 'List past runs with their verdicts and main figures', false)
     .option('--json', AS_JSON, false)
     .action((system: string | undefined, given: ListFlags) =>
       cli.run(async (context) => {

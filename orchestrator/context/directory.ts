@@ -102,7 +102,8 @@ export class RunDirectories {
   }
 
   last(): RunDirectory | undefined {
-    return this.ofProject()[0];
+    // This reads only as many records as it has to.
+    return newestFirst(this.#bases()).find((run) => !this.data.isForeign(readManifestPath(run))) ?? this.ofProject()[0];
   }
 
   #bases(): string[] {

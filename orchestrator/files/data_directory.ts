@@ -23,6 +23,10 @@ import { AFTER_SUDO, noteWritten, tidy } from './housekeeping.ts';
 import { replaceFile } from './replace_file.ts';
 
 export const DATA_FOLDER = '.gameday';
+/** Has a small record of each run and gate. */
+export const HISTORY_FOLDER = 'history';
+/** The page of the last `report --against` for a run whose folder is gone. */
+export const COMPARISON_FILE = 'comparison.html';
 const SERVICES = join(import.meta.dirname, '../../services');
 /** A folder that has one of these entries counts as a project. */
 const PROJECT_MARKERS = [DATA_FOLDER, 'package.json', '.git'];
@@ -33,7 +37,7 @@ export const JOB_FOLDERS = '*/????????T??????Z-*';
 /** The entries that the orchestrator's own commands create in the folder. */
 const ENTRIES = [
   ...['runs', 'up', 'homes', 'searches', 'gates', 'bench', 'watch', 'versions', 'scripts'],
-  ...['drills.json', HOMES_FILE],
+  ...['drills.json', HOMES_FILE, HISTORY_FOLDER, COMPARISON_FILE],
 ];
 
 interface Place {

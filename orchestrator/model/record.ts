@@ -138,6 +138,12 @@ export interface TeamIntervals {
   readonly byJob: Readonly<Record<string, number>>;
 }
 
+export interface Commit {
+  readonly hash: string;
+  /** Whether tracked files had uncommitted changes; absent if Git did not say. */
+  readonly isDirty?: boolean;
+}
+
 /** The record of one run. All times are milliseconds since 1970, UTC. */
 export interface RunRecord {
   readonly version: 1;
@@ -197,6 +203,8 @@ export interface RunRecord {
   readonly limits?: readonly string[];
   /** Gameday's changes to the system's rules and series; absent if there are none. */
   readonly changes?: readonly Change[];
+  /** Where the repository of the system's home was when the run started. Absent without Git, and in older records. */
+  readonly commit?: Commit | undefined;
   readonly seed: number;
   readonly gamedayVersion: string;
   /** The versions of the tools that took part, by name. */

@@ -5,6 +5,7 @@
 import type { TitledAnomaly, Violation } from '../../checkers/index.ts';
 import type { ChartData, PageData } from './page/data.ts';
 import type { Timeline } from './timeline/lane.ts';
+import type { Trend } from './trend.ts';
 
 /** `none`: an interruption or an error came before the verdict. */
 export type Outcome = 'pass' | 'fail' | 'inconclusive' | 'none';
@@ -188,6 +189,7 @@ export type Block = Placed &
     // Only the page draws the rest.
     | Chart
     | Sketch
+    | Trend
     | { readonly kind: 'timeline'; readonly timeline: Timeline }
     /** The key to the marks in the charts. */
     | { readonly kind: 'key'; readonly canUnfold: boolean }

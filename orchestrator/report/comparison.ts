@@ -1,14 +1,27 @@
-/** Compares two runs: their setup, their criteria and their figures. */
+/** Compares two runs by their small records: their setup, criteria and figures, in all and by route and member. Pure. */
 
-import { formatOffset, formatSeconds, formatValue } from '../model/format.ts';
-import { describeNodes } from '../model/hosting.ts';
-import { describeFaultRecord, injectionName, plannedInjections, type RunRecord } from '../model/record.ts';
-import { recoveryOf } from '../model/recovery.ts';
+import { formatValue } from '../model/format.ts';
+import type { RunRecord } from '../model/record.ts';
 import type { Result } from '../model/verdict.ts';
-import { expectationText, formatObjective } from './expectations.ts';
-import { type ReportInput, sortedCriteria } from './input.ts';
+import { formatObjective } from './expectations.ts';
+import { commitText, type HistoryEntry } from './history/entry.ts';
+import {
+  CPU,
+  ERRORS,
+  figureText,
+  MEMORY,
+  P50,
+  P95,
+  P99,
+  type Quantity,
+  RECOVERY,
+  THROUGHPUT,
+  type Trend,
+  trendOf,
+  valueIn,
+} from './history/noise.ts';
+import type { ReportInput } from './input.ts';
 import { hasData, type PanelData } from './panels.ts';
-import { environmentFacts, formatLoad, loadName, setupFacts } from './setup_facts.ts';
 import { type TileValue, tileObjective, tileText, tileValue } from './tiles.ts';
 
 /** A fact with its value in each run. The value is `–` for a run that has none. */
@@ -37,120 +50,143 @@ export interface ComparedFigure extends ComparedText {
   readonly difference: string;
   /** Whether `a` is better or worse than `b`. Null within the usual difference between two runs. */
   readonly trend: 'better' | 'worse' | null;
+  /** `a` divided by `b`; absent for a figure of a dashboard, and unless both are above 0. */
+  readonly ratio?: number | undefined;
+}
+
+/** A route or a member. */
+export interface ComparedPart {
+  readonly name: string;
+  readonly figures: readonly ComparedFigure[];
+}
+
+export interface ComparedRun {
+  readonly entry: HistoryEntry;
+  /** Absent if the run's folder was not read. */
+  readonly input?: ReportInput | undefined;
 }
 
 export interface Comparison {
-  readonly a: ReportInput;
-  readonly b: ReportInput;
+  readonly a: ComparedRun;
+  readonly b: ComparedRun;
   /** The facts of the setup that differ. */
   readonly setup: readonly ComparedText[];
   /** Criteria with different results come first. */
   readonly criteria: readonly ComparedCriterion[];
-  readonly figures: readonly ComparedFigure[];
+  readonly main: readonly ComparedFigure[];
+  readonly routes: readonly ComparedPart[];
+  readonly members: readonly ComparedPart[];
+  readonly recoveries: readonly ComparedFigure[];
+  /** The numbers at the top of the dashboards. There are none unless both runs have their series. */
+  readonly tiles: readonly ComparedFigure[];
 }
 
 const NONE = '–';
-/** The usual difference between two runs of the same thing, as a share of the earlier value. */
+/** The usual difference between the tiles of two runs, as a share of the earlier value. */
 const USUAL_DIFFERENCE = 0.1;
 
 /** Compares run `a` with the earlier run `b`. */
-export function compareRuns(a: ReportInput, b: ReportInput): Comparison {
+export function compareRuns(a: ComparedRun, b: ComparedRun): Comparison {
+  const [one, other] = [a.entry, b.entry];
+  const main = [
+    ...[P50, P95, P99, ERRORS, THROUGHPUT].map((each) => compareFigure(each, one.served, other.served)),
+    compareFigure(MEMORY, one, other),
+  ].filter(isKnown);
+  const facts = (entry: HistoryEntry) => [['Commit', commitText(entry)] as const, ...entry.settings];
   return {
     a,
     b,
-    setup: compareSetups(a.record, b.record),
-    criteria: compareCriteria(a.record, b.record),
-    figures: [...tileFigures(a, b), ...recoveries(a.record, b.record)],
+    setup: paired(facts(one), facts(other), ([name]) => name)
+      .map(([name, first, second]) => ({ name, a: first?.[1] ?? NONE, b: second?.[1] ?? NONE }))
+      .filter((row) => row.a !== row.b),
+    criteria: compareCriteria(one, other),
+    main,
+    routes: compareParts(one.routes, other.routes, [P50, P95, ERRORS, THROUGHPUT]),
+    members: compareParts(one.members, other.members, [CPU, MEMORY]),
+    recoveries: paired(one.recoveries, other.recoveries, ([name]) => name).map(([name, first, second]) => ({
+      ...compareFigure(RECOVERY, first?.[1] ?? undefined, second?.[1] ?? undefined),
+      name,
+    })),
+    tiles: a.input?.panels && b.input?.panels ? tileFigures(a.input, b.input, main) : [],
   };
 }
 
-function compareSetups(a: RunRecord, b: RunRecord): ComparedText[] {
-  const texts = [a, b].map((record) => new Map(describeSetup(record)));
-  const names = new Set(texts.flatMap((facts) => [...facts.keys()]));
-  return [...names]
-    .map((name) => ({ name, a: texts[0]!.get(name) ?? NONE, b: texts[1]!.get(name) ?? NONE }))
-    .filter((row) => row.a !== row.b);
+export const isKnown = ({ a, b }: ComparedText) => a !== NONE || b !== NONE;
+
+/** Returns each name of either list, with the item that has it in each. */
+function paired<Item>(a: readonly Item[], b: readonly Item[], nameOf: (item: Item) => string) {
+  const [ofA, ofB] = [a, b].map((items) => new Map(items.map((item) => [nameOf(item), item])));
+  return [...new Set([...a, ...b].map(nameOf))].map((name) => [name, ofA!.get(name), ofB!.get(name)] as const);
 }
 
-function describeSetup(record: RunRecord): (readonly [string, string])[] {
-  const { scenario } = record;
-  const planned = scenario.faults.map(
-    (fault) =>
-      [
-        `Fault ${fault.name}`,
-        `${describeFaultRecord(plannedInjections(fault)[0]!)} at ${formatOffset(fault.atMs)}`,
-      ] as const,
-  );
-  const objectives = Object.entries(scenario.objectives).map(
-    ([name, objective]) => [`Objective ${name.replaceAll('_', ' ')}`, formatObjective(objective)] as const,
-  );
-  const faultObjectives = scenario.faults.flatMap((fault) =>
-    Object.entries(fault.objectives ?? {}).map(
-      ([name, objective]) =>
-        [
-          `Objective ${name.replaceAll('_', ' ')} during ${fault.name}`,
-          objective === null ? 'none' : formatObjective(objective),
-        ] as const,
-    ),
-  );
-  return [
-    ['Scenario', scenario.id],
-    ['System', `${record.system}, ${describeNodes(scenario)}`],
-    ['Release', record.release ?? NONE],
-    ...setupFacts(record),
-    ['Load', `${loadName(scenario.load)}, ${formatLoad(scenario.load)}`],
-    ...objectives,
-    ...faultObjectives,
-    ...planned,
-    ...environmentFacts(record),
-  ];
+function compareFigure<Of>(quantity: Quantity<Of>, a: Of | undefined, b: Of | undefined): ComparedFigure {
+  const [one, other] = [valueIn(quantity, a), valueIn(quantity, b)];
+  return {
+    name: quantity.name,
+    a: figureText(quantity, a),
+    b: figureText(quantity, b),
+    difference: differenceText(one, other, quantity.unit),
+    trend: trendOf(quantity, a, b),
+    ratio: one && other ? one / other : undefined,
+  };
+}
+
+function compareParts<Part extends { readonly name: string }>(
+  a: readonly Part[],
+  b: readonly Part[],
+  quantities: readonly Quantity<NoInfer<Part>>[],
+): ComparedPart[] {
+  return paired(a, b, ({ name }) => name).map(([name, one, other]) => ({
+    name,
+    figures: quantities.map((quantity) => compareFigure(quantity, one, other)),
+  }));
 }
 
 const BADNESS: Readonly<Record<Result, number>> = { pass: 0, inconclusive: 1, fail: 2 };
 
-function compareCriteria(a: RunRecord, b: RunRecord): ComparedCriterion[] {
-  const byExpectation = (record: RunRecord) =>
-    new Map(sortedCriteria(record).map((it) => [`${it.alert} ${expectationText(it)}`, it]));
-  const ofA = byExpectation(a);
-  const ofB = byExpectation(b);
-  const rows = [...new Set([...ofA.keys(), ...ofB.keys()])].map((key): ComparedCriterion => {
-    const one = ofA.get(key);
-    const other = ofB.get(key);
-    const isWorse = BADNESS[one?.result ?? 'pass'] >= BADNESS[other?.result ?? 'pass'];
-    const worse = isWorse ? one : other;
-    const reason = one?.result === other?.result || worse?.result === 'pass' ? null : (worse?.reason ?? null);
-    return {
-      alert: (one ?? other)!.alert,
-      expected: expectationText((one ?? other)!),
-      a: one?.result ?? null,
-      b: other?.result ?? null,
-      worse: reason === null ? null : isWorse ? 'A' : 'B',
-      reason,
-    };
-  });
+function compareCriteria(a: HistoryEntry, b: HistoryEntry): ComparedCriterion[] {
+  const rows = paired(a.criteria, b.criteria, ([alert, expected]) => `${alert} ${expected}`).map(
+    ([, one, other]): ComparedCriterion => {
+      const [alert, expected] = (one ?? other)!;
+      const results = { a: one?.[2] ?? null, b: other?.[2] ?? null };
+      const isWorse = BADNESS[results.a ?? 'pass'] >= BADNESS[results.b ?? 'pass'];
+      const reason = results.a === results.b ? null : (isWorse ? one : other)?.[3] || null;
+      return { alert, expected, ...results, worse: reason === null ? null : isWorse ? 'A' : 'B', reason };
+    },
+  );
   return [...rows.filter((row) => row.a !== row.b), ...rows.filter((row) => row.a === row.b)];
 }
 
-/** Compares the numbers at the top of each dashboard, except those that are 0 in both runs. */
-function tileFigures(a: ReportInput, b: ReportInput): ComparedFigure[] {
-  const tilesByTitle = ({ panels }: ReportInput) => {
-    const tiles = panels?.dashboards.flatMap(({ rows }) => rows[0]?.panels ?? []) ?? [];
-    // Objectives belong to the setup.
-    const figures = tiles.filter((tile) => tile.kind === 'stat' && hasData(tile) && !tile.title.endsWith('objective'));
-    return new Map(figures.map((tile) => [tile.title, tile]));
-  };
-  const ofA = tilesByTitle(a);
-  const ofB = tilesByTitle(b);
-  return [...new Set([...ofA.keys(), ...ofB.keys()])].flatMap((name) => {
-    const one = ofA.get(name);
-    const other = ofB.get(name);
-    const values = [one && tileValue(one), other && tileValue(other)] as const;
-    if (values.every((it) => it?.value === 0)) return [];
+/** The main figures that measure what a tile of each unit does. */
+const MAIN_BY_UNIT: Readonly<Record<string, readonly Quantity<never>[]>> = {
+  s: [P50, P95, P99],
+  ops: [THROUGHPUT],
+  percentunit: [ERRORS],
+};
+
+/**
+ * Compares the numbers at the top of each dashboard, except those that are 0 in both runs. The noise of a tile is unknown,
+ * so it is marked only if it has crossed its limit, or if a main figure of its kind has moved the same way.
+ */
+function tileFigures(a: ReportInput, b: ReportInput, main: readonly ComparedFigure[]): ComparedFigure[] {
+  // Objectives belong to the setup.
+  const tilesOf = ({ panels }: ReportInput) =>
+    panels!.dashboards
+      .flatMap(({ rows }) => rows[0]?.panels ?? [])
+      .filter((tile) => tile.kind === 'stat' && hasData(tile) && !tile.title.endsWith('objective'));
+  return paired(tilesOf(a), tilesOf(b), ({ title }) => title).flatMap(([name, one, other]) => {
+    const [first, second] = [one && tileValue(one), other && tileValue(other)];
+    if (first?.value === 0 && second?.value === 0) return [];
+    const { unit } = (one ?? other)!;
+    const trend = first && second ? trendOfTile(first, second, unit) : null;
+    const alike = main.filter((figure) => MAIN_BY_UNIT[unit]?.some((each) => each.name === figure.name));
+    const isBacked = first?.state !== second?.state || alike.length === 0 || alike.some((each) => each.trend === trend);
     return {
       name: `${name}${objectiveText(one, a.record)}`,
       a: one ? tileText(one, a.record) : NONE,
       b: other ? tileText(other, b.record) : NONE,
-      ...describeDifference(values[0], values[1], (one ?? other)!.unit),
+      difference: differenceText(first?.value, second?.value, unit),
+      trend: isBacked ? trend : null,
     };
   });
 }
@@ -160,62 +196,27 @@ function objectiveText(tile: PanelData | undefined, record: RunRecord): string {
   return objective === undefined ? '' : ` (objective ${formatObjective(objective)})`;
 }
 
-type Value = Pick<TileValue, 'value' | 'state'> | undefined;
-
-function describeDifference(a: Value, b: Value, unit: string): Pick<ComparedFigure, 'difference' | 'trend'> {
-  if (a?.value == null || b?.value == null) return { difference: NONE, trend: null };
-  if (a.value === b.value) return { difference: 'same', trend: null };
-  const distance = Math.abs(a.value - b.value);
-  const relative = distance / Math.abs(b.value);
+function differenceText(a: number | null | undefined, b: number | null | undefined, unit: string): string {
+  if (a == null || b == null) return NONE;
+  if (a === b) return 'same';
+  const distance = Math.abs(a - b);
+  const relative = distance / Math.abs(b);
   const text =
     unit === 'percentunit'
       ? `${formatValue(distance * 100, 'none')} points`
-      : b.value === 0 || unit === 'none'
-        ? formatValue(distance, unit)
+      : b === 0 || unit === 'none'
+        ? formatValue(distance, unit === '/s' ? 'ops' : unit)
         : formatValue(relative, 'percentunit', relative < 0.1 ? 1 : 0);
-  return { difference: `${a.value > b.value ? '+' : '−'}${text}`, trend: judgeTrend(a, b, unit, relative) };
+  return `${a > b ? '+' : '−'}${text}`;
 }
 
 /** A figure with thresholds is judged by them. Otherwise shorter times are better, and so are higher rates and shares. */
-function judgeTrend(
-  a: NonNullable<Value>,
-  b: NonNullable<Value>,
-  unit: string,
-  relative: number,
-): ComparedFigure['trend'] {
+function trendOfTile(a: TileValue, b: TileValue, unit: string): Trend {
+  if (a.value == null || b.value == null || a.value === b.value) return null;
   if (a.state !== b.state) return a.state === 'bad' ? 'worse' : b.state === 'bad' ? 'better' : null;
-  const isTime = unit === 's';
-  if (a.state !== 'plain' || !(isTime || unit === 'ops' || unit === 'percentunit')) return null;
+  if (a.state !== 'plain' || MAIN_BY_UNIT[unit] === undefined) return null;
+  const isUsual = Math.abs(a.value - b.value) <= USUAL_DIFFERENCE * Math.abs(b.value);
   // A value of 0 means that nothing was measured.
-  if (unit !== 'percentunit' && (relative <= USUAL_DIFFERENCE || a.value === 0 || b.value === 0)) return null;
-  return a.value! < b.value! === isTime ? 'better' : 'worse';
-}
-
-function recoveries(a: RunRecord, b: RunRecord): ComparedFigure[] {
-  const secondsByName = (record: RunRecord) =>
-    new Map<string, number>(
-      record.faults.flatMap((fault) => {
-        const { outageMs = Number.NaN, nodesMs = Number.NaN } = recoveryOf(fault, record.faults);
-        const isUnserved = fault.impact?.outages.at(-1)?.isOpen;
-        const since = fault.isPermanent ? 'injection' : 'heal';
-        return [
-          [`${injectionName(fault)}: service back after`, isUnserved ? Number.NaN : outageMs / 1000],
-          [`${injectionName(fault)}: nodes ready after the ${since}`, nodesMs / 1000],
-        ] as const;
-      }),
-    );
-  const ofA = secondsByName(a);
-  const ofB = secondsByName(b);
-  const known = (value: number | undefined) => (value === undefined || Number.isNaN(value) ? null : value);
-  return [...new Set([...ofA.keys(), ...ofB.keys()])].map((name) => {
-    const one = known(ofA.get(name));
-    const other = known(ofB.get(name));
-    const text = (value: number | null) => (value === null ? NONE : formatSeconds(value));
-    return {
-      name,
-      a: text(one),
-      b: text(other),
-      ...describeDifference({ value: one, state: 'plain' }, { value: other, state: 'plain' }, 's'),
-    };
-  });
+  if (unit !== 'percentunit' && (isUsual || a.value === 0 || b.value === 0)) return null;
+  return a.value < b.value === (unit === 's') ? 'better' : 'worse';
 }

@@ -1,64 +1,133 @@
-/** The result of `report A --against B`: tables of what differs, and the charts of both runs over each other. */
+/** The result of a comparison: its answer, tables of what differs, and the charts of both runs over each other. */
+import { counted } from '../../basics/counted.ts';
 import { formatInstant } from '../model/format.ts';
 import type { Result } from '../model/verdict.ts';
-import { badge, type Cell, type ResultDocument, type Section } from '../print/document.ts';
-import type { Comparison } from './comparison.ts';
-import { outcomeOf, type ReportInput } from './input.ts';
+import {
+  type Block,
+  badge,
+  type Cell,
+  PAGE,
+  type Piece,
+  present,
+  type ResultDocument,
+  type Section,
+  type Table,
+  TERMINAL,
+} from '../print/document.ts';
+import { type ComparedFigure, type ComparedPart, type ComparedRun, type Comparison, isKnown } from './comparison.ts';
+import { answerOf } from './comparison_answer.ts';
+import { commitText } from './history/entry.ts';
 import { hasData, type PanelData, type Panels, withoutEmptyPanels } from './panels.ts';
 import { axisOf, dashboardSections } from './result/dashboards.ts';
 
-export function comparisonResult({ a, b, setup, criteria, figures }: Comparison): ResultDocument {
-  const panels = overlaid(a.panels, b.panels);
-  const section = (id: string, title: string, columns: string[], rows: Cell[][]): Section => {
-    return { id, title, link: title, isOpen: true, blocks: [{ kind: 'table', columns, rows }] };
-  };
-  const run = (name: string, { record }: ReportInput) => [
+/** @param reports the links to the reports of the runs, by their ids */
+export function comparisonResult(
+  comparison: Comparison,
+  reports: ReadonlyMap<string, string> = new Map(),
+): ResultDocument {
+  const { a, b, setup, criteria, main, routes, members, recoveries, tiles } = comparison;
+  const panels = overlaid(a.input?.panels ?? null, b.input?.panels ?? null);
+  const run = (name: string, { entry }: ComparedRun): Cell[] => [
     name,
-    badge(outcomeOf(record)),
-    formatInstant(record.startedAt),
-    record.id,
+    badge(entry.outcome),
+    formatInstant(entry.startedAt),
+    commitText(entry),
+    { text: entry.id, href: reports.get(entry.id) },
   ];
   const judged = (result: Result | null) => (result === null ? 'not judged' : badge(result));
+  const criteriaTable = (rows: typeof criteria): Table => ({
+    kind: 'table',
+    look: 'criteria',
+    columns: ['criterion', 'expected', 'B', 'A', 'why they differ'],
+    rows: rows.map((row) => [
+      row.alert,
+      row.expected,
+      judged(row.b),
+      judged(row.a),
+      row.reason === null ? '' : `${row.worse}: ${row.reason}`,
+    ]),
+  });
+  const different = criteria.filter((row) => row.a !== row.b);
+  const settings = setup.filter(({ name }) => name !== 'Commit');
+  const isNews = settings.some(({ name }) => name !== 'Seed');
+  const key = 'Figures go from B to A. Only a difference beyond the noise of two runs is marked.';
   return {
-    id: `${a.record.id} against ${b.record.id}`,
-    title: a.record.scenario.title,
-    headline: 'Two runs side by side',
-    sections: [
-      section('runs', 'Runs', ['run', 'verdict', 'started', 'id'], [run('A', a), run('B', b)]),
-      section(
-        'criteria',
-        'Criteria',
-        ['criterion', 'expected', 'A', 'B', 'why they differ'],
-        criteria.map((row) => [
-          row.alert,
-          row.expected,
-          judged(row.a),
-          judged(row.b),
-          row.reason === null ? '' : `${row.worse}: ${row.reason}`,
-        ]),
-      ),
-      section(
-        'figures',
-        'Figures',
-        ['figure', 'A', 'B', 'from B to A', ''],
-        figures.map((row) => [
-          row.name,
-          row.a,
-          row.b,
-          row.difference,
-          row.trend === null ? '' : badge(row.trend === 'better' ? 'pass' : 'fail', row.trend),
-        ]),
-      ),
-      section(
-        'setup',
-        'Setup',
-        ['setup', 'A', 'B'],
-        setup.map((row) => [row.name, row.a, row.b]),
-      ),
-      ...dashboardSections(panels, { isOpen: true }),
+    ...answerOf(comparison),
+    id: `${a.entry.id} against ${b.entry.id}`,
+    title: [...new Set([a.entry.scenario, b.entry.scenario])].join(' against '),
+    top: [
+      { kind: 'table', columns: ['run', 'verdict', 'started', 'commit', 'id'], rows: [run('A', a), run('B', b)] },
+      { kind: 'figures', formats: PAGE, figures: main.map(tile) },
+      { ...figuresTable(main), formats: TERMINAL },
+      { kind: 'text', look: 'note', text: key },
     ],
-    axis: axisOf({ ...a, panels }),
+    sections: present<Section>([
+      section('routes', 'Routes', partsTable('route', routes)),
+      section('members', 'Members', partsTable('member', members)),
+      section('recoveries', 'Recoveries', figuresTable(recoveries.filter(isKnown))),
+      section('criteria', 'Criteria that differ', criteriaTable(different)),
+      isNews &&
+        section('setup', 'Settings that differ', {
+          kind: 'table',
+          columns: ['setting', 'B', 'A'],
+          rows: settings.map((row) => [row.name, row.b, row.a]),
+        }),
+      folded(section('same', 'Criteria with the same result', criteriaTable(criteria.slice(different.length)))),
+      folded(section('figures', 'Figures of the dashboards', figuresTable(tiles))),
+      ...dashboardSections(panels, { isOpen: true }),
+    ]),
+    axis: panels === null ? undefined : axisOf({ ...a.input!, panels }),
   };
+}
+
+function section(id: string, title: string, table: Table): Section | undefined {
+  const { length } = table.rows;
+  const blocks: Block[] = [table];
+  return length === 0
+    ? undefined
+    : { id, title, link: title.split(' ')[0], gist: counted(length, 'row'), isOpen: true, blocks };
+}
+
+function folded(open: Section | undefined): Section | undefined {
+  return open && { ...open, link: undefined, isOpen: false, formats: PAGE };
+}
+
+const markOf = ({ trend }: ComparedFigure) => (trend === null ? undefined : trend === 'better' ? 'pass' : 'fail');
+const fromTo = ({ a, b }: ComparedFigure) => `${b} → ${a}`;
+
+function tile(figure: ComparedFigure) {
+  const { name, difference, trend } = figure;
+  return {
+    name,
+    value: fromTo(figure),
+    mark: markOf(figure),
+    flag: trend === null ? undefined : `${difference}, ${trend}`,
+  } as const;
+}
+
+function figuresTable(figures: readonly ComparedFigure[]): Table {
+  const rows = figures.map((each) => [
+    each.name,
+    each.b,
+    each.a,
+    each.difference,
+    each.trend === null ? '' : badge(markOf(each)!, each.trend),
+  ]);
+  return { kind: 'table', columns: ['figure', 'B', 'A', 'change', ''], rows };
+}
+
+/** The parts with a difference come first. */
+function partsTable(noun: string, parts: readonly ComparedPart[]): Table {
+  const cell = (figure: ComparedFigure): Piece => {
+    const mark = markOf(figure);
+    return { text: mark === undefined ? fromTo(figure) : `${fromTo(figure)} ${badge(mark, '').text}`, mark };
+  };
+  const marks = ({ figures }: ComparedPart) => figures.filter(({ trend }) => trend !== null).length;
+  const rows = parts
+    .toSorted((one, other) => marks(other) - marks(one))
+    .map(({ name, figures }) => [name, ...figures.map(cell)]);
+  const names = parts[0]?.figures.map(({ name }) => (name === 'CPU' ? name : name.toLowerCase())) ?? [];
+  return { kind: 'table', columns: [noun, ...names], rows };
 }
 
 /** The number of rows drawn of each dashboard. The first rows show what clients see; all rows would make the page too long. */

@@ -1,8 +1,12 @@
 /** Makes the result of a run, writes it in every format, and serves its pages. */
 
 export { withShortValues } from './checkers.ts';
-export { comparisonResult } from './comparison_result.ts';
+export { type ComparedRun, compareRuns } from './comparison.ts';
 export { expectationText } from './expectations.ts';
+export type { HistoryEntry } from './history/entry.ts';
+export { type MainFigures, mainFiguresOf, valueText } from './history/noise.ts';
+export { entryFileOf, entryFiles, keepEntry, keepGateEntry, readEntry } from './history/store.ts';
+export { entryOfGate } from './history/summarise.ts';
 export { loadStart, outcomeOf, progressText, reportWindow } from './input.ts';
 export { noteFault } from './live/faults_by_hand.ts';
 export { LiveView } from './live/run_view.ts';
@@ -16,18 +20,20 @@ export {
   trafficOfLoad,
   trafficOfNodes,
 } from './live/traffic.ts';
-export { serveReport } from './open.ts';
+export { ROOMS, type Room, type Site, serveReport } from './open.ts';
 export { countsText, gravest, hrefOfRun, overviewHref, overviewOf, suiteResult, writeOverview } from './overview.ts';
 export { similarText } from './result/changes.ts';
 export { stepsOf } from './result/setup.ts';
 export { readResult, writeResult } from './result_files.ts';
 export { environmentFacts, formatLoad, loadName, setupFacts } from './setup_facts.ts';
 export {
-  compareStoredRuns,
   type MaskedCopy,
   reportMaskedCopy,
   reportRun,
+  summariseStoredRun,
+  summariseWithSeries,
   unwrittenResult,
+  writeComparison,
   writtenResult,
 } from './stored_run.ts';
 export { quotes } from './story/cause.ts';

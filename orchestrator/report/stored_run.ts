@@ -1,15 +1,18 @@
-/** Writes the reports of a stored run or of its masked copy, or its comparison with another run. */
+/** Writes the reports of a stored run or of its masked copy, its small record, or its comparison with another run. */
 
-import { basename, join } from 'node:path';
+import { basename, dirname } from 'node:path';
 import { mask } from '../../basics/secrets/mask.ts';
 import { replaceFile } from '../files/replace_file.ts';
-import { comparisonFile, type RunRecord } from '../model/record.ts';
-import type { ResultDocument } from '../print/document.ts';
+import type { RunRecord } from '../model/record.ts';
+import { present, type ResultDocument } from '../print/document.ts';
 import { loadAssets } from '../print/page/frame.ts';
 import { printPage } from '../print/page/page.ts';
 import { openRunSeries, type SeriesAccess } from '../programs/prometheus/stored.ts';
-import { type Comparison, compareRuns } from './comparison.ts';
+import type { ComparedRun, Comparison } from './comparison.ts';
 import { comparisonResult } from './comparison_result.ts';
+import { entryFileOf, readEntry, withKnownMembers } from './history/store.ts';
+import { entryOfRun, measureRun } from './history/summarise.ts';
+import { hrefOfRun } from './overview.ts';
 import { resultOfRun } from './result/run.ts';
 import { readResult } from './result_files.ts';
 import { type ReportedRun, reportOptions, requestsDashboard } from './run_options.ts';
@@ -26,7 +29,9 @@ export interface MaskedCopy {
 /** Writes the reports, and returns what they add to the record. They have no charts if the stored series cannot be opened or the signal aborts. */
 export async function reportRun(run: StoredRun): Promise<Pick<WrittenReports, 'clues' | 'dashboards'>> {
   run.onProgress('writing the report');
-  const { clues, dashboards } = await withSeries(run, writeReports);
+  const { clues, dashboards } = await withSeries(run, (options) =>
+    writeReports({ ...options, isInHistory: isInHistory(run) }),
+  );
   return { clues, dashboards };
 }
 
@@ -42,16 +47,52 @@ export async function unwrittenResult(run: ReportedRun): Promise<ResultDocument>
   return resultOfRun(mask(await collectInput({ ...reportOptions(run), signal })));
 }
 
-/** Returns the differences between two runs, and the path of the comparison page in the directory of `a`. */
-export async function compareStoredRuns(a: StoredRun, b: StoredRun): Promise<Comparison & { readonly page: string }> {
-  a.onProgress('comparing the stored series');
-  const comparison = compareRuns(await withSeries(a, collectInput), await withSeries(b, collectInput));
-  const page = join(a.directory.path, comparisonFile(basename(b.record.id)));
-  replaceFile(page, printPage(comparisonResult(mask(comparison)), await loadAssets()));
-  return { ...comparison, page };
+/** Neither a download nor the trial of a search is. */
+function isInHistory({ directory }: ReportedRun): boolean {
+  return !directory.isOutside && basename(dirname(directory.path)) === 'runs';
 }
 
-async function withSeries<T>(run: StoredRun, work: (options: ReportOptions) => Promise<T>): Promise<T> {
+async function summarise(options: ReportOptions): Promise<ComparedRun> {
+  const input = mask(await collectInput(options));
+  return {
+    input,
+    entry: { ...mask(entryOfRun(input, await measureRun(options))), id: basename(options.runDirectory) },
+  };
+}
+
+/** Makes the small record of a run without its series, and writes nothing. */
+export function summariseStoredRun(
+  run: ReportedRun & { readonly signal?: AbortSignal | undefined },
+): Promise<ComparedRun> {
+  return summarise({ ...reportOptions(run), signal: run.signal });
+}
+
+/** If the series cannot be opened, the members are those that the history has. */
+export async function summariseWithSeries(run: ReportedRun & SeriesAccess): Promise<ComparedRun> {
+  const { input, entry } = await withSeries(run, summarise);
+  run.signal.throwIfAborted();
+  return {
+    input,
+    entry: isInHistory(run) ? withKnownMembers(entry, readEntry(entryFileOf(run.directory.path))) : entry,
+  };
+}
+
+/**
+ * Writes the page of a comparison, and returns its result.
+ * @param folders those of the two runs; a pruned run has none
+ */
+export async function writeComparison(page: string, comparison: Comparison, folders: readonly (string | undefined)[]) {
+  const beside = present(folders).filter((folder) => dirname(folder) === dirname(dirname(page)));
+  const reports = new Map(beside.map((folder) => [basename(folder), hrefOfRun(basename(folder))]));
+  const result = mask(comparisonResult(comparison, reports));
+  replaceFile(page, printPage(result, await loadAssets()));
+  return result;
+}
+
+async function withSeries<T>(
+  run: ReportedRun & SeriesAccess,
+  work: (options: ReportOptions) => Promise<T>,
+): Promise<T> {
   const options = { ...reportOptions(run), signal: run.signal };
   try {
     const series = await openRunSeries(run);

@@ -13,6 +13,8 @@ import { readSampledThresholds } from '../verdict/index.ts';
 import { withShortValues } from './checkers.ts';
 import { collectCriterionCharts } from './criterion_charts.ts';
 import { type DashboardModel, loadDashboards, type PanelModel } from './dashboards.ts';
+import { keepEntry } from './history/store.ts';
+import { entryOfRun, measureRun } from './history/summarise.ts';
 import { type ReportInput, reportWindow } from './input.ts';
 import type { QueryWindow } from './interpolate.ts';
 import { collectLogs } from './logs/collect.ts';
@@ -63,6 +65,8 @@ export interface ReportOptions {
   readonly reference?: string;
   /** The default is 1000. */
   readonly scrapeIntervalMs?: number;
+  /** Set for a run in a data directory, whose history then gets its small record. */
+  readonly isInHistory?: boolean;
   /** See `ReportInput`. */
   readonly program?: string;
   /** When the signal aborts, a long history is not read to its end. */
@@ -220,6 +224,10 @@ export async function writeReports(options: ReportOptions): Promise<WrittenRepor
   const input = await withPageInput(await collectInput(options, problems), options, problems);
   const { record, review, requests } = input;
   const html = await writeMaskedResult(options.runDirectory, resultOfRun(input));
+  if (options.isInHistory) {
+    const measured = await measureRun(options);
+    keepEntry(options.runDirectory, () => entryOfRun(input, measured));
+  }
   const markdown = path.join(options.runDirectory, RUN_FILES.reportMarkdown);
   return {
     html,

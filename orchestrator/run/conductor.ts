@@ -23,6 +23,7 @@ import { supports } from '../model/capabilities.ts';
 import { lackOfCores } from '../model/cores.ts';
 import { errorRecord, interruptedBy } from '../model/error.ts';
 import { upgradedValues } from '../model/upgrades.ts';
+import { commitOf } from '../programs/git_commit.ts';
 import { LiveView, overviewHref, reportRun } from '../report/index.ts';
 import { judgeRun } from '../verdict/index.ts';
 import type { Backend, Source, StoredRun } from './backend.ts';
@@ -72,7 +73,10 @@ export async function conduct(options: ConductOptions): Promise<StoredRun> {
   // The stored record has masks in place of the scenario's secrets.
   const record = killedRun
     ? { ...killedRun.record, scenario: loaded.scenario }
-    : newRecord(directory, { ...options, overview, manifestFile: systems.manifestFile }, startedAt);
+    : {
+        ...newRecord(directory, { ...options, overview, manifestFile: systems.manifestFile }, startedAt),
+        commit: commitOf(loaded.home),
+      };
   const isLive = supports(backend, 'live');
   let view: LiveView | undefined;
   const emit = (event: RunEvent) => {

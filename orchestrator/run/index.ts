@@ -19,9 +19,10 @@ export { createRunMetrics, type MetricPhase, type RunMetrics } from './metrics.t
 export { readMigrated } from './migration.ts';
 export { ParentLink, scenarioOfChild } from './namespaces/child.ts';
 export { runInNamespaces, startAgain } from './namespaces/parent.ts';
-export { serveRun } from './observe/finished_run.ts';
+export { servePages, showRun } from './observe/finished_run.ts';
+export { ProjectHistory } from './observe/project_history.ts';
 export { RunObserver } from './observe/run_observer.ts';
-export { removeAbandonedServerFolders } from './observe/server_folder.ts';
+export { removeAbandonedServerFolders, ServerFolder } from './observe/server_folder.ts';
 export { Viewer, type ViewerHost } from './observe/viewer.ts';
 export { openRun, runRegistry } from './open_run.ts';
 export { backfill, writeRules } from './prometheus/backfill.ts';

@@ -14,6 +14,7 @@ import {
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { headedColumns, resultPaints } from '../../print/columns.ts';
+import { keepGateEntry } from '../../report/index.ts';
 import { hostOf } from '../cli/backend_choice.ts';
 import { type Context, note, pathWord, print, printJson } from '../cli/context.ts';
 import { errorDocument } from '../cli/error_document.ts';
@@ -38,6 +39,7 @@ export async function gateCommand(command: Context, flags: GateFlags): Promise<E
     signal,
     say: (topic, text) => note(context, `${context.terminal.errColors.dim(topic.padEnd(10))} ${text}`),
   });
+  keepGateEntry(directory.path, context.systems.manifestFile);
   const exitCode = worstExitCode(exitCodes(record, flags), signal);
   const ending = signal.aborted ? errorDocument(signal.reason, exitCode) : { exitCode };
   // Against a stored run, the head makes runs. One that did not pass stays, and the gate's reason names it.

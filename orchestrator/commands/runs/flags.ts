@@ -7,7 +7,7 @@ import { EXIT_CODES, examples } from '../cli/help.ts';
 export function declareOpen(command: Command, cli: Cli): void {
   command
     .argument('[run]', RUN)
-    .option('--port <port>', 'Port of the report (default: any free port)', integerFrom(1, 65_535))
+    .option('--port <port>', 'Port of the history and the reports (default: any free port)', integerFrom(1, 65_535))
     .action(lazyAction(cli, async () => (await import('./open.ts')).openCommand));
 }
 
@@ -32,7 +32,10 @@ export function declareRecheck(command: Command, cli: Cli): void {
 export function declareReport(command: Command, cli: Cli): void {
   command
     .argument('[run]', RUN)
-    .option('--against <run>', 'Show both runs side by side: criteria, figures, and what differs')
+    .option(
+      '--against <run>',
+      'Compare with this run, also a pruned one: verdict, figures, routes, members and settings',
+    )
     .addOption(
       new Option(
         '--bundle <path>',

@@ -1,17 +1,53 @@
+/** `open`: serves the history and the reports at once, and then the series of one run. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { messageOf } from '../../../basics/message_of.ts';
+import { lockDirectory, type RunDirectory } from '../../context/directory.ts';
+import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
-import { serveRun, Viewer } from '../../run/index.ts';
-import type { Context } from '../cli/context.ts';
-import { viewerHost, withRun } from './stored_run.ts';
+import { RUN_FILES } from '../../model/record.ts';
+import { ProjectHistory, readConfinedRecord, servePages, showRun, Viewer } from '../../run/index.ts';
+import { type Context, note } from '../cli/context.ts';
+import { findPruned, noteChoice, viewerHost, withDirectory } from './stored_run.ts';
 
 export async function openCommand(
   context: Context,
   word: string | undefined,
   flags: { readonly port?: number },
 ): Promise<ExitCode> {
-  return withRun(context, word, async (input) => {
-    const host = viewerHost(context);
-    await using viewer = await Viewer.start(host, 'open');
-    await serveRun(host, input, viewer, flags.port);
-    return EXIT.pass;
+  const directory = await chooseRun(context, word);
+  const host = viewerHost(context);
+  await servePages(host, directory, flags.port, async (wait) => {
+    if (directory === undefined) return wait();
+    return withDirectory(context, directory, async (input) => {
+      await using viewer = await Viewer.start(host, 'open');
+      await showRun(host, input, viewer, wait);
+    });
   });
+  return EXIT.pass;
+}
+
+/** Returns undefined if only the history can be shown. */
+async function chooseRun(context: Context, word: string | undefined): Promise<RunDirectory | undefined> {
+  const { directories, workingDirectory, root } = context;
+  let directory: RunDirectory | undefined;
+  try {
+    directory = directories.find(word, workingDirectory);
+    await readConfinedRecord(directory);
+    // This refuses a run that is under way.
+    if (!existsSync(join(directory.path, RUN_FILES.reportHtml))) lockDirectory(directory.path)();
+    noteChoice(context, directory);
+    return directory;
+  } catch (error) {
+    if (!(error instanceof GamedayError) || directory?.isOutside) throw error;
+    if (word !== undefined) {
+      if (directory !== undefined) throw error;
+      note(context, `The folder of ${findPruned(context, word, error).id} is gone. The history has its figures.`);
+      return undefined;
+    }
+    const history = new ProjectHistory(root, directories.data);
+    if (history.read().entries.length + history.folders('gates').size === 0) throw error;
+    if (directory !== undefined) note(context, `The last run is not shown: ${messageOf(error)}`);
+    return undefined;
+  }
 }

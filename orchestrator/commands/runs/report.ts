@@ -10,16 +10,11 @@ import { RUN_FILES } from '../../model/record.ts';
 import { pathFrom } from '../../model/shell_word.ts';
 import { labelledLines } from '../../print/columns.ts';
 import { printBlock } from '../../print/terminal.ts';
-import {
-  compareStoredRuns,
-  comparisonResult,
-  dashboardLines,
-  reportMaskedCopy,
-  reportRun,
-} from '../../report/index.ts';
-import { type Context, pathWord, print, printJson } from '../cli/context.ts';
-import { printResult, reportStep, screenOf } from '../cli/result.ts';
+import { dashboardLines, reportMaskedCopy, reportRun } from '../../report/index.ts';
+import { type Context, pathWord, print } from '../cli/context.ts';
+import { screenOf } from '../cli/result.ts';
 import { widthOf } from '../cli/terminal.ts';
+import { compareCommand } from './compare.ts';
 import { withRun } from './stored_run.ts';
 
 const LABEL_WIDTH = 12;
@@ -40,9 +35,9 @@ export async function reportCommand(
   { against, bundle, withData = false, json }: ReportFlags,
 ): Promise<ExitCode> {
   if (withData && bundle === undefined) throw new GamedayError('USAGE', '--with-data needs --bundle');
+  if (against !== undefined) return compareCommand(context, word, against, json);
   return withRun(context, word, async (input) => {
     if (bundle !== undefined) return bundleRun(context, input, bundle, withData);
-    if (against !== undefined) return compare(context, input, against, json);
     if (json) throw new GamedayError('USAGE', '--json needs --against: the report of one run as JSON is its run.json');
     const items = dashboardLines((await reportRun(input)).dashboards);
     const title = 'Your dashboards (these remarks change no verdict)';
@@ -52,21 +47,6 @@ export async function reportCommand(
     );
     if (remarks !== '') print(context, `${remarks}\n`);
     print(context, `report  ${pathFrom(context.workingDirectory, join(input.directory.path, RUN_FILES.reportHtml))}`);
-    return EXIT.pass;
-  });
-}
-
-async function compare(context: Context, a: StageInput, against: string, json: boolean): Promise<ExitCode> {
-  if (context.directories.find(against, context.workingDirectory).path === a.directory.path)
-    throw new GamedayError(
-      'USAGE',
-      `both are the run ${a.directory.id}: name another one, see \`gameday list --runs\``,
-    );
-  return withRun(context, against, async (b) => {
-    const { page, ...comparison } = await compareStoredRuns(a, b);
-    const { setup, criteria, figures } = comparison;
-    if (json) printJson(context, { a: a.directory.id, b: b.directory.id, setup, criteria, figures, page });
-    else printResult(context, { ...comparisonResult(comparison), steps: [reportStep(context, page)] });
     return EXIT.pass;
   });
 }

@@ -10,7 +10,8 @@ import type { ExitCode } from '../../model/exit_code.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { pathFrom } from '../../model/shell_word.ts';
 import { findLeftovers } from '../../programs/process/leftovers.ts';
-import { readConfinedRecord, runRegistry, type ViewerHost } from '../../run/index.ts';
+import type { HistoryEntry } from '../../report/index.ts';
+import { ProjectHistory, readConfinedRecord, runRegistry, type ViewerHost } from '../../run/index.ts';
 import { type Context, note, pathWord, print, programName } from '../cli/context.ts';
 import { obtainOptionalTools, obtainTools } from '../cli/obtain_tools.ts';
 
@@ -21,9 +22,17 @@ export async function withRun(
   work: (input: StageInput) => Promise<ExitCode>,
 ): Promise<ExitCode> {
   const directory = context.directories.find(word, context.workingDirectory);
+  noteChoice(context, directory);
+  return withDirectory(context, directory, work);
+}
+
+export async function withDirectory<T>(
+  context: Context,
+  directory: RunDirectory,
+  work: (input: StageInput) => Promise<T>,
+): Promise<T> {
   const record = await readConfinedRecord(directory);
   recallRun({ root: context.root, record, directory });
-  noteChoice(context, directory);
   refuseLeftovers(context, directory);
   const unlock = lockDirectory(directory.path);
   try {
@@ -42,10 +51,25 @@ export async function withRun(
   }
 }
 
+/**
+ * Returns the small record of the run that has this id, or one that starts with it. Without a word it is the last run.
+ * @param missing the error of the search for its folder, which is thrown if the history does not have the run either
+ */
+export function findPruned({ root, directories }: Context, word: string | undefined, missing: unknown): HistoryEntry {
+  const history = new ProjectHistory(root, directories.data);
+  const runs = history.read().entries.filter(({ kind, id }) => kind === 'run' && id.startsWith(word ?? ''));
+  const [run, ...others] = word === undefined ? runs.slice(0, 1) : runs;
+  if (run === undefined || [...history.folders('runs').keys()].some((id) => id.startsWith(word ?? run.id)))
+    throw missing;
+  if (others.length === 0) return run;
+  const ids = runs.slice(0, OTHERS_NAMED).map(({ id }) => id);
+  throw new GamedayError('RUN_UNKNOWN', `"${word}" matches ${runs.length} runs: ${ids.join(', ')}`);
+}
+
 /** At most this many runs of an artifact are named besides the chosen one. */
 const OTHERS_NAMED = 5;
 
-function noteChoice(context: Context, { path, others = [] }: RunDirectory): void {
+export function noteChoice(context: Context, { path, others = [] }: RunDirectory): void {
   if (others.length === 0) return;
   const named = others.slice(0, OTHERS_NAMED).map((other) => `  ${pathWord(context, other)}`);
   const rest = others.length > OTHERS_NAMED ? [`  and ${others.length - OTHERS_NAMED} more`] : [];

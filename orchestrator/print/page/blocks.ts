@@ -21,6 +21,7 @@ import { renderRunbook } from './runbook.ts';
 import { renderSentence, renderText } from './text.ts';
 import { renderTimeline } from './timeline.ts';
 import { renderTrace } from './trace.ts';
+import { renderTrend } from './trend.ts';
 import { renderViolation } from './violation.ts';
 
 /** Collects what the blocks pass to the page's script. */
@@ -65,6 +66,8 @@ function renderBlock(block: Block, parts: PageParts): Content {
       return renderChart(block, parts);
     case 'sketch':
       return renderSketch(block);
+    case 'trend':
+      return renderTrend(block);
     case 'timeline':
       return renderTimeline(block.timeline, parts);
     case 'key':

@@ -65,6 +65,7 @@ export async function loadAssets(script = 'page.js'): Promise<PageAssets> {
     fileURLToPath(new URL('./timeline.css', import.meta.url)),
     fileURLToPath(new URL('./requests.css', import.meta.url)),
     fileURLToPath(new URL('./differences.css', import.meta.url)),
+    fileURLToPath(new URL('./history.css', import.meta.url)),
   ];
   const [library = '', libraryStyle = '', shared = '', page = '', ...styles] = await Promise.all(
     files.map((file) => readFile(file, 'utf8')),

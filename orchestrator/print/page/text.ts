@@ -3,7 +3,7 @@ import { html, type Markup } from '../../../basics/markup.ts';
 import { type Piece, piecesOf, type Text } from '../document.ts';
 
 /** An anchor or a relative path. The record of a downloaded run must not make a link to anything else. */
-const OWN_LINK = /^[#.\w][^:\\]*$/;
+export const OWN_LINK = /^[#.\w][^:\\]*$/;
 
 /** Renders a text in which backticks mean code, as they do in Markdown. */
 export function renderSentence(text: Text): Markup {

@@ -86,6 +86,7 @@ async function collectRequests(sources: RequestSources): Promise<Requests | unde
     worst: worstOf({ rows, failing, slow, summary, hasFailed: record.verdict?.result === 'fail' }),
     charts: rows.length === 0 ? [] : requestCharts(dashboard!, { steps, limits, isMixed: protocols.size > 1 }),
     tables,
+    routes: rows.map(({ name, group, tally }) => ({ name, group, tally })),
     failures: sumOf(rows).failures,
     badTimes: [
       ...(onFailures?.steps ?? steps).failing(),

@@ -1,27 +1,55 @@
-/** Serves a finished run until Ctrl-C: its report, its stored series, and Grafana. */
+/** Serves a finished run until Ctrl-C: its report, the history, its stored series, and Grafana. */
 import { once } from 'node:events';
 import { messageOf } from '../../../basics/message_of.ts';
+import type { RunDirectory } from '../../context/directory.ts';
 import type { StageInput } from '../../context/options.ts';
 import { ownFilesOf } from '../../inputs/system_files.ts';
 import { SCRAPE_MS } from '../../model/scrape_times.ts';
 import { dashboardLink } from '../../programs/grafana/server.ts';
 import { reportWindow, serveReport } from '../../report/index.ts';
+import { ProjectHistory } from './project_history.ts';
 import type { Viewer, ViewerHost } from './viewer.ts';
 
-/** Rejects if the port is taken. The report is served even if Prometheus or Grafana cannot be started. */
-export async function serveRun(host: ViewerHost, input: StageInput, viewer: Viewer, port?: number): Promise<void> {
-  const { signal } = input;
-  const report = await serveReport(input.directory.path, port);
-  try {
-    host.print(`Report      ${report.url}/`);
-    if (await showSeries(host, input, viewer)) await showDashboards(host, input, viewer);
+type Wait = () => Promise<void>;
+
+/**
+ * Serves the history and the reports until Ctrl-C, also if `showMore` fails. Rejects if the port is taken.
+ * @param directory the run whose report is at the top
+ * @param showMore starts what takes longer, and then calls `wait`, which resolves at Ctrl-C
+ */
+export async function servePages(
+  host: ViewerHost,
+  directory: RunDirectory | undefined,
+  port: number | undefined,
+  showMore: (wait: Wait) => Promise<void>,
+): Promise<void> {
+  const { signal } = host;
+  const pages = await serveReport(directory?.path, port, new ProjectHistory(host.root, host.data, directory));
+  const wait = async () => {
     host.note('Press Ctrl-C to stop.');
     if (!signal.aborted) await once(signal, 'abort');
+  };
+  try {
+    host.print(`History     ${pages.url}/history`);
+    if (directory !== undefined) host.print(`Report      ${pages.url}/`);
+    await showMore(wait);
   } catch (error) {
     // Ctrl-C is how this command ends, also during a download.
-    if (!signal.aborted) throw error;
+    if (signal.aborted) return;
+    host.note(`Only the pages are served: ${messageOf(error)}`);
+    await wait();
   } finally {
-    await Promise.all([report.close(), viewer.closeStored()]);
+    await pages.close();
+  }
+}
+
+/** Shows the series of a run in Prometheus and Grafana until `wait` resolves. */
+export async function showRun(host: ViewerHost, input: StageInput, viewer: Viewer, wait: Wait): Promise<void> {
+  try {
+    if (await showSeries(host, input, viewer)) await showDashboards(host, input, viewer);
+    await wait();
+  } finally {
+    await viewer.closeStored();
   }
 }
 

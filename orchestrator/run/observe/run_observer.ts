@@ -8,7 +8,7 @@ import { scrapeTimes } from '../../model/scrape_times.ts';
 import { dashboardLink } from '../../programs/grafana/server.ts';
 import type { StoredRun } from '../backend.ts';
 import type { PlannedRun } from '../conductor.ts';
-import { serveRun } from './finished_run.ts';
+import { servePages, showRun } from './finished_run.ts';
 import { Viewer, type ViewerHost } from './viewer.ts';
 
 export class RunObserver implements AsyncDisposable {
@@ -69,7 +69,7 @@ export class RunObserver implements AsyncDisposable {
 
   /** Serves a finished run until Ctrl-C. */
   serve(input: StageInput): Promise<void> {
-    return serveRun(this.#host, input, this.#viewer);
+    return servePages(this.#host, input.directory, undefined, (wait) => showRun(this.#host, input, this.#viewer, wait));
   }
 
   [Symbol.asyncDispose](): Promise<void> {

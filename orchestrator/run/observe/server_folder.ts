@@ -1,5 +1,5 @@
 /**
- * The folder of the servers that `open` and `run --observe` keep running. It lies in the data directory, so that `down
+ * The folder of the servers that `open`, `report --against` and `run --observe` keep running. It lies in the data directory, so that `down
  * --all` finds them after a SIGKILL, wherever the run itself lies.
  */
 import { mkdtempSync } from 'node:fs';

@@ -1,0 +1,229 @@
+/** Makes the small record of a run from the input of its report, and that of a gate from its `gate.json`. */
+import { join } from 'node:path';
+import { jsonOrUndefined } from '../../../basics/or_undefined.ts';
+import { readRequests } from '../../inputs/requests/file.ts';
+import { formatOffset } from '../../model/format.ts';
+import { describeNodes } from '../../model/hosting.ts';
+import { describeFaultRecord, injectionName, loadedMs, plannedInjections, type RunRecord } from '../../model/record.ts';
+import { recoveryOf } from '../../model/recovery.ts';
+import { RequestTally } from '../../model/requests/tally.ts';
+import { Totals } from '../../model/requests/totals.ts';
+import type { Result } from '../../model/verdict.ts';
+import { shorten } from '../../print/columns.ts';
+import { type Mark, present } from '../../print/document.ts';
+import { expectationText, formatObjective } from '../expectations.ts';
+import { latencyOf } from '../figures.ts';
+import { outcomeOf, type ReportInput, reportWindow, runEnd, sortedCriteria } from '../input.ts';
+import type { Latency } from '../latencies.ts';
+import { gravest } from '../overview.ts';
+import { promGrid, windowOf } from '../panels.ts';
+import { loadSpan } from '../periods.ts';
+import { readResult } from '../result_files.ts';
+import { environmentFacts, formatLoad, loadName, setupFacts } from '../setup_facts.ts';
+import { tellStory } from '../story/story.ts';
+import type { ReportOptions } from '../write.ts';
+import { type HistoryEntry, type MemberUsage, PERCENTILES, type Served } from './entry.ts';
+import { rounded, withRange } from './noise.ts';
+
+/** A record keeps the busiest routes and the largest members. */
+const LISTED_MAX = 30;
+const SENTENCE_MAX = 300;
+
+/** What a record has beyond the input of the report. */
+export interface Measured {
+  readonly totals?: Totals;
+  readonly members?: readonly MemberUsage[];
+}
+
+/** Never rejects. Without stored series there are no members. */
+export async function measureRun(options: ReportOptions): Promise<Measured> {
+  const totals = new Totals();
+  const reading = readRequests({ ...options, api: options.requests?.api }, (batch) => totals.add(batch));
+  return {
+    totals: await reading.then(
+      () => totals,
+      () => undefined,
+    ),
+    members: await measureMembers(options).catch(() => []),
+  };
+}
+
+export function entryOfRun(input: ReportInput, { totals = new Totals(), members = [] }: Measured = {}): HistoryEntry {
+  const { record } = input;
+  const { outcome = outcomeOf(record), headline } = tellStory(input).answer;
+  const largest = members
+    .toSorted((one, other) => (other.memoryBytes ?? 0) - (one.memoryBytes ?? 0))
+    .slice(0, LISTED_MAX);
+  return {
+    version: 1,
+    kind: 'run',
+    id: record.id,
+    startedAt: record.startedAt,
+    outcome,
+    headline: shorten(headline, SENTENCE_MAX),
+    system: record.system,
+    scenario: record.scenario.id,
+    manifestFile: record.manifestFile,
+    commit: record.commit,
+    settings: settingsOf(record),
+    criteria: sortedCriteria(record).map((each) => [
+      each.alert,
+      expectationText(each),
+      each.result,
+      each.result === 'pass' ? '' : shorten(each.reason, SENTENCE_MAX),
+    ]),
+    ...trafficOf(input, totals),
+    members: members.filter((member) => largest.includes(member)),
+    memoryBytes: members.reduce((sum, { memoryBytes = 0 }) => sum + memoryBytes, 0) || undefined,
+    recoveries: recoveriesOf(record),
+  };
+}
+
+function trafficOf(
+  { figures, requests, record }: ReportInput,
+  totals: Totals,
+): Pick<HistoryEntry, 'served' | 'routes'> {
+  if (!figures) return { routes: [] };
+  const { total, failed, servedPerSecond, counted } = figures;
+  const seconds = (total - (failed ?? 0)) / servedPerSecond || loadedMs(record, runEnd(record)) / 1000 || 1;
+  const percentiles = (latency: Latency | null, tally: RequestTally): Partial<Served> =>
+    Object.fromEntries(
+      PERCENTILES.filter((name) => Number.isFinite(latency?.[name])).map((name) => [
+        name,
+        withRange(latency![name], Number(name.slice(1)) / 100, tally, seconds),
+      ]),
+    );
+  const route = (name: string, tally: RequestTally, latency: Latency | null) => {
+    const { count, failed } = tally;
+    return { name, count, failed, perSecond: rounded((count - failed) / seconds), ...percentiles(latency, tally) };
+  };
+  const routes = requests?.routes?.map(({ name, group, tally: data }) => {
+    const tally = new RequestTally();
+    tally.add(data);
+    // The report has the exact time of a single request.
+    const only = { p50: tally.seconds, p95: tally.seconds, p99: tally.seconds, max: tally.seconds };
+    return route(group === '' ? name : `${name} (${group})`, tally, tally.count === 1 ? only : latencyOf(tally));
+  }) ?? [route('writes', totals.writes, figures.writeLatency), route('reads', totals.reads, figures.readLatency)];
+  const whole = { count: total, failed: failed ?? undefined, perSecond: rounded(servedPerSecond) };
+  return {
+    served: { ...whole, ...percentiles(figures.latency, totals[counted]) },
+    routes: routes
+      .filter(({ count }) => count > 0)
+      .sort((one, other) => other.count - one.count)
+      .slice(0, LISTED_MAX),
+  };
+}
+
+/** The memory is taken at the times of the report's charts, so its peak is the one in their legends. */
+async function measureMembers({ prometheus, record, scrapeIntervalMs }: ReportOptions): Promise<MemberUsage[]> {
+  const load = loadSpan(record);
+  if (prometheus === undefined || load === undefined) return [];
+  const { from, to } = reportWindow(record);
+  const grid = promGrid(windowOf(from, to, scrapeIntervalMs));
+  const read = async (metric: string) => {
+    const series = await prometheus.queryRange(`max by (member) (${metric})`, grid);
+    return new Map(series.map(({ labels, points }) => [labels.member ?? '', points]));
+  };
+  const memory = await read('gameday_member_memory_bytes');
+  const cpu = await read('gameday_member_cpu_seconds_total');
+  return [...new Set([...memory.keys(), ...cpu.keys()])]
+    .sort(new Intl.Collator('en', { numeric: true }).compare)
+    .map((name) => {
+      const loaded = cpu.get(name)?.filter(([time]) => time >= load.from && time <= load.to) ?? [];
+      const [first, last] = [loaded[0]!, loaded.at(-1)!];
+      const cores = loaded.length < 2 ? undefined : rounded(((last[1] - first[1]) * 1000) / (last[0] - first[0]), 4);
+      return {
+        name,
+        cores,
+        memoryBytes: Math.max(0, ...(memory.get(name) ?? []).map(([, bytes]) => bytes)) || undefined,
+      };
+    });
+}
+
+function settingsOf(record: RunRecord): HistoryEntry['settings'] {
+  const { scenario } = record;
+  const planned = scenario.faults.map(
+    (fault) =>
+      [
+        `Fault ${fault.name}`,
+        `${describeFaultRecord(plannedInjections(fault)[0]!)} at ${formatOffset(fault.atMs)}`,
+      ] as const,
+  );
+  const objectives = [{ name: undefined, objectives: scenario.objectives }, ...scenario.faults].flatMap(
+    ({ name: fault, objectives = {} }) =>
+      Object.entries(objectives).map(([name, objective]) => {
+        const label = `Objective ${name.replaceAll('_', ' ')}${fault === undefined ? '' : ` during ${fault}`}`;
+        return [label, objective === null ? 'none' : formatObjective(objective)] as const;
+      }),
+  );
+  return present<readonly [string, string]>([
+    ['Scenario', scenario.id],
+    ['System', `${record.system}, ${describeNodes(scenario)}`],
+    record.backend !== undefined && ['Backend', record.backend],
+    record.release !== undefined && ['Release', record.release],
+    ...setupFacts(record),
+    ['Load', `${loadName(scenario.load)}, ${formatLoad(scenario.load)}`],
+    ...objectives,
+    ...planned,
+    ...environmentFacts(record),
+  ]);
+}
+
+function recoveriesOf({ faults }: RunRecord): HistoryEntry['recoveries'] {
+  const seconds = (ms: number | undefined) => (Number.isFinite(ms) ? ms! / 1000 : null);
+  return faults.flatMap((fault) => {
+    const { outageMs, nodesMs } = recoveryOf(fault, faults);
+    const isUnserved = fault.impact?.outages.at(-1)?.isOpen;
+    return [
+      [`${injectionName(fault)}: service back after`, isUnserved ? null : seconds(outageMs)],
+      [`${injectionName(fault)}: nodes ready after the ${fault.isPermanent ? 'injection' : 'heal'}`, seconds(nodesMs)],
+    ] as const;
+  });
+}
+
+/** The released fields of `gate.json` that the history has. */
+interface StoredGate extends Pick<HistoryEntry, 'version' | 'id' | 'startedAt'> {
+  readonly machine: string;
+  readonly sides: Readonly<Record<'base' | 'head', { readonly name: string; readonly commit?: string }>>;
+  readonly expected?: string;
+  readonly systems: readonly {
+    readonly system: string;
+    readonly result: Result | 'skipped' | 'error';
+    readonly reason: string;
+    readonly answersWrongly?: true;
+  }[];
+}
+
+/** Returns undefined for a gate that has not ended, or that has another version. */
+export function entryOfGate(folder: string, manifestFile?: string): HistoryEntry | undefined {
+  const gate = jsonOrUndefined<StoredGate>(join(folder, 'gate.json'));
+  if (gate?.version !== 1) return undefined;
+  const { id, startedAt, machine, sides, expected, systems } = gate;
+  const marks = systems.map(({ result, answersWrongly }): Mark => {
+    if (result === 'fail' && expected !== undefined && !answersWrongly) return 'warning';
+    return result === 'skipped' ? 'pass' : result === 'error' ? 'none' : result;
+  });
+  const worst = gravest(marks);
+  const { outcome = worst, headline = systems[marks.indexOf(worst)]?.reason ?? '' } = readResult(folder) ?? {};
+  return {
+    version: 1,
+    kind: 'gate',
+    id,
+    startedAt,
+    outcome,
+    headline: shorten(headline, SENTENCE_MAX),
+    system: systems.map(({ system }) => system).join(', '),
+    scenario: 'gate',
+    manifestFile,
+    commit: sides.head.commit === undefined ? undefined : { hash: sides.head.commit },
+    settings: [
+      ['Base', sides.base.name],
+      ['Head', sides.head.name],
+      ['Machine', machine],
+    ],
+    criteria: [],
+    routes: [],
+    members: [],
+    recoveries: [],
+  };
+}
