@@ -9,6 +9,7 @@ import type { BridgeRecord } from './bridge.ts';
 import type { CheckerName, CheckersRecord } from './checkers.ts';
 import type { ClientsRecord, NotBack, RecoveryWait } from './clients.ts';
 import type { Clue } from './clues.ts';
+import type { Commit } from './commit.ts';
 import type { DashboardRemarks } from './dashboards.ts';
 import type { ErrorRecord, InterruptionSignal } from './error.ts';
 import type { Change } from './evidence.ts';
@@ -136,12 +137,6 @@ export interface TeamIntervals {
   readonly scrapeMs: number;
   /** The scrape interval by the value of the label `job`. */
   readonly byJob: Readonly<Record<string, number>>;
-}
-
-export interface Commit {
-  readonly hash: string;
-  /** Whether tracked files had uncommitted changes; absent if Git did not say. */
-  readonly isDirty?: boolean;
 }
 
 /** The record of one run. All times are milliseconds since 1970, UTC. */

@@ -1,5 +1,3 @@
-import type { Mark } from './document.ts';
-
 /** A figure over many runs, as a small chart that needs no script. Positions are percent of its width and height. */
 export interface Trend {
   readonly kind: 'trend';
@@ -18,7 +16,8 @@ export interface Trend {
 export interface TrendPoint {
   readonly x: number;
   readonly y: number;
-  readonly mark: Mark;
+  /** The mark of the run's outcome, such as `pass`. */
+  readonly mark: string;
   readonly label: string;
   /** The relative path of the run's report. */
   readonly href?: string | undefined;

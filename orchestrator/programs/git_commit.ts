@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { Commit } from '../model/record.ts';
+import type { Commit } from '../model/commit.ts';
 
 const TIMEOUT_MS = 2000;
 

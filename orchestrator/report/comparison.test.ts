@@ -2,12 +2,14 @@ import { fileURLToPath } from 'node:url';
 import { beforeAll, expect, test } from '@jest/globals';
 import { loadAssets } from '../print/page/frame.ts';
 import { printPage } from '../print/page/page.ts';
-import { compareRuns } from './comparison.ts';
+import { compareRuns as compareEntries } from './comparison.ts';
 import { comparisonResult } from './comparison_result.ts';
 import { loadDashboards } from './dashboards.ts';
+import { entryOfRun } from './history/summarise.ts';
 import type { ReportInput } from './input.ts';
 import { collectPanels, type PanelData, type Panels, windowOf } from './panels.ts';
 import { START, SyntheticQueries, syntheticRecord } from './testdata/synthetic.ts';
+import { served } from './testing/entries.ts';
 
 let panels: Panels;
 beforeAll(async () => {
@@ -22,6 +24,9 @@ const input = (result: 'pass' | 'fail', more: Partial<ReportInput> = {}): Report
   runbooks: new Map(),
   ...more,
 });
+
+const compareRuns = (a: ReportInput, b: ReportInput) =>
+  compareEntries({ input: a, entry: entryOfRun(a) }, { input: b, entry: entryOfRun(b) });
 
 /** Panels with one number, which red from `limit` on marks as bad. */
 function tile(value: number, unit: string, limit?: number): Panels {
@@ -62,7 +67,16 @@ test.each([
 ] as const)('%s', (_, a, b, difference, trend) => {
   const of = ([value, unit, limit]: readonly [number, string, number?]) =>
     input('pass', { panels: tile(value, unit, limit) });
-  expect(compareRuns(of(a), of(b)).figures[0]).toMatchObject({ name: 'X', difference, trend });
+  expect(compareRuns(of(a), of(b)).tiles[0]).toMatchObject({ name: 'X', difference, trend });
+});
+
+test('a tile is not marked while the main figures of its kind stay within their noise', () => {
+  const run = (seconds: number, p50: number) => {
+    const given = input('pass', { panels: tile(seconds, 's') });
+    return { input: given, entry: { ...entryOfRun(given), served: served(p50) } };
+  };
+  expect(compareEntries(run(0.2, 0.02), run(0.1, 0.02)).tiles).toMatchObject([{ difference: '+100 %', trend: null }]);
+  expect(compareEntries(run(0.2, 0.04), run(0.1, 0.02)).tiles).toMatchObject([{ trend: 'worse' }]);
 });
 
 test('of the setup only what differs is told', () => {
@@ -94,5 +108,5 @@ test('the page draws both runs over each other, each from the start of its load'
   const chart = Object.values(data.charts).find(({ series }) => series.some(({ name }) => name === 'B: availability'))!;
   expect(chart.series.map(({ name }) => name)).toEqual(['A: availability', 'objective', 'B: availability']);
   expect(chart.series[2]!.values).toEqual(chart.series[0]!.values);
-  expect(page).toContain('✘</span> fail');
+  expect(page).toContain('data-outcome="fail">✘ fail</span>');
 });

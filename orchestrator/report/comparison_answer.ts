@@ -4,6 +4,8 @@ import { formatValue } from '../model/format.ts';
 import { type Answer, type Mark, present, type Row } from '../print/document.ts';
 import type { ComparedFigure, Comparison } from './comparison.ts';
 import { commitText } from './history/entry.ts';
+import { wasBusy } from './history/noise.ts';
+import { gravest } from './overview.ts';
 
 export const VERDICT_VERBS: Readonly<Record<Mark, string>> = {
   pass: 'passed',
@@ -32,8 +34,16 @@ export function answerOf(comparison: Comparison): Answer {
   const also = others.slice(0, OTHERS_MAX).map((text, place) => ({ label: place === 0 ? 'Also' : '', text }));
   return {
     headline: ofA === ofB ? figures : `A ${ofA}, and B ${ofB}. ${figures}`,
-    story: [...also, ...why, ...setupRows(comparison)],
+    story: [...also, ...why, ...setupRows(comparison), ...(first === undefined ? [] : machineRows(comparison))],
   };
+}
+
+function machineRows({ a, b }: Comparison): Row[] {
+  const busy = Object.entries({ B: b.entry, A: a.entry }).flatMap(([name, entry]) =>
+    wasBusy(entry) ? `${formatValue(entry.othersShare, 'percentunit', 0)} during ${name}` : [],
+  );
+  const text = `Other programs used much of the CPU: ${busy.join(', and ')}. That alone can change the figures.`;
+  return busy.length === 0 ? [] : [{ label: 'Machine', text }];
 }
 
 /** Every run has another seed, so that is left to the table. */
@@ -44,7 +54,11 @@ function setupRows({ a, b, setup }: Comparison): Row[] {
   const same = `both ${ofA}${isDirty ? '; the uncommitted changes may differ' : ''}`;
   const known = (text: string) => (text === '–' ? 'unknown' : text);
   const settings = setup.filter(({ name }) => name !== 'Seed' && name !== 'Commit');
-  const named = settings.slice(0, SETTINGS_MAX).map(({ name, a, b }) => `${name}: ${b} → ${a}`);
+  const named = settings
+    .slice(0, SETTINGS_MAX)
+    .map(({ name, a, b }) =>
+      b === '–' ? `${name} only in A` : a === '–' ? `${name} only in B` : `${name}: ${b} → ${a}`,
+    );
   const more = settings.length > SETTINGS_MAX && `and ${counted(settings.length - SETTINGS_MAX, 'other')}`;
   return present<Row>([
     commits.some(Boolean) && { label: 'Commit', text: ofA === ofB ? same : `${known(ofB)} → ${known(ofA)}` },
@@ -53,10 +67,13 @@ function setupRows({ a, b, setup }: Comparison): Row[] {
 }
 
 /** Returns a sentence for each kind of figure that has changed. What got worse comes first. */
-function changesOf({ main, routes, members, recoveries }: Comparison): string[] {
+function changesOf({ a, b, main, routes, members, recoveries }: Comparison): string[] {
   const whole = { name: undefined, figures: main };
+  // If the verdicts differ, the direction that explains that comes first.
+  const isImproved = gravest([a.entry.outcome, b.entry.outcome]) !== a.entry.outcome && b.entry.outcome !== 'warning';
+  const trends = isImproved ? (['better', 'worse'] as const) : (['worse', 'better'] as const);
   const size = ({ ratio }: ComparedFigure) => (ratio === undefined ? Number.MAX_VALUE : Math.abs(Math.log(ratio)));
-  return (['worse', 'better'] as const).flatMap((trend) => {
+  return trends.flatMap((trend) => {
     const isWorse = trend === 'worse';
     /** Finds the part in which the figure has changed most. */
     const most = (name: string, parts: readonly { name: string | undefined; figures: readonly ComparedFigure[] }[]) =>

@@ -99,7 +99,8 @@ function tile(figure: ComparedFigure) {
   const { name, difference, trend } = figure;
   return {
     name,
-    value: fromTo(figure),
+    value: figure.a,
+    note: `in A, from ${figure.b}`,
     mark: markOf(figure),
     flag: trend === null ? undefined : `${difference}, ${trend}`,
   } as const;

@@ -147,6 +147,14 @@ describe('afterwards', () => {
   testOnCopy('open serves the report until Ctrl-C', async (playground) => {
     const opened = playground.start('open');
     await opened.says('Press Ctrl-C to stop.');
+    const history = await fetch(/History +(\S+)/.exec(opened.said)![1]!);
+    expect(await history.text()).toContain(`href="runs/${playground.record().id}/report.html"`);
+    // A comparison takes no lock that `open` holds.
+    const other = join(playground.directory, 'compared');
+    cpSync(playground.runDirectory, other, { recursive: true, filter: (path) => !/\/(lock|\.judge-\w+)$/.test(path) });
+    const compared = await playground.run('report', playground.record().id, '--against', other);
+    expect(compared).toMatchObject({ code: 0, stdout: expect.stringMatching(/^node 0 +[\d.]+ cores → .* MiB$/m) });
+    rmSync(other, { recursive: true });
     opened.signal('SIGINT');
     const { code, stdout: text } = await opened.ended;
     expect(code).toBe(0);

@@ -45,8 +45,7 @@ async function chooseRun(context: Context, word: string | undefined): Promise<Ru
       note(context, `The folder of ${findPruned(context, word, error).id} is gone. The history has its figures.`);
       return undefined;
     }
-    const history = new ProjectHistory(root, directories.data);
-    if (history.read().entries.length + history.folders('gates').size === 0) throw error;
+    if (new ProjectHistory(root, directories.data).isEmpty()) throw error;
     if (directory !== undefined) note(context, `The last run is not shown: ${messageOf(error)}`);
     return undefined;
   }

@@ -8,9 +8,6 @@ const LOWEST = -160;
 const placeOf = (seconds: number) => Math.max(LOWEST, PER_DOUBLING * Math.log2(Math.max(0, seconds)));
 const secondsAt = (place: number) => (place <= LOWEST ? 0 : 2 ** (place / PER_DOUBLING));
 
-/** A tally without its methods, as `mask` copies it. */
-export type TallyData = Pick<RequestTally, 'count' | 'failed' | 'seconds' | 'buckets'>;
-
 export class RequestTally {
   count: number;
   failed: number;
@@ -30,7 +27,7 @@ export class RequestTally {
     return this;
   }
 
-  add(other: TallyData, share = 1): void {
+  add(other: RequestTally, share = 1): void {
     this.count += other.count * share;
     this.failed += other.failed * share;
     this.seconds += other.seconds * share;

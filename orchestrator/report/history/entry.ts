@@ -1,5 +1,5 @@
 /** The small record of a run or a gate, `history/<id>.json`. It outlives the folder of the run. */
-import type { Commit } from '../../model/record.ts';
+import type { Commit } from '../../model/commit.ts';
 import type { Result } from '../../model/verdict.ts';
 import { type Mark, OUTCOMES } from '../../print/document.ts';
 
@@ -46,6 +46,8 @@ export interface HistoryEntry {
   readonly members: readonly MemberUsage[];
   /** The sum of the peaks of all members. */
   readonly memoryBytes?: number | undefined;
+  /** The mean share of the machine's CPUs that other programs took during the load. */
+  readonly othersShare?: number | undefined;
   /** The seconds are null if the recovery did not end, or was not measured. */
   readonly recoveries: readonly (readonly [name: string, seconds: number | null])[];
 }
@@ -94,6 +96,7 @@ export const isEntry = fields({
   routes: listOf(fields({ ...SERVED, name: text })),
   members: listOf(fields({ name: text, cores: maybe(number), memoryBytes: maybe(number) })),
   memoryBytes: maybe(number),
+  othersShare: maybe(number),
   recoveries: listOf(tuple(text, (value) => value === null || number(value))),
 } satisfies Record<keyof HistoryEntry, Check>) as (value: unknown) => value is HistoryEntry;
 

@@ -1,7 +1,7 @@
 /**
  * The figures of a small record, and whether two of them differ by more than two runs of the same thing do. Pure.
  *
- * Two single runs have two kinds of noise. The samples of a run show how far chance moves its figure: that is the range of a
+ * Two single runs have two kinds of noise. The samples of a run show how far its figure moves by itself: that is the range of a
  * `Measure`. They cannot show what shifts a whole run, such as another program on the machine. So a difference counts
  * only if the two ranges lie apart, and if it is larger than the yardstick of its figure.
  */
@@ -25,15 +25,29 @@ const TIMED_MIN = 10;
 /** The range of a percentile whose histogram is unknown, as a factor. */
 const UNKNOWN_RANGE = 1.25;
 
-/** Gives a percentile its range: the latencies at the ranks between which the true percentile lies. */
-export function withRange(value: number, share: number, tally: RequestTally, seconds: number): Measure {
+/** The load is cut into this many periods, to see how a figure wanders within one run. */
+export const PERIODS = 8;
+
+/** Requests, in all and in each period. */
+export interface Samples {
+  readonly tally: RequestTally;
+  readonly periods: readonly RequestTally[];
+}
+
+/**
+ * Gives a percentile its range. That covers the ranks between which the true percentile lies, and the percentile of each
+ * period but the fastest and the slowest.
+ */
+export function withRange(value: number, share: number, { tally, periods }: Samples, seconds: number): Measure {
   const samples = Math.min(tally.timed, INDEPENDENT_PER_SECOND * seconds);
   const margin = STANDARD_ERRORS * Math.sqrt((share * (1 - share)) / samples);
-  const [low, high] =
+  const byChance =
     samples === 0
       ? [value / UNKNOWN_RANGE, value * UNKNOWN_RANGE]
       : [tally.quantile(Math.max(0, share - margin))!, tally.quantile(Math.min(1, share + margin))!];
-  return [rounded(value), rounded(Math.min(low, value), 3), rounded(Math.max(high, value), 3)];
+  const overTime = periods.flatMap((period) => period.quantile(share) ?? []).sort((one, other) => one - other);
+  const all = [value, ...byChance, ...overTime.slice(1, -1)];
+  return [rounded(value), rounded(Math.min(...all), 3), rounded(Math.max(...all), 3)];
 }
 
 /** By default it keeps so many digits that the figure is printed as in the report. */
@@ -59,6 +73,14 @@ function percentile(name: 'p50' | 'p95' | 'p99', factor: number, least: number):
 export const P50 = percentile('p50', 1.2, 0.001);
 export const P95 = percentile('p95', 1.5, 0.01);
 export const P99 = percentile('p99', 2, 0.025);
+
+/** Whether other programs took so much of the CPUs that requests had to wait for them. */
+export function wasBusy({ othersShare = 0 }: HistoryEntry): boolean {
+  return othersShare >= 0.25;
+}
+
+/** On a busy machine the median request may wait for a time slice of the scheduler in one run, and not in the other. */
+export const P50_WHEN_BUSY = { ...P50, least: 0.003 };
 export const ERRORS: Quantity<Served> = {
   name: 'Errors',
   unit: 'percentunit',

@@ -37,10 +37,10 @@ export interface HistoryView {
 export const HISTORY_PAGE = 'history';
 export const COMPARISON_PAGE = 'compare';
 
-const ROWS_MAX = 100;
+const ROWS_MAX = 50;
 /** The first page draws this many runs of each scenario. The page of one scenario draws those of its table. */
 const POINTS_MAX = 40;
-const SCENARIOS_MAX = 20;
+const SCENARIOS_MAX = 12;
 
 function link(text: string, page: string, query: object): Piece {
   const given = Object.entries(query).filter(([, value]) => value !== undefined);
@@ -153,8 +153,8 @@ function table(shown: readonly HistoryEntry[], { entries, reports }: History, pi
 /** The scenario that ran last comes first. */
 function trendSections(runs: readonly HistoryEntry[], { reports }: History, isOnly: boolean): Section[] {
   const scenarios = [...Map.groupBy(runs, seriesOf).values()];
-  return scenarios.slice(0, SCENARIOS_MAX).map((all, place) => {
-    const { scenario, outcome, served } = all[0]!;
+  const [first, ...others] = scenarios.slice(0, SCENARIOS_MAX).map((all) => {
+    const { scenario } = all[0]!;
     const drawn = (isOnly ? all : all.slice(0, POINTS_MAX)).toReversed();
     const trend = (title: string, unit: string, of: (entry: HistoryEntry) => number | undefined) =>
       trendBlock(title, unit, drawn, drawn.map(of), reports);
@@ -163,13 +163,9 @@ function trendSections(runs: readonly HistoryEntry[], { reports }: History, isOn
       ...[ERRORS, THROUGHPUT].map((each) => trend(each.name, each.unit, (entry) => valueIn(each, entry.served))),
       trend('Memory', MEMORY.unit, (entry) => valueIn(MEMORY, entry)),
     ]);
-    const key = `${drawn.length < all.length ? `The last ${drawn.length} of ` : ''}${counted(all.length, 'run')}, a dot for each, in the order of time. A red dot failed, and a hollow one has no pass or fail. A vertical line marks a new commit. `;
+    const key = `${drawn.length < all.length ? `The last ${drawn.length} of ` : ''}${counted(all.length, 'run')}, a dot for each, in the order of time. A red dot failed, and a hollow one neither passed nor failed. A vertical line marks a new commit. `;
     return {
-      id: `trend-${place}`,
       title: scenario,
-      link: place === 0 ? 'Trends' : undefined,
-      gist: `${counted(all.length, 'run')}; the last: ${countsText([outcome]).slice(2)}${served?.p95 ? `, p95 ${figureText(P95, served)}` : ''}`,
-      isOpen: place === 0,
       blocks: [
         { kind: 'group', look: 'plain', blocks: charts },
         {
@@ -177,9 +173,24 @@ function trendSections(runs: readonly HistoryEntry[], { reports }: History, isOn
           look: 'note',
           text: isOnly ? key : [key, link('Only this scenario', HISTORY_PAGE, { scenario })],
         },
-      ],
+      ] satisfies Block[],
     };
   });
+  const undrawn = scenarios
+    .slice(SCENARIOS_MAX)
+    .flatMap(([run]) => [link(run!.scenario, HISTORY_PAGE, { scenario: run!.scenario }), ' ']);
+  return present<Section>([
+    first && { ...first, id: 'trends', link: 'Trends', isOpen: true },
+    others.length > 0 && {
+      id: 'other-trends',
+      title: counted(scenarios.length - 1, 'other scenario'),
+      gist: `by their last runs: ${countsText(scenarios.slice(1).map(([run]) => run!.outcome))}`,
+      blocks: [
+        ...others.map((each): Block => ({ ...each, kind: 'group', look: 'row', isOpen: true })),
+        { kind: 'text', text: undrawn },
+      ],
+    },
+  ]);
 }
 
 /** The axis begins at zero, so that noise looks as small as it is. Returns undefined if no run has a value. */

@@ -39,7 +39,7 @@ export function readEntry(file: string): HistoryEntry | 'newer' | undefined {
 /** A record that is made again without the run's series knows no members, so it keeps those of the earlier one. */
 export function withKnownMembers(entry: HistoryEntry, before: ReturnType<typeof readEntry>): HistoryEntry {
   if (entry.members.length > 0 || typeof before !== 'object') return entry;
-  return { ...entry, members: before.members, memoryBytes: before.memoryBytes };
+  return { ...entry, members: before.members, memoryBytes: before.memoryBytes, othersShare: before.othersShare };
 }
 
 /** Masks and writes the record of the run or gate in this folder. A failure is only a warning. */

@@ -1,13 +1,15 @@
 /** Makes the small record of a run from the input of its report, and that of a gate from its `gate.json`. */
 import { join } from 'node:path';
 import { jsonOrUndefined } from '../../../basics/or_undefined.ts';
-import { readRequests } from '../../inputs/requests/file.ts';
+import { type RequestSource, readRequests } from '../../inputs/requests/file.ts';
+import type { PushQueries } from '../../inputs/requests/pushed.ts';
 import { formatOffset } from '../../model/format.ts';
 import { describeNodes } from '../../model/hosting.ts';
 import { describeFaultRecord, injectionName, loadedMs, plannedInjections, type RunRecord } from '../../model/record.ts';
 import { recoveryOf } from '../../model/recovery.ts';
-import { RequestTally } from '../../model/requests/tally.ts';
+import { type Counted, isRequest } from '../../model/requests/batch.ts';
 import { Totals } from '../../model/requests/totals.ts';
+import { mean } from '../../model/statistics.ts';
 import type { Result } from '../../model/verdict.ts';
 import { shorten } from '../../print/columns.ts';
 import { type Mark, present } from '../../print/document.ts';
@@ -16,39 +18,57 @@ import { latencyOf } from '../figures.ts';
 import { outcomeOf, type ReportInput, reportWindow, runEnd, sortedCriteria } from '../input.ts';
 import type { Latency } from '../latencies.ts';
 import { gravest } from '../overview.ts';
-import { promGrid, windowOf } from '../panels.ts';
+import { promGrid, type RangeQueries, windowOf } from '../panels.ts';
 import { loadSpan } from '../periods.ts';
+import { Breakdown, type RouteRow } from '../requests/breakdown.ts';
+import { isNodeOf } from '../requests/collect.ts';
 import { readResult } from '../result_files.ts';
 import { environmentFacts, formatLoad, loadName, setupFacts } from '../setup_facts.ts';
 import { tellStory } from '../story/story.ts';
-import type { ReportOptions } from '../write.ts';
 import { type HistoryEntry, type MemberUsage, PERCENTILES, type Served } from './entry.ts';
-import { rounded, withRange } from './noise.ts';
+import { PERIODS, rounded, type Samples, withRange } from './noise.ts';
 
 /** A record keeps the busiest routes and the largest members. */
 const LISTED_MAX = 30;
 const SENTENCE_MAX = 300;
 
+/** The options of a report that say where the data of its run are. */
+interface Sources extends Omit<RequestSource, 'api'> {
+  readonly prometheus?: RangeQueries;
+  readonly requests?: { readonly api?: PushQueries };
+  readonly scrapeIntervalMs?: number;
+}
+
 /** What a record has beyond the input of the report. */
-export interface Measured {
-  readonly totals?: Totals;
-  readonly members?: readonly MemberUsage[];
+export interface Measured extends Partial<Pick<HistoryEntry, 'members' | 'othersShare'>> {
+  /** The whole load, and then each of its periods. */
+  readonly totals?: readonly Totals[];
+  readonly routes?: readonly RouteRow[];
 }
 
 /** Never rejects. Without stored series there are no members. */
-export async function measureRun(options: ReportOptions): Promise<Measured> {
-  const totals = new Totals();
-  const reading = readRequests({ ...options, api: options.requests?.api }, (batch) => totals.add(batch));
-  return {
-    totals: await reading.then(
-      () => totals,
-      () => undefined,
-    ),
-    members: await measureMembers(options).catch(() => []),
-  };
+export async function measureRun(options: Sources): Promise<Measured> {
+  const parts = [await measureRequests(options).catch(() => ({})), await measureMachine(options).catch(() => ({}))];
+  return Object.assign({}, ...parts);
 }
 
-export function entryOfRun(input: ReportInput, { totals = new Totals(), members = [] }: Measured = {}): HistoryEntry {
+async function measureRequests(options: Sources): Promise<Measured> {
+  const load = loadSpan(options.record);
+  if (load === undefined) return {};
+  const totals = Array.from({ length: 1 + PERIODS }, () => new Totals());
+  const routes = new Breakdown();
+  await readRequests({ ...options, api: options.requests?.api }, (batch) => {
+    const period = Math.floor((PERIODS * (batch.to - load.from)) / (load.to - load.from));
+    const shares = totals.slice(1).map((_, place) => Number(place === period));
+    totals[0]!.add(batch);
+    if (shares.includes(1)) totals[1 + period]!.add(batch);
+    if (isRequest(batch)) routes.add(batch, shares);
+  });
+  return { totals, routes: routes.rows(isNodeOf(options.record)) };
+}
+
+export function entryOfRun(input: ReportInput, measured: Measured = {}): HistoryEntry {
+  const { members = [], othersShare } = measured;
   const { record } = input;
   const { outcome = outcomeOf(record), headline } = tellStory(input).answer;
   const largest = members
@@ -72,41 +92,52 @@ export function entryOfRun(input: ReportInput, { totals = new Totals(), members 
       each.result,
       each.result === 'pass' ? '' : shorten(each.reason, SENTENCE_MAX),
     ]),
-    ...trafficOf(input, totals),
+    ...trafficOf(input, measured),
     members: members.filter((member) => largest.includes(member)),
     memoryBytes: members.reduce((sum, { memoryBytes = 0 }) => sum + memoryBytes, 0) || undefined,
+    othersShare,
     recoveries: recoveriesOf(record),
   };
 }
 
 function trafficOf(
-  { figures, requests, record }: ReportInput,
-  totals: Totals,
+  { figures, record }: ReportInput,
+  { totals = [new Totals()], routes: rows = [] }: Measured,
 ): Pick<HistoryEntry, 'served' | 'routes'> {
   if (!figures) return { routes: [] };
   const { total, failed, servedPerSecond, counted } = figures;
   const seconds = (total - (failed ?? 0)) / servedPerSecond || loadedMs(record, runEnd(record)) / 1000 || 1;
-  const percentiles = (latency: Latency | null, tally: RequestTally): Partial<Served> =>
+  const percentiles = (latency: Latency | null, samples: Samples): Partial<Served> =>
     Object.fromEntries(
       PERCENTILES.filter((name) => Number.isFinite(latency?.[name])).map((name) => [
         name,
-        withRange(latency![name], Number(name.slice(1)) / 100, tally, seconds),
+        withRange(latency![name], Number(name.slice(1)) / 100, samples, seconds),
       ]),
     );
-  const route = (name: string, tally: RequestTally, latency: Latency | null) => {
-    const { count, failed } = tally;
-    return { name, count, failed, perSecond: rounded((count - failed) / seconds), ...percentiles(latency, tally) };
+  const route = (name: string, samples: Samples, latency: Latency | null) => {
+    const { count, failed } = samples.tally;
+    return { name, count, failed, perSecond: rounded((count - failed) / seconds), ...percentiles(latency, samples) };
   };
-  const routes = requests?.routes?.map(({ name, group, tally: data }) => {
-    const tally = new RequestTally();
-    tally.add(data);
+  const samplesOf = (kind: Counted | 'writes' | 'reads'): Samples => ({
+    tally: totals[0]![kind],
+    periods: totals.slice(1).map((period) => period[kind]),
+  });
+  const ofRequests = ({ name, group, ...samples }: RouteRow) => {
     // The report has the exact time of a single request.
-    const only = { p50: tally.seconds, p95: tally.seconds, p99: tally.seconds, max: tally.seconds };
-    return route(group === '' ? name : `${name} (${group})`, tally, tally.count === 1 ? only : latencyOf(tally));
-  }) ?? [route('writes', totals.writes, figures.writeLatency), route('reads', totals.reads, figures.readLatency)];
+    const { count, seconds: only } = samples.tally;
+    const latency = count === 1 ? { p50: only, p95: only, p99: only, max: only } : latencyOf(samples.tally);
+    return route(group === '' ? name : `${name} (${group})`, samples, latency);
+  };
+  const routes =
+    counted === 'operations'
+      ? [
+          route('writes', samplesOf('writes'), figures.writeLatency),
+          route('reads', samplesOf('reads'), figures.readLatency),
+        ]
+      : rows.map(ofRequests);
   const whole = { count: total, failed: failed ?? undefined, perSecond: rounded(servedPerSecond) };
   return {
-    served: { ...whole, ...percentiles(figures.latency, totals[counted]) },
+    served: { ...whole, ...percentiles(figures.latency, samplesOf(counted)) },
     routes: routes
       .filter(({ count }) => count > 0)
       .sort((one, other) => other.count - one.count)
@@ -115,29 +146,34 @@ function trafficOf(
 }
 
 /** The memory is taken at the times of the report's charts, so its peak is the one in their legends. */
-async function measureMembers({ prometheus, record, scrapeIntervalMs }: ReportOptions): Promise<MemberUsage[]> {
+async function measureMachine({ prometheus, record, scrapeIntervalMs }: Sources): Promise<Measured> {
   const load = loadSpan(record);
-  if (prometheus === undefined || load === undefined) return [];
+  if (prometheus === undefined || load === undefined) return {};
   const { from, to } = reportWindow(record);
   const grid = promGrid(windowOf(from, to, scrapeIntervalMs));
-  const read = async (metric: string) => {
-    const series = await prometheus.queryRange(`max by (member) (${metric})`, grid);
+  const read = async (expression: string) => {
+    const series = await prometheus.queryRange(`sum by (member) (${expression})`, grid);
     return new Map(series.map(({ labels, points }) => [labels.member ?? '', points]));
   };
+  const inLoad = (points: readonly (readonly [number, number])[] = []) =>
+    points.filter(([time]) => time >= load.from && time <= load.to);
   const memory = await read('gameday_member_memory_bytes');
   const cpu = await read('gameday_member_cpu_seconds_total');
-  return [...new Set([...memory.keys(), ...cpu.keys()])]
-    .sort(new Intl.Collator('en', { numeric: true }).compare)
-    .map((name) => {
-      const loaded = cpu.get(name)?.filter(([time]) => time >= load.from && time <= load.to) ?? [];
-      const [first, last] = [loaded[0]!, loaded.at(-1)!];
-      const cores = loaded.length < 2 ? undefined : rounded(((last[1] - first[1]) * 1000) / (last[0] - first[0]), 4);
-      return {
-        name,
-        cores,
-        memoryBytes: Math.max(0, ...(memory.get(name) ?? []).map(([, bytes]) => bytes)) || undefined,
-      };
-    });
+  const others = inLoad((await read('gameday_machine_processors_ratio{by=~"others|hypervisor"}')).get(''));
+  const names = [...new Set([...memory.keys(), ...cpu.keys()])].sort(
+    new Intl.Collator('en', { numeric: true }).compare,
+  );
+  const members = names.map((name): MemberUsage => {
+    const loaded = inLoad(cpu.get(name));
+    const [first, last] = [loaded[0]!, loaded.at(-1)!];
+    const cores = loaded.length < 2 ? undefined : rounded(((last[1] - first[1]) * 1000) / (last[0] - first[0]), 4);
+    return {
+      name,
+      cores,
+      memoryBytes: Math.max(0, ...(memory.get(name) ?? []).map(([, bytes]) => bytes)) || undefined,
+    };
+  });
+  return { members, othersShare: others.length === 0 ? undefined : rounded(mean(others.map(([, share]) => share)), 2) };
 }
 
 function settingsOf(record: RunRecord): HistoryEntry['settings'] {

@@ -41,6 +41,12 @@ export async function withRequests(input: ReportInput, options: Options, problem
   }
 }
 
+/** Returns a function that says whether a host is a node's. Names of routes leave those out. */
+export function isNodeOf({ nodes, routes }: ReportInput['record']): (host: string) => boolean {
+  const hosts = new Set(nodes.flatMap(({ url }) => URL.parse(url)?.host ?? []));
+  return (host) => hosts.has(host) || routeOf(routes, `http://${host}`)?.node !== undefined;
+}
+
 /** Returns undefined if the load has operations, or neither a request nor a failed check. */
 async function collectRequests(sources: RequestSources): Promise<Requests | undefined> {
   const { record, summary } = sources;
@@ -68,8 +74,7 @@ async function collectRequests(sources: RequestSources): Promise<Requests | unde
   });
   // A k6 that was killed leaves no summary.
   if (summary === null && hasOperations) return undefined;
-  const hosts = new Set(record.nodes.flatMap(({ url }) => URL.parse(url)?.host ?? []));
-  const isNode = (host: string) => hosts.has(host) || routeOf(record.routes, `http://${host}`)?.node !== undefined;
+  const isNode = isNodeOf(record);
   const rows = parts.all.rows(isNode);
   const all = [
     ...incidentTables(rows, around, load.from),
@@ -86,7 +91,6 @@ async function collectRequests(sources: RequestSources): Promise<Requests | unde
     worst: worstOf({ rows, failing, slow, summary, hasFailed: record.verdict?.result === 'fail' }),
     charts: rows.length === 0 ? [] : requestCharts(dashboard!, { steps, limits, isMixed: protocols.size > 1 }),
     tables,
-    routes: rows.map(({ name, group, tally }) => ({ name, group, tally })),
     failures: sumOf(rows).failures,
     badTimes: [
       ...(onFailures?.steps ?? steps).failing(),

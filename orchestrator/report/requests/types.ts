@@ -1,5 +1,4 @@
 /** What a report says about the requests of a plain k6 script. */
-import type { TallyData } from '../../model/requests/tally.ts';
 import type { Span } from '../../model/verdict.ts';
 import type { ChartData } from '../../print/page/data.ts';
 import type { PanelModel } from '../dashboards.ts';
@@ -10,8 +9,6 @@ export interface Requests {
   readonly charts: readonly RequestChart[];
   /** Only the tables that have rows. */
   readonly tables: readonly RequestTable[];
-  /** Those of the tables, with their numbers. */
-  readonly routes?: readonly { readonly name: string; readonly group: string; readonly tally: TallyData }[];
   /** The most frequent error comes first. */
   readonly failures: readonly Failures[];
   /** When requests failed, or were slow if a threshold on their latency was crossed. */

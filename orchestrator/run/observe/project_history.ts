@@ -59,6 +59,10 @@ export class ProjectHistory implements Site {
     return this.#completing;
   }
 
+  isEmpty(): boolean {
+    return this.#bases().flatMap(entryFiles).length + this.folders('gates').size === 0;
+  }
+
   read(): ReturnType<Site['read']> {
     const files = this.#bases().flatMap(entryFiles);
     const stored = files.map((file) => this.#entryIn(file));
@@ -102,7 +106,7 @@ export class ProjectHistory implements Site {
     ])) {
       if (this.#made.has(path) || (!isOutside && this.#entryIn(entryFileOf(path)) !== undefined)) continue;
       // A run that is under way has no report yet, and one that a gate makes never has one.
-      if (!existsSync(join(path, RUN_FILES.reportMarkdown))) continue;
+      if (!isOutside && !existsSync(join(path, RUN_FILES.reportMarkdown))) continue;
       await setImmediate();
       const entry = await this.#summarise({ id: basename(path), path, isOutside }, signal).catch(() => undefined);
       if (signal?.aborted) return;
