@@ -4,7 +4,7 @@ import { listText } from '../../basics/list_text.ts';
 import { shareText } from '../model/clients.ts';
 import { formatDuration } from '../model/duration.ts';
 import { type Block, badge, type Cell, type Mark, present, type ResultDocument, TEXTS } from '../print/document.ts';
-import { countsText, gravest, hrefOfRun, overviewOf } from '../report/index.ts';
+import { countsText, hrefOfRun, overviewOf } from '../report/index.ts';
 import type { DependencyRow } from './rows.ts';
 
 const COLUMNS = ['', 'service', 'fault', 'failed', 'p95', 'first alert, if it lasted', 'recovered'];
@@ -12,8 +12,8 @@ const GRAVEST_FIRST: readonly Mark[] = ['fail', 'inconclusive', 'none', 'warning
 
 /** @param results those of the rows that were run */
 export function dependenciesResult(rows: readonly DependencyRow[], results: readonly ResultDocument[]): ResultDocument {
-  const outcome = gravest(rows.map(markOf));
   const ordered = GRAVEST_FIRST.flatMap((mark) => rows.filter((row) => markOf(row) === mark));
+  const outcome = markOf(ordered[0]!);
   const worst = results.find(({ id }) => id === ordered[0]?.run);
   const lacking = rows.filter(({ lacksAlert }) => lacksAlert).length;
   const unalerted = lacking === 0 ? '' : `; ${lacking} would raise no alert`;

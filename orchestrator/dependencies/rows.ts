@@ -6,7 +6,7 @@ import { type Reason, reasonsOf } from '../model/reasons.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { AlertIfFaultLasted } from '../model/verdict.ts';
 import type { Outcome } from '../print/document.ts';
-import { alertsIfLasting, explainOutcome, outcomeOf, quotes, silenceClause } from '../report/index.ts';
+import { alertsIfLasting, explainOutcome, lacksAlert, outcomeOf, quotes, silenceClause } from '../report/index.ts';
 import { type Attempt, STATES } from './scenarios.ts';
 
 export interface DependencyRow extends Attempt {
@@ -52,7 +52,6 @@ export function readRow(attempt: Attempt, record: RunRecord): DependencyRow {
     return { ...unrunRow(attempt, findings), result, run: record.id };
   }
   const alerts = alertsIfLasting(record, fault) ?? [];
-  const isSilent = alerts.length > 0 && alerts.every(({ outcome, isNearing }) => outcome === 'silent' && !isNearing);
   const found = verdict.findings;
   // Served clients are no recovery while work stands still.
   const isBack = !found.some(
@@ -68,7 +67,7 @@ export function readRow(attempt: Attempt, record: RunRecord): DependencyRow {
     clients,
     backAfterMs: isBack ? fault.clientsServedAt && fault.clientsServedAt - fault.healedAt! : undefined,
     alerts,
-    lacksAlert: clients.isNoticed && !clients.hasHung && isSilent,
+    lacksAlert: lacksAlert(record),
     findings: [
       ...observations(record).map((text) => `${named}: ${text}`),
       ...[alertSentence(attempt, clients, alerts) ?? []].flat(),

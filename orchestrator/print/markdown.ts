@@ -32,7 +32,7 @@ export function printMarkdown(result: ResultDocument): string {
     figureLine(figures),
     rowLines(remarks).join('\n'),
     ...paragraphsOf(result.top),
-    ...shownIn('markdown', result.steps).map(({ label, command }) => `${label}:\n\n${codeBlock([command])}`),
+    codeBlock(shownIn('markdown', result.steps).map(({ command }) => command)),
     ...shownIn('markdown', result.sections).flatMap(({ title, blocks }) => group({ look: 'plain', title, blocks })),
     `<sub>${[...facts.map(asWritten), asCode(result.id)].join(' · ')}</sub>`,
   ];

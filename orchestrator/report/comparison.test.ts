@@ -94,5 +94,5 @@ test('the page draws both runs over each other, each from the start of its load'
   const chart = Object.values(data.charts).find(({ series }) => series.some(({ name }) => name === 'B: availability'))!;
   expect(chart.series.map(({ name }) => name)).toEqual(['A: availability', 'objective', 'B: availability']);
   expect(chart.series[2]!.values).toEqual(chart.series[0]!.values);
-  expect(page).toContain('✘</span> fail');
+  expect(page).toContain('✘ fail');
 });

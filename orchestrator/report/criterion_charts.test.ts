@@ -45,7 +45,7 @@ test('has the value at the times of its evaluations, and the real limit with its
   });
   const annotations = { description: 'It takes {{ $value | humanizeDuration }}.' };
   const { text, charts } = await charted({ expr: 'fsync > on () (objective / 2)', firing, annotations }, api);
-  expect(text).toContain('It alerts while this is above 125 ms:</b> <code>fsync</code>');
+  expect(text).toContain('It alerts while this is above 125 ms: <code>fsync</code>');
   expect(charts).toHaveLength(1);
   expect(charts[0]!.series.map(({ name, values }) => [name, Math.max(...(values as number[]))])).toEqual([
     ['node 1', 0.4],
@@ -111,6 +111,6 @@ test('the charts mark what fired in stretched time, which `ALERTS` lacks', () =>
 test('an alternative that had no value gets no chart beside one that had', async () => {
   const api = prometheus({ memory: [], descriptors: [[{}, () => 3]], '5': [[{}, () => 5]] });
   const { text } = await charted({ expr: 'memory < 5 or descriptors < 5', firing }, api);
-  expect(text).toContain('It alerts while this is below 5:</b> <code>descriptors</code>');
+  expect(text).toContain('It alerts while this is below 5: <code>descriptors</code>');
   expect(text).not.toContain('memory');
 });

@@ -29,7 +29,9 @@ test('both reports show five differences, and fold the others and the details', 
   const texts = ['one', 'two', 'three', 'four', 'five', 'six'].map((word) => `api: ${word}`);
   const detail = syntheticDifference({ text: 'db: detail', isDetail: true });
   for (const report of Object.values(reports([detail, ...texts.map((text) => syntheticDifference({ text }))]))) {
-    const [open = '', folded = ''] = report.slice(report.indexOf('What changed')).split('<details');
+    const [open = '', folded = ''] = report
+      .slice(report.indexOf('What changed'))
+      .split(/<details><summary>\d minor|<details>Minor/);
     expect(open.match(/\b(api|db): \w+/g)).toEqual(texts.slice(0, 5));
     expect(folded.match(/\b(api|db): \w+/g)).toEqual(['db: detail', 'api: six']);
   }

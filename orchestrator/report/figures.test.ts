@@ -37,7 +37,8 @@ const trend = { count: 4, med: 2, 'p(95)': 900, 'p(99)': 4000, max: 5000 };
 const rows = async () =>
   (await collectPerformance(record, directory, undefined)).performance!.periods.map(performanceRow);
 
-const readFigures = async (record: RunRecord, folder: string) => (await measureLoad(record, folder, {})).figures;
+const readFigures = async (record: RunRecord, folder: string, signal?: AbortSignal) =>
+  (await measureLoad(record, folder, { signal })).figures;
 
 describe('a history with timed lines', () => {
   test("gives the figures of all k6 processes, and ignores the checkers' lines and a line that was cut off", async () => {
@@ -184,13 +185,13 @@ describe('an interrupted run', () => {
 
   test('has the throughput of the time for which it ran', async () => {
     writeSummary({ http_reqs: { count: 600 }, http_req_failed: { passes: 0, fails: 600 } });
-    expect(await readFigures(stopped, directory)).toMatchObject({ servedPerSecond: 30 });
+    expect(await readFigures(stopped, directory, AbortSignal.abort())).toMatchObject({ servedPerSecond: 30 });
   });
 
   test("does not wait for a long history, and takes k6's summary in place of a part of it", async () => {
     writeHistory('0.ndjson', new Array(100_001).fill(timedLine('write', begin, 0.001, 'ok')));
     writeSummary({ operations: { count: 100_001 }, operations_succeeded: { count: 100_001 } });
-    expect(await readFigures(stopped, directory)).toMatchObject({
+    expect(await readFigures(stopped, directory, AbortSignal.abort())).toMatchObject({
       total: 100_001,
       source: expect.stringMatching(/summary/),
     });

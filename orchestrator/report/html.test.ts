@@ -98,10 +98,9 @@ describe('the page', () => {
   };
 
   test('begins with what is wrong in words, unless the reason says it itself', () => {
-    const headline = '<b>A recovery takes longer than its objective.</b>';
+    const headline = '<h1>A recovery takes longer than its objective.</h1>';
     expect(pageWith('fail', { reason: 'fired for 3 s' })).toContain(headline);
-    expect(pageWith('fail', { reason: '3 acknowledged writes are lost' })).not.toContain(headline);
-    expect(pageWith('fail', { reason: 'must fire but stayed silent' })).not.toContain(headline);
+    expect(pageWith('fail', { expect: 'firing', firing: [] })).toContain('<h1>The alert RecoveryTooSlow did not fire.');
   });
 
   test('has no lane for an alert that was about to fire, and rightly did not', () => {
@@ -244,10 +243,12 @@ describe('the page', () => {
 
   test('folds the sections and the criteria that do not explain the verdict', () => {
     expect(openSections(page())).toEqual(['criteria', 'faults']);
-    expect(page()).toContain('<details class="met"><summary class="met-count">3 criteria met</summary>');
+    expect(page()).toContain('<details class="met"><summary>3 criteria met</summary>');
     const passed = page({ record: syntheticRecord('pass') });
     expect(openSections(passed)).toEqual(['criteria', 'faults']);
-    expect(passed).toMatch(/<th scope="row">KvNoLeader.*<details class="met"><summary[^>]*>2 more criteria met/s);
+    expect(passed).toMatch(
+      /<td data-label="Alert">KvNoLeader.*<details class="met"><summary[^>]*>2 more criteria met/s,
+    );
   });
 
   test('has two cards open, and names the other criteria that were not met', () => {
@@ -255,16 +256,16 @@ describe('the page', () => {
     const failed = record.verdict!.criteria.find(({ result }) => result === 'fail')!;
     const criteria = ['A', 'B', 'C', 'D'].map((alert) => ({ ...failed, alert }));
     const text = page({ record: { ...record, verdict: { ...record.verdict!, criteria } } });
-    const cards = text.split('2 more not met: ✘ C · ✘ D').map((part) => part.match(/<article/g)?.length);
+    const cards = text.split('2 more not met: ✘ C · ✘ D').map((part) => part.match(/<div class="card"/g)?.length);
     expect(cards).toEqual([2, 2]);
   });
 
   test('an interrupted run has numbers so far, none of them good', () => {
     const top = (text: string) => text.slice(0, text.indexOf('<main>'));
-    expect(top(page({ record: syntheticRecord('pass') }))).toContain('class="tile" data-state="good"');
+    expect(top(page({ record: syntheticRecord('pass') }))).toContain('class="tile" data-outcome="pass"');
     const text = top(page({ record: interruptedRecord() }));
     expect(text).toContain('<span class="name">Recovery, so far</span>');
-    expect(text).not.toContain('class="tile" data-state="good"');
+    expect(text).not.toContain('class="tile" data-outcome="pass"');
   });
 
   test('says what the nodes started from, how far times are stretched and how late an injection was', () => {
@@ -291,8 +292,8 @@ describe('the page', () => {
   test('says the first line of an error at the top and has the rest at hand', () => {
     const { verdict: _, ...record } = syntheticRecord('fail');
     const html = page({ record: { ...record, error: { code: 'X', message: 'node 1 exited:\n  at line 7' } } });
-    expect(html).toContain('<p class="sentence">The run failed: node 1 exited:</p>');
-    expect(html).toContain('<pre>node 1 exited:\n  at line 7</pre>');
+    expect(html).toContain('<h1>The run failed: node 1 exited:</h1>');
+    expect(html).toContain('node 1 exited:\n  at line 7</code></pre>');
   });
 
   test('of an interrupted run without data still says what was asked for', () => {

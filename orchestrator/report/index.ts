@@ -31,6 +31,6 @@ export {
   writtenResult,
 } from './stored_run.ts';
 export { quotes } from './story/cause.ts';
-export { alertsIfLasting, silenceClause } from './story/paging.ts';
+export { alertsIfLasting, lacksAlert, silenceClause } from './story/paging.ts';
 export { explainOutcome } from './story/story.ts';
 export { dashboardLines } from './team/text.ts';

@@ -12,15 +12,12 @@ import type { Outcome } from '../print/document.ts';
 import type { LoadSummary } from '../programs/k6/summary.ts';
 import { compareFindings } from '../verdict/index.ts';
 import type { FailedAttempts } from './attempts.ts';
-import type { CriterionCharts } from './criterion_charts.ts';
 import type { Figures } from './figures.ts';
-import type { RunLogs } from './logs/collect.ts';
 import type { Panels } from './panels.ts';
 import type { Performance } from './performance.ts';
 import type { Reference } from './reference.ts';
 import type { Requests } from './requests/types.ts';
 import type { Review } from './team/types.ts';
-import type { OperationDots } from './timeline/dots.ts';
 
 export interface ReportInput {
   readonly record: RunRecord;
@@ -42,10 +39,6 @@ export interface ReportInput {
   readonly runbooks: ReadonlyMap<string, string>;
   /** The script's thresholds, if Gameday has judged them in place of k6. */
   readonly sampled?: readonly SampledThreshold[] | undefined;
-  /** Null if the run has no history; absent if it was not read. */
-  readonly operations?: OperationDots | null;
-  readonly logs?: RunLogs;
-  readonly criterionCharts?: ReadonlyMap<CriterionResult, CriterionCharts>;
 }
 
 /** Describes the progress of a run, such as `Load: 0:25 of 1:00`. */

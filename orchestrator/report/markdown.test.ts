@@ -31,9 +31,9 @@ test('what is wrong is said in words, each reason once, and what was met is fold
   const failed = syntheticRecord('fail');
   const record = withVerdict(failed, { reasons: [...failed.verdict!.reasons, 'the load never started'] });
   const text = markdownOf({ record, ...rest });
-  expect(text).toContain('\n**A recovery takes longer than its objective.**\nRecoveryTooSlow: It fired');
+  expect(text).toContain('\n**A recovery takes longer than its objective.**\n');
   expect(text.split('There is no data for')).toHaveLength(2);
-  expect(text).toContain('\n- the load never started\n');
+  expect(text).toContain(' the load never started\n');
   const [before, folded] = text.split('<details><summary>3 criteria met</summary>\n\n');
   expect(before).toContain('| FollowerLag |');
   expect(folded).toContain('| KvNoLeader |');
@@ -122,8 +122,8 @@ test.each(NASTY)('text of a run is shown as it was written, and mentions nobody:
     ...rest,
   });
   const { all, linkable } = shown(text);
-  // Title, first reason, second one, alert and reason of five criteria, name and target of the fault.
-  expect(all.split(nasty)).toHaveLength(1 + 3 + 2 * 5 + 2);
+  // Title, first reason, second one, alert and reason of five criteria, and twice name and target of the fault.
+  expect(all.split(nasty)).toHaveLength(1 + 3 + 2 * 5 + 2 * 2);
   expect(linkable).not.toMatch(/@\w|#\d|GH-\d|\b[0-9a-f]{7,40}\b|:\/\/|www\.|:tada:|\$x/);
   expect(
     text
@@ -138,7 +138,7 @@ test('punctuation is not part of what stands as code, and a name with hyphens ca
   const error = { code: 'X', message: 'states differ (node 0 52f73d3e06690d74, node 1 fd52e215dbe1ff96).' };
   const text = markdownOf({ record: { ...record, verdict: undefined, error } as unknown as RunRecord, ...rest });
   expect(text).toContain('(node 0 <code>52f73d3e06690d74</code>, node 1 <code>fd52e215dbe1ff96</code>).');
-  expect(text).toContain('run <code>20260304T03-kv-kill</code>');
+  expect(text).toContain('· <code>20260304T03-kv-kill</code>');
 });
 
 test('what a node wrote over several lines, with colours, stays one line', () => {

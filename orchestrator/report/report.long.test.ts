@@ -134,7 +134,7 @@ withBrowser('the report in a browser', () => {
       const box = await page.locator(selector).first().boundingBox();
       expect([selector, box !== null && box.y + box.height <= 720]).toEqual([selector, true]);
     }
-    await page.locator('.criterion[data-outcome="fail"] canvas').waitFor();
+    await page.locator('.card[data-outcome="fail"] canvas').waitFor();
     expect(await page.locator('.row canvas').count()).toBe(0);
     expect(await page.evaluate('document.documentElement.scrollHeight')).toBeLessThan(2500);
     expect(complaints).toEqual([]);
@@ -147,9 +147,9 @@ withBrowser('the report in a browser', () => {
       const page = await browser.newPage({ javaScriptEnabled: hasScript });
       await page.goto(`${url}#gameday-kv`);
       await page.locator('#gameday-kv .lead').waitFor();
-      expect(await page.locator('dl.environment').isVisible()).toBe(false);
+      expect(await page.locator('#environment > .rows').isVisible()).toBe(false);
       await page.getByRole('link', { name: 'Environment' }).click();
-      await page.locator('dl.environment').waitFor();
+      await page.locator('#environment > .rows').waitFor();
       await page.close();
     },
   );
@@ -157,7 +157,7 @@ withBrowser('the report in a browser', () => {
   test('folded sections are printed, with the charts of their criteria, and folded again', async () => {
     const page = await visit('light', 1280);
     const folded = `document.querySelectorAll('.fold:not([open]), .met:not([open])').length`;
-    const drawn = `document.querySelectorAll('.met .criterion canvas').length`;
+    const drawn = `document.querySelectorAll('.met .card canvas').length`;
     const before = await page.evaluate(folded);
     expect(await page.evaluate(`dispatchEvent(new Event('beforeprint')), [${folded}, ${drawn} > 0]`)).toEqual([
       0,

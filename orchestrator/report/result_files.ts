@@ -12,7 +12,7 @@ import { printPage } from '../print/page/page.ts';
 
 export type ResultFiles = Readonly<Record<'page' | 'markdown' | 'junit' | 'json', string>>;
 
-export const REPORT_FILES: ResultFiles = {
+const REPORT_FILES: ResultFiles = {
   page: RUN_FILES.reportHtml,
   markdown: RUN_FILES.reportMarkdown,
   junit: RUN_FILES.junit,

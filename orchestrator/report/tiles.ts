@@ -7,7 +7,7 @@ import { formatDuration } from '../model/duration.ts';
 import { formatValue } from '../model/format.ts';
 import { type Reason, reasonsOf } from '../model/reasons.ts';
 import type { RunRecord } from '../model/record.ts';
-import { slowestRecovery } from '../model/recovery.ts';
+import { recoveryOf, slowestRecovery } from '../model/recovery.ts';
 import type { Objective } from '../model/scenario.ts';
 import { findingsSoFar } from '../verdict/index.ts';
 import type { Figures } from './figures.ts';
@@ -77,9 +77,12 @@ export function withFigures(panels: Panels | null, figures: Figures | null, reco
     const recovery = panel.title === 'Recovery' && reads('recovering') ? slowestRecovery(record.faults) : undefined;
     if (recovery?.isOver && record.faults.every(({ recoveredAt }) => recoveredAt !== undefined))
       return withValue(recovery.judgedMs / 1000, 'From the fault table.');
-    // Its metric stops at the first success, even if most requests go on failing.
-    if (panel.title === 'Slowest full recovery' && record.faults.some(({ notBack }) => notBack?.result === 'fail'))
-      return { ...panel, series: [] };
+    if (panel.title === 'Slowest full recovery' && reads('recover')) {
+      const all = record.faults.filter(({ injectedAt }) => injectedAt).map((fault) => recoveryOf(fault, record.faults));
+      // Its metric stops at the first success, even if most requests go on failing.
+      if (all.length === 0 || all.some(({ isOver }) => !isOver)) return { ...panel, series: [] };
+      return withValue(Math.max(...all.map(({ fullMs }) => fullMs!)) / 1000, 'From the fault table.');
+    }
     if (!values.has(panel.title) || !reads('k6_operation')) return panel;
     const value = values.get(panel.title) ?? Number.NaN;
     if (Number.isNaN(value)) return { ...panel, description: `${panel.description} From k6's series.` };
@@ -127,7 +130,7 @@ export function tileValue(panel: PanelData): TileValue {
 }
 
 function valueText({ title, unit, decimals }: PanelData, value: number): string {
-  if (title === 'Recovery' && value > 0) return formatDuration(value * 1000);
+  if (/^(Slowest full r|R)ecovery$/.test(title) && value > 0) return formatDuration(value * 1000);
   if (title === 'Availability') return formatValue(value, unit, decimals).replace(/(\.\d+?)0+ %$/, '$1 %');
   if (title !== 'Error budget used' || value < 2) return formatValue(value, unit, decimals);
   return Number.isFinite(value) ? `${formatValue(value, 'none')}×` : 'all';

@@ -31,6 +31,7 @@ import { collectPerformance } from './performance.ts';
 import { loadReference, type Reference } from './reference.ts';
 import { withRequests } from './requests/collect.ts';
 import type { Worst } from './requests/types.ts';
+import type { PageInput } from './result/input.ts';
 import { resultOfRun } from './result/run.ts';
 import { writeMaskedResult } from './result_files.ts';
 import { loadRunbooks } from './runbooks.ts';
@@ -200,7 +201,7 @@ export async function collectInput(options: ReportOptions, problems: string[] = 
 }
 
 /** Adds what only the page draws, and the clues. All of it is masked. */
-async function withPageInput(input: ReportInput, options: ReportOptions, problems: string[]): Promise<ReportInput> {
+async function withPageInput(input: ReportInput, options: ReportOptions, problems: string[]): Promise<PageInput> {
   const { record } = input;
   const { runDirectory, prometheus, signal } = options;
   const times = findFailureTimes(record, input.requests?.badTimes);

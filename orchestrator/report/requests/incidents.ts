@@ -14,6 +14,7 @@ import type { RequestTable } from './types.ts';
 
 const INCIDENTS_MAX = 10;
 const ROUTES_MAX = 10;
+const END_MS = 3000;
 const PERIODS = ['Before', 'During', 'After'];
 
 export interface Around {
@@ -26,10 +27,19 @@ export function periodsAround(incidents: readonly Incident[], load: Span): Aroun
   return worstFirst(incidents)
     .slice(0, INCIDENTS_MAX)
     .map((incident) => {
-      const { from, to, isOpen } = incident;
+      const { from, isOpen } = incident;
+      // k6 ends a moment after an incident that lasts to the end of the load.
+      const to = isOpen && load.to - incident.to < END_MS ? load.to : incident.to;
       const start = Math.max(load.from, ...incidents.flatMap((other) => (other.to <= from ? other.to : [])));
       const end = Math.min(load.to, ...incidents.flatMap((other) => (other.from >= to ? other.from : [])));
-      return { incident, periods: [{ from: start, to: from }, incident, { from: to, to: isOpen ? to : end }] };
+      return {
+        incident,
+        periods: [
+          { from: start, to: from },
+          { from, to },
+          { from: to, to: isOpen ? to : end },
+        ],
+      };
     });
 }
 
@@ -37,9 +47,9 @@ export function periodsAround(incidents: readonly Incident[], load: Span): Aroun
 export function sharesOf({ tags, startedAt, to, tally }: Batch, all: readonly Around[]): number[] {
   const end = Math.max(to, startedAt + 1);
   const shareIn = (period: Span) => (Math.min(end, period.to) - Math.max(startedAt, period.from)) / (end - startedAt);
-  return all.flatMap(({ incident, periods }) => {
+  return all.flatMap(({ periods }) => {
     if (isOutsideLoad(tags)) return [0, 0, 0];
-    return tally.failed > 0 && shareIn(incident) > 0 ? [0, 1, 0] : periods.map(shareIn);
+    return tally.failed > 0 && shareIn(periods[1]) > 0 ? [0, 1, 0] : periods.map(shareIn);
   });
 }
 
@@ -52,7 +62,7 @@ export function incidentTables(routes: readonly RouteRow[], all: readonly Around
       .sort((a, b) => during(b).failed - during(a).failed || during(b).seconds - during(a).seconds);
     const more = used.length - ROUTES_MAX;
     return {
-      title: `Incident at ${spanText(incident, origin)}: ${incident.text}`,
+      title: `Around the incident at ${spanText(incident, origin)}${incident.fault ? `, under the fault "${incident.fault}"` : ''}`,
       columns: ['Request', ...PERIODS],
       rows: used
         .slice(0, ROUTES_MAX)

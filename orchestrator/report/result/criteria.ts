@@ -1,4 +1,5 @@
 /** The criteria of a run: what was asked of each alert, what it did, its chart and its runbook. */
+
 import { counted } from '../../../basics/counted.ts';
 import { formatRuleValue, isMeasure, labelsText, objectiveText } from '../../inputs/rules/text.ts';
 import { formatSeconds } from '../../model/format.ts';
@@ -28,20 +29,20 @@ import {
   firedWithoutCriterion,
   loadStart,
   outcomeOf,
-  type ReportInput,
   sortedCriteria,
   spanText,
 } from '../input.ts';
 import { blindSpots } from '../tested.ts';
 import { criterionCharts } from './criterion_charts.ts';
 import { deadEndBlocks } from './dead_ends.ts';
+import type { PageInput } from './input.ts';
 
 /** A flapping alert with a hundred label sets must not bury the rest of the table. */
 const INTERVALS_SHOWN = 6;
 /** The number of cards that are not folded away. Each takes half a screen. */
 const CARDS_OPEN = 2;
 
-export function criteriaSections(input: ReportInput): Section[] {
+export function criteriaSections(input: PageInput): Section[] {
   const { verdict, scenario } = input.record;
   const objectives = objectivesText(scenario);
   const unasked = firedWithoutCriterion(input);
@@ -106,7 +107,7 @@ function briefReason({ result, reason }: CriterionResult): string {
 }
 
 /** The gravest of the criteria that were not met are open, or else those that say more than that their alert was silent. */
-function judged(input: ReportInput): Block[] {
+function judged(input: PageInput): Block[] {
   const criteria = sortedCriteria(input.record);
   if (criteria.length === 0) return [{ kind: 'text', look: 'lead', text: 'No alert contributed to the verdict.' }];
   const notMet = criteria.filter(({ result }) => result !== 'pass');
@@ -130,7 +131,7 @@ function judged(input: ReportInput): Block[] {
   ]);
 }
 
-function table(criteria: readonly CriterionResult[], input: ReportInput): Block {
+function table(criteria: readonly CriterionResult[], input: PageInput): Block {
   const rows = criteria.map((criterion): Cell[] => [
     badge(criterion.result),
     { cell: criterion.alert, more: [summaryOf(criterion)] },
@@ -146,7 +147,7 @@ function reasonOf({ alert, reason, outside, result }: CriterionResult, { verdict
   return isListed && outside !== undefined && result === 'pass' ? `without a fault: ${reason}` : reason;
 }
 
-function card(criterion: CriterionResult, input: ReportInput): Block {
+function card(criterion: CriterionResult, input: PageInput): Block {
   const { result, alert, reason } = criterion;
   const about: Block = {
     kind: 'group',
@@ -169,7 +170,7 @@ function summaryOf(criterion: CriterionResult): Block {
   };
 }
 
-function whatHappened(criterion: CriterionResult, { record, runbooks }: ReportInput): Block[] {
+function whatHappened(criterion: CriterionResult, { record, runbooks }: PageInput): Block[] {
   const description = expandDescription(criterion);
   const says = description === null ? [] : [{ label: 'the alert says', text: description }];
   const markdown = runbooks.get(criterion.alert);

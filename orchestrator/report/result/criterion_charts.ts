@@ -9,7 +9,7 @@ import type { CriterionResult } from '../../model/verdict.ts';
 import { type Block, present } from '../../print/document.ts';
 import type { ChartData } from '../../print/page/data.ts';
 import type { ConditionChart, LabelledSeries } from '../criterion_charts.ts';
-import type { ReportInput } from '../input.ts';
+import type { PageInput } from './input.ts';
 
 /** The height of a chart in CSS pixels. */
 const HEIGHT = 150;
@@ -63,7 +63,7 @@ function limitText(criterion: CriterionResult, chart: ConditionChart): string {
   return typeof then === 'number' ? `the limit (${formatValue(then, unit)} when it fired)` : 'the limit';
 }
 
-export function criterionCharts({ record, criterionCharts: all }: ReportInput, criterion: CriterionResult): Block[] {
+export function criterionCharts({ record, criterionCharts: all }: PageInput, criterion: CriterionResult): Block[] {
   const charts = all?.get(criterion);
   const note = (text: string): Block => ({ kind: 'text', look: 'note', text });
   if (charts === undefined) return [];

@@ -1,4 +1,5 @@
 /** Makes the result of a run from all that was read of it. Pure. */
+
 import { counted } from '../../../basics/counted.ts';
 import { errorText } from '../../model/error.ts';
 import { reasonsOf } from '../../model/reasons.ts';
@@ -13,7 +14,7 @@ import {
   TERMINAL,
   type TestSuite,
 } from '../../print/document.ts';
-import { outcomeOf, type ReportInput } from '../input.ts';
+import { outcomeOf } from '../input.ts';
 import { withoutEmptyPanels } from '../panels.ts';
 import { tellStory } from '../story/story.ts';
 import { blindSpots } from '../tested.ts';
@@ -24,6 +25,7 @@ import { deadEndSections } from './dead_ends.ts';
 import { checkersSection, detailsSection, evidenceSection } from './evidence.ts';
 import { faultRemarks, faultsSection, pagingSection } from './faults.ts';
 import { mainFigures, tileFigures } from './figures.ts';
+import type { PageInput } from './input.ts';
 import {
   attemptsSection,
   baselineSection,
@@ -37,7 +39,7 @@ import { testsOf } from './tests.ts';
 import { timelineBlock } from './timeline.ts';
 import { tracesSection } from './traces.ts';
 
-export function resultOfRun(whole: ReportInput): ResultDocument & { readonly tests: TestSuite } {
+export function resultOfRun(whole: PageInput): ResultDocument & { readonly tests: TestSuite } {
   const panels = whole.panels && { ...whole.panels, dashboards: whole.panels.dashboards.map(withoutEmptyPanels) };
   const input = { ...whole, panels };
   const { record, program, requests } = input;

@@ -89,7 +89,10 @@ test('five differences are shown, without details and without what a reason says
     ...texts.map((text) => syntheticDifference({ text })),
   ];
   const lines = linesOf({ ...run, record: withDifferences(run.record, differences) }, 80);
-  const block = lines.slice(lines.indexOf('what changed'));
+  const block = lines.slice(
+    lines.indexOf('what changed'),
+    lines.findIndex((line) => line.startsWith('✘ FAIL')),
+  );
   const subjects = block.flatMap((line) => /^ {2}([\w-]+): /.exec(line)?.[1] ?? []);
   expect(subjects).toEqual(['api-0', 'api-2', 'api-3', 'api-4']);
   expect(lines.slice(-23).join('\n')).toContain('✘ FAIL');
@@ -128,7 +131,7 @@ test('one failure in a million is not 100 %, and what k6 did not measure is left
   const withoutP99 = { latency: { ...figures.latency!, p99: Number.NaN } };
   expect(rows(withoutP99)[1]).toBe('latency       p50 3.1 ms   p95 420 ms   max 1.25 s');
   expect(rows({ counted: 'iterations', failed: null, latency: null })).toEqual([
-    'throughput    104/s (1,796 iterations)',
+    'throughput  104/s (1,796 iterations)',
   ]);
 });
 

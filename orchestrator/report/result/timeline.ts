@@ -1,12 +1,14 @@
 /** The timeline of a run: its lanes, its operations and its logs. */
+
 import { counted, grouped } from '../../../basics/counted.ts';
 import { type Block, PAGE, present } from '../../print/document.ts';
 import type { Timeline } from '../../print/timeline/lane.ts';
-import { loadStart, type ReportInput, reportWindow } from '../input.ts';
+import { loadStart, reportWindow } from '../input.ts';
 import type { OperationDots } from '../timeline/dots.ts';
 import { eventLanes } from '../timeline/event_lanes.ts';
 import { memberLanes } from '../timeline/member_lanes.ts';
 import { runMoments } from '../timeline/moments.ts';
+import type { PageInput } from './input.ts';
 
 /** Further members are folded away, those to which nothing happened first. */
 const MEMBER_LANES_OPEN = 7;
@@ -20,7 +22,7 @@ const OUTCOME_NAMES: Readonly<Record<string, string>> = {
   failed: 'failed',
 };
 
-export function timelineBlock(input: ReportInput): Block {
+export function timelineBlock(input: PageInput): Block {
   const { record, logs, operations } = input;
   const origin = loadStart(record);
   const { from, to } = reportWindow(record);
@@ -61,7 +63,7 @@ function legendOf({ counts, findings }: OperationDots): Timeline['dots'] {
   ];
 }
 
-function operationNotes({ record, operations }: ReportInput): string[] {
+function operationNotes({ record, operations }: PageInput): string[] {
   if (record.load === null || operations === null) return [];
   if (operations === undefined)
     return ['The history was not read, so no operations are drawn: run `gameday report` to try again.'];

@@ -3,6 +3,7 @@ import { grouped } from '../../../basics/counted.ts';
 import { analysisOf } from '../../inputs/rules/analysis.ts';
 import type { Clue } from '../../model/clues.ts';
 import { type Difference, tellingDifferences } from '../../model/differences.ts';
+import type { ExitRecord } from '../../model/exits.ts';
 import { formatOffset, formatValue } from '../../model/format.ts';
 import type { Reason } from '../../model/reasons.ts';
 import type { RunRecord } from '../../model/record.ts';
@@ -25,9 +26,8 @@ export interface Cause {
 export function causeOf(problem: Problem, record: RunRecord): Cause {
   const difference = differenceOf(problem, record);
   const changed = difference === undefined ? [] : [asSentence(difference.text)];
-  const exit = problem.reasons.map((reason) => exitOf(reason, record)).find((each) => each?.cause !== undefined);
-  if (exit !== undefined)
-    return { sentences: [`${exit.name} logged "${quoted(exit.cause!)}" before it ended.`], difference: undefined };
+  const exit = problem.reasons.map((reason) => exitOf(reason, record)).find(Boolean);
+  if (exit !== undefined) return { sentences: [exitSentence(exit, record)], difference: undefined };
   const clue = record.clues?.find(({ isOfMember }) => isOfMember);
   const logged = clue === undefined || quotes(changed.join(), clue.text) ? [] : [clueSentence(clue, record)];
   return { sentences: [...logged, ...changed], difference };
@@ -37,7 +37,7 @@ export function causeOf(problem: Problem, record: RunRecord): Cause {
 function differenceOf({ incident, fault, reasons }: Problem, record: RunRecord): Difference | undefined {
   const since = fault?.injectedAt ?? incident?.from;
   const isOfLimit = ({ subject, criterion }: Reason) =>
-    [subject, ...(criterion ? analysisOf(criterion).objectives : [])].includes('time_to_limit');
+    [subject, ...(criterion ? analysisOf(criterion).objectives : [])].some((name) => name?.startsWith('time_to_limit'));
   const telling = tellingDifferences(record.verdict?.differences);
   return (
     telling.find((difference) => reasons.some(({ text }) => text.includes(difference.text))) ??
@@ -46,6 +46,13 @@ function differenceOf({ incident, fault, reasons }: Problem, record: RunRecord):
       return since !== undefined && span.to > since && !incident?.routes.includes(subject);
     })
   );
+}
+
+function exitSentence({ name, cause, at }: ExitRecord, record: RunRecord): string {
+  const when = formatOffset(at - loadStart(record));
+  return cause === undefined
+    ? `${name} ended at ${when}, and its log shows no cause.`
+    : `${name} logged "${quoted(cause)}" before it ended at ${when}.`;
 }
 
 function clueSentence({ source, text, at, until = at, count }: Clue, record: RunRecord): string {

@@ -20,8 +20,10 @@ export function headlineOf(problem: Problem, record: RunRecord): string {
   const after = fault === undefined ? '' : ` after ${faultClause(fault, record)}`;
   const isLost = fault?.notBack?.result === 'fail' || (incident?.isOpen && !incident.isUnclear);
   const exit = reasons.map((reason) => exitOf(reason, record)).find(Boolean);
-  if (exit !== undefined)
-    return `${exit.name} ${exit.how}${after}${isLost ? ', and the service did not recover' : ''}.`;
+  if (exit !== undefined) {
+    const then = after.replace(` after ${exit.name} was `, ' after it was ');
+    return `${exit.name} ${exit.how}${then}${isLost ? ', and the service did not recover' : ''}.`;
+  }
   if (isLost && fault !== undefined)
     return `The service ${fault.notBack?.isSlow ? 'stayed slow' : 'did not recover'}${after}.`;
   if (isLost) return lastingText(incident!, record);
@@ -58,8 +60,9 @@ function reasonText({ kind, result, text, criterion }: Reason): string {
   if (deadEnd !== undefined) return `The alert ${alert} cannot fire${deadEnd.when ? ` ${deadEnd.when}` : ''}.`;
   if (result !== 'fail') return text;
   if (kind === 'checker' && expect === 'silent') return asSentence(reason);
+  const summary = expandSummary({ ...criterion, subjects: criterion.subjects?.slice(0, 1) });
   if (expect === 'firing') return firing.length === 0 ? `The alert ${alert} did not fire.` : text;
-  return asSentence(expandSummary(criterion)) || `The alert ${alert} ${ifLasted ? 'would fire' : 'fired'}.`;
+  return asSentence(summary) || `The alert ${alert} ${ifLasted ? 'would fire if this lasted' : 'fired'}.`;
 }
 
 /** Says what the clients saw of an incident or a fault, or else of the whole load. */

@@ -25,6 +25,13 @@ export function alertsIfLasting({ verdict, scenario }: RunRecord, { name, inject
   return alerts?.sort((a, b) => (a.afterMs ?? Number.MAX_VALUE) - (b.afterMs ?? Number.MAX_VALUE));
 }
 
+/** Whether the clients noticed the fault of a row and did not only wait, and every alert was judged and would stay silent. */
+export function lacksAlert(record: RunRecord): boolean {
+  const alerts = alertsIfLasting(record, record.faults[0]!) ?? [];
+  const isSilent = alerts.length > 0 && alerts.every(({ outcome, isNearing }) => outcome === 'silent' && !isNearing);
+  return isSilent && record.clients!.isNoticed && !record.clients!.hasHung;
+}
+
 /** Returns a clause on why none of the alerts would page at once; undefined if one would. */
 export function silenceClause(alerts: readonly AlertIfFaultLasted[], hasHung = false): string | undefined {
   if (alerts.some(({ outcome }) => outcome === 'fires')) return undefined;

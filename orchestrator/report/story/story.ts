@@ -5,13 +5,14 @@ import { type Difference, tellingDifferences } from '../../model/differences.ts'
 import { type Reason, withCausesOnce } from '../../model/reasons.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { worstFirst } from '../../model/timeline/worst.ts';
+import type { CriterionResult } from '../../model/verdict.ts';
 import { type Answer, type Optional, present, type Row } from '../../print/document.ts';
-import { outcomeOf, type ReportInput, reasonsOfRun } from '../input.ts';
+import { asSentence, outcomeOf, type ReportInput, reasonsOfRun } from '../input.ts';
 import { checkedText, metText } from '../tested.ts';
 import { causeOf } from './cause.ts';
 import { faultClause } from './fault_words.ts';
 import { clientsOf, headlineOf } from './headline.ts';
-import { capitalised, namesText, pagingOf } from './paging.ts';
+import { capitalised, lacksAlert, namesText, pagingOf } from './paging.ts';
 import { type Problem, problemsOf, type Scene, sceneOfFault, sceneOfIncident } from './problems.ts';
 
 /** More findings beside the first would push the verdict off the screen. */
@@ -70,38 +71,49 @@ function pagingRow(scene: Scene, record: RunRecord): Row {
 function rowsOf(problem: Problem, headline: string, causes: readonly string[], input: ReportInput): Row[] {
   const { record } = input;
   const { incident, fault, reasons } = problem;
-  const first = reasons[0]!;
+  const { result, criterion } = reasons[0]!;
+  const hasFailed = result === 'fail';
   const hasScene = (incident ?? fault) !== undefined;
   const unready = fault?.notBack?.result === 'fail' && !incident?.isOpen ? [fault.notBack.text] : [];
   const isUnexplained = causes.length === 0 && incident?.isOpen && record.clues !== undefined;
-  const sentences = isUnexplained ? ['Not found: the members logged nothing new.'] : [...causes, ...unready];
-  const isShown = first.result === 'fail' || Boolean(input.figures?.failed);
-  const isQuoted = reasons.length === 1 && first.criterion !== undefined && !incident?.isOpen;
+  const sentences = isUnexplained ? ["Not found in the members' logs and metrics."] : [...causes, ...unready];
+  const alert = reasons.length === 1 && !incident?.isOpen ? criterion : undefined;
   return present([
-    isShown && row('Clients', clientsOf(problem, input)),
-    ...(first.result === 'fail' ? sentences : []).map((text, place) => row(place === 0 ? 'Cause' : '', text)),
-    (hasScene || first.criterion?.ifLasted !== undefined) && pagingRow(problem, record),
-    isQuoted && !headline.includes(first.criterion!.reason) && row('Alert', first.text),
-    hasScene && !isQuoted && row('Seen by', `${capitalised(witnessesText(reasons))}.`),
+    (hasFailed || Boolean(input.figures?.failed)) && clientsRow(problem, headline, input),
+    ...(hasFailed ? sentences : []).map((text, place) => row(place === 0 ? 'Cause' : '', text)),
+    (hasScene || criterion?.ifLasted !== undefined) && pagingRow(problem, record),
+    alert && !headline.includes(alert.reason) && row('Alert', alertText(alert)),
+    hasScene && alert === undefined && row('Seen by', witnessesText(reasons)),
   ]);
 }
 
-/** Names the alerts and checks that have failed. */
+/** Begins with the fault, unless the headline names it. */
+function clientsRow(scene: Scene, headline: string, input: ReportInput): Optional<Row> {
+  const seen = clientsOf(scene, input);
+  const clause = scene.fault && faultClause(scene.fault, input.record);
+  // The name of a member keeps its case.
+  const start = clause === undefined || headline.includes(' after ') ? '' : `${clause.replace(/^the /, capitalised)}. `;
+  return row('Clients', seen && start + seen);
+}
+
+/** Of a firing it gives the value and the limit, which follow its times in the reason. */
+function alertText({ alert, reason, result, expect }: CriterionResult): string {
+  return `${alert}: ${result === 'fail' && expect === 'silent' ? reason.replace(/^.*?; /, '') : reason}`;
+}
+
+/** Names the alerts, objectives and thresholds that have failed. It is empty if there are none. */
 function witnessesText(reasons: readonly Reason[]): string {
   const subjects = (wanted: Reason['kind']) =>
     reasons.flatMap(({ kind, subject }) => (kind === wanted ? (subject ?? []) : []));
   const alerts = [...new Set(reasons.flatMap(({ criterion }) => criterion?.alert ?? []))];
   const named = (noun: string, names: readonly string[]) =>
     names.length > 0 && `the ${noun.replace('(s)', names.length > 1 ? 's' : '')} ${namesText(names)}`;
-  const isOwn = ({ kind, criterion }: Reason) => !criterion && kind !== 'threshold' && kind !== 'objective';
-  return listText(
-    present([
-      reasons.some(isOwn) && "Gameday's own check",
-      named('alert(s)', alerts),
-      named('objective(s)', subjects('objective')),
-      named('threshold(s) on', [...new Set(subjects('threshold'))]),
-    ]),
-  );
+  const witnesses = present([
+    named('alert(s)', alerts),
+    named('objective(s)', subjects('objective')),
+    named('threshold(s) on', [...new Set(subjects('threshold'))]),
+  ]);
+  return asSentence(capitalised(listText(witnesses)));
 }
 
 function findingOf(problem: Problem, input: ReportInput): string {
@@ -116,27 +128,19 @@ function passed(input: ReportInput): Answer {
   const { fault, incident } = scene;
   const isNoticed = clients?.isNoticed ?? incident !== undefined;
   const paging = isNoticed && pagingRow(scene, record);
-  const checked = row('Checked', checkedText(record));
   if (clients === undefined) {
-    const when = fault === undefined ? '' : `${capitalisedClause(faultClause(fault, record))}. `;
-    const story = [
-      incident && row('Clients', `${when}${clientsOf(scene, input)}`),
-      paging && { ...paging, mark: undefined },
-    ];
-    return { outcome: 'pass', headline: metText(record), story: present([...story, checked]) };
+    const headline = metText(record);
+    const story = [incident && clientsRow(scene, headline, input), paging && { ...paging, mark: undefined }];
+    return { outcome: 'pass', headline, story: present([...story, row('Checked', checkedText(record))]) };
   }
   // A run with `judge: recovery` asks whether the service copes with its fault, and whether anybody would be paged.
   const isUnpaged = paging && paging.mark === 'warning';
+  const isSure = lacksAlert(record);
   const hasRemarks = tellingDifferences(verdict!.differences).length > 0 || verdict!.findings.some((it) => it.isRemark);
   const what = isNoticed ? 'The service recovered after' : 'The clients noticed nothing when';
   return {
     outcome: isUnpaged || hasRemarks ? 'warning' : 'pass',
-    headline: `${what} ${faultClause(fault!, record)}${isUnpaged ? ', but nobody may be paged' : ''}.`,
+    headline: `${what} ${faultClause(fault!, record)}${isUnpaged ? `, but no alert ${isSure ? 'would' : 'is sure to'} fire` : ''}.`,
     story: present([isNoticed && row('Clients', clientsOf(scene, input)), paging]),
   };
-}
-
-/** The name of a member keeps its case. */
-function capitalisedClause(clause: string): string {
-  return clause.replace(/^the /, capitalised);
 }

@@ -3,8 +3,6 @@
 import { counted, grouped } from '../../../basics/counted.ts';
 import type { DashboardRemarks, EmptyPanel, FaultMovements, PanelName } from '../../model/dashboards.ts';
 
-export const DEAD_TITLE = 'Dead panels';
-export const MOVED_TITLE = 'Your panels during the faults';
 const REASONS_IN_BRIEF = 5;
 
 function keyOf({ dashboard, panel }: PanelName): string {

@@ -9,12 +9,12 @@ import { renderBlocks } from '../../print/page/blocks.ts';
 import type { PageAssets } from '../../print/page/frame.ts';
 import { printPage } from '../../print/page/page.ts';
 import { printTerminal } from '../../print/terminal.ts';
-import type { ReportInput } from '../input.ts';
+import type { PageInput } from '../result/input.ts';
 import { resultOfRun } from '../result/run.ts';
 
-type Given = Pick<ReportInput, 'record'> & Partial<ReportInput>;
+type Given = Pick<PageInput, 'record'> & Partial<PageInput>;
 
-export const inputOf = (given: Given): ReportInput => ({ panels: null, load: null, runbooks: new Map(), ...given });
+export const inputOf = (given: Given): PageInput => ({ panels: null, load: null, runbooks: new Map(), ...given });
 export const resultOf = (given: Given) => resultOfRun(inputOf(given));
 export const markdownOf = (given: Given) => printMarkdown(resultOf(given));
 export const junitOf = (record: Given['record']) => printJunit(resultOf({ record }));

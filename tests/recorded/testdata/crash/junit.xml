@@ -7,7 +7,7 @@
       <property name="gameday" value="0.7.0"/>
       <property name="k6" value="1.2.3"/>
       <property name="prometheus" value="3.15.0"/>
-      <property name="result" value="node 0 exited with code 7 after node 0 was paused, and the service did not recover."/>
+      <property name="result" value="node 0 exited with code 7 after it was paused, and the service did not recover."/>
       <property name="Throughput" value="6.24/s"/>
       <property name="p50" value="0 s"/>
       <property name="p95" value="1.87 s"/>

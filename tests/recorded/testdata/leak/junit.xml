@@ -7,7 +7,7 @@
       <property name="gameday" value="0.7.0"/>
       <property name="k6" value="1.2.3"/>
       <property name="prometheus" value="3.15.0"/>
-      <property name="result" value="node 0 runs out of descriptors sooner than the objective allows. The same applies to member node 1, resource descriptors."/>
+      <property name="result" value="node 0 runs out of descriptors sooner than the objective allows."/>
       <property name="Throughput" value="20/s"/>
       <property name="p50" value="3.42 ms"/>
       <property name="p95" value="12.3 ms"/>

@@ -7,7 +7,7 @@
       <property name="gameday" value="0.7.0"/>
       <property name="k6" value="1.2.3"/>
       <property name="prometheus" value="3.15.0"/>
-      <property name="result" value="The service recovered after db was slowed down, but nobody may be paged."/>
+      <property name="result" value="The service recovered after db was slowed down, but no alert would fire."/>
       <property name="Throughput" value="20/s"/>
       <property name="p50" value="3.86 ms"/>
       <property name="p95" value="561 ms"/>
