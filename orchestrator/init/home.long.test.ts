@@ -55,7 +55,7 @@ test('runs where it was moved to, in a CommonJS project, with partitions', () =>
   rmSync(project, { recursive: true });
 
   const run = gameday(join(moved, 'store'), 'run', 'cut-off');
-  expect(run).toMatchObject({ code: 0, stdout: expect.stringContaining('✔ PASS  store-cut-off') });
+  expect(run).toMatchObject({ code: 0, stdout: expect.stringMatching(/^✔ PASS .*^ {2}store-cut-off: /ms) });
   const runs = join(moved, 'store/.gameday/runs');
   const record = JSON.parse(readFileSync(join(runs, readdirSync(runs)[0]!, 'run.json'), 'utf8')) as RunRecord;
   expect(record.faults.map(({ kind, healedAt, error }) => [kind, healedAt !== undefined, error])).toEqual([

@@ -172,6 +172,11 @@ export function asSentence(text: string): string {
   return text.trim().replace(/[^.!?]$/, '$&.');
 }
 
+/** Gives a clause its capital letter, unless it begins with a name. */
+export function withCapital(text: string): string {
+  return text.replace(/^(the|none|no|fault|only|all|it|an?) /, (word) => word[0]!.toUpperCase() + word.slice(1));
+}
+
 /** Expands the rule's description with the labels of its first firing. Returns null if it did not fire. */
 export function expandDescription(criterion: CriterionResult): string | null {
   const { description } = criterion.annotations;

@@ -4,10 +4,11 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from '@jest/globals';
+import { readFormats } from '../../orchestrator/report/testing/formats.ts';
 import { archiveOf, folderOf, unpack } from './testing/archive.ts';
 import { CORPUS, DEPENDENCIES, GATES, RUNS } from './testing/corpus.ts';
 import { assertIntended } from './testing/intent.ts';
-import { type Outputs, replayGate, replayRows, replayRun } from './testing/replay.ts';
+import { type Outputs, type ReplayedRun, replayGate, replayRows, replayRun } from './testing/replay.ts';
 
 function expectGolden(name: string, outputs: Outputs): void {
   for (const [file, text] of Object.entries(outputs)) {
@@ -20,11 +21,19 @@ function expectGolden(name: string, outputs: Outputs): void {
   }
 }
 
+function expectSameFigures({ record, printed }: ReplayedRun): void {
+  const { terminal, ...others } = readFormats(printed);
+  expect(terminal.verdict).toBe(record.verdict!.result.toUpperCase());
+  expect(terminal.Throughput !== undefined).toBe(!printed.terminal.includes('no load was generated'));
+  expect(others).toEqual({ markdown: terminal, page: terminal, junit: terminal });
+}
+
 test.each(RUNS)('$name', async (entry) => {
   using folder = unpack(archiveOf(entry.name));
-  const { record, outputs } = await replayRun(folder.path, folder.ids[0]!);
-  assertIntended(entry, [record]);
-  expectGolden(entry.name, outputs);
+  const run = await replayRun(folder.path, folder.ids[0]!);
+  assertIntended(entry, [run.record]);
+  expectGolden(entry.name, run.outputs);
+  expectSameFigures(run);
 });
 
 test('dependencies', async () => {
@@ -35,6 +44,7 @@ test('dependencies', async () => {
   assertIntended(DEPENDENCIES, records);
   expectGolden(name, replayRows(runs));
   for (const { record, outputs } of runs) expectGolden(`${name}/${record.faults[0]!.name}`, outputs);
+  for (const run of runs) expectSameFigures(run);
 });
 
 test.each(GATES)('$name', async (entry) => {

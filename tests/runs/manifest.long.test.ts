@@ -202,7 +202,7 @@ describe('nodes elsewhere', () => {
     observed.environment.NODE_EXTRA_CA_CERTS = join(observed.directory, 'authority.pem');
     writeFileSync(observed.environment.NODE_EXTRA_CA_CERTS, tls.cert);
     const { code, stdout, stderr } = await observed.run('run', '--system', file, 'pause');
-    expect({ code, stdout }).toEqual({ code: 0, stdout: expect.stringContaining('✔ PASS  bare-pause') });
+    expect({ code, stdout }).toEqual({ code: 0, stdout: expect.stringMatching(/^✔ PASS .*^ {2}bare-pause: /ms) });
     expect(stderr).toContain(`no \`start\`: uses the running nodes at ${nodes.map(({ url }) => url).join(', ')}`);
     expect(elsewhere.running).toEqual([true, true]);
     const record = observed.record();

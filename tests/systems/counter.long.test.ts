@@ -19,7 +19,7 @@ beforeAll(async () => {
 afterAll(() => playground.remove());
 
 test('passes, and leaves no process', () => {
-  expect(ended.stdout).toContain('PASS  counter-smoke');
+  expect(ended.stdout).toMatch(/^✔ PASS .*^ {2}counter-smoke: /ms);
   expect(ended.code).toBe(0);
   expect(playground.processes()).toEqual([]);
 });

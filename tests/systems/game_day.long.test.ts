@@ -24,7 +24,7 @@ test('the missing node was noticed, and nothing else was wrong', () => {
 });
 
 test('it passes, and says so', () => {
-  expect(ended.stdout).toContain('PASS  kv-leader-kill');
+  expect(ended.stdout).toMatch(/^✔ PASS .*^ {2}kv-leader-kill: /ms);
   expect(ended.code).toBe(0);
 });
 

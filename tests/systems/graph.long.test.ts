@@ -15,7 +15,7 @@ beforeAll(async () => {
 afterAll(() => playground.remove());
 
 test('a run passes, leaves no process, and has looked for everything that was written', () => {
-  expect(ended.stdout).toContain('PASS  graph-smoke');
+  expect(ended.stdout).toMatch(/^✔ PASS .*^ {2}graph-smoke: /ms);
   expect(ended.code).toBe(0);
   expect(playground.processes()).toEqual([]);
   const { checkers } = playground.record();

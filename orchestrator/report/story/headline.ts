@@ -9,10 +9,11 @@ import type { RunRecord } from '../../model/record.ts';
 import { objectiveMs, recoveryOf } from '../../model/recovery.ts';
 import { lengthOf } from '../../model/spans.ts';
 import { type Incident, isOnlySlow } from '../../model/timeline/incident.ts';
-import { asSentence, expandSummary, loadStart, type ReportInput } from '../input.ts';
+import { asSentence, expandSummary, loadStart, type ReportInput, withCapital } from '../input.ts';
 import { faultClause, healClause } from './fault_words.ts';
-import { capitalised } from './paging.ts';
 import { exitOf, isAboutClients, type Problem, type Scene } from './problems.ts';
+
+const END_MS = 5000;
 
 export function headlineOf(problem: Problem, record: RunRecord): string {
   const { fault, incident, reasons } = problem;
@@ -55,7 +56,7 @@ function lastingText(incident: Incident, record: RunRecord): string {
 
 /** An alert's summary says more than its name. A checker's reason names the problem itself. */
 function reasonText({ kind, result, text, criterion }: Reason): string {
-  if (criterion === undefined) return text;
+  if (criterion === undefined) return withCapital(text);
   const { alert, expect, firing, ifLasted, deadEnd, reason } = criterion;
   if (deadEnd !== undefined) return `The alert ${alert} cannot fire${deadEnd.when ? ` ${deadEnd.when}` : ''}.`;
   if (result !== 'fail') return text;
@@ -68,10 +69,12 @@ function reasonText({ kind, result, text, criterion }: Reason): string {
 /** Says what the clients saw of an incident or a fault, or else of the whole load. */
 export function clientsOf({ incident, fault }: Scene, { record, requests, figures }: ReportInput): string | undefined {
   const { from = 0, to = Number.POSITIVE_INFINITY, symptoms = ['errors'] } = incident ?? {};
-  const [error, other] = requests?.failures.filter((each) => each.from <= to && each.to >= from) ?? [];
+  // An incident that lasts is described as it ended, and may have begun with other errors.
+  const since = incident?.isOpen ? Math.max(from, to - END_MS) : from;
+  const [error, other] = requests?.failures.filter((each) => each.from <= to && each.to >= since) ?? [];
   const why = error && symptoms[0] === 'errors' ? `, ${other ? 'mostly ' : ''}with ${error.error}` : '';
   if (fault?.notBack?.result === 'fail' && incident?.isOpen)
-    return `${capitalised(fault.notBack.text.replace(' later, ', ` after ${healClause(fault, record)}, `))}${why}.`;
+    return `${withCapital(fault.notBack.text.replace(' later, ', ` after ${healClause(fault, record)}, `))}${why}.`;
   // The table of `--dependencies` has the same figures.
   if (fault !== undefined && record.clients?.isNoticed) return `During the fault ${sawText(record.clients)}.`;
   if (incident !== undefined) {

@@ -6,7 +6,7 @@ import { formatOffset } from '../../model/format.ts';
 import { isOwnRule } from '../../model/other_alerts.ts';
 import type { FaultRecord, RunRecord } from '../../model/record.ts';
 import type { AlertIfFaultLasted } from '../../model/verdict.ts';
-import { asSentence, loadStart } from '../input.ts';
+import { asSentence, loadStart, withCapital } from '../input.ts';
 import type { Scene } from './problems.ts';
 
 const NAMED_MAX = 3;
@@ -84,11 +84,7 @@ export function pagingOf({ fault, incident }: Scene, record: RunRecord): Paging 
     const when = formatOffset(fired[0].from - loadStart(record));
     return { text: `${fired[0].alert} fired at ${when}.${also(fired, 'So did')}`, isSilent: false };
   }
-  if (silence) return { text: asSentence(silence.replace(/^(no|the|it) /, capitalised)), isSilent: true };
+  if (silence) return { text: asSentence(withCapital(silence)), isSilent: true };
   const text = own.length === 0 ? 'No alert of the system was judged.' : 'No alert of the system fired in this run.';
   return { text, isSilent: true };
-}
-
-export function capitalised(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
 }

@@ -25,14 +25,17 @@ const ALERT_DELAY_MS = 15_000;
 /** The clients may notice an exit this much later. */
 const EXIT_DELAY_MS = 3000;
 
-/** Keeps the order of the reasons, and so puts the gravest problem first. */
+/** Keeps the order of the reasons, the gravest first. Only a limit on the whole load yields to any incident. */
 export function problemsOf(reasons: readonly Reason[], record: RunRecord): Problem[] {
   const seen = reasons.map((reason) => ({ reason, ...(reason.result === 'fail' && sceneOf(reason, record)) }));
-  return [...Map.groupBy(seen, ({ fault, incident, reason }) => fault ?? incident ?? reason).values()].map((same) => ({
+  const groups = Map.groupBy(seen, ({ fault, incident, reason }) => fault ?? incident ?? reason);
+  const problems = [...groups.values()].map((same) => ({
     fault: same[0]!.fault,
     incident: worstFirst(same.flatMap(({ incident }) => incident ?? []))[0],
     reasons: same.map(({ reason }) => reason),
   }));
+  const isLimit = ({ incident, reasons }: Problem) => incident === undefined && limitOf(reasons[0]!) !== undefined;
+  return problems.sort((a, b) => Number(isLimit(a)) - Number(isLimit(b)));
 }
 
 export function sceneOfIncident(incident: Incident | undefined, { faults }: RunRecord): Scene {
@@ -67,14 +70,17 @@ function sceneOf(reason: Reason, record: RunRecord): Scene {
   }
   const exit = exitOf(reason, record);
   if (exit !== undefined) return first(({ from, to }) => from - EXIT_DELAY_MS <= exit.at && exit.at <= to);
-  const isOfLoad = kind === 'threshold' && (isOnService({ metric: subject }) || subject.startsWith('http_req_failed'));
-  const isOfTime = isOfLoad
-    ? /duration|waiting/.test(subject)
-    : kind === 'objective' && LATENCY_OBJECTIVE.test(subject);
-  if (!isOfLoad && !isOfTime && !(kind === 'objective' && subject === 'availability')) return {};
-  return first(
-    ({ symptoms }) => symptoms.includes('no answers') || symptoms.includes(isOfTime ? 'slowness' : 'errors'),
-  );
+  const symptom = limitOf(reason);
+  return symptom ? first(({ symptoms }) => symptoms.includes('no answers') || symptoms.includes(symptom)) : {};
+}
+
+/** Returns what a threshold or an objective limits, if it is about the service as the clients see it. */
+function limitOf({ kind, subject = '' }: Reason): 'slowness' | 'errors' | undefined {
+  if (kind === 'objective')
+    return LATENCY_OBJECTIVE.test(subject) ? 'slowness' : subject === 'availability' ? 'errors' : undefined;
+  if (kind !== 'threshold' || !(isOnService({ metric: subject }) || subject.startsWith('http_req_failed')))
+    return undefined;
+  return /duration|waiting/.test(subject) ? 'slowness' : 'errors';
 }
 
 function sceneOfAlert(criterion: CriterionResult, record: RunRecord): Scene {

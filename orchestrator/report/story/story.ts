@@ -7,12 +7,12 @@ import type { RunRecord } from '../../model/record.ts';
 import { worstFirst } from '../../model/timeline/worst.ts';
 import type { CriterionResult } from '../../model/verdict.ts';
 import { type Answer, type Optional, present, type Row } from '../../print/document.ts';
-import { asSentence, outcomeOf, type ReportInput, reasonsOfRun } from '../input.ts';
+import { asSentence, outcomeOf, type ReportInput, reasonsOfRun, withCapital } from '../input.ts';
 import { checkedText, metText } from '../tested.ts';
 import { causeOf } from './cause.ts';
 import { faultClause } from './fault_words.ts';
 import { clientsOf, headlineOf } from './headline.ts';
-import { capitalised, lacksAlert, namesText, pagingOf } from './paging.ts';
+import { lacksAlert, namesText, pagingOf } from './paging.ts';
 import { type Problem, problemsOf, type Scene, sceneOfFault, sceneOfIncident } from './problems.ts';
 
 /** More findings beside the first would push the verdict off the screen. */
@@ -49,7 +49,7 @@ export function tellStory(input: ReportInput): Story {
   if (more > 0) findings.push(`The details have ${counted(more, 'more finding')}.`);
   return {
     answer: { outcome, headline, story, findings },
-    details: reasons.filter(({ text }) => !said.includes(text)),
+    details: reasons.filter(({ text }) => !said.includes(text) && !said.includes(withCapital(text))),
     cause: cause.difference,
   };
 }
@@ -92,7 +92,7 @@ function clientsRow(scene: Scene, headline: string, input: ReportInput): Optiona
   const seen = clientsOf(scene, input);
   const clause = scene.fault && faultClause(scene.fault, input.record);
   // The name of a member keeps its case.
-  const start = clause === undefined || headline.includes(' after ') ? '' : `${clause.replace(/^the /, capitalised)}. `;
+  const start = clause === undefined || headline.includes(' after ') ? '' : `${withCapital(clause)}. `;
   return row('Clients', seen && start + seen);
 }
 
@@ -113,11 +113,11 @@ function witnessesText(reasons: readonly Reason[]): string {
     named('objective(s)', subjects('objective')),
     named('threshold(s) on', [...new Set(subjects('threshold'))]),
   ]);
-  return asSentence(capitalised(listText(witnesses)));
+  return asSentence(withCapital(listText(witnesses)));
 }
 
 function findingOf(problem: Problem, input: ReportInput): string {
-  if (problem.incident === undefined) return problem.reasons[0]!.text;
+  if (problem.incident === undefined) return withCapital(problem.reasons[0]!.text);
   return `${headlineOf(problem, input.record)} ${clientsOf(problem, input)}`;
 }
 

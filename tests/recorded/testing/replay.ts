@@ -15,6 +15,7 @@ import type { ResultDocument } from '../../../orchestrator/print/document.ts';
 import { printMarkdown } from '../../../orchestrator/print/markdown.ts';
 import { printPage } from '../../../orchestrator/print/page/page.ts';
 import { readResult } from '../../../orchestrator/report/index.ts';
+import type { Printed } from '../../../orchestrator/report/testing/formats.ts';
 import { screenOf } from '../../../orchestrator/report/testing/printed.ts';
 import { runRegistry } from '../../../orchestrator/run/index.ts';
 import { obtain } from '../../../tools/obtain.ts';
@@ -30,6 +31,7 @@ export interface Replayed<Stored> {
 
 export interface ReplayedRun extends Replayed<RunRecord> {
   readonly result: ResultDocument;
+  readonly printed: Printed;
 }
 
 /** Fractions are rounded, because their last digits depend on the processor and on the order of a sum. */
@@ -52,7 +54,13 @@ export async function replayRun(folder: string, id: string): Promise<ReplayedRun
     'report.txt': pageText(read('report.html')).replace(/^Judged \| .* UTC$/m, 'Judged | (now)'),
     'junit.xml': read('junit.xml'),
   };
-  return { record, outputs, result: readResult(join(folder, id))! };
+  const printed = {
+    terminal: stdout,
+    markdown: read('report.md'),
+    page: read('report.html'),
+    junit: read('junit.xml'),
+  };
+  return { record, outputs, printed, result: readResult(join(folder, id))! };
 }
 
 /** Makes the table of `run --dependencies` from its runs. */

@@ -1,5 +1,5 @@
 /** Stores the run of a case as a real run stores it, and judges it from there. Its one alert is silent. */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Recorder } from '../../../load/recorder.ts';
 import { readRecoveries } from '../../../load/recoveries.ts';
@@ -16,6 +16,13 @@ import { PlayedLoad } from './k6.ts';
 const READY_MS = 200;
 
 export async function judgeCase(given: Case, folder: string) {
+  const { runDirectory, ...judged } = await storeCase(given, folder);
+  rmSync(runDirectory, { recursive: true });
+  return judged;
+}
+
+/** Keeps the run's folder, from which a report can be made. */
+export async function storeCase(given: Case, folder: string) {
   const { fault, durationMs, seed } = given;
   // The recorder reads what was pushed up to the present, and the phase of the second follows from the seed.
   const from = 8000 * Math.floor(Date.now() / 8000) - 200_000 + ((seed * 7919) % 1000);
@@ -50,7 +57,13 @@ export async function judgeCase(given: Case, folder: string) {
   const record = { ...input.record, ...found, faults: healed };
   const summary = parseLoadSummary(text)!;
   const traffic = await readTraffic({ record, runDirectory }, summary);
-  rmSync(runDirectory, { recursive: true });
+  writeFileSync(join(runDirectory, 'k6-summary.json'), text);
   const load = { ...input.load!, summary, traffic, crossed: crossedThresholds(text) };
-  return { record, timeline: traffic.timeline!, verdict: concludeRun({ ...input, record, load }) };
+  return {
+    runDirectory,
+    record,
+    summary,
+    timeline: traffic.timeline!,
+    verdict: concludeRun({ ...input, record, load }),
+  };
 }

@@ -7,7 +7,7 @@
       <property name="gameday" value="0.7.0"/>
       <property name="k6" value="1.2.3"/>
       <property name="prometheus" value="3.15.0"/>
-      <property name="result" value="none of the 80 HTTP requests to node 0 succeeded (80 failed): see the logs of the nodes and of k6"/>
+      <property name="result" value="None of the 80 HTTP requests to node 0 succeeded (80 failed): see the logs of the nodes and of k6"/>
       <property name="Throughput" value="0/s"/>
       <property name="p50" value="601 µs"/>
       <property name="p95" value="1.73 ms"/>

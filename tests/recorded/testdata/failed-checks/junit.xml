@@ -7,7 +7,7 @@
       <property name="gameday" value="0.7.0"/>
       <property name="k6" value="1.2.3"/>
       <property name="prometheus" value="3.15.0"/>
-      <property name="result" value="the check &quot;it is fine&quot; failed 81 of 81 times: if that is acceptable, give the script a threshold on `checks`"/>
+      <property name="result" value="The check &quot;it is fine&quot; failed 81 of 81 times: if that is acceptable, give the script a threshold on `checks`"/>
       <property name="Throughput" value="10.1/s"/>
       <property name="p50" value="752 µs"/>
       <property name="p95" value="4.92 ms"/>

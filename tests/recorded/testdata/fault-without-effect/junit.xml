@@ -8,7 +8,7 @@
       <property name="k6" value="1.2.3"/>
       <property name="prometheus" value="3.15.0"/>
       <property name="toxiproxy-server" value="2.11.0"/>
-      <property name="result" value="fault &quot;cut&quot; (partition node:0): nothing was sent over its links while it lasted: nodes have to use the addresses in `plan.links` for all traffic between them, and must not advertise their own addresses. If they do, make it last longer"/>
+      <property name="result" value="Fault &quot;cut&quot; (partition node:0): nothing was sent over its links while it lasted: nodes have to use the addresses in `plan.links` for all traffic between them, and must not advertise their own addresses. If they do, make it last longer"/>
       <property name="Throughput" value="10.1/s"/>
       <property name="p50" value="778 µs"/>
       <property name="p95" value="6.4 ms"/>

@@ -7,7 +7,7 @@
       <property name="gameday" value="0.7.0"/>
       <property name="k6" value="1.2.3"/>
       <property name="prometheus" value="3.15.0"/>
-      <property name="result" value="the availability was 69.51%, but the objective is 99%: 25 of 82 requests failed"/>
+      <property name="result" value="The availability was 69.51%, but the objective is 99%: 25 of 82 requests failed"/>
       <property name="Throughput" value="6.98/s"/>
       <property name="p50" value="4.04 ms"/>
       <property name="p95" value="22.8 ms"/>

@@ -7,7 +7,7 @@
       <property name="gameday" value="0.7.0"/>
       <property name="k6" value="1.2.3"/>
       <property name="prometheus" value="3.15.0"/>
-      <property name="result" value="the run blocked k6 from reaching 127.0.0.1:27544: if the test may use it, put `allow: [&#39;127.0.0.1:27544&#39;]` in the manifest"/>
+      <property name="result" value="The run blocked k6 from reaching 127.0.0.1:27544: if the test may use it, put `allow: [&#39;127.0.0.1:27544&#39;]` in the manifest"/>
       <property name="Throughput" value="0/s"/>
       <property name="p50" value="9.68 ms"/>
       <property name="p95" value="261 ms"/>

@@ -1,0 +1,104 @@
+import { expect, test } from '@jest/globals';
+import { readRow } from '../../dependencies/rows.ts';
+import type { RunRecord } from '../../model/record.ts';
+import { START, syntheticRecord } from '../testdata/synthetic.ts';
+import { markdownOf, pageOf, resultOf, screenOf } from '../testing/printed.ts';
+
+const at = (seconds: number) => START + 1000 * seconds;
+const calm = { requests: 100, failed: 0, unanswered: 0, p95Ms: 5, checks: 0, failedChecks: 0 };
+const NOT_BACK = '25 s later, 100 % of the requests failed';
+const NOSCRIPT = {
+  at: at(35),
+  until: at(60),
+  count: 300,
+  source: 'api',
+  isOfMember: true,
+  text: 'NOSCRIPT No matching script',
+};
+
+/** A row of `--dependencies` in which the service never comes back, as a check, a threshold and an alert have seen. */
+function lostRow(changes: object = {}): RunRecord {
+  const base = syntheticRecord('fail');
+  const criteria = base.verdict!.criteria.filter(({ result }) => result !== 'inconclusive');
+  const { alert, reason } = criteria.find(({ result }) => result === 'fail')!;
+  const findings = [
+    { kind: 'alert', subject: alert, text: `${alert}: ${reason}` },
+    { kind: 'recovery', subject: 'dies', text: `the service did not come back after the fault "dies": ${NOT_BACK}` },
+    { kind: 'threshold', subject: 'http_req_failed', text: 'k6 crossed the threshold on http_req_failed' },
+  ].map((finding) => ({ ...finding, result: 'fail' }));
+  const times = { injectedAt: at(25), healedAt: at(35), effect: 'it died' };
+  const alerts = [{ alert: 'HighErrorRate', outcome: 'fires', afterMs: 360_000, reason: 'why' }];
+  return {
+    ...base,
+    nodes: ['api', 'worker', 'redis'].map((group, index) => ({ ...base.nodes[index], group })),
+    faults: [
+      { name: 'dies', kind: 'kill', target: 'redis', node: 2, ...times, notBack: { result: 'fail', text: NOT_BACK } },
+    ],
+    incidents: [
+      {
+        from: at(25),
+        to: at(60),
+        isOpen: true,
+        cause: 'fault',
+        fault: 'dies',
+        symptoms: ['errors'],
+        routes: [],
+        text: 'all failed',
+      },
+    ],
+    clients: { before: calm, during: { ...calm, failed: 100 }, isNoticed: true },
+    clues: [NOSCRIPT],
+    verdict: { ...base.verdict, criteria, findings, ifFaultsLasted: [{ fault: 'dies', alerts }] },
+    ...changes,
+  } as never;
+}
+
+const answerOf = (record: RunRecord) =>
+  /^✘ FAIL.*?(?=\n {2}kv-)/ms.exec(screenOf(resultOf({ record })))![0].split('\n');
+
+test('the worst incident is told once: what happened, what the clients saw, why, and who would be paged', () => {
+  expect(answerOf(lostRow())).toEqual([
+    '✘ FAIL  The service did not recover after redis was killed.',
+    '  Clients  25 s after redis was back, 100 % of the requests failed.',
+    '  Cause    api logs "NOSCRIPT No matching script" 12 times a second since +0:35.',
+    '  Paging   HighErrorRate would fire after 6 min.',
+    '  Seen by  The alert RecoveryTooSlow and the threshold on http_req_failed.',
+  ]);
+});
+
+test.each([
+  [{ ...NOSCRIPT, count: 1, until: undefined }, 'api logged "NOSCRIPT No matching script" at +0:35.'],
+  [{ ...NOSCRIPT, until: at(40) }, 'api logged "NOSCRIPT No matching script" at +0:35 (300 such lines).'],
+  [{ ...NOSCRIPT, source: 'k6', isOfMember: undefined }, "Not found in the members' logs and metrics."],
+])('the cause is what a member logged, and it goes on only if the lines do: %#', (clue, cause) => {
+  expect(answerOf(lostRow({ clues: [clue] }))[2]).toBe(`  Cause    ${cause}`);
+});
+
+test('the report of a row names the alert and the time that the row names', () => {
+  const record = lostRow();
+  expect(readRow({ service: 'redis', fault: 'kill' }, record).alerts).toMatchObject([{ afterMs: 360_000 }]);
+  for (const text of [markdownOf({ record }), pageOf({ record })]) {
+    expect(text).toContain('HighErrorRate would fire after 6 min.');
+    expect(text).not.toContain('would stay silent');
+  }
+});
+
+test('a row that nobody would be paged for is not green', () => {
+  const { verdict, faults } = lostRow();
+  const ifFaultsLasted = [{ fault: 'dies', alerts: [{ alert: 'HighErrorRate', outcome: 'silent', reason: 'why' }] }];
+  const record = lostRow({
+    faults: [{ ...faults[0], notBack: undefined }],
+    incidents: [],
+    verdict: { ...verdict, result: 'pass', criteria: [], findings: [], ifFaultsLasted },
+  });
+  expect(resultOf({ record })).toMatchObject({
+    outcome: 'warning',
+    headline: 'The service recovered after redis was killed, but no alert would fire.',
+  });
+});
+
+test('a report links to the page of its command', () => {
+  expect(pageOf({ record: lostRow({ overview: '../first/overview.html' }) })).toContain(
+    'href="../first/overview.html"',
+  );
+});
