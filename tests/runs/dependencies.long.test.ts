@@ -14,13 +14,16 @@ testWith('namespaces', namespaceAvailable('network') === true)(
   'pauses, kills and slows a group that takes no load',
   async () => {
     const system = join(root, 'orchestrator/testing/backed/system.ts');
-    const { code, stdout } = await playground.run('run', '--dependencies', '--json', '--system', system);
+    const { code, stdout, stderr } = await playground.run('run', '--dependencies', '--json', '--system', system);
     const row = { service: 'db', result: 'pass', clients: { isNoticed: true }, backAfterMs: expect.any(Number) };
     expect(JSON.parse(stdout).dependencies).toMatchObject([
       { ...row, fault: 'pause', findings: [], alerts: [{ outcome: 'fires' }] },
       { ...row, fault: 'kill', findings: [], alerts: [{ outcome: 'fires' }] },
       { ...row, fault: 'slow', lacksAlert: true },
     ]);
+    // The slow row runs in a process of its own.
+    expect(stderr).toMatch(/^3 of 3 {2}backed-db-slow /m);
+    expect(stderr).not.toMatch(/^(cluster|load|fault|judge) /m);
     expect([code, playground.processes()]).toEqual([0, []]);
   },
   600_000,
