@@ -18,8 +18,8 @@ const NOISE = 'No figure differs by more than the noise of two runs.';
 test.each<[string, Changes, Changes]>([
   [
     'A is 22 times slower: the median of GET /items went from 14 ms to 305 ms.',
-    { routes: [route('GET /items', 0.305)] },
-    { routes: [route('GET /items', 0.014)] },
+    { served: served(0.305), routes: [route('GET /items', 0.31)] },
+    { served: served(0.014), routes: [route('GET /items', 0.0145)] },
   ],
   [
     'A is 30 % slower on GET /b: the median went from 20 ms to 26 ms.',

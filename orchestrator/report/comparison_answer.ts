@@ -72,6 +72,8 @@ function changesOf({ a, b, main, routes, members, recoveries }: Comparison): str
   // If the verdicts differ, the direction that explains that comes first.
   const isImproved = gravest([a.entry.outcome, b.entry.outcome]) !== a.entry.outcome && b.entry.outcome !== 'warning';
   const trends = isImproved ? (['better', 'worse'] as const) : (['worse', 'better'] as const);
+  // The percentiles of the whole load are exact, and those of a route come from a histogram.
+  const only = routes.length === 1 ? [{ ...whole, name: routes[0]!.name }] : [];
   const size = ({ ratio }: ComparedFigure) => (ratio === undefined ? Number.MAX_VALUE : Math.abs(Math.log(ratio)));
   return trends.flatMap((trend) => {
     const isWorse = trend === 'worse';
@@ -86,7 +88,9 @@ function changesOf({ a, b, main, routes, members, recoveries }: Comparison): str
     const on = (part: string | undefined) => (part === undefined || routes.length === 1 ? '' : ` on ${part}`);
     const of = (part: string | undefined) => (part === undefined ? '' : routes.length === 1 ? ` of ${part}` : '');
     const errors = most('Errors', [whole]) ?? most('Errors', routes);
-    const latency = ['p50', 'p95', 'p99'].map((name) => most(name, routes) ?? most(name, [whole])).find(Boolean);
+    const latency = ['p50', 'p95', 'p99']
+      .map((name) => most(name, only) ?? most(name, routes) ?? most(name, [whole]))
+      .find(Boolean);
     const throughput = most('Throughput', [whole]) ?? most('Throughput', routes);
     const recovery = recoveries.find((each) => each.trend === trend);
     const uses = (name: string, noun: string) => {

@@ -20,6 +20,8 @@ import { commitText } from './history/entry.ts';
 import { hasData, type PanelData, type Panels, withoutEmptyPanels } from './panels.ts';
 import { axisOf, dashboardSections } from './result/dashboards.ts';
 
+const ROUTES_NOTE = 'The percentiles of a route may be off by 9 %, since they come from a histogram.';
+
 /** @param reports the links to the reports of the runs, by their ids */
 export function comparisonResult(
   comparison: Comparison,
@@ -62,7 +64,7 @@ export function comparisonResult(
       { kind: 'text', look: 'note', text: key },
     ],
     sections: present<Section>([
-      section('routes', 'Routes', partsTable('route', routes)),
+      section('routes', 'Routes', partsTable('route', routes), ROUTES_NOTE),
       section('members', 'Members', partsTable('member', members)),
       section('recoveries', 'Recoveries', figuresTable(recoveries.filter(isKnown))),
       section('criteria', 'Criteria that differ', criteriaTable(different)),
@@ -80,9 +82,9 @@ export function comparisonResult(
   };
 }
 
-function section(id: string, title: string, table: Table): Section | undefined {
+function section(id: string, title: string, table: Table, note?: string): Section | undefined {
   const { length } = table.rows;
-  const blocks: Block[] = [table];
+  const blocks: Block[] = note === undefined ? [table] : [table, { kind: 'text', look: 'note', text: note }];
   return length === 0
     ? undefined
     : { id, title, link: title.split(' ')[0], gist: counted(length, 'row'), isOpen: true, blocks };
@@ -100,7 +102,7 @@ function tile(figure: ComparedFigure) {
   return {
     name,
     value: figure.a,
-    note: `in A, from ${figure.b}`,
+    note: `in A, from ${figure.b.replaceAll(' ', '\u00a0')}`,
     mark: markOf(figure),
     flag: trend === null ? undefined : `${difference}, ${trend}`,
   } as const;

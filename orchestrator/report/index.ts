@@ -3,7 +3,7 @@
 export { withShortValues } from './checkers.ts';
 export { type ComparedRun, compareRuns } from './comparison.ts';
 export { expectationText } from './expectations.ts';
-export type { HistoryEntry } from './history/entry.ts';
+export { type HistoryEntry, isEntry } from './history/entry.ts';
 export { type MainFigures, mainFiguresOf, valueText } from './history/noise.ts';
 export { entryFileOf, entryFiles, keepEntry, keepGateEntry, readEntry } from './history/store.ts';
 export { entryOfGate } from './history/summarise.ts';

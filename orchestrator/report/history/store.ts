@@ -42,10 +42,10 @@ export function withKnownMembers(entry: HistoryEntry, before: ReturnType<typeof 
   return { ...entry, members: before.members, memoryBytes: before.memoryBytes, othersShare: before.othersShare };
 }
 
-/** Masks and writes the record of the run or gate in this folder. A failure is only a warning. */
-export function keepEntry(folder: string, make: () => HistoryEntry | undefined): void {
+/** Masks and writes the record of the run or gate in this folder. A failure is only a warning, and returns false. */
+export function keepEntry(folder: string, make: () => HistoryEntry | undefined): boolean {
   const file = entryFileOf(folder);
-  tidy(`write ${file}`, () => {
+  return tidy(`write ${file}`, () => {
     const [entry, before] = [make(), readEntry(file)];
     if (entry === undefined || before === 'newer') return;
     makeFolder(dirname(file));

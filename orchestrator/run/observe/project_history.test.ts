@@ -69,7 +69,11 @@ test('damaged and newer records are named, and hide no other', async () => {
   writeFileSync(storeEntry(base, entryAt(1)), '{"version":1,');
   writeFileSync(storeEntry(base, entryAt(2)), '{"version":2}');
   const page = await (await open())('history');
-  for (const text of ['1 run: 1 pass', '1 record that cannot be read', '1 record of a later release'])
+  for (const text of [
+    '1 run: 1 pass',
+    '1 record that cannot be read',
+    `1 record of a later release of Gameday, such as ${base}/history/${idAt(2)}.json`,
+  ])
     expect(page).toContain(text);
 });
 
@@ -113,6 +117,8 @@ test('a download has its own history, in which no link and no path leads outside
   const opened = addFolder('artifact', idAt(0), OLDER_RUN);
   const beside = addFolder('artifact', idAt(1), { 'overview.html': 'overview', 'notes.txt': 'notes' });
   symlinkSync(join(secret.path, 'report.html'), join(beside.path, 'report.html'));
+  const gate = { version: 1, id: 'x', startedAt: 'never', machine: '', sides: { base: {}, head: {} }, systems: [] };
+  addFolder('artifact', idAt(3, 'gate'), { 'gate.json': JSON.stringify(gate) });
   symlinkSync(secret.path, join(base, 'artifact', idAt(2)));
   const get = await open({ ...opened, isOutside: true });
   expect(await get('history')).toContain('1 run: 1 fail');

@@ -14,6 +14,7 @@ import {
   entryFiles,
   entryOfGate,
   type HistoryEntry,
+  isEntry,
   keepEntry,
   ROOMS,
   type Room,
@@ -101,6 +102,8 @@ export class ProjectHistory implements Site {
 
   async #complete(signal: AbortSignal | undefined): Promise<void> {
     const isOutside = this.#opened?.isOutside;
+    // One warning is enough for a folder that is read-only.
+    let canWrite = !isOutside;
     for (const path of ROOMS.filter((room) => room !== 'searches').flatMap((room) => [
       ...this.folders(room).values(),
     ])) {
@@ -110,8 +113,9 @@ export class ProjectHistory implements Site {
       await setImmediate();
       const entry = await this.#summarise({ id: basename(path), path, isOutside }, signal).catch(() => undefined);
       if (signal?.aborted) return;
-      this.#made.set(path, entry && { ...mask(entry), id: basename(path) });
-      if (!isOutside) keepEntry(path, () => entry);
+      // A downloaded run or gate may hold anything.
+      this.#made.set(path, isEntry(entry) ? { ...mask(entry), id: basename(path) } : undefined);
+      if (canWrite) canWrite = keepEntry(path, () => this.#made.get(path));
     }
   }
 
