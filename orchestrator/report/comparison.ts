@@ -11,7 +11,6 @@ import {
   figureText,
   MEMORY,
   P50,
-  P50_WHEN_BUSY,
   P95,
   P99,
   type Quantity,
@@ -21,6 +20,7 @@ import {
   trendOf,
   valueIn,
   wasBusy,
+  whenBusy,
 } from './history/noise.ts';
 import type { ReportInput } from './input.ts';
 import { hasData, type PanelData } from './panels.ts';
@@ -90,9 +90,9 @@ const USUAL_DIFFERENCE = 0.1;
 /** Compares run `a` with the earlier run `b`. */
 export function compareRuns(a: ComparedRun, b: ComparedRun): Comparison {
   const [one, other] = [a.entry, b.entry];
-  const median = wasBusy(one) || wasBusy(other) ? P50_WHEN_BUSY : P50;
+  const latencies = wasBusy(one) || wasBusy(other) ? [P50, P95, P99].map(whenBusy) : [P50, P95, P99];
   const main = [
-    ...[median, P95, P99, ERRORS, THROUGHPUT].map((each) => compareFigure(each, one.served, other.served)),
+    ...[...latencies, ERRORS, THROUGHPUT].map((each) => compareFigure(each, one.served, other.served)),
     compareFigure(MEMORY, one, other),
   ].filter(isKnown);
   const facts = (entry: HistoryEntry) => [['Commit', commitText(entry)] as const, ...entry.settings];
@@ -104,7 +104,7 @@ export function compareRuns(a: ComparedRun, b: ComparedRun): Comparison {
       .filter((row) => row.a !== row.b),
     criteria: compareCriteria(one, other),
     main,
-    routes: compareParts(one.routes, other.routes, [median, P95, ERRORS, THROUGHPUT]),
+    routes: compareParts(one.routes, other.routes, [...latencies.slice(0, 2), ERRORS, THROUGHPUT]),
     members: compareParts(one.members, other.members, [CPU, MEMORY]),
     recoveries: paired(one.recoveries, other.recoveries, ([name]) => name).map(([name, first, second]) => ({
       ...compareFigure(RECOVERY, first?.[1] ?? undefined, second?.[1] ?? undefined),

@@ -48,7 +48,7 @@ test.each<[string, Changes, Changes]>([
 test.each<[string, Changes, Changes]>([
   ['15 % more latency', { served: served(0.023) }, {}],
   ['twice a latency of microseconds', { served: served(0.0008) }, { served: served(0.0004) }],
-  ['2 ms more on a busy machine', { served: served(0.004), othersShare: 0.7 }, { served: served(0.002) }],
+  ['8 ms more on a busy machine', { served: served(0.01), othersShare: 0.7 }, { served: served(0.002) }],
   ['a median whose range reaches the other', { served: served(0.02, { p50: [0.04, 0.019, 0.05] }) }, {}],
   ['a route with five requests', { routes: [route('GET /', 0.2, 5)] }, { routes: [route('GET /', 0.02, 5)] }],
   ['three errors against none', { served: served(0.02, { failed: 3 }) }, {}],
@@ -66,6 +66,10 @@ test('the range of a percentile covers how it wanders, but not a single bad peri
   };
   expect(highOf(0.01, 0.01, 0.01, 0.01, 0.01, 0.01, 0.01, 0.05)).toBeLessThan(0.011);
   expect(highOf(0.01, 0.01, 0.01, 0.01, 0.01, 0.01, 0.05, 0.05)).toBeGreaterThan(0.045);
+});
+
+test('a busy machine is told', () => {
+  expect(answer({ othersShare: 0.7 }, { othersShare: 0.1 }).story!.at(-1)!.text).toContain('CPU: 70 % during A.');
 });
 
 test('the commit and the settings are told, and the seed is not', () => {

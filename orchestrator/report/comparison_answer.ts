@@ -34,7 +34,7 @@ export function answerOf(comparison: Comparison): Answer {
   const also = others.slice(0, OTHERS_MAX).map((text, place) => ({ label: place === 0 ? 'Also' : '', text }));
   return {
     headline: ofA === ofB ? figures : `A ${ofA}, and B ${ofB}. ${figures}`,
-    story: [...also, ...why, ...setupRows(comparison), ...(first === undefined ? [] : machineRows(comparison))],
+    story: [...also, ...why, ...setupRows(comparison), ...machineRows(comparison)],
   };
 }
 
@@ -42,7 +42,7 @@ function machineRows({ a, b }: Comparison): Row[] {
   const busy = Object.entries({ B: b.entry, A: a.entry }).flatMap(([name, entry]) =>
     wasBusy(entry) ? `${formatValue(entry.othersShare, 'percentunit', 0)} during ${name}` : [],
   );
-  const text = `Other programs used much of the CPU: ${busy.join(', and ')}. That alone can change the figures.`;
+  const text = `Other programs used much of the CPU: ${busy.join(', and ')}. That alone changes latency, so only a large difference in it is marked.`;
   return busy.length === 0 ? [] : [{ label: 'Machine', text }];
 }
 

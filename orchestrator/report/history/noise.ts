@@ -76,11 +76,14 @@ export const P99 = percentile('p99', 2, 0.025);
 
 /** Whether other programs took so much of the CPUs that requests had to wait for them. */
 export function wasBusy({ othersShare = 0 }: HistoryEntry): boolean {
-  return othersShare >= 0.25;
+  return othersShare >= 0.5;
 }
 
-/** On a busy machine the median request may wait for a time slice of the scheduler in one run, and not in the other. */
-export const P50_WHEN_BUSY = { ...P50, least: 0.003 };
+/** On a busy machine a request waits for time slices of the scheduler at each hop, in one run for more than in another. */
+export function whenBusy(percentile: Quantity<Served>): Quantity<Served> {
+  return { ...percentile, least: 10 * percentile.least };
+}
+
 export const ERRORS: Quantity<Served> = {
   name: 'Errors',
   unit: 'percentunit',
