@@ -48,7 +48,12 @@ test.each<[string, Changes, Changes]>([
 test.each<[string, Changes, Changes]>([
   ['15 % more latency', { served: served(0.023) }, {}],
   ['twice a latency of microseconds', { served: served(0.0008) }, { served: served(0.0004) }],
-  ['8 ms more on a busy machine', { served: served(0.01), othersShare: 0.7 }, { served: served(0.002) }],
+  ['2 ms more on a busy machine', { served: served(0.004), othersShare: 0.7 }, { served: served(0.002) }],
+  [
+    'a wandering median on a busy machine',
+    { served: served(0.02, { p50: [0.04, 0.025, 0.05] }), othersShare: 0.7 },
+    {},
+  ],
   ['a median whose range reaches the other', { served: served(0.02, { p50: [0.04, 0.019, 0.05] }) }, {}],
   ['a route with five requests', { routes: [route('GET /', 0.2, 5)] }, { routes: [route('GET /', 0.02, 5)] }],
   ['three errors against none', { served: served(0.02, { failed: 3 }) }, {}],

@@ -42,7 +42,7 @@ function machineRows({ a, b }: Comparison): Row[] {
   const busy = Object.entries({ B: b.entry, A: a.entry }).flatMap(([name, entry]) =>
     wasBusy(entry) ? `${formatValue(entry.othersShare, 'percentunit', 0)} during ${name}` : [],
   );
-  const text = `Other programs used much of the CPU: ${busy.join(', and ')}. That alone changes latency, so only a large difference in it is marked.`;
+  const text = `Other programs used much of the CPU: ${busy.join(', and ')}. That alone changes latency, so more of a difference counts as noise.`;
   return busy.length === 0 ? [] : [{ label: 'Machine', text }];
 }
 

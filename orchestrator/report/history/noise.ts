@@ -24,6 +24,8 @@ const STANDARD_ERRORS = 2;
 const TIMED_MIN = 10;
 /** The range of a percentile whose histogram is unknown, as a factor. */
 const UNKNOWN_RANGE = 1.25;
+/** In seconds. */
+const TIME_SLICE = 0.003;
 
 /** The load is cut into this many periods, to see how a figure wanders within one run. */
 export const PERIODS = 8;
@@ -79,9 +81,18 @@ export function wasBusy({ othersShare = 0 }: HistoryEntry): boolean {
   return othersShare >= 0.5;
 }
 
-/** On a busy machine a request waits for time slices of the scheduler at each hop, in one run for more than in another. */
+/**
+ * The load of other programs differs more between two runs than within one. A latency that depends on it wanders within
+ * its run, too, so its range reaches twice as far. A request may also wait for a time slice of the scheduler.
+ */
 export function whenBusy(percentile: Quantity<Served>): Quantity<Served> {
-  return { ...percentile, least: 10 * percentile.least };
+  const widened = ([value, low, high]: Measure): Measure =>
+    value === 0 ? [value, low, high] : [value, low ** 2 / value, high ** 2 / value];
+  const of = (served: Served) => {
+    const measure = percentile.of(served);
+    return measure && widened(measure);
+  };
+  return { ...percentile, least: Math.max(percentile.least, TIME_SLICE), of };
 }
 
 export const ERRORS: Quantity<Served> = {
