@@ -100,8 +100,8 @@ export function renderFigures(figures: readonly Figure[]): Content {
   const breakable = (text: string) =>
     text.split(/(?<=[a-z])(?=[A-Z])/).map((part, index) => html`${index > 0 && html`<wbr>`}${part}`);
   const tiles = figures.map(
-    ({ name, value, note, mark, flag, description }) =>
-      html`<li class="tile" data-outcome="${mark}" title="${description}"><span class="value">${value}</span><span class="name">${name}${note && ` ${note}`}</span>${flag && html`<span class="flag">${breakable(flag)}</span>`}</li>`,
+    ({ name, group, value, note, mark, flag, description }) =>
+      html`<li class="tile" data-outcome="${mark}" title="${description}"><span class="value">${value}</span><span class="name">${group && `${group} `}${name}${note && ` ${note}`}</span>${flag && html`<span class="flag">${breakable(flag)}</span>`}</li>`,
   );
   return tiles.length > 0 && html`<ul class="tiles">${tiles}</ul>`;
 }

@@ -1,7 +1,7 @@
 /** The criteria of a run: what was asked of each alert, what it did, its chart and its runbook. */
 
 import { counted } from '../../../basics/counted.ts';
-import { formatRuleValue, isMeasure, labelsText, objectiveText } from '../../inputs/rules/text.ts';
+import { formatRuleValue, isMeasure, objectiveText, placesOfLabels } from '../../inputs/rules/text.ts';
 import { formatSeconds } from '../../model/format.ts';
 import { memberLabels, nodeLabel } from '../../model/members.ts';
 import { OTHERS } from '../../model/other_alerts.ts';
@@ -202,7 +202,7 @@ function times(criterion: CriterionResult, record: RunRecord): Row[] {
       const length = ` (${formatSeconds((to - from) / 1000)}${worst}) `;
       return {
         label: place === 0 ? label : '',
-        text: [when(interval), length, { text: labelsText(labels), look: 'muted' }],
+        text: [when(interval), length, { text: placesOfLabels([labels], memberLabels(record)), look: 'muted' }],
       };
     }),
     ...(all.length > INTERVALS_SHOWN ? [{ label: '', text: `and ${all.length - INTERVALS_SHOWN} more` }] : []),

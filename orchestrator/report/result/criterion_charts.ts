@@ -1,9 +1,10 @@
 /** The charts beside a criterion that was not met. */
 
 import type { Condition, Operator } from '../../inputs/rules/conditions.ts';
-import { labelsText, ruleUnit } from '../../inputs/rules/text.ts';
+import { placesOfLabels, ruleUnit } from '../../inputs/rules/text.ts';
 import { type Unit, unitOf } from '../../inputs/rules/unit.ts';
 import { formatValue } from '../../model/format.ts';
+import { memberLabels } from '../../model/members.ts';
 import { union } from '../../model/spans.ts';
 import type { CriterionResult } from '../../model/verdict.ts';
 import { type Block, present } from '../../print/document.ts';
@@ -75,7 +76,7 @@ export function criterionCharts({ record, criterionCharts: all }: PageInput, cri
         kind: 'chart',
         id: `criterion.${record.verdict?.criteria.indexOf(criterion)}.${place}`,
         title: [`${captionText(criterion, chart)}: `, { text: value, look: 'code' }],
-        data: lines.length === 0 ? undefined : toChartData(criterion, chart),
+        data: lines.length === 0 ? undefined : toChartData(criterion, chart, memberLabels(record)),
         blocks: present([
           lines.length === 0 && note('It had no value in this run.'),
           omitted > 0 && note(`The worst ${lines.length} of ${lines.length + omitted} series.`),
@@ -90,10 +91,10 @@ export function criterionCharts({ record, criterionCharts: all }: PageInput, cri
   ]);
 }
 
-function seriesName({ labels: { __name__: _, ...labels } }: LabelledSeries): string {
+function seriesName({ labels: { __name__: _, ...labels } }: LabelledSeries, names: readonly string[]): string {
   // The address of a node is in the reason; a legend has no room for it.
   const { instance: __, ...short } = labels;
-  return labelsText('node' in labels ? short : labels);
+  return placesOfLabels(['node' in labels ? short : labels], names);
 }
 
 /** Returns the top of the axis if the limit was far above the values for a while, since it would flatten their line. */
@@ -104,13 +105,13 @@ function axisTop({ firing }: CriterionResult, { lines, limits, joined }: Conditi
   return isCrossed && highest(lines) > 0 && highest(limits) > 2 * highest(lines) ? highest(lines) : undefined;
 }
 
-function toChartData(criterion: CriterionResult, chart: ConditionChart): ChartData {
+function toChartData(criterion: CriterionResult, chart: ConditionChart, names: readonly string[]): ChartData {
   const { lines, limits, times, isLowBad } = chart;
   const values = [...lines, ...limits].flatMap((series) => series.values.filter((value) => value !== null));
   const unit = chartUnit(criterion, chart);
   // Sort by name, so that a node has the same colour in every chart.
   const named = lines
-    .map((line) => ({ name: seriesName(line) || 'value', values: line.values }))
+    .map((line) => ({ name: seriesName(line, names) || 'value', values: line.values }))
     .sort((one, other) => one.name.localeCompare(other.name, 'en', { numeric: true }));
   const spans =
     criterion.provenBy === undefined ? union(criterion.firing) : (criterion.provenBy.moments ?? [criterion.provenBy]);
@@ -129,7 +130,7 @@ function toChartData(criterion: CriterionResult, chart: ConditionChart): ChartDa
     series: [
       ...named,
       ...limits.map((line) => ({
-        name: limits.length > 1 ? `limit of ${seriesName(line)}` : 'limit',
+        name: limits.length > 1 ? `limit of ${seriesName(line, names)}` : 'limit',
         values: line.values,
       })),
     ],

@@ -64,8 +64,8 @@ export function resultOfRun(whole: PageInput): ResultDocument & { readonly tests
     top: present<Block>([
       timelineBlock(input),
       { kind: 'list', items: caveatsOf(record), formats: REPORTS },
-      { kind: 'figures', figures: tileFigures(input), formats: REPORTS },
       charts.length > 0 && { kind: 'group', look: 'strip', id: 'request-charts', formats: PAGE, blocks: charts },
+      { kind: 'figures', figures: tileFigures(input), formats: REPORTS },
       changesBlock(record, cause),
       cluesBlock(record),
       errorBlock(record),

@@ -3,7 +3,7 @@
  * failures exactly when the run failed. When it passed, there are neither failures nor errors.
  */
 import type { RunRecord } from '../../model/record.ts';
-import type { CriterionResult, Verdict } from '../../model/verdict.ts';
+import { blindSpotsOf, type CriterionResult, type Verdict } from '../../model/verdict.ts';
 import type { TestCase, TestSuite } from '../../print/document.ts';
 import { codeLines } from '../../print/monospace.ts';
 import { expectationText } from '../expectations.ts';
@@ -37,7 +37,7 @@ function casesOf(record: RunRecord, headline: string): TestCase[] {
   return [
     ...verdict.criteria.map((criterion) => criterionCase(criterion, verdict)),
     ...others.map(({ result, text }, place) => ({ name: `the run as a whole, ${place + 1}`, result, message: text })),
-    ...(verdict.notJudged ?? []).map(({ alert, reason }) => ({
+    ...blindSpotsOf(verdict).map(({ alert, reason }) => ({
       name: alert,
       result: 'not judged' as const,
       message: reason,

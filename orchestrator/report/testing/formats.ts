@@ -49,7 +49,7 @@ function page(html: string): Read {
   return {
     verdict: /<title>\S ([A-Z]+)/.exec(shown)![1],
     headline: textOf(/<h1\b.*?<\/h1>/s.exec(shown)![0]),
-    ...figures(strip, (name) => `(${VALUE})\\s+${name}`),
+    ...figures(strip, (name) => `(${VALUE})\\s+(?:Latency )?${name}`),
     counts: counts(strip),
   };
 }
