@@ -130,7 +130,7 @@ withBrowser('the report in a browser', () => {
 
   test('the first screen has the reason, the failed alert and the operations; only the charts of criteria are open', async () => {
     const page = await visit('light', 1280);
-    for (const selector of ['.sentence', 'rect.firing', '.axis', '.operations', '#dots']) {
+    for (const selector of ['h1', 'rect.firing', '.axis', '.operations', '#dots']) {
       const box = await page.locator(selector).first().boundingBox();
       expect([selector, box !== null && box.y + box.height <= 720]).toEqual([selector, true]);
     }
