@@ -76,11 +76,13 @@ export async function serveReport(runDirectory: string | undefined, port = 0, si
   );
   app.get<{ Params: { file: string } }>('/:file', ({ params }, reply) => sendFile(reply, runDirectory, params.file));
   if (site !== undefined) addSite(app, site, closing.signal);
+  const url = await app.listen({ host: '127.0.0.1', port });
+  void site?.complete(closing.signal);
   const close = () => {
     closing.abort();
     return app.close();
   };
-  return { url: await app.listen({ host: '127.0.0.1', port }), close };
+  return { url, close };
 }
 
 function addSite(app: FastifyInstance, site: Site, signal: AbortSignal): void {

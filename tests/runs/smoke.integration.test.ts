@@ -4,6 +4,7 @@
 import { cpSync, existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { until } from '../../basics/until.ts';
 import type { PromApi } from '../../orchestrator/programs/prometheus/api.ts';
 import type { Prometheus } from '../../orchestrator/programs/prometheus/server.ts';
 import { withStoredSeries } from '../../orchestrator/programs/prometheus/stored.ts';
@@ -147,8 +148,9 @@ describe('afterwards', () => {
   testOnCopy('open serves the report until Ctrl-C', async (playground) => {
     const opened = playground.start('open');
     await opened.says('Press Ctrl-C to stop.');
-    const history = await fetch(/History +(\S+)/.exec(opened.said)![1]!);
-    expect(await history.text()).toContain(`href="runs/${playground.record().id}/report.html"`);
+    // The copy has no small record yet, so the history makes it.
+    const history = async () => (await fetch(/History +(\S+)/.exec(opened.said)![1]!)).text();
+    await until(async () => (await history()).includes(`href="runs/${playground.record().id}/report.html"`));
     // A comparison takes no lock that `open` holds.
     const other = join(playground.directory, 'compared');
     cpSync(playground.runDirectory, other, { recursive: true, filter: (path) => !/\/(lock|\.judge-\w+)$/.test(path) });

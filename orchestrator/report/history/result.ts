@@ -95,7 +95,7 @@ export function historyResult(history: History, view: HistoryView = {}): ResultD
 const minuteOf = ({ startedAt }: HistoryEntry) => formatInstant(startedAt).slice(0, 16);
 
 function headlineOf([last]: readonly HistoryEntry[]): string {
-  if (last === undefined) return 'There are no runs yet.';
+  if (last === undefined) return 'There are no runs to show yet.';
   const verb = VERDICT_VERBS[last.outcome];
   const subject = last.kind === 'gate' ? 'The last gate' : `The last run, of ${last.scenario},`;
   return last.outcome === 'pass' ? `${subject} ${verb}.` : `${subject} ${verb}: ${last.headline}`;
