@@ -32,16 +32,6 @@ export function asCodeBlock(text: string): string[] {
   return text.split(/[\r\n]+/).map((line) => `    ${printable(withoutColors(line))}`);
 }
 
-/**
- * Returns the lines of a table whose first row is its header. Each cell appears as it was written.
- * @param alignment that of the columns after the first
- */
-export function asTable(rows: readonly (readonly string[])[], alignment: 'left' | 'right' = 'left'): string[] {
-  const lines = rows.map((cells) => `| ${cells.map(asWritten).join(' | ')} |`);
-  const rule = alignment === 'left' ? '---|' : '--:|';
-  return lines.toSpliced(1, 0, `|---|${rule.repeat(rows[0]!.length - 1)}`);
-}
-
 function word(text: string): string {
   const [, before = '', core = '', after = ''] = /^(\(*)(.*?)([),.;]*)$/s.exec(text) ?? [];
   if (REFERENCE.test(text)) return `${before}${asCode(core)}${after}`;

@@ -4,7 +4,6 @@ import { basename, join, relative, resolve } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { pathToFileURL } from 'node:url';
 import { isCompiled, refuseUnsupported, root } from '../bin/entry.mjs';
-import { commentPage, indexPage, summaryPage } from './pages.mjs';
 
 /** The order of the results: what needs attention comes first. */
 const ORDER = ['fail', 'error', 'inconclusive', 'expected', 'pass', 'skipped'];
@@ -12,58 +11,54 @@ const ORDER = ['fail', 'error', 'inconclusive', 'expected', 'pass', 'skipped'];
 refuseUnsupported();
 const load = (module) => import(pathToFileURL(join(root, `orchestrator/${module}.${isCompiled ? 'js' : 'ts'}`)).href);
 const { copyRun } = await load('bundle/artifact');
+const { commentPage, indexPage, summaryPage } = await load('bundle/job_pages');
+const { OUTCOMES } = await load('print/document');
+const { OVERVIEW_FILES, readResult } = await load('report/result_files');
 
 const reports = process.argv[2];
 const printed = await json(process.stdin).catch(() => ({
   exitCode: 4,
   error: { message: 'it ended without a result' },
 }));
-const { exitCode, error, runs = [], drills = [], dependencies: rows, record: gate } = printed;
-const overview = rows && printed.directories[0] && readFileSync(join(printed.directories[0], 'overview.md'), 'utf8');
+const { exitCode, error, runs = [], drills = [], record: gate } = printed;
 
 mkdirSync(reports, { recursive: true });
-const directories = [...(gate ? [printed] : runs).map((each) => each.directory), ...(printed.directories ?? [])];
+const named = [...(gate ? [printed] : runs).map((each) => each.directory), ...(printed.directories ?? [])];
+const directories = [...new Set(named)];
 const copies = new Map();
 const missing = [];
-for (const path of new Set(directories)) {
+for (const path of directories) {
   try {
     copies.set(basename(path), await copyRun(path, reports));
   } catch (cause) {
     const why = existsSync(path) ? cause.message : `${path} was deleted`;
-    missing.push(resultOf('command', 'artifact', 'error', `it lacks ${basename(path)}: ${why}`));
+    missing.push(errorEntry('artifact', `it lacks ${basename(path)}: ${why}`));
   }
 }
 // After an error the command has printed no results, but the runs that it made before have theirs.
-const ended = [...copies].flatMap(([directory, { record }]) => (record ? [{ directory, record }] : []));
+const ended = directories.flatMap((directory) => {
+  const { record } = copies.get(basename(directory)) ?? {};
+  return record ? [{ directory, record }] : [];
+});
+const first = directories.find((directory) => existsSync(join(directory, OVERVIEW_FILES.json)));
+const overview = first && readResult(first, OVERVIEW_FILES);
 
-const results = sorted([
-  ...(error ? ended : runs).map(({ directory, record: { id, scenario, verdict, error } }, index) => {
-    const findings = rows?.find(({ run }) => run === id)?.findings.join('; ');
-    const reason = error?.message ?? (findings || verdict?.reasons[0]);
-    return {
-      ...resultOf('run', scenario.id, verdict?.result ?? 'error', reason, directory),
-      ...(index === 0 && { overview }),
-    };
-  }),
-  ...drills.map(({ alert, result, reason, runId }) => resultOf('drill', alert, result, reason, runId)),
-  ...(gate?.systems ?? []).map(({ system, result, reason, answersWrongly }) =>
-    resultOf(
-      'gate',
-      system,
-      result === 'fail' && gate.expected && !answersWrongly ? 'expected' : result,
-      reason,
-      printed.directory,
-    ),
+const entries = [
+  ...(error ? ended : runs).map(({ directory, record }) =>
+    entryOf('run', record.scenario.id, readResult(directory) ?? withoutReport(record), directory),
   ),
-  ...(error ? [resultOf('command', 'gameday', 'error', error.message)] : []),
+  ...(drills.length > 0 ? partsOf('drill', overview) : []),
+  ...(gate ? partsOf('gate', readResult(printed.directory), printed.directory) : []),
+  ...(error ? [errorEntry('gameday', error.message)] : []),
   ...missing,
-]);
+];
+const results = sorted(entries.map((entry, place) => (place === 0 && overview ? withOverview(entry) : entry)));
 
 // A job may call gameday.sh several times.
 const resultsFile = join(reports, 'results.json');
 const all = sorted([...earlierResults(), ...results]);
 writeFileSync(resultsFile, `${JSON.stringify({ version: 1, results: all }, null, 2)}\n`);
-writeFileSync(join(reports, 'index.html'), indexPage(all));
+writeFileSync(join(reports, 'index.html'), await indexPage(all));
 writeFileSync(join(reports, 'summary.md'), summaryPage(all, reportOf));
 writeFileSync(join(reports, 'comment.md'), commentPage(all, reportOf));
 if (process.env.GITHUB_STEP_SUMMARY) appendFileSync(process.env.GITHUB_STEP_SUMMARY, summaryPage(results, reportOf));
@@ -74,15 +69,16 @@ for (const { warnings } of copies.values()) for (const warning of warnings) cons
 console.error(`index   ${shorter(join(reports, 'index.html'))}`);
 process.exitCode = exitCode;
 
-/** @returns {import('./pages.mjs').Result} */
-function resultOf(kind, name, result, reason, directory = '') {
+/** Makes an entry of results.json from the answer of a result. `bundle/job_pages.ts` describes its fields. */
+function entryOf(kind, name, { outcome, word = OUTCOMES[outcome].word, headline }, directory = '') {
   const folder = basename(directory);
   const { record, hasData } = copies.get(folder) ?? {};
   return {
     kind,
     name: oneLine(name),
-    result,
-    reason: oneLine(reason),
+    result: outcome === 'none' ? 'error' : word.toLowerCase(),
+    outcome,
+    reason: oneLine(headline),
     folder: copies.has(folder) ? folder : undefined,
     report: ['report.html', 'report.md'].find((file) => copies.has(folder) && existsSync(join(reports, folder, file))),
     title: oneLine(record?.scenario.title),
@@ -90,6 +86,28 @@ function resultOf(kind, name, result, reason, directory = '') {
     repeat: oneLine(record?.repeat),
     hasData,
   };
+}
+
+function errorEntry(name, headline) {
+  return entryOf('command', name, { outcome: 'none', headline });
+}
+
+/** A gate has an entry for each system, and the drills have one for each alert. */
+function partsOf(kind, result, directory) {
+  if (result === undefined) return [errorEntry('artifact', `it lacks the result of the ${kind}: read the log`)];
+  return result.parts.map((part) => entryOf(kind, part.name, part, part.run ?? directory));
+}
+
+/** A run has its verdict even if its reports could not be written. */
+function withoutReport({ verdict, error }) {
+  return { outcome: verdict?.result ?? 'none', headline: error?.message ?? verdict?.reasons[0] };
+}
+
+function withOverview(entry) {
+  const folder = basename(first);
+  const href = `./${encodeURIComponent(folder)}/${OVERVIEW_FILES.page}`;
+  const overviewLink = copies.has(folder) ? { text: `${overview.title}: ${overview.headline}`, href } : undefined;
+  return { ...entry, overview: textOf(folder, OVERVIEW_FILES.markdown), overviewLink };
 }
 
 /** The length of a run as its report gives it: without the time to judge it. */
@@ -116,7 +134,11 @@ function earlierResults() {
 }
 
 function reportOf({ folder }) {
-  const file = join(reports, folder ?? '', 'report.md');
+  return textOf(folder, 'report.md');
+}
+
+function textOf(folder, name) {
+  const file = join(reports, folder ?? '', name);
   return folder !== undefined && existsSync(file) ? readFileSync(file, 'utf8') : undefined;
 }
 

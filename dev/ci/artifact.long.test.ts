@@ -1,10 +1,14 @@
 /** The scripts that make an artifact, name it and comment on it, with invented runs. */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { globSync, mkdtempSync, readFileSync, symlinkSync, truncateSync } from 'node:fs';
+import { globSync, mkdtempSync, readFileSync, rmSync, symlinkSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
+import { dependenciesResult } from '../../orchestrator/dependencies/result.ts';
+import type { DependencyRow } from '../../orchestrator/dependencies/rows.ts';
 import { keepSecretDigests } from '../../orchestrator/files/secret_digests.ts';
 import { newSecret } from '../../orchestrator/model/secret.ts';
+import type { ResultDocument } from '../../orchestrator/print/document.ts';
+import { writeOverview, writeResult } from '../../orchestrator/report/index.ts';
 import { folderForEachTest, writeExecutable } from '../../tools/testing/folders.ts';
 
 const folder = folderForEachTest();
@@ -13,12 +17,18 @@ const read = (path: string) => readFileSync(join(folder, path), 'utf8');
 const write = (path: string, text = '') => writeExecutable(folder, path, text);
 
 function run(id: string, result: string, reason?: string, report = `### The report of ${id}\n`) {
-  const verdict = { result, reasons: reason === undefined ? [] : [reason] };
+  const verdict = { result, reasons: ['a reason that the result has put into other words'] };
   const record = { scenario: { id, title: 'A title' }, verdict, phases: [], startedAt: 0, repeat: `gameday run ${id}` };
   write(`runs/${id}/run.json`, JSON.stringify(record));
+  write(`runs/${id}/result.json`, JSON.stringify({ outcome: result, headline: reason }));
   write(`runs/${id}/report.md`, report);
   for (const file of ['report.html', 'tsdb/wal/0']) write(`runs/${id}/${file}`);
   return { directory: join(folder, 'runs', id), record };
+}
+
+function resultWith(fields: Partial<ResultDocument>): ResultDocument {
+  const tests = { name: 'all', startedAt: 0, seconds: 0, host: '', properties: {}, cases: [] };
+  return { id: 'all', title: 'All', outcome: 'pass', headline: 'the answer', sections: [], tests, ...fields };
 }
 
 function gather(printed: object, reports = 'reports') {
@@ -81,10 +91,53 @@ test('the runs before an error are listed, and a run that was repeated is copied
   expect(read('rows/index.html')).not.toContain('FAIL');
 });
 
-test('a drill links to its run', () => {
-  const { directory } = run('pause', 'pass');
-  gather({ exitCode: 1, drills: [{ alert: 'NoLeader', result: 'fail', runId: 'pause' }], directories: [directory] });
-  expect(read('reports/index.html')).toContain('FAIL</b> <a href="./pause/report.html">drill NoLeader</a>');
+test('a drill links to its run, and the index to the overview', async () => {
+  const directories = [run('healthy', 'pass').directory, run('pause', 'pass').directory];
+  const parts = [{ name: 'NoLeader', outcome: 'fail', headline: 'it was silent', run: 'pause' }] as const;
+  await writeOverview(directories, resultWith({ parts }));
+  expect(gather({ exitCode: 1, drills: [{}], directories }).stdout).toBe('FAIL NoLeader: it was silent\n');
+  const index = read('reports/index.html');
+  expect(index).toMatch(/✘ fail.{0,80}<a href="\.\/pause\/report\.html">drill NoLeader<\/a>/);
+  expect(index).toContain('<a href="./healthy/overview.html">All: the answer</a>');
+  expect(globSync('overview.*', { cwd: join(folder, 'reports/healthy') }).sort()).toEqual([
+    'overview.html',
+    'overview.md',
+    'overview.xml',
+  ]);
+});
+
+test('a gate has an entry for each system, and brings its page and its test cases', async () => {
+  write('gates/g/gate.json', '{}');
+  const directory = join(folder, 'gates/g');
+  const parts = [
+    { name: 'a', outcome: 'pass', word: 'SKIPPED', headline: 'no change' },
+    { name: 'b', outcome: 'warning', word: 'EXPECTED', headline: 'slower' },
+    { name: 'c', outcome: 'none', word: 'COULD NOT RUN', headline: 'no build' },
+  ] as const;
+  await writeResult(directory, resultWith({ parts }));
+  expect(gather({ exitCode: 4, directory, record: {} }).stdout).toBe(
+    'SKIPPED a: no change\nEXPECTED b: slower\nERROR c: no build\n',
+  );
+  expect(JSON.parse(read('reports/results.json')).results[0]).toMatchObject({
+    kind: 'gate',
+    name: 'c',
+    result: 'error',
+    reason: 'no build',
+    folder: 'g',
+    report: 'report.html',
+  });
+  expect(read('reports/summary.md')).toMatch(/^<!-- gameday: error -->\n/);
+  expect(read('reports/g/junit.xml')).toContain('<testsuite');
+});
+
+test('a result that was not written costs no other', () => {
+  const failed = run('a', 'fail');
+  rmSync(join(failed.directory, 'result.json'));
+  const { status, stdout } = gather({ exitCode: 1, runs: [failed], dependencies: [{}], drills: [{}] });
+  expect([status, stdout]).toEqual([
+    1,
+    expect.stringMatching(/^ERROR artifact: it lacks the result of the drill.*\nFAIL a: a reason/),
+  ]);
 });
 
 test('a reason stays text in the log and in the index', () => {
@@ -182,20 +235,29 @@ test('one comment has every leg, the failed ones first, however long their repor
   const comment = commentOnArtifacts();
   expect(comment.match(/^## .*/gm)).toEqual(['## b-macos', '## c-node-20', '## a-linux']);
   expect(comment).toContain('### The report of short');
-  expect(comment).toContain('pass `calm`');
+  expect(comment).toContain('| ✅ pass | calm |');
   expect(comment).not.toMatch(/@everyone|The report of calm/);
   expect(comment.length).toBeLessThan(65_536);
 });
 
-test('the table of --dependencies and its findings reach the summary and the comment, also if every row passes', () => {
-  const { directory, record } = run('redis-kill', 'pass');
+test('the table of --dependencies and its findings reach the summary and the comment, also if every row passes', async () => {
+  const row = run('redis-kill', 'warning', 'nobody may be paged');
   const clients = { isNoticed: true, before: { p95Ms: 30 }, during: { requests: 3, failed: 2, p95Ms: 10 } };
-  const row = { service: 'redis', fault: 'kill', result: 'pass', run: 'a', clients, backAfterMs: 0, lacksAlert: true };
-  const dependencies = [
-    { ...row, alerts: [{ outcome: 'silent' }], findings: ['redis was down, and no alert would fire'] },
-  ];
-  const { stdout } = gather({ exitCode: 0, runs: [{ directory, record: { ...record, id: 'a' } }], dependencies });
-  expect(stdout).toContain('no alert would fire');
+  const about = {
+    service: 'redis',
+    fault: 'kill',
+    result: 'pass',
+    run: 'a',
+    clients,
+    backAfterMs: 0,
+    lacksAlert: true,
+  };
+  const rows = [{ ...about, alerts: [{ outcome: 'silent' }], findings: ['redis was down, and no alert would fire'] }];
+  await writeOverview([row.directory], dependenciesResult(rows as unknown as DependencyRow[], []));
+  expect(gather({ exitCode: 0, runs: [row], dependencies: rows }).stdout).toBe(
+    'PASS redis-kill: nobody may be paged\n',
+  );
   for (const file of ['summary.md', 'comment.md'])
-    expect(read(`reports/${file}`)).toMatch(/\| redis \| kill \| 67 % .*\n\n- redis was down, and no alert would fire/);
+    expect(read(`reports/${file}`)).toMatch(/\| redis \| kill \| 67 % .*\n- redis was down, and no alert would fire/s);
+  expect(read('reports/index.html')).toContain('href="./redis-kill/overview.html"');
 });

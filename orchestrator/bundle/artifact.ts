@@ -11,12 +11,12 @@ import { secretsInLabels } from './stored_labels.ts';
 
 /** Only what is named here is copied: the nodes' data is large, and other files of a run may hold tokens. */
 const REPORTS =
-  /^(run\.json|gate\.json|(report|overview)\.(html|md)|junit\.xml|k6-summary(-\d+)?\.json|simulation\.json|kubernetes\.yaml|(lost-\w+|marked-operations)\.ndjson|logs)$/;
+  /^(run\.json|gate\.json|(report|overview)\.(html|md)|(junit|overview)\.xml|k6-summary(-\d+)?\.json|simulation\.json|kubernetes\.yaml|(lost-\w+|marked-operations)\.ndjson|logs)$/;
 const DATA = /^(tsdb|prometheus|history|(spans|requests)\.ndjson|thresholds\.json|system)$/;
 /** Nothing reads the scrape targets after a run, and the query of a metrics path may hold a token. */
 const TARGETS = join('prometheus', 'targets', 'run.json');
 /** The reports were masked before they were rendered, and the database cannot be. */
-const AS_THEY_ARE = /^(tsdb\/|(report|overview)\.(html|md)$|junit\.xml$)/;
+const AS_THEY_ARE = /^(tsdb\/|(report|overview)\.(html|md)$|(junit|overview)\.xml$)/;
 /** A run that passed brings its data only up to this size, so that a soak does not fail on a limit of the CI server. */
 const PASSED_BYTES_MAX = 50 * 2 ** 20;
 /** GitHub refuses a whole artifact if one of its paths has such a character. */

@@ -175,7 +175,8 @@ export class Drills {
     const runbooks = new DrilledRunbooks(plan, runbook ? alerts : [], this.#alerts);
     // Other alerts do not count in a drill, so only the chosen ones end a healthy run early.
     const silent = this.#drills.flatMap((drill) => (this.#homes.healthyFor(drill) === name ? drill.alerts : []));
-    const stored = await this.#engine.run(runbooks.plan(), { home, routes, failFast: failFast && silent });
+    const request = { home, routes, failFast: failFast && silent, hasOverview: true };
+    const stored = await this.#engine.run(runbooks.plan(), request);
     const { record } = stored;
     // All other runs would end the same way.
     if (record.error?.code === 'ROUTES_INVALID') throw new GamedayError('USAGE', record.error.message);

@@ -20,7 +20,8 @@ import { controlFigures } from './measure/machine.ts';
 import { fixed } from './measure/shapes.ts';
 import { TrialRunner } from './measure/trial_runner.ts';
 import type { Side, SystemResult, Trial, Trials } from './record.ts';
-import { decideOutcome, withDoubts } from './regression/outcome.ts';
+import { outcomeOf, withDoubts } from './regression/findings.ts';
+import { decideOutcome } from './regression/outcome.ts';
 import { judgeRoutes } from './regression/routes.ts';
 import { firingMeasures } from './regression/rule.ts';
 import { measureRounds, type SequenceOptions } from './regression/sequence.ts';
@@ -35,16 +36,22 @@ export function describeWorkload({ scenario }: Pick<LoadedScenario, 'scenario'>)
   return `${workload === undefined ? script : `the workload ${workload}`}${readShare === undefined ? '' : ` with ${Math.round(100 * readShare)}% reads`} on ${describeNodes(scenario)}`;
 }
 
-export function unmeasured(system: string, result: 'skipped' | 'error', reason: string): SystemResult {
-  return { system, result, reason, rounds: [], figures: [] };
+export function unmeasured(system: string, why: 'skipped' | 'error', text: string): SystemResult {
+  const result = why === 'skipped' ? 'not judged' : 'inconclusive';
+  return { system, ...outcomeOf([{ kind: 'run', result, text }]), rounds: [], figures: [] };
 }
 
 /** Returns the pairs that were complete at an interruption. They decide nothing, since the user chose when to stop. */
 export function interrupted(system: string, signal: AbortSignal, rounds: readonly Trials[] = []): SystemResult {
   const count = rounds.flatMap(({ head }) => head).length;
-  const reason = `interrupted by ${interruptedBy(signal)} after ${counted(count, rounds[0]?.isPaired === false ? 'trial' : 'pair')}`;
+  const text = `interrupted by ${interruptedBy(signal)} after ${counted(count, rounds[0]?.isPaired === false ? 'trial' : 'pair')}`;
   const figures = compareFigures(mergeRounds(rounds));
-  return { system, result: 'inconclusive', reason, doubts: [reason], rounds, figures };
+  return {
+    system,
+    ...outcomeOf([{ kind: 'run', result: 'inconclusive', excuse: 'cut short', text }]),
+    rounds,
+    figures,
+  };
 }
 
 export async function compare(comparison: Comparison, context: GateContext): Promise<SystemResult> {
@@ -80,22 +87,22 @@ async function measureSides(
     context.say(system, `${isRepeat ? 'repeat, ' : ''}${pairText(trials)}`);
   };
   const runner = new TrialRunner(loaded, plans, context);
-  const withFindings = (result: SystemResult): SystemResult => {
-    const { notes = [], ...findings } = runner.findings;
-    return { ...result, ...findings, notes: [...droppedFaults(loaded), ...notes, ...(result.notes ?? [])] };
+  const withDetails = (result: SystemResult): SystemResult => {
+    const { notes = [], ...details } = runner.details;
+    return { ...result, ...details, notes: [...droppedFaults(loaded), ...notes, ...(result.notes ?? [])] };
   };
   try {
     const { measure, ...about } = await chooseMethod(runner, comparison, context);
     const rounds = await measureRounds({ measure, stored: stored?.trials, pairs, onPair });
     runner.finish();
     const outcome = decideOutcome(rounds, await firingMeasures({ system, rounds }, context), runner.answers.routes);
-    const result = withCause(withFindings({ system, ...outcome, ...about, rounds }));
+    const result = withCause(withDetails({ system, ...outcome, ...about, rounds }));
     return runner.excuse(withDoubts(result, runner.doubts));
   } catch (error) {
     if (!(error instanceof MoreErrors)) return resultOfError(system, error, context.signal, soFar);
     const routes = judgeRoutes(mergeRounds([]), [], runner.answers.routes);
-    const failed = unmeasured(system, 'error', error.message);
-    return runner.excuse(withFindings({ ...failed, result: 'fail', answersWrongly: true, routes }));
+    const outcome = outcomeOf([{ kind: 'script', result: 'fail', text: error.message }]);
+    return runner.excuse(withDetails({ system, ...outcome, rounds: [], figures: [], routes }));
   } finally {
     await runner.close();
   }

@@ -16,8 +16,10 @@ import type { LoadedScenario } from '../inputs/scenario/load.ts';
 import { scriptFile } from '../inputs/scenario/script_file.ts';
 import { GamedayError, hasCode } from '../model/error.ts';
 import { RUN_FILES } from '../model/record.ts';
+import type { ResultDocument } from '../print/document.ts';
 import { filesOf } from '../programs/k6/imports.ts';
 import { sendSeries } from '../programs/prometheus/send.ts';
+import { writeResult } from '../report/index.ts';
 import { inTurn, learnProjectFiles, runRegistry } from '../run/index.ts';
 import { compare, interrupted, unmeasured } from './compare.ts';
 import type { Comparison, GateContext, GateHost } from './context.ts';
@@ -29,7 +31,7 @@ import { GATE_FILE, type GateRecord, isExpected, type Side, type SystemResult } 
 import { addToHistory, type HistoryEntry, readHistory } from './regression/history.ts';
 import { isUndisturbed } from './regression/outcome.ts';
 import { toSeries } from './regression/series.ts';
-import { renderMarkdown } from './report/markdown.ts';
+import { gateResult } from './report/result.ts';
 import { findScenarios, loadScenario } from './scenarios.ts';
 import { GATES } from './stored.ts';
 import { build, treeOf } from './versions/build.ts';
@@ -38,8 +40,9 @@ import { describingFiles } from './versions/loans.ts';
 
 export interface GateResult {
   readonly record: GateRecord;
-  /** This directory holds `gate.json`, `report.md` and the logs. */
+  /** This directory holds `gate.json`, the reports and the logs. */
   readonly directory: RunDirectory;
+  readonly result: ResultDocument;
 }
 
 /** Throws USAGE if the gate cannot be planned. A version that cannot be built or measured gives the result `error`. */
@@ -76,8 +79,7 @@ export async function runGate(options: GateOptions, host: GateHost): Promise<Gat
     sides: { base: recorded(base), head: recorded(head) },
     systems: mask([...skipped, ...measured]),
   };
-  await store({ record, directory }, plan, options, host);
-  return { record, directory };
+  return { record, directory, result: await store({ record, directory }, plan, options, host) };
 }
 
 /** Obtains the tools, and makes the temporary folders. */
@@ -152,13 +154,13 @@ async function measure(
   }
 }
 
-/** Writes the record and the report. A result of the main branch also goes to the history and to `--remote-write`. */
+/** Writes the record and the reports. A result of the main branch also goes to the history and to `--remote-write`. */
 async function store(
-  { record, directory }: GateResult,
+  { record, directory }: Omit<GateResult, 'result'>,
   { repository, head }: GatePlan,
   options: GateOptions,
   { workingDirectory, directories, say, signal }: GateHost,
-): Promise<void> {
+): Promise<ResultDocument> {
   withDiskFullError(directory.path, () => {
     keepSecretDigests(directory.path);
     writeFileSync(join(directory.path, GATE_FILE), `${JSON.stringify(record, null, 2)}\n`);
@@ -174,11 +176,12 @@ async function store(
   tidy(`read ${historyFile}`, () => {
     history = readHistory(historyFile);
   });
-  const report = renderMarkdown(record, history);
-  withDiskFullError(directory.path, () => writeFileSync(join(directory.path, RUN_FILES.reportMarkdown), report));
-  if (!isMain || options.remoteWrite === undefined) return;
+  const result = gateResult(record, history, (Date.now() - record.startedAt) / 1000);
+  await writeResult(directory.path, result).catch(warn('the reports were not written'));
+  if (!isMain || options.remoteWrite === undefined) return result;
   const series = record.systems.filter(isUndisturbed).flatMap((each) => toSeries(each, Date.now(), history));
   await sendSeries(options.remoteWrite, series).catch(warn('the results were not sent'));
+  return result;
 }
 
 function recorded(side: GatePlan['base']): GateRecord['sides'][Side] {

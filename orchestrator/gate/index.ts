@@ -8,11 +8,9 @@ export type {
   Trial,
   Trials,
 } from './record.ts';
-export { isExpected } from './record.ts';
+export { countedFindings } from './regression/findings.ts';
 export { type Measure, measuresOf } from './regression/measures.ts';
 // The benchmarks apply the gate's statistics to measurements of their own.
 export { decideOutcome } from './regression/outcome.ts';
 export { measureRounds, suspects } from './regression/sequence.ts';
 export { estimateFromLogRatios } from './regression/statistics.ts';
-export { remarks, verdictText } from './report/sentences.ts';
-export { resultTables } from './report/tables.ts';

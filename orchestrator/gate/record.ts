@@ -1,4 +1,5 @@
 /** The types of `gate.json`, which holds everything that one `gameday gate` measured and decided. */
+import type { Finding } from '../model/findings.ts';
 import type { Verdict } from '../model/verdict.ts';
 
 export const GATE_FILE = 'gate.json';
@@ -113,6 +114,8 @@ export interface SystemResult {
   readonly doubts?: readonly string[];
   /** Set if the head failed by its answers. No announcement excuses that. */
   readonly answersWrongly?: true;
+  /** `result`, `reason`, `doubts` and `answersWrongly` derive from these. The files of earlier releases lack them. */
+  readonly findings: readonly Finding[];
   /** What the gate has left out, such as the scenario's faults. */
   readonly notes?: readonly string[];
   /** How the images, files and settings of the two sides differed, where the gate can see that. */

@@ -39,6 +39,8 @@ export interface ResultDocument extends Answer {
   readonly steps?: readonly Step[] | undefined;
   /** Links to the pages that list this result. */
   readonly parents?: readonly Piece[] | undefined;
+  /** The verdicts that it sums up and that have no result of their own: a gate's systems, or the alerts of the drills. */
+  readonly parts?: readonly Part[] | undefined;
   /** The time axis that the charts share. */
   readonly axis?: Omit<PageData, 'charts'> | undefined;
   readonly tests?: TestSuite | undefined;
@@ -56,6 +58,13 @@ export interface Answer {
   readonly story?: readonly Row[] | undefined;
   /** The other findings, the gravest first. */
   readonly findings?: readonly string[] | undefined;
+}
+
+export interface Part extends Pick<Answer, 'word' | 'headline'> {
+  readonly name: string;
+  readonly outcome: Mark;
+  /** The id of the run whose report is about it. */
+  readonly run?: string | undefined;
 }
 
 export interface Figure {

@@ -3,6 +3,7 @@
  * happens on the way, `run.json` says how far the run came.
  */
 
+import { relative } from 'node:path';
 import { mask } from '../../basics/secrets/mask.ts';
 import { withTimeLimit } from '../../basics/time_limit.ts';
 import type { ToolName } from '../../tools/catalogue.ts';
@@ -50,6 +51,8 @@ export interface ConductOptions extends RunOptions, PlannedRun, EarlyEndOptions 
   readonly program?: string;
   /** Set if the command writes a page with all of its runs, to which the report then links. */
   readonly hasOverview?: boolean;
+  /** The path of such a page, if it is not in the folder of the first run. */
+  readonly overviewFile?: string;
   /** Skips the reports, for a caller that only needs the verdict. */
   readonly withoutReport?: boolean;
 }
@@ -68,7 +71,9 @@ export async function conduct(options: ConductOptions): Promise<StoredRun> {
   const directory = killedRun
     ? { id: killedRun.record.id, path: killedRun.path }
     : directories.create(loaded.scenario.id, startedAt, options.keep);
-  const overview = options.hasOverview ? overviewHref(directories.ofCommand()[0] ?? directory.path) : undefined;
+  const overview = options.hasOverview
+    ? overviewHref(directories.ofCommand()[0] ?? directory.path)
+    : options.overviewFile && relative(directory.path, options.overviewFile);
   // The stored record has masks in place of the scenario's secrets.
   const record = killedRun
     ? { ...killedRun.record, scenario: loaded.scenario }

@@ -1,7 +1,7 @@
 // @needs quiet-machine
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { Playground, root } from '../testing/cli.ts';
 import type { SearchResult } from './search.ts';
@@ -33,11 +33,16 @@ test(
       '--shrink-minutes',
       '1',
     );
-    const finding = (JSON.parse(stdout) as SearchResult).finding!;
+    const result: SearchResult = JSON.parse(stdout);
+    const finding = result.finding!;
     expect([code, stderr]).toEqual([1, expect.stringContaining('FINDING')]);
     expect(finding).toMatchObject({ alert: 'AcknowledgedWriteLost', hasRepeated: true });
     expect(readFileSync(finding.scenario, 'utf8')).toMatch(/It reproduces in (\d+) of \1 trials/);
     expect(readFileSync(finding.report!, 'utf8')).toContain('AcknowledgedWriteLost');
+    const page = join(result.directory, 'report.html');
+    expect(readFileSync(page, 'utf8')).toContain(`href="${relative(result.directory, finding.report!)}"`);
+    expect(readFileSync(finding.report!, 'utf8')).toContain(`href="${relative(dirname(finding.report!), page)}"`);
+    expect(readFileSync(join(result.directory, 'junit.xml'), 'utf8')).toContain('failures="1"');
     expect(existsSync(join(finding.directory, 'history'))).toBe(true);
     expect(runs()).toHaveLength(1);
     expect((await playground.run('check', ...LINES, finding.scenario)).code).toBe(0);

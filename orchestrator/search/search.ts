@@ -28,6 +28,8 @@ export interface SearchResult {
   /** The signal that ended it. */
   readonly interrupted?: string;
   readonly system: string;
+  /** The search's own folder, which has its reports. */
+  readonly directory: string;
   readonly seed: number;
   /** The most trials that ran side by side. */
   readonly jobs: number;
@@ -117,7 +119,7 @@ async function reduceAll(findings: readonly Bug[], context: SearchContext, budge
 }
 
 function summarize(
-  { system, seed, capabilities }: SearchContext,
+  { system, seed, capabilities, folder }: SearchContext,
   { agenda, coverage, nodeLosses, unjudged, doubts, jobs, elapsedMs, trialsMs }: Exploration,
   findings: readonly FindingResult[],
   signal: AbortSignal,
@@ -145,6 +147,7 @@ function summarize(
     reason,
     interrupted,
     system,
+    directory: folder.path,
     seed,
     jobs,
     seconds: Math.round(elapsedMs / 100) / 10,

@@ -69,7 +69,8 @@ export class LiveTrialRunner implements TrialRunner {
     const host = this.#host;
     host.progress.note('\nRunning the scenario normally to produce a report:');
     const plan = await host.plan(await this.#loader.load(file, host.scenarioOptions));
-    const { record, directory } = await host.run(plan, { seed, keep: true, traceShare: 0 });
+    const overviewFile = join(this.#folder.path, RUN_FILES.reportHtml);
+    const { record, directory } = await host.run(plan, { seed, keep: true, traceShare: 0, overviewFile });
     const { result, criteria = [] } = record.verdict ?? {};
     const hasFired = criteria.some((each) => each.alert === alert && each.result === 'fail');
     if (alert === '' ? result === 'fail' && record.breakdowns !== undefined : hasFired)

@@ -1,6 +1,8 @@
 // @needs quiet-machine
 
 /** One drill, as a person runs it: the shortest one. All of them: the test of each system in this folder. */
+import { readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { DrillOutcome } from '../../drill/outcome.ts';
 import type { RunRecord } from '../../model/record.ts';
@@ -31,6 +33,18 @@ test('lost writes are seen by clients, histories and who looks for every write; 
   expect(drills.every(({ detectMs }) => detectMs !== null && detectMs > 0)).toBe(true);
   expect(Object.fromEntries(drills.map(({ alert, fault }) => [alert, fault]))).toEqual(FAULTS);
   expect(ended.code).toBe(0);
+});
+
+test('the overview and the report link to each other, and each alert is a test case', () => {
+  const [directory] = JSON.parse(ended.stdout).directories;
+  const read = (file: string) => readFileSync(join(directory, file), 'utf8');
+  expect(read('overview.html')).toContain(`<a href="../${basename(directory)}/report.html">StaleRead</a>`);
+  expect(read('report.html')).toContain(`href="../${basename(directory)}/overview.html"`);
+  expect(
+    read('overview.xml')
+      .match(/(?<=<testcase classname="gameday.drill" name=")\w+/g)
+      ?.sort(),
+  ).toEqual(ALERTS);
 });
 
 test('the plan was shown before: one run', () => {

@@ -8,14 +8,17 @@ import { formatDuration } from '../../model/duration.ts';
 import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { columns, headedColumns } from '../../print/columns.ts';
+import { present } from '../../print/document.ts';
+import { readResult, writeOverview } from '../../report/index.ts';
 import { scenarioOfChild } from '../../run/index.ts';
 import { chooseBackend } from '../cli/backend_choice.ts';
 import { type Context, note, print, printJson, programName } from '../cli/context.ts';
 import { exitCodeOfRun, worstExitCode } from '../cli/exit_code.ts';
 import type { SetFlags } from '../cli/flags.ts';
+import { printResult, reportStep } from '../cli/result.ts';
 import type { SystemFlags } from '../cli/system_choice.ts';
 import { createEngine } from '../run/engine.ts';
-import { drillTable, otherFailures } from './table.ts';
+import { drillResult } from './result.ts';
 
 export interface DrillFlags extends SystemFlags, SetFlags, BackendFlagValues {
   readonly all: boolean;
@@ -81,16 +84,17 @@ function showPlan(context: Context, runs: readonly ExpectedRun[]): void {
 }
 
 /** The exit code depends on the chosen alerts and on runs that reached no verdict, not on the scenarios' other criteria. */
-function conclude(context: Context, { outcomes, runs, skipped }: DrillResults, { json }: DrillFlags): ExitCode {
+async function conclude(context: Context, drilled: DrillResults, flags: DrillFlags): Promise<ExitCode> {
+  const { outcomes, runs, skipped } = drilled;
   const broken = runs.filter(({ error, interrupted }) => error !== undefined || interrupted !== undefined);
   const codes = [...outcomes.map(({ result }) => EXIT[result]), ...broken.map((each) => exitCodeOfRun(each, false))];
   if (skipped > 0) codes.push(EXIT.inconclusive);
   const exitCode = worstExitCode(codes, context.signals.signal);
   const directories = runs.map(({ id }) => join(context.directories.base, 'runs', id));
-  if (json) printJson(context, { exitCode, drills: outcomes, directories });
-  else if (outcomes.length > 0) print(context, `\n${drillTable(outcomes, context.terminal.outColors)}`);
-  if (!json) for (const line of otherFailures(outcomes, runs)) note(context, line);
   const cause = context.signals.signal.aborted ? 'interrupted' : '--fail-fast';
-  if (skipped > 0 && !json) note(context, `${cause}: not all drills have run`);
+  const result = drillResult(drilled, present(directories.map((path) => readResult(path))), cause);
+  const page = await writeOverview(context.directories.ofCommand(), result);
+  printResult(context, { ...result, steps: page === undefined ? [] : [reportStep(context, page)] }, flags);
+  if (flags.json) printJson(context, { exitCode, drills: outcomes, directories });
   return exitCode;
 }

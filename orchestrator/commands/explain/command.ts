@@ -18,7 +18,7 @@ import { assignments, usedIn } from '../../model/runbook_variables.ts';
 import { commandRules, currentState } from '../../run/index.ts';
 import { type Context, commandFor, pathWord, print, printJson } from '../cli/context.ts';
 import { type ChosenSystem, contextOf, type SystemFlags } from '../cli/system_choice.ts';
-import { drillText } from '../drill/table.ts';
+import { drillText } from '../drill/result.ts';
 import { type ClusterState, clusterState, runningSystems, stateText } from './clusters.ts';
 
 export async function explainCommand(

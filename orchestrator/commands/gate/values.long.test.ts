@@ -50,7 +50,7 @@ test(
   async () => {
     const { code, stdout } = await gate('--base', 'unused=b', '--set', 'driver_ms=20');
     expect(stdout).toMatch(
-      /INCONCLUSIVE.*both values of unused start the same programs.*the bridge was the bottleneck/,
+      /INCONCLUSIVE.*both values of unused start the same programs.*the bridge was the bottleneck/s,
     );
     expect(code).toBe(3);
   },

@@ -1,18 +1,22 @@
 /** `search`: short experiments until a safety checker fails or a node breaks down. */
 
+import { hostname } from 'node:os';
+import { messageOf } from '../../../basics/message_of.ts';
+import { makeFolder } from '../../files/data_directory.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { ExitCode } from '../../model/exit_code.ts';
 import { setWords } from '../../model/parameters.ts';
 import { flagWords } from '../../model/repetition.ts';
 import { shellWord } from '../../model/shell_word.ts';
+import { writeResult } from '../../report/index.ts';
 import { type SearchHost, type SearchOptions, type SearchResult, searchSystem } from '../../search/index.ts';
 import { chooseBackend } from '../cli/backend_choice.ts';
-import { type Context, commandFor, pathWord, printJson, programName } from '../cli/context.ts';
-import { screenOf } from '../cli/result.ts';
+import { type Context, commandFor, note, pathWord, printJson, programName } from '../cli/context.ts';
+import { printResult } from '../cli/result.ts';
 import { manifestHere, type SystemFlags } from '../cli/system_choice.ts';
 import { createEngine } from '../run/engine.ts';
 import { SearchProgress } from './progress.ts';
-import { summaryText } from './summary.ts';
+import { searchDocument, type Words } from './result.ts';
 
 export interface SearchFlags extends SystemFlags, SearchOptions {
   readonly json: boolean;
@@ -33,12 +37,23 @@ export async function searchCommand(called: Context, flags: SearchFlags): Promis
     progress,
     refusal: async (loaded) => (await choice.refusal(loaded)) ?? choice.backendFor(loaded).obstacle?.(loaded),
   };
+  const startedAt = Date.now();
   const result = await searchSystem(host, system, flags).finally(() => progress.clear());
-  show(context, result, flags);
+  const time = { startedAt, seconds: (Date.now() - startedAt) / 1000, host: hostname() };
+  const document = searchDocument(result, wordsOf(context, result, flags), time);
+  const steps = [...document.steps!];
+  try {
+    makeFolder(result.directory);
+    steps.unshift({ label: 'summary', command: pathWord(context, await writeResult(result.directory, document)) });
+  } catch (error) {
+    note(context, `the reports were not written: ${messageOf(error)}`);
+  }
+  printResult(context, { ...document, steps }, flags);
+  if (flags.json) printJson(context, result);
   return result.exitCode;
 }
 
-function show(context: Context, result: SearchResult, flags: SearchFlags): void {
+function wordsOf(context: Context, result: SearchResult, flags: SearchFlags): Words {
   const runCommand = commandFor(context, 'run', '');
   const again = commandFor(context, 'search', `--system ${result.system}`);
   const { nodes, minutes, faults, workloads, jobs, strategy, keepGoing, shard } = flags;
@@ -54,15 +69,11 @@ function show(context: Context, result: SearchResult, flags: SearchFlags): void 
     ...flagWords({ ...narrowed, ...chosen }),
     ...(keepGoing ? ['--keep-going'] : []),
   ];
-  const words = {
+  return {
     path: (path: string) => pathWord(context, path),
     run: (file: string) => `${runCommand} ${pathWord(context, file)}`,
     bundle: (directory: string) =>
       `${programName(context)} report ${pathWord(context, directory)} --bundle finding.zip`,
     repeat: flags.continue ? undefined : [again, ...given.map(shellWord)].join(' '),
   };
-  const stream = flags.json ? context.terminal.stderr : context.terminal.stdout;
-  const page = screenOf(context, flags);
-  stream.write(`\n${summaryText(result, words, page)}\n`);
-  if (flags.json) printJson(context, result);
 }

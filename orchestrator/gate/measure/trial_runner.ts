@@ -10,6 +10,7 @@ import type { GateContext } from '../context.ts';
 import { type Bill, type Bills, compareCosts } from '../costs/changes.ts';
 import { watchCounters, watchUsage } from '../costs/meter.ts';
 import type { GateLoad, Side, SystemResult, Trial } from '../record.ts';
+import { withExcuse } from '../regression/findings.ts';
 import type { Checkouts } from '../versions/difference.ts';
 import { inspectSides } from '../versions/inspection.ts';
 import { Answers, MoreErrors } from './answers.ts';
@@ -81,13 +82,10 @@ export class TrialRunner {
 
   /** Makes a failure inconclusive if a blocked host may be its cause. One attempt can explain errors, but not a slower head. */
   excuse(found: SystemResult): SystemResult {
-    const cause = this.#clusters.blockedOnlyForHead(found.answersWrongly ? 1 : SLOWING_ATTEMPTS_MIN);
-    if (found.result !== 'fail' || cause === undefined) return found;
-    const reason = `${cause}. As it is, ${found.reason}`;
-    return { ...found, result: 'inconclusive', reason, doubts: [reason] };
+    return withExcuse(found, this.#clusters.blockedOnlyForHead(found.answersWrongly ? 1 : SLOWING_ATTEMPTS_MIN));
   }
 
-  get findings(): Pick<SystemResult, 'notes' | 'differences' | 'costs'> {
+  get details(): Pick<SystemResult, 'notes' | 'differences' | 'costs'> {
     const notes = [...this.#evidence.notes, ...this.#clusters.blocked];
     return { notes, differences: this.#differences, costs: compareCosts(this.#bills) };
   }

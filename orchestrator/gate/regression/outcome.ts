@@ -1,8 +1,10 @@
-/** Turns the rule's result into pass, fail or inconclusive. A silent rule is a pass only when the data could have shown a regression. */
+/** Turns the rule's result into findings. A silent rule is a pass only when the data could have shown a regression. */
 
 import { counted } from '../../../basics/counted.ts';
+import type { Finding } from '../../model/findings.ts';
 import { mean } from '../../model/statistics.ts';
 import type { RouteResult, SystemResult, Trials } from '../record.ts';
+import { type Outcome, outcomeOf } from './findings.ts';
 import {
   CROSSED_SHARE_MAX,
   crossedByHead,
@@ -64,7 +66,7 @@ export function decideOutcome(
   rounds: readonly Trials[],
   firing: readonly string[],
   answered: readonly Answered[] = [],
-): Pick<SystemResult, 'result' | 'reason' | 'figures' | 'routes' | 'notes'> {
+): Outcome & Pick<SystemResult, 'figures' | 'routes' | 'notes'> {
   const all = mergeRounds(rounds);
   const judged = measuresOf(all).filter((each) => isCleared(each) || isOpen(each) || firing.includes(each.key));
   const shared = crossedByHead(all, -1).filter((text) => !crossedByHead(all, CROSSED_SHARE_MAX).includes(text));
@@ -74,33 +76,37 @@ export function decideOutcome(
     notes: shared.map((text) => crossingText(all, text)),
   };
   const disturbed = disturbance(all);
-  const failure = disturbed
-    ? undefined
-    : whyFailed(
-        rounds,
-        judged.filter(({ key }) => firing.includes(key)),
-      );
-  if (failure !== undefined) return { result: 'fail', reason: failure, ...found };
+  const fired = judged.filter(({ key }) => firing.includes(key));
+  const failures = disturbed ? [] : failuresOf(rounds, fired);
+  if (failures.length > 0) return { ...outcomeOf(failures), ...found };
   const cause = disturbed
     ? `${disturbed}: repeat it on a quiet machine`
     : (whyOpen(all, judged) ?? whyVanished(found.routes));
-  if (cause === undefined) return { result: 'pass', reason: passText(judged, found.routes), ...found };
+  if (cause === undefined) return { ...outcomeOf([ofRule('pass', passText(judged, found.routes))]), ...found };
   const seen = observation(all, judged);
-  return { result: 'inconclusive', reason: seen === undefined ? cause : `${seen}; but ${cause}`, ...found };
+  return { ...outcomeOf([ofRule('inconclusive', seen === undefined ? cause : `${seen}; but ${cause}`)]), ...found };
 }
 
-function whyFailed(rounds: readonly Trials[], firing: readonly Measure[]): string | undefined {
+function ofRule(result: Finding['result'], text: string): Finding {
+  return { kind: 'alert', result, text, alert: RULE };
+}
+
+function failuresOf(rounds: readonly Trials[], firing: readonly Measure[]): Finding[] {
   const all = mergeRounds(rounds);
   const [first, repeat = []] = rounds.map((round) => crossedByHead(round));
-  const reasons = repeat.filter((text) => first!.includes(text)).map((text) => crossingText(all, text));
+  const failures = repeat
+    .filter((subject) => first!.includes(subject))
+    .map((subject): Finding => ({ kind: 'threshold', result: 'fail', text: crossingText(all, subject), subject }));
   const routes = firing.filter(isRoute);
   const [worst] = (routes.length > 0 ? routes : firing).toSorted((a, b) => b.change - a.change);
   if (worst !== undefined) {
     const size = `${sizeText(worst.change)} ${isRoute(worst) ? 'slower' : 'worse'} (at least ${sizeText(worst.lower)})`;
     const others = routes.length > 1 ? `, the worst of ${routes.length} slower routes` : '';
-    reasons.unshift(`${RULE}: ${worst.name} is ${size}${others}, confirmed by a repeat`);
+    failures.unshift(ofRule('fail', `${RULE}: ${worst.name} is ${size}${others}, confirmed by a repeat`));
   }
-  return reasons.length === 0 ? undefined : reasons.concat(saturation(all) ?? []).join('; ');
+  const text = saturation(all);
+  if (failures.length > 0 && text !== undefined) failures.push({ kind: 'load', result: 'not judged', text });
+  return failures;
 }
 
 /** Says what keeps the trials from a pass, with advice. */
@@ -163,15 +169,4 @@ function passText(judged: readonly Measure[], routes: readonly RouteResult[]): s
 
 function isRoute({ answers }: Measure): boolean {
   return answers !== undefined;
-}
-
-/** Missing evidence makes a pass inconclusive, and leaves a failure as it is. Each doubt is a message with advice. */
-export function withDoubts<Outcome extends Pick<SystemResult, 'result' | 'reason'>>(
-  outcome: Outcome,
-  doubts: readonly string[],
-): Outcome & Pick<SystemResult, 'doubts'> {
-  if (doubts.length === 0) return outcome;
-  const result = outcome.result === 'pass' ? 'inconclusive' : outcome.result;
-  const link = outcome.result === 'inconclusive' ? 'and' : 'but';
-  return { ...outcome, result, reason: `${outcome.reason}; ${link} ${doubts.join('; and ')}`, doubts };
 }

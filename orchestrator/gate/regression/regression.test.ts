@@ -4,8 +4,9 @@ import { join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
 import { Prng } from '../../../basics/prng.ts';
 import type { Side, Trial } from '../record.ts';
+import { outcomeOf, withDoubts } from './findings.ts';
 import { addToHistory, cumulativeDrift, readHistory } from './history.ts';
-import { decideOutcome, isUndisturbed, withDoubts } from './outcome.ts';
+import { decideOutcome, isUndisturbed } from './outcome.ts';
 import { measureRounds, type SequenceOptions, suspects } from './sequence.ts';
 import { chanceOfMoreErrors, compareFigures, estimateFromLogRatios } from './statistics.ts';
 
@@ -199,7 +200,7 @@ describe('without pairs, a gate on a busy machine says what it measured', () => 
 
 test('missing evidence makes a pass inconclusive, leaves a failure standing, and keeps both out of the history', async () => {
   const passed = await gate(() => ({}));
-  const measured = [passed, { ...passed, result: 'fail' as const }];
+  const measured = [passed, { ...passed, ...outcomeOf([{ kind: 'alert', result: 'fail', text: 'it is slower' }]) }];
   const results = measured.map((each) => withDoubts({ system: 'kv', ...each }, ['both sides ran the same']));
   expect(results.map(({ result }) => result)).toEqual(['inconclusive', 'fail']);
   expect(results[0]!.reason).toMatch(/; but both sides ran the same$/);

@@ -1,17 +1,10 @@
-/** Puts a gate's progress and result into words. */
+/** Puts a gate's progress and the cause of a regression into words. */
 
-import { type Cost, FIGURES, type GateRecord, isExpected, type SystemResult, type Trials } from '../record.ts';
+import { type Cost, FIGURES, type SystemResult, type Trials } from '../record.ts';
+import { outcomeOf } from '../regression/findings.ts';
 import { answersOf, isJudged } from '../regression/measures.ts';
 import { mergeRounds } from '../regression/statistics.ts';
-import { costText, figureText, ROUTES_SHOWN } from './tables.ts';
-
-const WORDS = {
-  pass: '✔ PASS',
-  fail: '✘ FAIL',
-  inconclusive: '? INCONCLUSIVE',
-  skipped: '– SKIPPED',
-  error: '✘ COULD NOT RUN',
-};
+import { costText, figureText } from './tables.ts';
 
 /** Returns the progress line for the latest pair. */
 export function pairText({ isPaired, base, head }: Trials): string {
@@ -23,25 +16,9 @@ export function pairText({ isPaired, base, head }: Trials): string {
   return `${isPaired ? 'pair' : 'trial'} ${head.length}: ${texts.join(', ') || 'measured'}`;
 }
 
-export function verdictText(found: SystemResult, record: GateRecord): string {
-  const { system, result, reason } = found;
-  if (isExpected(found, record)) return `! EXPECTED  ${system}: ${reason}; announced by ${record.expected}`;
-  return `${WORDS[result]}  ${system}: ${reason}`;
-}
-
-/** Returns the lines below the tables, each with a label. */
-export function remarks({ differences = [], notes = [], routes = [] }: SystemResult): (readonly [string, string])[] {
-  const unshown =
-    routes.length > ROUTES_SHOWN ? [`the table has ${ROUTES_SHOWN} of the ${routes.length} routes in gate.json`] : [];
-  return [
-    ...differences.map((text) => ['differs', text] as const),
-    ...[...notes, ...unshown].map((text) => ['note', text] as const),
-  ];
-}
-
-/** Adds to the reason of a failure what has grown most: a counter, or else the CPU time of a service. */
+/** Adds to the findings of a failure what has grown most: a counter, or else the CPU time of a service. */
 export function withCause(found: SystemResult): SystemResult {
-  const { result, reason, costs = [], routes = [] } = found;
+  const { result, findings, costs = [], routes = [] } = found;
   const growth = ({ base = 0, head = 0 }: Cost) => head - base;
   const grown = (kind: Cost['kind']) =>
     costs.filter((cost) => cost.kind === kind && cost.hasChanged && growth(cost) > 0);
@@ -52,7 +29,11 @@ export function withCause(found: SystemResult): SystemResult {
   const unit = cost.route === undefined ? 'per request' : `for each ${cost.route}`;
   const over = cost.route === undefined && routes.length > 1 ? ` over all routes${shareOfSlower(found, cost)}` : '';
   const values = `from ${costText(cost, cost.base)} to ${costText(cost, cost.head)}`;
-  return { ...found, reason: `${reason}; ${subject} went ${values} ${unit}${over}` };
+  const text = `${subject} went ${values} ${unit}${over}`;
+  return {
+    ...found,
+    ...outcomeOf([...findings, { kind: 'change', result: 'not judged', text, subject: cost.service }]),
+  };
 }
 
 /** If one route is slower, this says what the growth would be if that route caused all of it. */

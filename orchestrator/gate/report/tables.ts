@@ -1,24 +1,22 @@
-/** The tables of a result, for the terminal and for `report.md`. */
+/** The tables of a system's result. */
 
 import { formatValue } from '../../model/format.ts';
+import type { Cell, Table } from '../../print/document.ts';
 import type { Cost, Estimate, Figure, RouteAnswers, RouteResult, SystemResult } from '../record.ts';
 import { FIGURE_NAMES, isJudged, percent } from '../regression/measures.ts';
-
-/** The first row is the header. */
-export type Table = readonly (readonly string[])[];
 
 export const ROUTES_SHOWN = 40;
 /** A larger upper bound only says that there were too few pairs. */
 const BOUND_MAX = 1000;
 
-const STATUS: Readonly<Record<RouteResult['status'], string>> = {
-  slower: '✘ slower',
-  errors: '✘ errors',
-  unclear: '? unclear',
+const STATUS: Readonly<Record<RouteResult['status'], Cell>> = {
+  slower: { text: '✘ slower', mark: 'fail' },
+  errors: { text: '✘ errors', mark: 'fail' },
+  unclear: { text: '? unclear', mark: 'inconclusive' },
   gone: 'gone',
   new: 'new',
   rare: 'too rare to judge',
-  ok: '✔',
+  ok: { text: '✔', mark: 'pass' },
 };
 
 const signed = (ratio: number) => (ratio > BOUND_MAX ? '∞' : `${ratio >= 0 ? '+' : ''}${percent(ratio)}`);
@@ -42,11 +40,15 @@ export function resultTables({ system, figures, routes = [], costs = [] }: Syste
     ...estimateCells(estimate),
   ]);
   const tables = [
-    [[system, 'base', 'head', 'worse by', '95% bounds'], ...ofFigures],
+    table([system, 'base', 'head', 'worse by', '95% bounds'], ofFigures),
     routeTable(routes),
     ...costTables(costs),
   ];
-  return tables.filter(({ length }) => length > 1);
+  return tables.filter(({ rows }) => rows.length > 0);
+}
+
+function table(columns: Table['columns'], rows: Table['rows']): Table {
+  return { kind: 'table', look: 'numbers', columns, rows };
 }
 
 function routeTable(routes: readonly RouteResult[]): Table {
@@ -62,7 +64,7 @@ function routeTable(routes: readonly RouteResult[]): Table {
       `${errors(answers.base)} → ${errors(answers.head)}`,
       STATUS[status],
     ]);
-  return [['latency by route', 'base', 'head', 'worse by', 'bounds', 'errors', ''], ...rows];
+  return table(['latency by route', 'base', 'head', 'worse by', 'bounds', 'errors', ''], rows);
 }
 
 function costTables(costs: readonly Cost[]): Table[] {
@@ -72,7 +74,7 @@ function costTables(costs: readonly Cost[]): Table[] {
   const services = ofKind('cpu').map((cost) => [cost.service, cell(cost), cell(memoryOf(cost))]);
   const counters = ofKind('counter').map((cost) => [cost.series!, cost.service, cell(cost), cost.route ?? 'request']);
   return [
-    [['service', 'CPU time per request', 'memory'], ...services],
-    [['counter that changed', 'service', 'count', 'for each'], ...counters],
+    table(['service', 'CPU time per request', 'memory'], services),
+    table(['counter that changed', 'service', 'count', 'for each'], counters),
   ];
 }

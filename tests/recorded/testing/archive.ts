@@ -7,7 +7,7 @@ import { copyRun } from '../../../orchestrator/bundle/artifact.ts';
 
 /** A replay writes these files again, or never reads them. */
 const DERIVED =
-  /\/(report\.(html|md)|junit\.xml|worst-requests\.json|queries\.active|logs\/(prometheus|judge|stored-series)[^/]*\.log)$/;
+  /\/((report|overview)\.(html|md)|(junit|overview)\.xml|worst-requests\.json|queries\.active|logs\/(prometheus|judge|stored-series)[^/]*\.log)$/;
 
 /** The folder of an entry's archive and golden files. */
 export function folderOf(name: string): string {

@@ -6,12 +6,14 @@ import { dependenciesResult } from '../../../orchestrator/dependencies/result.ts
 import { readRow } from '../../../orchestrator/dependencies/rows.ts';
 import type { Break } from '../../../orchestrator/dependencies/scenarios.ts';
 import { GATE_FILE, type GateRecord } from '../../../orchestrator/gate/record.ts';
-import { decideOutcome, withDoubts } from '../../../orchestrator/gate/regression/outcome.ts';
+import { withDoubts } from '../../../orchestrator/gate/regression/findings.ts';
+import { decideOutcome } from '../../../orchestrator/gate/regression/outcome.ts';
 import { firingMeasures } from '../../../orchestrator/gate/regression/rule.ts';
-import { renderMarkdown } from '../../../orchestrator/gate/report/markdown.ts';
+import { gateResult } from '../../../orchestrator/gate/report/result.ts';
 import { withCause } from '../../../orchestrator/gate/report/sentences.ts';
 import type { RunRecord } from '../../../orchestrator/model/record.ts';
 import type { ResultDocument } from '../../../orchestrator/print/document.ts';
+import { printJunit } from '../../../orchestrator/print/junit.ts';
 import { printMarkdown } from '../../../orchestrator/print/markdown.ts';
 import { printPage } from '../../../orchestrator/print/page/page.ts';
 import { readResult } from '../../../orchestrator/report/index.ts';
@@ -89,5 +91,13 @@ export async function replayGate(folder: string, id: string): Promise<Replayed<G
   const outcome = decideOutcome(measured.rounds, firing, answered);
   const decided = withDoubts(withCause({ ...measured, ...outcome }), measured.doubts ?? []);
   const record = { ...stored, systems: [decided] };
-  return { record, outputs: { 'outcome.json': asJson(outcome), 'report.md': renderMarkdown(record, []) } };
+  const result = gateResult(record, [], 0);
+  const outputs = {
+    'outcome.json': asJson(outcome),
+    'terminal.txt': `${screenOf(result, Number.POSITIVE_INFINITY)}\n`,
+    'report.md': printMarkdown(result),
+    'report.txt': pageText(printPage(result, { script: '', style: '' })),
+    'junit.xml': printJunit({ ...result, tests: result.tests! }),
+  };
+  return { record, outputs };
 }

@@ -1,21 +1,29 @@
-/** Formats the result of a search for the terminal. */
-import { dirname } from 'node:path';
+/** Makes the result of a search for people. Pure. */
+import { basename, dirname, relative } from 'node:path';
 import { counted, grouped } from '../../../basics/counted.ts';
 import { listText } from '../../../basics/list_text.ts';
-import { printableLine } from '../../../basics/printable.ts';
+import { formatInstant } from '../../model/format.ts';
 import { describeValues } from '../../model/parameters.ts';
 import { durationLiteral } from '../../model/units.ts';
-import { labelledLines } from '../../print/columns.ts';
-import { OUTCOMES } from '../../print/document.ts';
-import type { Screen as Page } from '../../print/terminal.ts';
+import {
+  type Answer,
+  type Block,
+  badge,
+  present,
+  REPORTS,
+  type ResultDocument,
+  type Row,
+  TERMINAL,
+  type TestSuite,
+} from '../../print/document.ts';
 import type { FindingResult, Incident, SearchResult } from '../../search/index.ts';
 
-const LABEL_WIDTH = 13;
 const INCIDENTS_SHOWN = 5;
 const POINTS_SHOWN = 6;
 const MISSES_SHOWN = 3;
 
-type Row = readonly [label: string, text: string | false | undefined];
+/** A line without a text is left out. */
+type Line = readonly [label: string, text: string | false | undefined];
 
 export interface Words {
   /** Returns a path as the user can type it. */
@@ -28,31 +36,107 @@ export interface Words {
   readonly repeat: string | undefined;
 }
 
-export function summaryText(result: SearchResult, words: Words, page: Page): string {
-  const { findings, casualties, unjudged, trials } = result;
-  // Users copy paths and commands, so they are not broken.
-  const unbroken = { ...page, width: Number.POSITIVE_INFINITY };
-  const hasEndedEarly = findings.length === 1 && findings[0]!.count === 1 && findings[0]!.trial > trials - result.jobs;
+export function searchDocument(
+  result: SearchResult,
+  words: Words,
+  time: Pick<TestSuite, 'startedAt' | 'seconds' | 'host'>,
+): ResultDocument {
+  const { system, seed, findings, casualties, unjudged, trials, interrupted, directory } = result;
+  const only = findings.length === 1 ? findings[0] : undefined;
+  const hasEndedEarly = only?.count === 1 && only.trial > trials - result.jobs;
   const lost = casualties.filter(({ trial }) => !findings.some((finding) => finding.trial === trial));
-  const files = findings.map((finding) => labelled(fileRows(finding, words), unbroken));
-  const repeat = labelled([['repeat', words.repeat]], unbroken);
-  const blocks = [
-    labelled([...searchRows(result), ...experimentRows(result), ...(hasEndedEarly ? [] : coverageRows(result))], page),
-    labelled([...incidentRows('node lost', lost, words), ...incidentRows('not judged', unjudged, words)], page),
-    findings.length === 0 ? [headline(result, page)] : [],
-    ...findings.flatMap((finding, place) => [
-      [findingHeadline(result, place, page), ...labelled(findingRows(finding, result), page)],
-      findings.length === 1 ? [...files[place]!, ...repeat] : files[place]!,
+  const section = (id: string, title: string, lines: readonly Line[]) => {
+    const rows = rowsOf(lines);
+    return rows.length > 0 && { id, title, isOpen: true, blocks: [{ kind: 'rows', rows } as const] };
+  };
+  const answer = answerOf(result);
+  const commands = (lines: readonly Line[]) => rowsOf(lines).map(({ label, text }) => ({ label, command: text }));
+  const cases = findings.map((finding, place) => ({
+    name: `finding ${place + 1}: ${finding.alert || finding.checker}`,
+    result: 'fail' as const,
+    message: findingText(finding),
+    details: words.run(finding.scenario),
+  }));
+  const ofNone = {
+    name: 'no finding',
+    result: result.reason ? 'inconclusive' : 'pass',
+    message: answer.headline,
+  } as const;
+  return {
+    ...answer,
+    id: basename(directory),
+    title: `Search of ${system}`,
+    facts: [`seed ${seed}`, formatInstant(time.startedAt)],
+    story: rowsOf([
+      ...(only ? findingRows(only, result) : []),
+      ['ended', interrupted && `interrupted by ${interrupted}`],
     ]),
-    findings.length === 1 ? [] : repeat,
-  ];
-  return blocks
-    .filter((lines) => lines.length > 0)
-    .map((lines) => lines.join('\n'))
-    .join('\n\n');
+    top: only
+      ? [{ ...filesBlock(only, result, words), formats: REPORTS }]
+      : findings.map((_, place) => findingBox(result, place, words)),
+    sections: present([
+      section('coverage', 'What was searched', [
+        ...searchRows(result),
+        ...experimentRows(result),
+        ...(hasEndedEarly ? [] : coverageRows(result)),
+      ]),
+      section('trials', 'Trials with problems', [
+        ...incidentRows('node lost', lost, words),
+        ...incidentRows('not judged', unjudged, words),
+      ]),
+    ]),
+    steps: [
+      ...commands(only ? fileRows(only, words) : []).map((step) => ({ ...step, formats: TERMINAL })),
+      ...commands([['repeat', words.repeat]]),
+    ],
+    tests: {
+      ...time,
+      name: `gameday.search.${system}`,
+      properties: { seed: String(seed) },
+      cases: cases.length > 0 ? cases : [ofNone],
+    },
+  };
 }
 
-function searchRows(result: SearchResult): Row[] {
+function answerOf({ system, reason, findings, casualties, unjudged, judgedTrials }: SearchResult): Answer {
+  const [first, ...others] = findings.map(findingText);
+  if (first !== undefined)
+    return { outcome: 'fail', word: 'FINDING', headline: `${system}: ${first}`, findings: others };
+  if (reason !== undefined) return { outcome: 'inconclusive', headline: `${system}: ${reason}` };
+  const lost = casualties.length === 0 ? '' : `; a node was lost in ${casualties.length}`;
+  const open = unjudged.length === 0 ? '' : `; ${unjudged.length} could not be judged`;
+  const headline = `${system}: no violation found in ${counted(judgedTrials, 'trial')}${lost}${open}`;
+  return { outcome: 'pass', word: 'NO FINDING', headline };
+}
+
+function findingText({ text, alert }: FindingResult): string {
+  return `${text}${alert && ` (${alert})`}`;
+}
+
+function findingBox(result: SearchResult, place: number, words: Words): Block {
+  const finding = result.findings[place]!;
+  const blocks: Block[] = [
+    { kind: 'text', text: findingText(finding) },
+    { kind: 'rows', rows: rowsOf(findingRows(finding, result)) },
+    filesBlock(finding, result, words),
+  ];
+  return {
+    kind: 'group',
+    look: 'box',
+    title: badge('fail', `FINDING ${place + 1} of ${result.findings.length}`),
+    blocks,
+  };
+}
+
+function filesBlock(finding: FindingResult, { directory }: SearchResult, words: Words): Block {
+  const rows = rowsOf(fileRows(finding, words)).map(({ label, text }): Row => {
+    const href = label === 'report' ? relative(directory, finding.report!) : undefined;
+    return { label, text: { text, look: 'code', href } };
+  });
+  return { kind: 'rows', rows, isUnbroken: true };
+}
+
+function searchRows(result: SearchResult): Line[] {
   const { trials, seconds, seed, verdictsPerMinute, jobs, covered } = result;
   const faults = Object.values(covered.faults).reduce((sum, count) => sum + count, 0);
   const counts = `${counted(trials, 'trial')}, ${counted(faults, 'fault')} and ${counted(covered.operations, 'operation')}`;
@@ -86,14 +170,14 @@ function restText(seconds: number): string {
   return `needs about ${hours < 2 ? `${minutes} min` : `${hours} h`}: resume with --continue`;
 }
 
-function experimentRows(result: SearchResult): Row[] {
+function experimentRows(result: SearchResult): Line[] {
   const { secondsLeft, missed } = result.experiments;
   const givenUp = missed.filter(({ isGivenUp }) => isGivenUp);
   const more = givenUp.length - MISSES_SHOWN;
   return [
     ['covered', coveredText(result)],
     ['the rest', !!secondsLeft && restText(secondsLeft)],
-    ...givenUp.slice(0, MISSES_SHOWN).map(({ experiment, reason }): Row => ['gave up', `${experiment}: ${reason}`]),
+    ...givenUp.slice(0, MISSES_SHOWN).map(({ experiment, reason }): Line => ['gave up', `${experiment}: ${reason}`]),
     ['gave up', more > 0 && `${counted(more, 'more experiment')}, which --json lists`],
   ];
 }
@@ -102,7 +186,7 @@ function coverageRows({
   covered,
   crashPoints,
   notCovered: { untried, leftOut, undecided, missed },
-}: SearchResult): Row[] {
+}: SearchResult): Line[] {
   const more = crashPoints.neverStruck.length - POINTS_SHOWN;
   const points = [...crashPoints.neverStruck.slice(0, POINTS_SHOWN), ...(more > 0 ? [`${more} more`] : [])];
   const listed = (counts: Readonly<Record<string, number>>) =>
@@ -117,52 +201,34 @@ function coverageRows({
     ['parameters', listed(covered.parameters)],
     ['checkers', listed(covered.checkers)],
     ...Object.entries(undecided).map(
-      ([checker, { trials, reason }]): Row => ['undecided', `${checker} in ${counted(trials, 'trial')}: ${reason}`],
+      ([checker, { trials, reason }]): Line => ['undecided', `${checker} in ${counted(trials, 'trial')}: ${reason}`],
     ),
     ['missed', listed(Object.fromEntries(Object.entries(missed).map(([kind, each]) => [kind, each.injections])))],
     ...Object.entries(missed).map(
-      ([kind, { reason }]): Row => ['never injected', !covered.faults[kind] && `${kind}: ${reason}`],
+      ([kind, { reason }]): Line => ['never injected', !covered.faults[kind] && `${kind}: ${reason}`],
     ),
     ['points left', points.join(', ')],
     ['not covered', untried.join(', ')],
-    ...leftOut.map((text): Row => ['left out', text]),
+    ...leftOut.map((text): Line => ['left out', text]),
   ];
 }
 
-function incidentRows(label: string, incidents: readonly Incident[], { path }: Words): Row[] {
+function incidentRows(label: string, incidents: readonly Incident[], { path }: Words): Line[] {
   const more = incidents.length - INCIDENTS_SHOWN;
   return [
     ...incidents
       .slice(0, INCIDENTS_SHOWN)
-      .map(({ trial, text, scenario }): Row => [label, `trial ${trial}: ${text} (${path(scenario)})`]),
+      .map(({ trial, text, scenario }): Line => [label, `trial ${trial}: ${text} (${path(scenario)})`]),
     [label, more > 0 && `${counted(more, 'more trial')}, whose scenarios are in the same folder`],
   ];
 }
 
-function findingHeadline({ system, findings, interrupted }: SearchResult, place: number, { colors }: Page): string {
-  const { text, alert } = findings[place]!;
-  const cut = interrupted === undefined || place > 0 ? '' : colors.yellow(`interrupted by ${interrupted}\n`);
-  const title = `${OUTCOMES.fail.symbol} FINDING${findings.length === 1 ? '' : ` ${place + 1} of ${findings.length}`}`;
-  return `${cut}${colors.red(colors.bold(title))}  ${printableLine(`${system}: ${text}${alert && ` (${alert})`}`)}`;
-}
-
-function headline(result: SearchResult, { colors }: Page): string {
-  const { system, reason, interrupted, casualties, unjudged } = result;
-  const cut = interrupted === undefined ? '' : colors.yellow(`interrupted by ${interrupted}\n`);
-  if (reason !== undefined)
-    return `${cut}${colors.yellow(colors.bold(`${OUTCOMES.inconclusive.symbol} INCONCLUSIVE`))}  ${system}: ${printableLine(reason)}`;
-  const lost = casualties.length === 0 ? '' : `; a node was lost in ${casualties.length}`;
-  const open = unjudged.length === 0 ? '' : `; ${unjudged.length} could not be judged`;
-  const text = `${system}: no violation found in ${counted(result.judgedTrials, 'trial')}${lost}${open}`;
-  return `${cut}${colors.green(colors.bold(`${OUTCOMES.pass.symbol} NO FINDING`))}  ${text}`;
-}
-
-function findingRows(finding: FindingResult, { interrupted }: SearchResult): Row[] {
+function findingRows(finding: FindingResult, { interrupted }: SearchResult): Line[] {
   const { trial, secondsToFinding, hasRepeated, reproduces, steps, isSmallest, report, count, faults } = finding;
   const often = `${reproduces.objected} of ${reproduces.trials}`;
   const again =
     count === 1 ? '' : ` and ${count - 1} more${faults.length === 0 ? '' : `, each time near ${faults[0]}`}`;
-  const found: Row = ['found', `after ${durationLiteral(secondsToFinding * 1000)}, in trial ${trial}${again}`];
+  const found: Line = ['found', `after ${durationLiteral(secondsToFinding * 1000)}, in trial ${trial}${again}`];
   if (hasRepeated === false)
     return [
       found,
@@ -183,7 +249,7 @@ function findingRows(finding: FindingResult, { interrupted }: SearchResult): Row
 function fileRows(
   { parameters, scenario, report, directory, data }: FindingResult,
   { path, run, bundle }: Words,
-): Row[] {
+): Line[] {
   return [
     ['starts with', Object.keys(parameters).length > 0 && describeValues(parameters)],
     ['scenario', path(scenario)],
@@ -200,8 +266,6 @@ function dataText({ bytes, bytesMax, leftOut }: NonNullable<FindingResult['data'
   return leftOut.length === 0 ? size(bytes) : `without ${listText(leftOut)}, as at most ${size(bytesMax)} are kept`;
 }
 
-/** Leaves out the rows without a text. */
-function labelled(rows: readonly Row[], page: Page): string[] {
-  const filled = rows.flatMap(([label, text]) => (text ? [[label, text] as const] : []));
-  return labelledLines(filled, LABEL_WIDTH, page);
+function rowsOf(lines: readonly Line[]): { label: string; text: string }[] {
+  return lines.flatMap(([label, text]) => (text ? { label, text } : []));
 }
