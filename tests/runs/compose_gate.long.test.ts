@@ -224,7 +224,7 @@ describeWith('docker', succeeds('docker compose version && docker ps'))('a Compo
   test('a base without a Compose file is named', async () => {
     project.git('rm', '--cached', 'compose.yaml');
     project.git('commit', '--message', 'Without Compose');
-    await expectError(/the base, main .*it has no compose\.yaml\nPass a newer commit/);
+    await expectError(/the base, main .*it has no compose\.yaml\n {2}Pass a newer commit/);
   });
 
   test('a base without the tested service is named', async () => {

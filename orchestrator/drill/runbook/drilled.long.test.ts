@@ -93,7 +93,7 @@ test('the commands of an alert that fires only in stretched time run while it is
 
 test('a block without the mark is named and not run, and the drill passes as before', () => {
   expect(ended.stdout).toMatch(/^Unmarked .* 1 not run +✔ pass$/m);
-  expect(ended.stdout).toContain(`Unmarked: not run (not marked \`drill\`):\n      touch ${damage}`);
+  expect(ended.stdout).toContain(`Unmarked: not run (not marked \`drill\`):\n    touch ${damage}`);
   expect(existsSync(damage)).toBe(false);
 });
 

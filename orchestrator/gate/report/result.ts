@@ -116,8 +116,10 @@ function driftChart(system: string, history: readonly HistoryEntry[]): Block | u
 
 /** A finding that only explains another has no case of its own, and is in the details of the others. */
 function casesOf(found: SystemResult, record: GateRecord): TestCase[] {
-  const judged = countedFindings(found, record).filter(({ kind, result }) => result !== 'not judged' || kind === 'run');
-  const details = found.findings.length > 1 ? found.reason : undefined;
+  const { judged = [], explaining } = Object.groupBy(countedFindings(found, record), ({ kind, result }) =>
+    result === 'not judged' && kind !== 'run' ? 'explaining' : 'judged',
+  );
+  const details = explaining?.map(({ text }) => text).join('\n');
   return [...Map.groupBy(judged, ({ kind, subject }) => present([NAMES[kind]![1], subject]).join(' '))].map(
     ([name, alike]) => ({
       name: `${found.system}: ${name}`,
