@@ -122,6 +122,10 @@ describeWithNamespaces('a run in namespaces', () => {
   test('drills an alert', async () => {
     const { stdout } = await playground.run('drill', 'GossipNodeAlone', '--no-healthy', ...SYSTEM, '--json');
     expect(JSON.parse(stdout).drills).toMatchObject([{ alert: 'GossipNodeAlone', detectMs: expect.any(Number) }]);
+    const { id } = playground.record();
+    const read = (file: string) => readFileSync(join(playground.runDirectory, file), 'utf8');
+    expect(read('overview.html')).toContain(`<a href="../${id}/report.html">GossipNodeAlone</a>`);
+    expect(read('report.html')).toContain(`href="../${id}/overview.html"`);
   });
 
   test('has a live page, `watch` and --observe; Ctrl-C during the faults leaves nothing', async () => {

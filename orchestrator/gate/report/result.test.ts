@@ -1,5 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { type Finding, resultOf } from '../../model/findings.ts';
+import { printMarkdown } from '../../print/markdown.ts';
 import { screenOf } from '../../report/testing/printed.ts';
 import { interrupted, unmeasured } from '../compare.ts';
 import type { GateRecord, SystemResult } from '../record.ts';
@@ -80,4 +81,11 @@ test('the headline is the finding that has decided, of the system with the grave
 test('an error keeps the log that follows its first line', () => {
   const screen = screenOf(resultFor([unmeasured('kv', 'error', 'it does not build\nno such file')]));
   expect(screen).toMatch(/\n {2}no such file\n\n– COULD NOT RUN {2}kv: it does not build$/);
+});
+
+test('the Markdown draws the drift of the main branch', () => {
+  const figures = [{ figure: 'cpu', base: 1, head: 1.1, change: 0.1, lower: 0, upper: 0.2 }] as const;
+  const entry = (base: string, head: string) => ({ version: 1, at: 0, system: 'kv', base, head, figures }) as const;
+  const result = gateResult(recordOf([{ ...PASSED, figures }]), [entry('a', 'b'), entry('b', 'c')], 1);
+  expect(printMarkdown(result)).toMatch(/```mermaid\nxychart-beta\n.*\nline \[0, 10\.0, 21\.0\]\n```/s);
 });
