@@ -119,7 +119,10 @@ describe("a job that the user's rule fails", () => {
   });
 
   test('has one line, a summary, and the command that repeats the run', () => {
-    expect(job).toMatchObject({ status: 1, stdout: expect.stringMatching(/^::error::FAIL smoke: MineFails.*\n$/) });
+    expect(job).toMatchObject({
+      status: 1,
+      stdout: expect.stringMatching(/^::error::FAIL smoke: The service began to fail .* did not recover\.\n$/),
+    });
     expect(job.upload.name).toMatch(/^gameday-test-ubuntu-latest-22-\w{6}$/);
     expect(job.summary).toContain('MineFails');
     for (const text of [job.stderr, job.summary, readFileSync(join(artifact, run, 'report.md'), 'utf8')])
