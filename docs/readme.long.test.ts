@@ -26,7 +26,7 @@ describeWithNamespaces('the demo', () => {
     'Redis loses acknowledged writes, and none if clients wait for a replica',
     async () => {
       const [loses, waits] = blocksUnder('Test a replicated store').filter(({ language }) => language === 'sh');
-      expect(loses!.shown.join('\n')).toContain('AcknowledgedWriteLost');
+      expect(loses!.shown.join('\n')).toContain('acknowledged writes are lost');
       await reader.expect(`cd ~\n${loses!.text}`, loses!.shown);
       await reader.expect(waits!.text, waits!.shown);
     },
@@ -46,7 +46,7 @@ describeWith('docker', canMakeStandIns())('the shop', () => {
       const commands = text.split('\n');
       await reader.expect(['cd ~', ...commands.slice(0, -1)].join('\n'));
       images.useIn(join(reader.home, 'my-shop'));
-      expect(shown.join('\n')).toMatch(/did not recover after the heal.*no alert would fire/s);
+      expect(shown.join('\n')).toMatch(/did not recover after redis was killed.*No alert would fire/s);
       await reader.expect(commands.at(-1)!, shown);
     },
     RUN_MS,

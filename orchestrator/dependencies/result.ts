@@ -39,6 +39,7 @@ export function dependenciesResult(rows: readonly DependencyRow[], results: read
       items.length > 0 && {
         id: 'findings',
         title: 'What the rows found',
+        link: 'Findings',
         isOpen: true,
         blocks: [{ kind: 'list', items }],
       },

@@ -1,10 +1,12 @@
 /** Chooses what explains a problem: a member's own words, and what changed at the time. Pure. */
-import { grouped } from '../../../basics/counted.ts';
+
+import { counted, grouped } from '../../../basics/counted.ts';
 import { analysisOf } from '../../inputs/rules/analysis.ts';
 import type { Clue } from '../../model/clues.ts';
 import { type Difference, tellingDifferences } from '../../model/differences.ts';
 import type { ExitRecord } from '../../model/exits.ts';
 import { formatOffset, formatValue } from '../../model/format.ts';
+import { memberLabels, serviceOf } from '../../model/members.ts';
 import type { Reason } from '../../model/reasons.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { asSentence, loadStart } from '../input.ts';
@@ -55,14 +57,25 @@ function exitSentence({ name, cause, at }: ExitRecord, record: RunRecord): strin
     : `${name} logged "${quoted(cause)}" before it ended at ${when}.`;
 }
 
-function clueSentence({ source, text, at, until = at, count }: Clue, record: RunRecord): string {
+function clueSentence(clue: Clue, record: RunRecord): string {
+  const { text, at, until = at, count } = clue;
   const when = formatOffset(at - loadStart(record));
+  const [who, logs] = authorsOf(clue, record);
   const goesOn = count >= LASTING.lines && until - at >= LASTING.gapMs && until >= record.load!.to! - LASTING.gapMs;
   if (!goesOn)
-    return `${source} logged "${quoted(text)}" at ${when}${count > 1 ? ` (${grouped(count)} such lines)` : ''}.`;
+    return `${who} logged "${quoted(text)}" at ${when}${count > 1 ? ` (${grouped(count)} such lines)` : ''}.`;
   const perSecond = (1000 * count) / (until - at);
   const [times, unit] = perSecond >= 1.5 ? [perSecond, 'second'] : [60 * perSecond, 'minute'];
-  return `${source} logs "${quoted(text)}" ${formatValue(Number(times.toPrecision(2)), 'none')} times a ${unit} since ${when}.`;
+  return `${who} ${logs} "${quoted(text)}" ${formatValue(Number(times.toPrecision(2)), 'none')} times a ${unit} since ${when}.`;
+}
+
+/** A clue counts the lines of all logs, so its sentence names all who wrote them. */
+function authorsOf({ source, logs = 1 }: Clue, record: RunRecord): [who: string, verb: string] {
+  if (logs === 1) return [source, 'logs'];
+  const service = serviceOf(source);
+  const replicas = memberLabels(record).filter((label) => serviceOf(label) === service);
+  if (service !== 'node' && replicas.length === logs) return [service, 'logs'];
+  return [`${source} and ${counted(logs - 1, 'other')}`, 'log'];
 }
 
 function quoted(line: string): string {

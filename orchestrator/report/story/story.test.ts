@@ -69,6 +69,7 @@ test('the worst incident is told once: what happened, what the clients saw, why,
 test.each([
   [{ ...NOSCRIPT, count: 1, until: undefined }, 'api logged "NOSCRIPT No matching script" at +0:35.'],
   [{ ...NOSCRIPT, until: at(40) }, 'api logged "NOSCRIPT No matching script" at +0:35 (300 such lines).'],
+  [{ ...NOSCRIPT, logs: 2 }, 'api and 1 other log "NOSCRIPT No matching script" 12 times a second since +0:35.'],
   [{ ...NOSCRIPT, source: 'k6', isOfMember: undefined }, "Not found in the members' logs and metrics."],
 ])('the cause is what a member logged, and it goes on only if the lines do: %#', (clue, cause) => {
   expect(answerOf(lostRow({ clues: [clue] }))[2]).toBe(`  Cause    ${cause}`);

@@ -2,6 +2,7 @@
 import { counted } from '../../../basics/counted.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { type Difference, tellingDifferences } from '../../model/differences.ts';
+import { isOwnRule } from '../../model/other_alerts.ts';
 import { type Reason, withCausesOnce } from '../../model/reasons.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { worstFirst } from '../../model/timeline/worst.ts';
@@ -105,13 +106,17 @@ function alertText({ alert, reason, result, expect }: CriterionResult): string {
 function witnessesText(reasons: readonly Reason[]): string {
   const subjects = (wanted: Reason['kind']) =>
     reasons.flatMap(({ kind, subject }) => (kind === wanted ? (subject ?? []) : []));
-  const alerts = [...new Set(reasons.flatMap(({ criterion }) => criterion?.alert ?? []))];
-  const named = (noun: string, names: readonly string[]) =>
-    names.length > 0 && `the ${noun.replace('(s)', names.length > 1 ? 's' : '')} ${namesText(names)}`;
+  const criteria = reasons.flatMap(({ criterion }) => criterion ?? []);
+  const alerts = (isOwn: boolean) => criteria.filter((each) => isOwnRule(each) === isOwn).map(({ alert }) => alert);
+  const named = (noun: string, all: readonly string[]) => {
+    const names = [...new Set(all)];
+    return names.length > 0 && `${noun.replace('(s)', names.length > 1 ? 's' : '')} ${namesText(names)}`;
+  };
   const witnesses = present([
-    named('alert(s)', alerts),
-    named('objective(s)', subjects('objective')),
-    named('threshold(s) on', [...new Set(subjects('threshold'))]),
+    named('the alert(s)', alerts(true)),
+    named("Gameday's own rule(s)", alerts(false)),
+    named('the objective(s)', subjects('objective')),
+    named('the threshold(s) on', subjects('threshold')),
   ]);
   return asSentence(withCapital(listText(witnesses)));
 }

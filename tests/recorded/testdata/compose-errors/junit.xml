@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="gameday" tests="30" failures="2" errors="0" time="59.848">
-  <testsuite name="gameday.shop.shop-load" tests="30" failures="2" errors="0" time="59.848" skipped="24" timestamp="2027-01-05T22:08:40" hostname="linux-x64">
+<testsuites name="gameday" tests="7" failures="2" errors="0" time="59.848">
+  <testsuite name="gameday.shop.shop-load" tests="7" failures="2" errors="0" time="59.848" skipped="1" timestamp="2027-01-05T22:08:40" hostname="linux-x64">
     <properties>
       <property name="run" value="20270105T220840Z-shop-load-dbd2"/>
       <property name="seed" value="2064568639"/>
@@ -25,29 +25,6 @@ for: 600s
 active faults: none</failure></testcase>
     <testcase classname="gameday.shop.shop-load" name="InstanceDown silent, time stretched" time="25.609"></testcase>
     <testcase classname="gameday.shop.shop-load" name="the run as a whole, 1" time="0.000"><failure type="fail" message="the availability was 59.22%, but the objective is 95%: 157 of 385 requests failed">the availability was 59.22%, but the objective is 95%: 157 of 385 requests failed</failure></testcase>
-    <testcase classname="gameday.shop.shop-load" name="AvailabilityBelowObjective" time="0.000"><skipped>no series matched `k6_operations_total` (nor `k6_operations_total{outcome=&quot;ok&quot;}`, `run:operations:success_ratio15s`), so the alert could not have fired</skipped></testcase>
-    <testcase classname="gameday.shop.shop-load" name="RecoveryTooSlow" time="0.000"><skipped>the scenario has no objective `recovery`</skipped></testcase>
-    <testcase classname="gameday.shop.shop-load" name="TwoLeaders" time="0.000"><skipped>it needs gameday_role_leader, but the manifest of shop has no `connect`</skipped></testcase>
-    <testcase classname="gameday.shop.shop-load" name="ResourceRunningOut" time="0.000"><skipped>the scenario has no objective `time_to_limit`</skipped></testcase>
     <testcase classname="gameday.shop.shop-load" name="LoadIterationsDropped" time="0.000"><skipped>no series matched `k6_planned_operations`, so the alert could not have fired</skipped></testcase>
-    <testcase classname="gameday.shop.shop-load" name="ClientChecksMissing" time="0.000"><skipped>no series matched `k6_operations_total{operation=&quot;read&quot;, outcome=&quot;ok&quot;}`, so the alert could not have fired</skipped></testcase>
-    <testcase classname="gameday.shop.shop-load" name="WriteLatencyHigh" time="0.000"><skipped>the scenario has no objective `write_p99`</skipped></testcase>
-    <testcase classname="gameday.shop.shop-load" name="ReadLatencyHigh" time="0.000"><skipped>the scenario has no objective `read_p99`</skipped></testcase>
-    <testcase classname="gameday.shop.shop-load" name="StaleRead" time="0.000"><skipped>no series matched `k6_client_checks_total` (nor `k6_stale_reads_total`, `run:stale_reads:checked`), so the alert could not have fired</skipped></testcase>
-    <testcase classname="gameday.shop.shop-load" name="WriteDuplicated" time="0.000"><skipped>no series matched `k6_repeated_writes_total` (nor `k6_duplicate_writes_total`, `run:duplicate_writes:checked`), so the alert could not have fired</skipped></testcase>
-    <testcase classname="gameday.shop.shop-load" name="NotLinearizable" time="0.000"><skipped>it needs gameday_linearizability_violations, but the manifest of shop has no `checkers`</skipped></testcase>
-    <testcase classname="gameday.shop.shop-load" name="BalancesWrong" time="0.000"><skipped>it needs gameday_bank_violations, but the manifest of shop has no `checkers`</skipped></testcase>
-    <testcase classname="gameday.shop.shop-load" name="IsolationViolated" time="0.000"><skipped>it needs gameday_isolation_anomalies, but the manifest of shop has no `checkers`</skipped></testcase>
-    <testcase classname="gameday.shop.shop-load" name="ImpossibleRead" time="0.000"><skipped>it needs gameday_impossible_reads, but the manifest of shop has no `checkers`</skipped></testcase>
-    <testcase classname="gameday.shop.shop-load" name="StatesDiverged" time="0.000"><skipped>it needs gameday_state_hashes_distinct, but the manifest of shop has no `checkers`</skipped></testcase>
-    <testcase classname="gameday.shop.shop-load" name="NotConverged" time="0.000"><skipped>it needs gameday_replicas_not_converged, but the manifest of shop has no `checkers`</skipped></testcase>
-    <testcase classname="gameday.shop.shop-load" name="OwnCheckerFailed" time="0.000"><skipped>it needs gameday_own_checker_findings, but the manifest of shop has no `checkers`</skipped></testcase>
-    <testcase classname="gameday.shop.shop-load" name="AcknowledgedWriteLost" time="0.000"><skipped>it needs gameday_acknowledged_writes_lost, but the manifest of shop has no `checkers`</skipped></testcase>
-    <testcase classname="gameday.shop.shop-load" name="MessageLost" time="0.000"><skipped>it needs gameday_messages_lost, but the manifest of shop has no `checkers`</skipped></testcase>
-    <testcase classname="gameday.shop.shop-load" name="MessageUnexpected" time="0.000"><skipped>it needs gameday_messages_duplicated, but the manifest of shop has no `checkers`</skipped></testcase>
-    <testcase classname="gameday.shop.shop-load" name="MessageReordered" time="0.000"><skipped>it needs gameday_messages_reordered, but the manifest of shop has no `checkers`</skipped></testcase>
-    <testcase classname="gameday.shop.shop-load" name="LogsDisagree" time="0.000"><skipped>it needs gameday_logs_disagreeing, but the manifest of shop has no `checkers`</skipped></testcase>
-    <testcase classname="gameday.shop.shop-load" name="CheckersMissing" time="0.000"><skipped>it needs gameday_checker_pending, but the manifest of shop has no `checkers`</skipped></testcase>
-    <testcase classname="gameday.shop.shop-load" name="ErrorBudgetSpent" time="0.000"><skipped>no series matched `k6_planned_operations` (nor `run_segment:error_budget:operations`, `k6_operations_total{outcome=&quot;failed&quot;}`), so the alert could not have fired</skipped></testcase>
   </testsuite>
 </testsuites>

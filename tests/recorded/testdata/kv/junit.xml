@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="gameday" tests="44" failures="0" errors="0" time="83.959">
-  <testsuite name="gameday.kv.kv-leader-kill" tests="44" failures="0" errors="0" time="83.959" skipped="18" timestamp="2027-01-05T22:30:59" hostname="linux-x64">
+<testsuites name="gameday" tests="34" failures="0" errors="0" time="83.959">
+  <testsuite name="gameday.kv.kv-leader-kill" tests="34" failures="0" errors="0" time="83.959" skipped="8" timestamp="2027-01-05T22:30:59" hostname="linux-x64">
     <properties>
       <property name="run" value="20270105T223059Z-kv-leader-kill-2b65"/>
       <property name="seed" value="1169322617"/>
@@ -45,16 +45,6 @@
     <testcase classname="gameday.kv.kv-leader-kill" name="ReadLatencyHigh" time="0.000"><skipped>it depends on the machine</skipped></testcase>
     <testcase classname="gameday.kv.kv-leader-kill" name="KvFsyncSlow" time="0.000"><skipped>it depends on the machine&#39;s disk</skipped></testcase>
     <testcase classname="gameday.kv.kv-leader-kill" name="AvailabilityBelowObjective" time="0.000"><skipped>no series matched `run:operations:success_ratio15s`, so the alert could not have fired</skipped></testcase>
-    <testcase classname="gameday.kv.kv-leader-kill" name="TwoLeaders" time="0.000"><skipped>it needs gameday_role_leader, but the manifest of kv has no `connect`</skipped></testcase>
-    <testcase classname="gameday.kv.kv-leader-kill" name="ResourceRunningOut" time="0.000"><skipped>the scenario has no objective `time_to_limit`</skipped></testcase>
-    <testcase classname="gameday.kv.kv-leader-kill" name="BalancesWrong" time="0.000"><skipped>it is for systems of the model &quot;bank&quot;, but kv has the model &quot;register&quot;</skipped></testcase>
-    <testcase classname="gameday.kv.kv-leader-kill" name="IsolationViolated" time="0.000"><skipped>it is for systems of the model &quot;list-append&quot;, but kv has the model &quot;register&quot;</skipped></testcase>
-    <testcase classname="gameday.kv.kv-leader-kill" name="ImpossibleRead" time="0.000"><skipped>it is for systems of the model &quot;counter&quot; or &quot;replicated&quot; or &quot;set&quot;, but kv has the model &quot;register&quot;</skipped></testcase>
-    <testcase classname="gameday.kv.kv-leader-kill" name="OwnCheckerFailed" time="0.000"><skipped>it needs gameday_own_checker_findings, but the manifest of kv has no `ownCheckers`</skipped></testcase>
-    <testcase classname="gameday.kv.kv-leader-kill" name="MessageLost" time="0.000"><skipped>it is for systems of the model &quot;log&quot; or &quot;queue&quot;, but kv has the model &quot;register&quot;</skipped></testcase>
-    <testcase classname="gameday.kv.kv-leader-kill" name="MessageUnexpected" time="0.000"><skipped>it is for systems of the model &quot;log&quot; or &quot;queue&quot;, but kv has the model &quot;register&quot;</skipped></testcase>
-    <testcase classname="gameday.kv.kv-leader-kill" name="MessageReordered" time="0.000"><skipped>it is for systems of the model &quot;log&quot; or &quot;queue&quot;, but kv has the model &quot;register&quot;</skipped></testcase>
-    <testcase classname="gameday.kv.kv-leader-kill" name="LogsDisagree" time="0.000"><skipped>it is for systems of the model &quot;log&quot;, but kv has the model &quot;register&quot;</skipped></testcase>
     <testcase classname="gameday.kv.kv-leader-kill" name="ErrorBudgetBurn1h" time="0.000"><skipped>could not have fired: it needs 1 h 3 min (range 1 h, `for` 2 min, two evaluations) but had only 65.2 s</skipped></testcase>
     <testcase classname="gameday.kv.kv-leader-kill" name="ErrorBudgetBurn6h" time="0.000"><skipped>could not have fired: it needs 6 h 16 min (range 6 h, `for` 15 min, two evaluations) but had only 65.2 s</skipped></testcase>
     <testcase classname="gameday.kv.kv-leader-kill" name="ErrorBudgetBurn1d" time="0.000"><skipped>could not have fired: it needs 25 h 1 min (range 24 h, `for` 1 h, two evaluations) but had only 65.2 s</skipped></testcase>

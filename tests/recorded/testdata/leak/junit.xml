@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="gameday" tests="27" failures="1" errors="0" time="84.636">
-  <testsuite name="gameday.lines.leak" tests="27" failures="1" errors="0" time="84.636" skipped="16" timestamp="2027-01-05T21:55:29" hostname="linux-x64">
+<testsuites name="gameday" tests="11" failures="1" errors="0" time="84.636">
+  <testsuite name="gameday.lines.leak" tests="11" failures="1" errors="0" time="84.636" skipped="0" timestamp="2027-01-05T21:55:29" hostname="linux-x64">
     <properties>
       <property name="run" value="20270105T215529Z-leak-346c"/>
       <property name="seed" value="852810019"/>
@@ -32,21 +32,5 @@ active faults: none</failure></testcase>
     <testcase classname="gameday.lines.leak" name="MessageReordered silent" time="50.533"></testcase>
     <testcase classname="gameday.lines.leak" name="LogsDisagree silent" time="50.533"></testcase>
     <testcase classname="gameday.lines.leak" name="CheckersMissing silent" time="50.533"></testcase>
-    <testcase classname="gameday.lines.leak" name="AvailabilityBelowObjective" time="0.000"><skipped>the scenario has no objective `availability`</skipped></testcase>
-    <testcase classname="gameday.lines.leak" name="RecoveryTooSlow" time="0.000"><skipped>the scenario has no objective `recovery`</skipped></testcase>
-    <testcase classname="gameday.lines.leak" name="TargetMissing" time="0.000"><skipped>it needs gameday_nodes_expected, but the manifest of lines has no `metrics`</skipped></testcase>
-    <testcase classname="gameday.lines.leak" name="LoadIterationsDropped" time="0.000"><skipped>the scenario has no objective `availability`</skipped></testcase>
-    <testcase classname="gameday.lines.leak" name="WriteLatencyHigh" time="0.000"><skipped>the scenario has no objective `write_p99`</skipped></testcase>
-    <testcase classname="gameday.lines.leak" name="ReadLatencyHigh" time="0.000"><skipped>the scenario has no objective `read_p99`</skipped></testcase>
-    <testcase classname="gameday.lines.leak" name="StaleRead" time="0.000"><skipped>it needs k6_stale_reads_total, but the workload log leaves that to the checkers</skipped></testcase>
-    <testcase classname="gameday.lines.leak" name="WriteDuplicated" time="0.000"><skipped>it needs k6_duplicate_writes_total, but the workload log leaves that to the checkers</skipped></testcase>
-    <testcase classname="gameday.lines.leak" name="NotLinearizable" time="0.000"><skipped>it is for systems of the model &quot;register&quot;, but lines has the model &quot;log&quot;</skipped></testcase>
-    <testcase classname="gameday.lines.leak" name="BalancesWrong" time="0.000"><skipped>it is for systems of the model &quot;bank&quot;, but lines has the model &quot;log&quot;</skipped></testcase>
-    <testcase classname="gameday.lines.leak" name="IsolationViolated" time="0.000"><skipped>it is for systems of the model &quot;list-append&quot;, but lines has the model &quot;log&quot;</skipped></testcase>
-    <testcase classname="gameday.lines.leak" name="ImpossibleRead" time="0.000"><skipped>it is for systems of the model &quot;counter&quot; or &quot;replicated&quot; or &quot;set&quot;, but lines has the model &quot;log&quot;</skipped></testcase>
-    <testcase classname="gameday.lines.leak" name="StatesDiverged" time="0.000"><skipped>it needs gameday_state_hashes_distinct, but the manifest of lines has no `checkers.state`</skipped></testcase>
-    <testcase classname="gameday.lines.leak" name="NotConverged" time="0.000"><skipped>it is for systems of the model &quot;register&quot; or &quot;counter&quot; or &quot;replicated&quot; or &quot;ledger&quot; or &quot;set&quot; or &quot;list-append&quot; or &quot;queue&quot; or &quot;bank&quot;, but lines has the model &quot;log&quot;</skipped></testcase>
-    <testcase classname="gameday.lines.leak" name="AcknowledgedWriteLost" time="0.000"><skipped>it is for systems of the model &quot;register&quot; or &quot;counter&quot; or &quot;replicated&quot; or &quot;ledger&quot; or &quot;set&quot;, but lines has the model &quot;log&quot;</skipped></testcase>
-    <testcase classname="gameday.lines.leak" name="ErrorBudgetSpent" time="0.000"><skipped>the scenario has no objective `availability`</skipped></testcase>
   </testsuite>
 </testsuites>

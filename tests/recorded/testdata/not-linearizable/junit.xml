@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="gameday" tests="27" failures="1" errors="0" time="33.558">
-  <testsuite name="gameday.followers.cut" tests="27" failures="1" errors="0" time="33.558" skipped="19" timestamp="2027-01-05T22:09:26" hostname="linux-x64">
+<testsuites name="gameday" tests="9" failures="1" errors="0" time="33.558">
+  <testsuite name="gameday.followers.cut" tests="9" failures="1" errors="0" time="33.558" skipped="1" timestamp="2027-01-05T22:09:26" hostname="linux-x64">
     <properties>
       <property name="run" value="20270105T220926Z-cut-5111"/>
       <property name="seed" value="1113766671"/>
@@ -28,24 +28,6 @@ active faults: cut</failure></testcase>
     <testcase classname="gameday.followers.cut" name="NotConverged silent" time="20.441"></testcase>
     <testcase classname="gameday.followers.cut" name="AcknowledgedWriteLost silent" time="20.441"></testcase>
     <testcase classname="gameday.followers.cut" name="CheckersMissing silent" time="20.441"></testcase>
-    <testcase classname="gameday.followers.cut" name="AvailabilityBelowObjective" time="0.000"><skipped>the scenario has no objective `availability`</skipped></testcase>
-    <testcase classname="gameday.followers.cut" name="RecoveryTooSlow" time="0.000"><skipped>the scenario has no objective `recovery`</skipped></testcase>
-    <testcase classname="gameday.followers.cut" name="TargetMissing" time="0.000"><skipped>it needs gameday_nodes_expected, but the manifest of followers has no `metrics`</skipped></testcase>
-    <testcase classname="gameday.followers.cut" name="ResourceRunningOut" time="0.000"><skipped>the scenario has no objective `time_to_limit`</skipped></testcase>
-    <testcase classname="gameday.followers.cut" name="LoadIterationsDropped" time="0.000"><skipped>the scenario has no objective `availability`</skipped></testcase>
     <testcase classname="gameday.followers.cut" name="ClientChecksMissing" time="0.000"><skipped>could not have fired: it needs 22 s (range 10 s, `for` 10 s, two evaluations) but had only 20.4 s</skipped></testcase>
-    <testcase classname="gameday.followers.cut" name="WriteLatencyHigh" time="0.000"><skipped>the scenario has no objective `write_p99`</skipped></testcase>
-    <testcase classname="gameday.followers.cut" name="ReadLatencyHigh" time="0.000"><skipped>the scenario has no objective `read_p99`</skipped></testcase>
-    <testcase classname="gameday.followers.cut" name="WriteDuplicated" time="0.000"><skipped>it needs k6_duplicate_writes_total, but the workload register leaves that to the checkers</skipped></testcase>
-    <testcase classname="gameday.followers.cut" name="BalancesWrong" time="0.000"><skipped>it is for systems of the model &quot;bank&quot;, but followers has the model &quot;register&quot;</skipped></testcase>
-    <testcase classname="gameday.followers.cut" name="IsolationViolated" time="0.000"><skipped>it is for systems of the model &quot;list-append&quot;, but followers has the model &quot;register&quot;</skipped></testcase>
-    <testcase classname="gameday.followers.cut" name="ImpossibleRead" time="0.000"><skipped>it is for systems of the model &quot;counter&quot; or &quot;replicated&quot; or &quot;set&quot;, but followers has the model &quot;register&quot;</skipped></testcase>
-    <testcase classname="gameday.followers.cut" name="StatesDiverged" time="0.000"><skipped>it needs gameday_state_hashes_distinct, but the manifest of followers has no `checkers.state`</skipped></testcase>
-    <testcase classname="gameday.followers.cut" name="OwnCheckerFailed" time="0.000"><skipped>it needs gameday_own_checker_findings, but the manifest of followers has no `ownCheckers`</skipped></testcase>
-    <testcase classname="gameday.followers.cut" name="MessageLost" time="0.000"><skipped>it is for systems of the model &quot;log&quot; or &quot;queue&quot;, but followers has the model &quot;register&quot;</skipped></testcase>
-    <testcase classname="gameday.followers.cut" name="MessageUnexpected" time="0.000"><skipped>it is for systems of the model &quot;log&quot; or &quot;queue&quot;, but followers has the model &quot;register&quot;</skipped></testcase>
-    <testcase classname="gameday.followers.cut" name="MessageReordered" time="0.000"><skipped>it is for systems of the model &quot;log&quot; or &quot;queue&quot;, but followers has the model &quot;register&quot;</skipped></testcase>
-    <testcase classname="gameday.followers.cut" name="LogsDisagree" time="0.000"><skipped>it is for systems of the model &quot;log&quot;, but followers has the model &quot;register&quot;</skipped></testcase>
-    <testcase classname="gameday.followers.cut" name="ErrorBudgetSpent" time="0.000"><skipped>the scenario has no objective `availability`</skipped></testcase>
   </testsuite>
 </testsuites>

@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="gameday" tests="46" failures="0" errors="0" time="50.000">
-  <testsuite name="gameday.avalanche.simulated" tests="46" failures="0" errors="0" time="50.000" skipped="27" timestamp="2027-01-05T22:29:00" hostname="linux-x64">
+<testsuites name="gameday" tests="30" failures="0" errors="0" time="50.000">
+  <testsuite name="gameday.avalanche.simulated" tests="30" failures="0" errors="0" time="50.000" skipped="11" timestamp="2027-01-05T22:29:00" hostname="linux-x64">
     <properties>
       <property name="run" value="20270105T223038Z-simulated-1722"/>
       <property name="seed" value="1"/>
@@ -33,25 +33,9 @@
     <testcase classname="gameday.avalanche.simulated" name="AvalancheMessageRefused silent" time="43.000"></testcase>
     <testcase classname="gameday.avalanche.simulated" name="AvalancheMetricsMissing silent" time="43.000"></testcase>
     <testcase classname="gameday.avalanche.simulated" name="AvalancheOverloaded silent" time="43.000"></testcase>
-    <testcase classname="gameday.avalanche.simulated" name="AvailabilityBelowObjective" time="0.000"><skipped>the scenario has no objective `availability`</skipped></testcase>
-    <testcase classname="gameday.avalanche.simulated" name="TwoLeaders" time="0.000"><skipped>it needs gameday_role_leader, but the manifest of avalanche has no `connect`</skipped></testcase>
-    <testcase classname="gameday.avalanche.simulated" name="ResourceRunningOut" time="0.000"><skipped>the scenario has no objective `time_to_limit`</skipped></testcase>
-    <testcase classname="gameday.avalanche.simulated" name="LoadIterationsDropped" time="0.000"><skipped>the scenario has no objective `availability`</skipped></testcase>
     <testcase classname="gameday.avalanche.simulated" name="ClientChecksMissing" time="0.000"><skipped>no series matched `k6_operations_total{operation=&quot;read&quot;, outcome=&quot;ok&quot;}`, so the alert could not have fired</skipped></testcase>
-    <testcase classname="gameday.avalanche.simulated" name="WriteLatencyHigh" time="0.000"><skipped>the scenario has no objective `write_p99`</skipped></testcase>
-    <testcase classname="gameday.avalanche.simulated" name="ReadLatencyHigh" time="0.000"><skipped>the scenario has no objective `read_p99`</skipped></testcase>
     <testcase classname="gameday.avalanche.simulated" name="StaleRead" time="0.000"><skipped>no series matched `k6_client_checks_total` (nor `k6_stale_reads_total`, `run:stale_reads:checked`), so the alert could not have fired</skipped></testcase>
     <testcase classname="gameday.avalanche.simulated" name="WriteDuplicated" time="0.000"><skipped>no series matched `k6_repeated_writes_total` (nor `k6_duplicate_writes_total`, `run:duplicate_writes:checked`), so the alert could not have fired</skipped></testcase>
-    <testcase classname="gameday.avalanche.simulated" name="NotLinearizable" time="0.000"><skipped>it is for systems of the model &quot;register&quot;, but avalanche has the model &quot;ledger&quot;</skipped></testcase>
-    <testcase classname="gameday.avalanche.simulated" name="BalancesWrong" time="0.000"><skipped>it is for systems of the model &quot;bank&quot;, but avalanche has the model &quot;ledger&quot;</skipped></testcase>
-    <testcase classname="gameday.avalanche.simulated" name="IsolationViolated" time="0.000"><skipped>it is for systems of the model &quot;list-append&quot;, but avalanche has the model &quot;ledger&quot;</skipped></testcase>
-    <testcase classname="gameday.avalanche.simulated" name="ImpossibleRead" time="0.000"><skipped>it is for systems of the model &quot;counter&quot; or &quot;replicated&quot; or &quot;set&quot;, but avalanche has the model &quot;ledger&quot;</skipped></testcase>
-    <testcase classname="gameday.avalanche.simulated" name="OwnCheckerFailed" time="0.000"><skipped>it needs gameday_own_checker_findings, but the manifest of avalanche has no `ownCheckers`</skipped></testcase>
-    <testcase classname="gameday.avalanche.simulated" name="MessageLost" time="0.000"><skipped>it is for systems of the model &quot;log&quot; or &quot;queue&quot;, but avalanche has the model &quot;ledger&quot;</skipped></testcase>
-    <testcase classname="gameday.avalanche.simulated" name="MessageUnexpected" time="0.000"><skipped>it is for systems of the model &quot;log&quot; or &quot;queue&quot;, but avalanche has the model &quot;ledger&quot;</skipped></testcase>
-    <testcase classname="gameday.avalanche.simulated" name="MessageReordered" time="0.000"><skipped>it is for systems of the model &quot;log&quot; or &quot;queue&quot;, but avalanche has the model &quot;ledger&quot;</skipped></testcase>
-    <testcase classname="gameday.avalanche.simulated" name="LogsDisagree" time="0.000"><skipped>it is for systems of the model &quot;log&quot;, but avalanche has the model &quot;ledger&quot;</skipped></testcase>
-    <testcase classname="gameday.avalanche.simulated" name="ErrorBudgetSpent" time="0.000"><skipped>the scenario has no objective `availability`</skipped></testcase>
     <testcase classname="gameday.avalanche.simulated" name="AvalancheCorruptRecord" time="0.000"><skipped>no series matched `avalanche_corrupt_records_total{job=&quot;avalanche&quot;}`, so the alert could not have fired</skipped></testcase>
     <testcase classname="gameday.avalanche.simulated" name="AvalancheFinalitySlow" time="0.000"><skipped>the scenario has no objective `finality_p95`</skipped></testcase>
     <testcase classname="gameday.avalanche.simulated" name="AvalancheAcceptanceSlow" time="0.000"><skipped>the scenario has no objective `acceptance_p95`</skipped></testcase>

@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="gameday" tests="29" failures="3" errors="0" time="47.439">
-  <testsuite name="gameday.backed.backed-db-kill" tests="29" failures="3" errors="0" time="47.439" skipped="25" timestamp="2027-01-05T22:34:03" hostname="linux-x64">
+<testsuites name="gameday" tests="6" failures="3" errors="0" time="47.439">
+  <testsuite name="gameday.backed.backed-db-kill" tests="6" failures="3" errors="0" time="47.439" skipped="2" timestamp="2027-01-05T22:34:03" hostname="linux-x64">
     <properties>
       <property name="run" value="20270105T223403Z-backed-db-kill-53c1"/>
       <property name="seed" value="1417462024"/>
@@ -29,30 +29,7 @@ expr: api_database_up == 0
 for: 0s
 active faults: db-kill</failure></testcase>
     <testcase classname="gameday.backed.backed-db-kill" name="the run as a whole, 1" time="0.000"><failure type="fail" message="the service did not come back after the fault &quot;db-kill&quot; (kill db): 10 s later, 100 % of the requests failed">the service did not come back after the fault &quot;db-kill&quot; (kill db): 10 s later, 100 % of the requests failed</failure></testcase>
-    <testcase classname="gameday.backed.backed-db-kill" name="AvailabilityBelowObjective" time="0.000"><skipped>the scenario has no objective `availability`</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-kill" name="TwoLeaders" time="0.000"><skipped>it needs gameday_role_leader, but the manifest of backed has no `connect`</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-kill" name="ResourceRunningOut" time="0.000"><skipped>the scenario has no objective `time_to_limit`</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-kill" name="LoadIterationsDropped" time="0.000"><skipped>the scenario has no objective `availability`</skipped></testcase>
     <testcase classname="gameday.backed.backed-db-kill" name="LoadMetricsMissing" time="0.000"><skipped>could not have fired outside the faults: it needs 17 s (range 10 s, `for` 5 s, two evaluations) but had only 7 s</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-kill" name="ClientChecksMissing" time="0.000"><skipped>no series matched `k6_operations_total{operation=&quot;read&quot;, outcome=&quot;ok&quot;}`, so the alert could not have fired</skipped></testcase>
     <testcase classname="gameday.backed.backed-db-kill" name="GamedayMetricsMissing" time="0.000"><skipped>could not have fired outside the faults: it needs 17 s (range 10 s, `for` 5 s, two evaluations) but had only 7 s</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-kill" name="WriteLatencyHigh" time="0.000"><skipped>the scenario has no objective `write_p99`</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-kill" name="ReadLatencyHigh" time="0.000"><skipped>the scenario has no objective `read_p99`</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-kill" name="StaleRead" time="0.000"><skipped>no series matched `k6_client_checks_total` (nor `k6_stale_reads_total`, `run:stale_reads:checked`), so the alert could not have fired</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-kill" name="WriteDuplicated" time="0.000"><skipped>no series matched `k6_repeated_writes_total` (nor `k6_duplicate_writes_total`, `run:duplicate_writes:checked`), so the alert could not have fired</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-kill" name="NotLinearizable" time="0.000"><skipped>it needs gameday_linearizability_violations, but the manifest of backed has no `checkers`</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-kill" name="BalancesWrong" time="0.000"><skipped>it needs gameday_bank_violations, but the manifest of backed has no `checkers`</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-kill" name="IsolationViolated" time="0.000"><skipped>it needs gameday_isolation_anomalies, but the manifest of backed has no `checkers`</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-kill" name="ImpossibleRead" time="0.000"><skipped>it needs gameday_impossible_reads, but the manifest of backed has no `checkers`</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-kill" name="StatesDiverged" time="0.000"><skipped>it needs gameday_state_hashes_distinct, but the manifest of backed has no `checkers`</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-kill" name="NotConverged" time="0.000"><skipped>it needs gameday_replicas_not_converged, but the manifest of backed has no `checkers`</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-kill" name="OwnCheckerFailed" time="0.000"><skipped>it needs gameday_own_checker_findings, but the manifest of backed has no `checkers`</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-kill" name="AcknowledgedWriteLost" time="0.000"><skipped>it needs gameday_acknowledged_writes_lost, but the manifest of backed has no `checkers`</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-kill" name="MessageLost" time="0.000"><skipped>it needs gameday_messages_lost, but the manifest of backed has no `checkers`</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-kill" name="MessageUnexpected" time="0.000"><skipped>it needs gameday_messages_duplicated, but the manifest of backed has no `checkers`</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-kill" name="MessageReordered" time="0.000"><skipped>it needs gameday_messages_reordered, but the manifest of backed has no `checkers`</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-kill" name="LogsDisagree" time="0.000"><skipped>it needs gameday_logs_disagreeing, but the manifest of backed has no `checkers`</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-kill" name="CheckersMissing" time="0.000"><skipped>it needs gameday_checker_pending, but the manifest of backed has no `checkers`</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-kill" name="ErrorBudgetSpent" time="0.000"><skipped>the scenario has no objective `availability`</skipped></testcase>
   </testsuite>
 </testsuites>

@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="gameday" tests="29" failures="2" errors="1" time="51.224">
-  <testsuite name="gameday.backed.backed-db-pause" tests="29" failures="2" errors="1" time="51.224" skipped="25" timestamp="2027-01-05T22:33:11" hostname="linux-x64">
+<testsuites name="gameday" tests="6" failures="2" errors="1" time="51.224">
+  <testsuite name="gameday.backed.backed-db-pause" tests="6" failures="2" errors="1" time="51.224" skipped="2" timestamp="2027-01-05T22:33:11" hostname="linux-x64">
     <properties>
       <property name="run" value="20270105T223311Z-backed-db-pause-58b9"/>
       <property name="seed" value="3324901464"/>
@@ -29,30 +29,7 @@ expr: api_database_up == 0
 for: 0s
 active faults: db-pause</failure></testcase>
     <testcase classname="gameday.backed.backed-db-pause" name="the run as a whole, 1" time="0.000"><failure type="fail" message="the service did not come back after the fault &quot;db-pause&quot; (pause db): 10 s later, 100 % of the requests failed">the service did not come back after the fault &quot;db-pause&quot; (pause db): 10 s later, 100 % of the requests failed</failure></testcase>
-    <testcase classname="gameday.backed.backed-db-pause" name="AvailabilityBelowObjective" time="0.000"><skipped>the scenario has no objective `availability`</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-pause" name="TwoLeaders" time="0.000"><skipped>it needs gameday_role_leader, but the manifest of backed has no `connect`</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-pause" name="ResourceRunningOut" time="0.000"><skipped>the scenario has no objective `time_to_limit`</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-pause" name="LoadIterationsDropped" time="0.000"><skipped>the scenario has no objective `availability`</skipped></testcase>
     <testcase classname="gameday.backed.backed-db-pause" name="LoadMetricsMissing" time="0.000"><skipped>could not have fired outside the faults: it needs 17 s (range 10 s, `for` 5 s, two evaluations) but had only 7.1 s</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-pause" name="ClientChecksMissing" time="0.000"><skipped>no series matched `k6_operations_total{operation=&quot;read&quot;, outcome=&quot;ok&quot;}`, so the alert could not have fired</skipped></testcase>
     <testcase classname="gameday.backed.backed-db-pause" name="GamedayMetricsMissing" time="0.000"><skipped>could not have fired outside the faults: it needs 17 s (range 10 s, `for` 5 s, two evaluations) but had only 7.1 s</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-pause" name="WriteLatencyHigh" time="0.000"><skipped>the scenario has no objective `write_p99`</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-pause" name="ReadLatencyHigh" time="0.000"><skipped>the scenario has no objective `read_p99`</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-pause" name="StaleRead" time="0.000"><skipped>no series matched `k6_client_checks_total` (nor `k6_stale_reads_total`, `run:stale_reads:checked`), so the alert could not have fired</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-pause" name="WriteDuplicated" time="0.000"><skipped>no series matched `k6_repeated_writes_total` (nor `k6_duplicate_writes_total`, `run:duplicate_writes:checked`), so the alert could not have fired</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-pause" name="NotLinearizable" time="0.000"><skipped>it needs gameday_linearizability_violations, but the manifest of backed has no `checkers`</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-pause" name="BalancesWrong" time="0.000"><skipped>it needs gameday_bank_violations, but the manifest of backed has no `checkers`</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-pause" name="IsolationViolated" time="0.000"><skipped>it needs gameday_isolation_anomalies, but the manifest of backed has no `checkers`</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-pause" name="ImpossibleRead" time="0.000"><skipped>it needs gameday_impossible_reads, but the manifest of backed has no `checkers`</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-pause" name="StatesDiverged" time="0.000"><skipped>it needs gameday_state_hashes_distinct, but the manifest of backed has no `checkers`</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-pause" name="NotConverged" time="0.000"><skipped>it needs gameday_replicas_not_converged, but the manifest of backed has no `checkers`</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-pause" name="OwnCheckerFailed" time="0.000"><skipped>it needs gameday_own_checker_findings, but the manifest of backed has no `checkers`</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-pause" name="AcknowledgedWriteLost" time="0.000"><skipped>it needs gameday_acknowledged_writes_lost, but the manifest of backed has no `checkers`</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-pause" name="MessageLost" time="0.000"><skipped>it needs gameday_messages_lost, but the manifest of backed has no `checkers`</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-pause" name="MessageUnexpected" time="0.000"><skipped>it needs gameday_messages_duplicated, but the manifest of backed has no `checkers`</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-pause" name="MessageReordered" time="0.000"><skipped>it needs gameday_messages_reordered, but the manifest of backed has no `checkers`</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-pause" name="LogsDisagree" time="0.000"><skipped>it needs gameday_logs_disagreeing, but the manifest of backed has no `checkers`</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-pause" name="CheckersMissing" time="0.000"><skipped>it needs gameday_checker_pending, but the manifest of backed has no `checkers`</skipped></testcase>
-    <testcase classname="gameday.backed.backed-db-pause" name="ErrorBudgetSpent" time="0.000"><skipped>the scenario has no objective `availability`</skipped></testcase>
   </testsuite>
 </testsuites>
