@@ -31,6 +31,8 @@ export interface HistoryEntry {
   /** In epoch milliseconds. */
   readonly startedAt: number;
   readonly outcome: Mark;
+  /** Stands in place of the outcome's word, as `skipped` does for a gate. */
+  readonly word?: string | undefined;
   readonly headline: string;
   readonly system: string;
   /** The id of the scenario, or `gate`. */
@@ -85,6 +87,7 @@ export const isEntry = fields({
   id: text,
   startedAt: (value) => number(value) && !Number.isNaN(new Date(value as number).getTime()),
   outcome: among(...Object.keys(OUTCOMES)),
+  word: maybe(text),
   headline: text,
   system: text,
   scenario: text,

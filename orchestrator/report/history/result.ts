@@ -66,7 +66,8 @@ export function historyResult(history: History, view: HistoryView = {}): ResultD
   };
   const drawn = scenario === undefined ? runs : shown.filter(({ kind }) => kind === 'run');
   const trends = picked === undefined ? trendSections(drawn, history, scenario !== undefined) : [];
-  const gates = chosen.length - runs.length;
+  const skipped = chosen.filter(({ word }) => word !== undefined).length;
+  const gates = chosen.length - runs.length - skipped;
   return {
     id: 'history',
     title: scenario ?? 'History',
@@ -75,7 +76,8 @@ export function historyResult(history: History, view: HistoryView = {}): ResultD
     facts: present([
       runs.length > 0 && `${counted(runs.length, 'run')}: ${countsText(runs.map(({ outcome }) => outcome))}`,
       gates > 0 &&
-        `${counted(gates, 'gate')}: ${countsText(chosen.flatMap(({ kind, outcome }) => (kind === 'gate' ? outcome : [])))}`,
+        `${counted(gates, 'gate')}: ${countsText(chosen.flatMap(({ kind, word, outcome }) => (kind === 'gate' && !word ? outcome : [])))}`,
+      skipped > 0 && counted(skipped, 'skipped gate'),
       chosen.length > 0 && `since ${minuteOf(chosen.at(-1)!)} UTC`,
     ]),
     top: notes.map((text) => ({ kind: 'text', look: 'notice', text })),
@@ -96,7 +98,7 @@ const minuteOf = ({ startedAt }: HistoryEntry) => formatInstant(startedAt).slice
 
 function headlineOf([last]: readonly HistoryEntry[]): string {
   if (last === undefined) return 'There are no runs to show yet.';
-  const verb = VERDICT_VERBS[last.outcome];
+  const verb = last.word === undefined ? VERDICT_VERBS[last.outcome] : `was ${last.word}`;
   const subject = last.kind === 'gate' ? 'The last gate' : `The last run, of ${last.scenario},`;
   return last.outcome === 'pass' ? `${subject} ${verb}.` : `${subject} ${verb}: ${last.headline}`;
 }
@@ -127,7 +129,7 @@ function table(shown: readonly HistoryEntry[], { entries, reports }: History, pi
     ];
     const isTold = outcome !== 'pass' || kind === 'gate';
     return [
-      [badge(outcome), ' ', { text: minuteOf(entry), href: reports.get(id) }],
+      [badge(outcome, entry.word), ' ', { text: minuteOf(entry), href: reports.get(id) }],
       { cell: name, more: isTold ? [{ kind: 'text', look: 'note', text: headline }] : [] },
       entry.commit === undefined ? '' : { text: commitText(entry), look: 'code' },
       ...figures.map((text) => (text === '–' ? '' : text)),

@@ -247,6 +247,7 @@ export function entryOfGate(folder: string, manifestFile?: string): HistoryEntry
     id,
     startedAt,
     outcome,
+    word: systems.every(({ result }) => result === 'skipped') ? 'skipped' : undefined,
     headline: shorten(headline, SENTENCE_MAX),
     system: systems.map(({ system }) => system).join(', '),
     scenario: 'gate',

@@ -64,6 +64,16 @@ test('a long history has pages, and a page for each scenario', async () => {
   expect(await get('history?scenario=early')).toContain('3 runs: 3 pass');
 });
 
+test('a gate that was skipped is not said to have passed', async () => {
+  const sides = { base: { name: 'main' }, head: { name: 'HEAD' } };
+  const systems = [{ system: 'shop', result: 'skipped', reason: 'no changed file affects it' }];
+  const gate = { version: 1, id: 'x', startedAt: 1, machine: 'm', sides, systems };
+  addFolder('gates', idAt(0, 'gate'), { 'gate.json': JSON.stringify(gate), 'report.md': '' });
+  const page = await (await open())('history');
+  expect(page).toContain('<h1>The last gate was skipped.</h1>');
+  expect(page).not.toContain('1 pass');
+});
+
 test('damaged and newer records are named, and hide no other', async () => {
   storeEntry(base, entryAt(0));
   writeFileSync(storeEntry(base, entryAt(1)), '{"version":1,');

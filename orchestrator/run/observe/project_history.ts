@@ -44,8 +44,8 @@ export class ProjectHistory implements Site {
   folders(room: Room): ReadonlyMap<string, string> {
     const opened = this.#opened;
     const beside = opened === undefined ? [] : [opened.path, ...(opened.others ?? [])].map(dirname);
-    // An artifact has its runs and gates side by side.
-    const parents = [...this.#bases().map((base) => join(base, room)), ...(room === 'runs' ? beside : [])];
+    // An artifact has all its folders side by side, and its gates are found among the runs.
+    const parents = [...this.#bases().map((base) => join(base, room)), ...(room === 'gates' ? [] : beside)];
     const found = [...new Set(parents)].flatMap((parent) => orUndefined(() => datedFoldersIn(parent)) ?? []);
     // A link in a download may lead anywhere.
     const real = found.filter(({ path }) => orUndefined(() => lstatSync(path).isDirectory()));
