@@ -52,6 +52,7 @@ export function comparisonResult(
   const different = criteria.filter((row) => row.a !== row.b);
   const settings = setup.filter(({ name }) => name !== 'Commit');
   const isNews = settings.some(({ name }) => name !== 'Seed');
+  const hasRequests = routes.some(({ name }) => name !== 'writes' && name !== 'reads');
   const key = 'Figures go from B to A. Only a difference beyond the noise of two runs is marked.';
   return {
     ...answerOf(comparison),
@@ -64,7 +65,7 @@ export function comparisonResult(
       { kind: 'text', look: 'note', text: key },
     ],
     sections: present<Section>([
-      section('routes', 'Routes', partsTable('route', routes), ROUTES_NOTE),
+      section('routes', 'Routes', partsTable('route', routes), hasRequests ? ROUTES_NOTE : undefined),
       section('members', 'Members', partsTable('member', members)),
       section('recoveries', 'Recoveries', figuresTable(recoveries.filter(isKnown))),
       section('criteria', 'Criteria that differ', criteriaTable(different)),
