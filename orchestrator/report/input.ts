@@ -174,7 +174,7 @@ export function asSentence(text: string): string {
 
 /** Gives a clause its capital letter, unless it begins with a name. */
 export function withCapital(text: string): string {
-  return text.replace(/^(the|none|no|fault|only|all|it|an?) /, (word) => word[0]!.toUpperCase() + word.slice(1));
+  return text.replace(/^(the|none|no|fault|only|all|it) /, (word) => word[0]!.toUpperCase() + word.slice(1));
 }
 
 /** Expands the rule's description with the labels of its first firing. Returns null if it did not fire. */

@@ -3,6 +3,7 @@
 import { mapConcurrently } from '../../basics/map_concurrently.ts';
 import { messageOf } from '../../basics/message_of.ts';
 import { withNodeNumbers } from '../inputs/rules/node_numbers.ts';
+import { isOwnRule } from '../model/other_alerts.ts';
 import type { NodeRecord } from '../model/record.ts';
 import type { Grid } from '../model/verdict.ts';
 import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
@@ -54,6 +55,8 @@ export interface DashboardData {
 export interface FiringInterval {
   readonly alert: string;
   readonly severity: string;
+  /** Set if it is one of Gameday's shared rules, and not the system's own. */
+  readonly isShared?: true;
   readonly from: number;
   readonly to: number;
 }
@@ -194,7 +197,10 @@ async function collectFiring(api: RangeQueries, window: QueryWindow): Promise<Fi
   const firing = 'ALERTS{alertstate="firing"}';
   // In a long run an alert may begin and end within a step. The step before the first point is outside the window.
   const inStep = `max_over_time(${firing}[${promDuration(window.stepMs)}]) and on () vector(time()) > ${window.from / 1000}`;
-  const matrices = await api.queryRange(`max by (alertname, severity) (${firing} or ${inStep})`, promGrid(window));
+  const matrices = await api.queryRange(
+    `max by (alertname, severity, system) (${firing} or ${inStep})`,
+    promGrid(window),
+  );
   return matrices.flatMap(({ labels, points }) => {
     const intervals: { from: number; to: number }[] = [];
     for (const [time] of points) {
@@ -205,6 +211,7 @@ async function collectFiring(api: RangeQueries, window: QueryWindow): Promise<Fi
     return intervals.map((interval) => ({
       alert: labels.alertname ?? '',
       severity: labels.severity ?? '',
+      ...(!isOwnRule({ labels }) && { isShared: true as const }),
       ...interval,
     }));
   });

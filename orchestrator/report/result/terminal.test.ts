@@ -148,7 +148,7 @@ test('several runs end with a table, and with the first reason of each that did 
 ✔ pass          smoke     104/s   3.1 ms  420 ms  86.52 %
 
 ? INCONCLUSIVE  pause
-the load did not run
+The load did not run
 open    gameday open run-pause
 repeat  gameday run pause --seed 42
 

@@ -45,5 +45,6 @@ export function healClause(fault: FaultRecord, record: RunRecord): string {
   if (fault.isPermanent) return 'the fault began';
   if (FAULTS[fault.kind].family !== 'process') return 'the fault ended';
   const { name, verb } = targetsOf(fault, record);
-  return `${name} ${verb} back`;
+  const hasEnded = record.exits?.some((exit) => exit.name === name);
+  return hasEnded ? 'the fault ended' : `${name} ${verb} back`;
 }

@@ -6,7 +6,7 @@ import { formatOffset } from '../../model/format.ts';
 import { isOwnRule } from '../../model/other_alerts.ts';
 import type { FaultRecord, RunRecord } from '../../model/record.ts';
 import type { AlertIfFaultLasted } from '../../model/verdict.ts';
-import { asSentence, loadStart, withCapital } from '../input.ts';
+import { asSentence, firedWithoutCriterion, loadStart, type ReportInput, withCapital } from '../input.ts';
 import type { Scene } from './problems.ts';
 
 const NAMED_MAX = 3;
@@ -58,7 +58,8 @@ export interface Paging {
 }
 
 /** A fault that may last is judged at the team's own intervals, so that comes before what fired in the run. */
-export function pagingOf({ fault, incident }: Scene, record: RunRecord): Paging {
+export function pagingOf({ fault, incident }: Scene, input: ReportInput): Paging {
+  const { record, panels } = input;
   const since = incident?.from ?? fault?.injectedAt ?? loadStart(record);
   const own = record.verdict?.criteria.filter(isOwnRule) ?? [];
   const lasting = fault && (alertsIfLasting(record, fault) ?? (record.clients && []));
@@ -66,9 +67,12 @@ export function pagingOf({ fault, incident }: Scene, record: RunRecord): Paging 
     ...(lasting ?? []).flatMap(({ alert, afterMs }) => (afterMs === undefined ? [] : { alert, afterMs })),
     ...own.flatMap(({ alert, ifLasted }) => (ifLasted ? { alert, afterMs: ifLasted.firesAfterMs } : [])),
   ];
-  const fired = own
-    .filter(({ ifLasted, provenBy }) => ifLasted === undefined && provenBy === undefined)
-    .flatMap(({ alert, firing }) => firing.filter(({ from }) => from >= since).map(({ from }) => ({ alert, from })))
+  const judged = own
+    .filter(({ ifLasted }) => ifLasted === undefined)
+    .flatMap(({ alert, firing }) => firing.map(({ from }) => ({ alert, from })));
+  const unjudged = new Set(firedWithoutCriterion(input));
+  const fired = [...judged, ...(panels?.firing ?? []).filter(({ alert, isShared }) => unjudged.has(alert) && !isShared)]
+    .filter(({ from }) => from >= since)
     .sort((a, b) => a.from - b.from);
   const also = (all: readonly { readonly alert: string }[], words: string) => {
     const [, ...others] = new Set(all.map(({ alert }) => alert));
@@ -85,6 +89,10 @@ export function pagingOf({ fault, incident }: Scene, record: RunRecord): Paging 
     return { text: `${fired[0].alert} fired at ${when}.${also(fired, 'So did')}`, isSilent: false };
   }
   if (silence) return { text: asSentence(withCapital(silence)), isSilent: true };
-  const text = own.length === 0 ? 'No alert of the system was judged.' : 'No alert of the system fired in this run.';
-  return { text, isSilent: true };
+  if (own.length === 0) return { text: 'No alert of the system was judged.', isSilent: true };
+  const hasFiredBefore = judged.length > 0 || panels?.firing.some(({ isShared }) => !isShared);
+  return {
+    text: `No alert of the system ${hasFiredBefore ? 'began to fire for this' : 'fired in this run'}.`,
+    isSilent: true,
+  };
 }

@@ -25,7 +25,7 @@ const ALERT_DELAY_MS = 15_000;
 /** The clients may notice an exit this much later. */
 const EXIT_DELAY_MS = 3000;
 
-/** Keeps the order of the reasons, the gravest first. Only a limit on the whole load yields to any incident. */
+/** Keeps the order of the reasons, but for two kinds that come last: a limit on the whole load, and then what would only happen later. */
 export function problemsOf(reasons: readonly Reason[], record: RunRecord): Problem[] {
   const seen = reasons.map((reason) => ({ reason, ...(reason.result === 'fail' && sceneOf(reason, record)) }));
   const groups = Map.groupBy(seen, ({ fault, incident, reason }) => fault ?? incident ?? reason);
@@ -34,8 +34,9 @@ export function problemsOf(reasons: readonly Reason[], record: RunRecord): Probl
     incident: worstFirst(same.flatMap(({ incident }) => incident ?? []))[0],
     reasons: same.map(({ reason }) => reason),
   }));
-  const isLimit = ({ incident, reasons }: Problem) => incident === undefined && limitOf(reasons[0]!) !== undefined;
-  return problems.sort((a, b) => Number(isLimit(a)) - Number(isLimit(b)));
+  const rank = ({ incident, fault, reasons: [first] }: Problem) =>
+    (incident ?? fault) ? 0 : first!.criterion?.ifLasted ? 2 : limitOf(first!) ? 1 : 0;
+  return problems.sort((a, b) => rank(a) - rank(b));
 }
 
 export function sceneOfIncident(incident: Incident | undefined, { faults }: RunRecord): Scene {

@@ -4,6 +4,8 @@ import type { RunRecord } from '../../model/record.ts';
 import { START, syntheticRecord } from '../testdata/synthetic.ts';
 import { markdownOf, pageOf, resultOf, screenOf } from '../testing/printed.ts';
 
+import { tellStory } from './story.ts';
+
 const at = (seconds: number) => START + 1000 * seconds;
 const calm = { requests: 100, failed: 0, unanswered: 0, p95Ms: 5, checks: 0, failedChecks: 0 };
 const NOT_BACK = '25 s later, 100 % of the requests failed';
@@ -95,6 +97,20 @@ test('a row that nobody would be paged for is not green', () => {
   expect(resultOf({ record })).toMatchObject({
     outcome: 'warning',
     headline: 'The service recovered after redis was killed, but no alert would fire.',
+  });
+});
+
+test('an alert of the system that fired without a criterion would still page', () => {
+  const { verdict } = lostRow();
+  const record = lostRow({ clients: undefined, verdict: { ...verdict, ifFaultsLasted: undefined } });
+  const firing = [
+    { alert: 'TargetMissing', isShared: true, from: at(26), to: at(40) },
+    { alert: 'DiskSlow', from: at(30), to: at(40) },
+  ];
+  const { story } = tellStory({ record, panels: { firing }, load: null, runbooks: new Map() } as never).answer;
+  expect(story).toContainEqual({
+    label: 'Paging',
+    text: 'KvNoLeader fired at +0:26. So did DiskSlow and RecoveryTooSlow.',
   });
 });
 

@@ -64,8 +64,8 @@ function row(label: string, text: string | undefined): Optional<Row> {
   return text !== undefined && text !== '' && { label, text };
 }
 
-function pagingRow(scene: Scene, record: RunRecord): Row {
-  const { text, isSilent } = pagingOf(scene, record);
+function pagingRow(scene: Scene, input: ReportInput): Row {
+  const { text, isSilent } = pagingOf(scene, input);
   return { label: 'Paging', text, mark: isSilent ? 'warning' : undefined };
 }
 
@@ -82,7 +82,7 @@ function rowsOf(problem: Problem, headline: string, causes: readonly string[], i
   return present([
     (hasFailed || Boolean(input.figures?.failed)) && clientsRow(problem, headline, input),
     ...(hasFailed ? sentences : []).map((text, place) => row(place === 0 ? 'Cause' : '', text)),
-    (hasScene || criterion?.ifLasted !== undefined) && pagingRow(problem, record),
+    (hasScene || (hasFailed && record.verdict!.criteria.some(isOwnRule))) && pagingRow(problem, input),
     alert && !headline.includes(alert.reason) && row('Alert', alertText(alert)),
     hasScene && alert === undefined && row('Seen by', witnessesText(reasons)),
   ]);
@@ -132,7 +132,7 @@ function passed(input: ReportInput): Answer {
   const scene = clients ? sceneOfFault(faults[0], record) : sceneOfIncident(worstFirst(record.incidents)[0], record);
   const { fault, incident } = scene;
   const isNoticed = clients?.isNoticed ?? incident !== undefined;
-  const paging = isNoticed && pagingRow(scene, record);
+  const paging = isNoticed && pagingRow(scene, input);
   if (clients === undefined) {
     const headline = metText(record);
     const story = [incident && clientsRow(scene, headline, input), paging && { ...paging, mark: undefined }];

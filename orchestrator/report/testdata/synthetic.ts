@@ -68,7 +68,7 @@ const single = (value: (second: number) => number | null): Line[] => [{ labels: 
 
 /** The first pattern that an expression contains gives its lines. */
 const ANSWERS: readonly (readonly [RegExp, Line[]])[] = [
-  [/^max by \(alertname, severity\) \(ALERTS/, [
+  [/^max by \(alertname, severity, system\) \(ALERTS/, [
       { labels: { alertname: 'KvNoLeader', severity: 'critical' }, value: (second) => (second >= 26 && second <= 28 ? 1 : null) },
       { labels: { alertname: 'RecoveryTooSlow', severity: 'warning' }, value: (second) => (second >= 35 && second <= 36 ? 1 : null) },
     ]],

@@ -58,7 +58,7 @@ function outageLanes({ faults }: RunRecord): Lane[] {
   );
   const byText = Map.groupBy(outages, ({ of, noun }) => (of === undefined ? noun : `${noun} of ${of}`));
   const bars = [...byText].flatMap(([text, spans]) => mergedBars(spans, 'outage', text));
-  return bars.length === 0 ? [] : [{ name: 'clients not served', bars }];
+  return bars.length === 0 ? [] : [{ name: 'clients affected', bars }];
 }
 
 /** Leaves out an incident that is no more than an outage, since that has a bar already. */

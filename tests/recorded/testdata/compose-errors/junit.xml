@@ -7,7 +7,7 @@
       <property name="gameday" value="0.7.0"/>
       <property name="k6" value="1.2.3"/>
       <property name="prometheus" value="3.15.0"/>
-      <property name="result" value="The alert HighErrorRate would fire if this lasted."/>
+      <property name="result" value="The availability was 59.22%, but the objective is 95%: 157 of 385 requests failed"/>
       <property name="Throughput" value="11.3/s"/>
       <property name="p50" value="1.6 ms"/>
       <property name="p95" value="6.89 ms"/>
