@@ -27,9 +27,12 @@ export function asCode(text: string): string {
     .replace(/[^\p{L}\p{N}\p{M}\s,()=/-]/gu, entity)}</code>`;
 }
 
-/** Returns the lines of an indented code block. Unlike a fenced one, no text of the run can end it. */
-export function asCodeBlock(text: string): string[] {
-  return text.split(/[\r\n]+/).map((line) => `    ${printable(withoutColors(line))}`);
+/** Returns a fenced code block, which also ends a list before it. No text can end it, since the fence is longer. */
+export function asCodeBlock(text: string): string {
+  const lines = text.split(/[\r\n]+/).map((line) => printable(withoutColors(line)));
+  const longest = (lines.join('\n').match(/`+/g) ?? []).reduce((most, { length }) => Math.max(most, length), 2);
+  const fence = '`'.repeat(longest + 1);
+  return [fence, ...lines, fence].join('\n');
 }
 
 function word(text: string): string {

@@ -80,7 +80,7 @@ function list(items: readonly string[]): string {
 }
 
 function code(lines: readonly string[]): string {
-  return asCodeBlock(lines.join('\n')).join('\n');
+  return asCodeBlock(lines.join('\n'));
 }
 
 function timeText(record: RunRecord, at: number): string {

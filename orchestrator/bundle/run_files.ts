@@ -10,6 +10,7 @@ import { OWN_FILES_FOLDER } from '../inputs/system_files.ts';
 import { GamedayError } from '../model/error.ts';
 import { RUN_FILES } from '../model/record.ts';
 import type { StartedCommand } from '../programs/process/started_commands.ts';
+import { OVERVIEW_FILES } from '../report/index.ts';
 
 const PIECE_BYTES = 2 ** 20;
 /** A longer line is split, since a string cannot have any length. */
@@ -22,7 +23,8 @@ export function bundledFiles(runDirectory: string): string[] {
   const ignore = [
     RUN_FILES.record,
     RUN_FILES.processes,
-    'overview.json',
+    RUN_FILES.result,
+    OVERVIEW_FILES.json,
     'resume.json',
     'k6-samples.json',
     `${RUN_FILES.prometheus}/targets/**`,

@@ -308,12 +308,12 @@ function runsBelow(folder: string): string[] {
   return globSync([`*/${RUN_FILES.record}`, `*/*/${RUN_FILES.record}`], { cwd: folder })
     .map((file) => join(folder, dirname(file)))
     .filter((path) => /^\d{8}T\d{6}Z-/.test(basename(path)))
-    .map((path) => ({ path, rank: ORDER.indexOf(readResult(path)) }))
+    .map((path) => ({ path, rank: ORDER.indexOf(readVerdict(path)) }))
     .sort((a, b) => a.rank - b.rank || basename(a.path).localeCompare(basename(b.path)))
     .map(({ path }) => path);
 }
 
 /** Returns the run's result, or undefined if it has no verdict or its record is damaged. */
-function readResult(path: string): string | undefined {
+function readVerdict(path: string): string | undefined {
   return jsonOrUndefined<RunRecord>(join(path, RUN_FILES.record))?.verdict?.result;
 }

@@ -101,7 +101,7 @@ function styled({ text, look, mark, href }: Piece): string {
 }
 
 function codeBlock(lines: readonly string[]): string {
-  return lines.flatMap(asCodeBlock).join('\n');
+  return lines.length === 0 ? '' : asCodeBlock(lines.join('\n'));
 }
 
 function rowLines(rows: readonly Row[]): string[] {

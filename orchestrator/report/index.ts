@@ -20,7 +20,7 @@ export { serveReport } from './open.ts';
 export { countsText, gravest, hrefOfRun, overviewHref, overviewOf, suiteResult, writeOverview } from './overview.ts';
 export { similarText } from './result/changes.ts';
 export { stepsOf } from './result/setup.ts';
-export { readResult, writeResult } from './result_files.ts';
+export { OVERVIEW_FILES, readResult, writeResult } from './result_files.ts';
 export { environmentFacts, formatLoad, loadName, setupFacts } from './setup_facts.ts';
 export {
   compareStoredRuns,

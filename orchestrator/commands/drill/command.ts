@@ -9,13 +9,13 @@ import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { columns, headedColumns } from '../../print/columns.ts';
 import { present } from '../../print/document.ts';
-import { readResult, writeOverview } from '../../report/index.ts';
+import { readResult } from '../../report/index.ts';
 import { scenarioOfChild } from '../../run/index.ts';
 import { chooseBackend } from '../cli/backend_choice.ts';
 import { type Context, note, print, printJson, programName } from '../cli/context.ts';
 import { exitCodeOfRun, worstExitCode } from '../cli/exit_code.ts';
 import type { SetFlags } from '../cli/flags.ts';
-import { printResult, reportStep } from '../cli/result.ts';
+import { overviewSteps, printResult } from '../cli/result.ts';
 import type { SystemFlags } from '../cli/system_choice.ts';
 import { createEngine } from '../run/engine.ts';
 import { drillResult } from './result.ts';
@@ -93,8 +93,7 @@ async function conclude(context: Context, drilled: DrillResults, flags: DrillFla
   const directories = runs.map(({ id }) => join(context.directories.base, 'runs', id));
   const cause = context.signals.signal.aborted ? 'interrupted' : '--fail-fast';
   const result = drillResult(drilled, present(directories.map((path) => readResult(path))), cause);
-  const page = await writeOverview(context.directories.ofCommand(), result);
-  printResult(context, { ...result, steps: page === undefined ? [] : [reportStep(context, page)] }, flags);
+  printResult(context, { ...result, steps: await overviewSteps(context, result) }, flags);
   if (flags.json) printJson(context, { exitCode, drills: outcomes, directories });
   return exitCode;
 }

@@ -12,7 +12,7 @@ import { RUN_FILES } from '../../model/record.ts';
 import type { ResultDocument } from '../../print/document.ts';
 import { isInNamespaces } from '../../programs/namespaces/own.ts';
 import { findLeftovers } from '../../programs/process/leftovers.ts';
-import { suiteResult, writeOverview, writtenResult } from '../../report/index.ts';
+import { suiteResult, writtenResult } from '../../report/index.ts';
 import {
   conductEach,
   hasFailed,
@@ -25,7 +25,7 @@ import { chooseBackend } from '../cli/backend_choice.ts';
 import { type Context, note, printJson, programName } from '../cli/context.ts';
 import { exitCodeOfRun, worstExitCode } from '../cli/exit_code.ts';
 import { remoteWriteOf } from '../cli/remote_write.ts';
-import { printResult, reportStep } from '../cli/result.ts';
+import { overviewSteps, printResult, reportStep } from '../cli/result.ts';
 import { withScriptScenarios } from '../cli/script_scenarios.ts';
 import { manifestHere } from '../cli/system_choice.ts';
 import { viewerHost, withRun } from '../runs/stored_run.ts';
@@ -111,8 +111,8 @@ async function keepObserving(
 
 async function showSuite(context: Context, runs: readonly EndedRun[], flags: RunFlags): Promise<void> {
   const suite = suiteResult(runs.map(({ result }) => result));
-  const page = await writeOverview(context.directories.ofCommand(), suite);
-  if (runs.length > 1) printResult(context, { ...suite, steps: [reportStep(context, page!)] }, flags);
+  const steps = await overviewSteps(context, suite);
+  if (runs.length > 1) printResult(context, { ...suite, steps }, flags);
 }
 
 /** Prints the document of `--json`, and returns the worst exit code. */

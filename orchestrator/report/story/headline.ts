@@ -72,8 +72,10 @@ export function clientsOf({ incident, fault }: Scene, { record, requests, figure
   // An incident that lasts is described as it ended, and may have begun with other errors.
   const since = incident?.isOpen ? Math.max(from, to - END_MS) : from;
   const [error, other] = requests?.failures.filter((each) => each.from <= to && each.to >= since) ?? [];
-  const why = error && symptoms[0] === 'errors' ? `, ${other ? 'mostly ' : ''}with ${error.error}` : '';
-  if (fault?.notBack?.result === 'fail' && incident?.isOpen)
+  const isOfReadiness = fault?.notBack?.result === 'fail' && !incident?.isOpen;
+  const why =
+    error && !isOfReadiness && symptoms[0] === 'errors' ? `, ${other ? 'mostly ' : ''}with ${error.error}` : '';
+  if (fault?.notBack?.result === 'fail')
     return `${withCapital(fault.notBack.text.replace(' later, ', ` after ${healClause(fault, record)}, `))}${why}.`;
   // The table of `--dependencies` has the same figures.
   if (fault !== undefined && record.clients?.isNoticed) return `During the fault ${sawText(record.clients)}.`;

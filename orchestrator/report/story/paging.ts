@@ -7,7 +7,7 @@ import { isOwnRule } from '../../model/other_alerts.ts';
 import type { FaultRecord, RunRecord } from '../../model/record.ts';
 import type { AlertIfFaultLasted } from '../../model/verdict.ts';
 import { asSentence, firedWithoutCriterion, loadStart, type ReportInput, withCapital } from '../input.ts';
-import type { Scene } from './problems.ts';
+import { alertSpanOf, type Scene } from './problems.ts';
 
 const NAMED_MAX = 3;
 
@@ -58,11 +58,12 @@ export interface Paging {
 }
 
 /** A fault that may last is judged at the team's own intervals, so that comes before what fired in the run. */
-export function pagingOf({ fault, incident }: Scene, input: ReportInput): Paging {
+export function pagingOf(scene: Scene, input: ReportInput): Paging {
   const { record, panels } = input;
-  const since = incident?.from ?? fault?.injectedAt ?? loadStart(record);
+  const { fault } = scene;
+  const { from: since, to: until } = alertSpanOf(scene, record);
   const own = record.verdict?.criteria.filter(isOwnRule) ?? [];
-  const lasting = fault && (alertsIfLasting(record, fault) ?? (record.clients && []));
+  const lasting = fault && alertsIfLasting(record, fault);
   const supposed = [
     ...(lasting ?? []).flatMap(({ alert, afterMs }) => (afterMs === undefined ? [] : { alert, afterMs })),
     ...own.flatMap(({ alert, ifLasted }) => (ifLasted ? { alert, afterMs: ifLasted.firesAfterMs } : [])),
@@ -72,7 +73,7 @@ export function pagingOf({ fault, incident }: Scene, input: ReportInput): Paging
     .flatMap(({ alert, firing }) => firing.map(({ from }) => ({ alert, from })));
   const unjudged = new Set(firedWithoutCriterion(input));
   const fired = [...judged, ...(panels?.firing ?? []).filter(({ alert, isShared }) => unjudged.has(alert) && !isShared)]
-    .filter(({ from }) => from >= since)
+    .filter(({ from }) => from >= since && from < until)
     .sort((a, b) => a.from - b.from);
   const also = (all: readonly { readonly alert: string }[], words: string) => {
     const [, ...others] = new Set(all.map(({ alert }) => alert));
@@ -84,7 +85,7 @@ export function pagingOf({ fault, incident }: Scene, input: ReportInput): Paging
     return { text, isSilent: false };
   }
   const silence = lasting && silenceClause(lasting, record.clients?.hasHung);
-  if (fired[0] !== undefined && record.clients === undefined) {
+  if (fired[0] !== undefined && (record.clients === undefined || lasting === undefined)) {
     const when = formatOffset(fired[0].from - loadStart(record));
     return { text: `${fired[0].alert} fired at ${when}.${also(fired, 'So did')}`, isSilent: false };
   }

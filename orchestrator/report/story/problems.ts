@@ -47,6 +47,15 @@ export function sceneOfFault(fault: FaultRecord | undefined, { incidents }: RunR
   return { fault, incident: fault && worstFirst(incidents).find((each) => each.fault === injectionName(fault)) };
 }
 
+/** Returns when an alert about the scene may begin to fire: from its first sign until the next fault or incident. */
+export function alertSpanOf({ fault, incident }: Scene, { faults, incidents = [] }: RunRecord): Span {
+  const starts = [fault?.injectedAt ?? [], incident ? incident.from - EXIT_DELAY_MS : []].flat();
+  if (starts.length === 0) return { from: 0, to: Number.POSITIVE_INFINITY };
+  const end = Math.max(...starts, fault?.healedAt ?? 0, incident?.to ?? 0);
+  const later = [...faults.flatMap(({ injectedAt }) => injectedAt ?? []), ...incidents.map(({ from }) => from)];
+  return { from: Math.min(...starts), to: Math.min(...later.filter((at) => at > end)) };
+}
+
 export function exitOf({ kind, subject }: Reason, { exits = [] }: RunRecord): ExitRecord | undefined {
   return kind === 'exit' ? exits.find(({ name }) => name === subject) : undefined;
 }

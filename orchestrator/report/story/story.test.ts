@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals';
+import { marked } from 'marked';
 import { readRow } from '../../dependencies/rows.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { START, syntheticRecord } from '../testdata/synthetic.ts';
@@ -112,6 +113,32 @@ test('an alert of the system that fired without a criterion would still page', (
     label: 'Paging',
     text: 'KvNoLeader fired at +0:26. So did DiskSlow and RecoveryTooSlow.',
   });
+});
+
+test('what fired for the incident is named, also just before it and without extrapolation, but not what a later fault raised', () => {
+  const { verdict, faults, incidents } = lostRow();
+  const fires = (alert: string, second: number) => ({
+    ...verdict!.criteria[0],
+    alert,
+    firing: [{ from: at(second), to: at(60) }],
+  });
+  const record = lostRow({
+    faults: [...faults, { name: 'later', kind: 'kill', target: 'api', node: 0, injectedAt: at(50) }],
+    incidents: [{ ...incidents![0], from: at(28), to: at(40) }],
+    verdict: {
+      ...verdict,
+      criteria: [fires('Early', 26), fires('Late', 52)],
+      findings: verdict!.findings.slice(1),
+      ifFaultsLasted: undefined,
+    },
+  });
+  expect(answerOf(record)).toContain('  Paging   Early fired at +0:26.');
+});
+
+test('a log in an error stays text in Markdown, also after a list', () => {
+  const message = 'node 0 did not start\n```\n@octocat <img src="x.png"> [click](x)';
+  const html = marked.parse(markdownOf({ record: lostRow({ verdict: undefined, error: { message } }) })) as string;
+  expect(html).toMatch(/<pre><code>could not run: [^<]*@octocat &lt;img[^<]*<\/code><\/pre>/);
 });
 
 test('a report links to the page of its command', () => {

@@ -75,9 +75,8 @@ function rowsOf(problem: Problem, headline: string, causes: readonly string[], i
   const { result, criterion } = reasons[0]!;
   const hasFailed = result === 'fail';
   const hasScene = (incident ?? fault) !== undefined;
-  const unready = fault?.notBack?.result === 'fail' && !incident?.isOpen ? [fault.notBack.text] : [];
   const isUnexplained = causes.length === 0 && incident?.isOpen && record.clues !== undefined;
-  const sentences = isUnexplained ? ["Not found in the members' logs and metrics."] : [...causes, ...unready];
+  const sentences = isUnexplained ? ["Not found in the members' logs and metrics."] : causes;
   const alert = reasons.length === 1 && !incident?.isOpen ? criterion : undefined;
   return present([
     (hasFailed || Boolean(input.figures?.failed)) && clientsRow(problem, headline, input),

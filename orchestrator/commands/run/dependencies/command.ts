@@ -4,13 +4,12 @@ import { type DependencyRow, dependenciesResult, rowLine, sweepDependencies } fr
 import { GamedayError } from '../../../model/error.ts';
 import { EXIT, type ExitCode } from '../../../model/exit_code.ts';
 import { shellWord } from '../../../model/shell_word.ts';
-import { present, type Step } from '../../../print/document.ts';
+import type { Step } from '../../../print/document.ts';
 import { printBlock } from '../../../print/terminal.ts';
-import { writeOverview } from '../../../report/index.ts';
 import { type Context, commandFor, note, pathWord, printJson, programName } from '../../cli/context.ts';
 import { exitCodeOfRun, worstExitCode } from '../../cli/exit_code.ts';
 import { remoteWriteOf } from '../../cli/remote_write.ts';
-import { printResult, reportStep, screenOf } from '../../cli/result.ts';
+import { overviewSteps, printResult, screenOf } from '../../cli/result.ts';
 import { findScenarios, resultOf, summary, warnOfLeftovers } from '../command.ts';
 import { createEngine, type RunFlags } from '../engine.ts';
 
@@ -37,11 +36,7 @@ export async function dependenciesCommand(
   const ofUnrun = runs.length < rows.length && !isLenient ? [EXIT.inconclusive] : [];
   const exitCode = worstExitCode([...codes, ...ofUnrun], context.signals.signal);
   const result = dependenciesResult(rows, await Promise.all(runs.map((run) => resultOf(context, run))));
-  const page = await writeOverview(context.directories.ofCommand(), result);
-  const steps = present([
-    page !== undefined && reportStep(context, page),
-    ...stepsOf(context, rows, runs[0]?.record.arguments),
-  ]);
+  const steps = [...(await overviewSteps(context, result)), ...stepsOf(context, rows, runs[0]?.record.arguments)];
   printResult(context, { ...result, steps }, flags);
   const counted = runs.map((run, index) => summary(run, codes[index]!));
   // A row may have been run several times, and its findings may name an earlier run.
