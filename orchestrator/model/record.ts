@@ -9,6 +9,7 @@ import type { BridgeRecord } from './bridge.ts';
 import type { CheckerName, CheckersRecord } from './checkers.ts';
 import type { ClientsRecord, NotBack, RecoveryWait } from './clients.ts';
 import type { Clue } from './clues.ts';
+import type { Commit } from './commit.ts';
 import type { DashboardRemarks } from './dashboards.ts';
 import type { ErrorRecord, InterruptionSignal } from './error.ts';
 import type { Change } from './evidence.ts';
@@ -197,6 +198,8 @@ export interface RunRecord {
   readonly limits?: readonly string[];
   /** Gameday's changes to the system's rules and series; absent if there are none. */
   readonly changes?: readonly Change[];
+  /** Where the repository of the system's home was when the run started. Absent without Git, and in older records. */
+  readonly commit?: Commit | undefined;
   readonly seed: number;
   readonly gamedayVersion: string;
   /** The versions of the tools that took part, by name. */

@@ -4,6 +4,7 @@
 import { cpSync, existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { until } from '../../basics/until.ts';
 import type { PromApi } from '../../orchestrator/programs/prometheus/api.ts';
 import type { Prometheus } from '../../orchestrator/programs/prometheus/server.ts';
 import { withStoredSeries } from '../../orchestrator/programs/prometheus/stored.ts';
@@ -147,6 +148,15 @@ describe('afterwards', () => {
   testOnCopy('open serves the report until Ctrl-C', async (playground) => {
     const opened = playground.start('open');
     await opened.says('Press Ctrl-C to stop.');
+    // The copy has no small record yet, so the history makes it.
+    const history = async () => (await fetch(/History +(\S+)/.exec(opened.said)![1]!)).text();
+    await until(async () => (await history()).includes(`href="runs/${playground.record().id}/report.html"`));
+    // A comparison takes no lock that `open` holds.
+    const other = join(playground.directory, 'compared');
+    cpSync(playground.runDirectory, other, { recursive: true, filter: (path) => !/\/(lock|\.judge-\w+)$/.test(path) });
+    const compared = await playground.run('report', playground.record().id, '--against', other);
+    expect(compared).toMatchObject({ code: 0, stdout: expect.stringMatching(/^node 0 +[\d.]+ cores → .* MiB$/m) });
+    rmSync(other, { recursive: true });
     opened.signal('SIGINT');
     const { code, stdout: text } = await opened.ended;
     expect(code).toBe(0);

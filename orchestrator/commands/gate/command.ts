@@ -6,6 +6,7 @@ import { countedFindings, type GateOptions, type GateRecord, runGate } from '../
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { resultOf } from '../../model/findings.ts';
 import { RUN_FILES } from '../../model/record.ts';
+import { keepGateEntry } from '../../report/index.ts';
 import { hostOf } from '../cli/backend_choice.ts';
 import { type Context, note, printJson } from '../cli/context.ts';
 import { errorDocument } from '../cli/error_document.ts';
@@ -31,6 +32,7 @@ export async function gateCommand(command: Context, flags: GateFlags): Promise<E
     signal,
     say: (topic, text) => note(context, `${context.terminal.errColors.dim(topic.padEnd(10))} ${text}`),
   });
+  keepGateEntry(directory.path, context.systems.manifestFile);
   const exitCode = worstExitCode(exitCodes(record, flags), signal);
   const ending = signal.aborted ? errorDocument(signal.reason, exitCode) : { exitCode };
   // Against a stored run, the head makes runs. One that did not pass stays, and the gate's reason names it.
