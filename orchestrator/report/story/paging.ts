@@ -6,8 +6,8 @@ import { formatOffset } from '../../model/format.ts';
 import { isOwnRule } from '../../model/other_alerts.ts';
 import type { FaultRecord, RunRecord } from '../../model/record.ts';
 import type { AlertIfFaultLasted } from '../../model/verdict.ts';
-import { asSentence, loadStart, withCapital } from '../input.ts';
-import type { Scene } from './problems.ts';
+import { asSentence, firedWithoutCriterion, loadStart, type ReportInput, withCapital } from '../input.ts';
+import { alertSpanOf, type Scene } from './problems.ts';
 
 const NAMED_MAX = 3;
 
@@ -58,17 +58,22 @@ export interface Paging {
 }
 
 /** A fault that may last is judged at the team's own intervals, so that comes before what fired in the run. */
-export function pagingOf({ fault, incident }: Scene, record: RunRecord): Paging {
-  const since = incident?.from ?? fault?.injectedAt ?? loadStart(record);
+export function pagingOf(scene: Scene, input: ReportInput): Paging {
+  const { record, panels } = input;
+  const { fault } = scene;
+  const { from: since, to: until } = alertSpanOf(scene, record);
   const own = record.verdict?.criteria.filter(isOwnRule) ?? [];
-  const lasting = fault && (alertsIfLasting(record, fault) ?? (record.clients && []));
+  const lasting = fault && alertsIfLasting(record, fault);
   const supposed = [
     ...(lasting ?? []).flatMap(({ alert, afterMs }) => (afterMs === undefined ? [] : { alert, afterMs })),
     ...own.flatMap(({ alert, ifLasted }) => (ifLasted ? { alert, afterMs: ifLasted.firesAfterMs } : [])),
   ];
-  const fired = own
-    .filter(({ ifLasted, provenBy }) => ifLasted === undefined && provenBy === undefined)
-    .flatMap(({ alert, firing }) => firing.filter(({ from }) => from >= since).map(({ from }) => ({ alert, from })))
+  const judged = own
+    .filter(({ ifLasted }) => ifLasted === undefined)
+    .flatMap(({ alert, firing }) => firing.map(({ from }) => ({ alert, from })));
+  const unjudged = new Set(firedWithoutCriterion(input));
+  const fired = [...judged, ...(panels?.firing ?? []).filter(({ alert, isShared }) => unjudged.has(alert) && !isShared)]
+    .filter(({ from }) => from >= since && from < until)
     .sort((a, b) => a.from - b.from);
   const also = (all: readonly { readonly alert: string }[], words: string) => {
     const [, ...others] = new Set(all.map(({ alert }) => alert));
@@ -80,11 +85,15 @@ export function pagingOf({ fault, incident }: Scene, record: RunRecord): Paging 
     return { text, isSilent: false };
   }
   const silence = lasting && silenceClause(lasting, record.clients?.hasHung);
-  if (fired[0] !== undefined && record.clients === undefined) {
+  if (fired[0] !== undefined && (record.clients === undefined || lasting === undefined)) {
     const when = formatOffset(fired[0].from - loadStart(record));
     return { text: `${fired[0].alert} fired at ${when}.${also(fired, 'So did')}`, isSilent: false };
   }
   if (silence) return { text: asSentence(withCapital(silence)), isSilent: true };
-  const text = own.length === 0 ? 'No alert of the system was judged.' : 'No alert of the system fired in this run.';
-  return { text, isSilent: true };
+  if (own.length === 0) return { text: 'No alert of the system was judged.', isSilent: true };
+  const hasFiredBefore = judged.length > 0 || panels?.firing.some(({ isShared }) => !isShared);
+  return {
+    text: `No alert of the system ${hasFiredBefore ? 'began to fire for this' : 'fired in this run'}.`,
+    isSilent: true,
+  };
 }

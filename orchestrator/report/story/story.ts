@@ -64,8 +64,8 @@ function row(label: string, text: string | undefined): Optional<Row> {
   return text !== undefined && text !== '' && { label, text };
 }
 
-function pagingRow(scene: Scene, record: RunRecord): Row {
-  const { text, isSilent } = pagingOf(scene, record);
+function pagingRow(scene: Scene, input: ReportInput): Row {
+  const { text, isSilent } = pagingOf(scene, input);
   return { label: 'Paging', text, mark: isSilent ? 'warning' : undefined };
 }
 
@@ -75,14 +75,13 @@ function rowsOf(problem: Problem, headline: string, causes: readonly string[], i
   const { result, criterion } = reasons[0]!;
   const hasFailed = result === 'fail';
   const hasScene = (incident ?? fault) !== undefined;
-  const unready = fault?.notBack?.result === 'fail' && !incident?.isOpen ? [fault.notBack.text] : [];
   const isUnexplained = causes.length === 0 && incident?.isOpen && record.clues !== undefined;
-  const sentences = isUnexplained ? ["Not found in the members' logs and metrics."] : [...causes, ...unready];
+  const sentences = isUnexplained ? ["Not found in the members' logs and metrics."] : causes;
   const alert = reasons.length === 1 && !incident?.isOpen ? criterion : undefined;
   return present([
     (hasFailed || Boolean(input.figures?.failed)) && clientsRow(problem, headline, input),
     ...(hasFailed ? sentences : []).map((text, place) => row(place === 0 ? 'Cause' : '', text)),
-    (hasScene || criterion?.ifLasted !== undefined) && pagingRow(problem, record),
+    (hasScene || (hasFailed && record.verdict!.criteria.some(isOwnRule))) && pagingRow(problem, input),
     alert && !headline.includes(alert.reason) && row('Alert', alertText(alert)),
     hasScene && alert === undefined && row('Seen by', witnessesText(reasons)),
   ]);
@@ -132,7 +131,7 @@ function passed(input: ReportInput): Answer {
   const scene = clients ? sceneOfFault(faults[0], record) : sceneOfIncident(worstFirst(record.incidents)[0], record);
   const { fault, incident } = scene;
   const isNoticed = clients?.isNoticed ?? incident !== undefined;
-  const paging = isNoticed && pagingRow(scene, record);
+  const paging = isNoticed && pagingRow(scene, input);
   if (clients === undefined) {
     const headline = metText(record);
     const story = [incident && clientsRow(scene, headline, input), paging && { ...paging, mark: undefined }];
