@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { folderForEachTest } from '../../basics/testing/folders.ts';
@@ -23,6 +23,19 @@ test('a tree is dirty if a tracked file has changed, also above the folder', () 
   expect(commitOf(home)).toEqual({ hash, isDirty: false });
   writeFileSync(join(folder, 'server.js'), '22');
   expect(commitOf(home)).toEqual({ hash, isDirty: true });
+});
+
+test('no filter of the repository is run', () => {
+  git('init', '-q');
+  writeFileSync(join(folder, '.gitattributes'), 'server.js filter=mark\n');
+  writeFileSync(join(folder, 'server.js'), '1');
+  git('add', '.');
+  git('commit', '-qm', 'Serve');
+  git('config', 'filter.mark.clean', 'touch ran; cat');
+  git('config', 'filter.mark.required', 'true');
+  utimesSync(join(folder, 'server.js'), 1, 1);
+  expect(commitOf(folder)).toMatchObject({ isDirty: false });
+  expect(existsSync(join(folder, 'ran'))).toBe(false);
 });
 
 test('there is no commit outside a repository, or in an empty one', () => {

@@ -12,14 +12,16 @@ export function commitOf(folder: string): Commit | undefined {
   // A Git hook sets variables that name its own repository.
   const own = Object.entries(process.env).filter(([name]) => !/^GIT_(DIR|WORK_TREE|COMMON_DIR|INDEX_FILE)$/.test(name));
   const options = { cwd: folder, env: Object.fromEntries(own), encoding: 'utf8', timeout: TIMEOUT_MS } as const;
+  // Git must neither write its index, which under sudo would then be root's, nor start a program of the repository.
   const git = (...words: string[]) => {
-    // Git must neither write its index, which under sudo would then be root's, nor start a program of the repository.
     const { status, stdout } = spawnSync('git', ['--no-optional-locks', '-c', 'core.fsmonitor=', ...words], options);
     return status === 0 ? stdout.trim() : undefined;
   };
   const hash = git('rev-parse', '--verify', 'HEAD');
   if (hash === undefined) return undefined;
-  const changes = git('status', '--porcelain', '--untracked-files=no');
+  const filters = git('config', '--name-only', '--get-regexp', '^filter\\.')?.split('\n') ?? [];
+  const withoutFilters = filters.flatMap((name) => ['-c', `${name}=`]);
+  const changes = git(...withoutFilters, 'status', '--porcelain', '--untracked-files=no', '--ignore-submodules=dirty');
   return changes === undefined ? { hash } : { hash, isDirty: changes !== '' };
 }
 

@@ -7,6 +7,7 @@ import { formatObjective } from './expectations.ts';
 import { commitText, type HistoryEntry } from './history/entry.ts';
 import {
   CPU,
+  type Direction,
   ERRORS,
   figureText,
   MEMORY,
@@ -16,7 +17,6 @@ import {
   type Quantity,
   RECOVERY,
   THROUGHPUT,
-  type Trend,
   trendOf,
   valueIn,
   wasBusy,
@@ -79,7 +79,7 @@ export interface Comparison {
   readonly routes: readonly ComparedPart[];
   readonly members: readonly ComparedPart[];
   readonly recoveries: readonly ComparedFigure[];
-  /** The numbers at the top of the dashboards. There are none unless both runs have their series. */
+  /** The numbers at the top of the dashboards. There are none if a run is pruned. */
   readonly tiles: readonly ComparedFigure[];
 }
 
@@ -107,10 +107,10 @@ export function compareRuns(a: ComparedRun, b: ComparedRun): Comparison {
     routes: compareParts(one.routes, other.routes, [...latencies.slice(0, 2), ERRORS, THROUGHPUT]),
     members: compareParts(one.members, other.members, [CPU, MEMORY]),
     recoveries: paired(one.recoveries, other.recoveries, ([name]) => name).map(([name, first, second]) => ({
-      ...compareFigure(RECOVERY, first?.[1] ?? undefined, second?.[1] ?? undefined),
+      ...compareRecovery(first?.[1] ?? undefined, second?.[1] ?? undefined),
       name,
     })),
-    tiles: a.input?.panels && b.input?.panels ? tileFigures(a.input, b.input, main) : [],
+    tiles: a.input && b.input ? tileFigures(a.input, b.input, main) : [],
   };
 }
 
@@ -132,6 +132,14 @@ function compareFigure<Of>(quantity: Quantity<Of>, a: Of | undefined, b: Of | un
     trend: trendOf(quantity, a, b),
     ratio: one && other ? one / other : undefined,
   };
+}
+
+function compareRecovery(a: number | 'never' | undefined, b: number | 'never' | undefined): ComparedFigure {
+  const [one, other] = [a, b].map((each) => (each === 'never' ? undefined : each));
+  const figure = compareFigure(RECOVERY, one, other);
+  if (a !== 'never' && b !== 'never') return figure;
+  const trend = other !== undefined ? 'worse' : one !== undefined ? 'better' : null;
+  return { ...figure, a: a === 'never' ? a : figure.a, b: b === 'never' ? b : figure.b, trend };
 }
 
 function compareParts<Part extends { readonly name: string }>(
@@ -174,7 +182,7 @@ const MAIN_BY_UNIT: Readonly<Record<string, readonly Quantity<never>[]>> = {
 function tileFigures(a: ReportInput, b: ReportInput, main: readonly ComparedFigure[]): ComparedFigure[] {
   // Objectives belong to the setup.
   const tilesOf = ({ panels }: ReportInput) =>
-    panels!.dashboards
+    (panels?.dashboards ?? [])
       .flatMap(({ rows }) => rows[0]?.panels ?? [])
       .filter((tile) => tile.kind === 'stat' && hasData(tile) && !tile.title.endsWith('objective'));
   return paired(tilesOf(a), tilesOf(b), ({ title }) => title).flatMap(([name, one, other]) => {
@@ -214,7 +222,7 @@ function differenceText(a: number | null | undefined, b: number | null | undefin
 }
 
 /** A figure with thresholds is judged by them. Otherwise shorter times are better, and so are higher rates and shares. */
-function trendOfTile(a: TileValue, b: TileValue, unit: string): Trend {
+function trendOfTile(a: TileValue, b: TileValue, unit: string): Direction {
   if (a.value == null || b.value == null || a.value === b.value) return null;
   if (a.state !== b.state) return a.state === 'bad' ? 'worse' : b.state === 'bad' ? 'better' : null;
   if (a.state !== 'plain' || MAIN_BY_UNIT[unit] === undefined) return null;

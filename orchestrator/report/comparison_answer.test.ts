@@ -73,6 +73,24 @@ test('the range of a percentile covers how it wanders, but not a single bad peri
   expect(highOf(0.01, 0.01, 0.01, 0.01, 0.01, 0.01, 0.05, 0.05)).toBeGreaterThan(0.045);
 });
 
+test('a service that never came back is neither faster nor sooner back', () => {
+  const recoveries = (service: number | 'never', nodes: number) =>
+    [
+      ['dies: service back after', service],
+      ['dies: nodes ready after the heal', nodes],
+    ] as const;
+  const broken: Changes = {
+    outcome: 'fail',
+    served: served(0.001, { failed: 580 }),
+    recoveries: recoveries('never', 0.2),
+  };
+  expect(answer(broken, { recoveries: recoveries(5, 4) }).story!.map(({ text }) => text)).toEqual([
+    'A does not recover: "dies: service back after" went from 5 s to never.',
+    'All is well.',
+    'the same',
+  ]);
+});
+
 test('a busy machine is told', () => {
   expect(answer({ othersShare: 0.7 }, { othersShare: 0.1 }).story!.at(-1)!.text).toContain('CPU: 70 % during A.');
 });

@@ -92,7 +92,12 @@ function changesOf({ a, b, main, routes, members, recoveries }: Comparison): str
       .map((name) => most(name, only) ?? most(name, routes) ?? most(name, [whole]))
       .find(Boolean);
     const throughput = most('Throughput', [whole]) ?? most('Throughput', routes);
-    const recovery = recoveries.find((each) => each.trend === trend);
+    // A request that fails is quick, and so is the start of a node that then serves nothing.
+    const isFasterByFailing = main.some(
+      (each) => each.name === 'Errors' && each.trend !== null && each.trend !== trend,
+    );
+    const isLost = recoveries.some((each) => (isWorse ? each.b : each.a) === 'never');
+    const recovery = isLost ? undefined : recoveries.find((each) => each.trend === trend);
     const uses = (name: string, noun: string) => {
       const found = most(name, members) ?? most(name, [whole]);
       return (
@@ -103,13 +108,19 @@ function changesOf({ a, b, main, routes, members, recoveries }: Comparison): str
     return present([
       errors && `A has ${isWorse ? 'more' : 'fewer'} errors${on(errors.part)}: their share ${went(errors)}.`,
       latency &&
+        !isFasterByFailing &&
         `A is ${speedText(latency)}${on(latency.part)}: the ${latency.name === 'p50' ? 'median' : latency.name}${of(latency.part)} ${went(latency)}.`,
       throughput && `A serves ${isWorse ? 'less' : 'more'}${on(throughput.part)}: the throughput ${went(throughput)}.`,
-      recovery && `A recovers ${isWorse ? 'later' : 'sooner'}: "${recovery.name}" ${went(recovery)}.`,
+      recovery && `A ${recoveryText(recovery)}: "${recovery.name}" ${went(recovery)}.`,
       uses('Memory', 'memory'),
       uses('CPU', 'CPU'),
     ]);
   });
+}
+
+function recoveryText({ a, b, trend }: ComparedFigure): string {
+  if (a === 'never') return 'does not recover';
+  return b === 'never' ? 'recovers' : `recovers ${trend === 'worse' ? 'later' : 'sooner'}`;
 }
 
 /** Returns a text such as `22 times slower`, `30 % slower` or `1.3 times faster`. */

@@ -161,7 +161,7 @@ test('what nodes logged is code, whatever is in it', () => {
 test('has the command that repeats the run', () => {
   const record = { ...syntheticRecord('fail'), repeat: 'gameday run smoke --seed 42' };
   const text = markdownOf({ record, panels: null, load: null, runbooks: new Map() });
-  expect(text).toContain('\n    gameday run smoke --seed 42\n');
+  expect(text).toContain('\ngameday run smoke --seed 42\n```');
 });
 
 test('repetitions that the run did not reach share a line, but one with an error has its own', () => {

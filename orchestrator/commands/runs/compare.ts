@@ -1,8 +1,6 @@
-/** `report --against`: compares two runs. It locks neither, so that their reports may be open meanwhile. */
-import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { recallRun } from '../../bundle/index.ts';
-import { lockDirectory, type RunDirectory } from '../../context/directory.ts';
+import type { RunDirectory } from '../../context/directory.ts';
 import { COMPARISON_FILE, makeFolder } from '../../files/data_directory.ts';
 import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
@@ -13,7 +11,7 @@ import { readConfinedRecord, ServerFolder } from '../../run/index.ts';
 import { type Context, note, printJson, programName } from '../cli/context.ts';
 import { obtainTools } from '../cli/obtain_tools.ts';
 import { printResult, reportStep } from '../cli/result.ts';
-import { findPruned, noteChoice } from './stored_run.ts';
+import { findPruned, noteChoice, refuseRunning } from './stored_run.ts';
 
 /** A run's folder, or what is left of a pruned run. */
 type Found = RunDirectory | (ComparedRun & { readonly id: string; readonly path?: undefined });
@@ -72,8 +70,7 @@ async function read(context: Context, found: Found, registry: ProcessRegistry): 
   if (found.path === undefined) return found;
   const run = { root: context.root, record: await readConfinedRecord(found), directory: found };
   recallRun(run);
-  // This refuses a run that is under way.
-  if (!existsSync(join(found.path, RUN_FILES.reportHtml))) lockDirectory(found.path)();
+  refuseRunning(found.path);
   // An archive keeps no empty folders.
   makeFolder(join(found.path, RUN_FILES.logs));
   const tools = await obtainTools(context, ['prometheus']);

@@ -45,13 +45,13 @@ export async function listRunsCommand(
     ({ id, kind, system }) => kind === 'run' && !ids.has(id) && isChosen(context, flags, system),
   );
   if (flags.json) printJson(context, { runs });
-  else if (pruned.length > 0) {
-    if (runs.length > 0) print(context, table(context, runs));
+  else if (runs.length > 0) print(context, table(context, runs));
+  else if (pruned.length === 0) {
+    const start = `There are no runs yet: \`${programName(context)} start\` makes one.`;
+    note(context, flags.system === undefined ? start : `There are no runs of ${flags.system} yet.`);
+  }
+  if (!flags.json && pruned.length > 0)
     note(context, `\`${programName(context)} open\` also shows ${counted(pruned.length, 'pruned run')}.`);
-  } else if (runs.length === 0 && flags.system !== undefined)
-    note(context, `There are no runs of ${flags.system} yet.`);
-  else if (runs.length === 0) note(context, `There are no runs yet: \`${programName(context)} start\` makes one.`);
-  else print(context, table(context, runs));
   return EXIT.pass;
 }
 

@@ -1,14 +1,10 @@
-/** `open`: serves the history and the reports at once, and then the series of one run. */
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
 import { messageOf } from '../../../basics/message_of.ts';
-import { lockDirectory, type RunDirectory } from '../../context/directory.ts';
+import type { RunDirectory } from '../../context/directory.ts';
 import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
-import { RUN_FILES } from '../../model/record.ts';
 import { ProjectHistory, readConfinedRecord, servePages, showRun, Viewer } from '../../run/index.ts';
 import { type Context, note } from '../cli/context.ts';
-import { findPruned, noteChoice, viewerHost, withDirectory } from './stored_run.ts';
+import { findPruned, noteChoice, refuseRunning, viewerHost, withDirectory } from './stored_run.ts';
 
 export async function openCommand(
   context: Context,
@@ -34,8 +30,7 @@ async function chooseRun(context: Context, word: string | undefined): Promise<Ru
   try {
     directory = directories.find(word, workingDirectory);
     await readConfinedRecord(directory);
-    // This refuses a run that is under way.
-    if (!existsSync(join(directory.path, RUN_FILES.reportHtml))) lockDirectory(directory.path)();
+    refuseRunning(directory.path);
     noteChoice(context, directory);
     return directory;
   } catch (error) {

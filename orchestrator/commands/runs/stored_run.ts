@@ -1,5 +1,6 @@
 /** Opens a run that is over, for `recheck`, `report` and `open`. */
 
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { recallRun } from '../../bundle/index.ts';
 import { lockDirectory, type RunDirectory } from '../../context/directory.ts';
@@ -102,4 +103,11 @@ export function viewerHost(context: Context): ViewerHost {
     note: (text) => note(context, text),
     obtainGrafana: async () => (await obtainOptionalTools(context, ['grafana'])).get('grafana'),
   };
+}
+
+/** Throws if the run has no report yet, and its command still holds its lock. */
+export function refuseRunning(path: string): void {
+  if (existsSync(join(path, RUN_FILES.reportHtml))) return;
+  const unlock = lockDirectory(path);
+  unlock();
 }

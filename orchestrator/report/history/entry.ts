@@ -50,8 +50,8 @@ export interface HistoryEntry {
   readonly memoryBytes?: number | undefined;
   /** The mean share of the machine's CPUs that other programs took during the load. */
   readonly othersShare?: number | undefined;
-  /** The seconds are null if the recovery did not end, or was not measured. */
-  readonly recoveries: readonly (readonly [name: string, seconds: number | null])[];
+  /** The seconds are null if the recovery was not measured. */
+  readonly recoveries: readonly (readonly [name: string, seconds: number | 'never' | null])[];
 }
 
 type Check = (value: unknown) => boolean;
@@ -100,7 +100,7 @@ export const isEntry = fields({
   members: listOf(fields({ name: text, cores: maybe(number), memoryBytes: maybe(number) })),
   memoryBytes: maybe(number),
   othersShare: maybe(number),
-  recoveries: listOf(tuple(text, (value) => value === null || number(value))),
+  recoveries: listOf(tuple(text, (value) => value === null || value === 'never' || number(value))),
 } satisfies Record<keyof HistoryEntry, Check>) as (value: unknown) => value is HistoryEntry;
 
 /** Returns a text such as `1a2b3c4d`, or `1a2b3c4d-dirty` as Git has it for uncommitted changes. */

@@ -131,10 +131,10 @@ export const MEMORY: Quantity<Pick<MemberUsage, 'memoryBytes'>> = {
 /** A recovery is one sample, and depends on timeouts that are drawn at random. */
 export const RECOVERY: Quantity<number> = { name: 'Recovery', unit: 's', factor: 2, least: 2, of: exactly };
 
-export type Trend = 'better' | 'worse' | null;
+export type Direction = 'better' | 'worse' | null;
 
 /** Whether `a` is better or worse than `b`. Null within the noise. */
-export function trendOf<Of>(quantity: Quantity<Of>, a: Of | undefined, b: Of | undefined): Trend {
+export function trendOf<Of>(quantity: Quantity<Of>, a: Of | undefined, b: Of | undefined): Direction {
   const [one, other] = [a, b].map((each) => (each === undefined ? undefined : quantity.of(each)));
   if (one === undefined || other === undefined || (one[1] <= other[2] && other[1] <= one[2])) return null;
   const level = ([amount]: Measure) => ({ amount, units: 1 });

@@ -5,6 +5,7 @@ import {
   type Block,
   badge,
   type Cell,
+  OUTCOMES,
   type Piece,
   present,
   type ResultDocument,
@@ -115,7 +116,8 @@ function table(shown: readonly HistoryEntry[], { entries, reports }: History, pi
     if (picked)
       return entry.id > picked.id ? comparing('with this', entry, picked) : comparing('with this', picked, entry);
     const before = entries.find(
-      (other) => other.id < entry.id && other.scenario === entry.scenario && other.system === entry.system,
+      ({ id, kind, scenario, system }) =>
+        kind === 'run' && id < entry.id && scenario === entry.scenario && system === entry.system,
     );
     const other = link('other…', HISTORY_PAGE, { compare: entry.id });
     return before === undefined ? other : [comparing('previous', entry, before), ' ', other];
@@ -213,7 +215,7 @@ function trendBlock(
       valueText(value, unit),
       `${minuteOf(run)} UTC`,
       run.commit && commitText(run),
-      countsText([run.outcome]).slice(2),
+      OUTCOMES[run.outcome].word.toLowerCase(),
     ]).join(' · ');
     return value === undefined
       ? []

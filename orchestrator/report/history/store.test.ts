@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { folderForEachTest } from '../../../basics/testing/folders.ts';
@@ -73,6 +73,7 @@ test.each([
   { routes: [null] },
   { served: { count: 1, perSecond: 1, p50: 3 } },
   { commit: {} },
+  { version: { toString: 1 } },
 ])('a record with %j is damaged', (damage) => {
   expect(readEntry(storeEntry(base, { id: idAt(0), ...(damage as object) }))).toBeUndefined();
 });
@@ -103,4 +104,18 @@ test.each([
   );
   keepGateEntry(gate);
   expect(stored(gate)).toMatchObject({ kind: 'gate', outcome, headline: 'slower', commit: { hash: 'abc' } });
+});
+
+test("a gate's files are not read through links", () => {
+  const gate = join(base, 'gates', idAt(0, 'gate'));
+  mkdirSync(gate, { recursive: true });
+  const sides = { base: { name: 'main' }, head: { name: 'HEAD' } };
+  const systems = [{ system: 'a', result: 'pass', reason: 'as fast' }];
+  writeFileSync(
+    join(base, 'outside.json'),
+    JSON.stringify({ version: 1, id: 'x', startedAt: 1, machine: 'm', sides, systems }),
+  );
+  symlinkSync(join(base, 'outside.json'), join(gate, 'gate.json'));
+  keepGateEntry(gate);
+  expect(stored(gate)).toBeUndefined();
 });

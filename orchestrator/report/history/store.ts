@@ -33,7 +33,7 @@ export function readEntry(file: string): HistoryEntry | 'newer' | undefined {
   const stored = stats?.isFile() && stats.size <= BYTES_MAX ? jsonOrUndefined<{ version: number }>(file) : undefined;
   // The name of the file is that of the folder, by which links and commands find the run.
   if (isEntry(stored)) return { ...stored, id: basename(file, '.json') };
-  return (stored?.version ?? 0) > 1 ? 'newer' : undefined;
+  return typeof stored?.version === 'number' && stored.version > 1 ? 'newer' : undefined;
 }
 
 /** A record that is made again without the run's series knows no members, so it keeps those of the earlier one. */

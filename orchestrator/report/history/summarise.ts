@@ -1,11 +1,20 @@
 /** Makes the small record of a run from the input of its report, and that of a gate from its `gate.json`. */
+import { lstatSync } from 'node:fs';
 import { join } from 'node:path';
 import { jsonOrUndefined } from '../../../basics/or_undefined.ts';
 import { type RequestSource, readRequests } from '../../inputs/requests/file.ts';
 import type { PushQueries } from '../../inputs/requests/pushed.ts';
 import { formatOffset } from '../../model/format.ts';
 import { describeNodes } from '../../model/hosting.ts';
-import { describeFaultRecord, injectionName, loadedMs, plannedInjections, type RunRecord } from '../../model/record.ts';
+import {
+  describeFaultRecord,
+  type FaultRecord,
+  injectionName,
+  loadedMs,
+  plannedInjections,
+  RUN_FILES,
+  type RunRecord,
+} from '../../model/record.ts';
 import { recoveryOf } from '../../model/recovery.ts';
 import { type Counted, isRequest } from '../../model/requests/batch.ts';
 import { Totals } from '../../model/requests/totals.ts';
@@ -207,11 +216,12 @@ function settingsOf(record: RunRecord): HistoryEntry['settings'] {
 
 function recoveriesOf({ faults }: RunRecord): HistoryEntry['recoveries'] {
   const seconds = (ms: number | undefined) => (Number.isFinite(ms) ? ms! / 1000 : null);
+  const unserved = ({ notBack }: FaultRecord) => (notBack?.result === 'fail' ? 'never' : null);
   return faults.flatMap((fault) => {
     const { outageMs, nodesMs } = recoveryOf(fault, faults);
-    const isUnserved = fault.impact?.outages.at(-1)?.isOpen;
+    const isUnserved = fault.notBack?.result === 'fail' || fault.impact?.outages.at(-1)?.isOpen;
     return [
-      [`${injectionName(fault)}: service back after`, isUnserved ? null : seconds(outageMs)],
+      [`${injectionName(fault)}: service back after`, isUnserved ? unserved(fault) : seconds(outageMs)],
       [`${injectionName(fault)}: nodes ready after the ${fault.isPermanent ? 'injection' : 'heal'}`, seconds(nodesMs)],
     ] as const;
   });
@@ -232,7 +242,9 @@ interface StoredGate extends Pick<HistoryEntry, 'version' | 'id' | 'startedAt'> 
 
 /** Returns undefined for a gate that has not ended, or that has another version. */
 export function entryOfGate(folder: string, manifestFile?: string): HistoryEntry | undefined {
-  const gate = jsonOrUndefined<StoredGate>(join(folder, 'gate.json'));
+  // In a download, a link may lead anywhere.
+  const isFile = (name: string) => lstatSync(join(folder, name), { throwIfNoEntry: false })?.isFile();
+  const gate = isFile('gate.json') ? jsonOrUndefined<StoredGate>(join(folder, 'gate.json')) : undefined;
   if (gate?.version !== 1) return undefined;
   const { id, startedAt, machine, sides, expected, systems } = gate;
   const marks = systems.map(({ result, answersWrongly }): Mark => {
@@ -240,7 +252,8 @@ export function entryOfGate(folder: string, manifestFile?: string): HistoryEntry
     return result === 'skipped' ? 'pass' : result === 'error' ? 'none' : result;
   });
   const worst = gravest(marks);
-  const { outcome = worst, headline = systems[marks.indexOf(worst)]?.reason ?? '' } = readResult(folder) ?? {};
+  const result = isFile(RUN_FILES.result) ? readResult(folder) : undefined;
+  const { outcome = worst, headline = systems[marks.indexOf(worst)]?.reason ?? '' } = result ?? {};
   return {
     version: 1,
     kind: 'gate',

@@ -120,7 +120,7 @@ test('what fired for the incident is named, also just before it and without extr
   const fires = (alert: string, second: number) => ({
     ...verdict!.criteria[0],
     alert,
-    firing: [{ from: at(second), to: at(60) }],
+    firing: [{ from: at(second), to: at(60), labels: {}, peak: null }],
   });
   const record = lostRow({
     faults: [...faults, { name: 'later', kind: 'kill', target: 'api', node: 0, injectedAt: at(50) }],

@@ -45,7 +45,7 @@ export class ProjectHistory implements Site {
     const opened = this.#opened;
     const beside = opened === undefined ? [] : [opened.path, ...(opened.others ?? [])].map(dirname);
     // An artifact has all its folders side by side, and its gates are found among the runs.
-    const parents = [...this.#bases().map((base) => join(base, room)), ...(room === 'gates' ? [] : beside)];
+    const parents = [...this.#bases().map((base) => join(base, room)), ...(room === 'runs' ? beside : [])];
     const found = [...new Set(parents)].flatMap((parent) => orUndefined(() => datedFoldersIn(parent)) ?? []);
     // A link in a download may lead anywhere.
     const real = found.filter(({ path }) => orUndefined(() => lstatSync(path).isDirectory()));
