@@ -69,6 +69,7 @@ function percentile(some: readonly Line[], share: number): number {
 }
 
 const served = (some: readonly Line[]) => some.filter(({ outcome }) => outcome === 'ok');
+const loadedMs = () => Math.max(LOAD_MS, ...operations.map(({ start, ms }) => start + ms - record.load!.from));
 const FACTORS: Readonly<Record<string, number>> = { µs: 0.001, s: 1000, '×': 100 };
 
 /** Expects a text such as `1.25 s` or `99.5 %` to be the value, rounded to the digits shown. Times are in milliseconds. */
@@ -85,9 +86,10 @@ function expectShown(text: string | undefined, value: number): void {
 
 const rowOf = (text: string, name: string) =>
   new RegExp(`^\\| ${name} \\| (.*) \\|$`, 'm').exec(text)![1]!.split(' | ');
+/** Returns the main figures, and then the tiles of the dashboard. */
 const tilesOf = (text: string) => {
-  const line = text.split('\n').find((each) => each.includes(' · Availability **'))!;
-  return new Map([...line.matchAll(/(?:^| · )(.+?) \*\*(.+?)\*\*/g)].map(([, name, value]) => [name!, value!]));
+  const tiles = text.match(/^(Throughput|Alerts that fired) \*\*.*/gm)!.flatMap((line) => line.split(' · '));
+  return new Map(tiles.map((tile) => /^(.+?) \*\*(.+?)\*\*/.exec(tile)!).map(([, name, value]) => [name!, value!]));
 };
 
 describe('the history', () => {
@@ -132,8 +134,11 @@ describe('report.md', () => {
       .verdict!.criteria.filter(({ alertsSeries }) => alertsSeries.length > 0)
       .map(({ alert }) => alert);
     const expected = {
+      Throughput: (1000 * served(operations).length) / loadedMs(),
+      ...Object.fromEntries([50, 95, 99].map((rank) => [`p${rank}`, percentile(operations, rank / 100)])),
+      max: percentile(operations, 1),
+      Availability: Math.floor(10_000 * availability) / 100,
       'Alerts that fired': new Set(fired).size,
-      Availability: 100 * availability,
       'Error budget used': (100 * (1 - availability)) / 0.01,
       'Write p99, faults included': percentile(ofKind('write'), 0.99),
       'Read p99, faults included': percentile(ofKind('read'), 0.99),
@@ -167,8 +172,7 @@ describe('report.md', () => {
   });
 
   test('has a row for the whole load, and says where it is from', () => {
-    const lastEnd = Math.max(...operations.map(({ start, ms }) => start + ms));
-    const seconds = Math.max(LOAD_MS, lastEnd - record.load!.from) / 1000;
+    const seconds = loadedMs() / 1000;
     const counts = [RATE, served(operations).length / seconds, operations.length - served(operations).length];
     const expected = [...counts, ...[0.5, 0.95, 0.99].map((share) => percentile(operations, share))];
     for (const [column, value] of expected.entries()) expectShown(rowOf(markdown, 'whole load')[column], value);
@@ -206,7 +210,8 @@ test('report.html shows the same tiles and rows', () => {
   const text = read('report.html')
     .replaceAll(/(<[^>]*>)+/g, '|')
     .replaceAll('&nbsp;', ' ');
-  for (const [name, value] of tilesOf(markdown)) expect(text).toContain(`|${value}|${name}|`);
+  for (const [name, value] of tilesOf(markdown))
+    expect(text).toMatch(new RegExp(`\\|${RegExp.escape(value)}\\|(Latency )?${name}[ |]`));
   for (const name of ['before the faults', 'election', 'outage', 'after the faults', 'whole load'])
     expect(text).toContain(`|${[name, ...rowOf(markdown, name)].join('|')}|`);
 });

@@ -74,7 +74,7 @@ test(
     const saidAt = Date.now();
     await until(() => Date.now() > saidAt + 1000, { what: 'a second to pass' });
     run.signal('SIGINT');
-    expect(await run.ended).toMatchObject({ code: 130, stdout: expect.stringMatching(/no verdict.*TargetMissing/s) });
+    expect(await run.ended).toMatchObject({ code: 130, stdout: expect.stringMatching(/NO VERDICT.*TargetMissing/) });
     expect(playground.processes()).toEqual([]);
   },
   RUN_MS,

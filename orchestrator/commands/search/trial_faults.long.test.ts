@@ -24,7 +24,7 @@ test('a scenario that judges safety passes despite overlapping faults, and fails
   - { name: crash, after: nap, wait: 100ms, kill: same, heal_after: 100ms }`;
   const words = trialHome(playground, [faults], '8s');
   const mended = await playground.runScenario(...words);
-  expect(mended.stdout).toMatch(/PASS .*safety only/);
+  expect(mended.stdout).toMatch(/PASS .*safety only/s);
   expect(readFileSync(join(playground.runDirectory, 'report.md'), 'utf8')).toContain('Only safety was judged');
   expect((await playground.run('run', ...words, '--set', 'defect=lost-write')).code).toBe(1);
   const failed = playground.record().verdict!.criteria.filter(({ result }) => result === 'fail');
