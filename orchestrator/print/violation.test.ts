@@ -133,8 +133,7 @@ describe('in the reports', () => {
     const text = markdownOf({ record, ...rest });
     expect(text).toContain('| Linearizability | ❌ fail | 3 recorded calls on 1 entry, 12 not linearizable');
     expect(text).toContain('| Equal states | ⚠️ inconclusive | node 2 is away');
-    expect(text).toContain('      ✘ 1        2     read "a"                     20 ms  21 ms           ├──┤');
-    const outside = text.split('\n').filter((line) => !line.startsWith('    '));
-    expect(outside.join('\n')).not.toMatch(/<script>|@somebody|\[x\]\(/);
+    expect(text).toContain('\n  ✘ 1        2     read "a"                     20 ms  21 ms           ├──┤');
+    expect(text.replaceAll(/^(`{3,})\n.*?\n\1$/gms, '')).not.toMatch(/<script>|@somebody|\[x\]\(/);
   });
 });
