@@ -5,14 +5,16 @@ import { type Piece, piecesOf, type Text } from '../document.ts';
 /** An anchor or a relative path. The record of a downloaded run must not make a link to anything else. */
 export const OWN_LINK = /^[#.\w][^:\\]*$/;
 
-/** Renders a text in which backticks mean code, as they do in Markdown. */
+/** Renders a text in which backticks mean code, as they do in Markdown. What stands in quotes is a user's, and stays as it is. */
 export function renderSentence(text: Text): Markup {
   const withCode = (piece: Piece): Piece[] =>
     piece.look === undefined
       ? piece.text
-          .split(/(`[^`]+`)/)
+          .split(/(`[^`]+`|"[^"]*")/)
           .map((part, place) =>
-            place % 2 === 1 ? { text: part.slice(1, -1), look: 'code' } : { ...piece, text: part },
+            place % 2 === 1 && part.startsWith('`')
+              ? { text: part.slice(1, -1), look: 'code' }
+              : { ...piece, text: part },
           )
       : [piece];
   return renderText(piecesOf(text).flatMap(withCode));

@@ -113,7 +113,7 @@ function dashboardSection(dashboard: DashboardData, index: number, { hoisted, is
       kind: 'group',
       look: 'aside',
       title: `${counted(omitted.length, 'panel')} not drawn, since there was no data or no change`,
-      blocks: [{ kind: 'text', text: `${omitted.join(', ')}.` }],
+      blocks: [{ kind: 'text', text: { text: `${omitted.join(', ')}.`, look: 'muted' } }],
     };
   const leads = [description, notes.join(' ')].map(
     (text): Block | false => text !== '' && { kind: 'text', look: 'lead', text },
