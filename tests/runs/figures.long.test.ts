@@ -186,10 +186,10 @@ describe('report.md', () => {
     for (const wanted of ['refused', 'timeout']) {
       const failed = lines.filter(({ timed, outcome }) => timed === 'attempt' && outcome === wanted);
       const times = failed.map(({ end }) => end);
-      const [line] = new RegExp(`^- ${wanted}: .*$`, 'm').exec(markdown)!;
-      expect(line).toContain(`: ${failed.length}, ${clock(Math.min(...times))} – ${clock(Math.max(...times))}, `);
+      const [requests, when, nodes] = rowOf(markdown, wanted);
+      expect([requests, when]).toEqual([count(failed), `${clock(Math.min(...times))} – ${clock(Math.max(...times))}`]);
       for (const [node, some] of Map.groupBy(failed, (each) => each.node))
-        expect(line).toContain(`node ${node} (${some.length})`);
+        expect(nodes).toContain(`node ${node} (${some.length})`);
     }
   });
 
@@ -224,7 +224,7 @@ test("without the history the figures come from k6's summary and series, and the
   expect(rowOf(estimated, 'whole load').slice(2)).toEqual(rowOf(markdown, 'whole load').slice(2));
   expect(tilesOf(estimated).get('Availability')).toBe(tilesOf(markdown).get('Availability'));
   // k6's series count the same failed requests.
-  const counts = (text: string) => text.match(/^- (refused|timeout): \d+/gm)!.sort();
+  const counts = (text: string) => text.match(/^\| (refused|timeout) \| [\d,]+/gm)!.sort();
   expect(counts(estimated)).toEqual(counts(markdown));
   // What ended during the outage had waited for most of its deadline of 3 s.
   expect(rowOf(estimated, 'outage')[4]).toMatch(/^[23](\.\d+)? s$/);
