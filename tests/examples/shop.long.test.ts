@@ -122,7 +122,7 @@ describeWith('docker', canMakeStandIns())('the shop', () => {
     'does not pass for a service that the load never uses, and leaves nothing after Ctrl-C',
     async () => {
       change('compose.yaml', '  redis:\n', '  spare:\n    extends: redis\n\n  redis:\n');
-      const run = playground.start('run', '--only', 'spare', '--fault-for', '4s', '--json', ...system);
+      const run = playground.start('run', '--only', 'spare', '--fault-for', '4s', '--json', '--verbose', ...system);
       await run.says('spare-kill: kill spare', RUNS_MS);
       run.signal('SIGINT');
       const { code, stdout } = await run.ended;
