@@ -8,6 +8,7 @@ import { countsText, hrefOfRun, overviewOf } from '../report/index.ts';
 import type { DependencyRow } from './rows.ts';
 
 const COLUMNS = ['', 'service', 'fault', 'failed', 'p95', 'first alert, if it lasted', 'recovered'];
+/** Unlike in a suite, `none` comes late: it is mostly a row that was skipped because of an earlier one. */
 const GRAVEST_FIRST: readonly Mark[] = ['fail', 'inconclusive', 'none', 'warning', 'pass'];
 
 /** @param results those of the rows that were run */

@@ -3,7 +3,7 @@
  */
 import { lookup } from 'node:dns/promises';
 import { BlockList, isIPv6 } from 'node:net';
-import type { NodeRecord } from '../model/record.ts';
+import type { NodeRecord } from '../model/members.ts';
 import { readSockets } from '../programs/process/connections.ts';
 
 /** Returns the indices of the nodes to which the process has an open connection. */

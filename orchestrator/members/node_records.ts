@@ -3,7 +3,7 @@
 import { relative } from 'node:path';
 import type { SystemManifest } from '../../api/system.ts';
 import { NODE_GROUP } from '../model/groups.ts';
-import type { NodeRecord } from '../model/record.ts';
+import type { NodeRecord } from '../model/members.ts';
 import type { Cluster } from './types.ts';
 
 /** @param before the records so far, which say how each node is scraped */

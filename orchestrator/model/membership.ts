@@ -4,7 +4,8 @@
  */
 import type { NodeGroup } from '../../api/system.ts';
 import { FAULTS, type FaultKind } from './fault_kinds.ts';
-import { type FaultRecord, type NodeRecord, struckMembers } from './record.ts';
+import type { NodeRecord } from './members.ts';
+import { type FaultRecord, struckMembers } from './record.ts';
 import { REDISCOVERY_MS } from './scrape_times.ts';
 import type { Span } from './verdict.ts';
 

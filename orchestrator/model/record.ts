@@ -337,8 +337,6 @@ export interface Phase {
   readonly to?: EpochMs;
 }
 
-export type { NodeRecord };
-
 /** One injection of a fault. */
 export interface FaultRecord {
   /** The fault's name in the scenario. All injections of a fault share it. */

@@ -3,8 +3,8 @@
 import { mapConcurrently } from '../../basics/map_concurrently.ts';
 import { messageOf } from '../../basics/message_of.ts';
 import { withNodeNumbers } from '../inputs/rules/node_numbers.ts';
+import type { NodeRecord } from '../model/members.ts';
 import { isOwnRule } from '../model/other_alerts.ts';
-import type { NodeRecord } from '../model/record.ts';
 import type { Grid } from '../model/verdict.ts';
 import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
 import type { DashboardModel, PanelModel, Target } from './dashboards.ts';

@@ -1,7 +1,7 @@
 /** Finds gaps in the scrapes of a run from `up`, which has a sample for every scrape, even a failed one. */
 
+import type { NodeRecord } from '../model/members.ts';
 import { instanceOf } from '../model/node_address.ts';
-import type { NodeRecord } from '../model/record.ts';
 import type { MissedScrapes } from '../model/scrape_targets.ts';
 import { lengthOf, subtract, union } from '../model/spans.ts';
 import type { Span } from '../model/verdict.ts';

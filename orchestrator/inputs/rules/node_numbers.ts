@@ -4,7 +4,7 @@
  */
 import type { SyntaxNode } from '@lezer/common';
 import { anyOf } from '../../model/jobs.ts';
-import type { NodeRecord } from '../../model/record.ts';
+import type { NodeRecord } from '../../model/members.ts';
 import { calledFunction, type Edit, edited, labelMatchers, operands, readExpression, textOf } from './expression.ts';
 import { meets } from './matching.ts';
 

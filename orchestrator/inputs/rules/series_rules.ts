@@ -4,7 +4,7 @@
  */
 import { stringify } from 'yaml';
 import type { SystemManifest } from '../../../api/system.ts';
-import type { NodeRecord } from '../../model/record.ts';
+import type { NodeRecord } from '../../model/members.ts';
 import type { RuleSource } from './file.ts';
 import { withNodeNumbers } from './node_numbers.ts';
 

@@ -4,7 +4,7 @@ import { grouped } from '../../../basics/counted.ts';
 import { mapConcurrently } from '../../../basics/map_concurrently.ts';
 import { messageOf } from '../../../basics/message_of.ts';
 import { hasCode } from '../../model/error.ts';
-import type { NodeRecord } from '../../model/record.ts';
+import type { NodeRecord } from '../../model/members.ts';
 import type { MatrixSeries } from '../../programs/prometheus/api.ts';
 import { cut, type DashboardModel, PANELS_MAX, type PanelModel, type Target } from '../dashboards.ts';
 import { interpolate, type QueryWindow, rateIntervalMs, substitute, type Values, variablesIn } from '../interpolate.ts';
