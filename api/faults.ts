@@ -43,7 +43,8 @@ export type FaultKind =
   | NodeFaultKind
   | OperatorFaultKind
   | MembershipFaultKind
-  | ObservationFaultKind;
+  | ObservationFaultKind
+  | 'spike';
 
 /** Everything that one node is told to do wrong, at once; `{}` is a healthy node. Shares are in [0, 1]. */
 export interface NodeFaultSet {

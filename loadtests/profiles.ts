@@ -4,22 +4,12 @@
  * closed model, for "so many operations, so many at a time": there the share of successes is what is asked, not the latency.
  * In the profile `loop`, so many clients go on for a duration, as fast as they are answered.
  */
+import { areaOf, highestOf, type Levels, levelAt, stagesOf, withSpikes } from './levels.ts';
 import type { ClosedLoad, LoadInput } from './lib/environment.ts';
 import { COUNT } from './lib/environment.ts';
 
 export type { LoadInput } from './lib/environment.ts';
 export { MEMBERS_FRESH_MS } from './lib/members.ts';
-
-/** Holds `rateTo` operations a second at the end of `seconds`; the rate changes linearly from the one before. */
-interface Stage {
-  readonly seconds: number;
-  readonly rateTo: number;
-}
-
-interface Shape {
-  readonly rateFrom: number;
-  readonly stages: readonly Stage[];
-}
 
 /** A k6 scenario with the executor `ramping-arrival-rate`. */
 export interface OpenModelScenario {
@@ -41,11 +31,12 @@ export interface ClosedModelScenario {
   readonly gracefulStop: string;
 }
 
-/** A k6 scenario with the executor `constant-vus`. */
+/** A k6 scenario with the executor `ramping-vus`. */
 export interface LoopScenario {
-  readonly executor: 'constant-vus';
-  readonly vus: number;
-  readonly duration: string;
+  readonly executor: 'ramping-vus';
+  readonly startVUs: number;
+  readonly stages: { target: number; duration: string }[];
+  readonly gracefulRampDown: string;
   readonly gracefulStop: string;
 }
 
@@ -67,112 +58,97 @@ const USERS_BEFOREHAND = 300;
 const UNWATCHED_SECONDS = 0.75;
 const UNWATCHED_USERS_MIN = 10;
 
-/** `segment` counts the k6 processes of a chain from 0, and `seconds` is the length of this one. */
-type Profile = (rate: number, seconds: number, segment: number) => Shape;
+/** The multiples of the rate at shares of the time. `segment` counts the k6 processes of a chain from 0. */
+type Profile = (segment: number) => Levels;
 
-const constant = (rate: number, seconds: number): Shape => ({ rateFrom: rate, stages: [{ seconds, rateTo: rate }] });
+const line = (from: number, to = from): Levels => [
+  [0, from],
+  [1, to],
+];
 
 /** `rate` is what the system has to sustain; a profile says which multiple of it is offered when. */
 export const PROFILES: Readonly<Record<string, Profile>> = {
   /** A tenth of the rate: does it work at all? */
-  smoke: (rate, seconds) => constant(rate / 10, seconds),
+  smoke: () => line(0.1),
   /** The rate from the first second to the last: for faults and for comparisons, where a ramp would be in the way. */
-  steady: (rate, seconds) => constant(rate, seconds),
+  steady: () => line(1),
   /** A working day: up, hold, down. */
-  load: (rate, seconds) => ({
-    rateFrom: rate / 10,
-    stages: [
-      { seconds: seconds * 0.1, rateTo: rate },
-      { seconds: seconds * 0.8, rateTo: rate },
-      { seconds: seconds * 0.1, rateTo: rate / 10 },
-    ],
-  }),
+  load: () => [
+    [0, 0.1],
+    [0.1, 1],
+    [0.9, 1],
+    [1, 0.1],
+  ],
   /** Steps to twice the rate, and back to see whether it recovers. */
-  stress: (rate, seconds) => ({
-    rateFrom: rate / 2,
-    stages: [1, 1.5, 2, 1].flatMap((multiple) => [
-      { seconds: seconds * 0.05, rateTo: rate * multiple },
-      { seconds: seconds * 0.2, rateTo: rate * multiple },
-    ]),
-  }),
+  stress: () => [
+    [0, 0.5],
+    ...[1, 1.5, 2, 1].flatMap((multiple, step) => [0.05, 0.25].map((at) => [step / 4 + at, multiple] as const)),
+  ],
   /** Holds the rate for hours after a slow start. In a chain of segments only the first one starts slowly. */
-  soak: (rate, seconds, segment) => ({
-    rateFrom: segment === 0 ? rate / 10 : rate,
-    stages: [
-      { seconds: seconds * 0.01, rateTo: rate },
-      { seconds: seconds * 0.99, rateTo: rate },
-    ],
-  }),
-  /** Five times the rate within a second, for a tenth of the time. */
-  spike: (rate, seconds) => ({
-    rateFrom: rate,
-    stages: [
-      { seconds: seconds * 0.4, rateTo: rate },
-      { seconds: Math.min(1, seconds * 0.05), rateTo: rate * 5 },
-      { seconds: seconds * 0.1, rateTo: rate * 5 },
-      { seconds: Math.min(1, seconds * 0.05), rateTo: rate },
-      { seconds: seconds * 0.4, rateTo: rate },
-    ],
-  }),
+  soak: (segment) => [
+    [0, segment === 0 ? 0.1 : 1],
+    [0.01, 1],
+    [1, 1],
+  ],
+  /** Five times the rate for a tenth of the time. */
+  spike: () => withSpikes(line(1), [{ atMs: 0.4, forMs: 0.1, factor: 5 }]),
   /** From nothing to ten times the rate: where does it break? The objectives are expected to be missed somewhere. */
-  breakpoint: (rate, seconds) => ({ rateFrom: rate / 10, stages: [{ seconds, rateTo: rate * 10 }] }),
+  breakpoint: () => line(0.1, 10),
 };
 
 /** The fields that set the size of a load. Without `segment` it is the whole load. */
 export type LoadSize = Pick<LoadInput, 'profile' | 'ratePerSecond' | 'durationSeconds' | 'closed'> &
-  Partial<Pick<LoadInput, 'segment' | 'clients'>>;
+  Partial<Pick<LoadInput, 'segment' | 'clients' | 'spikes'>>;
 
 type LoadShape = LoadSize & Pick<LoadInput, 'deadlineSeconds' | 'isUnwatched'>;
 
-function shape(input: LoadSize): Shape {
+/** Returns the operations a second that an open model offers over time. */
+export function levelsOf(input: LoadSize): Levels {
   const profile = PROFILES[input.profile];
   if (profile === undefined) {
     const names = [...Object.keys(PROFILES), COUNT].join(', ');
     throw new Error(`unknown load profile "${input.profile}": expected one of ${names}`);
   }
-  return profile(input.ratePerSecond, input.durationSeconds, input.segment ?? 0);
+  const levels = profile(input.segment ?? 0).map(
+    ([share, multiple]) => [Math.round(1000 * share * input.durationSeconds), multiple * input.ratePerSecond] as const,
+  );
+  return withSpikes(levels, input.spikes);
 }
 
 /** How many operations the profile starts in all: its count, or the area under its rate. A loop plans none. */
 export function plannedOperations(input: LoadSize): number {
   if (input.clients !== undefined) return 0;
-  if (input.closed !== undefined) return input.closed.count;
-  const { rateFrom, stages } = shape(input);
-  let from = rateFrom;
-  let operations = 0;
-  for (const stage of stages) {
-    operations += ((from + stage.rateTo) / 2) * stage.seconds;
-    from = stage.rateTo;
-  }
-  return Math.round(operations);
+  return input.closed?.count ?? Math.round(areaOf(levelsOf(input)));
 }
 
-/** Operations a second that an open model offers at this time of the load. */
+/** Operations a second that an open model offers at this time of the load. After its end, the last rate. */
 export function rateAt(input: LoadSize, atSeconds: number): number {
-  const { rateFrom, stages } = shape(input);
-  let from = rateFrom;
-  let left = atSeconds;
-  for (const { seconds, rateTo } of stages) {
-    if (left < seconds) return from + ((rateTo - from) * left) / seconds;
-    from = rateTo;
-    left -= seconds;
-  }
-  return from;
+  const levels = levelsOf(input);
+  const [endMs, last] = levels.at(-1)!;
+  return 1000 * atSeconds >= endMs ? last : levelAt(levels, Math.max(0, 1000 * atSeconds));
 }
 
 /** The most operations a second that an open model offers. */
 export function highestRate(input: LoadSize): number {
-  const { rateFrom, stages } = shape(input);
-  return Math.max(rateFrom, ...stages.map((stage) => stage.rateTo));
+  return highestOf(levelsOf(input));
 }
 
 /** The k6 scenario of the input's profile. */
 export function loadScenario(input: LoadShape): OpenModelScenario | ClosedModelScenario | LoopScenario {
-  if (input.clients !== undefined) {
-    const duration = `${Math.round(input.durationSeconds * 1000)}ms`;
-    return { executor: 'constant-vus', vus: input.clients, duration, gracefulStop: gracefulStop(input) };
-  }
+  if (input.clients !== undefined) return loop(input, input.clients);
   return input.closed === undefined ? openModel(input) : closedModel(input, input.closed);
+}
+
+function loop(input: LoadShape, clients: number): LoopScenario {
+  const levels = levelsOf({ ...input, profile: 'steady', ratePerSecond: clients });
+  const grace = gracefulStop(input);
+  const [startVUs, stages] = [Math.ceil(levels[0]![1]), stagesOf(levels, Math.ceil)];
+  return { executor: 'ramping-vus', startVUs, stages, gracefulRampDown: grace, gracefulStop: grace };
+}
+
+function usersOf(scenario: ReturnType<typeof loadScenario>): number {
+  if ('startVUs' in scenario) return Math.max(...scenario.stages.map(({ target }) => target));
+  return 'maxVUs' in scenario ? scenario.maxVUs : scenario.vus;
 }
 
 /** No operation outlasts so many segments. */
@@ -181,10 +157,9 @@ const SEGMENTS_APART = 100;
 /** The number of a virtual user in the history. It differs between segments, since one begins while the last one's users still wait. */
 export function processNumber(input: LoadShape & Pick<LoadInput, 'targets' | 'workload'>, user: number): number {
   if (user === 0 || !input.segment) return user;
-  const scenario = loadScenario(input);
   // A workload may have a further user for each node, which only reads.
   const readers = input.workload === undefined ? 0 : input.targets.length;
-  return user + (input.segment % SEGMENTS_APART) * (readers + ('maxVUs' in scenario ? scenario.maxVUs : scenario.vus));
+  return user + (input.segment % SEGMENTS_APART) * (readers + usersOf(loadScenario(input)));
 }
 
 function gracefulStop({ deadlineSeconds }: LoadShape): string {
@@ -214,8 +189,8 @@ export function closedModel(input: LoadShape, { count, concurrency, burst }: Clo
  * start: all of them up to 300, and two seconds' worth where that is more.
  */
 export function openModel(input: LoadShape): OpenModelScenario {
-  const { rateFrom, stages } = shape(input);
-  const ratePeak = highestRate(input);
+  const levels = levelsOf(input);
+  const ratePeak = highestOf(levels);
   const users = ratePeak * (input.deadlineSeconds + OVERRUN_SECONDS);
   const beforehand = input.isUnwatched
     ? Math.max(ratePeak * UNWATCHED_SECONDS, UNWATCHED_USERS_MIN)
@@ -224,12 +199,9 @@ export function openModel(input: LoadShape): OpenModelScenario {
   const perMinute = (rate: number) => Math.max(1, Math.round(rate * 60));
   return {
     executor: 'ramping-arrival-rate',
-    startRate: perMinute(rateFrom),
+    startRate: perMinute(levels[0]![1]),
     timeUnit: '60s',
-    stages: stages.map(({ seconds, rateTo }) => ({
-      target: perMinute(rateTo),
-      duration: `${Math.max(1, Math.round(seconds * 1000))}ms`,
-    })),
+    stages: stagesOf(levels, perMinute),
     preAllocatedVUs: Math.ceil(Math.min(users, beforehand)),
     maxVUs: Math.ceil(users),
     gracefulStop: gracefulStop(input),

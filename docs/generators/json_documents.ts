@@ -2,6 +2,7 @@
  * The types from which `json_schema.ts` generates the published JSON Schema. The comments of their fields become its
  * descriptions.
  */
+
 import type { Occurrences } from '../../checkers/index.ts';
 import type { ErrorDocument } from '../../orchestrator/commands/cli/error_document.ts';
 import type { ClusterState } from '../../orchestrator/commands/explain/clusters.ts';
@@ -12,6 +13,7 @@ import type { DrillOutcome } from '../../orchestrator/drill/index.ts';
 import type { GateRecord, Trial } from '../../orchestrator/gate/index.ts';
 import type { CatalogueEntry } from '../../orchestrator/inputs/scenario/catalogue.ts';
 import type { BenchResult } from '../../orchestrator/model/benchmark.ts';
+import type { Capacity } from '../../orchestrator/model/capacity.ts';
 import type { ExitCode } from '../../orchestrator/model/exit_code.ts';
 import type { Problem } from '../../orchestrator/model/problems.ts';
 import type { RunRecord } from '../../orchestrator/model/record.ts';
@@ -48,6 +50,8 @@ export interface Documents {
     exitCode: ExitCode;
     runs: (StoredRun & { report: string })[];
     dependencies?: DependencyRow[];
+    /** With `--capacity` and one scenario. Each run has its own in `record.verdict`. */
+    capacity?: Capacity;
     directories?: string[];
   };
   recheck: StoredRun;

@@ -10,7 +10,8 @@ export const SCENARIO_SCHEMA = 'scenarios/scenario.schema.json';
 export function scenarioSchema(): string {
   const properties = FAULT_KINDS.map((kind) => {
     const { description, takesGroups } = FAULTS[kind];
-    return `"${kind}": ${JSON.stringify({ description, $ref: `#/$defs/${takesGroups ? 'targetOrGroups' : 'target'}` })},\n`;
+    const value = kind === 'spike' ? 'factor' : takesGroups ? 'targetOrGroups' : 'target';
+    return `"${kind}": ${JSON.stringify({ description, $ref: `#/$defs/${value}` })},\n`;
   });
   const oneOf = FAULT_KINDS.map((kind) => `{ "required": ["${kind}"] }`);
   const unhealed = FAULT_KINDS.filter((kind) => FAULTS[kind].needsNoHeal ?? FAULTS[kind].mayHealAtOnce).map((kind) => ({

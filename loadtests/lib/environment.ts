@@ -2,6 +2,7 @@
  * The input that the orchestrator passes to a load script: one JSON document in the variable `GAMEDAY_LOAD`. Nothing
  * else is read from the environment, so a run by hand needs only this variable (see README.md).
  */
+import type { Spike } from '../levels.ts';
 import type { IdleTimes } from './idle.ts';
 
 /** An objective of the scenario: durations in seconds, percentages as ratios, rates a second. */
@@ -27,6 +28,8 @@ export interface LoadInput {
   readonly ratePerSecond: number;
   /** With the profile `count` 0 when nothing sets a pace: each client begins as soon as it has the answer to the one before. */
   readonly durationSeconds: number;
+  /** The times in which the load is multiplied, from the start of this k6 process. */
+  readonly spikes?: readonly Spike[];
   /** The size of a closed-model load. Only the profile `count` has it. */
   readonly closed?: ClosedLoad;
   /** Only of the profile `loop`. `ratePerSecond` is then a cap for all of them together, or 0. */
@@ -191,6 +194,7 @@ export function readLoadInput(
     ratePerSecond: counted ? 0 : number(document, 'ratePerSecond', isLoop ? 0 : Number.MIN_VALUE),
     durationSeconds: counted ? number(document, 'durationSeconds', 0, 0) : number(document, 'durationSeconds', 1),
     closed: counted ? closedLoad(document, defaults) : undefined,
+    spikes: document.spikes as Spike[] | undefined,
     clients: isLoop ? whole(document, 'clients') : undefined,
     idle: isLoop ? (document.idle as Record<string, unknown>[] | undefined)?.map(idleTime) : undefined,
     readShare: share(document, 'readShare', defaults.readShare ?? READ_SHARE_DEFAULT),

@@ -62,6 +62,7 @@ export class Aiming {
     }
     const silenced = OBSERVERS.find((name) => name === plan.target);
     if (plan.kind === 'silence') return silenced && atOnce({ nodes: [], silenced });
+    if (plan.kind === 'spike') return atOnce({ nodes: [] });
     if (plan.added !== undefined) return atOnce({ nodes: [nodes[plan.added[injection.round]!]!] });
     const onlyArms = armsAnyNode(plan);
     const isFit = ({ index, state, disk, isOutside }: ClusterNode) =>

@@ -16,6 +16,7 @@ import { type Silencers, silence } from './monitoring.ts';
 import { networkFaults } from './network/faults.ts';
 import { NodeFaultState, nodeFaults } from './node_faults.ts';
 import { injectWithEffect, processFaults } from './process.ts';
+import { type Pressure, spike } from './spike.ts';
 import type { Fault, Faults } from './types.ts';
 
 export interface FaultsOptions {
@@ -23,6 +24,7 @@ export interface FaultsOptions {
   readonly cluster?: Pick<Cluster, 'all' | 'network' | 'moves'>;
   /** Undefined if the cluster is not part of a run. */
   readonly silencers?: Silencers;
+  readonly pressure?: () => Promise<Pressure | undefined>;
   /** Whether the nodes were started with a token for their fault endpoints. */
   readonly hasFaultEndpoints: boolean;
   /** Whether each node's data lie on a disk of its own. */
@@ -51,6 +53,7 @@ export function createFaults({
   manifest,
   cluster,
   silencers,
+  pressure,
   hasFaultEndpoints,
   hasOwnDisks = false,
   membership,
@@ -74,6 +77,7 @@ export function createFaults({
     failover: failover(cluster?.moves, nodeState),
     operate,
     ...membershipFaults(membership),
+    spike: spike(pressure),
     silence: silence(silencers),
     ...networkFaults(cluster?.network ?? (hasLinks(manifest) ? remedy.links : withoutLinks), cluster?.all.length ?? 0),
     ...ofNodes,

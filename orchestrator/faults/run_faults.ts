@@ -16,6 +16,7 @@ import { excusedByFaults } from './membership.ts';
 import type { Silencers } from './monitoring.ts';
 import type { Schedule } from './schedule.ts';
 import { FaultScheduler } from './scheduler.ts';
+import type { Pressure } from './spike.ts';
 import type { LastWrite } from './writes.ts';
 
 export interface RunFaultsOptions {
@@ -25,6 +26,8 @@ export interface RunFaultsOptions {
   readonly lastWrite?: LastWrite;
   /** Undefined if the orchestrator and k6 cannot be silenced. */
   readonly silencers?: Silencers;
+  /** Asks k6 what it has started. */
+  readonly pressure?: () => Promise<Pressure | undefined>;
   /** Whether to watch roles and readiness even if no fault waits for them. */
   readonly isObserving?: boolean | undefined;
   readonly onChange: (outcome: FaultRecord) => void;
@@ -84,6 +87,7 @@ export class RunFaults {
       faults: createFaults({
         manifest,
         silencers,
+        pressure: this.#options.pressure,
         cluster,
         hasFaultEndpoints: needsFaultEndpoints(loaded),
         hasOwnDisks: nodes.some(({ disk }) => disk !== undefined),

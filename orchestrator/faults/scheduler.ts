@@ -184,7 +184,8 @@ export class FaultScheduler {
     const { atMs, after, repeat } = injection.plan;
     const sinceFirstMs = injection.round * (repeat?.everyMs ?? 0);
     const earliest = loadStartedAt + atMs + sinceFirstMs;
-    if (after === undefined) return earliest;
+    // k6 makes a spike at its planned time, however long the fault before it has taken.
+    if (after === undefined || injection.plan.kind === 'spike') return earliest;
     const inForceAt = await this.#injections.before(injection)!.inForce.promise;
     if (inForceAt === undefined) return undefined;
     // In a resumed run the other fault may lie before the pause, which has moved the load's clock.

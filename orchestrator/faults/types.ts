@@ -14,7 +14,7 @@ export type Effect = Pick<FaultRecord, 'effect' | 'noEffect' | 'deviation' | 're
 export interface Strike {
   /** Unique among the active faults, such as `cut-2`. It has only letters, digits and dashes. */
   readonly name: string;
-  /** The targeted nodes: all nodes for groups, and none for `silence`. */
+  /** The targeted nodes: all nodes for groups, and none for `silence` and `spike`. */
   readonly nodes: readonly ClusterNode[];
   /** The source of metrics that `silence` stops. */
   readonly silenced?: Observer;

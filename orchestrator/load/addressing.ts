@@ -45,7 +45,8 @@ export function addressing(
   const ofShell = variables
     .map(({ name }) => name)
     .filter((name) => shell[name] && shell[name] !== front?.values[0]?.[name]);
-  const isForGameday = own === undefined && scriptPath === undefined && front === undefined;
+  const isForGameday =
+    (own === undefined || own.parts !== undefined) && scriptPath === undefined && front === undefined;
   const namesNode = () => journal !== undefined && writtenAddresses(script).some(nodeFinder(journal.record));
   if (isForGameday && (variables.length === 0 || ofShell.length > 0 || namesNode()))
     return {
@@ -66,7 +67,7 @@ export function addressing(
       ...(isSpread && { GAMEDAY_ADDRESSES: JSON.stringify(values) }),
       ...(direct.length > 0 && { GAMEDAY_DIRECT_HOSTS: direct.join(',') }),
     },
-    changes: { isSpread, isRouted: front !== undefined, fence: fence?.options, scenarios: own?.scenarios },
+    changes: { isSpread, isRouted: front !== undefined, fence: fence?.options },
     warnings: [...(front?.warnings ?? []), ...ofShell.map(replacedWarning)],
   };
 }

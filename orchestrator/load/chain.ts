@@ -15,13 +15,15 @@ import { loadedMs, RUN_FILES } from '../model/record.ts';
 import type { Segment } from '../model/segment.ts';
 import type { K6 } from '../programs/k6/k6.ts';
 import { addressing } from './addressing.ts';
-import { fitToCapacity } from './capacity.ts';
 import { connectedNodes } from './connected_nodes.ts';
 import type { LoadContext } from './context.ts';
 import { nextStartMs } from './head_start.ts';
-import { measurePeak } from './peak_search.ts';
-import { Segments } from './segments.ts';
+import { type PartOfLoad, Segments } from './segments.ts';
 import { SpeedMeter } from './speed_meter.ts';
+import { searchCapacity } from './steps/capacity.ts';
+import { fitToCapacity } from './steps/fit.ts';
+import { measurePeak } from './steps/peak.ts';
+import { StepRunner } from './steps/runner.ts';
 import { noteEarlierEntries, openConnections, routeWorkload } from './workload_start.ts';
 
 /** For this long after the start of the load, k6's sockets are searched for a connection to a node. */
@@ -62,7 +64,7 @@ export class LoadChain {
   }
 
   /**
-   * Sets the rate of a load that depends on the peak, chooses the nodes to which a workload sends, and warns of addresses that are replaced.
+   * Sets the rate of a load that depends on a measurement, chooses the nodes to which a workload sends, and warns of addresses that are replaced.
    * Call it before the first k6 process starts. Throws LOAD_FAILED.
    */
   async calibrate(): Promise<void> {
@@ -72,18 +74,19 @@ export class LoadChain {
     for (const message of warnings) emit({ type: 'warning', message });
     await routeWorkload(this.#context);
     await openConnections(this.#context);
-    await this.#measurePeak();
+    const steps = new StepRunner(this.#context);
+    if (load.capacity !== undefined) await searchCapacity(this.#context, steps);
+    if (load.ofPeak !== undefined) await this.#measurePeak(steps);
     await noteEarlierEntries(this.#context);
     // This step is harder than the load, so its writes are checked too, and must not count as earlier entries.
-    if (load.ofPeakMax !== undefined) await fitToCapacity(this.#context, load.ofPeakMax);
+    if (load.ofPeakMax !== undefined) await fitToCapacity(this.#context, steps, load.ofPeakMax);
+    this.#segments.prepared = steps.prepared;
   }
 
-  async #measurePeak(): Promise<void> {
-    const { options, journal, registry } = this.#context;
-    const { ofPeak } = options.loaded.scenario.load;
-    if (ofPeak === undefined) return;
+  async #measurePeak(steps: StepRunner): Promise<void> {
+    const { journal, registry } = this.#context;
     this.#meter = await SpeedMeter.start(join(journal.directory.path, RUN_FILES.logs), registry);
-    await measurePeak(this.#context, ofPeak, this.#meter);
+    await measurePeak(this.#context, steps, this.#meter);
   }
 
   /** The machine's speed meter; defined only for a load with `of_peak`. */
@@ -127,7 +130,7 @@ export class LoadChain {
   /** Starts the first k6 process, and resolves when it makes load. */
   async begin(durationMs: number): Promise<void> {
     this.#leftMs = durationMs;
-    await this.#segments.start(this.#nextMs);
+    await this.#segments.start(this.#next);
     await this.#takeTurn();
   }
 
@@ -175,8 +178,9 @@ export class LoadChain {
       journal.update({ peak: { ...peak, loadSpeed: this.#meter?.recent((load!.to! - load!.from) / 1000) } });
   }
 
-  get #nextMs(): number {
-    return Math.min(this.#leftMs, this.#context.options.loaded.scenario.load.segmentMs ?? this.#leftMs);
+  get #next(): PartOfLoad {
+    const { durationMs, segmentMs = this.#leftMs } = this.#context.options.loaded.scenario.load;
+    return { pastMs: durationMs - this.#leftMs, durationMs: Math.min(this.#leftMs, segmentMs) };
   }
 
   /** When the current segment stops starting operations. */
@@ -194,7 +198,7 @@ export class LoadChain {
       this.#followed.push(followed.then(() => ended.abort()));
       if (this.#segments.last!.waiting === undefined) {
         if (this.#leftMs < SEGMENT_MS_MIN) return;
-        this.#segments.prepareFiles(this.#nextMs);
+        this.#segments.prepareFiles(this.#next);
       }
       const { record } = this.#context.journal;
       const to = loadedMs(record, turnAt);
@@ -217,7 +221,7 @@ export class LoadChain {
   async #getReady(turnAt: number): Promise<void> {
     const segments = this.#segments;
     if (segments.last!.waiting === 'ready') return;
-    if (segments.last!.waiting === undefined) await segments.start(this.#nextMs);
+    if (segments.last!.waiting === undefined) await segments.start(this.#next);
     const k6 = segments.k6(segments.last!);
     await k6.initialised(this.#ending);
     await this.#waitWhile(() => this.#isDisturbed() && Date.now() < turnAt - SETUP_AHEAD_MS);

@@ -16,8 +16,8 @@ import { historyFile } from '../model/segment.ts';
 import { SLOT_MS } from '../model/timeline/gaps.ts';
 
 /** Samples cost k6 much more than sums. It writes them only for a load that needs each request, or has no other source. */
-export function needsSamples({ endsAtRecovery, history, own }: LoadPlan, hasPrometheus: boolean): boolean {
-  return endsAtRecovery === true || (!hasPrometheus && (!history || own !== undefined));
+export function needsSamples({ endsAtRecovery, capacity, history, own }: LoadPlan, hasPrometheus: boolean): boolean {
+  return (endsAtRecovery === true && capacity === undefined) || (!hasPrometheus && (!history || own !== undefined));
 }
 
 export const samplesFile = (segment: number) => `.k6-samples-${segment}`;

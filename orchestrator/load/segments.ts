@@ -2,12 +2,13 @@
 
 import { appendFile, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { Spike } from '../../loadtests/levels.ts';
 import { plannedOperations } from '../../loadtests/profiles.ts';
 import type { KilledRun } from '../context/resume_state.ts';
 import { toolPaths } from '../inputs/manifest/systems.ts';
 import { RUN_FILES } from '../model/record.ts';
-import type { LoadPlan } from '../model/scenario.ts';
 import { historyFile, k6Name, loadFiles, type Segment } from '../model/segment.ts';
+import type { ScriptChanges } from '../programs/k6/entry.ts';
 import { type LoadEnvironmentOptions, loadEnvironment, loadInput } from '../programs/k6/environment.ts';
 import { K6 } from '../programs/k6/k6.ts';
 import type { ExitStatus } from '../programs/process/exit_status.ts';
@@ -22,6 +23,12 @@ const PREPARE_DELAY_MS = 30_000;
 /** The time in which a k6 that made no load may mark its series as ended. */
 const DISCARD_MS = 2000;
 
+/** The time that one k6 process covers, on the load's clock. */
+export interface PartOfLoad {
+  readonly pastMs: number;
+  readonly durationMs: number;
+}
+
 export class Segments {
   readonly #context: LoadContext;
   readonly #files: LoadFiles;
@@ -30,6 +37,8 @@ export class Segments {
   readonly #processes = new Map<number, K6>();
   /** When each process was started. */
   readonly #starts: number[];
+  /** What setup() has returned in a step before the load. The first process then does not call it again. */
+  prepared: ScriptChanges['prepared'];
 
   constructor(context: LoadContext) {
     const { options, journal, tools } = context;
@@ -77,8 +86,8 @@ export class Segments {
   }
 
   /** Lets the manifest prepare the files of the next segment in the background. */
-  prepareFiles(durationMs: number): void {
-    const input = this.#nextInput(durationMs);
+  prepareFiles(part: PartOfLoad): void {
+    const input = this.#nextInput(part);
     const delayMs = Math.min(PREPARE_DELAY_MS, this.last!.durationMs / 4);
     this.#files.prepare(input.segment, plannedOperations(loadInput(input)), delayMs);
   }
@@ -89,11 +98,12 @@ export class Segments {
   }
 
   /** Starts the next process. All but the first wait for their turn. */
-  async start(durationMs: number): Promise<void> {
+  async start(part: PartOfLoad): Promise<void> {
     const { journal } = this.#context;
-    const input = this.#nextInput(durationMs);
+    const { durationMs } = part;
+    const input = this.#nextInput(part);
     const { segment: number, scenario } = input;
-    const operations = scenario.load.own === undefined ? plannedOperations(loadInput(input)) : 0;
+    const operations = scenario.load.profile !== 'script' ? plannedOperations(loadInput(input)) : 0;
     const variables = { ...(await this.#files.take(number, operations)), ...loadEnvironment(input) };
     const planned = (this.last?.planned ?? 0) + operations;
     const waiting = number > 0 ? 'starting' : undefined;
@@ -104,7 +114,10 @@ export class Segments {
       journal.update({ load: { ...journal.record.load!, segmentStarts: [...this.#starts] } });
     }
     const k6 = await K6.start({
-      ...k6Options(this.#context, variables, isTagged ? number : undefined),
+      ...k6Options(this.#context, scenario.load, variables, {
+        segment: isTagged ? String(number) : undefined,
+        prepared: number === 0 ? this.prepared : undefined,
+      }),
       name: k6Name(number),
       setsUpAhead: waiting !== undefined,
       onApiPort: (apiPort) => this.#keep({ number, apiPort, durationMs, planned, waiting }),
@@ -131,8 +144,8 @@ export class Segments {
 
   /** Keeps what the verdict needs of the samples of a process that has ended, if k6 has not judged its thresholds. */
   async keepThresholds({ number }: Segment): Promise<void> {
-    const { endsAtRecovery, own } = this.#context.options.loaded.scenario.load;
-    if (endsAtRecovery)
+    const { endsAtRecovery, capacity, own } = this.#context.options.loaded.scenario.load;
+    if (endsAtRecovery && capacity === undefined)
       await keepThresholdSamples(this.#path(samplesFile(number)), this.#path(RUN_FILES.thresholds), own?.thresholds);
   }
 
@@ -152,15 +165,14 @@ export class Segments {
     this.#context.onSegment();
   }
 
-  #nextInput(durationMs: number): LoadEnvironmentOptions {
+  #nextInput({ pastMs, durationMs }: PartOfLoad): LoadEnvironmentOptions {
     const { options, journal, targets, membersUrl, prometheusUrl } = this.#context;
     const { loaded, seed, traceShare, cutShort } = options;
     const segment = (this.last?.number ?? -1) + 1;
-    const { ratePerSecond, sendTo } = journal.record.scenario.load;
+    const { ratePerSecond, sendTo, own } = journal.record.scenario.load;
     const { load } = loaded.scenario;
-    // A load with idle times has a second process only if it is resumed, and that makes all the rest.
-    const idle = load.idle && idleFrom(load.idle, load.durationMs - durationMs);
-    const scenario = { ...loaded.scenario, load: { ...load, durationMs, ratePerSecond, sendTo, idle } };
+    const [idle, spikes] = [load.idle && from(load.idle, pastMs), load.spikes && from(load.spikes, pastMs)];
+    const scenario = { ...loaded.scenario, load: { ...load, durationMs, ratePerSecond, sendTo, idle, spikes, own } };
     const mayBeStopped = cutShort !== undefined || load.endsEarly === true;
     const runId = journal.directory.id;
     return { runId, segment, seed, targets, membersUrl, scenario, prometheusUrl, traceShare, mayBeStopped };
@@ -171,9 +183,12 @@ export class Segments {
   }
 }
 
-/** Returns the idle times that are left after `pastMs` of the load, counted from then. */
-function idleFrom(idle: NonNullable<LoadPlan['idle']>, pastMs: number): LoadPlan['idle'] {
-  return idle
-    .map(({ atMs, forMs }) => ({ atMs: Math.max(0, atMs - pastMs), forMs: forMs + Math.min(0, atMs - pastMs) }))
+/** Returns the times that are left after `pastMs` of the load, counted from then. */
+function from<Time extends Pick<Spike, 'atMs' | 'forMs'>>(all: readonly Time[], pastMs: number): Time[] {
+  return all
+    .map((time) => {
+      const atMs = time.atMs - pastMs;
+      return { ...time, atMs: Math.max(0, atMs), forMs: time.forMs + Math.min(0, atMs) };
+    })
     .filter(({ forMs }) => forMs > 0);
 }

@@ -97,6 +97,7 @@ export const FEATURES = {
   search: ['`gameday search`', 'realTime', 'freshClusters', 'local'],
   gate: ['`gameday gate`', 'realTime', 'freshClusters', 'local'],
   dependencies: ['`--dependencies`', 'realTime', 'freshClusters', 'delay'],
+  capacity: ['`--capacity`', 'load', 'realTime'],
   resume: ['`gameday resume`', 'adoption'],
   earlyVerdict: ['A verdict at Ctrl-C', 'realTime'],
   failFast: ['`--fail-fast` ends a run early', 'realTime'],
@@ -147,6 +148,7 @@ const FAULT_NEEDS: Readonly<Record<FaultKind, readonly Ability[]>> = {
   add: ['newMembers'],
   remove: ['newMembers'],
   replace: ['newMembers'],
+  spike: ['realTime'],
   silence: ['realTime'],
 };
 

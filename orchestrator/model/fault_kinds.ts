@@ -320,6 +320,12 @@ const TABLE = {
     description:
       'Removes the target, and lets an empty node join in its place. With `as: dead` it is killed first. Needs no `heal_after`.',
   },
+  spike: {
+    family: 'gameday',
+    description:
+      'Multiplies the load by the target, such as `5x`: the rate or, in a script without one, the users. k6 gets its times before it starts, so it takes no `when` or `calm`.',
+    isResumable: true,
+  },
   silence: {
     family: 'gameday',
     description: 'Stops the metrics of the target: `orchestrator` (its /metrics returns 500) or `load` (k6 is paused).',
@@ -334,10 +340,10 @@ export const FAULT_KINDS = Object.keys(TABLE) as readonly FaultKind[];
 
 /**
  * The kinds of fault that a trial can inject. `silence` strikes the monitoring, which a trial lacks. `failover` tests the way
- * back, which a trial does not judge.
+ * back, which a trial does not judge, and so does `spike`.
  */
 export const TRIAL_FAULTS: readonly FaultKind[] = FAULT_KINDS.filter(
-  (kind) => kind !== 'silence' && kind !== 'failover',
+  (kind) => FAULTS[kind].family !== 'gameday' && kind !== 'failover',
 );
 
 /** Whether any of the faults belongs to the family. */

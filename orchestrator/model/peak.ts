@@ -17,10 +17,10 @@ export interface PeakStep {
   readonly succeeded: number;
   readonly failed: number;
   /** Stale reads and duplicate writes, if there were any. */
-  readonly wrongAnswers?: number;
+  readonly wrongAnswers?: number | undefined;
   /** The time from the first operation to the last response. */
   readonly seconds: number;
-  /** Successes a second in the step's second half, if the script times its operations. */
+  /** Successes a second in the step's second half, if the script counts its operations. */
   readonly settledPerSecond?: number | undefined;
   /** The machine's speed during the step. */
   readonly speed?: number;

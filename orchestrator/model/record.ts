@@ -6,6 +6,7 @@ import type { AskedNode } from './asked.ts';
 import type { Blocked } from './blocked.ts';
 import type { Breakdown } from './breakdowns.ts';
 import type { BridgeRecord } from './bridge.ts';
+import type { CapacitySearch } from './capacity.ts';
 import type { CheckerName, CheckersRecord } from './checkers.ts';
 import type { ClientsRecord, NotBack, RecoveryWait } from './clients.ts';
 import type { Clue } from './clues.ts';
@@ -245,6 +246,8 @@ export interface RunRecord {
   readonly healthy?: Readonly<Record<string, number>>;
   /** The measured peak, for a load with `of_peak`. `scenario.load` then has the rate derived from the peak. */
   readonly peak?: PeakRecord;
+  /** The steps of `--capacity`. The verdict has what follows from them. */
+  readonly capacitySearch?: CapacitySearch;
   /** Null until the load starts, and for a run without a load. */
   readonly load: LoadRecord | null;
   /** Present when an existing system was judged; then `startedAt` is the beginning of the window. */

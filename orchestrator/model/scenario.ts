@@ -4,6 +4,8 @@
  */
 
 import type { ParameterValues } from '../../api/system.ts';
+import type { Levels, Spike } from '../../loadtests/levels.ts';
+import type { CapacityPlan } from './capacity.ts';
 import { describePoint, type PointParameters } from './crash_points.ts';
 import type { FaultEvent } from './fault_events.ts';
 import type { FaultKind } from './fault_kinds.ts';
@@ -114,9 +116,11 @@ export interface LoadPlan {
   /** The weights of a workload's kinds of operation, by name. If absent, the workload's defaults apply. */
   readonly mix?: Readonly<Record<string, number>>;
   /** Set if the load ends as soon as the clients are served again after the fault. */
-  readonly endsAtRecovery?: true;
+  readonly endsAtRecovery?: true | undefined;
   /** Set if the load ends once all faults are over and writes are acknowledged again. */
   readonly endsEarly?: true;
+  /** The times of the faults `spike`. k6 gets them before it starts. */
+  readonly spikes?: readonly Spike[];
   /** The times in which no client of a workload begins an operation. */
   readonly idle?: readonly { readonly atMs: number; readonly forMs: number }[];
   /**
@@ -126,15 +130,19 @@ export interface LoadPlan {
   readonly clients?: number;
   /** The script's path from the home, if `script` is not simply a path under `loadtests/`. */
   readonly scriptPath?: string;
-  /** The name of a load profile, or `script` if `own` is set. */
+  /** The name of a load profile, or `script` if the script sets the size of the load. */
   readonly profile: string;
-  /** Set if the script's own executors make the load. `durationMs` is then 0 if they make a number of iterations. */
+  /** Set for a script without Gameday's k6 library. `durationMs` is 0 if its executors make a number of iterations. */
   readonly own?: {
     /** The longest time that k6 lets the load last. */
     readonly limitMs: number;
     /** k6's `scenarios` as they were fitted to the run's length; absent if the script runs as it is. */
     readonly scenarios?: Readonly<Record<string, object>>;
-    /** Absent in older records. */
+    /** Set if the scenario has a `rate`. The script's functions are then called at that rate. */
+    readonly parts?: readonly ScriptPart[];
+    /** A profile that the scenario names without a `rate`. It shapes the highest level of each executor. */
+    readonly profile?: string | undefined;
+    /** Absent with `parts`, and in older records. */
     readonly executors?: readonly PlannedExecutor[];
     /** The script's thresholds; absent if it has none. */
     readonly thresholds?: readonly { readonly metric: string; readonly expression: string }[];
@@ -151,6 +159,8 @@ export interface LoadPlan {
   readonly ofPeak?: number;
   /** The rate is lowered if the profile's highest rate would be more than this share of what the system serves. */
   readonly ofPeakMax?: number;
+  /** Set if the run first searches for the capacity, which then sets the rate. */
+  readonly capacity?: CapacityPlan;
   /** Whether k6 runs on the last core, and the run's other processes on the remaining cores. */
   readonly hasOwnCore?: boolean;
   /**
@@ -179,8 +189,17 @@ export interface LoadPlan {
   readonly readsMayLag?: true;
 }
 
-/** The corners of a line: iterations a second, or virtual users, over the time of the load. It is 0 before and after them. */
-export type Levels = readonly (readonly [atMs: number, level: number])[];
+/** One of a script's k6 scenarios, in a load whose rate the run sets. */
+export interface ScriptPart {
+  readonly name: string;
+  /** Its `exec`, `env`, `tags` and `options`. */
+  readonly settings: object;
+  /** How much of it the script asks for in all: iterations or, if it has users, the seconds of all its users. */
+  readonly amount: number;
+  readonly hasUsers: boolean;
+  /** The usual length of an iteration, once a warm-up has measured it. */
+  readonly iterationSeconds?: number | undefined;
+}
 
 /** The load that one scenario of a script asks for. */
 export interface PlannedExecutor {

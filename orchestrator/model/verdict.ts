@@ -1,6 +1,7 @@
 /** The verdict of a run and its reasons. Times are epoch milliseconds, durations are milliseconds. */
 
 import type { Moment } from '../../checkers/index.ts';
+import type { Capacity } from './capacity.ts';
 import type { Difference } from './differences.ts';
 import type { Evidence } from './evidence.ts';
 import type { Excuse, Finding } from './findings.ts';
@@ -57,6 +58,8 @@ export interface Verdict {
    * the run has no such fault.
    */
   readonly ifFaultsLasted?: readonly LastingFault[];
+  /** The result of `--capacity`. */
+  readonly capacity?: Capacity | undefined;
   /** What changed between the healthy beginning and the end, the most telling first. Absent if nothing did, and in older records. */
   readonly differences?: readonly Difference[];
   /** When the run was judged. It is the only field in which two judgements of one run may differ. */

@@ -1,5 +1,5 @@
 /** The parts of a run for which the report shows throughput and latency: each fault, or each step of a rising load. */
-import { rateAt } from '../../loadtests/profiles.ts';
+import { PROFILES, rateAt } from '../../loadtests/profiles.ts';
 import { formatOffset } from '../model/format.ts';
 import { injectionName, loadedMs, type RunRecord } from '../model/record.ts';
 import type { Span } from '../model/verdict.ts';
@@ -64,8 +64,7 @@ function faults(record: RunRecord, load: Span): NamedSpan[] {
 
 /** The mean rate that the profile asks for in a span. NaN for a load without a rate. */
 export function offeredIn(record: RunRecord, { from, to }: Span): number {
-  const { closed, own, clients } = record.scenario.load;
-  if ((closed ?? own ?? clients) !== undefined) return Number.NaN;
+  if (!Object.hasOwn(PROFILES, record.scenario.load.profile)) return Number.NaN;
   const [first, last] = [loadedMs(record, from), loadedMs(record, to)];
   let sum = 0;
   for (let sample = 0; sample < RATE_SAMPLES; sample += 1)
@@ -75,7 +74,7 @@ export function offeredIn(record: RunRecord, { from, to }: Span): number {
 
 /** Each k6 process of a chain runs the profile over its own time. */
 function offeredAt({ scenario, simulated, load }: RunRecord, atMs: number): number {
-  const { profile, ratePerSecond, durationMs, segmentMs = durationMs } = scenario.load;
+  const { profile, ratePerSecond, durationMs, segmentMs = durationMs, spikes } = scenario.load;
   const processMs = simulated === undefined ? segmentMs : durationMs;
   let segment = 0;
   let startMs = 0;
@@ -87,5 +86,6 @@ function offeredAt({ scenario, simulated, load }: RunRecord, atMs: number): numb
     startMs = nextMs;
   }
   const durationSeconds = Math.min(processMs, durationMs - segment * processMs) / 1000;
-  return rateAt({ profile, ratePerSecond, durationSeconds, segment }, (atMs - startMs) / 1000);
+  const left = spikes?.map((spike) => ({ ...spike, atMs: spike.atMs - startMs }));
+  return rateAt({ profile, ratePerSecond, durationSeconds, segment, spikes: left }, (atMs - startMs) / 1000);
 }

@@ -7,7 +7,7 @@ type Period = Readonly<Record<'offered' | 'served' | 'processors' | 'cores' | 'f
 const KEPT_UP = 0.9;
 const BUSY = 0.9;
 const SLOW_FSYNC_SECONDS = 0.05;
-const NO_LIMIT = "Neither the CPU nor the disk was saturated: check the network and the system's own limits.";
+const NO_LIMIT = 'Neither the CPU nor the disk was saturated: `gameday run --capacity` looks for the limit.';
 
 export const rateText = (perSecond: number) => (Number.isNaN(perSecond) ? '–' : `${Math.round(perSecond)}/s`);
 

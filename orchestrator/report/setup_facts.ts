@@ -58,6 +58,7 @@ export function loadName({ script, workload, sendTo }: LoadPlan): string {
 export function formatLoad(load: LoadPlan): string {
   const { ratePerSecond, durationMs, closed, ofPeak, own, clients } = load;
   const seconds = `${load.endsAtRecovery || load.endsEarly ? 'at most ' : ''}${formatSeconds(durationMs / 1000)}`;
+  if (load.capacity !== undefined) return 'a search for the capacity, and then a spike';
   if (own !== undefined && ratePerSecond === 0)
     return `load as set in the script${durationMs === 0 ? '' : `, for ${seconds}`}`;
   if (clients !== undefined)

@@ -108,6 +108,7 @@ export class Experiment {
       lastWrite: followWrites(context.journal.directory.path),
       isObserving: watcher.isObserving,
       silencers: { orchestrator: () => watcher.silence?.() ?? (async () => {}), load: () => this.#load!.pause() },
+      pressure: async () => this.#load?.k6?.pressure(),
       onChange: (outcome) => this.#faultChanged(outcome),
       onMembers: () => {
         this.#noteNodes();

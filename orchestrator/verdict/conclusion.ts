@@ -7,6 +7,7 @@ import { type Finding, type FindingKind, resultOf } from '../model/findings.ts';
 import { isReason } from '../model/reasons.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { CriterionResult, Verdict } from '../model/verdict.ts';
+import { capacityFindings } from './capacity/findings.ts';
 import { listedDifferences, workFindings } from './differences/findings.ts';
 import { limitFindings } from './differences/limits.ts';
 import { alertFindings, alertsLeftOut, checkerFindings } from './evidence/alerts.ts';
@@ -41,6 +42,7 @@ const PRODUCERS: readonly Producer[] = [
   ['breakdown', damageFindings],
   ['coverage', judgedFindings],
   ['objective', limitFindings],
+  ['objective', capacityFindings],
   ['change', changeFindings],
   ['history', ({ history = [] }) => history],
 ];

@@ -20,6 +20,7 @@ import type { Criterion } from '../model/scenario.ts';
 import type { CriterionResult, Verdict } from '../model/verdict.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
 import { type SeriesAccess, withStoredSeries } from '../programs/prometheus/stored.ts';
+import { findCapacity } from './capacity/find.ts';
 import { withCheckerReasons } from './checker_reasons.ts';
 import { concludeRun } from './conclusion.ts';
 import { findBlind } from './dead_ends/criteria.ts';
@@ -98,13 +99,14 @@ export async function judge(options: JudgeOptions): Promise<Verdict> {
   return onStoredSeries(options, async (api) => {
     const judged = await judgeAll(api, context);
     const load = await readLoad(api, options);
-    const differences = await findDifferences({ api, record, runDirectory, timeline: load?.traffic.timeline });
+    const sources = { api, record, runDirectory, timeline: load?.traffic.timeline };
+    const [differences, capacity] = [await findDifferences(sources), await findCapacity(sources)];
     const idle = load === null ? [] : idleServices(record, load.traffic);
     const results = withCheckerReasons(record, judged.criteria);
     const blind = await findBlind(results, { reader: judged.reader, record, teamRules, idle });
     const facts = { rules, alerts: await alertFacts(rules), machine: judged.machine, history: options.history };
-    const verdict = concludeRun({ record, results, load, blind, differences, ...facts });
-    return { ...verdict, ifFaultsLasted: judged.ifFaultsLasted };
+    const verdict = concludeRun({ record, results, load, blind, differences, capacity, ...facts });
+    return { ...verdict, ifFaultsLasted: judged.ifFaultsLasted, capacity };
   });
 }
 

@@ -63,7 +63,8 @@ export async function runCommand(called: Context, named: readonly string[], give
   const { context, choice, flags, entries: found } = await findScenarios(called, named, given, advice);
   const remoteWrite = remoteWriteOf(flags);
   const entries = found.filter(({ file }) => file === (scenarioOfChild() ?? file));
-  const engine = createEngine(context, choice, flags);
+  const isResized = flags.duration !== undefined || flags.rate !== undefined || flags.timeScale < 1;
+  const engine = createEngine(context, choice, { capacity: isResized ? undefined : 'if stated', ...flags });
   // All are checked before the first is run: a mistake in the last one should not show after an hour.
   const scenarios: LoadedScenario[] = [];
   for (const { file } of entries) scenarios.push(await engine.load(file));
@@ -123,8 +124,9 @@ export function conclude(
 ): ExitCode {
   const codes = results.map(({ record }) => exitCodeOfRun(record, flags.inconclusive === 'warn'));
   const exitCode = worstExitCode(codes, context.signals.signal);
-  if (flags.json)
-    printJson(context, { exitCode, runs: results.map((result, index) => summary(result, codes[index]!)) });
+  const runs = results.map((result, index) => summary(result, codes[index]!));
+  const capacity = results.length === 1 ? results[0]!.record.verdict?.capacity : undefined;
+  if (flags.json) printJson(context, { exitCode, runs, capacity });
   return exitCode;
 }
 

@@ -35,6 +35,7 @@ export interface RunFlags extends SystemFlags, SetFlags, BackendFlagValues {
   readonly traces?: number;
   readonly remoteWrite?: string;
   readonly observe?: boolean;
+  readonly capacity?: true | 'if stated';
   readonly dependencies?: boolean;
   /** The services that `--dependencies` breaks. */
   readonly only?: readonly string[];
@@ -52,10 +53,12 @@ export function createEngine(
   moreNeeds?: Needs,
 ): Engine {
   const { ci = false, timeScale = 1, nodes, hostNodes, set, duration, rate, seed, keep, failFast } = flags;
-  const scenarioOptions = choice.scenarioOptions({ ci, timeScale, nodes, hostNodes, set, durationMs: duration, rate });
+  const sizes = { nodes, hostNodes, durationMs: duration, rate, capacity: flags.capacity };
+  const scenarioOptions = choice.scenarioOptions({ ci, timeScale, set, ...sizes });
   const loader = scenarioLoader(context.root, context.systems);
   const needs = {
     dependencies: flags.dependencies ? '--dependencies' : undefined,
+    capacity: flags.capacity === true ? '--capacity' : undefined,
     load: duration === undefined ? rate && '--rate' : '--duration',
     traces: flags.traces ? '--traces' : undefined,
     remoteWrite: flags.remoteWrite && '--remote-write',
@@ -96,7 +99,8 @@ function recordedArguments(flags: Partial<RunFlags>): string[] {
     rate,
     traces,
   };
-  return [...(ci ? ['--ci'] : []), ...flagWords(values), ...(failFast ? ['--fail-fast'] : []), ...setWords(set)];
+  const switches = [...(ci ? ['--ci'] : []), ...(flags.capacity === true ? ['--capacity'] : [])];
+  return [...switches, ...flagWords(values), ...(failFast ? ['--fail-fast'] : []), ...setWords(set)];
 }
 
 /** Conducts one run and shows its progress. */

@@ -21,6 +21,11 @@ import type { RunFlags } from './engine.ts';
 
 const CREDENTIALS = section('Environment variables', variablesHelp('run'));
 
+const CAPACITY = new Option(
+  '--capacity',
+  'Find the highest rate that the service holds, and what limits it; takes about three minutes',
+).conflicts(['dependencies', 'timeScale', 'duration', 'rate']);
+
 export function declareStart(command: Command, cli: Cli): void {
   withBackends(withRunFlags(command.argument('[system]', 'System to run, or "all"')), 'load')
     .addHelpText('after', `${EXIT_CODES}\n${examples('gameday start', 'gameday start counter', 'gameday start all')}`)
@@ -32,7 +37,7 @@ export function declareRun(command: Command, cli: Cli): void {
     '[scenario...]',
     'Name, id or file of a scenario, a folder such as kv, "all", or a k6 script',
   );
-  withBackends(withDependencyFlags(withRunFlags(run)))
+  withBackends(withDependencyFlags(withRunFlags(run).addOption(CAPACITY)))
     .addHelpText(
       'after',
       [
@@ -43,6 +48,7 @@ export function declareRun(command: Command, cli: Cli): void {
           'gameday run kv/leader-kill --observe',
           'gameday run kv/soak --duration 8h --rate 50/s --fail-fast',
           'gameday run k6/load.js',
+          'gameday run --capacity',
           'gameday run --dependencies',
           'gameday run k6/load.js --dependencies --only redis,postgres',
           'gameday run kv --ci --json > result.json',

@@ -108,7 +108,8 @@ const RATE_MAX = 100_000;
 const DURATION_MAX_MS = 7 * 86_400_000;
 
 function* loadSize({ scenario, source, at }: CheckInput): Iterable<Problem> {
-  const { ratePerSecond, durationMs, closed, own } = scenario.load;
+  const { ratePerSecond, durationMs, closed } = scenario.load;
+  const own = scenario.load.own?.parts ? undefined : scenario.load.own;
   const path = (field: 'rate' | 'duration') =>
     scenario.overlay === 'ci' && source.ci?.load?.[field] !== undefined ? ['ci', 'load', field] : ['load', field];
   const paced = (closed ?? own) === undefined || source.load.duration !== undefined || durationMs > 0;

@@ -33,6 +33,7 @@ import { UPGRADE_CHECKS } from './check_upgrades.ts';
 import { pointProblems } from './crash_points.ts';
 import type { FaultSource, Path, ScenarioSource } from './document.ts';
 import { injectionCount, lastHealMs } from './planned_faults.ts';
+import { spikeProblems } from './spikes.ts';
 
 const RECOVERY_OBJECTIVE = 'gameday_objective_recovery_seconds';
 
@@ -40,6 +41,7 @@ export const FAULT_CHECKS: readonly Check[] = [
   names,
   ...UPGRADE_CHECKS,
   targets,
+  spikeProblems,
   shares,
   groups,
   serviceLinks,
@@ -95,7 +97,7 @@ function targetNames(manifest: SystemManifest): string[] {
 function* targets({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
   for (const [index, fault] of scenario.faults.entries()) {
     const { kind, target, groups: parts, peers } = fault;
-    if (parts !== undefined || peers !== undefined || kind === 'add') continue;
+    if (parts !== undefined || peers !== undefined || kind === 'add' || kind === 'spike') continue;
     const path = ['faults', index, kind];
     if (kind === 'silence') {
       if (!OBSERVERS.some((name) => name === target))
@@ -156,7 +158,7 @@ function* shares({ scenario, at }: CheckInput): Iterable<Problem> {
     const path = ['faults', index, kind];
     const targeted = processesIn(target, processes);
     const rounding = roundingOf(target, processes);
-    if (targeted === undefined) continue;
+    if (targeted === undefined || kind === 'spike') continue;
     if (shareOf(target)! > 1) yield at.problem(path, `the target is ${target}: expected at most 100%`);
     else if (targeted.length === 0)
       yield at.problem(

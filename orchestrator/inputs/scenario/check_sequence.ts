@@ -87,7 +87,7 @@ function* sameTargets({ scenario: { faults }, manifest, at }: CheckInput): Itera
         `the target \`${word}\` needs \`after\` or \`when\`, the fault or event that it refers to`,
       );
     else if (before === undefined || before.roll !== undefined) continue;
-    else if (before.groups !== undefined || before.kind === 'silence')
+    else if (before.groups !== undefined || FAULTS[before.kind].family === 'gameday')
       yield at.problem(
         path,
         `fault "${before.name}" has no nodes as its target: name the nodes instead of \`${word}\``,

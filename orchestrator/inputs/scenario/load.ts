@@ -17,6 +17,7 @@ import { checkPromises } from '../manifest/claims.ts';
 import { forWorkloads } from '../manifest/connected.ts';
 import { hasOwnNodeAlert } from '../manifest/systems.ts';
 import { learnScenario } from '../secrets/system.ts';
+import { capacitySource, statesCapacity, withCapacity } from './capacity.ts';
 import { checkScenario } from './check.ts';
 import type { AlertShape } from './check_input.ts';
 import { scriptThatCannotFollow } from './check_membership.ts';
@@ -110,7 +111,10 @@ export class ScenarioLoader {
   }
 
   async #checked(reading: ScenarioSource, at: Locator, options: ScenarioOptions): Promise<Checked> {
-    const { source, problems: ofVersion } = toVersion2(reading, at);
+    const { source: given, problems: ofVersion } = toVersion2(reading, at);
+    const seeksCapacity =
+      options.capacity === true || (options.capacity && statesCapacity(given) && !given.faults?.length);
+    const source = seeksCapacity ? capacitySource(given) : given;
     const written = await this.#surroundings.manifest(source.system);
     const { workload } = source.load;
     const manifest = withWorkloadCheckers(workload === undefined ? written : forWorkloads(written), workload);
@@ -128,7 +132,9 @@ export class ScenarioLoader {
     learnScenario(resolved, manifest, this.#surroundings.home);
     await checkPromises(manifest, resolved.parameters);
     const script = await this.#surroundings.readScript?.(manifest, resolved.load, options, at);
-    const scenario = { ...resolved, load: script?.load ?? resolved.load };
+    const read = { ...resolved, load: script?.load ?? resolved.load };
+    const ofCi = options.ci ? given.ci?.objectives : undefined;
+    const scenario = seeksCapacity ? withCapacity(read, { ...given.objectives, ...ofCi }) : read;
     const namesNodeAlert = [...scenario.criteria, ...(scenario.notJudged ?? [])].some(
       ({ alert }) => alert === NODE_ALERT,
     );

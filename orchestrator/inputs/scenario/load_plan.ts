@@ -47,8 +47,10 @@ export function loadPlan(
     const ratePerSecond = cap === undefined ? 0 : parsed(cap, parseRate);
     return { ...shared, profile: 'loop', clients: source.concurrency, ratePerSecond };
   }
-  if (profile !== 'count' && source.rate === undefined)
-    return { ...shared, profile: 'script', ratePerSecond: 0, own: { limitMs: durationMs } };
+  if (profile !== 'count' && source.rate === undefined) {
+    const own = { limitMs: durationMs, ...(profile !== 'steady' && { profile }) };
+    return { ...shared, profile: 'script', ratePerSecond: 0, own };
+  }
   if (profile !== 'count') {
     const ofPeak = source.of_peak === undefined ? {} : { ofPeak: parsed(source.of_peak, parsePercent) };
     const share = overlay?.of_peak_max ?? source.of_peak_max;

@@ -5,7 +5,7 @@ import type { ObtainedTool, ToolName } from '../../../tools/obtain.ts';
 import type { Place, Subject } from '../../model/capabilities.ts';
 import { parseDuration } from '../../model/duration.ts';
 import type { FaultEvent } from '../../model/fault_events.ts';
-import { FAULT_KINDS, type FaultKind } from '../../model/fault_kinds.ts';
+import { FAULT_KINDS, FAULTS, type FaultKind } from '../../model/fault_kinds.ts';
 import { type ClusterSize, type Member, positionsNamed, sizeOfScenario } from '../../model/groups.ts';
 import { processesOf } from '../../model/hosting.ts';
 import { fixedPositions, type NamedTarget } from '../../model/named_targets.ts';
@@ -22,6 +22,7 @@ import { withOverlayObjectives } from './overlay_objectives.ts';
 import { parsed } from './parsed.ts';
 import { onLoadClock } from './planned_faults.ts';
 import { forSafety } from './safety.ts';
+import { withSpikeTimes } from './spikes.ts';
 import { withUpgrade } from './upgrades.ts';
 import { inVirtualTime, type SimulatorOptions } from './virtual_time.ts';
 
@@ -38,6 +39,8 @@ export interface ScenarioOptions {
   readonly durationMs?: number;
   /** Overrides the rate of the load, such as `50/s`. */
   readonly rate?: string;
+  /** Search for the capacity: in any case, or if the scenario has that objective and no faults. */
+  readonly capacity?: true | 'if stated' | undefined;
   /** Overrides the scenario's number of nodes. */
   readonly nodes?: number;
   /** Overrides the number of nodes that one process hosts. */
@@ -96,7 +99,7 @@ export function resolveScenario(
     const sides = pairOf(fault[plan.kind]!)?.map((side) => fixedPositions(read(side)));
     // The checks report a side that names nothing.
     if (sides !== undefined) return { ...plan, containers: sides[0], peers: sides[1] ?? [] };
-    const named = plan.kind === 'silence' ? undefined : read(plan.target);
+    const named = FAULTS[plan.kind].family === 'gameday' ? undefined : read(plan.target);
     if (named !== undefined && named.kind !== 'group') {
       const containers = fixedPositions(named);
       if (containers !== undefined) return { ...plan, containers };
@@ -117,7 +120,7 @@ export function resolveScenario(
     });
   });
   const fitted = durationMs === undefined ? faults : fitFaults(source.id, faults, writtenMs, durationMs);
-  const scenario = withTerms({
+  const planned = withTerms({
     version: 2,
     id: source.id,
     title: source.title,
@@ -143,6 +146,7 @@ export function resolveScenario(
     overlay: options.ci && source.ci !== undefined ? 'ci' : 'none',
     timeScale: options.timeScale,
   });
+  const scenario = withSpikeTimes(planned);
   if (options.simulator === false || !isSimulated) return scenario;
   const { sample, ...own } = source.simulator ?? {};
   const share = sample === undefined || scenario.overlay === 'ci' ? undefined : parsed(sample, parsePercent);

@@ -1,4 +1,4 @@
-/** Completes the plan of a load from its script: where the file is and, without a `rate`, how long its own executors last. */
+/** Completes the plan of a load from its script: where the file is and, without Gameday's k6 library, which executors it has. */
 
 import { join } from 'node:path';
 import type { SystemManifest } from '../../../api/system.ts';
@@ -8,8 +8,9 @@ import type { Problem } from '../../model/problems.ts';
 import type { LoadPlan } from '../../model/scenario.ts';
 import { parseRate } from '../../model/units.ts';
 import { addressValues, addressVariables } from '../../programs/k6/address_variables.ts';
-import { mayLoadMore, scriptProblems, usesName } from '../../programs/k6/imports.ts';
-import { type Executor, fittedLoad, inspect, plannedExecutor } from '../../programs/k6/own_load.ts';
+import { type Executor, partOf } from '../../programs/k6/executors.ts';
+import { scriptProblems, usesName } from '../../programs/k6/imports.ts';
+import { fittedLoad, GRACEFUL_STOP_MS, inspect, plannedExecutor } from '../../programs/k6/own_load.ts';
 import type { Locator } from './document.ts';
 import { findScript } from './folders.ts';
 import type { ScenarioOptions } from './resolve.ts';
@@ -43,12 +44,13 @@ export async function readScript(
   const script = scriptFile(home, load);
   const problems = options.withoutLoad ? [] : scriptProblems(home, script);
   if (problems.length > 0) return { load, problems };
-  if (load.own === undefined) return { load, problems: options.withoutLoad ? [] : unreadRate(load, script, at) };
+  const isAtRate = (load.own ?? load.closed ?? load.clients) === undefined;
+  if (load.own === undefined && (!isAtRate || options.withoutLoad || needsRate(script))) return { load, problems };
   const refusal = (message: string) => ({ load, problems: [at.problem(['load'], message)] });
   if (needsRate(script))
     return refusal(`${load.script} takes its load from the scenario: give \`rate\` and \`duration\``);
   try {
-    return { load: await withOwnLength(home, manifest, load, options), problems };
+    return { load: await withExecutors(home, manifest, load, options), problems };
   } catch (error) {
     if (!hasCode(error, 'LOAD_FAILED')) throw error;
     const url = /Get "(https:[^"]+)"/.exec(error.message)?.[1];
@@ -57,16 +59,7 @@ export async function readScript(
   }
 }
 
-/** Warns if the scenario sets a rate that its script never reads. */
-function unreadRate(load: LoadPlan, script: string, at: Locator): Problem[] {
-  const isAtRate = load.closed === undefined && load.clients === undefined;
-  if (!isAtRate || needsRate(script) || mayLoadMore(script)) return [];
-  const next = "remove `rate`, or set the script's `options` with `loadOptions`";
-  const message = `${load.script} ignores \`rate\`, so the run may be inconclusive: ${next}`;
-  return [at.problem(['load', 'rate'], message, 'warning')];
-}
-
-async function withOwnLength(
+async function withExecutors(
   home: string,
   manifest: SystemManifest,
   load: LoadPlan,
@@ -80,13 +73,18 @@ async function withOwnLength(
   };
   const binary = (await obtainTools(['k6'])).get('k6')!.path;
   const inspection = await inspect({ binary, script, environment, workingDirectory: home });
-  const fitted = fittedLoad(inspection, load.durationMs, timeScale, rate === undefined ? undefined : parseRate(rate));
   const thresholds = Object.entries(inspection.thresholds ?? {}).flatMap(([metric, all]) =>
     all.map((each) => ({ metric, expression: typeof each === 'string' ? each : each.threshold })),
   );
+  const judged = thresholds.length > 0 && { thresholds };
+  if (load.own === undefined) {
+    const parts = Object.entries(inspection.scenarios).map(([name, executor]) => partOf(name, executor));
+    return { ...load, own: { limitMs: load.durationMs + GRACEFUL_STOP_MS, parts, ...judged } };
+  }
+  const fitted = fittedLoad(inspection, load, timeScale, rate === undefined ? undefined : parseRate(rate));
   const own = fitted.own!;
   const executors = Object.entries(own.scenarios ?? inspection.scenarios).map(([name, executor]) =>
     plannedExecutor(name, executor as Executor, own.limitMs),
   );
-  return { ...load, ...fitted, own: { ...own, executors, ...(thresholds.length > 0 && { thresholds }) } };
+  return { ...load, ...fitted, own: { ...own, executors, ...judged } };
 }

@@ -1,7 +1,7 @@
 /** The load that a run asks for over time, and whether a rise of it explains an incident. Pure. */
+import { levelAt } from '../../../loadtests/levels.ts';
 import { PROFILES, rateAt } from '../../../loadtests/profiles.ts';
 import { loadedMs, type RunRecord } from '../record.ts';
-import type { Levels } from '../scenario.ts';
 import type { Span } from '../verdict.ts';
 
 /** A system that has served a level for this long can take it. */
@@ -37,13 +37,6 @@ export function withRealEnds(record: RunRecord, lastAt: (scenario: string) => nu
       : executor;
   });
   return { ...record, scenario: { ...scenario, load: { ...scenario.load, own: { ...own, executors } } } };
-}
-
-function levelAt(levels: Levels, ms: number): number {
-  const next = levels.findIndex(([at]) => at > ms);
-  if (next <= 0) return 0;
-  const [[from, before], [to, after]] = [levels[next - 1]!, levels[next]!];
-  return before + ((after - before) * (ms - from)) / (to - from);
 }
 
 /**

@@ -37,6 +37,14 @@ export interface ScriptChanges {
   readonly endsAtRecovery?: true | undefined;
   /** Executors that replace the script's own. */
   readonly scenarios?: Readonly<Record<string, object>> | undefined;
+  /** Set if the run sets the rate, so that the script's own cap on it must go. */
+  readonly isAtRate?: boolean;
+  /** Other options that replace the script's own. */
+  readonly options?: object | undefined;
+  /** What setup() has returned in an earlier k6 process. It is not called again. */
+  readonly prepared?: { readonly data?: unknown } | undefined;
+  /** Set for a step before the load. Its summary is only for the run. */
+  readonly isStep?: boolean;
 }
 
 /** Gameday's own scripts call only the nodes, and count their requests by node. */
@@ -58,9 +66,9 @@ export function entryFor(
   if (isOwnScript(script, root)) return undefined;
   const own = join(root, 'loadtests');
   const itself = importSpecifier(script);
-  const { fence: _, ...others } = changes;
+  const { isSpread, isRouted, segment, endsAtRecovery, scenarios, prepared, isStep } = changes;
   // Tags cost k6 time with each request.
-  const isTagged = Object.values(others).some(Boolean) || mayHideAddresses(script);
+  const isTagged = [isSpread, isRouted, segment, endsAtRecovery, scenarios].some(Boolean) || mayHideAddresses(script);
   const tagger = `import { keepOutcomeTags, tagBy } from ${importSpecifier(join(own, 'addresses.ts'))};\n`;
   const tagging = `keepOutcomeTags(script.options);\ntagBy(${changes.isRouted ? '{}' : 'script.options?.hosts'});\n`;
   return `import ${importSpecifier(join(own, 'waiting.ts'))};
@@ -71,11 +79,11 @@ ${isTagged ? tagging : ''}const load = counted(script, ${changedOptions(changes)
 export * from ${itself};
 export const options = load.options, gamedayExec = load.exec;
 export default load.default;
-
+${prepared ? `export const setup = () => JSON.parse(${JSON.stringify(JSON.stringify(prepared))}).data;\n` : ''}
 const placed = (path) => (/^(stdout$|stderr$|\\/)/.test(path) ? path : ${JSON.stringify(workingDirectory + sep)} + path);
 
 export async function handleSummary(data) {
-  const files = await script.handleSummary?.(data);
+  const files = ${isStep ? '{}' : 'await script.handleSummary?.(data)'};
   return files && Object.fromEntries(Object.entries(files).map(([path, content]) => [placed(path), content]));
 }
 `;
@@ -119,11 +127,14 @@ export function addressOptions({ fence }: ScriptChanges): string[] {
 }
 
 function changedOptions(changes: ScriptChanges): string {
-  const { scenarios, segment, endsAtRecovery } = changes;
+  const { scenarios, segment, endsAtRecovery, isAtRate, isStep, options } = changes;
   const fields = [
     ...addressOptions(changes),
     ...(segment ? [`tags: { ...script.options?.tags, segment: '${segment}' }`] : []),
     ...(endsAtRecovery ? ['systemTags: withIterations(script.options)'] : []),
+    ...(isAtRate ? ['rps: null'] : []),
+    ...(isStep ? ['summaryTrendStats: null'] : []),
+    ...(options ? [`...${JSON.stringify(options)}`] : []),
     // k6 refuses `scenarios` beside their short forms.
     ...(scenarios
       ? [`vus: null, duration: null, stages: null, iterations: null, scenarios: ${JSON.stringify(scenarios)}`]

@@ -32,6 +32,7 @@ export function loadInput(options: LoadEnvironmentOptions): LoadInput {
     ratePerSecond: scenario.load.ratePerSecond,
     durationSeconds: scenario.load.durationMs / 1000,
     closed: closed === undefined ? undefined : closedInput(closed),
+    spikes: scenario.load.spikes,
     readShare,
     workload: scenario.load.workload,
     sendTo: scenario.load.sendTo,
@@ -77,7 +78,7 @@ const ONE_THREAD_PER_SECOND_MAX = 500;
  */
 function savings({ load, ignores }: Scenario): Record<string, string> {
   if (load.workload === undefined) return {};
-  const isSteady = load.clients !== undefined || load.profile === 'steady';
+  const isSteady = (load.clients !== undefined || load.profile === 'steady') && load.spikes === undefined;
   const isLight = isSteady && load.ratePerSecond > 0 && load.ratePerSecond <= ONE_THREAD_PER_SECOND_MAX;
   return {
     K6_AUTO_EXTENSION_RESOLUTION: 'false',

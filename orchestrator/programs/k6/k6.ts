@@ -31,6 +31,7 @@ import { k6Environment } from './k6_environment.ts';
 import { readJsonLog } from './log.ts';
 import { onOwnCore, pidsExceptK6 } from './own_core.ts';
 import { type Reading, read, readsOutside } from './reading.ts';
+import { type MetricsAnswer, type Totals, totalsOf } from './totals.ts';
 
 export interface K6Options extends Pick<RunSettings, 'summaryFile' | 'historyFile' | 'samplesFile' | 'logFormat'> {
   /** The process's name in the registry; `k6` by default. */
@@ -267,6 +268,28 @@ export class K6 {
     return { iterations, operations: operations ?? iterations, failed: Math.max(0, (operations ?? 0) - succeeded) };
   }
 
+  /** Returns what k6 has started since its load began, or undefined if it does not answer. */
+  async pressure(): Promise<{ iterations: number; users: number; dropped: number; at: number } | undefined> {
+    const [iterations = 0, dropped = 0, status] = await Promise.all([
+      this.#count('iterations'),
+      this.#count('dropped_iterations'),
+      this.#attributes(),
+    ]);
+    return status && { iterations, users: status.vus, dropped, at: Date.now() };
+  }
+
+  /** Returns undefined if k6 does not answer. */
+  async totals(): Promise<Totals | undefined> {
+    const answer = (await this.#ask('/v1/metrics')) as MetricsAnswer | undefined;
+    return answer?.data && totalsOf(answer, Date.now());
+  }
+
+  /** Returns what the script's setup() has returned, or undefined if k6 does not answer. */
+  async setupData(): Promise<{ readonly data?: unknown } | undefined> {
+    const answer = (await this.#ask('/v1/setup', { timeout: 0 })) as { data?: { attributes?: { data?: unknown } } };
+    return answer?.data?.attributes && { data: answer.data.attributes.data ?? undefined };
+  }
+
   async #count(metric: string): Promise<number | undefined> {
     const answer = (await this.#ask(`/v1/metrics/${metric}`)) as
       | { data?: { attributes?: { sample?: { count?: number } } } }
@@ -294,8 +317,12 @@ export class K6 {
   }
 
   async #status(): Promise<number | undefined> {
-    const answer = (await this.#ask('/v1/status')) as { data?: { attributes?: { status?: number } } } | undefined;
-    return answer?.data?.attributes?.status;
+    return (await this.#attributes())?.status;
+  }
+
+  async #attributes(): Promise<{ status: number; vus: number } | undefined> {
+    const answer = (await this.#ask('/v1/status')) as { data?: { attributes?: { status: number; vus: number } } };
+    return answer?.data?.attributes;
   }
 
   /** Starts the load of a paused k6. Resolves with whether k6 answered. */

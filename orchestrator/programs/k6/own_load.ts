@@ -1,33 +1,16 @@
-/** Reads the load that a script defines itself, and fits it to another length. */
+/** Reads the load that a script defines itself, and fits it to another length, rate or shape. */
 
 import { dirname } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import { highestOf, times, withSpikes } from '../../../loadtests/levels.ts';
+import { levelsOf } from '../../../loadtests/profiles.ts';
 import { INSPECT } from '../../../tools/k6/interface.ts';
-import { parseDuration } from '../../model/duration.ts';
 import { GamedayError } from '../../model/error.ts';
-import type { Levels, LoadPlan, PlannedExecutor } from '../../model/scenario.ts';
+import type { LoadPlan, PlannedExecutor } from '../../model/scenario.ts';
 import { entryWithoutLoneUsers } from './entry.ts';
+import { atRates, type Executor, endMs, hasRate, levelsOfExecutor, parseMs, withLevels } from './executors.ts';
 import type { K6Options } from './k6.ts';
 import { type Reading, read } from './reading.ts';
-
-/** One of k6's `scenarios`. Only the fields that say how long and how fast it runs are typed. */
-export interface Executor {
-  readonly executor: string;
-  readonly startTime?: string;
-  readonly duration?: string;
-  readonly stages?: readonly { readonly duration: string; readonly target?: number }[];
-  readonly rate?: number;
-  readonly startRate?: number;
-  readonly timeUnit?: string;
-  readonly preAllocatedVUs?: number;
-  readonly maxVUs?: number;
-  readonly vus?: number;
-  readonly startVUs?: number;
-  readonly iterations?: number;
-  readonly maxDuration?: string;
-  readonly gracefulStop?: string;
-  readonly gracefulRampDown?: string;
-}
 
 export interface Inspection {
   readonly scenarios: Readonly<Record<string, Executor>>;
@@ -42,7 +25,7 @@ export interface Inspection {
 /** The load for a script that defines none, and expects it on k6's command line. */
 export const STAND_IN = { ratePerSecond: 10, durationMs: 30_000, users: 50 } as const;
 /** k6's default time for the last iterations to end. */
-const GRACEFUL_STOP_MS = 30_000;
+export const GRACEFUL_STOP_MS = 30_000;
 
 type Fitted = Pick<LoadPlan, 'durationMs' | 'ratePerSecond' | 'own'>;
 
@@ -74,68 +57,49 @@ async function inspection(reading: Reading): Promise<Inspection> {
 }
 
 /**
- * Returns the length of the script's load, and the executors that replace its own if it must have another length.
- * @param wantedMs the scenario's `duration`, already scaled; 0 without one
- * @param ratePerSecond the value of `--rate`; throws USAGE if the script has no rate to change
+ * Returns the length of the script's load, and the executors that replace its own if the scenario changes it.
+ * @param wanted its `durationMs` is already scaled, and 0 if the scenario has no `duration`
+ * @param ratePerSecond the value of `--rate`
  */
 export function fittedLoad(
   inspection: Inspection,
-  wantedMs: number,
+  wanted: Pick<LoadPlan, 'durationMs' | 'spikes' | 'own'>,
   timeScale: number,
   ratePerSecond?: number,
 ): Fitted {
-  const fitted = withLength(inspection, wantedMs, timeScale);
-  if (ratePerSecond === undefined) return fitted;
-  const executors = (fitted.own!.scenarios ?? inspection.scenarios) as Inspection['scenarios'];
-  return {
-    ...fitted,
-    ratePerSecond: fitted.ratePerSecond && ratePerSecond,
-    own: { ...fitted.own!, scenarios: atRate(executors, ratePerSecond) },
+  const profile = wanted.own?.profile;
+  const isChanged = (ratePerSecond ?? profile ?? wanted.spikes) !== undefined;
+  const hasLength = Object.values(inspection.scenarios).some((executor) => endMs(executor) > 0);
+  const standInMs = isChanged && !hasLength ? Math.round(STAND_IN.durationMs * timeScale) : 0;
+  const fitted = withLength(inspection, wanted.durationMs || standInMs, timeScale);
+  if (!isChanged) return fitted;
+  const { durationMs } = fitted;
+  const written = Object.entries((fitted.own!.scenarios ?? inspection.scenarios) as Inspection['scenarios']);
+  const highest = (executor: Executor) => highestOf(levelsOfExecutor(executor, durationMs));
+  // With `--rate`, the highest levels of the executors that last add up to it. A user counts as one iteration a second.
+  const total = written.reduce((sum, [, executor]) => sum + (endMs(executor) && highest(executor)), 0);
+  const changed = (executor: Executor) => {
+    if (endMs(executor) === 0) return executor;
+    const shaped =
+      profile && levelsOf({ profile, ratePerSecond: highest(executor), durationSeconds: durationMs / 1000 });
+    const factor = ratePerSecond === undefined ? 1 : ratePerSecond / total;
+    const levels = withSpikes(times(shaped || levelsOfExecutor(executor, durationMs), factor), wanted.spikes);
+    return ratePerSecond === undefined || hasRate(executor) ? withLevels(executor, levels) : atRates(executor, levels);
   };
-}
-
-/** Speeds all executors up or down by one factor, so that their highest rates add up to `ratePerSecond`. */
-function atRate(scenarios: Inspection['scenarios'], ratePerSecond: number): Inspection['scenarios'] {
-  const executors = Object.values(scenarios);
-  const closed = executors.find(({ executor }) => !executor.endsWith('-arrival-rate'));
-  if (closed !== undefined)
-    throw new GamedayError(
-      'USAGE',
-      `--rate cannot be used with this script: its executor ${closed.executor} has virtual users, not a rate. Use constant-arrival-rate, or remove the load from its options`,
-    );
-  const factor = ratePerSecond / executors.reduce((sum, executor) => sum + peakRate(executor), 0);
-  const users = (count?: number) => count && Math.ceil(count * Math.max(1, factor));
-  const changed = (executor: Executor): Executor => ({
-    ...executor,
-    // k6's rates are whole numbers, so the unit changes instead.
-    timeUnit: `${Math.round((1000 * parseMs(executor.timeUnit ?? '1s')) / factor)}us`,
-    preAllocatedVUs: users(executor.preAllocatedVUs),
-    maxVUs: users(executor.maxVUs),
-  });
-  return Object.fromEntries(Object.entries(scenarios).map(([name, executor]) => [name, changed(executor)]));
-}
-
-function peakRate({ rate = 0, startRate = 0, stages = [], timeUnit = '1s' }: Executor): number {
-  return (1000 * Math.max(rate, startRate, ...stages.map(({ target = 0 }) => target))) / parseMs(timeUnit);
+  const scenarios = Object.fromEntries(written.map(([name, executor]) => [name, changed(executor)]));
+  return { ...fitted, ratePerSecond: ratePerSecond ?? fitted.ratePerSecond, own: { ...fitted.own!, scenarios } };
 }
 
 export function plannedExecutor(name: string, executor: Executor, limitMs: number): PlannedExecutor {
   const gracesMs = [executor.gracefulStop, executor.gracefulRampDown].map((text) =>
     text ? parseMs(text) : GRACEFUL_STOP_MS,
   );
-  return { name, levels: levelsOf(executor, limitMs), gracesMs, endsWhenDone: endMs(executor) === 0 || undefined };
-}
-
-/** Returns the load that an executor asks for over time. One with a number of iterations is taken to go on until `limitMs`. */
-function levelsOf(executor: Executor, limitMs: number): Levels {
-  const { rate, startRate = 0, vus = 1, startVUs = 1, stages, startTime, timeUnit = '1s' } = executor;
-  const hasRate = executor.executor.endsWith('-arrival-rate');
-  const levelOf = (count: number) => (hasRate ? (1000 * count) / parseMs(timeUnit) : count);
-  const first = levelOf(stages === undefined ? (rate ?? vus) : hasRate ? startRate : startVUs);
-  const corners: [number, number][] = [[parseMs(startTime), first]];
-  for (const { duration, target = 0 } of stages ?? [])
-    corners.push([corners.at(-1)![0] + parseMs(duration), levelOf(target)]);
-  return stages === undefined ? [...corners, [endMs(executor) || limitMs, first]] : corners;
+  return {
+    name,
+    levels: levelsOfExecutor(executor, limitMs),
+    gracesMs,
+    endsWhenDone: endMs(executor) === 0 || undefined,
+  };
 }
 
 function withLength(
@@ -166,19 +130,9 @@ function withLength(
   );
 }
 
-function parseMs(text = '0s'): number {
-  return parseDuration(text) ?? 0;
-}
-
 /** Whether this is k6's default of a single iteration. */
 function isUnset({ executor, vus, iterations }: Executor): boolean {
   return executor === 'per-vu-iterations' && vus === undefined && iterations === undefined;
-}
-
-/** Returns when the executor ends, or 0 if it runs a fixed number of iterations. */
-function endMs({ startTime, duration, stages = [] }: Executor): number {
-  const lengthMs = stages.reduce((sum, stage) => sum + parseMs(stage.duration), parseMs(duration));
-  return lengthMs === 0 ? 0 : parseMs(startTime) + lengthMs;
 }
 
 function standIn(executor: Executor, durationMs: number): object {

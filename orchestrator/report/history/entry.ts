@@ -44,6 +44,8 @@ export interface HistoryEntry {
   /** The reason is empty for a criterion that passed. */
   readonly criteria: readonly (readonly [alert: string, expected: string, result: Result, reason: string])[];
   readonly served?: Served | undefined;
+  /** The requests a second that `--capacity` has found. */
+  readonly capacity?: number | undefined;
   readonly routes: readonly (Served & { readonly name: string })[];
   readonly members: readonly MemberUsage[];
   /** The sum of the peaks of all members. */
@@ -96,6 +98,7 @@ export const isEntry = fields({
   settings: listOf(tuple(text, text)),
   criteria: listOf(tuple(text, text, among('pass', 'fail', 'inconclusive'), text)),
   served: maybe(fields(SERVED)),
+  capacity: maybe(number),
   routes: listOf(fields({ ...SERVED, name: text })),
   members: listOf(fields({ name: text, cores: maybe(number), memoryBytes: maybe(number) })),
   memoryBytes: maybe(number),

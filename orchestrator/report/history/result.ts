@@ -129,7 +129,7 @@ function table(shown: readonly HistoryEntry[], { entries, reports }: History, pi
       ...[P50, P95, ERRORS, THROUGHPUT].map((each) => figureText(each, served)),
       figureText(MEMORY, entry),
     ];
-    const isTold = outcome !== 'pass' || kind === 'gate';
+    const isTold = outcome !== 'pass' || kind === 'gate' || entry.capacity !== undefined;
     return [
       [badge(outcome, entry.word), ' ', { text: minuteOf(entry), href: reports.get(id) }],
       { cell: name, more: isTold ? [{ kind: 'text', look: 'note', text: headline }] : [] },
@@ -163,6 +163,7 @@ function trendSections(runs: readonly HistoryEntry[], { reports }: History, isOn
     const trend = (title: string, unit: string, of: (entry: HistoryEntry) => number | undefined) =>
       trendBlock(title, unit, drawn, drawn.map(of), reports);
     const charts = present([
+      trend('Capacity', THROUGHPUT.unit, (entry) => entry.capacity),
       ...[P50, P95].map((each) => trend(`Latency ${each.name}`, each.unit, (entry) => valueIn(each, entry.served))),
       ...[ERRORS, THROUGHPUT].map((each) => trend(each.name, each.unit, (entry) => valueIn(each, entry.served))),
       trend('Memory', MEMORY.unit, (entry) => valueIn(MEMORY, entry)),

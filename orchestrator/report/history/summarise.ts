@@ -102,6 +102,7 @@ export function entryOfRun(input: ReportInput, measured: Measured = {}): History
       each.result === 'pass' ? '' : shorten(each.reason, SENTENCE_MAX),
     ]),
     ...trafficOf(input, measured),
+    capacity: record.verdict?.capacity?.requestsPerSecond,
     members: members.filter((member) => largest.includes(member)),
     memoryBytes: members.reduce((sum, { memoryBytes = 0 }) => sum + memoryBytes, 0) || undefined,
     othersShare,

@@ -18,6 +18,7 @@ import { outcomeOf } from '../input.ts';
 import { withoutEmptyPanels } from '../panels.ts';
 import { tellStory } from '../story/story.ts';
 import { blindSpots } from '../tested.ts';
+import { capacityCharts, capacitySection } from './capacity.ts';
 import { causeChart, changesBlock, cluesBlock, lesserChangesSections } from './changes.ts';
 import { criteriaSections } from './criteria.ts';
 import { axisOf, dashboardSections, teamSections } from './dashboards.ts';
@@ -62,6 +63,7 @@ export function resultOfRun(whole: PageInput): ResultDocument & { readonly tests
       ...pauseRemarks(record),
     ],
     top: present<Block>([
+      capacityCharts(record),
       timelineBlock(input),
       { kind: 'list', items: caveatsOf(record), formats: REPORTS },
       charts.length > 0 && { kind: 'group', look: 'strip', id: 'request-charts', formats: PAGE, blocks: charts },
@@ -72,6 +74,7 @@ export function resultOfRun(whole: PageInput): ResultDocument & { readonly tests
     ]),
     sections: present<Section>([
       reasons && reasons.formats === undefined && { ...reasons, formats: REPORTS },
+      capacitySection(record),
       pagingSection(record),
       requestsSection(input),
       hasPassed && evidence && { ...evidence, formats: REPORTS },

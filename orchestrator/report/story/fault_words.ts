@@ -34,6 +34,7 @@ function targetsOf(fault: FaultRecord, record: RunRecord): { readonly name: stri
 /** Returns a clause that can follow "after" or "when". */
 export function faultClause(fault: FaultRecord, record: RunRecord): string {
   const { kind, groups } = fault;
+  if (kind === 'spike') return `the load rose to ${fault.target}`;
   const what = kind.replaceAll('_', ' ');
   if (groups !== undefined) return kind === 'partition' ? 'the network was partitioned' : `the network had ${what}`;
   const { name, verb } = targetsOf(fault, record);
@@ -43,6 +44,7 @@ export function faultClause(fault: FaultRecord, record: RunRecord): string {
 /** Returns a clause on the heal, such as `redis was back`. */
 export function healClause(fault: FaultRecord, record: RunRecord): string {
   if (fault.isPermanent) return 'the fault began';
+  if (fault.kind === 'spike') return 'the load fell';
   if (FAULTS[fault.kind].family !== 'process') return 'the fault ended';
   const { name, verb } = targetsOf(fault, record);
   const hasEnded = record.exits?.some((exit) => exit.name === name);

@@ -1,4 +1,5 @@
 /** Tells the result of a run as an engineer would: the gravest problem first, with its cause, and who would be paged. Pure. */
+
 import { counted } from '../../../basics/counted.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { type Difference, tellingDifferences } from '../../model/differences.ts';
@@ -10,6 +11,7 @@ import type { CriterionResult } from '../../model/verdict.ts';
 import { type Answer, type Optional, present, type Row } from '../../print/document.ts';
 import { asSentence, outcomeOf, type ReportInput, reasonsOfRun, withCapital } from '../input.ts';
 import { checkedText, metText } from '../tested.ts';
+import { withCapacity } from './capacity.ts';
 import { causeOf } from './cause.ts';
 import { faultClause } from './fault_words.ts';
 import { clientsOf, headlineOf } from './headline.ts';
@@ -28,6 +30,12 @@ export interface Story {
 }
 
 export function tellStory(input: ReportInput): Story {
+  const story = usualStory(input);
+  const capacity = input.record.verdict?.capacity;
+  return capacity ? { ...story, answer: withCapacity(story.answer, capacity, input), cause: undefined } : story;
+}
+
+function usualStory(input: ReportInput): Story {
   const { record } = input;
   const outcome = outcomeOf(record);
   const reasons = withCausesOnce(reasonsOfRun(record));

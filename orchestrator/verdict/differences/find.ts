@@ -117,7 +117,7 @@ async function lookInIncidents(sources: Sources, end: number): Promise<Differenc
 /** What is looked for in counters. */
 type Sought = 'stops' | 'rises';
 
-async function readSignals(sources: Sources, compared: Compared, sought: Sought): Promise<Signals> {
+export async function readSignals(sources: Sources, compared: Compared, sought: Sought): Promise<Signals> {
   const { api, record, runDirectory, timeline } = sources;
   const { cells } = compared;
   const groups = new Groups(record);

@@ -57,7 +57,7 @@ const NO_WORK = /^(up$|scrape_|ALERTS|k6_|gameday_)|_(bucket|sum|created|info)$|
 const TIMER_SUM = /_(milli)?seconds_sum$/;
 /** What a runtime says about its waits and its pools. */
 const RUNTIME_WAIT =
-  /eventloop_lag_p99|_gc_(pause|duration|collection)_seconds|^go_(goroutines|sql_)|^jvm_threads_state|thread_?pool/;
+  /eventloop_lag_p99|_gc_(pause|duration|collection)_seconds|^go_(goroutines|sql_|sync_mutex)|^jvm_threads_state|thread_?pool/;
 const LIMIT = wordsMatcher('max|maximum|limit|capacity|size');
 /** The labels of a target. Those whose values have digits, such as a peer's number, are left out, too. */
 const OF_TARGET = new Set(['__name__', 'job', 'instance', 'node', 'pod', 'hostname', 'host', 'quantile']);

@@ -2,6 +2,7 @@
 
 import type { Selector } from '../../inputs/rules/expression.ts';
 import type { RuleSet } from '../../inputs/rules/rule_set.ts';
+import type { Capacity } from '../../model/capacity.ts';
 import type { Finding } from '../../model/findings.ts';
 import { OTHERS } from '../../model/other_alerts.ts';
 import type { RunRecord } from '../../model/record.ts';
@@ -41,6 +42,7 @@ export interface EvidenceInput {
   readonly blind?: ReadonlyMap<CriterionResult, Partial<CriterionResult>>;
   /** What is different at the end of the load than at its beginning. */
   readonly differences?: Found | undefined;
+  readonly capacity?: Capacity | undefined;
   /** Of `recheck`: where the stored history contradicts the recorded results of the checkers. */
   readonly history?: readonly RawFinding[];
 }

@@ -11,6 +11,7 @@ import { injectionName } from '../../model/record.ts';
 import { slowestRecovery } from '../../model/recovery.ts';
 import { LATENCY_OBJECTIVE, type Objective, percent } from '../../model/scenario.ts';
 import { operationsOf, totalOf, usesLibrary } from '../../programs/k6/summary.ts';
+import { capacityObjective } from '../capacity/findings.ts';
 import type { Period } from '../traffic.ts';
 import {
   alertsOnObjective,
@@ -75,7 +76,8 @@ function why(readers: readonly string[], { results }: EvidenceInput): string {
 }
 
 /** Judges an objective directly from counts and times; undefined if there are none. */
-function byCounts(name: string, { value }: Objective, input: EvidenceInput): RawFinding | undefined {
+function byCounts(name: string, { value, unit }: Objective, input: EvidenceInput): RawFinding | undefined {
+  if (name === 'capacity' && unit === 'per_second') return capacityObjective(value, input);
   if (name === 'recovery') return recovery(value * 1000, input);
   if (input.load === null) return undefined;
   if (name === 'availability') return availability(value, input, input.load);

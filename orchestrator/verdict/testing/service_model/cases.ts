@@ -1,6 +1,6 @@
 /** Draws a service, what goes wrong with it, and the k6 script that loads it. All times are milliseconds of the load. */
 import { Prng } from '../../../../basics/prng.ts';
-import type { Executor } from '../../../programs/k6/own_load.ts';
+import type { Executor } from '../../../programs/k6/executors.ts';
 
 export interface Trouble {
   readonly symptom: 'hang' | 'errors' | 'slow';

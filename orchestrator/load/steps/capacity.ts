@@ -1,0 +1,136 @@
+/** The search of `run --capacity`: steps of steady load, until the highest rate that holds is known. */
+import { AFTER_SEARCH, MACHINE_FULL, perIteration, rateText, type Step } from '../../model/capacity.ts';
+import { objectiveMs } from '../../model/recovery.ts';
+import { between, type Totals } from '../../programs/k6/totals.ts';
+import type { LoadContext } from '../context.ts';
+import { type Conditions, conditionsOf, DEFAULTS, secondsText } from './conditions.ts';
+import { COUNTING_THRESHOLDS, measuredOf, stepOf } from './measure.ts';
+import type { StepRunner } from './runner.ts';
+import { boundsOf, nextTry, type Tried, type Try } from './search.ts';
+import { type Usual, warmUp } from './warm_up.ts';
+
+/** The time that is measured, after the lead-in. */
+const SECONDS: Readonly<Record<Try['length'], number>> = { quick: 3, full: 7, long: 15 };
+/** In requests a second. */
+const RATES = { first: 5, least: 1, most: 100_000 };
+/** A step ends after this time if it serves less than this share, so that it leaves no long queue. */
+const HOPELESS = { seconds: 4, servedShare: 0.7 };
+/** The service has recovered when this many requests, over this time, are served about as quickly as before. */
+const CALM = { requests: 3, ms: 1000, factor: 3, plusSeconds: 0.1 };
+/** With this many cores, k6 takes a real share of a machine that is full. */
+const K6_BUSY_CORES = 0.5;
+
+/** Writes the steps into the record, and the rate that follows from them into the record's scenario. Throws LOAD_FAILED. */
+export async function searchCapacity(context: LoadContext, runner: StepRunner): Promise<void> {
+  const { journal, options } = context;
+  const say = (text: string) => options.emit({ type: 'backend', label: 'capacity', text });
+  say('warming up');
+  const usual = await warmUp(context, runner, 2 * RATES.first);
+  const conditions = conditionsOf(journal.record.scenario.load, usual);
+  say(`looking for the highest rate with ${conditions.texts.join(', ')}`);
+  const search = new Search(runner, usual, conditions);
+  const patienceMs = objectiveMs(journal.record)!;
+  for (let next = search.next(); next !== undefined; next = search.next()) {
+    say(search.describe(await search.try(next)));
+    const hasRecovered = await search.recovers(patienceMs);
+    journal.update({ capacitySearch: { ...search.record, notRecoveredMs: hasRecovered ? undefined : patienceMs } });
+    if (!hasRecovered) break;
+  }
+  const { scenario } = journal.record;
+  journal.update({ scenario: { ...scenario, load: { ...scenario.load, ratePerSecond: search.rateAfter } } });
+}
+
+class Search {
+  readonly #runner: StepRunner;
+  readonly #usual: Usual;
+  readonly #conditions: Conditions;
+  readonly #tried: (Tried & { readonly step: Step })[] = [];
+
+  constructor(runner: StepRunner, usual: Usual, conditions: Conditions) {
+    this.#runner = runner;
+    this.#usual = usual;
+    this.#conditions = conditions;
+  }
+
+  get #steps(): Step[] {
+    return this.#tried.map(({ step }) => step);
+  }
+
+  get #perIteration(): number {
+    return this.#tried.some(({ holds }) => holds) ? perIteration(this.#steps) : this.#usual.perIteration;
+  }
+
+  get record() {
+    const { held, failed } = boundsOf(this.#tried);
+    const [heldAt, failedAt] = [held, failed].map((each) => each && this.#tried.indexOf(each));
+    const { counted } = this.#usual;
+    return { counted, conditions: this.#conditions.texts, steps: this.#steps, held: heldAt, failed: failedAt };
+  }
+
+  /** The iterations a second of the load after the search. Its spike goes no further than k6 can. */
+  get rateAfter(): number {
+    const { held, failed } = boundsOf(this.#tried);
+    const { machineBusy = 1, cores: { k6 = 1 } = {} } = failed?.step ?? {};
+    const isFull = machineBusy >= MACHINE_FULL && k6 >= K6_BUSY_CORES;
+    return (held ?? failed)!.rate * (isFull || held === undefined ? 1 / AFTER_SEARCH.spike : AFTER_SEARCH.base);
+  }
+
+  next(): Try | undefined {
+    const rate = (requests: number) => requests / this.#usual.perIteration;
+    return nextTry(this.#tried, { first: rate(RATES.first), least: rate(RATES.least), most: rate(RATES.most) });
+  }
+
+  async try({ rate, length }: Try): Promise<Step> {
+    const offered = rate * this.#perIteration;
+    const isEnough = (readings: readonly Totals[]) => {
+      if (readings.length < 2) return false;
+      const measured = measuredOf(readings, this.#usual);
+      const { seconds, ended, failed } = between(measured[0]!, measured.at(-1)!);
+      const served = this.#usual.provokesErrors ? ended : ended - failed;
+      const isHopeless =
+        seconds >= HOPELESS.seconds && served < HOPELESS.servedShare * offered * seconds - CALM.requests;
+      return seconds >= SECONDS[length] || isHopeless;
+    };
+    const seconds = Math.ceil(this.#usual.leadSeconds + SECONDS[length] + 1);
+    const seen = await this.#runner.offer({ rate, seconds, isEnough, ...this.#judging });
+    const step = stepOf(rate, seen, this.#usual, this.#conditions);
+    const servedShare = Math.min(1, step.servedPerSecond / offered);
+    this.#tried.push({ rate, length, holds: step.missed.length === 0, servedShare, step });
+    return step;
+  }
+
+  get #judging() {
+    const { thresholds: all, objectives } = this.#conditions;
+    const byMetric = Map.groupBy([...all, ...COUNTING_THRESHOLDS], ({ metric }) => metric);
+    const thresholds = [...byMetric].map(([metric, some]) => [metric, some.map(({ expression }) => expression)]);
+    return { objectives, options: { thresholds: Object.fromEntries(thresholds) } };
+  }
+
+  /** After a step that failed, offers a low rate until the service is as before. Otherwise the next step would meet its queue. */
+  async recovers(withinMs: number): Promise<boolean> {
+    const { held } = boundsOf(this.#tried);
+    const last = this.#tried.at(-1)!;
+    // Without a rate that holds, there is nothing to come back to.
+    if (last.holds || held === undefined) return true;
+    const usualSeconds = Math.max(this.#usual.meanSeconds, held.step.meanSeconds ?? 0);
+    const failedShareMax = this.#usual.provokesErrors ? 1 : (this.#conditions.failedShareMax ?? DEFAULTS.failedShare);
+    const isCalm = (readings: readonly Totals[]) => {
+      const now = readings.at(-1);
+      const since = readings.findLast(
+        ({ at, ended }) => at <= now!.at - CALM.ms && ended <= now!.ended - CALM.requests,
+      );
+      if (since === undefined) return false;
+      const { ended, failed, meanSeconds } = between(since, now!);
+      return failed <= failedShareMax * ended && meanSeconds! <= CALM.factor * usualSeconds + CALM.plusSeconds;
+    };
+    const rate = Math.min(held.rate / 2, (4 * RATES.first) / this.#perIteration);
+    const offer = { rate, seconds: withinMs / 1000, isEnough: isCalm, options: { thresholds: {} } };
+    return isCalm((await this.#runner.offer(offer)).readings);
+  }
+
+  describe({ iterationsPerSecond, servedPerSecond, p95Seconds, missed }: Step): string {
+    const offered = `${rateText(iterationsPerSecond * this.#perIteration)} ${this.#usual.counted}/s`;
+    if (missed.length > 0) return `${offered} fail: ${rateText(servedPerSecond)}/s served, ${missed.join(', ')}`;
+    return `${offered} hold${p95Seconds === undefined ? '' : `: p95 of ${secondsText(p95Seconds)}`}`;
+  }
+}

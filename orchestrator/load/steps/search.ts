@@ -1,0 +1,65 @@
+/**
+ * Chooses the next rate in the search for a limit. The rate doubles until it fails, and the gap is then narrowed. Both ends are
+ * confirmed, since cold code and a busy machine make a step fail by chance. Pure.
+ */
+
+export interface Try {
+  readonly rate: number;
+  /** A `quick` step only shows a clear overload. A `long` one also shows a queue that grows slowly. */
+  readonly length: 'quick' | 'full' | 'long';
+}
+
+export interface Tried extends Try {
+  readonly holds: boolean;
+  /** The share of the rate that was served. */
+  readonly servedShare: number;
+}
+
+export interface Range {
+  readonly first: number;
+  readonly least: number;
+  readonly most: number;
+  /** Set if a fifth is exact enough, and the ends need no confirmation. */
+  readonly isRough?: boolean;
+}
+
+const GAP = { exact: 1.08, rough: 1.2 };
+/** A step that served this much may have failed by chance. */
+const NEARLY = 0.9;
+/** A queue needs some room, so a limit lies a little below what an overloaded service serves. */
+const BELOW_CEILING = 0.97;
+/** The search ends after this many steps that follow the first failure. */
+const NARROWING_MAX = 12;
+
+/** Returns the highest rate that held below the lowest that did not. Of each rate, the last step counts. */
+export function boundsOf<Each extends Tried>(tried: readonly Each[]): { held?: Each; failed?: Each } {
+  const latest = [...new Map(tried.map((each) => [each.rate, each])).values()].sort((a, b) => a.rate - b.rate);
+  const failed = latest.find(({ holds }) => !holds);
+  return { held: latest.findLast(({ rate, holds }) => holds && rate < (failed?.rate ?? Infinity)), failed };
+}
+
+/** Returns undefined when the search is over. */
+export function nextTry(tried: readonly Tried[], { first, least, most, isRough }: Range): Try | undefined {
+  if (tried.length === 0) return { rate: first, length: 'quick' };
+  const { held, failed } = boundsOf(tried);
+  if (failed === undefined) return 2 * held!.rate > most ? undefined : { rate: 2 * held!.rate, length: 'quick' };
+  const narrowing = tried.filter(({ length }) => length !== 'quick');
+  if (narrowing.length >= NARROWING_MAX) return undefined;
+  if (failed.length === 'quick' && (isRough || failed.servedShare >= NEARLY)) return { ...failed, length: 'full' };
+  if (held === undefined) return failed.rate / 2 < least ? undefined : { rate: failed.rate / 2, length: 'full' };
+  const gap = isRough ? GAP.rough : GAP.exact;
+  if (failed.rate > gap * held.rate) return { rate: between(held, failed, narrowing, gap), length: 'full' };
+  if (isRough) return undefined;
+  if (held.length !== 'long') return { rate: held.rate, length: 'long' };
+  const failures = tried.filter(({ rate, holds }) => rate === failed.rate && !holds);
+  return failures.length < 2 && failed.servedShare >= NEARLY ? { rate: failed.rate, length: 'long' } : undefined;
+}
+
+/** Aims at what the failed step has served. If two steps in a row came out alike, that is no guide, and the gap is halved. */
+function between(held: Tried, failed: Tried, earlier: readonly Tried[], gap: number): number {
+  const [lowest, highest] = [0.99 * gap * held.rate, failed.rate / (0.99 * gap)];
+  const [beforeLast, last] = [earlier.at(-2), earlier.at(-1)];
+  const isMisled = beforeLast !== undefined && beforeLast.holds === last!.holds;
+  if (isMisled || lowest >= highest) return Math.sqrt(held.rate * failed.rate);
+  return Math.min(highest, Math.max(lowest, BELOW_CEILING * failed.servedShare * failed.rate));
+}
