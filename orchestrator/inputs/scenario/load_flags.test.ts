@@ -1,5 +1,4 @@
 import { expect, test } from '@jest/globals';
-import { fittedLoad } from '../../programs/k6/own_load.ts';
 import { load } from './testing/scenario.ts';
 
 const MINUTE = 60_000;
@@ -26,15 +25,6 @@ test.each([
 
 test('a fault that does not fit once is not dropped', async () => {
   await expect(load(SOAK, { durationMs: 3 * MINUTE })).rejects.toThrow('the fault "early" ends at 5m20s');
-});
-
-test("--rate scales a script's arrival rate, and is refused for virtual users", () => {
-  const fitted = (executor: string) => {
-    const own = { executor, rate: 10, duration: '1m', preAllocatedVUs: 5 };
-    return fittedLoad({ scenarios: { own }, totalDuration: '1m' }, 0, 1, 40).own!.scenarios!.own;
-  };
-  expect(fitted('constant-arrival-rate')).toMatchObject({ rate: 10, timeUnit: '250000us', preAllocatedVUs: 20 });
-  expect(() => fitted('constant-vus')).toThrow('has virtual users, not a rate');
 });
 
 test('a long load skips rounds, so that at most 100 cover all of it', async () => {

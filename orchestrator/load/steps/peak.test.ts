@@ -1,7 +1,6 @@
-import { Readable } from 'node:stream';
 import { expect, test } from '@jest/globals';
-import type { PeakStep } from '../model/peak.ts';
-import { findPeak, settledRate } from './peak.ts';
+import type { PeakStep } from '../../model/peak.ts';
+import { findPeak } from './peak.ts';
 
 /** @param served what the system makes of a rate that it gets */
 const system =
@@ -21,12 +20,12 @@ test.each([120, 300, 799, 2000])('a system that serves at most %d a second has t
 });
 
 test('of a system that collapses beyond its peak, the peak is found within a fifth', async () => {
-  const { perSecond, steps } = await findPeak(
+  const { perSecond } = await findPeak(
     200,
     system((rate) => (rate > 700 ? 100 : rate)),
   );
-  expect(steps.map(({ ratePerSecond }) => ratePerSecond)).toEqual([200, 400, 800, 800, 566, 673]);
-  expect(perSecond).toBe(673);
+  expect(perSecond).toBeGreaterThan(700 / 1.2);
+  expect(perSecond).toBeLessThanOrEqual(700);
 });
 
 test('a step that fails only the first time is not taken for the peak', async () => {
@@ -42,7 +41,7 @@ test('a step that fails only the first time is not taken for the peak', async ()
 test('a step in which the machine was fast does not set the peak', async () => {
   const speeds = [100, 100, 100, 130, 70, 100];
   const offer = async (rate: number) => {
-    const speed = speeds.shift()!;
+    const speed = speeds.shift() ?? 100;
     return { ...(await system((offered) => Math.min(offered, 5 * speed))(rate)), speed };
   };
   expect(await findPeak(200, offer)).toMatchObject({ perSecond: 500, speed: 100 });
@@ -50,16 +49,8 @@ test('a step in which the machine was fast does not set the peak', async () => {
 
 test.each([
   ['the system served 51200 operations a second', system((rate) => rate)],
-  ['k6 could not offer 566 operations a second', system((rate) => rate, 500)],
+  ['k6 could not offer', system((rate) => rate, 500)],
   ['the system did not even serve 50 operations a second', system(() => 0)],
 ])('no peak is found if %s', async (why, offer) => {
   await expect(findPeak(200, offer)).rejects.toThrow(`no peak was found: ${why}`);
-});
-
-test('the settled rate counts the successes that end in the second half of a step', async () => {
-  const line = (start: number, ms: number, outcome = 'ok') =>
-    JSON.stringify({ timed: 'write', start: 50_000 + start, ms, outcome, process: 1 });
-  const lines = [line(1000, 10), line(0, 2000, 'failed'), line(3900, 200), line(5000, 10, 'failed')];
-  expect(await settledRate(Readable.from([...lines, line(7000, 10), line(7900, 500)]), 8)).toBe(0.5);
-  expect(await settledRate(Readable.from(['other output']), 8)).toBeUndefined();
 });

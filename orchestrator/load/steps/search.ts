@@ -59,7 +59,7 @@ export function nextTry(tried: readonly Tried[], { first, least, most, isRough }
 function between(held: Tried, failed: Tried, earlier: readonly Tried[], gap: number): number {
   const [lowest, highest] = [0.99 * gap * held.rate, failed.rate / (0.99 * gap)];
   const [beforeLast, last] = [earlier.at(-2), earlier.at(-1)];
-  const isMisled = beforeLast !== undefined && beforeLast.holds === last!.holds;
+  const isMisled = last?.length === 'full' && beforeLast?.length === 'full' && beforeLast.holds === last.holds;
   if (isMisled || lowest >= highest) return Math.sqrt(held.rate * failed.rate);
   return Math.min(highest, Math.max(lowest, BELOW_CEILING * failed.servedShare * failed.rate));
 }

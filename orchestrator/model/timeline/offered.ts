@@ -13,13 +13,14 @@ const MEDIAN_OF = 101;
 
 /** Returns iterations a second, or virtual users for an executor without a rate. It is constant if the plan is not known. */
 export function offeredAt(record: RunRecord, at: number): number {
-  const { own, profile, ratePerSecond, durationMs, segmentMs = durationMs } = record.scenario.load;
+  const { own, profile, ratePerSecond, durationMs, segmentMs = durationMs, spikes } = record.scenario.load;
   const elapsedMs = Math.max(0, Math.min(loadedMs(record, at), durationMs - 1));
   const ms = elapsedMs % segmentMs || 0;
   if (own?.executors !== undefined) return own.executors.reduce((sum, { levels }) => sum + levelAt(levels, ms), 0);
   if (!Object.hasOwn(PROFILES, profile)) return 1;
   const segment = Math.floor(elapsedMs / segmentMs);
-  return rateAt({ profile, ratePerSecond, durationSeconds: segmentMs / 1000, segment }, ms / 1000);
+  const left = spikes?.map((spike) => ({ ...spike, atMs: spike.atMs - segment * segmentMs }));
+  return rateAt({ profile, ratePerSecond, durationSeconds: segmentMs / 1000, segment, spikes: left }, ms / 1000);
 }
 
 /**
@@ -62,7 +63,7 @@ export function endOfPeaks(record: RunRecord, end: number): number | undefined {
   return undefined;
 }
 
-function medianLevel(record: RunRecord, end: number): number {
+export function medianLevel(record: RunRecord, end: number): number {
   const start = record.load!.from;
   const all = Array.from({ length: MEDIAN_OF }, (_, step) =>
     offeredAt(record, start + ((end - start) * step) / MEDIAN_OF),

@@ -27,7 +27,7 @@ export function capacityCharts({ verdict }: RunRecord): Block | undefined {
   const blocks = curves.map(
     (curve): Block => ({ kind: 'picture', title: curve.title, file: '', svg: draw(curve, capacity) }),
   );
-  return { kind: 'group', look: 'grid', id: 'capacity-charts', formats: PAGE, blocks };
+  return { kind: 'group', look: 'strip', id: 'capacity-charts', formats: PAGE, blocks };
 }
 
 export function capacitySection({ verdict }: RunRecord): Section | undefined {

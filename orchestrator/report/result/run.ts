@@ -56,7 +56,8 @@ export function resultOfRun(whole: PageInput): ResultDocument & { readonly tests
     tally: tallyOf(record),
     facts: factsOf(record),
     parents: record.overview === undefined ? [] : [{ text: 'All runs of this command', href: record.overview }],
-    figures: mainFigures(input),
+    // The load after a search for the capacity is half overload, so its totals would mislead.
+    figures: record.capacitySearch ? [] : mainFigures(input),
     remarks: [
       ...(requests?.worst ?? []).map(([label, text]) => ({ label, text })),
       ...faultRemarks(record),
@@ -132,5 +133,6 @@ function tallyOf(record: RunRecord): string | undefined {
   });
   const { alerts, words } = blindSpots(record);
   const notes = [alerts.length > 0 && words, (cutShort ?? interrupted) && 'cut short', sampledText(scenario)];
-  return `${scenario.id}: ${present([...ofCriteria, ...ofOthers, ...notes]).join(', ')}`;
+  const steps = record.capacitySearch && counted(record.capacitySearch.steps.length, 'step');
+  return `${scenario.id}: ${present([steps, ...ofCriteria, ...ofOthers, ...notes]).join(', ')}`;
 }

@@ -18,6 +18,7 @@ const QUOTE_LENGTH_MAX = 160;
 /** A line goes on to the end if there are so many, and the last one is this close to the end of the load. */
 const LASTING = { lines: 10, gapMs: 3000 };
 const GROWTH: readonly Difference['kind'][] = ['growth', 'stored', 'too short'];
+const SELF_MADE = 'The overload outlasts the spike, as it does when a service retries, or works for callers that have given up.';
 
 export interface Cause {
   readonly sentences: readonly string[];
@@ -32,16 +33,24 @@ export function causeOf(problem: Problem, record: RunRecord): Cause {
   if (exit !== undefined) return { sentences: [exitSentence(exit, record)], difference: undefined };
   const clue = record.clues?.find(({ isOfMember }) => isOfMember);
   const logged = clue === undefined || quotes(changed.join(), clue.text) ? [] : [clueSentence(clue, record)];
-  return { sentences: [...logged, ...changed], difference };
+  const isSelfMade = difference?.kind === 'backlog' && isOverload(problem);
+  return { sentences: [...logged, ...changed, ...(isSelfMade ? [SELF_MADE] : [])], difference };
+}
+
+function isOverload({ incident, fault }: Problem): boolean {
+  return fault?.kind === 'spike' || incident?.cause === 'load';
 }
 
 /** Growth goes on all the time, so it explains only a resource that runs out. What the clients saw explains nothing. */
-function differenceOf({ incident, fault, reasons }: Problem, record: RunRecord): Difference | undefined {
+function differenceOf(problem: Problem, record: RunRecord): Difference | undefined {
+  const { incident, fault, reasons } = problem;
   const since = fault?.injectedAt ?? incident?.from;
   const isOfLimit = ({ subject, criterion }: Reason) =>
     [subject, ...(criterion ? analysisOf(criterion).objectives : [])].some((name) => name?.startsWith('time_to_limit'));
   const telling = tellingDifferences(record.verdict?.differences);
+  const backlog = record.verdict?.differences?.find(({ kind }) => kind === 'backlog' && isOverload(problem));
   return (
+    backlog ??
     telling.find((difference) => reasons.some(({ text }) => text.includes(difference.text))) ??
     telling.find(({ kind, subject, span }) => {
       if (GROWTH.includes(kind)) return reasons.some(isOfLimit);

@@ -79,7 +79,8 @@ function ownAlertsText(judged: readonly string[], total: number): string {
 }
 
 function ownAlerts(input: EvidenceInput): RawFinding[] {
-  const { alerts, results } = input;
+  const { alerts, results, record } = input;
+  if (record.scenario.load.capacity !== undefined) return [];
   const own = alerts.filter(({ isOwn }) => isOwn).map(({ name }) => name);
   const asked = results.filter(({ alert }) => own.includes(alert));
   const judged = own.filter((name) => wasJudged(input, name));

@@ -3,6 +3,7 @@
  * the orchestrator.
  */
 
+import { shedInSpikes } from '../../model/timeline/shed.ts';
 import { counted, grouped } from '../../../basics/counted.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { formatDuration } from '../../model/duration.ts';
@@ -93,15 +94,18 @@ function recovery(limitMs: number, { record }: EvidenceInput): RawFinding | unde
   return missed(`${took}, but the objective is ${formatDuration(limitMs)}`, { metric: 'gameday_recovering_seconds' });
 }
 
-/** Judges `availability` over the whole load, faults included. */
+/** Judges `availability` over the whole load, faults included. What was shed in a spike is left out. */
 function availability(wanted: number, input: EvidenceInput, load: Load): RawFinding | undefined {
   const hasLibrary = usesLibrary(load.summary);
   const totals = hasLibrary ? { ...operationsOf(load.summary), unclear: 0 } : requestTotals(input, load);
-  const { all, failed, unclear } = totals;
+  const { timeline } = load.traffic;
+  const shed = Math.min(totals.failed, timeline ? shedInSpikes(input.record, timeline) : 0);
+  const [all, failed, unclear] = [totals.all - shed, totals.failed - shed, totals.unclear];
   if (all === 0) return undefined;
   const budget = (1 - wanted) * all + 1e-9;
   const share = servedShare(all, failed);
-  const counts = `${grouped(failed)} of ${counted(all, hasLibrary ? 'operation' : 'request')} failed`;
+  const besides = shed === 0 ? '' : `, besides ${grouped(shed)} that were shed in a spike`;
+  const counts = `${grouped(failed)} of ${counted(all, hasLibrary ? 'operation' : 'request')} failed${besides}`;
   if (failed > budget && failed - unclear <= budget)
     return missing(
       `the objective "availability" was not judged: ${counted(unclear, 'iteration')} ended early without a failed request, more than the objective allows to fail; fix the script's error, or turn it into a check`,
@@ -110,7 +114,8 @@ function availability(wanted: number, input: EvidenceInput, load: Load): RawFind
     const text = `the availability was ${share}, but the objective is ${percent(wanted)}: ${counts}`;
     return { ...missed(text, { metric: 'operations{outcome:failed}' }), count: failed };
   }
-  const dropped = totalOf(load.summary, 'dropped_iterations');
+  // In a spike, k6 may run out of users.
+  const dropped = input.record.scenario.load.spikes ? 0 : totalOf(load.summary, 'dropped_iterations');
   if (failed + dropped > budget + (1 - wanted) * dropped)
     return missing(
       `the objective "availability" was not judged: k6 dropped ${counted(dropped, 'iteration')}, more than the objective allows to fail; give the script more virtual users`,

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { fittedRate } from './peak.ts';
+import { fittedRate } from './fit.ts';
 
 test.each([
   ['serves the step', 3200, 8.2, 100],
