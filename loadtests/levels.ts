@@ -59,6 +59,6 @@ export function withSpikes(levels: Levels, spikes: readonly Spike[] = []): Level
 export function stagesOf(levels: Levels, targetOf: (level: number) => number): { target: number; duration: string }[] {
   return levels.slice(1).map(([at, level], place) => ({
     target: targetOf(level),
-    duration: `${Math.max(1, Math.round(at - levels[place]![0]))}ms`,
+    duration: `${Math.round(at - levels[place]![0])}ms`,
   }));
 }

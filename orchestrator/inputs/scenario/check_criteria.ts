@@ -139,6 +139,8 @@ function* objectiveNames({ source, scenario, alerts, at }: CheckInput): Iterable
       return unit === undefined ? [] : [[metric.slice(OBJECTIVE.length, -unit.length - 1), unit] as const];
     }),
   );
+  // The search for the capacity judges this one itself.
+  known.getOrInsert('capacity', 'per_second');
   const severity = source.judgesOnlyNamed ? 'warning' : 'error';
   for (const [name, { unit }] of Object.entries(scenario.objectives)) {
     const expected = known.get(name);

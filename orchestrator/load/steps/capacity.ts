@@ -4,7 +4,7 @@ import { objectiveMs } from '../../model/recovery.ts';
 import { between, type Totals } from '../../programs/k6/totals.ts';
 import type { LoadContext } from '../context.ts';
 import { type Conditions, conditionsOf, DEFAULTS, secondsText } from './conditions.ts';
-import { COUNTING_THRESHOLDS, measuredOf, stepOf } from './measure.ts';
+import { COUNTING_THRESHOLDS, measuredOf, shortfallsOf, stepOf } from './measure.ts';
 import type { StepRunner } from './runner.ts';
 import { boundsOf, nextTry, type Tried, type Try } from './search.ts';
 import { type Usual, warmUp } from './warm_up.ts';
@@ -82,6 +82,7 @@ class Search {
 
   async try({ rate, length }: Try): Promise<Step> {
     const offered = rate * this.#perIteration;
+    const hasFailed = this.#tried.some((each) => each.rate === rate && !each.holds);
     const isEnough = (readings: readonly Totals[]) => {
       if (readings.length < 2) return false;
       const measured = measuredOf(readings, this.#usual);
@@ -89,13 +90,16 @@ class Search {
       const served = this.#usual.provokesErrors ? ended : ended - failed;
       const isHopeless =
         seconds >= HOPELESS.seconds && served < HOPELESS.servedShare * offered * seconds - CALM.requests;
-      return seconds >= SECONDS[length] || isHopeless;
+      // A longer step could only show the same again.
+      const isRepeated = seconds >= SECONDS.full && hasFailed && shortfallsOf(rate, measured, this.#usual).length > 0;
+      return seconds >= SECONDS[length] || isHopeless || isRepeated;
     };
     const seconds = Math.ceil(this.#usual.leadSeconds + SECONDS[length] + 1);
     const seen = await this.#runner.offer({ rate, seconds, isEnough, ...this.#judging });
     const step = stepOf(rate, seen, this.#usual, this.#conditions);
     const servedShare = Math.min(1, step.servedPerSecond / offered);
-    this.#tried.push({ rate, length, holds: step.missed.length === 0, servedShare, step });
+    const atOnce = step.meanSeconds && step.meanSeconds * offered;
+    this.#tried.push({ rate, length, holds: step.missed.length === 0, servedShare, atOnce, step });
     return step;
   }
 

@@ -69,7 +69,7 @@ function failedCalls(summary: LoadSummary): number {
 }
 
 /** Says how the service fails to keep up with the rate. One sign of that is enough. */
-function shortfallsOf(rate: number, measured: readonly Totals[], usual: Usual): string[] {
+export function shortfallsOf(rate: number, measured: readonly Totals[], usual: Usual): string[] {
   const { seconds, started, ended, dropped } = between(measured[0]!, measured.at(-1)!);
   if (ended === 0) return ['no answers'];
   const isPilingUp = started - ended > SHORTFALL.few + SHORTFALL.waiting * started;

@@ -13,6 +13,8 @@ export interface Tried extends Try {
   readonly holds: boolean;
   /** The share of the rate that was served. */
   readonly servedShare: number;
+  /** The mean number of requests that were under way. */
+  readonly atOnce?: number | undefined;
 }
 
 export interface Range {
@@ -29,7 +31,7 @@ const NEARLY = 0.9;
 /** A queue needs some room, so a limit lies a little below what an overloaded service serves. */
 const BELOW_CEILING = 0.97;
 /** The search ends after this many steps that follow the first failure. */
-const NARROWING_MAX = 12;
+const NARROWING_MAX = 14;
 
 /** Returns the highest rate that held below the lowest that did not. Of each rate, the last step counts. */
 export function boundsOf<Each extends Tried>(tried: readonly Each[]): { held?: Each; failed?: Each } {
@@ -42,7 +44,11 @@ export function boundsOf<Each extends Tried>(tried: readonly Each[]): { held?: E
 export function nextTry(tried: readonly Tried[], { first, least, most, isRough }: Range): Try | undefined {
   if (tried.length === 0) return { rate: first, length: 'quick' };
   const { held, failed } = boundsOf(tried);
-  if (failed === undefined) return 2 * held!.rate > most ? undefined : { rate: 2 * held!.rate, length: 'quick' };
+  if (failed === undefined) {
+    // Even a single worker can take four times a rate that keeps it busy for a fifth of the time.
+    const rate = held!.rate * (held!.atOnce! < 0.2 ? 4 : 2);
+    return rate > most ? undefined : { rate, length: 'quick' };
+  }
   const narrowing = tried.filter(({ length }) => length !== 'quick');
   if (narrowing.length >= NARROWING_MAX) return undefined;
   if (failed.length === 'quick' && (isRough || failed.servedShare >= NEARLY)) return { ...failed, length: 'full' };
@@ -60,6 +66,8 @@ function between(held: Tried, failed: Tried, earlier: readonly Tried[], gap: num
   const [lowest, highest] = [0.99 * gap * held.rate, failed.rate / (0.99 * gap)];
   const [beforeLast, last] = [earlier.at(-2), earlier.at(-1)];
   const isMisled = last?.length === 'full' && beforeLast?.length === 'full' && beforeLast.holds === last.holds;
-  if (isMisled || lowest >= highest) return Math.sqrt(held.rate * failed.rate);
+  // A step that was only too slow has served all of its rate.
+  const hasCeiling = failed.servedShare < BELOW_CEILING || failed.length === 'long';
+  if (isMisled || !hasCeiling || lowest >= highest) return Math.sqrt(held.rate * failed.rate);
   return Math.min(highest, Math.max(lowest, BELOW_CEILING * failed.servedShare * failed.rate));
 }

@@ -42,7 +42,7 @@ export async function warmUp({ journal }: LoadContext, runner: StepRunner, rate:
   }));
   if (own) journal.update({ scenario: { ...scenario, load: { ...scenario.load, own: { ...own, parts: timed } } } });
   const meanSeconds = late.meanSeconds ?? whole.meanSeconds ?? whole.seconds;
-  const perIteration = Math.max(1, whole.started / (whole.iterations + parts.length / 2) || 1);
+  const perIteration = Math.max(1, whole.started / (whole.iterations + parts.length) || 1);
   const lastRequestSeconds = Math.max(
     meanSeconds,
     ...timed.map((part) => (perIteration > 1.3 ? part.iterationSeconds : 0)),

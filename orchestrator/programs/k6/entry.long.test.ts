@@ -80,7 +80,11 @@ describe.each(['real', 'newer'] as const)('on the %s k6', (kind) => {
     const home = homeWith('users', { 'k6/load.js': source });
     const script = join(home, 'k6/load.js');
     const binary = binaries[kind];
-    const load = fittedLoad(await inspect({ binary, script, environment: {}, workingDirectory: home }), { durationMs: 0 }, 1);
+    const load = fittedLoad(
+      await inspect({ binary, script, environment: {}, workingDirectory: home }),
+      { durationMs: 0 },
+      1,
+    );
     const entry = entryFor(script, root, home, { scenarios: load.own?.scenarios });
     return { load, iterations: async () => (await run(binary, home, script, entry)).match(/once/g)?.length };
   }

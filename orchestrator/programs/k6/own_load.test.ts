@@ -1,5 +1,5 @@
-import { levelAt } from '../../../loadtests/levels.ts';
 import { expect, test } from '@jest/globals';
+import { levelAt } from '../../../loadtests/levels.ts';
 import { type Executor, levelsOfExecutor } from './executors.ts';
 import { fittedLoad } from './own_load.ts';
 
@@ -57,7 +57,8 @@ test.each([
   ['the fault', { spikes: [{ atMs: 24_000, forMs: 6000, factor: 5 }] }],
   ['the profile', { own: { profile: 'spike' } }],
 ])('%s `spike` multiplies the users or the rate of a script, and then lets them fall again', (_, wanted) => {
-  const levels = (executor: Executor) => [23, 25, 29, 31].map((seconds) => levelAfter(changed(executor, wanted), seconds));
+  const levels = (executor: Executor) =>
+    [23, 25, 29, 31].map((seconds) => levelAfter(changed(executor, wanted), seconds));
   expect(levels(users)).toEqual([4, 20, 20, 4]);
   expect(levels(arrivals)).toEqual([10, 50, 50, 10]);
   expect(changed(arrivals, wanted).preAllocatedVUs).toBe(25);

@@ -18,7 +18,8 @@ const QUOTE_LENGTH_MAX = 160;
 /** A line goes on to the end if there are so many, and the last one is this close to the end of the load. */
 const LASTING = { lines: 10, gapMs: 3000 };
 const GROWTH: readonly Difference['kind'][] = ['growth', 'stored', 'too short'];
-const SELF_MADE = 'The overload outlasts the spike, as it does when a service retries, or works for callers that have given up.';
+const SELF_MADE =
+  'The overload outlasts the spike, as it does when a service retries, or works for callers that have given up.';
 
 export interface Cause {
   readonly sentences: readonly string[];

@@ -3,7 +3,6 @@
  * the orchestrator.
  */
 
-import { shedInSpikes } from '../../model/timeline/shed.ts';
 import { counted, grouped } from '../../../basics/counted.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { formatDuration } from '../../model/duration.ts';
@@ -11,6 +10,7 @@ import { absoluteObjective } from '../../model/fault_objectives.ts';
 import { injectionName } from '../../model/record.ts';
 import { slowestRecovery } from '../../model/recovery.ts';
 import { LATENCY_OBJECTIVE, type Objective, percent } from '../../model/scenario.ts';
+import { shedInSpikes } from '../../model/timeline/shed.ts';
 import { operationsOf, totalOf, usesLibrary } from '../../programs/k6/summary.ts';
 import { capacityObjective } from '../capacity/findings.ts';
 import type { Period } from '../traffic.ts';
@@ -114,8 +114,7 @@ function availability(wanted: number, input: EvidenceInput, load: Load): RawFind
     const text = `the availability was ${share}, but the objective is ${percent(wanted)}: ${counts}`;
     return { ...missed(text, { metric: 'operations{outcome:failed}' }), count: failed };
   }
-  // In a spike, k6 may run out of users.
-  const dropped = input.record.scenario.load.spikes ? 0 : totalOf(load.summary, 'dropped_iterations');
+  const dropped = totalOf(load.summary, 'dropped_iterations');
   if (failed + dropped > budget + (1 - wanted) * dropped)
     return missing(
       `the objective "availability" was not judged: k6 dropped ${counted(dropped, 'iteration')}, more than the objective allows to fail; give the script more virtual users`,
