@@ -22,7 +22,7 @@ export function withCapacity(usual: Answer, capacity: Capacity, input: ReportInp
       text: asSentence(text),
     })),
     beyond && { label: 'Beyond', text: beyondText(beyond, requestsPerSecond) },
-    beyond && afterRow(fault),
+    beyond && afterRow(fault, input),
     beyond && pagingRow(capacity, fault, input),
   ]);
   if (hasPassed) return { outcome: 'pass', headline: `The service holds ${holdsText(capacity)}.`, story };
@@ -42,9 +42,11 @@ function beyondText({ servedPerSecond, failedShare }: NonNullable<Capacity['beyo
   return servedPerSecond < (1 + COLLAPSED) * held ? `${serves}, and the rest waits.` : `${serves}.`;
 }
 
-function afterRow({ healedAt, clientsServedAt, notBack }: FaultRecord): Optional<Row> {
+function afterRow({ healedAt, clientsServedAt, notBack }: FaultRecord, { record }: ReportInput): Optional<Row> {
   if (notBack !== undefined || clientsServedAt === undefined) return undefined;
-  const afterMs = 1000 * Math.round((clientsServedAt - healedAt!) / 1000);
+  // A queue may be worked off in waves, each an incident of its own.
+  const backAt = Math.max(clientsServedAt, ...(record.incidents ?? []).map(({ to }) => to));
+  const afterMs = 1000 * Math.round((backAt - healedAt!) / 1000);
   const when = afterMs > 0 ? `${formatDuration(afterMs)} after` : 'as soon as';
   return { label: 'After', text: `It recovers ${when} the load falls.` };
 }
