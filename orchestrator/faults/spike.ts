@@ -55,5 +55,5 @@ export function effectOf(all: readonly Pressure[]): Effect {
   if (dropped === 0) return { effect };
   const short = `${effect}, and dropped ${grouped(dropped)} since all its users were waiting`;
   const isCut = dropped > DROPPED_MAX * (started + dropped);
-  return isCut ? { noEffect: `${short}: give the script more \`preAllocatedVUs\`` } : { effect: short };
+  return isCut ? { noEffect: `${short}: give the script more users, or make the spike smaller` } : { effect: short };
 }

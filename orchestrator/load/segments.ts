@@ -169,8 +169,9 @@ export class Segments {
     const { options, journal, targets, membersUrl, prometheusUrl } = this.#context;
     const { loaded, seed, traceShare, cutShort } = options;
     const segment = (this.last?.number ?? -1) + 1;
-    const { ratePerSecond, sendTo, own } = journal.record.scenario.load;
+    const { ratePerSecond, sendTo, own: measured } = journal.record.scenario.load;
     const { load } = loaded.scenario;
+    const own = load.own?.parts ? measured : load.own;
     const [idle, spikes] = [load.idle && from(load.idle, pastMs), load.spikes && from(load.spikes, pastMs)];
     const scenario = { ...loaded.scenario, load: { ...load, durationMs, ratePerSecond, sendTo, idle, spikes, own } };
     const mayBeStopped = cutShort !== undefined || load.endsEarly === true;

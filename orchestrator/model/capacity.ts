@@ -8,6 +8,12 @@ export const AFTER_SEARCH = { base: 0.5, spike: 4 } as const;
 /** From this share on, a machine's processors are full. */
 export const MACHINE_FULL = 0.9;
 
+/** An overloaded service gives these, where 0 stands for no answer. The others are about what the script has sent. */
+export const OVERLOAD_STATUSES = ['0', '408', '429', '500', '502', '503', '504'];
+export const DATA_STATUSES = ['400', '401', '403', '404', '409', '422'];
+/** What a step has missed if k6 had no free user for its iterations. */
+export const NOT_STARTED = 'iterations that k6 could not start';
+
 /** Set in a load that follows a search for the capacity. */
 export interface CapacityPlan {
   /** The scenario's objectives on availability and latency, which a rate must meet. */
@@ -27,8 +33,10 @@ export interface Step extends Span {
   readonly missed: readonly string[];
   /** Stale reads and duplicate writes, if there were any. */
   readonly wrongAnswers?: number | undefined;
-  /** The share of the requests that got each of a few statuses. 0 stands for no answer. */
+  /** The share of the requests that got each of a few statuses. */
   readonly statuses?: Readonly<Record<string, number>> | undefined;
+  /** Set if iterations threw although no request had failed. */
+  readonly throwsByItself?: true | undefined;
   /** The share of the processors that was in use on k6's machine. */
   readonly machineBusy: number;
   /** The cores that k6 and the bridge used, where that is known. */
@@ -39,6 +47,10 @@ export interface CapacitySearch {
   readonly counted: Counted;
   /** What a rate has to meet, such as `p95 under 500 ms`. */
   readonly conditions: readonly string[];
+  /** How long a new load takes until its requests come at their full rate. */
+  readonly leadSeconds: number;
+  /** Set if the script provokes errors, so that only those of `OVERLOAD_STATUSES` count. */
+  readonly provokesErrors: boolean;
   /** In the order of time. A rate near the limit is tried more than once, and its last step counts. */
   readonly steps: readonly Step[];
   /** The places in `steps` of the highest rate that held, and of the lowest that did not. */
@@ -51,9 +63,9 @@ export interface CapacitySearch {
 /**
  * - `cpu`, `memory`: a member is at its limit, or uses most of the machine's processors.
  * - `thread`: a member uses one core and no more.
- * - `workers`, `concurrency`: only so many requests are served at a time. With `workers`, that is the number of threads.
+ * - `concurrency`: only so many requests are served at a time, for want of workers, a pool or a lock.
  * - `refusals`: the service answers quickly with an error.
- * - `k6`, `bridge`, `machine`: the test was the limit, not the service.
+ * - `script`, `k6`, `bridge`, `machine`: the test was the limit, not the service.
  */
 export type LimitKind =
   | 'rate limit'
@@ -66,7 +78,8 @@ export type LimitKind =
   | 'queue'
   | 'refusals'
   | 'log'
-  | 'workers'
+  | 'exit'
+  | 'script'
   | 'concurrency'
   | 'k6'
   | 'bridge'
@@ -94,8 +107,8 @@ export interface Capacity extends Pick<CapacitySearch, 'counted' | 'conditions'>
   /** Set if the service may hold more: k6, the bridge or the machine was the limit. */
   readonly isAtLeast: boolean;
   readonly limit: Limit;
-  /** What was served at twice the capacity. Absent if the machine could not offer that. */
-  readonly beyond?: { readonly servedPerSecond: number; readonly failedShare: number } | undefined;
+  /** At twice the capacity. Absent if k6 could not offer that. The rate is absent if an iteration outlasts half of the spike. */
+  readonly beyond?: { readonly servedPerSecond?: number | undefined; readonly failedShare: number } | undefined;
   /** The system's alerts that became pending or fired at a rate that held, each with the lowest such rate. */
   readonly earlyAlerts: readonly { readonly alert: string; readonly atPerSecond: number }[];
   /** One for each rate that was tried, in ascending order. */
@@ -108,6 +121,14 @@ export function perIteration(steps: readonly Step[]): number {
   const some = held.length > 0 ? held : steps.slice(-1);
   const total = (of: (step: Step) => number) => some.reduce((sum, step) => sum + of(step) * (step.to - step.from), 0);
   return total((step) => step.startedPerSecond) / total((step) => step.iterationsPerSecond) || 1;
+}
+
+/** Returns why the script, and not the service, seems to have failed a step. */
+export function mistakeOfScript({ missed, throwsByItself, statuses = {}, failedShare }: Step): string | undefined {
+  if (missed.length === 0) return undefined;
+  if (throwsByItself) return 'iterations throw although no request fails';
+  const status = DATA_STATUSES.find((each) => failedShare > 0 && statuses[each]! > failedShare / 2);
+  return status && `requests get ${status}`;
 }
 
 /** Rounds to two digits below 100, and to three from there on. */

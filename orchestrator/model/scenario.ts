@@ -140,6 +140,8 @@ export interface LoadPlan {
     readonly scenarios?: Readonly<Record<string, object>>;
     /** Set if the scenario has a `rate`. The script's functions are then called at that rate. */
     readonly parts?: readonly ScriptPart[];
+    /** With `parts`: the script's other scenarios, such as one that seeds data. They run once, as they are written. */
+    readonly once?: Readonly<Record<string, object>> | undefined;
     /** A profile that the scenario names without a `rate`. It shapes the highest level of each executor. */
     readonly profile?: string | undefined;
     /** Absent with `parts`, and in older records. */
@@ -192,13 +194,15 @@ export interface LoadPlan {
 /** One of a script's k6 scenarios, in a load whose rate the run sets. */
 export interface ScriptPart {
   readonly name: string;
-  /** Its `exec`, `env`, `tags` and `options`. */
+  /** Its `exec`, `tags` and `options`. */
   readonly settings: object;
   /** How much of it the script asks for in all: iterations or, if it has users, the seconds of all its users. */
   readonly amount: number;
   readonly hasUsers: boolean;
   /** The usual length of an iteration, once a warm-up has measured it. */
   readonly iterationSeconds?: number | undefined;
+  /** Set if a new user makes requests of its own, as it does to log in. */
+  readonly logsIn?: true | undefined;
 }
 
 /** The load that one scenario of a script asks for. */

@@ -15,6 +15,8 @@ export const END = {
 } as const;
 /** The exit codes (k6's `errext/exitcodes`) of a load that ran, but crossed a threshold or called `exec.test.fail()`. */
 export const FAILED_TEST = { threshold: 99, marked: 110 } as const;
+/** The exit code after `exec.test.abort()`. */
+export const ABORTED_TEST = 108;
 /** The variable that names the Prometheus for k6's metrics. Without it k6 writes only its summary. */
 export const REMOTE_WRITE_URL = 'K6_PROMETHEUS_RW_SERVER_URL';
 /**

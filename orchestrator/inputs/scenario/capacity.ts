@@ -2,12 +2,14 @@
  * Derives the scenario of `run --capacity` from the one that has the load. After the search, half of the capacity is offered, and a
  * spike to twice the capacity shows how the service behaves beyond it.
  */
+
 import { AFTER_SEARCH } from '../../model/capacity.ts';
 import { CALM_MS } from '../../model/clients.ts';
 import { parseDuration } from '../../model/duration.ts';
 import { OTHERS } from '../../model/other_alerts.ts';
 import { LATENCY_OBJECTIVE, type Scenario } from '../../model/scenario.ts';
 import { durationLiteral, parseObjective } from '../../model/units.ts';
+import { isJudgedByName } from './criteria.ts';
 import type { ScenarioSource } from './document.ts';
 import { parsed } from './parsed.ts';
 
@@ -15,14 +17,27 @@ const SPIKE = { atMs: 8000, forMs: 8000 };
 const RECOVERY = '1m';
 const SLACK_MS = 5000;
 
-export function statesCapacity({ objectives }: ScenarioSource): boolean {
-  return parseObjective(objectives?.capacity ?? '')?.unit === 'per_second';
+type Objectives = NonNullable<ScenarioSource['objectives']>;
+
+const isCondition = (name: string) => name === 'availability' || LATENCY_OBJECTIVE.test(name);
+
+/** Returns the objectives with the overlay of `ci`, if that applies. */
+export function objectivesOf({ objectives, ci }: ScenarioSource, isCi: boolean): Objectives {
+  const all = Object.entries({ ...objectives, ...(isCi && ci?.objectives) });
+  return Object.fromEntries(all.filter(([, text]) => text !== 'none'));
+}
+
+/** Whether the scenario has the objective `capacity`, and asks for nothing that a search would leave out. */
+export function asksForCapacity({ faults = [], criteria = [] }: ScenarioSource, objectives: Objectives): boolean {
+  const isKept = (name: string) => isCondition(name) || name === 'capacity' || name === 'recovery';
+  const isAlone = faults.length === 0 && !criteria.some(isJudgedByName) && Object.keys(objectives).every(isKept);
+  return isAlone && parseObjective(objectives.capacity ?? '')?.unit === 'per_second';
 }
 
 /** The scenario's own faults, criteria and size of the load are left out. */
-export function capacitySource<Source extends ScenarioSource>(base: Source): Source {
+export function capacitySource<Source extends ScenarioSource>(base: Source, objectives: Objectives): Source {
   const { script, workload, send_to, keys, value_size, mix, read_share, via, deadline } = base.load;
-  const { recovery = RECOVERY, capacity } = base.objectives ?? {};
+  const { recovery = RECOVERY, capacity } = objectives;
   const durationMs = SPIKE.atMs + SPIKE.forMs + (parseDuration(recovery) ?? 0) + CALM_MS + SLACK_MS;
   // The search sets the rate.
   const size = { profile: 'steady', rate: '1/s', duration: durationLiteral(durationMs), history: false };
@@ -46,10 +61,8 @@ export function capacitySource<Source extends ScenarioSource>(base: Source): Sou
 }
 
 /** Overload is the point of the run, so alerts and thresholds do not judge it. The report says which alerts would fire. */
-export function withCapacity(scenario: Scenario, written: ScenarioSource['objectives'] = {}): Scenario {
-  const conditions = Object.entries(written).filter(
-    ([name, text]) => text !== 'none' && (name === 'availability' || LATENCY_OBJECTIVE.test(name)),
-  );
+export function withCapacity(scenario: Scenario, written: Objectives): Scenario {
+  const conditions = Object.entries(written).filter(([name]) => isCondition(name));
   const objectives = Object.fromEntries(conditions.map(([name, text]) => [name, parsed(text, parseObjective)]));
   return {
     ...scenario,

@@ -17,7 +17,7 @@ import { checkPromises } from '../manifest/claims.ts';
 import { forWorkloads } from '../manifest/connected.ts';
 import { hasOwnNodeAlert } from '../manifest/systems.ts';
 import { learnScenario } from '../secrets/system.ts';
-import { capacitySource, statesCapacity, withCapacity } from './capacity.ts';
+import { asksForCapacity, capacitySource, objectivesOf, withCapacity } from './capacity.ts';
 import { checkScenario } from './check.ts';
 import type { AlertShape } from './check_input.ts';
 import { scriptThatCannotFollow } from './check_membership.ts';
@@ -112,9 +112,9 @@ export class ScenarioLoader {
 
   async #checked(reading: ScenarioSource, at: Locator, options: ScenarioOptions): Promise<Checked> {
     const { source: given, problems: ofVersion } = toVersion2(reading, at);
-    const seeksCapacity =
-      options.capacity === true || (options.capacity && statesCapacity(given) && !given.faults?.length);
-    const source = seeksCapacity ? capacitySource(given) : given;
+    const objectives = objectivesOf(given, options.ci);
+    const seeksCapacity = options.capacity === true || (options.capacity && asksForCapacity(given, objectives));
+    const source = seeksCapacity ? capacitySource(given, objectives) : given;
     const written = await this.#surroundings.manifest(source.system);
     const { workload } = source.load;
     const manifest = withWorkloadCheckers(workload === undefined ? written : forWorkloads(written), workload);
@@ -133,8 +133,7 @@ export class ScenarioLoader {
     await checkPromises(manifest, resolved.parameters);
     const script = await this.#surroundings.readScript?.(manifest, resolved.load, options, at);
     const read = { ...resolved, load: script?.load ?? resolved.load };
-    const ofCi = options.ci ? given.ci?.objectives : undefined;
-    const scenario = seeksCapacity ? withCapacity(read, { ...given.objectives, ...ofCi }) : read;
+    const scenario = seeksCapacity ? withCapacity(read, objectives) : read;
     const namesNodeAlert = [...scenario.criteria, ...(scenario.notJudged ?? [])].some(
       ({ alert }) => alert === NODE_ALERT,
     );

@@ -39,7 +39,7 @@ export interface ScenarioOptions {
   readonly durationMs?: number;
   /** Overrides the rate of the load, such as `50/s`. */
   readonly rate?: string;
-  /** Search for the capacity: in any case, or if the scenario has that objective and no faults. */
+  /** Search for the capacity: in any case, or if the scenario has that objective and asks for nothing else. */
   readonly capacity?: true | 'if stated' | undefined;
   /** Overrides the scenario's number of nodes. */
   readonly nodes?: number;

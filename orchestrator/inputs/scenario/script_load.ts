@@ -8,7 +8,7 @@ import type { Problem } from '../../model/problems.ts';
 import type { LoadPlan } from '../../model/scenario.ts';
 import { parseRate } from '../../model/units.ts';
 import { addressValues, addressVariables } from '../../programs/k6/address_variables.ts';
-import { type Executor, partOf } from '../../programs/k6/executors.ts';
+import { type Executor, parseMs, partsOf } from '../../programs/k6/executors.ts';
 import { scriptProblems, usesName } from '../../programs/k6/imports.ts';
 import { fittedLoad, GRACEFUL_STOP_MS, inspect, plannedExecutor } from '../../programs/k6/own_load.ts';
 import type { Locator } from './document.ts';
@@ -78,8 +78,10 @@ async function withExecutors(
   );
   const judged = thresholds.length > 0 && { thresholds };
   if (load.own === undefined) {
-    const parts = Object.entries(inspection.scenarios).map(([name, executor]) => partOf(name, executor));
-    return { ...load, own: { limitMs: load.durationMs + GRACEFUL_STOP_MS, parts, ...judged } };
+    const { scenarios, totalDuration } = inspection;
+    const parts = partsOf(scenarios);
+    const limitMs = Math.max(load.durationMs + GRACEFUL_STOP_MS, parts.once ? parseMs(totalDuration) : 0);
+    return { ...load, own: { limitMs, ...parts, ...judged } };
   }
   const fitted = fittedLoad(inspection, load, timeScale, rate === undefined ? undefined : parseRate(rate));
   const own = fitted.own!;

@@ -30,5 +30,7 @@ test('the objective `capacity` makes a run search for it, and the other objectiv
   const { load: plan, objectives, criteria } = (await load(text, { capacity: 'if stated' }, { alerts })).scenario;
   expect(plan.capacity).toEqual({ objectives: { write_p99: { unit: 'seconds', value: 0.05 } } });
   expect([Object.keys(objectives), criteria]).toEqual([['recovery', 'capacity'], []]);
+  const inCi = await load(`${text}\nci: { objectives: { capacity: 20/s } }`, { capacity: true, ci: true }, { alerts });
+  expect(inCi.scenario.objectives.capacity!.value).toBe(20);
   expect((await load(scenario(''), { capacity: 'if stated' })).scenario.load.capacity).toBeUndefined();
 });

@@ -1,11 +1,22 @@
 /** The search of `run --capacity`: steps of steady load, until the highest rate that holds is known. */
-import { AFTER_SEARCH, MACHINE_FULL, perIteration, rateText, type Step } from '../../model/capacity.ts';
+
+import {
+  AFTER_SEARCH,
+  MACHINE_FULL,
+  mistakeOfScript,
+  perIteration,
+  rateText,
+  type Step,
+} from '../../model/capacity.ts';
+import { GamedayError } from '../../model/error.ts';
 import { objectiveMs } from '../../model/recovery.ts';
-import { between, type Totals } from '../../programs/k6/totals.ts';
+import type { LoadPlan } from '../../model/scenario.ts';
+import { executorsOfParts, hasBrowser } from '../../programs/k6/executors.ts';
+import { between, type Totals, WITHOUT_LOGINS } from '../../programs/k6/totals.ts';
 import type { LoadContext } from '../context.ts';
-import { type Conditions, conditionsOf, DEFAULTS, secondsText } from './conditions.ts';
+import { type Conditions, conditionsOf, secondsText, withoutLogins } from './conditions.ts';
 import { COUNTING_THRESHOLDS, measuredOf, shortfallsOf, stepOf } from './measure.ts';
-import type { StepRunner } from './runner.ts';
+import type { Offer, StepRunner } from './runner.ts';
 import { boundsOf, nextTry, type Tried, type Try } from './search.ts';
 import { type Usual, warmUp } from './warm_up.ts';
 
@@ -17,6 +28,8 @@ const RATES = { first: 5, least: 1, most: 100_000 };
 const HOPELESS = { seconds: 4, servedShare: 0.7 };
 /** The service has recovered when this many requests, over this time, are served about as quickly as before. */
 const CALM = { requests: 3, ms: 1000, factor: 3, plusSeconds: 0.1 };
+/** Logins keep the service busy for this share of the time, unless they would then take longer than this. */
+const LOGINS = { busy: 0.7, secondsMax: 20 };
 /** With this many cores, k6 takes a real share of a machine that is full. */
 const K6_BUSY_CORES = 0.5;
 
@@ -24,11 +37,16 @@ const K6_BUSY_CORES = 0.5;
 export async function searchCapacity(context: LoadContext, runner: StepRunner): Promise<void> {
   const { journal, options } = context;
   const say = (text: string) => options.emit({ type: 'backend', label: 'capacity', text });
+  if (journal.record.scenario.load.own?.parts?.some(({ settings }) => hasBrowser(settings)))
+    throw new GamedayError(
+      'USAGE',
+      'browsers would fill this machine long before the service: use a script that sends requests itself',
+    );
   say('warming up');
   const usual = await warmUp(context, runner, 2 * RATES.first);
   const conditions = conditionsOf(journal.record.scenario.load, usual);
   say(`looking for the highest rate with ${conditions.texts.join(', ')}`);
-  const search = new Search(runner, usual, conditions);
+  const search = new Search(runner, journal.record.scenario.load, usual, conditions);
   const patienceMs = objectiveMs(journal.record)!;
   for (let next = search.next(); next !== undefined; next = search.next()) {
     say(search.describe(await search.try(next)));
@@ -42,11 +60,13 @@ export async function searchCapacity(context: LoadContext, runner: StepRunner): 
 
 class Search {
   readonly #runner: StepRunner;
+  readonly #load: LoadPlan;
   readonly #usual: Usual;
   readonly #conditions: Conditions;
   readonly #tried: (Tried & { readonly step: Step })[] = [];
 
-  constructor(runner: StepRunner, usual: Usual, conditions: Conditions) {
+  constructor(runner: StepRunner, load: LoadPlan, usual: Usual, conditions: Conditions) {
+    this.#load = load;
     this.#runner = runner;
     this.#usual = usual;
     this.#conditions = conditions;
@@ -63,15 +83,23 @@ class Search {
   get record() {
     const { held, failed } = boundsOf(this.#tried);
     const [heldAt, failedAt] = [held, failed].map((each) => each && this.#tried.indexOf(each));
-    const { counted } = this.#usual;
-    return { counted, conditions: this.#conditions.texts, steps: this.#steps, held: heldAt, failed: failedAt };
+    const { counted, leadSeconds, provokesErrors } = this.#usual;
+    return {
+      counted,
+      leadSeconds,
+      provokesErrors,
+      conditions: this.#conditions.texts,
+      steps: this.#steps,
+      held: heldAt,
+      failed: failedAt,
+    };
   }
 
   /** The iterations a second of the load after the search. Its spike goes no further than k6 can. */
   get rateAfter(): number {
     const { held, failed } = boundsOf(this.#tried);
     const { machineBusy = 1, cores: { k6 = 1 } = {} } = failed?.step ?? {};
-    const isFull = machineBusy >= MACHINE_FULL && k6 >= K6_BUSY_CORES;
+    const isFull = (machineBusy >= MACHINE_FULL && k6 >= K6_BUSY_CORES) || mistakeOfScript(failed!.step);
     return (held ?? failed)!.rate * (isFull || held === undefined ? 1 / AFTER_SEARCH.spike : AFTER_SEARCH.base);
   }
 
@@ -83,9 +111,11 @@ class Search {
   async try({ rate, length }: Try): Promise<Step> {
     const offered = rate * this.#perIteration;
     const hasFailed = this.#tried.some((each) => each.rate === rate && !each.holds);
+    const start = this.#startOf(rate);
+    const usual = { ...this.#usual, leadSeconds: this.#usual.leadSeconds + (start?.seconds ?? 0) };
     const isEnough = (readings: readonly Totals[]) => {
       if (readings.length < 2) return false;
-      const measured = measuredOf(readings, this.#usual);
+      const measured = measuredOf(readings, usual);
       const { seconds, ended, failed } = between(measured[0]!, measured.at(-1)!);
       const served = this.#usual.provokesErrors ? ended : ended - failed;
       const isHopeless =
@@ -94,17 +124,29 @@ class Search {
       const isRepeated = seconds >= SECONDS.full && hasFailed && shortfallsOf(rate, measured, this.#usual).length > 0;
       return seconds >= SECONDS[length] || isHopeless || isRepeated;
     };
-    const seconds = Math.ceil(this.#usual.leadSeconds + SECONDS[length] + 1);
-    const seen = await this.#runner.offer({ rate, seconds, isEnough, ...this.#judging });
-    const step = stepOf(rate, seen, this.#usual, this.#conditions);
+    const seconds = Math.ceil(usual.leadSeconds + SECONDS[length] + 1);
+    const seen = await this.#runner.offer({ rate, seconds, start, isEnough, ...this.#judging });
+    const step = stepOf(rate, seen, usual, this.#conditions);
     const servedShare = Math.min(1, step.servedPerSecond / offered);
     const atOnce = step.meanSeconds && step.meanSeconds * offered;
     this.#tried.push({ rate, length, holds: step.missed.length === 0, servedShare, atOnce, step });
     return step;
   }
 
+  /** Each step has new users. If they log in, they do so before the step, one at a time if that is quick enough. */
+  #startOf(rate: number): Offer['start'] {
+    const { loginSeconds } = this.#usual;
+    if (loginSeconds === undefined) return undefined;
+    const executors = Object.values(executorsOfParts({ ...this.#load, ratePerSecond: rate, spikes: undefined }));
+    const users = executors.reduce((sum, { preAllocatedVUs = 0 }) => sum + preAllocatedVUs, 0);
+    const slow = Math.min(rate, Math.max(LOGINS.busy / loginSeconds, users / LOGINS.secondsMax));
+    return { rate: slow, seconds: Math.min(LOGINS.secondsMax, users / slow) };
+  }
+
   get #judging() {
-    const { thresholds: all, objectives } = this.#conditions;
+    const { thresholds: written, objectives } = this.#conditions;
+    const ofP95 = { metric: WITHOUT_LOGINS, expression: 'max>=0' };
+    const all = this.#usual.loginSeconds === undefined ? written : [...written.map(withoutLogins), ofP95];
     const byMetric = Map.groupBy([...all, ...COUNTING_THRESHOLDS], ({ metric }) => metric);
     const thresholds = [...byMetric].map(([metric, some]) => [metric, some.map(({ expression }) => expression)]);
     return { objectives, options: { thresholds: Object.fromEntries(thresholds) } };
@@ -115,9 +157,9 @@ class Search {
     const { held } = boundsOf(this.#tried);
     const last = this.#tried.at(-1)!;
     // Without a rate that holds, there is nothing to come back to.
-    if (last.holds || held === undefined) return true;
-    const usualSeconds = Math.max(this.#usual.meanSeconds, held.step.meanSeconds ?? 0);
-    const failedShareMax = this.#usual.provokesErrors ? 1 : (this.#conditions.failedShareMax ?? DEFAULTS.failedShare);
+    if (last.holds || held === undefined || mistakeOfScript(last.step)) return true;
+    const usualSeconds = Math.max(this.#usual.meanSeconds, held.step.meanSeconds ?? 0, this.#usual.loginSeconds ?? 0);
+    const failedShareMax = this.#usual.provokesErrors ? 1 : this.#conditions.failedShareMax;
     const isCalm = (readings: readonly Totals[]) => {
       const now = readings.at(-1);
       const since = readings.findLast(

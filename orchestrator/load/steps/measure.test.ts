@@ -2,10 +2,17 @@ import { expect, test } from '@jest/globals';
 import { conditionsOf } from './conditions.ts';
 import { stepOf } from './measure.ts';
 
-const usual = { counted: 'requests', meanSeconds: 0.1, perIteration: 1, leadSeconds: 0.5 };
+const usual = {
+  counted: 'requests',
+  meanSeconds: 0.1,
+  perIteration: 1,
+  leadSeconds: 0.5,
+  failedChecks: 0,
+  counters: ['sales'],
+};
 const conditions = (thresholds: Record<string, string>, objectives = {}, seen = {}) => {
   const own = { thresholds: Object.entries(thresholds).map(([metric, expression]) => ({ metric, expression })) };
-  return conditionsOf({ own, capacity: { objectives } }, { ...usual, ...seen });
+  return conditionsOf({ own, capacity: { objectives } } as never, { ...usual, ...seen } as never);
 };
 
 /** Plays a step of 8 s against a service that takes 100 ms, and starts at most `limit` requests a second. */
@@ -22,7 +29,7 @@ function missed(rate: number, limit: number, { failedShare = 0, stallsAt = Numbe
     return { at: 250 * place, ...counts, seconds, waiting, thrown: 0, dropped: 0 };
   });
   const offered = { readings, use: {}, summary: { metrics: [], thresholds: [] } };
-  return stepOf(rate, offered, usual, conditions({ http_req_duration: 'p(95)<5000' })).missed;
+  return stepOf(rate, offered as never, usual as never, conditions({ http_req_duration: 'p(95)<5000' })).missed;
 }
 
 test('a rate just above the limit fails by its queue, long before a generous threshold is crossed', () => {
@@ -49,6 +56,7 @@ test.each([
       http_req_failed: 'rate<0.05',
       http_reqs: 'rate>100',
       orders: 'count>9',
+      sales: 'rate>0.5',
     }),
     ['p99 under 250 ms', 'errors under 5 %'],
   ],
@@ -58,9 +66,9 @@ test.each([
     ['read p99 under 50 ms', 'errors under 0.1 %'],
   ],
   [
-    'the checks of a script that provokes errors',
-    conditions({}, {}, { provokesErrors: true }),
-    ['p95 under 500 ms', '`rate>=0.99` on checks'],
+    'the checks that fail at any load',
+    conditions({}, {}, { failedChecks: 0.05 }),
+    ['p95 under 500 ms', '`rate>=0.85` on checks', 'errors under 1 %'],
   ],
 ])('a rate is held against %s', (_, { texts }, expected) => {
   expect(texts).toEqual(expected);

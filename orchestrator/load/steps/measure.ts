@@ -1,13 +1,13 @@
 /** Says what a step has served, and which conditions it has missed. Pure. */
-import type { Step } from '../../model/capacity.ts';
+import { DATA_STATUSES, NOT_STARTED, OVERLOAD_STATUSES, type Step } from '../../model/capacity.ts';
 import { type LoadSummary, totalOf } from '../../programs/k6/summary.ts';
 import { between, type Totals } from '../../programs/k6/totals.ts';
-import { type Conditions, DEFAULTS, secondsText, shareText, thresholdText } from './conditions.ts';
+import { type Conditions, secondsText, shareText, thresholdText } from './conditions.ts';
 import type { Offered } from './runner.ts';
 import type { Usual } from './warm_up.ts';
 
 /** k6 keeps a metric by its tags only where a threshold asks for it. These always hold. */
-const STATUSES = ['0', '429', '500', '502', '503', '504'];
+const STATUSES = [...OVERLOAD_STATUSES, ...DATA_STATUSES];
 const GRPC_OK = 'grpc_req_duration{status:0}';
 export const COUNTING_THRESHOLDS = [
   ...STATUSES.map((status) => ({ metric: `http_reqs{status:${status}}`, expression: 'count>=0' })),
@@ -28,34 +28,43 @@ export function measuredOf<Each extends Totals>(readings: readonly Each[], { lea
   return readings.slice(first < 0 ? -2 : Math.min(first, readings.length - 2));
 }
 
-export function stepOf(rate: number, { readings, use, summary }: Offered, usual: Usual, conditions: Conditions): Step {
+export function stepOf(
+  rate: number,
+  { readings, use, summary, wasAborted }: Offered,
+  usual: Usual,
+  conditions: Conditions,
+): Step {
   const measured = measuredOf(readings, usual);
   const [first, last] = [measured[0]!, measured.at(-1)!];
   const { seconds, started, ended, failed, meanSeconds, iterations, thrown } = between(first, last);
-  const failedShare = Math.max(failed / ended || 0, thrown / iterations || 0, failedCalls(summary));
-  const { p95SecondsMax = Infinity, failedShareMax = usual.provokesErrors ? 1 : DEFAULTS.failedShare } = conditions;
+  const shareOf = (status: string) => totalOf(summary, `http_reqs{status:${status}}`) / last.ended || 0;
+  const statuses = (usual.provokesErrors ? OVERLOAD_STATUSES : STATUSES).filter((status) => shareOf(status) > 0);
+  const ofRequests = usual.provokesErrors
+    ? statuses.reduce((sum, each) => sum + shareOf(each), 0)
+    : failed / ended || 0;
+  const [unserved, thrownShare] = [Math.max(ofRequests, failedCalls(summary)), thrown / iterations || 0];
+  const failedShare = Math.max(unserved, thrownShare);
+  const { p95SecondsMax = Infinity, failedShareMax } = conditions;
   const missed = [
     ...shortfallsOf(rate, measured, usual),
     ...(failedShare > failedShareMax ? [`${shareText(failedShare)} errors`] : []),
     ...((last.p95Seconds ?? 0) > p95SecondsMax ? [`p95 of ${secondsText(last.p95Seconds!)}`] : []),
     ...summary.thresholds.filter(({ ok }) => !ok).map((each) => `missed ${thresholdText(each)}`),
+    ...(wasAborted ? ['the script aborted the test'] : []),
   ];
-  const shares = STATUSES.map(
-    (status) => [status, totalOf(summary, `http_reqs{status:${status}}`) / last.ended] as const,
-  );
-  const statuses = shares.filter(([, share]) => share > 0);
   return {
     from: first.at,
     to: last.at,
     iterationsPerSecond: rate,
     startedPerSecond: started / seconds,
-    servedPerSecond: (ended * (1 - (usual.provokesErrors ? 0 : failedShare))) / seconds,
+    servedPerSecond: (ended * (1 - unserved)) / seconds,
     failedShare,
     meanSeconds,
     p95Seconds: last.p95Seconds,
     missed,
     wrongAnswers: wrongAnswersOf(summary),
-    statuses: statuses.length > 0 ? Object.fromEntries(statuses) : undefined,
+    statuses: statuses.length > 0 ? Object.fromEntries(statuses.map((each) => [each, shareOf(each)])) : undefined,
+    throwsByItself: (thrownShare > failedShareMax && unserved === 0 && last.counted !== 'iterations') || undefined,
     ...use,
   };
 }
@@ -65,6 +74,7 @@ export function wrongAnswersOf(summary: LoadSummary): number | undefined {
 }
 
 function failedCalls(summary: LoadSummary): number {
+  if (!summary.thresholds.some(({ metric }) => metric === GRPC_OK)) return 0;
   return 1 - totalOf(summary, GRPC_OK) / totalOf(summary, 'grpc_req_duration') || 0;
 }
 
@@ -75,7 +85,7 @@ export function shortfallsOf(rate: number, measured: readonly Totals[], usual: U
   const isPilingUp = started - ended > SHORTFALL.few + SHORTFALL.waiting * started;
   if (isPilingUp || isSlowingDown(measured, usual)) return ['a growing queue'];
   const planned = rate * seconds;
-  return dropped > SHORTFALL.few + SHORTFALL.dropped * planned ? [`${shareText(dropped / planned)} not started`] : [];
+  return dropped > SHORTFALL.few + SHORTFALL.dropped * planned ? [NOT_STARTED] : [];
 }
 
 /** Whether the answers take longer in each third of the step than in the one before. */

@@ -2,10 +2,13 @@
  * Runs the short loads before the real one. Each is a k6 process that pushes nothing to Prometheus, so no rule judges it. A script
  * without Gameday's library runs its setup() in the first, and its teardown() after the real load.
  */
+
 import { mkdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { plannedOperations } from '../../../loadtests/profiles.ts';
+import { TAGGED_VARIABLE } from '../../../loadtests/step_tags.ts';
+import { ABORTED_TEST } from '../../../tools/k6/interface.ts';
 import { toolPaths } from '../../inputs/manifest/systems.ts';
 import { loadTimeMaxMs } from '../../inputs/scenario/load_plan.ts';
 import type { Step } from '../../model/capacity.ts';
@@ -27,6 +30,8 @@ export interface Offer extends Pick<ScriptChanges, 'scenarios' | 'options'> {
   /** Iterations a second. */
   readonly rate: number;
   readonly seconds: number;
+  /** A lower rate with which it begins. */
+  readonly start?: { readonly rate: number; readonly seconds: number } | undefined;
   /** Ends the load as soon as it returns true. Without it, k6 also waits for its last answers. */
   readonly isEnough?: (readings: readonly Reading[]) => boolean;
   /** For Gameday's k6 library, which makes thresholds of them. */
@@ -46,6 +51,8 @@ export interface Offered {
   /** The use of the processors in the later half of the load. */
   readonly use: Pick<Step, 'machineBusy' | 'cores'>;
   readonly summary: LoadSummary;
+  /** Set if the script called `exec.test.abort()`. */
+  readonly wasAborted: boolean;
 }
 
 /** The segment number of the first step. It is higher than that of any segment of the real load. */
@@ -75,25 +82,34 @@ export class StepRunner {
     await mkdir(join(path, SCRATCH), { recursive: true });
     try {
       const { k6, load } = await this.#start(offer, files);
-      const seen = await this.#follow(k6, offer, load).finally(() => k6.stop(STOP_GRACE_MS));
-      await k6.testFailure();
+      const seen = await this.#follow(k6, offer, load)
+        .catch(async (error: unknown) => {
+          // No real load will follow.
+          if (this.prepared !== undefined) await k6.tearDown(STOP_GRACE_MS);
+          throw error;
+        })
+        .finally(() => k6.stop(STOP_GRACE_MS));
+      const wasAborted = (await k6.exited).code === ABORTED_TEST && seen !== undefined;
+      if (!wasAborted) await k6.testFailure();
       const summary = parseLoadSummary(await readFile(join(path, files.summary), 'utf8').catch(() => ''));
       if (summary === null || seen === undefined)
         throw new GamedayError('LOAD_FAILED', `k6 counted nothing in a step; the end of its log:\n${k6.logTail()}`);
-      return { ...seen, summary };
+      return { ...seen, summary, wasAborted };
     } finally {
       await rm(join(path, SCRATCH), { recursive: true, force: true });
     }
   }
 
-  async #start({ rate, seconds, objectives = {}, scenarios, options: more, isEnough }: Offer, files: StepFiles) {
+  async #start(offer: Offer, files: StepFiles) {
+    const { rate, seconds, start, objectives = {}, scenarios, options: more, isEnough } = offer;
     const { journal, options, targets, tools } = this.#context;
     const { loaded, seed, signal } = options;
     const { id: runId, path } = journal.directory;
     const { scenario } = journal.record;
     const segment = this.#segment++;
     const steady = { profile: 'steady', ratePerSecond: rate, durationMs: 1000 * seconds };
-    const load: LoadPlan = { ...scenario.load, ...steady, spikes: undefined, endsAtRecovery: undefined };
+    const spikes = start && [{ atMs: 0, forMs: 1000 * start.seconds, factor: start.rate / rate }];
+    const load: LoadPlan = { ...scenario.load, ...steady, spikes, endsAtRecovery: undefined };
     const ofStep = { ...scenario, load, faults: [], objectives };
     const input: LoadInput = {
       ...loadInput({ runId, segment, seed, targets, scenario: ofStep, prometheusUrl: undefined }),
@@ -116,7 +132,10 @@ export class StepRunner {
     const environment = {
       ...variables,
       GAMEDAY_LOAD: JSON.stringify(input),
-      ...(load.own && { K6_NO_TEARDOWN: 'true' }),
+      ...(load.own && {
+        K6_NO_TEARDOWN: 'true',
+        [TAGGED_VARIABLE]: JSON.stringify(load.own.parts?.map(({ name }) => name) ?? []),
+      }),
     };
     const k6 = await K6.start({
       ...k6Options(this.#context, load, environment, changes),
@@ -128,12 +147,16 @@ export class StepRunner {
     return { k6, load };
   }
 
-  async #follow(k6: K6, { seconds, isEnough }: Offer, load: LoadPlan): Promise<Omit<Offered, 'summary'> | undefined> {
+  async #follow(
+    k6: K6,
+    { seconds, isEnough }: Offer,
+    load: LoadPlan,
+  ): Promise<Pick<Offered, 'readings' | 'use'> | undefined> {
     const { signal } = this.#context.options;
     const endsAt = (await k6.running(signal)) + 1000 * seconds;
     if (load.own !== undefined) this.prepared ??= await k6.setupData();
     const readings: Reading[] = [];
-    for (; Date.now() < endsAt && !isEnough?.(readings); await delay(POLL_MS, undefined, { signal })) {
+    for (; Date.now() < endsAt && !k6.hasExited && !isEnough?.(readings); await delay(POLL_MS, undefined, { signal })) {
       this.#context.onTick();
       const totals = await k6.totals();
       if (totals !== undefined) readings.push({ ...totals, useSince: this.#watchUse() });

@@ -10,13 +10,14 @@ const SECONDS = { quick: 4.5, full: 8.5, long: 16.5, recovery: 3 };
 const UNNOTICED = { quick: 0.15, full: 0.05, long: 0.02 };
 
 /** What a service serves of a rate that is too much for it. */
+type Served = (rate: number, limit: number) => number;
 const BEHAVIOURS = {
   queues: (_, limit) => limit,
   collapses: (_, limit) => limit / 5,
   'only gets slow': (rate) => rate,
-};
+} satisfies Record<string, Served>;
 
-function search(limit, served, failsByChance = (_: number) => false) {
+function search(limit: number, served: Served, failsByChance = (_: number) => false) {
   const tried: Tried[] = [];
   for (let next = nextTry(tried, RANGE); next !== undefined; next = nextTry(tried, RANGE)) {
     const fits = next.rate <= limit * (1 + (served(next.rate, limit) < next.rate ? UNNOTICED[next.length] : 0));
@@ -32,7 +33,7 @@ const limits = (seed: number) => {
   return Array.from({ length: 500 }, () => 5 * 1000 ** random.float());
 };
 
-test.each(Object.entries(BEHAVIOURS))('the limit of a service that %s is found within 10 %', (_, served) => {
+test.each(Object.entries<Served>(BEHAVIOURS))('the limit of a service that %s is found within 10 %', (_, served) => {
   const found = limits(1).map((limit) => ({ limit, ...search(limit, served) }));
   for (const { limit, held, failed } of found) {
     assert.ok(Math.abs(held!.rate / limit - 1) < 0.1, `${held!.rate} for ${limit}`);

@@ -30,8 +30,8 @@ const GAP = { exact: 1.08, rough: 1.2 };
 const NEARLY = 0.9;
 /** A queue needs some room, so a limit lies a little below what an overloaded service serves. */
 const BELOW_CEILING = 0.97;
-/** The search ends after this many steps that follow the first failure. */
-const NARROWING_MAX = 14;
+/** After so many steps that follow the first failure, the limit moves, as on a busy machine. A fifth is then exact enough. */
+const NARROWING = { exact: 10, most: 14 };
 
 /** Returns the highest rate that held below the lowest that did not. Of each rate, the last step counts. */
 export function boundsOf<Each extends Tried>(tried: readonly Each[]): { held?: Each; failed?: Each } {
@@ -41,7 +41,8 @@ export function boundsOf<Each extends Tried>(tried: readonly Each[]): { held?: E
 }
 
 /** Returns undefined when the search is over. */
-export function nextTry(tried: readonly Tried[], { first, least, most, isRough }: Range): Try | undefined {
+export function nextTry(tried: readonly Tried[], range: Range): Try | undefined {
+  const { first, least, most } = range;
   if (tried.length === 0) return { rate: first, length: 'quick' };
   const { held, failed } = boundsOf(tried);
   if (failed === undefined) {
@@ -50,7 +51,8 @@ export function nextTry(tried: readonly Tried[], { first, least, most, isRough }
     return rate > most ? undefined : { rate, length: 'quick' };
   }
   const narrowing = tried.filter(({ length }) => length !== 'quick');
-  if (narrowing.length >= NARROWING_MAX) return undefined;
+  if (narrowing.length >= NARROWING.most) return undefined;
+  const isRough = range.isRough || narrowing.length >= NARROWING.exact;
   if (failed.length === 'quick' && (isRough || failed.servedShare >= NEARLY)) return { ...failed, length: 'full' };
   if (held === undefined) return failed.rate / 2 < least ? undefined : { rate: failed.rate / 2, length: 'full' };
   const gap = isRough ? GAP.rough : GAP.exact;

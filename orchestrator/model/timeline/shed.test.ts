@@ -12,7 +12,7 @@ function shed(rateAt: (second: number) => number, serves: (rate: number) => numb
   });
   const levels = seconds.flatMap(({ from }, second) => [from, from + 1000].map((at) => [at, rates[second]]));
   const record = { load: { from: 0 }, scenario: { load: { durationMs: 40_000, own: { executors: [{ levels }] } } } };
-  return shedInSpikes(record, { seconds, routes: [route], end: 40_000 });
+  return shedInSpikes(record as never, { seconds, routes: [route], end: 40_000 } as never);
 }
 
 const spike = (second: number) => (second >= 10 && second < 15 ? 50 : 10);

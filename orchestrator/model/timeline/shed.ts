@@ -1,4 +1,4 @@
-/** Counts the requests that a service has refused in spikes. Shedding what exceeds the usual load is how it survives them. Pure. */
+/** Counts the requests that have failed in spikes. Shedding what exceeds the usual load is how it survives them. Pure. */
 import type { RunRecord } from '../record.ts';
 import type { Span } from '../verdict.ts';
 import { Counts } from './counts.ts';

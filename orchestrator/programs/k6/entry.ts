@@ -37,7 +37,7 @@ export interface ScriptChanges {
   readonly endsAtRecovery?: true | undefined;
   /** Executors that replace the script's own. */
   readonly scenarios?: Readonly<Record<string, object>> | undefined;
-  /** Set if the run sets the rate, so that the script's own cap on it must go. */
+  /** Set if the run sets the rate, so that the script's own caps on it must go. */
   readonly isAtRate?: boolean;
   /** Other options that replace the script's own. */
   readonly options?: object | undefined;
@@ -132,7 +132,7 @@ function changedOptions(changes: ScriptChanges): string {
     ...addressOptions(changes),
     ...(segment ? [`tags: { ...script.options?.tags, segment: '${segment}' }`] : []),
     ...(endsAtRecovery ? ['systemTags: withIterations(script.options)'] : []),
-    ...(isAtRate ? ['rps: null'] : []),
+    ...(isAtRate ? ['rps: null, minIterationDuration: null'] : []),
     ...(isStep ? ['summaryTrendStats: null'] : []),
     ...(options ? [`...${JSON.stringify(options)}`] : []),
     // k6 refuses `scenarios` beside their short forms.

@@ -23,14 +23,14 @@ export interface Executor {
   readonly gracefulRampDown?: string;
 }
 
-/** The fields that every executor takes, and that say nothing about the size of its load. */
-const SETTINGS = ['exec', 'env', 'tags', 'options', 'gracefulStop'];
+/** The fields that every executor takes, and that say nothing about the size of its load. `loadtests/iterations.ts` keeps `env`. */
+const SETTINGS = ['exec', 'tags', 'options', 'gracefulStop'];
 
 /**
  * k6 drops an iteration for each user that it has to make under way, and each takes about a megabyte. So it starts with the users
  * that iterations of the usual length need, and some `spare` ones for `waitSeconds`. It may go on to make those for `slowSeconds`.
  */
-const USERS = { spare: 400, least: 10, waitSeconds: 4, slowSeconds: 20, most: 5000 };
+const USERS = { spare: 400, least: 10, waitSeconds: 4, loginWaitSeconds: 0.25, slowSeconds: 20, most: 5000 };
 /** An iteration that was not measured may have this much think time. */
 const UNKNOWN = { seconds: 4, users: 1000 };
 /** k6 takes whole numbers only. */
@@ -83,14 +83,17 @@ export function withLevels(executor: Executor, levels: Levels): Executor {
 }
 
 /** Returns an executor that starts iterations at these rates, however long the earlier ones take. */
-export function atRates(settings: object, levels: Levels, iterationSeconds?: number): Executor {
+export function atRates(settings: object, levels: Levels, known: Partial<ScriptPart> = {}): Executor {
+  const { iterationSeconds, logsIn } = known;
   const [startMs, first] = levels[0]!;
   const highest = highestOf(levels);
   const busy =
     iterationSeconds === undefined
       ? Math.max(highest, Math.min(highest * UNKNOWN.seconds, UNKNOWN.users))
       : 1.5 * highest * iterationSeconds;
-  const preAllocatedVUs = Math.ceil(USERS.least + busy + Math.min(USERS.spare, highest * USERS.waitSeconds));
+  // k6 takes its users in turn, so each spare one would log in.
+  const spare = Math.min(USERS.spare, highest * (logsIn ? USERS.loginWaitSeconds : USERS.waitSeconds));
+  const preAllocatedVUs = Math.ceil(USERS.least + busy + spare);
   return {
     ...settingsOf(settings),
     executor: 'ramping-arrival-rate',
@@ -103,7 +106,27 @@ export function atRates(settings: object, levels: Levels, iterationSeconds?: num
   };
 }
 
-export function partOf(name: string, executor: Executor): ScriptPart {
+/** Beside scenarios that last, one with a number of iterations or with a browser is no part of the mix. */
+export function partsOf(
+  scenarios: Readonly<Record<string, Executor>>,
+): Pick<NonNullable<LoadPlan['own']>, 'parts' | 'once'> {
+  const all = Object.entries(scenarios);
+  const lasting = all.filter(([, executor]) => endMs(executor) > 0 && !hasBrowser(executor));
+  const mixed = lasting.length > 0 ? lasting : all;
+  const once = all
+    .filter((each) => !mixed.includes(each))
+    .map(([name, executor]) => [name, { ...executor, env: undefined }]);
+  return {
+    parts: mixed.map(([name, executor]) => partOf(name, executor)),
+    ...(once.length > 0 && { once: Object.fromEntries(once) }),
+  };
+}
+
+export function hasBrowser(settings: object): boolean {
+  return (settings as { options?: { browser?: object } }).options?.browser !== undefined;
+}
+
+function partOf(name: string, executor: Executor): ScriptPart {
   const { vus = 1, iterations = 1 } = executor;
   const isCounted = endMs(executor) === 0;
   const count = executor.executor === 'per-vu-iterations' ? vus * iterations : iterations;
@@ -125,9 +148,9 @@ export function executorsOfParts(load: LoadPlan, segment = 0): Record<string, Ex
   const { profile, ratePerSecond, durationMs, spikes, own } = load;
   const levels = levelsOf({ profile, ratePerSecond, durationSeconds: durationMs / 1000, spikes, segment });
   const shares = sharesOf(own!.parts!);
-  const executors = own!.parts!.map(
-    ({ name, settings, iterationSeconds }, place) =>
-      [name, atRates(settings, times(levels, shares[place]!), iterationSeconds)] as const,
-  );
-  return Object.fromEntries(executors);
+  const executors = own!.parts!.map((part, place) => [
+    part.name,
+    atRates(part.settings, times(levels, shares[place]!), part),
+  ]);
+  return { ...(segment === 0 && own!.once), ...Object.fromEntries(executors) };
 }

@@ -181,6 +181,11 @@ export class K6 {
     throw new GamedayError('LOAD_FAILED', `setup() failed for the next segment of the load: ${reason}`);
   }
 
+  /** Runs the script's teardown() now. Never rejects. */
+  async tearDown(timeout: number): Promise<void> {
+    await this.#ask('/v1/teardown', { method: 'POST', timeout });
+  }
+
   async #reach(wanted: number, signal: AbortSignal, onSetup?: () => void): Promise<number> {
     let deadline = performance.now() + INIT_TIMEOUT_MS;
     for (;;) {
@@ -245,6 +250,10 @@ export class K6 {
     if (status.code === FAILED_TEST.threshold) return 'threshold';
     if (status.code === FAILED_TEST.marked) return 'marked';
     throw new GamedayError('LOAD_FAILED', `k6 ${exitText(status)}; the end of its log:\n${this.logTail()}`);
+  }
+
+  get hasExited(): boolean {
+    return this.#child.status !== undefined;
   }
 
   get exited(): Promise<ExitStatus> {

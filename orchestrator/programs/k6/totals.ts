@@ -1,4 +1,5 @@
 /** Reads what a running k6 has counted so far, from the answer of its REST API. Pure. */
+import { FIRST_TAG, SECOND_TAG } from '../../../loadtests/step_tags.ts';
 import type { Counted } from '../../model/requests/batch.ts';
 
 export interface Totals {
@@ -13,6 +14,9 @@ export interface Totals {
   /** The HTTP requests that have no answer yet. */
   readonly waiting: number;
   readonly iterations: number;
+  /** Of these, the first and the second ones of the users, if thresholds ask for them. */
+  readonly firstIterations: number;
+  readonly secondIterations: number;
   /** The iterations that threw. */
   readonly thrown: number;
   readonly dropped: number;
@@ -24,6 +28,9 @@ export interface MetricsAnswer {
     readonly attributes: { readonly sample: Readonly<Record<string, number>> };
   }[];
 }
+
+/** If a threshold asks for this metric, it gives the p95. */
+export const WITHOUT_LOGINS = `http_req_duration{${FIRST_TAG}:false}`;
 
 export function totalsOf({ data }: MetricsAnswer, at: number): Totals {
   const samples = new Map(data.map(({ id, attributes }) => [id, attributes.sample]));
@@ -39,6 +46,8 @@ export function totalsOf({ data }: MetricsAnswer, at: number): Totals {
     p95Seconds: value(judged, 'p(95)') / 1000 || undefined,
     waiting: value('gameday_waiting'),
     iterations,
+    firstIterations: value(`iterations{${FIRST_TAG}:true}`),
+    secondIterations: value(`iterations{${SECOND_TAG}:true}`),
     // An iteration is completed a moment before k6 counts it.
     thrown: Math.max(0, iterations - completed),
     dropped: value('dropped_iterations'),
@@ -51,8 +60,10 @@ export function totalsOf({ data }: MetricsAnswer, at: number): Totals {
       Math.max(0, operations - value('operations_succeeded')),
       'operation_duration',
     );
-  if (samples.has('gameday_waiting'))
-    return timed('requests', requests, requests * value('http_req_failed', 'rate'), 'http_req_duration');
+  if (samples.has('gameday_waiting')) {
+    const judged = samples.has(WITHOUT_LOGINS) ? WITHOUT_LOGINS : undefined;
+    return timed('requests', requests, requests * value('http_req_failed', 'rate'), 'http_req_duration', judged);
+  }
   // k6 counts neither the calls nor the failures of other protocols. An iteration has think time, so no limit applies to it.
   return timed('iterations', iterations, 0, 'iteration_duration', 'grpc_req_duration');
 }

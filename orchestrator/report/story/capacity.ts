@@ -21,13 +21,17 @@ export function withCapacity(usual: Answer, capacity: Capacity, input: ReportInp
       label: place === 0 ? 'Limit' : '',
       text: asSentence(text),
     })),
-    beyond && { label: 'Beyond', text: beyondText(beyond, requestsPerSecond) },
+    beyond && beyondRow(beyond, requestsPerSecond),
     beyond && afterRow(fault, input),
     beyond && pagingRow(capacity, fault, input),
   ]);
   if (hasPassed) return { outcome: 'pass', headline: `The service holds ${holdsText(capacity)}.`, story };
-  const causes = usual.story?.filter(({ label }) => label === 'Clients') ?? [];
-  return { ...usual, story: [...(fault.notBack ? causes : []), ...story] };
+  // The usual rows are about the spike and about exits.
+  const isTold = fault.notBack !== undefined || (input.record.exits !== undefined && limit.kind !== 'exit');
+  return {
+    ...usual,
+    story: [...(isTold ? (usual.story ?? []).filter(({ label }) => label !== 'Paging') : []), ...story],
+  };
 }
 
 function holdsText({ requestsPerSecond, failsAt, isAtLeast, counted, conditions }: Capacity): string {
@@ -35,11 +39,15 @@ function holdsText({ requestsPerSecond, failsAt, isAtLeast, counted, conditions 
   return isAtLeast ? `at least ${holds}` : `${holds}, and fails at ${rateText(failsAt!)}`;
 }
 
-function beyondText({ servedPerSecond, failedShare }: NonNullable<Capacity['beyond']>, held: number): string {
-  const serves = `At twice the load it serves ${rateText(servedPerSecond)}/s`;
-  if (servedPerSecond < COLLAPSED * held) return `${serves}: throughput collapses.`;
-  if (failedShare >= MOSTLY_FAILED) return `${serves}, and ${Math.round(100 * failedShare)} % of the requests fail.`;
-  return servedPerSecond < (1 + COLLAPSED) * held ? `${serves}, and the rest waits.` : `${serves}.`;
+function beyondRow({ servedPerSecond, failedShare }: NonNullable<Capacity['beyond']>, held: number): Optional<Row> {
+  if (servedPerSecond === undefined) return undefined;
+  const row = (rest: string) => ({
+    label: 'Beyond',
+    text: `At twice the load it serves ${rateText(servedPerSecond)}/s${rest}.`,
+  });
+  if (servedPerSecond < COLLAPSED * held) return row(': throughput collapses');
+  if (failedShare >= MOSTLY_FAILED) return row(`, and ${Math.round(100 * failedShare)} % of the requests fail`);
+  return row(servedPerSecond < (1 + COLLAPSED) * held ? ', and the rest waits' : '');
 }
 
 function afterRow({ healedAt, clientsServedAt, notBack }: FaultRecord, { record }: ReportInput): Optional<Row> {

@@ -4,6 +4,7 @@ import {
   type Capacity,
   type CapacitySearch,
   type Limit,
+  OVERLOAD_STATUSES,
   perIteration,
   roundedRate,
   type Step,
@@ -25,7 +26,7 @@ const SCENES_MAX = 3;
 const CALM_SHARE = 0.6;
 const CELLS_MAX = 20;
 /** The first moment of a spike finds the queues empty. */
-const SPIKE_LEAD_MS = 2000;
+const SPIKE_MS = { lead: 2000, measured: 3500 };
 
 const SERVED: Readonly<Record<CapacitySearch['counted'], string>> = {
   requests: 'k6_http_reqs_total{expected_response!="false"}',
@@ -93,7 +94,14 @@ async function scenesOf(
     cells.extend(step.from + SCRAPE_MS / 2, SCRAPE_MS, 1);
     const compared = { cells, before, late: cells.extend(step.to, SCRAPE_MS, CELLS_MAX) };
     const signals = await readSignals(stored, compared, 'rises');
-    scenes.push({ ...signals, ...compared, step, usualSeconds, machine: machineOf(stored.record) });
+    scenes.push({
+      ...signals,
+      ...compared,
+      step,
+      usualSeconds,
+      exits: stored.record.exits ?? [],
+      machine: machineOf(stored.record),
+    });
   }
   return scenes;
 }
@@ -106,14 +114,19 @@ function machineOf({ runtime, kubernetes }: RunRecord): Scene['machine'] {
 async function beyond({ api, record, timeline }: Stored, held: Step): Promise<Capacity['beyond']> {
   const { injectedAt, healedAt } = record.faults[0] ?? {};
   const isTwice = record.scenario.load.ratePerSecond >= AFTER_SEARCH.base * held.iterationsPerSecond;
-  const rangeMs = Math.round(healedAt! - injectedAt! - SPIKE_LEAD_MS);
-  if (!isTwice || timeline === undefined || !(rangeMs >= SPIKE_LEAD_MS)) return undefined;
-  const [served] = await api.query(`sum(rate(${SERVED[record.capacitySearch!.counted]}[${rangeMs}ms]))`, healedAt);
+  if (!isTwice || timeline === undefined || healedAt === undefined) return undefined;
+  const { counted, leadSeconds, provokesErrors } = record.capacitySearch!;
+  const rangeMs = Math.round(healedAt - injectedAt! - Math.max(SPIKE_MS.lead, 1000 * leadSeconds));
+  const series = provokesErrors ? `k6_http_reqs_total{status!~"${OVERLOAD_STATUSES.join('|')}"}` : SERVED[counted];
+  const served = rangeMs >= SPIKE_MS.measured && (await api.query(`sum(rate(${series}[${rangeMs}ms]))`, healedAt));
   const { unserved, rejected, started } = countsIn(timeline, clientRoutes(timeline), {
     from: injectedAt!,
-    to: healedAt!,
+    to: healedAt,
   });
-  return { servedPerSecond: roundedRate(served?.value ?? 0), failedShare: (unserved + rejected) / started || 0 };
+  return {
+    servedPerSecond: served ? roundedRate(served[0]?.value ?? 0) : undefined,
+    failedShare: (unserved + (provokesErrors ? 0 : rejected)) / started || 0,
+  };
 }
 
 /**

@@ -21,15 +21,15 @@ export function capacityFindings({ record: { capacitySearch }, capacity }: Evide
     return [...found, shown(`${steps.length} steps, each held against ${conditions.join(', ')}`)];
   const [{ offeredPerSecond, missed }] = curve as [Capacity['curve'][number]];
   const text = `no rate holds: even ${rateText(offeredPerSecond)} ${counted}/s fail, with ${missed.join(', ')}`;
-  return [...found, isAtLeast ? missing(`${text}; repeat the run on a quiet machine`) : failed(text)];
+  return [...found, isAtLeast ? missing(`${text}, but the test itself was the limit`) : failed(text)];
 }
 
 /** Judges the objective `capacity`. */
 export function capacityObjective(wanted: number, { capacity }: EvidenceInput): RawFinding {
   if (capacity === undefined) return missing('the objective "capacity" was not judged: only `--capacity` measures it');
-  const { requestsPerSecond, counted, isAtLeast, limit } = capacity;
+  const { requestsPerSecond, counted, isAtLeast } = capacity;
   const holds = `the service holds ${isAtLeast ? 'at least ' : ''}${rateText(requestsPerSecond)} ${counted}/s`;
   if (requestsPerSecond >= wanted) return shown(`${holds}, and the objective is ${rateText(wanted)}/s`);
   const missed = `${holds}, but the objective is ${rateText(wanted)}/s`;
-  return isAtLeast ? missing(`${missed}, and ${limit.text}: use a larger machine`) : failed(missed);
+  return isAtLeast ? missing(`${missed}, and the test itself was the limit`) : failed(missed);
 }

@@ -1,6 +1,17 @@
 /** Names what limits a service. Pure. */
 import type { Limit, LimitKind } from '../../model/capacity.ts';
-import { busyBridge, busyThread, cpuLimit, cpuNote, fullMachine, memoryLimit, nearlyBusyThread } from './resources.ts';
+import {
+  busyBridge,
+  busyThread,
+  cpuLimit,
+  cpuNote,
+  exit,
+  fullMachine,
+  lackOfUsers,
+  memoryLimit,
+  nearlyBusyThread,
+  scriptMistake,
+} from './resources.ts';
 import type { Finder, Scene } from './scene.ts';
 import {
   concurrency,
@@ -17,12 +28,15 @@ import {
 
 /** A cause comes before its effects: a database without CPU fills the pool before it, and that fills a queue. */
 const FINDERS: readonly Finder[] = [
+  exit,
+  scriptMistake,
   rateLimit,
   cpuLimit,
   memoryLimit,
   busyBridge,
   fullMachine,
   busyThread,
+  lackOfUsers,
   slowDependency,
   contendedLock,
   fullPool,
@@ -34,22 +48,23 @@ const FINDERS: readonly Finder[] = [
 /** These say less, so they count only if no step shows more. */
 const LAST_RESORTS: readonly Finder[] = [logLine, refusals, concurrency];
 
-const OF_CPU: readonly LimitKind[] = ['cpu', 'thread', 'machine', 'k6'];
+const OF_TEST = [scriptMistake, busyBridge, fullMachine, lackOfUsers];
+const OF_CPU: readonly LimitKind[] = ['cpu', 'thread', 'machine', 'k6', 'exit'];
 const UNKNOWN = 'the run cannot tell: no member is at a limit, and no metric or log shows a wait';
 
 /**
  * Returns the limit, and whether it is one of the test, so that the service may hold more.
- * @param scenes the nearest to the limit first. Far beyond it the machine may be full, which says nothing about the limit.
+ * @param scenes the nearest to the limit first. What happens only far beyond it, such as a full machine, is not the limit.
  */
 export function limitOf(scenes: readonly Scene[]): { readonly limit: Limit; readonly isOfTest: boolean } {
-  const usable = scenes.filter((scene, place) => place === 0 || fullMachine(scene) === undefined);
+  const usable = scenes.filter((scene, place) => place === 0 || ![exit, ...OF_TEST].some((find) => find(scene)));
   const found = [FINDERS, LAST_RESORTS]
     .values()
     .flatMap((finders) => usable.flatMap((scene) => finders.map((find) => ({ find, scene }))))
     .map(({ find, scene }) => ({ cause: find(scene), scene, find }))
     .find(({ cause }) => cause !== undefined);
   const { cause = { kind: 'unknown', text: UNKNOWN } as const, scene = scenes[0]! } = found ?? {};
-  const isOfTest = found?.find === fullMachine || found?.find === busyBridge;
+  const isOfTest = found !== undefined && OF_TEST.includes(found.find);
   const notes = [
     cause.kind === 'log' ? undefined : logLine(scene)?.text,
     OF_CPU.includes(cause.kind) ? undefined : cpuNote(scene),

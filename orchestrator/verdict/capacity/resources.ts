@@ -1,23 +1,42 @@
-/** Finds a limit in what Gameday measures from outside: the CPU and the memory of the members, of k6 and of the machine. Pure. */
+/** Finds a limit in what Gameday measures from outside: the members' CPU, memory and exits, and the limits of the test itself. Pure. */
 import { listText } from '../../../basics/list_text.ts';
-import { MACHINE_FULL } from '../../model/capacity.ts';
+import { MACHINE_FULL, mistakeOfScript, NOT_STARTED } from '../../model/capacity.ts';
 import { valueText } from '../differences/signal.ts';
-import { type Finder, percentText, type Scene, usageIn } from './scene.ts';
+import { type Finder, percentText, type Scene, type Seen, usageIn } from './scene.ts';
 
 /** Requests wait for a quota well before it is used up. */
 const AT_LIMIT = { cpu: 0.8, memory: 0.95 };
 /** One thread uses one core, and a runtime's other threads a little more. */
-const ONE_CORE = { surely: 0.93, nearly: 0.8, most: 1.2 };
+const ONE_CORE = { surely: [0.93, 1.07], nearly: [0.8, 1.25] } as const;
+const BUSY_CORES = 0.8;
+const RISEN = 1.2;
+/** A step's lead-in is not in its span, and an exit is noticed a moment later. */
+const EXIT_MS = 2000;
 /** A run that asks for fewer cores gets them on a busy machine, too. */
 const COMPETING_CORES = 0.5;
 /** If a control group limits the cores, the machine may look idle while the run has taken this share of them. */
 const QUOTA_FULL = 0.85;
 const NAMED_MAX = 3;
 
-export const cpuLimit: Finder = (scene) => {
-  const full = usageIn(scene, 'CPU time').find(
-    ({ signal, after }) => after >= AT_LIMIT.cpu * (signal.limit ?? Infinity),
+/** A member that is as busy at half of the load has other work. */
+function workingIn(scene: Scene): Seen[] {
+  return usageIn(scene, 'CPU time').filter(({ before, after }) => after > RISEN * before);
+}
+
+/** A process that has ended explains all else. */
+export const exit: Finder = ({ exits, step }) => {
+  const ended = exits.find(({ at }) => at > step.from - EXIT_MS && at < step.to + EXIT_MS);
+  return (
+    ended && {
+      kind: 'exit',
+      member: ended.name,
+      text: `${ended.name} ${ended.how}${ended.cause ? `: ${ended.cause}` : ''}`,
+    }
   );
+};
+
+export const cpuLimit: Finder = (scene) => {
+  const full = workingIn(scene).find(({ signal, after }) => after >= AT_LIMIT.cpu * (signal.limit ?? Infinity));
   if (full === undefined) return undefined;
   const { member, after, signal } = full;
   const text = `${member} is at its CPU limit: it uses ${percentText(after)} of a core, and may use ${percentText(signal.limit!)}`;
@@ -34,8 +53,22 @@ export const memoryLimit: Finder = (scene) => {
 };
 
 export const busyBridge: Finder = ({ step: { cores } }) =>
-  (cores.bridge ?? 0) >= ONE_CORE.nearly
+  (cores.bridge ?? 0) >= BUSY_CORES
     ? { kind: 'bridge', text: `Gameday's bridge, which runs the driver, uses ${percentText(cores.bridge!)} of a core` }
+    : undefined;
+
+export const scriptMistake: Finder = ({ step }) => {
+  const seen = mistakeOfScript(step);
+  const why = 'Each step has more users than the script asks for, and counts users and iterations from the start';
+  return seen === undefined
+    ? undefined
+    : { kind: 'script', text: `the script may have run out of data: ${seen}. ${why}; see logs/k6-steps.log` };
+};
+
+/** All its users were in an iteration, although the answers were as quick as before. */
+export const lackOfUsers: Finder = ({ step: { missed, meanSeconds = 0 }, usualSeconds = 0 }) =>
+  String(missed) === NOT_STARTED && meanSeconds < 2 * usualSeconds + 0.05
+    ? { kind: 'k6', text: 'k6 could not start all iterations, although the service answered quickly' }
     : undefined;
 
 /** Returns who uses the cores of k6's machine, the greediest first. */
@@ -67,14 +100,14 @@ export const fullMachine: Finder = (scene) => {
   const shares = listText(all.map(({ name, cores }) => `${name} ${percentText(cores)}`));
   const text = `the ${scene.machine.cores} CPUs of this machine are full${shares && ` (${shares} of a core)`}`;
   const [first] = users;
-  if (first === undefined || first.cores < ONE_CORE.nearly) return { kind: 'machine', text };
+  if (first === undefined || first.cores < BUSY_CORES) return { kind: 'machine', text };
   if (first.isMember) return { kind: 'cpu', member: first.name, text: `${first.name} uses the most CPU, and ${text}` };
   return { kind: 'k6', text: `k6 cannot send more: ${text}` };
 };
 
-function oneCore(least: number): Finder {
+function oneCore([least, most]: readonly [number, number]): Finder {
   return (scene) => {
-    const busy = usageIn(scene, 'CPU time').find(({ after }) => after >= least && after <= ONE_CORE.most);
+    const busy = workingIn(scene).find(({ after }) => after >= least && after <= most);
     if (busy === undefined) return undefined;
     const { member, after } = busy;
     const text = `${member} uses ${percentText(after)} of one CPU core, although the machine has more: one busy thread at a time`;
@@ -91,6 +124,6 @@ export function cpuNote(scene: Scene): string | undefined {
   const members = usageIn(scene, 'CPU time');
   if (members.length === 0) return undefined;
   const shares = members.slice(0, NAMED_MAX).map(({ member, after }) => `${member} ${percentText(after)}`);
-  const isIdle = members[0]!.after < ONE_CORE.nearly;
+  const isIdle = members[0]!.after < BUSY_CORES;
   return `${isIdle ? 'CPU is not the limit' : 'CPU, with 100 % for a core'}: ${shares.join(', ')}`;
 }

@@ -1,5 +1,7 @@
 /** What is known of a step that failed, beside an earlier one that held. Pure. */
+
 import type { Limit, Step } from '../../model/capacity.ts';
+import type { ExitRecord } from '../../model/exits.ts';
 import { groupOf } from '../differences/groups.ts';
 import type { Signals } from '../differences/shifts.ts';
 import { meanIn, type Signal } from '../differences/signal.ts';
@@ -7,6 +9,7 @@ import type { Compared } from '../differences/windows.ts';
 
 export interface Scene extends Signals, Compared {
   readonly step: Step;
+  readonly exits: readonly ExitRecord[];
   /** The mean time of a request that does not wait. */
   readonly usualSeconds: number | undefined;
   /** The cores of k6's machine, and whether the members run there, too. */

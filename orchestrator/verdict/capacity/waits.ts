@@ -2,7 +2,6 @@
  * Finds a limit in where the requests wait. The cause is what stops following the load, or begins to grow, in the step that failed.
  * What only shows that requests are slow, such as their own timer, is no cause. Pure.
  */
-import { counted } from '../../../basics/counted.ts';
 import { isLimitOf, isQueue } from '../differences/series.ts';
 import { changeText } from '../differences/shifts.ts';
 import { halves, isRate, meanIn, type Signal, valuesIn, valueText } from '../differences/signal.ts';
@@ -23,6 +22,7 @@ const OF_CALL = words(
 const GROWN = 4;
 /** A timer explains the slow requests if it has gained this share of what they have. */
 const EXPLAINS = 0.3;
+const OF_REQUESTS_MAX = 4;
 const REFUSED_MIN = 0.005;
 
 const isLevel = (signal: Signal) => signal.source === 'metric' && !isRate(signal) && signal.unit === 'count';
@@ -32,18 +32,24 @@ export const rateLimit: Finder = ({ step: { statuses = {}, failedShare } }) =>
   (statuses[429] ?? 0) >= REFUSED_MIN && statuses[429]! >= failedShare / 4
     ? {
         kind: 'rate limit',
-        text: `a rate limit: ${percentText(failedShare)} of the requests get 429 Too Many Requests`,
+        text: `a rate limit: ${percentText(statuses[429]!)} of the requests get 429 Too Many Requests`,
       }
     : undefined;
 
 /** Requests in flight are the sum of all queues, so they say nothing about a member that takes the load. */
 function queuesIn(scene: Scene): Seen[] {
-  const isWaiting = ({ family = '', title }: Signal) => isQueue(family) || WAITERS.test(title.replace(family, ''));
+  const isWaiting = ({ family = '', title }: Signal) =>
+    isQueue(family) || (OF_POOL.test(family) && WAITERS.test(title.replace(family, '')));
+  // A queue that is much longer than the number of requests under way holds work that nobody waits for.
+  const { startedPerSecond, meanSeconds = Infinity } = scene.step;
+  const most = OF_REQUESTS_MAX * startedPerSecond * meanSeconds + 10;
   return seenIn(scene, (signal) => isLevel(signal) && isWaiting(signal) && !signal.family!.startsWith('jvm_'))
-    .filter((seen) => hasGrown(seen, 2))
+    .filter((seen) => hasGrown(seen, 2) && seen.after <= most)
     .filter(({ signal, takesLoad }) => !takesLoad || !IN_FLIGHT.test(signal.family!));
 }
 
+/** By Little's law, the rate that is served times the usual time is the number of requests that are served at a time. */
+const atOnceIn = ({ step, usualSeconds = Infinity }: Scene) => step.servedPerSecond * usualSeconds;
 const peakOf = ({ signal }: Seen, { late }: Scene) => Math.max(...valuesIn(signal, late));
 const growthText = (seen: Seen, scene: Scene) =>
   `${seen.signal.title} grows to ${valueText(peakOf(seen, scene), 'count')}`;
@@ -58,6 +64,8 @@ function poolsIn(scene: Scene) {
     const { signal, before } = seen;
     const [values, size] = [valuesIn(signal, scene.late), peakOf(seen, scene)];
     const stays = values.filter((value) => value === size).length >= Math.max(2, 0.6 * values.length);
+    // A pool that is larger than what the requests need fills only with those that wait for something else.
+    if (size > 2 * atOnceIn(scene) + 2) return [];
     if (!stays || size < 1 || before > 0.85 * size || !IN_USE.test(signal.title)) return [];
     const queue = queues.find((other) => other.signal !== signal && isAlike(other.signal, signal));
     const stated = levels.find(
@@ -121,7 +129,8 @@ export const slowDependency: Finder = (scene) => {
   );
   const found: [Seen | undefined, () => string][] = [
     [pool?.queue ?? pool?.stated, () => poolText(pool!, scene)],
-    [queue, () => growthText(queue!, scene)],
+    // The queue of a worker may grow meanwhile, too.
+    [fullPool(scene) ? undefined : queue, () => growthText(queue!, scene)],
     [timer, () => risesText(timer!)],
     [callers, () => `its open ${growthText(callers!, scene).replace('grows', 'grow')}`],
   ];
@@ -159,33 +168,19 @@ export const refusals: Finder = ({ step: { statuses = {}, failedShare, missed } 
   const [status] = Object.entries(statuses).sort(([, one], [, other]) => other - one)[0] ?? [];
   if (status === undefined || failedShare < REFUSED_MIN || missed.includes('a growing queue')) return undefined;
   const what = status === '0' ? 'lose their connection' : `get ${status}`;
-  return { kind: 'refusals', text: `${percentText(failedShare)} of the requests ${what}, and the others are served` };
+  return { kind: 'refusals', text: `${percentText(failedShare)} of the requests ${what}, and the run cannot tell why` };
 };
 
-/** By Little's law, the rate that is served times the usual time is the number of requests that are served at a time. */
 export const concurrency: Finder = (scene) => {
   const { step, usualSeconds = 0, groups } = scene;
   const nodes = usageIn(scene, 'CPU time').filter(({ takesLoad }) => takesLoad);
   // A quicker request may just as well wait on its way.
   if (usualSeconds < 0.003 || !(step.meanSeconds! > 1.5 * usualSeconds)) return undefined;
-  const atOnce = Math.max(1, Math.round(step.servedPerSecond * usualSeconds));
-  const threads = Math.round(
-    usageIn(scene, 'threads').reduce((sum, each) => sum + (each.takesLoad ? each.after : 0), 0),
-  );
-  const member = nodes.length === 1 ? nodes[0]!.member : undefined;
+  const atOnce = Math.max(1, Math.round(atOnceIn(scene)));
+  const isAlone = nodes.length > 0 && groups.labels.length === nodes.length;
+  const member = isAlone && nodes.length === 1 ? nodes[0]!.member : undefined;
   const serves = `${member ?? 'the service'} serves only ${atOnce === 1 ? 'one request' : `about ${atOnce} requests`} at a time`;
-  // A server has a thread or two beside its workers.
-  if (threads > 0 && Math.abs(threads - atOnce - nodes.length) <= nodes.length + 0.1 * atOnce)
-    return {
-      kind: 'workers',
-      member,
-      text: `${serves}, and has ${counted(threads, 'thread')}: all its workers are busy`,
-    };
-  const others = groups.labels.length > nodes.length || nodes.length === 0 ? ', in it or in a dependency' : '';
-  const what = atOnce === 1 ? 'a lock or a single worker' : 'workers, a pool or a lock';
-  return {
-    kind: 'concurrency',
-    text: `${serves}, and the others wait for ${what}${others}`,
-    member: others ? undefined : member,
-  };
+  const what = atOnce === 1 ? 'a lock or a single worker' : 'a free worker, a pool or a lock';
+  const where = isAlone ? '' : ', there or in a dependency';
+  return { kind: 'concurrency', member, text: `${serves}, and the others wait for ${what}${where}` };
 };

@@ -36,6 +36,8 @@ function remarks({ system, load, faults }: Scenario): string[] {
   const lines = [
     `left out the criteria, the alert rules and k6's thresholds, so nothing judges this load: \`gameday rules export --system ${system}\` writes the rules`,
   ];
+  if (load.own?.parts ?? load.own?.scenarios)
+    lines.push("left out the scenario's rate, length and profile: the script keeps its own executors");
   if (load.history) lines.push('left out the history and its checkers: pods have no common clock');
   if (stopped.length > 0)
     lines.push(`exported ${listText(stopped)} as \`pod-failure\`, which is the same for \`kill\` and \`restart\``);
