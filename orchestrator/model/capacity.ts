@@ -5,6 +5,8 @@ import type { Span } from './verdict.ts';
 
 /** The load after the search is the capacity times `base`. Its spike multiplies that by `spike`. */
 export const AFTER_SEARCH = { base: 0.5, spike: 4 } as const;
+/** Beyond its limit, a service that serves less than this share of its capacity has collapsed. */
+export const COLLAPSED = 0.7;
 /** From this share on, a machine's processors are full. */
 export const MACHINE_FULL = 0.9;
 

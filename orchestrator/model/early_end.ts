@@ -35,6 +35,7 @@ export function earlyEndText(record: RunRecord): string | undefined {
   const { cutShort, interrupted, scenario } = record;
   const bySignal = interrupted && `the run was interrupted by ${interrupted.signal}`;
   if (cutShort === undefined) return bySignal;
+  if (record.capacitySearch?.notRecoveredMs !== undefined) return 'the spike was left out, since the service was down';
   if (!wasLoadStopped(record)) return `${bySignal} after its load`;
   const done = durationLiteral(Math.round(loadedMs(record, cutShort.at) / 1000) * 1000);
   const { durationMs } = scenario.load;

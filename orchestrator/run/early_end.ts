@@ -40,6 +40,15 @@ export class EarlyEnd implements Disposable {
     if (event.type === 'phase') this.#phase = event.phase;
     // Before the load there is nothing to judge.
     if (this.#phase === 'loading') this.#ctrlC ??= this.#options.takeCtrlC?.(() => this.#interrupt());
+    if (
+      event.type === 'phase' &&
+      this.#isLoading &&
+      this.#journal.record.capacitySearch?.notRecoveredMs !== undefined
+    ) {
+      // A service that the search has brought down needs no spike.
+      this.#journal.update({ cutShort: { at: Date.now() } });
+      this.#controller.abort();
+    }
     if (event.type === 'alert' && event.firing.forbiddenAt !== undefined) this.#noteForbidden(event.firing.alert);
   }
 

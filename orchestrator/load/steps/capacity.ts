@@ -28,6 +28,10 @@ const RATES = { first: 5, least: 1, most: 100_000 };
 const HOPELESS = { seconds: 4, servedShare: 0.7 };
 /** The service has recovered when this many requests, over this time, are served about as quickly as before. */
 const CALM = { requests: 3, ms: 1000, factor: 3, plusSeconds: 0.1 };
+/** A longer wait is reported to the user. */
+const NOTICE_MS = 8000;
+/** A supervisor starts a member again within this time. */
+const RESTART_MS = 10_000;
 /** Logins keep the service busy for this share of the time, unless they would then take longer than this. */
 const LOGINS = { busy: 0.7, secondsMax: 20 };
 /** With this many cores, k6 takes a real share of a machine that is full. */
@@ -48,10 +52,18 @@ export async function searchCapacity(context: LoadContext, runner: StepRunner): 
   say(`looking for the highest rate with ${conditions.texts.join(', ')}`);
   const search = new Search(runner, journal.record.scenario.load, usual, conditions);
   const patienceMs = objectiveMs(journal.record)!;
+  const hasLostMember = () =>
+    journal.record.exits?.some((exit) => !exit.wasRestarted && !exit.isAllowed && Date.now() > exit.at + RESTART_MS) ??
+    false;
   for (let next = search.next(); next !== undefined; next = search.next()) {
     say(search.describe(await search.try(next)));
-    const hasRecovered = await search.recovers(patienceMs);
-    journal.update({ capacitySearch: { ...search.record, notRecoveredMs: hasRecovered ? undefined : patienceMs } });
+    const endedAt = Date.now();
+    const notice = setTimeout(say, NOTICE_MS, 'waiting for the service to recover');
+    const hasRecovered = await search.recovers(patienceMs, hasLostMember).finally(() => clearTimeout(notice));
+    const notRecoveredMs = hasRecovered
+      ? undefined
+      : Math.min(patienceMs, 1000 * Math.round((Date.now() - endedAt) / 1000));
+    journal.update({ capacitySearch: { ...search.record, notRecoveredMs } });
     if (!hasRecovered) break;
   }
   const { scenario } = journal.record;
@@ -153,7 +165,7 @@ class Search {
   }
 
   /** After a step that failed, offers a low rate until the service is as before. Otherwise the next step would meet its queue. */
-  async recovers(withinMs: number): Promise<boolean> {
+  async recovers(withinMs: number, isHopeless: () => boolean): Promise<boolean> {
     const { held } = boundsOf(this.#tried);
     const last = this.#tried.at(-1)!;
     // Without a rate that holds, there is nothing to come back to.
@@ -170,7 +182,8 @@ class Search {
       return failed <= failedShareMax * ended && meanSeconds! <= CALM.factor * usualSeconds + CALM.plusSeconds;
     };
     const rate = Math.min(held.rate / 2, (4 * RATES.first) / this.#perIteration);
-    const offer = { rate, seconds: withinMs / 1000, isEnough: isCalm, options: { thresholds: {} } };
+    const isEnough = (readings: readonly Totals[]) => isCalm(readings) || (readings.length > 1 && isHopeless());
+    const offer = { rate, seconds: withinMs / 1000, isEnough, options: { thresholds: {} } };
     return isCalm((await this.#runner.offer(offer)).readings);
   }
 

@@ -28,9 +28,11 @@ const SETTINGS = ['exec', 'tags', 'options', 'gracefulStop'];
 
 /**
  * k6 drops an iteration for each user that it has to make under way, and each takes about a megabyte. So it starts with the users
- * that iterations of the usual length need, and some `spare` ones for `waitSeconds`. It may go on to make those for `slowSeconds`.
+ * that iterations of the usual length need, and some `spare` ones for slow answers. It may go on to make those for `slowSeconds`.
  */
-const USERS = { spare: 400, least: 10, waitSeconds: 4, loginWaitSeconds: 0.25, slowSeconds: 20, most: 5000 };
+const USERS = { spare: 400, least: 10, slowSeconds: 20, most: 5000 };
+/** The wait for which there are spare users. Only a load that changes is meant to make a long queue. */
+const WAIT_SECONDS = { changing: 4, level: 1.5, login: 0.25 };
 /** An iteration that was not measured may have this much think time. */
 const UNKNOWN = { seconds: 4, users: 1000 };
 /** k6 takes whole numbers only. */
@@ -92,7 +94,8 @@ export function atRates(settings: object, levels: Levels, known: Partial<ScriptP
       ? Math.max(highest, Math.min(highest * UNKNOWN.seconds, UNKNOWN.users))
       : 1.5 * highest * iterationSeconds;
   // k6 takes its users in turn, so each spare one would log in.
-  const spare = Math.min(USERS.spare, highest * (logsIn ? USERS.loginWaitSeconds : USERS.waitSeconds));
+  const isLevel = iterationSeconds !== undefined && highest === first;
+  const spare = Math.min(USERS.spare, highest * WAIT_SECONDS[logsIn ? 'login' : isLevel ? 'level' : 'changing']);
   const preAllocatedVUs = Math.ceil(USERS.least + busy + spare);
   return {
     ...settingsOf(settings),

@@ -1,13 +1,11 @@
 /** Tells the result of `--capacity`: what the service holds, what limits it, and what happens beyond that. Pure. */
-import { type Capacity, rateText } from '../../model/capacity.ts';
+import { type Capacity, COLLAPSED, rateText } from '../../model/capacity.ts';
 import { formatDuration } from '../../model/duration.ts';
 import type { FaultRecord } from '../../model/record.ts';
 import { type Answer, type Optional, present, type Row } from '../../print/document.ts';
 import { asSentence, type ReportInput, withCapital } from '../input.ts';
 import { alertsIfLasting, namesText, silenceClause } from './paging.ts';
 
-/** Beyond its limit, a service that serves less than this share of its capacity has collapsed. */
-const COLLAPSED = 0.7;
 const MOSTLY_FAILED = 0.1;
 
 /** @param usual the answer that the run would have without the search. It comes first if the run has not passed. */

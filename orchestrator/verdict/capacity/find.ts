@@ -93,7 +93,7 @@ async function scenesOf(
     // A level is read at the end of its cell, and may be a scrape old.
     cells.extend(step.from + SCRAPE_MS / 2, SCRAPE_MS, 1);
     const compared = { cells, before, late: cells.extend(step.to, SCRAPE_MS, CELLS_MAX) };
-    const signals = await readSignals(stored, compared, 'rises');
+    const signals = { ...(await readSignals(stored, compared, 'rises')), heldPerSecond: held?.servedPerSecond ?? 0 };
     scenes.push({
       ...signals,
       ...compared,

@@ -5,7 +5,13 @@ import { Cells } from '../differences/signal.ts';
 import { limitOf } from './limit.ts';
 
 const members = ['api', 'db'].map((name) => ({ name, states: [] }));
-const groups = new Groups({ system: 'shop', members, nodes: [{ index: 0, name: 'api' }], faults: [], scenario: {} } as never);
+const groups = new Groups({
+  system: 'shop',
+  members,
+  nodes: [{ index: 0, name: 'api' }],
+  faults: [],
+  scenario: {},
+} as never);
 const cells = new Cells(0);
 const [before, late] = [cells.extend(3000, 1000, 3), cells.extend(9000, 1000, 6)];
 const GROWING = [3, 8, 14, 20, 26, 31];
@@ -36,7 +42,16 @@ const POOL = [
 const EFFECTS = [metric('http_requests_in_flight', 4, GROWING), metric('http_server_requests_seconds_sum', 0.1, 0.8)];
 
 const scene = (signals: unknown[], step = {}) => ({
-  ...{ groups, cells, before, late, exits: [], usualSeconds: 0.1, machine: { cores: 4, hasMembers: true } },
+  ...{
+    groups,
+    cells,
+    before,
+    late,
+    exits: [],
+    heldPerSecond: 38,
+    usualSeconds: 0.1,
+    machine: { cores: 4, hasMembers: true },
+  },
   signals: [...signals, ...EFFECTS],
   step: {
     from: 3000,
@@ -76,6 +91,8 @@ test.each([
   ['pool', 'stays at 10', scene([...IDLE, metric('mail_queue_size', 0, GROWING, 'db'), ...POOL])],
   ['exit', 'db was killed', { ...scene([...IDLE, ...POOL]), exits: [{ name: 'db', how: 'was killed', at: 5000 }] }],
   ['concurrency', 'a pool or a lock, there or in a dependency', scene([...IDLE, usage('db', 'connections', 2, 12)])],
+  ['unknown', 'cannot tell', scene(IDLE, { servedPerSecond: 7 })],
+  ['pool', 'stays at 10', scene([...IDLE, ...POOL], { servedPerSecond: 0 })],
   ['unknown', 'cannot tell', { ...scene(IDLE), usualSeconds: 0.001 }],
 ])('the limit is "%s" if it can say "%s"', (kind, text, seen) => {
   expect(limit([seen])).toMatchObject({ limit: { kind, text: expect.stringContaining(text) }, isOfTest: false });

@@ -66,7 +66,7 @@ export function limitOf(scenes: readonly Scene[]): { readonly limit: Limit; read
   const { cause = { kind: 'unknown', text: UNKNOWN } as const, scene = scenes[0]! } = found ?? {};
   const isOfTest = found !== undefined && OF_TEST.includes(found.find);
   const notes = [
-    cause.kind === 'log' ? undefined : logLine(scene)?.text,
+    ['log', 'exit'].includes(cause.kind) ? undefined : logLine(scene)?.text,
     OF_CPU.includes(cause.kind) ? undefined : cpuNote(scene),
   ];
   return { limit: { ...cause, notes: notes.filter((note) => note !== undefined) }, isOfTest };

@@ -10,6 +10,7 @@ import type { Compared } from '../differences/windows.ts';
 export interface Scene extends Signals, Compared {
   readonly step: Step;
   readonly exits: readonly ExitRecord[];
+  readonly heldPerSecond: number;
   /** The mean time of a request that does not wait. */
   readonly usualSeconds: number | undefined;
   /** The cores of k6's machine, and whether the members run there, too. */

@@ -2,6 +2,7 @@
  * Finds a limit in where the requests wait. The cause is what stops following the load, or begins to grow, in the step that failed.
  * What only shows that requests are slow, such as their own timer, is no cause. Pure.
  */
+import { COLLAPSED } from '../../model/capacity.ts';
 import { isLimitOf, isQueue } from '../differences/series.ts';
 import { changeText } from '../differences/shifts.ts';
 import { halves, isRate, meanIn, type Signal, valuesIn, valueText } from '../differences/signal.ts';
@@ -49,7 +50,8 @@ function queuesIn(scene: Scene): Seen[] {
 }
 
 /** By Little's law, the rate that is served times the usual time is the number of requests that are served at a time. */
-const atOnceIn = ({ step, usualSeconds = Infinity }: Scene) => step.servedPerSecond * usualSeconds;
+const atOnceIn = ({ step, heldPerSecond, usualSeconds = Infinity }: Scene) =>
+  Math.max(step.servedPerSecond, heldPerSecond) * usualSeconds;
 const peakOf = ({ signal }: Seen, { late }: Scene) => Math.max(...valuesIn(signal, late));
 const growthText = (seen: Seen, scene: Scene) =>
   `${seen.signal.title} grows to ${valueText(peakOf(seen, scene), 'count')}`;
@@ -159,7 +161,7 @@ export const slowTimer: Finder = (scene) => {
 /** Returns the alarming line that is new in the failed step. */
 export const logLine: Finder = (scene) => {
   const isNews = ({ source, isError, isAccess }: Signal) => source === 'log' && isError === true && !isAccess;
-  const line = seenIn(scene, isNews).find((seen) => hasGrown(seen, 0.3) && seen.before === 0);
+  const line = seenIn(scene, isNews).find((seen) => hasGrown(seen, 0.5) && seen.before === 0);
   const text = line && changeText(line, '', scene.groups).replace(/^it/, () => line.member);
   return line && { kind: 'log', member: line.member, text: text! };
 };
@@ -176,6 +178,8 @@ export const concurrency: Finder = (scene) => {
   const nodes = usageIn(scene, 'CPU time').filter(({ takesLoad }) => takesLoad);
   // A quicker request may just as well wait on its way.
   if (usualSeconds < 0.003 || !(step.meanSeconds! > 1.5 * usualSeconds)) return undefined;
+  // A fixed number of workers would go on serving as many.
+  if (step.servedPerSecond < COLLAPSED * scene.heldPerSecond) return undefined;
   const atOnce = Math.max(1, Math.round(atOnceIn(scene)));
   const isAlone = nodes.length > 0 && groups.labels.length === nodes.length;
   const member = isAlone && nodes.length === 1 ? nodes[0]!.member : undefined;
