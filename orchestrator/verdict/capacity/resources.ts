@@ -97,7 +97,7 @@ export const fullMachine: Finder = (scene) => {
   const all = [...users.slice(0, NAMED_MAX + 1), { name: 'other programs', cores: rest }].filter(
     ({ cores }) => cores >= 0.05,
   );
-  const shares = listText(all.map(({ name, cores }) => `${name} ${percentText(cores)}`));
+  const shares = listText(all.map(({ name, cores }) => `${name} at ${percentText(cores)}`));
   const text = `the ${scene.machine.cores} CPUs of this machine are full${shares && ` (${shares} of a core)`}`;
   const [first] = users;
   if (first === undefined || first.cores < BUSY_CORES) return { kind: 'machine', text };
@@ -123,7 +123,7 @@ export const nearlyBusyThread = oneCore(ONE_CORE.nearly);
 export function cpuNote(scene: Scene): string | undefined {
   const members = usageIn(scene, 'CPU time');
   if (members.length === 0) return undefined;
-  const shares = members.slice(0, NAMED_MAX).map(({ member, after }) => `${member} ${percentText(after)}`);
+  const shares = members.slice(0, NAMED_MAX).map(({ member, after }) => `${member} at ${percentText(after)}`);
   const isIdle = members[0]!.after < BUSY_CORES;
   return `${isIdle ? 'CPU is not the limit' : 'CPU, with 100 % for a core'}: ${shares.join(', ')}`;
 }
