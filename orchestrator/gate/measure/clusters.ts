@@ -94,9 +94,10 @@ export class Clusters {
   }
 
   #start(contender: Contender, rival?: PlannedRun): Promise<Running> {
+    const { side, logs, hasServed: isRestart } = contender;
     return contender.start(rival?.loaded.scenario.parameters).catch((error: unknown) => {
-      const hasCheckout = this.#plans.get(contender.side)!.loaded.home !== this.#context.systems.home;
-      throw failureOfStart(contender.side, error, contender.logs, hasCheckout);
+      const hasCheckout = this.#plans.get(side)!.loaded.home !== this.#context.systems.home;
+      throw failureOfStart(error, { side, logs, hasCheckout, isRestart });
     });
   }
 

@@ -11,6 +11,7 @@ import { SharedBuilds } from '../../context/shared_builds.ts';
 import { tidyAway } from '../../files/housekeeping.ts';
 import { type Fence, openFence } from '../../load/fence/fence.ts';
 import { openConnections, routeWorkload } from '../../load/workload_start.ts';
+import { readyTimeoutMs } from '../../members/readiness.ts';
 import type { Cluster, ClusterOptions } from '../../members/types.ts';
 import type { Blocked } from '../../model/blocked.ts';
 import { mayExit } from '../../model/exits.ts';
@@ -19,6 +20,12 @@ import { ProcessRegistry } from '../../programs/process/registry.ts';
 import { obtainRunTools, openRun, type PlannedRun, runExperiment } from '../../run/index.ts';
 import type { GateContext } from '../context.ts';
 import type { Side } from '../record.ts';
+
+/**
+ * A version that has served before gets this many times the manifest's time to be ready. Both sides restart at once and share the
+ * machine, and a slow start is a figure to compare.
+ */
+const RESTART_PATIENCE = 3;
 
 export interface Running {
   readonly side: Side;
@@ -39,6 +46,8 @@ export class Contender {
   readonly logs: string;
   /** Says which member has ended by itself. */
   crash: string | undefined;
+  /** Whether one of its clusters has become ready. */
+  hasServed = false;
   readonly #plan: PlannedRun;
   readonly #context: GateContext;
   readonly #warn: (text: string) => void;
@@ -62,6 +71,7 @@ export class Contender {
     const over = Promise.withResolvers<void>();
     return new Promise((ready, fail) => {
       const ended = this.#experiment(rival, fail, (running) => {
+        this.hasServed = true;
         ready(running);
         return over.promise;
       });
@@ -140,6 +150,7 @@ export class Contender {
       clusterOptions: {
         dataDirectory: join(scratch, RUN_FILES.nodes),
         logDirectory: logs,
+        readyTimeoutMs: readyTimeoutMs(loaded.manifest) * (this.hasServed ? RESTART_PATIENCE : 1),
         isSecond: side === 'head',
         versions: rival && [loaded.scenario.parameters!, rival].map((parameters) => ({ parameters, programs })),
         onUnexpectedExit: this.#noteExit,
