@@ -4,9 +4,10 @@ import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { type GateRecord, measuresOf, type Trials } from '../orchestrator/gate/index.ts';
+import { type GateRecord, isCoarse, measuresOf, type Trials } from '../orchestrator/gate/index.ts';
 import type { Bench, BenchContext } from '../orchestrator/model/benchmark.ts';
 import { alone } from './bench.ts';
+import { NOISES } from './gate/noise.ts';
 import { resample } from './gate/resample.ts';
 import { type Target, verdictsOf } from './targets.ts';
 
@@ -18,8 +19,10 @@ const SHOP_METRICS = [
   'inconclusive_rate',
   ...SHOP.slowdowns.map((each) => `route_detection_rate_${each}`),
 ];
+const NOISE_METRICS = ['false_fail_rate', 'pairs_mean'];
 const TARGETS: readonly Target[] = [
   { metric: 'false_fail_rate', of: 'value', is: 'below', bound: 0.01 },
+  { metric: 'jumping_false_fail_rate', of: 'value', is: 'below', bound: 0.001 },
   { metric: 'detection_rate_20', of: 'value', is: 'at least', bound: 0.95 },
   { metric: 'shop_busy_false_fail_rate', of: 'value', is: 'below', bound: 0.01 },
   { metric: 'shop_busy_route_detection_rate_25', of: 'value', is: 'at least', bound: 0.9 },
@@ -33,6 +36,7 @@ export const gate: Bench = {
     'inconclusive_rate',
     'pairs_mean',
     ...SLOWDOWNS.map((each) => `detection_rate_${each}`),
+    ...Object.keys(NOISES).flatMap((noise) => NOISE_METRICS.map((name) => `${noise}_${name}`)),
     ...SHOP.machines.flatMap((machine) => SHOP_METRICS.map((name) => `shop_${machine}_${name}`)),
   ],
   async run(context) {
@@ -47,14 +51,22 @@ export const gate: Bench = {
     const notes = [
       `${seeds} resamplings of ${recorded.head.length} A/A pairs of kv, ${pairs === undefined ? 'from benchmarks/gate/pairs.json; --pairs 40 measures new ones' : 'measured now'}`,
       "a slowdown is planted by scaling one of the head's figures; each rate is for the figure in which the slowdown is hardest to detect",
+      '`scattered` and `jumping` add made-up noise in the p99, the bytes, the memory and the start',
     ];
     for (const slowdown of SLOWDOWNS) {
       context.signal.throwIfAborted();
       const rates = new Map<string, number>();
-      for (const measure of measuresOf(recorded))
+      for (const measure of measuresOf(recorded).filter((each) => !isCoarse(each)))
         rates.set(measure.key, (await resample(recorded, seeds, { measure, factor: 1 + slowdown / 100 })).fail);
       metrics.push(alone(`detection_rate_${slowdown}`, Math.min(...rates.values()), 'share'));
       notes.push(`${slowdown} % found: ${[...rates].map((rate) => rate.join(' ')).join(', ')}`);
+    }
+    for (const [name, noise] of Object.entries(NOISES)) {
+      const noisy = await resample(recorded, seeds, undefined, noise);
+      metrics.push(
+        alone(`${name}_false_fail_rate`, noisy.fail, 'share'),
+        alone(`${name}_pairs_mean`, noisy.pairs, 'pairs'),
+      );
     }
     for (const machine of SHOP.machines) {
       const rates = await routeRates(recordedPairs(`shop_${machine}`), seeds, context.signal);

@@ -49,3 +49,108 @@ tests:
       - eval_time: 0s
         alertname: RegressionOver10Percent
         exp_alerts: []
+
+  - name: only a service that is certainly over its limit in both rounds
+    input_series:
+      - {
+          series: 'gameday_regression_coarse_change_ratio{system="kv", figure="memory", name="over", round="first"}',
+          values: "0.5",
+        }
+      - {
+          series: 'gameday_regression_coarse_lower_ratio{system="kv", figure="memory", name="over", round="first"}',
+          values: "0.21",
+        }
+      - {
+          series: 'gameday_regression_coarse_limit_ratio{system="kv", figure="memory", name="over", round="first"}',
+          values: "0.5",
+        }
+      - {
+          series: 'gameday_regression_coarse_change_ratio{system="kv", figure="memory", name="over", round="repeat"}',
+          values: "0.5",
+        }
+      - {
+          series: 'gameday_regression_coarse_lower_ratio{system="kv", figure="memory", name="over", round="repeat"}',
+          values: "0.21",
+        }
+      - {
+          series: 'gameday_regression_coarse_limit_ratio{system="kv", figure="memory", name="over", round="repeat"}',
+          values: "0.5",
+        }
+      - {
+          series: 'gameday_regression_coarse_change_ratio{system="kv", figure="memory", name="within", round="first"}',
+          values: "3",
+        }
+      - {
+          series: 'gameday_regression_coarse_lower_ratio{system="kv", figure="memory", name="within", round="first"}',
+          values: "2",
+        }
+      - {
+          series: 'gameday_regression_coarse_limit_ratio{system="kv", figure="memory", name="within", round="first"}',
+          values: "2.5",
+        }
+      - {
+          series: 'gameday_regression_coarse_change_ratio{system="kv", figure="memory", name="within", round="repeat"}',
+          values: "2",
+        }
+      - {
+          series: 'gameday_regression_coarse_lower_ratio{system="kv", figure="memory", name="within", round="repeat"}',
+          values: "1",
+        }
+      - {
+          series: 'gameday_regression_coarse_limit_ratio{system="kv", figure="memory", name="within", round="repeat"}',
+          values: "2.5",
+        }
+      - {
+          series: 'gameday_regression_coarse_change_ratio{system="kv", figure="memory", name="noisy", round="first"}',
+          values: "3",
+        }
+      - {
+          series: 'gameday_regression_coarse_lower_ratio{system="kv", figure="memory", name="noisy", round="first"}',
+          values: "0.2",
+        }
+      - {
+          series: 'gameday_regression_coarse_limit_ratio{system="kv", figure="memory", name="noisy", round="first"}',
+          values: "0.5",
+        }
+      - {
+          series: 'gameday_regression_coarse_change_ratio{system="kv", figure="memory", name="noisy", round="repeat"}',
+          values: "3",
+        }
+      - {
+          series: 'gameday_regression_coarse_lower_ratio{system="kv", figure="memory", name="noisy", round="repeat"}',
+          values: "2",
+        }
+      - {
+          series: 'gameday_regression_coarse_limit_ratio{system="kv", figure="memory", name="noisy", round="repeat"}',
+          values: "0.5",
+        }
+    alert_rule_test:
+      - eval_time: 0s
+        alertname: RegressionOverLimit
+        exp_alerts:
+          - exp_labels: { severity: warning, route: ci, system: kv, figure: memory, name: over, round: first }
+            exp_annotations:
+              summary: A change made the figure memory of kv much worse.
+              description: The gate measured memory for over as 50% worse, and a repeat confirmed it.
+              runbook_url: docs/runbooks/RegressionOverLimit.md
+              dashboard_url: d/gameday-regression
+              drill: orchestrator/commands/gate/figures.long.test.ts
+
+  - name: over its limit without a repeat
+    input_series:
+      - {
+          series: 'gameday_regression_coarse_change_ratio{system="kv", figure="memory", name="over", round="first"}',
+          values: "3",
+        }
+      - {
+          series: 'gameday_regression_coarse_lower_ratio{system="kv", figure="memory", name="over", round="first"}',
+          values: "2",
+        }
+      - {
+          series: 'gameday_regression_coarse_limit_ratio{system="kv", figure="memory", name="over", round="first"}',
+          values: "0.5",
+        }
+    alert_rule_test:
+      - eval_time: 0s
+        alertname: RegressionOverLimit
+        exp_alerts: []

@@ -11,6 +11,7 @@ import {
   type Trial,
   type Trials,
 } from '../../orchestrator/gate/index.ts';
+import type { Noise } from './noise.ts';
 
 export interface Slowdown {
   readonly measure: Measure;
@@ -23,8 +24,10 @@ export async function resample(
   recorded: Trials,
   count: number,
   slowdown?: Slowdown,
+  noise?: Noise,
 ): Promise<Record<'fail' | 'inconclusive' | 'pairs', number>> {
   const random = new Prng(1);
+  const ofNoise = new Prng(2);
   const sides = {
     base: recorded.base,
     head: recorded.head.map((trial) => (slowdown ? slowed(trial, slowdown) : trial)),
@@ -37,7 +40,7 @@ export async function resample(
   const measure = async (order: readonly Side[]) => {
     if (calls % 2 === 0) block = random.integer(0, Math.floor(sides.head.length / 2));
     const pair = 2 * block + (calls++ % 2);
-    return order.map((side) => sides[side][pair]!);
+    return order.map((side) => ({ ...sides[side][pair]!, ...noise?.(ofNoise) }));
   };
   for (let gate = 0; gate < count; gate++) {
     const rounds = await measureRounds({ measure });

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { backendsPage, faultsPage } from './backends.ts';
 import { commandsPage } from './commands.ts';
 import { environmentPage } from './environment.ts';
+import { gateFiguresPage } from './gate_figures.ts';
 import { JSON_SCHEMA, jsonSchemaFile } from './json_schema.ts';
 import { SCENARIO_SCHEMA, scenarioSchema } from './scenario_schema.ts';
 
@@ -22,6 +23,7 @@ export const GENERATED: readonly GeneratedFile[] = [
   { path: 'docs/reference/environment.md', render: environmentPage },
   { path: 'docs/reference/backends.md', render: backendsPage },
   { path: 'docs/reference/faults.md', render: faultsPage },
+  { path: 'docs/reference/gate-figures.md', render: gateFiguresPage },
   // Its generator loads a compiler, which `npm test` should not wait for.
   { path: MANIFEST_PAGE, render: async () => (await import('./manifest.ts')).manifestPage() },
   { path: SCENARIO_SCHEMA, render: scenarioSchema },

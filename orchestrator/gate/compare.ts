@@ -15,7 +15,7 @@ import type { Comparison, GateContext } from './context.ts';
 import { inOwnNetwork } from './handover.ts';
 import { MoreErrors } from './measure/answers.ts';
 import { isComparable } from './measure/calibration.ts';
-import { onlyPauses } from './measure/figures.ts';
+import { onlyPauses } from './measure/load_result.ts';
 import { controlFigures } from './measure/machine.ts';
 import { fixed } from './measure/shapes.ts';
 import { TrialRunner } from './measure/trial_runner.ts';

@@ -1,18 +1,10 @@
 /** The types of `gate.json`, which holds everything that one `gameday gate` measured and decided. */
 import type { Finding } from '../model/findings.ts';
 import type { Verdict } from '../model/verdict.ts';
+import type { Figure } from './figures.ts';
 
 export const GATE_FILE = 'gate.json';
 
-/**
- * The figures that the gate compares.
- * - `throughput`: operations per second under a closed load, whose clients wait for their responses.
- * - `cpu`: the nodes' CPU seconds for each of those operations, or for each at the fixed rate if there is think time.
- * - `p50`, `p95`, `mean`: latency in seconds at a fixed rate below saturation. `mean` replaces `throughput` if the
- * script has think time.
- */
-export const FIGURES = ['throughput', 'cpu', 'p50', 'p95', 'mean'] as const;
-export type Figure = (typeof FIGURES)[number];
 export type Side = 'base' | 'head';
 
 /** What one route got at the fixed rate. A route is a request name within its group, or a kind of operation. */
@@ -23,7 +15,7 @@ export interface RouteTrial {
   readonly seconds: number;
 }
 
-/** One measurement of one version. A figure that could not be measured is absent. */
+/** One measurement of one version, in seconds, bytes and operations per second. A figure that could not be measured is absent. */
 export interface Trial extends Readonly<Partial<Record<Figure, number>>> {
   /** The seconds that a fixed computation took while no node was running. */
   readonly control?: number;
@@ -34,6 +26,8 @@ export interface Trial extends Readonly<Partial<Record<Figure, number>>> {
   /** Whether one of the trial's loads did not end in time. Requests that were still open count in no figure. */
   readonly isCutShort?: boolean;
   readonly routes?: Readonly<Record<string, RouteTrial>>;
+  /** The figures that are also judged for each route or service, by figure and then by name. */
+  readonly parts?: Readonly<Record<string, Readonly<Record<string, number>>>>;
   /** The script's thresholds on trends that were crossed at the fixed rate. */
   readonly crossed?: readonly string[];
 }
@@ -43,7 +37,7 @@ export interface Trials extends Readonly<Record<Side, readonly Trial[]>> {
   readonly isPaired: boolean;
 }
 
-/** How much worse the head is than the base: 0.1 is 10 % more time for the same work. Each bound is one-sided. */
+/** How much worse the head is than the base: 0.1 is 10 % more time or bytes for the same work. Each bound is one-sided. */
 export interface Estimate {
   readonly change: number;
   readonly lower: number;
@@ -69,7 +63,7 @@ export interface RouteResult {
   readonly latency?: Estimate & Readonly<Record<Side, number>>;
 }
 
-/** What a service uses at the fixed rate. It explains a result, and is not judged. A side that lacks the service has no value. */
+/** What a service uses at the fixed rate. It explains a result, and decides nothing. A side that lacks the service has no value. */
 export interface Cost extends Readonly<Partial<Record<Side, number>>> {
   readonly service: string;
   /** `cpu` is in seconds for each request, `memory` in bytes, and `counter` is the increase for each request. */

@@ -7,7 +7,7 @@ import type { RunDirectories, RunDirectory } from '../context/directory.ts';
 import { GamedayError } from '../model/error.ts';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
 import { readMigrated } from '../run/index.ts';
-import { onlyPauses } from './measure/figures.ts';
+import { onlyPauses } from './measure/load_result.ts';
 import { machineText } from './measure/machine.ts';
 import { Summary } from './measure/summary.ts';
 import { GATE_FILE, type GateLoad, type GateRecord, type Trial, type Trials } from './record.ts';
@@ -41,7 +41,7 @@ export function readTrial({ path }: RunDirectory, { load }: RunRecord): Trial {
   const summary = Summary.read(join(path, load!.summaryPath));
   if (summary.droppedShare + summary.failedShare > 0.01) return { isSaturated: true };
   const operations = summary.times('operation_duration');
-  if (operations !== undefined) return { p50: operations.p50, p95: operations.p95 };
+  if (operations !== undefined) return { p50: operations.p50, p95: operations.p95, p99: operations.p99 };
   return summary.times('http_req_duration') ?? summary.times('grpc_req_duration') ?? {};
 }
 

@@ -7,12 +7,15 @@ import { examples, section } from '../cli/help.ts';
 export function declareGate(command: Command, cli: Cli): void {
   const results = section('Exit codes', [
     ['0', 'Totals under 15% worse, routes under 25%; or nothing to measure'],
-    ['1', 'Measured 10% worse twice, more errors, or a newly crossed threshold'],
+    ['1', 'A figure over its limit twice, more errors, or a newly crossed threshold'],
     ['2', 'Wrong usage'],
     ['3', 'Inconclusive: too much noise, or missing evidence'],
     ['4', "A version did not build, crashed, or failed the script's checks"],
   ]);
-  const limit = 'A change of exactly 10% fails only now and then, and one of 25% nearly always.';
+  const limit = [
+    'A slowdown of exactly 10% fails only now and then, and one of 25% nearly always.',
+    'The p99, bytes per response, memory and the time to be ready have wider limits.',
+  ].join('\n');
   const gate = command
     .requiredOption(
       '--base <ref or run>',

@@ -3,12 +3,12 @@
 import type { Usage } from '../../members/member.ts';
 import { compare } from '../../model/comparison.ts';
 import { shown } from '../../model/requests/names.ts';
+import { CERTAIN_CHANGE, FIGURES, notableDifference } from '../figures.ts';
 import type { Cost, Side } from '../record.ts';
 import type { ByService } from './meter.ts';
 
-const CHANGED_FACTOR = 1.2;
 /** Over all pairs, a smaller difference may be the kernel's rounding or a timer's tick. */
-const NOTABLE = { cpu: 0.1, memory: 2 ** 24, counter: 20 };
+const NOTABLE = { cpu: 0.1, memory: notableDifference(FIGURES.memory.limit!), counter: 20 };
 const COUNTERS_MAX = 8;
 
 /** What one side used in one load. */
@@ -84,7 +84,7 @@ function costOf(pairs: readonly Bills[], subject: Subject, amountOf: (bill: Bill
   };
   const measure = (bill: Bill) => ({ amount: amountOf(bill), units: unitsOf(bill) });
   const measured = pairs.map(({ base, head }) => [measure(base), measure(head)] as const);
-  const { before, after, hasChanged } = compare(measured, { factor: CHANGED_FACTOR, least: NOTABLE[kind] });
+  const { before, after, hasChanged } = compare(measured, { factor: 1 + CERTAIN_CHANGE, least: NOTABLE[kind] });
   return { ...subject, base: before, head: after, hasChanged };
 }
 

@@ -5,7 +5,7 @@ import type { Side } from '../record.ts';
 import type { Answered } from '../regression/routes.ts';
 import { chanceOfMoreErrors } from '../regression/statistics.ts';
 import { wrongAnswers } from './evidence.ts';
-import type { LoadResult } from './figures.ts';
+import type { LoadResult } from './load_result.ts';
 import type { NamedRoutes } from './routes.ts';
 import type { RouteSamples } from './samples.ts';
 

@@ -9,7 +9,7 @@ import {
   pauses,
   scenarioThroughputs,
   sortedLatencies,
-} from './figures.ts';
+} from './load_result.ts';
 import type { ScenarioSamples } from './samples.ts';
 
 /** The time that each side works in each measured load. */

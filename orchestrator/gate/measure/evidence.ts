@@ -4,7 +4,7 @@ import type { Bill } from '../costs/changes.ts';
 import type { Side } from '../record.ts';
 import { percent } from '../regression/measures.ts';
 import { UNTESTED } from '../versions/services.ts';
-import type { LoadResult } from './figures.ts';
+import type { LoadResult } from './load_result.ts';
 import type { ScenarioSamples, Tally } from './samples.ts';
 
 const FAILED_SHARE_MAX = 0.01;

@@ -4,7 +4,7 @@ import { processStat } from '../../programs/process/process_stat.ts';
 import { watchBusyShare } from '../../programs/process/processors.ts';
 import { TICKS_PER_SECOND } from '../../programs/process/usage.ts';
 import type { Running } from './contender.ts';
-import type { LoadResult } from './figures.ts';
+import type { LoadResult } from './load_result.ts';
 
 /** The bridge has one thread, which is the limit if it works for this share of its side's turns. */
 const BRIDGE_BUSY = 0.7;

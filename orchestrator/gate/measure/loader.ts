@@ -18,7 +18,7 @@ import { runK6 } from '../../programs/k6/run.ts';
 import { usageOfProcesses } from '../../programs/process/usage.ts';
 import type { GateContext } from '../context.ts';
 import type { Running } from './contender.ts';
-import type { LoadResult } from './figures.ts';
+import type { LoadResult } from './load_result.ts';
 import { Samples, type ServiceFinder } from './samples.ts';
 import { type Shape, toExecutor } from './shapes.ts';
 import { Summary } from './summary.ts';

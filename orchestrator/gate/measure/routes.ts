@@ -2,7 +2,7 @@
 
 import { type Route, routeNames } from '../../model/requests/names.ts';
 import type { RouteTrial } from '../record.ts';
-import { geometricMean, type LoadResult, quantile } from './figures.ts';
+import { geometricMean, type LoadResult, quantile } from './load_result.ts';
 import type { RouteSamples } from './samples.ts';
 import { FIXED_SECONDS_MAX } from './shapes.ts';
 

@@ -3,7 +3,7 @@ import { loadScenario } from '../../../loadtests/profiles.ts';
 import type { LoadPlan } from '../../model/scenario.ts';
 import type { GateLoad, ScenarioLoad } from '../record.ts';
 import { SECONDS } from './calibration.ts';
-import { CLIENTS, clientsPerScenario } from './figures.ts';
+import { CLIENTS, clientsPerScenario } from './load_result.ts';
 
 /** A load that takes longer, apart from think time, is cut short and measured as far as it came. */
 const LOAD_SECONDS_MAX = 20;

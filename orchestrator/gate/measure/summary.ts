@@ -5,12 +5,14 @@ import { type LoadSummary, parseLoadSummary } from '../../programs/k6/summary.ts
 /** Matches the metrics that say how much load there was. The gate sets the load itself. */
 const SIZE_METRICS =
   /^(?:vus|vus_max|iterations|iteration_duration|dropped_iterations|data_sent|data_received)(?:\{|$)|^http_reqs$/;
+const RESPONSE_METRICS = ['http_reqs', 'grpc_req_duration', 'grpc_streams_msgs_received', 'ws_msgs_received'];
 const MINIMUM_EXPRESSION = /^\s*\w+\s*(?:>|!=\s*0\s*$|={2,3}\s*[1-9])/;
 
 /** The statistics of a trend, in seconds. */
 export interface Times {
   readonly p50: number;
   readonly p95: number;
+  readonly p99: number;
   readonly mean: number;
 }
 
@@ -47,8 +49,8 @@ export class Summary {
 
   /** Returns undefined for a metric without samples. */
   times(metric: string): Times | undefined {
-    const { med = 0, 'p(95)': p95 = 0, avg = 0 } = this.#values(metric) ?? {};
-    return avg > 0 ? { p50: med / 1000, p95: p95 / 1000, mean: avg / 1000 } : undefined;
+    const { med = 0, 'p(95)': p95 = 0, 'p(99)': p99 = 0, avg = 0 } = this.#values(metric) ?? {};
+    return avg > 0 ? { p50: med / 1000, p95: p95 / 1000, p99: p99 / 1000, mean: avg / 1000 } : undefined;
   }
 
   /** Whether the script counts its operations with Gameday's library. Then a failed request that was retried is no failure. */
@@ -59,6 +61,11 @@ export class Summary {
   /** The number of iterations that called the script and ended. */
   get iterations(): number {
     return this.count('iterations') - this.count('gate_skipped');
+  }
+
+  /** The number of responses and received messages. */
+  get responses(): number {
+    return RESPONSE_METRICS.reduce((sum, metric) => sum + this.count(metric), 0);
   }
 
   get droppedShare(): number {

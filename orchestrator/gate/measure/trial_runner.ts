@@ -4,10 +4,9 @@ import { listText } from '../../../basics/list_text.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { scriptFile } from '../../inputs/scenario/script_file.ts';
 import { codeOf } from '../../programs/k6/imports.ts';
-import { TICKS_PER_SECOND } from '../../programs/process/usage.ts';
 import type { PlannedRun } from '../../run/index.ts';
 import type { GateContext } from '../context.ts';
-import { type Bill, type Bills, compareCosts } from '../costs/changes.ts';
+import { type Bills, compareCosts } from '../costs/changes.ts';
 import { watchCounters, watchUsage } from '../costs/meter.ts';
 import type { GateLoad, Side, SystemResult, Trial } from '../record.ts';
 import { withExcuse } from '../regression/findings.ts';
@@ -18,15 +17,14 @@ import { commonLoad, FIRST_LOAD, SECONDS, TURN, wouldSaturate } from './calibrat
 import { Clusters } from './clusters.ts';
 import type { Running } from './contender.ts';
 import { Evidence, fewerAnswers, whyUnusable } from './evidence.ts';
-import { geometricMean, type LoadResult, latencyFigures, onlyPauses, overallThroughput } from './figures.ts';
 import { type Generator, watchGenerators } from './generator.ts';
+import { geometricMean, type LoadResult, onlyPauses, overallThroughput } from './load_result.ts';
 import { Loader } from './loader.ts';
 import { controlFigures } from './machine.ts';
-import { type NamedRoutes, RouteNames, routeFigures, secondsForRoutes, slowdownOfShared } from './routes.ts';
+import { type Measured, readFigures, sharedCpuSeconds } from './readings.ts';
+import { RouteNames, routeFigures, secondsForRoutes, slowdownOfShared } from './routes.ts';
 import { closed, FIRST_LOAD_SECONDS_MAX, fixed, type Shape } from './shapes.ts';
 
-/** CPU times below this are too coarse to compare, because the kernel counts in steps of 10 ms. */
-const CPU_SECONDS_MIN = 0.3;
 const SLOWING_ATTEMPTS_MIN = 50;
 const DROPPED_SHARE_MAX = 0.05;
 /** Clusters that take longer to start serve two pairs. */
@@ -40,13 +38,6 @@ interface Step {
   readonly turns?: { readonly lengthMs: number; readonly order: readonly Side[] };
   /** Whether each side has the machine to itself. */
   readonly isOneByOne?: boolean;
-}
-
-interface Measured extends Pick<Bill, 'usage'> {
-  readonly result: LoadResult;
-  readonly routes: NamedRoutes;
-  /** That of the services that all sides have; NaN if it is unknown. */
-  readonly cpuSeconds: number;
 }
 
 /** Call `start` first, and `close` in any case. The methods throw GATE_FAILED and `MoreErrors`. */
@@ -146,20 +137,18 @@ export class TrialRunner {
     const busy = onlyPauses(load) ? undefined : await this.#atFullSpeed(load, order);
     const overloads = busy?.map(({ result }) => wouldSaturate(load, result));
     const paced = await this.#atFixedRate(load, order);
-    const working = busy ?? paced;
+    const observed = this.#clusters.running.map(({ cluster }, index) => ({
+      busy: busy?.[index],
+      paced: paced[index]!,
+      startsMs: cluster.all.flatMap(({ startMs }) => startMs ?? []),
+    }));
+    const figures = readFigures(observed, load, this.answers.refusedByBase.length === 0);
     const trials = paced.map(({ result, routes }, index): Trial => {
-      const { cpuSeconds, result: worked } = working[index]!;
       const hasDropped = result.summary.droppedShare > DROPPED_SHARE_MAX;
-      const hasCpu = Math.max(...working.map((each) => each.cpuSeconds)) >= CPU_SECONDS_MIN;
-      const totals = {
-        throughput: overallThroughput(worked, load),
-        cpu: hasCpu ? Math.max(cpuSeconds, 1 / TICKS_PER_SECOND) / worked.summary.iterations : undefined,
-        ...latencyFigures(result, load),
-      };
       return {
         ...this.#control,
-        ...(this.answers.refusedByBase.length === 0 && totals),
-        isCutShort: worked.isCutShort || result.isCutShort || undefined,
+        ...figures[index],
+        isCutShort: busy?.[index]?.result.isCutShort || result.isCutShort || undefined,
         isSaturated: overloads?.[index] || hasDropped || undefined,
         routes: result.samples && routeFigures(routes),
         crossed: result.summary.crossed('times'),
@@ -210,9 +199,13 @@ export class TrialRunner {
     const findLimit = await watchGenerators(this.#clusters.running);
     const all = await this.#load(closed(load), { isSampled: isSampled(load), turns: { lengthMs: load.turnMs, order } });
     this.#slowdowns.push(slowdownOfShared(all[0]!.routes, all.at(-1)!.routes));
-    this.#limits.push(
-      await findLimit(all.map((each) => ({ ...each, throughput: overallThroughput(each.result, load) }))),
-    );
+    const cpuSeconds = sharedCpuSeconds(all);
+    const outcomes = all.map(({ result }, index) => ({
+      result,
+      throughput: overallThroughput(result, load),
+      cpuSeconds: cpuSeconds[index]!,
+    }));
+    this.#limits.push(await findLimit(outcomes));
     return all;
   }
 
@@ -276,13 +269,7 @@ export class TrialRunner {
     const [base, head] = results;
     const lack = head && !isWarmUp && shape.size.closed && fewerAnswers(base!, head);
     if (lack) throw this.#clusters.failure('head', lack);
-    return results.map((result, index) => {
-      const usage = usages[index];
-      // A service that one side lacks may work without any request, and so is only shown.
-      const shared = usage && [...usage].filter(([service]) => usages.every((each) => each?.has(service)));
-      const cpuSeconds = shared?.reduce((sum, [, each]) => sum + each.cpuSeconds, 0) ?? Number.NaN;
-      return { result, routes: routes[index]!, usage, cpuSeconds };
-    });
+    return results.map((result, index) => ({ result, routes: routes[index]!, usage: usages[index] }));
   }
 
   async #loadOne(one: Running, shape: Shape, { isSampled, turns }: Step): Promise<LoadResult> {

@@ -7,7 +7,8 @@ import { dirname } from 'node:path';
 import { parseJson } from '../../../basics/or_undefined.ts';
 import { makeFolder } from '../../files/data_directory.ts';
 import { noteWritten } from '../../files/housekeeping.ts';
-import type { Figure, FigureResult, GateRecord } from '../record.ts';
+import type { Figure } from '../figures.ts';
+import type { FigureResult, GateRecord } from '../record.ts';
 import { isUndisturbed } from './outcome.ts';
 
 export interface HistoryEntry {

@@ -1,7 +1,8 @@
 /** Says what an inconclusive gate measured. It only quotes the trials. */
 
+import { asCost, CHANGE_MIN, FIGURES } from '../figures.ts';
 import type { Trials } from '../record.ts';
-import { CHANGE_MIN, type Measure, sizeText } from './measures.ts';
+import { type Measure, sizeText } from './measures.ts';
 
 /** Describes the measure that got worst, preferring one that did so in every pair. */
 export function observation(trials: Trials, measures: readonly Measure[]): string | undefined {
@@ -22,7 +23,7 @@ export function observation(trials: Trials, measures: readonly Measure[]): strin
 }
 
 /** Returns how many times more each trial of the head cost than its partner, or than the stored base. */
-function costRatios({ isPaired, base, head }: Trials, { key, costOf, base: typical }: Measure): number[] {
-  const stored = key === 'throughput' ? 1 / typical : typical;
+function costRatios({ isPaired, base, head }: Trials, { figure, costOf, base: typical }: Measure): number[] {
+  const stored = figure === undefined ? typical : asCost(FIGURES[figure], typical);
   return head.map((trial, pair) => costOf(trial)! / (isPaired ? costOf(base[pair]!)! : stored)).filter(Number.isFinite);
 }

@@ -1,15 +1,18 @@
-/** Turns the rule's result into findings. A silent rule is a pass only when the data could have shown a regression. */
+/** Turns the rules' result into findings. A silent rule is a pass only when the data could have shown a regression. */
 
 import { counted } from '../../../basics/counted.ts';
+import { listNames, listText } from '../../../basics/list_text.ts';
 import type { Finding } from '../../model/findings.ts';
 import { mean } from '../../model/statistics.ts';
 import type { RouteResult, SystemResult, Trials } from '../record.ts';
 import { type Outcome, outcomeOf } from './findings.ts';
+import { growthTexts, unconfirmedTexts } from './growth.ts';
 import {
   CROSSED_SHARE_MAX,
   crossedByHead,
   crossings,
   isCleared,
+  isCoarse,
   isOpen,
   type Measure,
   measuresOf,
@@ -20,7 +23,7 @@ import { observation } from './observation.ts';
 import { type Answered, judgeRoutes } from './routes.ts';
 import { compareCost, compareFigures, mergeRounds } from './statistics.ts';
 
-const RULE = 'RegressionOver10Percent';
+const RULES = { fine: 'RegressionOver10Percent', coarse: 'RegressionOverLimit' };
 
 /** The largest mean share of all processors that other programs may use. */
 const OTHERS_MAX = 0.2;
@@ -61,14 +64,18 @@ export function isUndisturbed({ result, rounds, doubts, answersWrongly }: System
   return unrest(mergeRounds(rounds)) === undefined;
 }
 
-/** @param firing the keys of the measures for which the rule fires */
+/** @param firing the keys of the measures for which a rule fires */
 export function decideOutcome(
   rounds: readonly Trials[],
   firing: readonly string[],
   answered: readonly Answered[] = [],
 ): Outcome & Pick<SystemResult, 'figures' | 'routes' | 'notes'> {
   const all = mergeRounds(rounds);
-  const judged = measuresOf(all).filter((each) => isCleared(each) || isOpen(each) || firing.includes(each.key));
+  const measures = measuresOf(all);
+  // Only the fine measures are evidence for a pass.
+  const judged = measures.filter(
+    (each) => !isCoarse(each) && (isCleared(each) || isOpen(each) || firing.includes(each.key)),
+  );
   const shared = crossedByHead(all, -1).filter((text) => !crossedByHead(all, CROSSED_SHARE_MAX).includes(text));
   const found = {
     figures: compareFigures(all),
@@ -76,19 +83,22 @@ export function decideOutcome(
     notes: shared.map((text) => crossingText(all, text)),
   };
   const disturbed = disturbance(all);
-  const fired = judged.filter(({ key }) => firing.includes(key));
+  const fired = disturbed ? [] : measures.filter(({ key }) => firing.includes(key));
   const failures = disturbed ? [] : failuresOf(rounds, fired);
-  if (failures.length > 0) return { ...outcomeOf(failures), ...found };
+  const grown = unconfirmedTexts(measures.filter(({ figure }) => !fired.some((each) => each.figure === figure)));
+  const remarks = grown.map((text) => ofRule('not judged', text, RULES.coarse));
+  if (failures.length > 0) return { ...outcomeOf([...failures, ...remarks]), ...found };
   const cause = disturbed
     ? `${disturbed}: repeat it on a quiet machine`
     : (whyOpen(all, judged) ?? whyVanished(found.routes));
-  if (cause === undefined) return { ...outcomeOf([ofRule('pass', passText(judged, found.routes))]), ...found };
+  if (cause === undefined) return { ...outcomeOf([ofRule('pass', passText(judged, found.routes, grown))]), ...found };
   const seen = observation(all, judged);
-  return { ...outcomeOf([ofRule('inconclusive', seen === undefined ? cause : `${seen}; but ${cause}`)]), ...found };
+  const open = ofRule('inconclusive', seen === undefined ? cause : `${seen}; but ${cause}`);
+  return { ...outcomeOf([open, ...remarks]), ...found };
 }
 
-function ofRule(result: Finding['result'], text: string): Finding {
-  return { kind: 'alert', result, text, alert: RULE };
+function ofRule(result: Finding['result'], text: string, alert = RULES.fine): Finding {
+  return { kind: 'alert', result, text, alert };
 }
 
 function failuresOf(rounds: readonly Trials[], firing: readonly Measure[]): Finding[] {
@@ -97,12 +107,17 @@ function failuresOf(rounds: readonly Trials[], firing: readonly Measure[]): Find
   const failures = repeat
     .filter((subject) => first!.includes(subject))
     .map((subject): Finding => ({ kind: 'threshold', result: 'fail', text: crossingText(all, subject), subject }));
-  const routes = firing.filter(isRoute);
-  const [worst] = (routes.length > 0 ? routes : firing).toSorted((a, b) => b.change - a.change);
+  const { fine = [], coarse = [] } = Object.groupBy(firing, ({ limit }) => limit.kind);
+  if (coarse.length > 0)
+    failures.unshift(
+      ofRule('fail', `${RULES.coarse}: ${listText(growthTexts(coarse))}, confirmed by a repeat`, RULES.coarse),
+    );
+  const routes = fine.filter(isRoute);
+  const [worst] = (routes.length > 0 ? routes : fine).toSorted((a, b) => b.change - a.change);
   if (worst !== undefined) {
     const size = `${sizeText(worst.change)} ${isRoute(worst) ? 'slower' : 'worse'} (at least ${sizeText(worst.lower)})`;
     const others = routes.length > 1 ? `, the worst of ${routes.length} slower routes` : '';
-    failures.unshift(ofRule('fail', `${RULE}: ${worst.name} is ${size}${others}, confirmed by a repeat`));
+    failures.unshift(ofRule('fail', `${RULES.fine}: ${worst.name} is ${size}${others}, confirmed by a repeat`));
   }
   const text = saturation(all);
   if (failures.length > 0 && text !== undefined) failures.push({ kind: 'load', result: 'not judged', text });
@@ -120,9 +135,9 @@ function whyOpen(all: Trials, judged: readonly Measure[]): string | undefined {
   const [crossed] = crossedByHead(all, CROSSED_SHARE_MAX);
   if (crossed !== undefined) return `${crossingText(all, crossed)}: ${advice}`;
   const [widest] = judged.filter((each) => isOpen(each)).sort((a, b) => b.upper - a.upper);
-  if (widest === undefined) return undefined;
+  if (widest?.limit.kind !== 'fine') return undefined;
   const busy = unrest(all);
-  const bound = `${widest.name} may be up to ${sizeText(widest.upper)} worse, and a pass needs less than ${100 * widest.upperMax}%`;
+  const bound = `${widest.name} may be up to ${sizeText(widest.upper)} worse, and a pass needs less than ${100 * widest.limit.upperMax}%`;
   return `${bound}${busy ? ` (${busy}, which widens the bounds)` : ''}: ${advice}`;
 }
 
@@ -147,24 +162,19 @@ function crossingText({ base, head }: Trials, text: string): string {
   return `${ofHead}, and the base in ${crossings(base, text) || 'none'}`;
 }
 
-function passText(judged: readonly Measure[], routes: readonly RouteResult[]): string {
-  const most = (some: readonly Measure[], subject: string, word: string) =>
-    some.length === 0
-      ? []
-      : [`no ${subject} is more than ${percent(Math.max(0, ...some.map(({ upper }) => upper)))} ${word}`];
+/** @param grown what has grown without failing. It comes first, so that no reader and no shortened line misses it. */
+function passText(judged: readonly Measure[], routes: readonly RouteResult[], grown: readonly string[]): string {
+  const { totals, ofRoutes } = Object.groupBy(judged, (each) => (isRoute(each) ? 'ofRoutes' : 'totals'));
+  const most = (some: readonly Measure[]) => percent(Math.max(0, ...some.map(({ upper }) => upper)));
   const bounds = [
-    ...most(
-      judged.filter((each) => !isRoute(each)),
-      'judged metric',
-      'worse',
-    ),
-    ...most(judged.filter(isRoute), 'judged route', 'slower'),
-  ];
+    totals ? `${listNames(totals)} ${totals.length === 1 ? 'is' : 'are'} at most ${most(totals)} worse` : [],
+    ofRoutes ? `no judged route is more than ${most(ofRoutes)} slower` : [],
+  ].flat();
   const unjudged = Object.entries({ new: 'new', gone: 'gone', rare: 'too rare to judge' }).flatMap(([status, word]) => {
     const { length } = routes.filter((route) => route.status === status);
     return length === 0 ? [] : [`${counted(length, 'route')} ${length === 1 ? 'is' : 'are'} ${word}`];
   });
-  return [bounds.join(', and '), ...unjudged].join('; ');
+  return [...grown, bounds.join(', and '), ...unjudged].join('; ');
 }
 
 function isRoute({ answers }: Measure): boolean {

@@ -4,9 +4,18 @@
  * `gameday bench gate` counts the errors.
  */
 import type { Side, Trial, Trials } from '../record.ts';
-import { CROSSED_SHARE_MAX, crossedByHead, isOpen, looksWorse, measuresOf } from './measures.ts';
+import {
+  CROSSED_SHARE_MAX,
+  crossedByHead,
+  isCoarse,
+  isLarge,
+  isOpen,
+  looksWorse,
+  type Measure,
+  measuresOf,
+} from './measures.ts';
 import { disturbance } from './outcome.ts';
-import { mergeRounds } from './statistics.ts';
+import { compareCost, mergeRounds } from './statistics.ts';
 
 export const PAIRS_MIN = 4;
 export const PAIRS_MAX = 10;
@@ -66,5 +75,10 @@ function isClear(trials: Trials, first: Trials | undefined): boolean {
   if (suspects(trials, EARLY_RISK).some((key) => suspected?.includes(key) ?? true)) return true;
   const all = first ? mergeRounds([first, trials]) : trials;
   if (crossedByHead(all, CROSSED_SHARE_MAX).length > 0) return false;
-  return !measuresOf(all, EARLY_RISK).some((measure) => isOpen(measure, HOPELESS_ANSWERS));
+  // A coarse figure takes further pairs only while it is probably over its limit, so that its noise does not make a gate longer.
+  const isUndecided = (measure: Measure) =>
+    isCoarse(measure)
+      ? isLarge(measure) && compareCost(all, measure.costOf)!.lower > 0
+      : isOpen(measure, HOPELESS_ANSWERS);
+  return !measuresOf(all, EARLY_RISK).some(isUndecided);
 }

@@ -1,39 +1,40 @@
-/** Turns a gate's result into metrics, for its rule and its dashboard. */
+/** Turns a gate's result into metrics, for its rules and its dashboard. */
 
 import type { WrittenSeries } from '../../programs/prometheus/remote_write.ts';
-import type { Estimate, SystemResult } from '../record.ts';
+import { changeLimit, FIGURES, type Limit } from '../figures.ts';
+import type { SystemResult } from '../record.ts';
 import { cumulativeDrift, type HistoryEntry } from './history.ts';
 import { measuresOf } from './measures.ts';
 import { compareFigures, mergeRounds } from './statistics.ts';
 
-/** The label `round` is `first`, `repeat` or `all`. In the first two, a route has `figure="route"` and the label `name`. */
+type Ratios = Readonly<Record<string, number | undefined>>;
+
+/**
+ * The label `round` is `first`, `repeat` or `all`. In the first two, a route or a service has the label `name`, and a route's latency
+ * has `figure="route"`. Coarse figures have metrics of their own, so that a query with a limit of 10 % does not match them.
+ */
 export function toSeries(
   { system, rounds }: Pick<SystemResult, 'system' | 'rounds'>,
   timeMs: number,
   history: readonly HistoryEntry[] = [],
 ): WrittenSeries[] {
-  const gauge = (name: string, value: number, labels: Readonly<Record<string, string>>): WrittenSeries => ({
-    labels: { __name__: name, job: 'gameday', system, ...labels },
-    samples: [{ timeMs, value }],
-  });
-  const bounds = (estimate: Estimate, labels: Readonly<Record<string, string>>) => [
-    gauge('gameday_regression_change_ratio', estimate.change, labels),
-    gauge('gameday_regression_lower_ratio', estimate.lower, labels),
-    gauge('gameday_regression_upper_ratio', estimate.upper, labels),
-  ];
-  const ofRounds = rounds.flatMap((trials, index) => {
-    const round = index === 0 ? 'first' : 'repeat';
-    return measuresOf(trials).flatMap(({ key, name, answers, ...estimate }) =>
-      bounds(estimate, answers === undefined ? { figure: key, round } : { figure: 'route', name, round }),
-    );
-  });
-  const overall = compareFigures(mergeRounds(rounds)).flatMap(({ figure, ...estimate }) => {
-    const labels = { figure, round: 'all' };
-    const last = cumulativeDrift(history, system, figure).at(-1);
-    return [
-      ...bounds(estimate, labels),
-      ...(last ? [gauge('gameday_regression_drift_ratio', last.drift, labels)] : []),
-    ];
+  const gauges = (limit: Limit | undefined, ratios: Ratios, labels: Readonly<Record<string, string>>) => {
+    const prefix = limit?.kind === 'coarse' ? 'gameday_regression_coarse' : 'gameday_regression';
+    return Object.entries(ratios).flatMap(([name, value]): WrittenSeries[] => {
+      const all = { __name__: `${prefix}_${name}_ratio`, job: 'gameday', system, ...labels };
+      return value === undefined ? [] : [{ labels: all, samples: [{ timeMs, value }] }];
+    });
+  };
+  const ofRounds = rounds.flatMap((trials, index) =>
+    measuresOf(trials).flatMap(({ figure = 'route', part, limit, base, change, lower, upper }) => {
+      const labels = { figure, ...(part !== undefined && { name: part }), round: index === 0 ? 'first' : 'repeat' };
+      const ratios = { change, lower, upper, limit: limit.kind === 'coarse' ? changeLimit(limit, base) : undefined };
+      return gauges(limit, ratios, labels);
+    }),
+  );
+  const overall = compareFigures(mergeRounds(rounds)).flatMap(({ figure, change, lower, upper }) => {
+    const drift = cumulativeDrift(history, system, figure).at(-1)?.drift;
+    return gauges(FIGURES[figure].limit, { change, lower, upper, drift }, { figure, round: 'all' });
   });
   return [...ofRounds, ...overall];
 }

@@ -1,15 +1,7 @@
 /** Estimates the change from base to head as the mean log-ratio, with Student's confidence interval. */
 import { mean } from '../../model/statistics.ts';
-import {
-  type Estimate,
-  FIGURES,
-  type Figure,
-  type FigureResult,
-  type RouteAnswers,
-  type Side,
-  type Trial,
-  type Trials,
-} from '../record.ts';
+import { asCost, FIGURE_KEYS, FIGURES, type Figure } from '../figures.ts';
+import type { Estimate, FigureResult, RouteAnswers, Side, Trial, Trials } from '../record.ts';
 
 /** The chance that the truth lies beyond a bound. */
 export const RISK = 0.05;
@@ -87,18 +79,26 @@ export function compareCost(
   return { ...typical, ...interval(mean(head) - mean(base), squaredError, head.length, risk, lowerRisk) };
 }
 
-export function costOfFigure(figure: Figure): (trial: Trial) => number | undefined {
-  return (trial) => (figure === 'throughput' ? 1 / trial.throughput! : trial[figure]);
+/** @param part a route or a service, in place of the total */
+export function costOfFigure(figure: Figure, part?: string): (trial: Trial) => number {
+  return (trial) => asCost(FIGURES[figure], (part === undefined ? trial[figure] : trial.parts?.[figure]?.[part])!);
 }
 
-/** Compares the figures that most pairs have. */
-export function compareFigures(trials: Trials, risk = RISK): FigureResult[] {
-  return FIGURES.flatMap((figure) => {
-    const found = compareCost(trials, costOfFigure(figure), risk);
-    if (found === undefined || 2 * found.pairs <= trials.head.length) return [];
-    const { pairs: _, base, head, ...estimate } = found;
-    return { figure, ...(figure === 'throughput' ? { base: 1 / base, head: 1 / head } : { base, head }), ...estimate };
-  });
+/** Returns undefined unless most pairs have the figure. */
+export function compareFigure(
+  trials: Trials,
+  { figure, part }: { readonly figure: Figure; readonly part?: string | undefined },
+  risk = RISK,
+  lowerRisk = risk,
+): FigureResult | undefined {
+  const found = compareCost(trials, costOfFigure(figure, part), risk, lowerRisk);
+  if (found === undefined || 2 * found.pairs <= trials.head.length) return undefined;
+  const { pairs: _, base, head, ...estimate } = found;
+  return { figure, base: asCost(FIGURES[figure], base), head: asCost(FIGURES[figure], head), ...estimate };
+}
+
+export function compareFigures(trials: Trials): FigureResult[] {
+  return FIGURE_KEYS.flatMap((figure) => compareFigure(trials, { figure }) ?? []);
 }
 
 export function mergeRounds(rounds: readonly Trials[]): Trials {

@@ -1,17 +1,23 @@
 /** Puts a gate's progress and the cause of a regression into words. */
 
-import { type Cost, FIGURES, type SystemResult, type Trials } from '../record.ts';
+import { changeLimit, FIGURE_KEYS, FIGURES, type Figure } from '../figures.ts';
+import type { Cost, SystemResult, Trials } from '../record.ts';
 import { outcomeOf } from '../regression/findings.ts';
-import { answersOf, isJudged } from '../regression/measures.ts';
+import { answersOf, figureText } from '../regression/measures.ts';
 import { mergeRounds } from '../regression/statistics.ts';
-import { costText, figureText } from './tables.ts';
+import { costText } from './tables.ts';
 
-/** Returns the progress line for the latest pair. */
+/** Returns the progress line for the latest pair. It has a coarse figure only if that is over its limit. */
 export function pairText({ isPaired, base, head }: Trials): string {
   const last = (isPaired ? [base, head] : [head]).map((side) => side.at(-1)!);
-  const figures = FIGURES.filter((figure) => isJudged(figure) && last.every((trial) => trial[figure]! > 0));
-  const texts = figures.map(
-    (figure) => `${figure} ${last.map((trial) => figureText(figure, trial[figure]!)).join(' → ')}`,
+  const isShown = (figure: Figure) => {
+    const { limit } = FIGURES[figure];
+    const values = last.map((trial) => trial[figure]!);
+    if (limit === undefined || !values.every((value) => value > 0)) return false;
+    return limit.kind === 'fine' || values.at(-1)! / values[0]! - 1 >= changeLimit(limit, values[0]!);
+  };
+  const texts = FIGURE_KEYS.filter(isShown).map(
+    (figure) => `${figure} ${last.map((trial) => figureText(FIGURES[figure], trial[figure]!)).join(' → ')}`,
   );
   return `${isPaired ? 'pair' : 'trial'} ${head.length}: ${texts.join(', ') || 'measured'}`;
 }

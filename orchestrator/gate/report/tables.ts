@@ -2,8 +2,9 @@
 
 import { formatValue } from '../../model/format.ts';
 import type { Cell, Table } from '../../print/document.ts';
-import type { Cost, Estimate, Figure, RouteAnswers, RouteResult, SystemResult } from '../record.ts';
-import { FIGURE_NAMES, isJudged, percent } from '../regression/measures.ts';
+import { FIGURES, ROUTE_LATENCY } from '../figures.ts';
+import type { Cost, Estimate, RouteAnswers, RouteResult, SystemResult } from '../record.ts';
+import { figureText, limitText, percent } from '../regression/measures.ts';
 
 export const ROUTES_SHOWN = 40;
 /** A larger upper bound only says that there were too few pairs. */
@@ -22,10 +23,6 @@ const STATUS: Readonly<Record<RouteResult['status'], Cell>> = {
 const signed = (ratio: number) => (ratio > BOUND_MAX ? '∞' : `${ratio >= 0 ? '+' : ''}${percent(ratio)}`);
 const estimateCells = ({ change, lower, upper }: Estimate) => [signed(change), `${signed(lower)} to ${signed(upper)}`];
 
-export function figureText(figure: Figure, value: number): string {
-  return figure === 'throughput' ? `${Math.round(value)}/s` : formatValue(value, 's');
-}
-
 export function costText({ kind }: Pick<Cost, 'kind'>, value: number | undefined): string {
   if (kind === 'counter' && value !== undefined) return Number(value.toPrecision(3)).toLocaleString('en-US');
   return formatValue(value, kind === 'cpu' ? 's' : 'bytes');
@@ -34,13 +31,14 @@ export function costText({ kind }: Pick<Cost, 'kind'>, value: number | undefined
 /** Leaves out the tables that have no rows. */
 export function resultTables({ system, figures, routes = [], costs = [] }: SystemResult): Table[] {
   const ofFigures = figures.map(({ figure, base, head, ...estimate }) => [
-    `${FIGURE_NAMES[figure]}${isJudged(figure) ? '' : ' (not judged)'}`,
-    figureText(figure, base),
-    figureText(figure, head),
+    FIGURES[figure].name,
+    figureText(FIGURES[figure], base),
+    figureText(FIGURES[figure], head),
     ...estimateCells(estimate),
+    limitText(FIGURES[figure]),
   ]);
   const tables = [
-    table([system, 'base', 'head', 'worse by', '95% bounds'], ofFigures),
+    table([system, 'base', 'head', 'worse by', '95% bounds', 'limit'], ofFigures),
     routeTable(routes),
     ...costTables(costs),
   ];
@@ -64,7 +62,7 @@ function routeTable(routes: readonly RouteResult[]): Table {
       `${errors(answers.base)} → ${errors(answers.head)}`,
       STATUS[status],
     ]);
-  return table(['latency by route', 'base', 'head', 'worse by', 'bounds', 'errors', ''], rows);
+  return table([ROUTE_LATENCY.name, 'base', 'head', 'worse by', 'bounds', 'errors', ''], rows);
 }
 
 function costTables(costs: readonly Cost[]): Table[] {

@@ -5,7 +5,7 @@
       <property name="gate" value="20270105T220312Z-gate-bf32"/>
       <property name="base" value="main (7736317)"/>
       <property name="head" value="the worktree, with uncommitted changes"/>
-      <property name="result" value="mine: no judged metric is more than 10.7% worse, and no judged route is more than 11.5% slower"/>
+      <property name="result" value="mine: throughput, CPU time per operation and median latency are at most 10.7% worse, and no judged route is more than 11.5% slower"/>
     </properties>
     <testcase classname="gameday.gate" name="mine: no regression" time="0.000"></testcase>
   </testsuite>

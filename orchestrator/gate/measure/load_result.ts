@@ -1,7 +1,7 @@
-/** Computes the figures of a trial from the result of a load. */
+/** The result of a load, and the throughputs and latencies in it. */
 
 import { mean } from '../../model/statistics.ts';
-import type { GateLoad, Trial } from '../record.ts';
+import type { GateLoad } from '../record.ts';
 import type { Samples, ScenarioSamples } from './samples.ts';
 import type { Summary } from './summary.ts';
 
@@ -44,21 +44,6 @@ export function scenarioThroughputs({ summary, samples }: LoadResult, turnMs = 0
 export function overallThroughput(result: LoadResult, load: GateLoad): number | undefined {
   const rates = [...scenarioThroughputs(result, load.turnMs)].filter(([name]) => !pauses(load, name));
   return rates.length === 0 ? undefined : rates.length * geometricMean(rates.map(([, rate]) => rate));
-}
-
-export function latencyFigures({ summary, samples }: LoadResult, load: GateLoad): Pick<Trial, 'p50' | 'p95' | 'mean'> {
-  if (samples === undefined || load.scenarios === undefined) {
-    const times = summary.times('operation_duration') ?? summary.times('gate_duration');
-    return { p50: times?.p50, p95: times?.p95 };
-  }
-  const all = [...samples.scenarios].map(([name, scenario]) => ({ name, seconds: sortedLatencies(scenario) }));
-  const timed = all.filter(({ seconds }) => seconds.length > 0);
-  const pausing = timed.filter(({ name }) => pauses(load, name));
-  return {
-    p50: geometricMean(timed.map(({ seconds }) => quantile(seconds, 0.5))) || undefined,
-    p95: geometricMean(timed.map(({ seconds }) => quantile(seconds, 0.95))) || undefined,
-    mean: geometricMean(pausing.map(({ seconds }) => mean(seconds))) || undefined,
-  };
 }
 
 export function pauses({ scenarios }: GateLoad, name: string): boolean {
