@@ -78,7 +78,7 @@ const LIST = {
   bytes: {
     name: 'bytes per response',
     unit: 'bytes',
-    meaning: 'What k6 receives, with headers, before it is decompressed.',
+    meaning: 'What k6 receives, with headers and before it is decompressed, averaged over all routes.',
     // A new header or field is no regression.
     limit: { kind: 'coarse', change: 0.5, least: 2 ** 10 },
   },
