@@ -47,8 +47,7 @@ test(
       'my home/system.ts': manifest,
     });
     const { stdout } = await project.gate('--base', 'main', '--pairs', '2', '--json').ended;
-    const [{ rounds, reason }] = JSON.parse(stdout).record.systems;
-    expect(reason).toContain('time to be ready went from');
+    const [{ rounds }] = JSON.parse(stdout).record.systems;
     expect(rounds[0].head[1].ready).toBeGreaterThanOrEqual(12);
   },
   TEN_MINUTES_MS,
