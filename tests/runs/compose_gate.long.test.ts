@@ -126,6 +126,12 @@ describeWith('docker', succeeds('docker compose version && docker ps'))('a Compo
         ),
         differences: ['api: mounts migrations/2.sql and migrations/3.sql', 'spare: only the head has it'],
       });
+      const some = expect.any(Number);
+      expect(record.systems[0].rounds[0].head[0]).toMatchObject({
+        bytes: some,
+        ready: some,
+        parts: { memory: { api: some, spare: some } },
+      });
     },
     GATE_MS,
   );
