@@ -4,8 +4,8 @@ import { parseLoadSummary } from '../../programs/k6/summary.ts';
 import { Answers } from './answers.ts';
 import { commonLoad, isComparable } from './calibration.ts';
 import { Evidence, fewerAnswers, whyUnusable, wrongAnswers } from './evidence.ts';
-import { type LoadResult, overallThroughput } from './load_result.ts';
-import { latencyFigures } from './readings.ts';
+import type { LoadResult } from './load_result.ts';
+import { readFigures } from './readings.ts';
 import { RouteNames } from './routes.ts';
 import { Samples } from './samples.ts';
 import { Summary } from './summary.ts';
@@ -46,10 +46,16 @@ function loadOf(parts: Record<string, Part>, metrics: object = {}): LoadResult {
 }
 
 const only = (events: Event[], wallMs?: number, metrics?: object) => loadOf({ default: { events, wallMs } }, metrics);
-const figuresOf = (result: LoadResult) => ({
-  throughput: overallThroughput(result, fittingLoad(result)),
-  ...latencyFigures(result, fittingLoad(result)),
-});
+
+function figuresOf(result: LoadResult) {
+  const paced = { result, routes: new Map(), usage: undefined };
+  const { throughput, p50, p95, mean } = readFigures(
+    [{ paced, busy: undefined, startsMs: [] }],
+    fittingLoad(result),
+    true,
+  )[0]!;
+  return { throughput, p50, p95, mean };
+}
 
 function doubtsOf(result: LoadResult): string {
   const evidence = new Evidence(() => {});

@@ -76,7 +76,7 @@ export function sharedCpuSeconds(sides: readonly Measured[]): number[] {
   });
 }
 
-export function latencyFigures(
+function latencyFigures(
   { summary, samples }: LoadResult,
   load: GateLoad,
 ): Record<'p50' | 'p95' | 'mean', number | undefined> {
