@@ -1,7 +1,5 @@
 /** What `run --capacity` measures, and what it concludes. Rates are a second. */
 import type { Counted } from './requests/batch.ts';
-import type { Objective } from './scenario.ts';
-import type { Span } from './verdict.ts';
 
 /** The load after the search is the capacity times `base`. Its spike multiplies that by `spike`. */
 export const AFTER_SEARCH = { base: 0.5, spike: 4 } as const;
@@ -16,14 +14,11 @@ export const DATA_STATUSES = ['400', '401', '403', '404', '409', '422'];
 /** What a step has missed if k6 had no free user for its iterations. */
 export const NOT_STARTED = 'iterations that k6 could not start';
 
-/** Set in a load that follows a search for the capacity. */
-export interface CapacityPlan {
-  /** The scenario's objectives on availability and latency, which a rate must meet. */
-  readonly objectives: Readonly<Record<string, Objective>>;
-}
-
-/** A few seconds of steady load. Its span is the time that was measured. */
-export interface Step extends Span {
+/** A few seconds of steady load. */
+export interface Step {
+  /** The time that was measured, in epoch milliseconds. */
+  readonly from: number;
+  readonly to: number;
   readonly iterationsPerSecond: number;
   readonly startedPerSecond: number;
   readonly servedPerSecond: number;

@@ -289,6 +289,7 @@ export const VARIABLES: readonly Variable[] = [
     group: 'internal',
     meaning: "For each node, the values of a script's address variables. Each virtual user gets those of one node.",
   },
+  { names: ['GAMEDAY_TAGGED'], group: 'internal', meaning: 'The scenarios of k6 whose first iterations a step tags.' },
   { names: ['GAMEDAY_EXEC'], group: 'internal', meaning: "The script's function that a scenario of k6 runs." },
   {
     names: ['GAMEDAY_DIRECT_HOSTS'],

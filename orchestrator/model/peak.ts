@@ -1,5 +1,10 @@
 /** The peak throughput that a run measures before a load with `of_peak`. */
 
+/** A step is beyond the peak if less than this share of its operations succeeds. */
+export const SERVED_MIN = 0.95;
+/** A fitted load keeps this share of its written rate in any case, so that a system that has become slow still fails. */
+const RATE_SHARE_MIN = 0.25;
+
 export interface PeakRecord {
   /** The highest rate of successful operations in any step, normalised to the machine speed `speed`. */
   readonly perSecond: number;
@@ -53,4 +58,11 @@ export function capacityText({ step, writtenPerSecond }: CapacityRecord, ratePer
   const served = `${rate(step.succeeded / step.seconds)} of ${rate(step.ratePerSecond)} were served before the load`;
   if (ratePerSecond === writtenPerSecond) return `${served}, so it keeps its rate of ${rate(ratePerSecond)}`;
   return `${served}, so its rate is ${rate(ratePerSecond)} instead of ${rate(writtenPerSecond)}`;
+}
+
+/** Lowers the written rate by the share of the step's rate that was not served. */
+export function fittedRate(written: number, { ratePerSecond, succeeded, seconds }: PeakStep): number {
+  const share = succeeded / seconds / ratePerSecond;
+  if (share >= SERVED_MIN) return written;
+  return Math.min(written, Number((written * Math.max(share, RATE_SHARE_MIN)).toPrecision(2)));
 }

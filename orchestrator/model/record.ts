@@ -246,7 +246,6 @@ export interface RunRecord {
   readonly healthy?: Readonly<Record<string, number>>;
   /** The measured peak, for a load with `of_peak`. `scenario.load` then has the rate derived from the peak. */
   readonly peak?: PeakRecord;
-  /** The steps of `--capacity`. The verdict has what follows from them. */
   readonly capacitySearch?: CapacitySearch;
   /** Null until the load starts, and for a run without a load. */
   readonly load: LoadRecord | null;

@@ -5,7 +5,6 @@
 
 import type { ParameterValues } from '../../api/system.ts';
 import type { Levels, Spike } from '../../loadtests/levels.ts';
-import type { CapacityPlan } from './capacity.ts';
 import { describePoint, type PointParameters } from './crash_points.ts';
 import type { FaultEvent } from './fault_events.ts';
 import type { FaultKind } from './fault_kinds.ts';
@@ -161,8 +160,8 @@ export interface LoadPlan {
   readonly ofPeak?: number;
   /** The rate is lowered if the profile's highest rate would be more than this share of what the system serves. */
   readonly ofPeakMax?: number;
-  /** Set if the run first searches for the capacity, which then sets the rate. */
-  readonly capacity?: CapacityPlan;
+  /** Set if the run first searches for the capacity, which then sets the rate. A rate has to meet these objectives. */
+  readonly capacity?: { readonly objectives: Readonly<Record<string, Objective>> };
   /** Whether k6 runs on the last core, and the run's other processes on the remaining cores. */
   readonly hasOwnCore?: boolean;
   /**

@@ -4,8 +4,7 @@ import type { RunRecord } from '../model/record.ts';
 import { offeredIn } from './periods.ts';
 
 test.each(Object.keys(PROFILES))('each k6 process is offered what the profile %s plans for it', (profile) => {
-  // The stages of a spike end before its time is over, and the next process then begins.
-  const ends = profile === 'spike' ? [92_000, 184_000, 231_000] : [100_000, 200_000, 250_000];
+  const ends = [100_000, 200_000, 250_000];
   const load = { profile, ratePerSecond: 30, durationMs: 250_000, segmentMs: 100_000 };
   const record = { scenario: { load }, load: { from: 0, segmentEnds: ends } } as unknown as RunRecord;
   for (const [segment, durationSeconds] of [100, 100, 50].entries()) {

@@ -87,7 +87,7 @@ export function runReasons(record: RunRecord): string[] {
   if (error !== undefined) reasons.push(`the run failed: ${error.message.split('\n', 1)[0]} (${error.code})`);
   const earlyEnd = earlyEndText(record);
   if (earlyEnd !== undefined) reasons.push(earlyEnd);
-  if (scenario.criteria.length === 0 && scenario.load.capacity === undefined)
+  if (scenario.criteria.length === 0 && scenario.others?.only?.length !== 0)
     reasons.push('the scenario has no criteria, so there is nothing to judge');
   // A killed orchestrator records no interruption; its settling phase just has no end.
   if (hasLoaded(record) && interrupted === undefined && error === undefined && !hasSettled(record))

@@ -7,7 +7,21 @@ import { cumulativeDrift, type HistoryEntry } from './history.ts';
 import { measuresOf } from './measures.ts';
 import { compareFigures, mergeRounds } from './statistics.ts';
 
-type Ratios = Readonly<Record<string, number | undefined>>;
+type Ratio = 'change' | 'lower' | 'upper' | 'limit' | 'drift';
+
+const METRICS: Readonly<Record<'fine' | 'coarse', Partial<Record<Ratio, string>>>> = {
+  fine: {
+    change: 'gameday_regression_change_ratio',
+    lower: 'gameday_regression_lower_ratio',
+    upper: 'gameday_regression_upper_ratio',
+    drift: 'gameday_regression_drift_ratio',
+  },
+  coarse: {
+    change: 'gameday_regression_coarse_change_ratio',
+    lower: 'gameday_regression_coarse_lower_ratio',
+    limit: 'gameday_regression_coarse_limit_ratio',
+  },
+};
 
 /**
  * The label `round` is `first`, `repeat` or `all`. In the first two, a route or a service has the label `name`, and a route's latency
@@ -18,13 +32,19 @@ export function toSeries(
   timeMs: number,
   history: readonly HistoryEntry[] = [],
 ): WrittenSeries[] {
-  const gauges = (limit: Limit | undefined, ratios: Ratios, labels: Readonly<Record<string, string>>) => {
-    const prefix = limit?.kind === 'coarse' ? 'gameday_regression_coarse' : 'gameday_regression';
-    return Object.entries(ratios).flatMap(([name, value]): WrittenSeries[] => {
-      const all = { __name__: `${prefix}_${name}_ratio`, job: 'gameday', system, ...labels };
-      return value === undefined ? [] : [{ labels: all, samples: [{ timeMs, value }] }];
+  const gauge = (name: string, value: number, labels: Readonly<Record<string, string>>): WrittenSeries => ({
+    labels: { __name__: name, job: 'gameday', system, ...labels },
+    samples: [{ timeMs, value }],
+  });
+  const gauges = (
+    limit: Limit | undefined,
+    ratios: Partial<Record<Ratio, number>>,
+    labels: Readonly<Record<string, string>>,
+  ) =>
+    Object.entries(METRICS[limit?.kind === 'coarse' ? 'coarse' : 'fine']).flatMap(([ratio, name]) => {
+      const value = ratios[ratio as Ratio];
+      return value === undefined ? [] : gauge(name, value, labels);
     });
-  };
   const ofRounds = rounds.flatMap((trials, index) =>
     measuresOf(trials).flatMap(({ figure = 'route', part, limit, base, change, lower, upper }) => {
       const labels = { figure, ...(part !== undefined && { name: part }), round: index === 0 ? 'first' : 'repeat' };

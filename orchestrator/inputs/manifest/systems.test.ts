@@ -63,7 +63,7 @@ describe('nodes elsewhere', () => {
       links: { port: 'http' },
       elsewhere: { targets: ['http://a:1'], start: hook, stop: hook, resume: hook },
     } as unknown as SystemManifest).manifest('x');
-    expect(supportedFaults(manifest, elsewhere)).toEqual(['restart', 'silence']);
+    expect(supportedFaults(manifest, elsewhere)).toEqual(['restart', 'spike', 'silence']);
     const lacks = ['kill', 'pause', 'operate'] as const;
     expect(lacks.map((kind) => missingFor(kind, manifest, elsewhere))).toEqual([
       '`elsewhere.kill`',

@@ -76,7 +76,7 @@ describe('a counted load', () => {
 describe('a mistake in a load', () => {
   test.each([
     ['{ script: a.ts, rate: 5/s }', '5: `load` has no field "duration", which is required'],
-    ['{ script: a.ts, profile: spike, duration: 5s }', '5: `load` has no field "rate", which is required'],
+    ['{ script: a.ts, of_peak: 200%, duration: 5s }', '5: `load` has no field "rate", which is required'],
     [
       '{ script: a.ts, profile: steady, rate: 5/s, duration: 5s, count: 3 }',
       '5: `load.count` is 3: expected nothing here: only the profile count takes it',

@@ -4,18 +4,16 @@
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { highestRate } from '../../../loadtests/profiles.ts';
-import { capacityText, type PeakStep } from '../../model/peak.ts';
+import { capacityText, fittedRate } from '../../model/peak.ts';
 import { QUERY_OFFSET_MS, SCRAPE_MS } from '../../model/scrape_times.ts';
 import { CAPACITY_FILES } from '../../model/segment.ts';
 import { PromApi } from '../../programs/prometheus/api.ts';
 import type { LoadContext } from '../context.ts';
-import { peakStep, SERVED_MIN } from './peak.ts';
+import { peakStep } from './peak.ts';
 import type { StepRunner } from './runner.ts';
 
 /** How long the alerts of an overloaded step may take to resolve. After that they count against the run. */
 const RESOLVE_MS_MAX = 30_000;
-/** A fitted load keeps this share of its written rate in any case, so that a system that has become slow still fails. */
-const RATE_SHARE_MIN = 0.25;
 
 /** Writes the step into the record, and the rate that follows from it into the record's scenario. Throws LOAD_FAILED. */
 export async function fitToCapacity(context: LoadContext, runner: StepRunner, ofPeakMax: number): Promise<void> {
@@ -29,13 +27,6 @@ export async function fitToCapacity(context: LoadContext, runner: StepRunner, of
   journal.update({ capacity, scenario: { ...scenario, load: { ...load, ratePerSecond } } });
   options.emit({ type: 'peak', text: capacityText(capacity, ratePerSecond) });
   await untilAlertsResolve(context);
-}
-
-/** Lowers the written rate by the share of the step's rate that was not served. */
-export function fittedRate(written: number, { ratePerSecond, succeeded, seconds }: PeakStep): number {
-  const share = succeeded / seconds / ratePerSecond;
-  if (share >= SERVED_MIN) return written;
-  return Math.min(written, Number((written * Math.max(share, RATE_SHARE_MIN)).toPrecision(2)));
 }
 
 async function untilAlertsResolve({ prometheusUrl, options: { signal } }: LoadContext): Promise<void> {

@@ -2,7 +2,7 @@
 
 import { highestRate } from '../../../loadtests/profiles.ts';
 import { GamedayError } from '../../model/error.ts';
-import { fastestPeak, type PeakRecord, type PeakStep, speedRatio } from '../../model/peak.ts';
+import { fastestPeak, type PeakRecord, type PeakStep, SERVED_MIN, speedRatio } from '../../model/peak.ts';
 import type { StepFiles } from '../../model/segment.ts';
 import { operationsOf, totalOf, usesLibrary } from '../../programs/k6/summary.ts';
 import { between } from '../../programs/k6/totals.ts';
@@ -13,8 +13,6 @@ import type { StepRunner } from './runner.ts';
 import { boundsOf, nextTry, type Tried } from './search.ts';
 import { warmUp } from './warm_up.ts';
 
-/** A step is beyond the peak if less than this share of its operations succeeds. */
-export const SERVED_MIN = 0.95;
 /** It is long enough that a system cannot absorb the step in its queues. */
 const STEP_SECONDS = 8;
 /** The search stays within these multiples of the written rate. */

@@ -48,7 +48,7 @@ const scene = (signals: unknown[], step = {}) => ({
     before,
     late,
     exits: [],
-    heldPerSecond: 38,
+    heldPerSecond: 40,
     usualSeconds: 0.1,
     machine: { cores: 4, hasMembers: true },
   },

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { fittedRate } from './fit.ts';
+import { fittedRate } from './peak.ts';
 
 test.each([
   ['serves the step', 3200, 8.2, 100],
