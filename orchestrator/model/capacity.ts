@@ -77,6 +77,7 @@ export type LimitKind =
   | 'log'
   | 'exit'
   | 'script'
+  | 'workers'
   | 'concurrency'
   | 'k6'
   | 'bridge'

@@ -301,16 +301,16 @@ test('`check` says what to do about an import that cannot be fetched', async () 
 });
 
 test.each([
-  ['warns of a rate that the script does not read', 'export const { targets } = JSON.parse(__ENV.GAMEDAY_LOAD);', true],
-  ['does not warn of a rate that a required file may read', "export const { rate } = require('./rate.js');", false],
-])('`check` %s', async (_, addition, warns) => {
+  ['does not read', 'export const { targets } = JSON.parse(__ENV.GAMEDAY_LOAD);'],
+  ['reads in a required file', "export const { rate } = require('./rate.js');"],
+])('`check` accepts a rate that the script %s', async (_, addition) => {
   await manifestFor({});
   writeFileSync(join(shop, 'k6/rate.js'), 'exports.rate = JSON.parse(__ENV.GAMEDAY_LOAD).ratePerSecond;');
   writeFileSync(join(shop, 'k6/load.js'), SCRIPT + addition);
   const scenario = read('scenarios/load.yaml').replace('script: k6/load.js', '$&, rate: 50/s, duration: 30s');
   writeFileSync(join(shop, 'scenarios/load.yaml'), scenario);
   const { code, stdout } = await gameday('check');
-  expect([code, stdout.includes('warning: k6/load.js ignores `rate`')]).toEqual([0, warns]);
+  expect([code, stdout.includes('`rate`')]).toEqual([0, false]);
 });
 
 test('scenarios and scripts may lie in any folder, and faults must fit into the load of the script', async () => {

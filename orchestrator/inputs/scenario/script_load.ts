@@ -69,7 +69,10 @@ async function withExecutors(
   const environment = {
     ...addressValues(addressVariables(script), PLACEHOLDER),
     ...manifest.environment,
-    GAMEDAY_LOAD: JSON.stringify({ targets: [PLACEHOLDER] }),
+    GAMEDAY_LOAD: JSON.stringify({
+      targets: [PLACEHOLDER],
+      ...(load.own === undefined && { ratePerSecond: load.ratePerSecond, durationSeconds: load.durationMs / 1000 }),
+    }),
   };
   const binary = (await obtainTools(['k6'])).get('k6')!.path;
   const inspection = await inspect({ binary, script, environment, workingDirectory: home });

@@ -78,7 +78,11 @@ test.each([
   ['pool', 'stays at 10', scene([usage('api', 'CPU time', 0.4, 0.85), ...POOL])],
   ['rate limit', '7 % of the requests get 429', scene(IDLE, { failedShare: 0.08, statuses: { 429: 0.07 } })],
   ['refusals', '8 % of the requests get 503', scene(IDLE, { failedShare: 0.08, statuses: { 503: 0.07 } })],
-  ['dependency', 'wait for db: its open connections grow', scene([...IDLE, usage('db', 'connections', 2, GROWING)])],
+  [
+    'dependency',
+    'wait for db: its connections grow from 2 to 31',
+    scene([...IDLE, usage('db', 'connections', 2, GROWING)]),
+  ],
   [
     'dependency',
     'rises from 100 ms to 790 ms',
@@ -91,6 +95,12 @@ test.each([
   ['pool', 'stays at 10', scene([...IDLE, metric('mail_queue_size', 0, GROWING, 'db'), ...POOL])],
   ['exit', 'db was killed', { ...scene([...IDLE, ...POOL]), exits: [{ name: 'db', how: 'was killed', at: 5000 }] }],
   ['concurrency', 'a pool or a lock, there or in a dependency', scene([...IDLE, usage('db', 'connections', 2, 12)])],
+  [
+    'workers',
+    'about 4 requests',
+    scene([...IDLE, usage('api', 'threads', 5, 5), usage('api', 'open descriptors', 30, 32)]),
+  ],
+  ['concurrency', 'about 4', scene([...IDLE, usage('api', 'threads', 5, 5), usage('api', 'open descriptors', 30, 80)])],
   ['unknown', 'cannot tell', scene(IDLE, { servedPerSecond: 7 })],
   ['pool', 'stays at 10', scene([...IDLE, ...POOL], { servedPerSecond: 0 })],
   ['unknown', 'cannot tell', { ...scene(IDLE), usualSeconds: 0.001 }],

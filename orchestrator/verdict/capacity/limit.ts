@@ -14,6 +14,7 @@ import {
 } from './resources.ts';
 import type { Finder, Scene } from './scene.ts';
 import {
+  busyWorkers,
   concurrency,
   contendedLock,
   fullPool,
@@ -44,6 +45,7 @@ const FINDERS: readonly Finder[] = [
   growingQueue,
   slowTimer,
   levelPool,
+  busyWorkers,
 ];
 /** These say less, so they count only if no step shows more. */
 const LAST_RESORTS: readonly Finder[] = [logLine, refusals, concurrency];

@@ -5,7 +5,7 @@
 import { COLLAPSED } from '../../model/capacity.ts';
 import { isLimitOf, isQueue } from '../differences/series.ts';
 import { changeText } from '../differences/shifts.ts';
-import { halves, isRate, meanIn, type Signal, valuesIn, valueText } from '../differences/signal.ts';
+import { isRate, type Signal, valuesIn, valueText } from '../differences/signal.ts';
 import { type Finder, percentText, type Scene, type Seen, seenIn, usageIn } from './scene.ts';
 
 const words = (pattern: string) => new RegExp(`(?<![a-z])(${pattern})(?![a-z])`, 'i');
@@ -24,6 +24,7 @@ const GROWN = 4;
 /** A timer explains the slow requests if it has gained this share of what they have. */
 const EXPLAINS = 0.3;
 const OF_REQUESTS_MAX = 4;
+const WAITING_MIN = 5;
 const REFUSED_MIN = 0.005;
 
 const isLevel = (signal: Signal) => signal.source === 'metric' && !isRate(signal) && signal.unit === 'count';
@@ -52,6 +53,11 @@ function queuesIn(scene: Scene): Seen[] {
 /** By Little's law, the rate that is served times the usual time is the number of requests that are served at a time. */
 const atOnceIn = ({ step, heldPerSecond, usualSeconds = Infinity }: Scene) =>
   Math.max(step.servedPerSecond, heldPerSecond) * usualSeconds;
+/** The mean number of requests that wait. */
+const waitingIn = ({ step: { startedPerSecond, meanSeconds = 0 }, usualSeconds = 0 }: Scene) =>
+  startedPerSecond * (meanSeconds - usualSeconds);
+/** Descriptors are counted more often than connections. */
+const socketsIn = (scene: Scene) => [...usageIn(scene, 'connections'), ...usageIn(scene, 'open descriptors')];
 const peakOf = ({ signal }: Seen, { late }: Scene) => Math.max(...valuesIn(signal, late));
 const growthText = (seen: Seen, scene: Scene) =>
   `${seen.signal.title} grows to ${valueText(peakOf(seen, scene), 'count')}`;
@@ -122,19 +128,18 @@ const risesText = ({ signal, before, after }: Seen) =>
 export const slowDependency: Finder = (scene) => {
   const behind = <Each extends Seen>(all: readonly Each[]) => all.find(({ takesLoad }) => !takesLoad);
   const [pool, queue, timer] = [behind(poolsIn(scene)), behind(queuesIn(scene)), behind(timersIn(scene))];
-  // A client's pool also opens more connections, but only up to its size.
-  const callers = behind(
-    usageIn(scene, 'connections').filter((seen) => {
-      const [first, second] = halves(scene.late).map((half) => meanIn(seen.signal, half, scene.cells));
-      return hasGrown(seen, 10) && second! > 1.2 * first!;
-    }),
-  );
+  // A client's pool also opens more connections, but no more than are served at a time.
+  const least = atOnceIn(scene) + Math.max(WAITING_MIN, EXPLAINS * waitingIn(scene));
+  const callers = behind(socketsIn(scene).filter(({ before, after }) => after - before > least));
   const found: [Seen | undefined, () => string][] = [
     [pool?.queue ?? pool?.stated, () => poolText(pool!, scene)],
     // The queue of a worker may grow meanwhile, too.
     [fullPool(scene) ? undefined : queue, () => growthText(queue!, scene)],
     [timer, () => risesText(timer!)],
-    [callers, () => `its open ${growthText(callers!, scene).replace('grows', 'grow')}`],
+    [
+      callers,
+      () => `its ${callers!.signal.title} grow from ${Math.round(callers!.before)} to ${peakOf(callers!, scene)}`,
+    ],
   ];
   const [seen, text] = found.find(([each]) => each !== undefined) ?? [];
   return seen && { kind: 'dependency', member: seen.member, text: `the requests wait for ${seen.member}: ${text!()}` };
@@ -173,6 +178,25 @@ export const refusals: Finder = ({ step: { statuses = {}, failedShare, missed } 
   return { kind: 'refusals', text: `${percentText(failedShare)} of the requests ${what}, and the run cannot tell why` };
 };
 
+/** A server whose workers each take one connection leaves the others in the kernel's queue. */
+export const busyWorkers: Finder = (scene) => {
+  const ofNodes = (title: string) => usageIn(scene, title).filter(({ takesLoad }) => takesLoad);
+  const [descriptors, atOnce, waiting] = [ofNodes('open descriptors'), atOnceIn(scene), waitingIn(scene)];
+  const gained = descriptors.reduce((sum, { before, after }) => sum + after - before, 0);
+  const threads = ofNodes('threads').reduce((sum, { after }) => sum + after, 0);
+  const isUnaccepted = descriptors.length > 0 && waiting > 2 * WAITING_MIN && gained < atOnce + EXPLAINS * waiting;
+  const fits = threads >= 0.8 * atOnce && threads <= 2 * (atOnce + descriptors.length);
+  const seen = isUnaccepted && fits ? concurrency(scene) : undefined;
+  const member = descriptors.length === 1 ? descriptors[0]!.member : undefined;
+  const text = `all workers of ${member ?? 'the service'} are busy: it serves ${atOnceText(scene)} at a time, and does not accept the connections of the others`;
+  return seen && { kind: 'workers', member, text };
+};
+
+function atOnceText(scene: Scene): string {
+  const atOnce = Math.round(atOnceIn(scene));
+  return atOnce <= 1 ? 'one request' : `about ${atOnce} requests`;
+}
+
 export const concurrency: Finder = (scene) => {
   const { step, usualSeconds = 0, groups } = scene;
   const nodes = usageIn(scene, 'CPU time').filter(({ takesLoad }) => takesLoad);
@@ -180,11 +204,10 @@ export const concurrency: Finder = (scene) => {
   if (usualSeconds < 0.003 || !(step.meanSeconds! > 1.5 * usualSeconds)) return undefined;
   // A fixed number of workers would go on serving as many.
   if (step.servedPerSecond < COLLAPSED * scene.heldPerSecond) return undefined;
-  const atOnce = Math.max(1, Math.round(atOnceIn(scene)));
   const isAlone = nodes.length > 0 && groups.labels.length === nodes.length;
   const member = isAlone && nodes.length === 1 ? nodes[0]!.member : undefined;
-  const serves = `${member ?? 'the service'} serves only ${atOnce === 1 ? 'one request' : `about ${atOnce} requests`} at a time`;
-  const what = atOnce === 1 ? 'a lock or a single worker' : 'a free worker, a pool or a lock';
+  const serves = `${member ?? 'the service'} serves only ${atOnceText(scene)} at a time`;
+  const what = atOnceIn(scene) < 1.5 ? 'a lock or a single worker' : 'a free worker, a pool or a lock';
   const where = isAlone ? '' : ', there or in a dependency';
   return { kind: 'concurrency', member, text: `${serves}, and the others wait for ${what}${where}` };
 };
