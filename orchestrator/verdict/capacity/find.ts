@@ -20,8 +20,8 @@ import type { Scene } from './scene.ts';
 
 type Stored = Sources & { readonly api: PromApi };
 
-/** So many of the steps that failed are looked at. */
-const SCENES_MAX = 3;
+/** So many of the lowest rates that failed are looked at, and the highest. */
+const NEAREST = 2;
 /** The step that they are held against has at most this share of the capacity. */
 const CALM_SHARE = 0.6;
 const CELLS_MAX = 20;
@@ -44,8 +44,7 @@ export async function findCapacity(stored: Stored): Promise<Capacity | undefined
   const found = failed && limitOf(await scenesOf(stored, steps, held, failed));
   const none: Limit = { kind: 'unknown', text: 'the search has reached its highest rate', notes: [] };
   const { limit = none, isOfTest = true } = found ?? {};
-  const latest = [...new Map(steps.map((step) => [step.iterationsPerSecond, step])).values()];
-  const curve = latest.map((step) => {
+  const curve = lastOfEachRate(steps).map((step) => {
     const { servedPerSecond, failedShare, p95Seconds, missed } = step;
     return {
       offeredPerSecond: offered(step),
@@ -65,8 +64,14 @@ export async function findCapacity(stored: Stored): Promise<Capacity | undefined
     limit,
     beyond: held && (await beyond(stored, held)),
     earlyAlerts: early.map(([alert, step]) => ({ alert, atPerSecond: offered(step) })),
-    curve: curve.sort((one, other) => one.offeredPerSecond - other.offeredPerSecond),
+    curve,
   };
+}
+
+/** In ascending order. */
+function lastOfEachRate(steps: readonly Step[]): Step[] {
+  const latest = new Map(steps.map((step) => [step.iterationsPerSecond, step]));
+  return [...latest.values()].sort((one, other) => one.iterationsPerSecond - other.iterationsPerSecond);
 }
 
 async function scenesOf(
@@ -80,11 +85,11 @@ async function scenesOf(
   const calm = held ? steps.filter(isCalm) : [];
   const times = steps.flatMap(({ missed, meanSeconds }) => (missed.length === 0 ? (meanSeconds ?? []) : []));
   const usualSeconds = times.toSorted((one, other) => one - other)[Math.floor((times.length - 1) / 3)];
-  const overloaded = steps
-    .filter((step) => step.missed.length > 0 && step.iterationsPerSecond >= failed.iterationsPerSecond)
-    .sort((one, other) => one.iterationsPerSecond - other.iterationsPerSecond || other.from - one.from);
+  const overloaded = lastOfEachRate(steps).filter(
+    (step) => step.missed.length > 0 && step.iterationsPerSecond >= failed.iterationsPerSecond,
+  );
   const scenes: Scene[] = [];
-  for (const step of overloaded.slice(0, SCENES_MAX)) {
+  for (const step of new Set([...overloaded.slice(0, NEAREST), overloaded.at(-1)!])) {
     // If no rate was calm, the idle time before the warm-up has to do.
     const idle = { from: stored.record.startedAt, to: stored.record.startedAt + SCRAPE_MS };
     const reference = calm.findLast(({ to }) => to < step.from) ?? idle;

@@ -57,7 +57,7 @@ const atOnceIn = ({ step, heldPerSecond, usualSeconds = Infinity }: Scene) =>
 const waitingIn = ({ step: { startedPerSecond, meanSeconds = 0 }, usualSeconds = 0 }: Scene) =>
   startedPerSecond * (meanSeconds - usualSeconds);
 /** Descriptors are counted more often than connections. */
-const socketsIn = (scene: Scene) => [...usageIn(scene, 'connections'), ...usageIn(scene, 'open descriptors')];
+const socketsIn = (scene: Scene) => [...usageIn(scene, 'open descriptors'), ...usageIn(scene, 'connections')];
 const peakOf = ({ signal }: Seen, { late }: Scene) => Math.max(...valuesIn(signal, late));
 const growthText = (seen: Seen, scene: Scene) =>
   `${seen.signal.title} grows to ${valueText(peakOf(seen, scene), 'count')}`;
