@@ -4,9 +4,10 @@
  * closed model, for "so many operations, so many at a time": there the share of successes is what is asked, not the latency.
  * In the profile `loop`, so many clients go on for a duration, as fast as they are answered.
  */
-import { areaOf, highestOf, type Levels, levelAt, stagesOf, withSpikes } from './levels.ts';
+
 import type { ClosedLoad, LoadInput } from './lib/environment.ts';
 import { COUNT } from './lib/environment.ts';
+import { areaOf, highestOf, type Levels, levelAt, stagesOf, withSpikes } from './lib/levels.ts';
 
 export type { LoadInput } from './lib/environment.ts';
 export { MEMBERS_FRESH_MS } from './lib/members.ts';

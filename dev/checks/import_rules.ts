@@ -63,7 +63,7 @@ function roomLayer(room: string, files = `orchestrator/${room}/`): Layer {
       'checkers/index.ts',
       'checkers/jepsen/index.ts',
       'tools/',
-      'loadtests/levels.ts',
+      'loadtests/lib/levels.ts',
       'loadtests/profiles.ts',
       'loadtests/step_tags.ts',
       'loadtests/workloads/list.ts',

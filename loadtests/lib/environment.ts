@@ -2,8 +2,9 @@
  * The input that the orchestrator passes to a load script: one JSON document in the variable `GAMEDAY_LOAD`. Nothing
  * else is read from the environment, so a run by hand needs only this variable (see README.md).
  */
-import type { Spike } from '../levels.ts';
+
 import type { IdleTimes } from './idle.ts';
+import type { Spike } from './levels.ts';
 
 /** An objective of the scenario: durations in seconds, percentages as ratios, rates a second. */
 export interface Objective {

@@ -2,7 +2,7 @@
 
 import { appendFile, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Spike } from '../../loadtests/levels.ts';
+import type { Spike } from '../../loadtests/lib/levels.ts';
 import { plannedOperations } from '../../loadtests/profiles.ts';
 import type { KilledRun } from '../context/resume_state.ts';
 import { toolPaths } from '../inputs/manifest/systems.ts';

@@ -4,7 +4,7 @@
  */
 
 import type { ParameterValues } from '../../api/system.ts';
-import type { Levels, Spike } from '../../loadtests/levels.ts';
+import type { Levels, Spike } from '../../loadtests/lib/levels.ts';
 import { describePoint, type PointParameters } from './crash_points.ts';
 import type { FaultEvent } from './fault_events.ts';
 import type { FaultKind } from './fault_kinds.ts';

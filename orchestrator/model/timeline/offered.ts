@@ -1,5 +1,5 @@
 /** The load that a run asks for over time, and whether a rise of it explains an incident. Pure. */
-import { levelAt } from '../../../loadtests/levels.ts';
+import { levelAt } from '../../../loadtests/lib/levels.ts';
 import { PROFILES, rateAt } from '../../../loadtests/profiles.ts';
 import { loadedMs, type RunRecord } from '../record.ts';
 import type { Span } from '../verdict.ts';

@@ -1,5 +1,5 @@
 /** Translates between k6's executors and levels over time. Every change of a script's rate or shape goes through here. Pure. */
-import { areaOf, highestOf, type Levels, stagesOf, times } from '../../../loadtests/levels.ts';
+import { areaOf, highestOf, type Levels, stagesOf, times } from '../../../loadtests/lib/levels.ts';
 import { levelsOf } from '../../../loadtests/profiles.ts';
 import { parseDuration } from '../../model/duration.ts';
 import type { LoadPlan, ScriptPart } from '../../model/scenario.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { levelAt } from '../../../loadtests/levels.ts';
+import { levelAt } from '../../../loadtests/lib/levels.ts';
 import { type Executor, levelsOfExecutor } from './executors.ts';
 import { fittedLoad } from './own_load.ts';
 

@@ -2,7 +2,7 @@
 
 import { dirname } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { highestOf, times, withSpikes } from '../../../loadtests/levels.ts';
+import { highestOf, times, withSpikes } from '../../../loadtests/lib/levels.ts';
 import { levelsOf } from '../../../loadtests/profiles.ts';
 import { INSPECT } from '../../../tools/k6/interface.ts';
 import { GamedayError } from '../../model/error.ts';

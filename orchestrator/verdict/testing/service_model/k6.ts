@@ -1,6 +1,6 @@
 /** Plays k6 against the service of a case, in virtual time. It returns what k6 would push and summarise. */
 import { Prng } from '../../../../basics/prng.ts';
-import type { Levels } from '../../../../loadtests/levels.ts';
+import type { Levels } from '../../../../loadtests/lib/levels.ts';
 import { RequestTally } from '../../../model/requests/tally.ts';
 import type { MatrixSeries } from '../../../programs/prometheus/api.ts';
 import { answerOf, type Case, THRESHOLDS } from './cases.ts';
