@@ -13,7 +13,7 @@ export interface Pressure {
   readonly dropped: number;
 }
 
-/** k6 is first asked this long after the spike has begun, and then so often. */
+/** The time between two questions to k6. */
 const LOOK_MS = 300;
 /** With so many of its iterations dropped, the spike was not the one that the scenario asks for. */
 const DROPPED_MAX = 0.75;
@@ -26,7 +26,10 @@ export function spike(pressure: (() => Promise<Pressure | undefined>) | undefine
       struck();
       const seen: Pressure[] = [];
       const over = new AbortController();
-      const look = async () => void seen.push(...[(await pressure!()) ?? []].flat());
+      const look = async () => {
+        const answer = await pressure!();
+        if (answer !== undefined) seen.push(answer);
+      };
       const looking = (async () => {
         do await look();
         while (await delay(LOOK_MS, true, { signal: over.signal }).catch(() => false));

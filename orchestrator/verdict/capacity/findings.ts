@@ -1,5 +1,5 @@
 /** What a search for the capacity means for the verdict. Pure. */
-import { type Capacity, rateText } from '../../model/capacity.ts';
+import { type Capacity, perIteration, rateText } from '../../model/capacity.ts';
 import { formatDuration } from '../../model/duration.ts';
 import { type EvidenceInput, failed, missing, type RawFinding, shown } from '../evidence/inputs.ts';
 
@@ -13,7 +13,7 @@ export function capacityFindings({ record: { capacitySearch }, capacity }: Evide
   if (steps.some(({ wrongAnswers }) => wrongAnswers))
     found.push(failed('there were stale reads or duplicate writes during the search for the capacity'));
   if (notRecoveredMs !== undefined) {
-    const overload = `${rateText(curve.find((point) => point.missed === steps.at(-1)!.missed)!.offeredPerSecond)} ${counted}/s`;
+    const overload = `${rateText(steps.at(-1)!.iterationsPerSecond * perIteration(steps))} ${counted}/s`;
     const text = `the service did not recover within ${formatDuration(notRecoveredMs)} from a few seconds of ${overload}`;
     found.push({ ...failed(text), kind: 'recovery' });
   }
