@@ -10,7 +10,7 @@ export const MACHINE_FULL = 0.9;
 
 /** An overloaded service gives these, where 0 stands for no answer. The others are about what the script has sent. */
 export const OVERLOAD_STATUSES = ['0', '408', '429', '500', '502', '503', '504'];
-export const DATA_STATUSES = ['400', '401', '403', '404', '409', '422'];
+export const DATA_STATUSES = ['400', '401', '403', '404', '405', '409', '410', '412', '413', '415', '422'];
 /** What a step has missed if k6 had no free user for its iterations. */
 export const NOT_STARTED = 'iterations that k6 could not start';
 
@@ -46,7 +46,7 @@ export interface CapacitySearch {
   readonly conditions: readonly string[];
   /** How long a new load takes until its requests come at their full rate. */
   readonly leadSeconds: number;
-  /** Set if the script provokes errors, so that only those of `OVERLOAD_STATUSES` count. */
+  /** Set if the script provokes errors, so that those of `DATA_STATUSES` do not count. */
   readonly provokesErrors: boolean;
   /** In the order of time. A rate near the limit is tried more than once, and its last step counts. */
   readonly steps: readonly Step[];

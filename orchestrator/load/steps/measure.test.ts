@@ -73,3 +73,18 @@ test.each([
 ])('a rate is held against %s', (_, { texts }, expected) => {
   expect(texts).toEqual(expected);
 });
+
+test.each([
+  ['only the 404s that it asks for', 0, []],
+  ['a status that no list has', 10, ['10 % errors']],
+])('a script that provokes errors gets %s', (_, unlisted, expected) => {
+  const reading = (at: number, ended: number) => ({ at, ended, failed: 0, seconds: 0, waiting: 0, dropped: 0 });
+  const metrics = [
+    { name: 'http_reqs', values: { count: 100 } },
+    { name: 'http_reqs{status:404}', values: { count: 50 } },
+    { name: 'http_req_failed', values: { passes: 50 + unlisted } },
+  ];
+  const offered = { readings: [reading(0, 0), reading(5000, 100)], summary: { metrics, thresholds: [] } };
+  const provoking = { ...usual, provokesErrors: true };
+  expect(stepOf(20, offered as never, provoking as never, conditions({})).missed).toEqual(expected);
+});

@@ -40,7 +40,10 @@ export function stepOf(
   const shareOf = (status: string) => totalOf(summary, `http_reqs{status:${status}}`) / last.ended || 0;
   const statuses = (usual.provokesErrors ? OVERLOAD_STATUSES : STATUSES).filter((status) => shareOf(status) > 0);
   const ofRequests = usual.provokesErrors
-    ? statuses.reduce((sum, each) => sum + shareOf(each), 0)
+    ? Math.max(
+        statuses.reduce((sum, each) => sum + shareOf(each), 0),
+        unprovokedShare(summary),
+      )
     : failed / ended || 0;
   const [unserved, thrownShare] = [Math.max(ofRequests, failedCalls(summary)), thrown / iterations || 0];
   const failedShare = Math.max(unserved, thrownShare);
@@ -67,6 +70,13 @@ export function stepOf(
     throwsByItself: (thrownShare > failedShareMax && unserved === 0 && last.counted !== 'iterations') || undefined,
     ...use,
   };
+}
+
+/** A script can provoke only the statuses that are about its data. Any other failure counts. */
+function unprovokedShare(summary: LoadSummary): number {
+  const provoked = DATA_STATUSES.reduce((sum, status) => sum + totalOf(summary, `http_reqs{status:${status}}`), 0);
+  // The "passes" of this metric are the failed requests.
+  return (totalOf(summary, 'http_req_failed', 'passes') - provoked) / totalOf(summary, 'http_reqs') || 0;
 }
 
 export function wrongAnswersOf(summary: LoadSummary): number | undefined {
