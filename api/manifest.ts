@@ -8,6 +8,7 @@ import type { ByParameters, Claims, SearchSpace } from './claims.ts';
 import type { CommandModule } from './commands.ts';
 import type { Connection } from './connection.ts';
 import type { NodeFaults, ProcessFaultKind } from './faults.ts';
+import type { KubernetesChart } from './kubernetes.ts';
 import type { Membership } from './membership.ts';
 import type { StandIn } from './stand_ins.ts';
 import type { WatchPoll } from './watch.ts';
@@ -278,6 +279,8 @@ export interface SystemManifest {
   readonly network?: 'isolated';
   /** Runs nodes from a Compose file. @see `docs/reference/repository.md` */
   readonly compose?: ComposeNodes;
+  /** Your chart or manifests. @see `docs/reference/kubernetes.md` */
+  readonly kubernetes?: KubernetesChart;
   /** Default values that scenarios and `--set` can override. @see `docs/reference/install.md#parameters` */
   readonly parameters?: ParameterValues;
   /** Programs to install first, such as `conda:postgresql@16.4`. @see `docs/reference/install.md#programs` */

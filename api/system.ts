@@ -19,6 +19,7 @@ export type {
   TransactionStep,
 } from './connection.ts';
 export * from './faults.ts';
+export type { KubernetesChart } from './kubernetes.ts';
 export * from './manifest.ts';
 export type { Membership } from './membership.ts';
 export type { Command, Group, GroupPlace, Plan, System } from './short_form.ts';

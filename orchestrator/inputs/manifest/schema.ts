@@ -133,6 +133,24 @@ const FIELDS = {
       jobs: optional(record(text())),
     }),
   ),
+  kubernetes: optional(
+    object({
+      path: either(FILE, list(FILE, 1)),
+      values: optional(list(FILE)),
+      set: optional(
+        record(
+          custom<string | number | boolean>('a text, a number, true or false', (value) =>
+            ['string', 'number', 'boolean'].includes(typeof value),
+          ),
+        ),
+      ),
+      release: optional(text()),
+      namespace: optional(text()),
+      tested: optional(list(text(), 1)),
+      entry: optional(text()),
+      operated: optional(list(text())),
+    }),
+  ),
   parameters: optional(record(text('a text', /^/), 'a name of letters, digits and underscores', /^[a-z]\w*$/i)),
   programs: optional(either(callable('(parameters) => names, or a list of names'), list(text()))),
   share: optional(callable('(node, plan, secret) => Promise<void>')),
