@@ -13,6 +13,7 @@ import type {
   ToolName,
 } from './distribution.ts';
 import { grafana } from './grafana.ts';
+import { helm } from './helm.ts';
 import { flawOfK6 } from './k6/results.ts';
 import { kubernetesCatalogue } from './kubernetes_catalogue.ts';
 import rocksdb from './rocksdb/package.json' with { type: 'json' };
@@ -297,7 +298,7 @@ export const catalogue: readonly Distribution[] = [
   },
 ];
 
-export const allDistributions: readonly Distribution[] = [...catalogue, ...kubernetesCatalogue];
+export const allDistributions: readonly Distribution[] = [...catalogue, helm, ...kubernetesCatalogue];
 
 export function isGo(distribution: Distribution): distribution is GoDistribution {
   return 'build' in distribution;

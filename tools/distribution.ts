@@ -13,6 +13,7 @@ export type ToolName =
   | 'jaeger'
   | 'grafana'
   | 'micromamba'
+  | 'helm'
   | 'kubectl'
   | 'kube-apiserver'
   | 'kube-controller-manager'

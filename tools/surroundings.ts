@@ -57,5 +57,5 @@ export function isCi({ CI = '' }: Environment): boolean {
 export function releaseUrl(distribution: ReleasedDistribution, file: string, surroundings: Surroundings): string {
   const { url, mirrorVariable } = siteOf(distribution);
   const base = surroundings.environment[mirrorVariable] || url;
-  return `${base.replace(/\/+$/, '')}/${distribution.release.path}/${file}`;
+  return [base.replace(/\/+$/, ''), distribution.release.path, file].filter(Boolean).join('/');
 }

@@ -68,6 +68,7 @@ export const VARIABLES: readonly Variable[] = [
       'GAMEDAY_OTELCOL_CONTRIB',
       'GAMEDAY_JAEGER',
       'GAMEDAY_MICROMAMBA',
+      'GAMEDAY_HELM',
       'GAMEDAY_KUBECTL',
       'GAMEDAY_KUBE_APISERVER',
       'GAMEDAY_KUBE_CONTROLLER_MANAGER',
@@ -97,6 +98,11 @@ export const VARIABLES: readonly Variable[] = [
     names: ['GAMEDAY_GRAFANA_MIRROR'],
     group: 'tools',
     meaning: 'The base URL of a mirror of `https://dl.grafana.com`, from which Grafana is downloaded.',
+  },
+  {
+    names: ['GAMEDAY_HELM_MIRROR'],
+    group: 'tools',
+    meaning: 'The base URL of a mirror of `https://get.helm.sh`, from which Helm is downloaded.',
   },
   {
     names: ['GRAFANA_HOME'],

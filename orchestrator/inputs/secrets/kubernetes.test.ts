@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { mask } from '../../../basics/secrets/mask.ts';
-import { learnObjects } from './secrets.ts';
+import { learnObjects } from './kubernetes.ts';
 
 test('learns the secrets of Secrets, ConfigMaps and containers', () => {
   const metadata = { name: 'orders' };

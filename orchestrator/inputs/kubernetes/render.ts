@@ -1,0 +1,90 @@
+/** Renders what a team deploys: a Helm chart, a kustomization or plain manifests. It needs no cluster. */
+
+import { existsSync } from 'node:fs';
+import { join, relative, resolve } from 'node:path';
+import type { KubernetesChart } from '../../../api/kubernetes.ts';
+import { readText } from '../../files/read_text.ts';
+import { GamedayError, hasCode } from '../../model/error.ts';
+import { type KubernetesObject, templateOf } from '../../model/kubernetes.ts';
+import { learnObjects } from '../secrets/kubernetes.ts';
+import { helmObjects, releaseOf } from './helm.ts';
+import { manifestFiles, objectsIn, type SourcedObject } from './objects.ts';
+import { rendererOf } from './renderer.ts';
+
+export interface Rendered {
+  /** Helm's hooks are among them, except for its tests. */
+  readonly objects: readonly KubernetesObject[];
+  /** The namespace in the team's own cluster. An object need not name it. */
+  readonly namespace: string;
+  readonly release?: string;
+  /** The source of each object, by `Kind/name`: a template as Helm names it, or a path relative to the home. */
+  readonly sources?: Readonly<Record<string, string>>;
+}
+
+export const KUSTOMIZATIONS = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
+
+const renderings = new Map<string, Promise<Rendered>>();
+
+/**
+ * Renders the chart once for each process, so that random values such as passwords agree. Each caller gets its own copy. Throws
+ * USAGE.
+ */
+export async function renderChart(chart: KubernetesChart, home: string, signal?: AbortSignal): Promise<Rendered> {
+  const key = JSON.stringify([home, chart.path, chart.values, chart.set, chart.release, chart.namespace]);
+  const rendering = renderings.getOrInsertComputed(key, () => render(chart, home, signal));
+  try {
+    return structuredClone(await rendering);
+  } catch (error) {
+    renderings.delete(key);
+    if (!hasCode(error, 'USAGE')) throw error;
+    throw new GamedayError(
+      'USAGE',
+      `cannot render ${pathsOf(chart, home).join(', ')}: ${error.message}`,
+      error.details,
+    );
+  }
+}
+
+export function isHelmChart(path: string): boolean {
+  return /\.(tgz|tar\.gz)$/.test(path) || existsSync(join(path, 'Chart.yaml'));
+}
+
+function pathsOf({ path }: KubernetesChart, home: string): string[] {
+  return [path].flat().map((each) => resolve(home, each));
+}
+
+async function render(chart: KubernetesChart, home: string, signal: AbortSignal | undefined): Promise<Rendered> {
+  const found: SourcedObject[] = [];
+  let { release, namespace } = chart;
+  for (const path of pathsOf(chart, home)) {
+    if (!existsSync(path)) throw new GamedayError('USAGE', `${path} does not exist`);
+    if (isHelmChart(path)) {
+      const helm = await rendererOf('helm', signal);
+      release ??= await releaseOf(helm, path);
+      const install = { ...chart, path, release, namespace: namespace ?? release };
+      const objects = await helmObjects(helm, install, home);
+      // A chart may take its namespace from its values.
+      namespace ??= namespaceOf(objects) ?? release;
+      found.push(
+        ...(namespace === install.namespace ? objects : await helmObjects(helm, { ...install, namespace }, home)),
+      );
+    } else if (KUSTOMIZATIONS.some((name) => existsSync(join(path, name)))) {
+      const kubectl = await rendererOf('kubectl', signal);
+      found.push(...objectsIn(await kubectl(['kustomize', path]), relative(home, path) || '.'));
+    } else found.push(...manifestFiles(path).flatMap((file) => objectsIn(readText(file), relative(home, file))));
+  }
+  const objects = found.map(({ object }) => object);
+  learnObjects(objects);
+  return {
+    objects,
+    namespace: namespace ?? namespaceOf(found) ?? 'default',
+    ...(release !== undefined && { release }),
+    sources: Object.fromEntries(found.map(({ object, source }) => [`${object.kind}/${object.metadata.name}`, source])),
+  };
+}
+
+/** Returns the namespace that most of the objects with pods name. */
+function namespaceOf(found: readonly SourcedObject[]): string | undefined {
+  const named = found.flatMap(({ object }) => (templateOf(object) && object.metadata.namespace) || []);
+  return [...Map.groupBy(named, (name) => name)].sort(([, a], [, b]) => b.length - a.length)[0]?.[0];
+}

@@ -1,0 +1,21 @@
+/** Learns the secrets in the objects of a run: Secrets, ConfigMaps, and the variables and commands of containers. */
+import { knownSecrets } from '../../../basics/secrets/mask.ts';
+import { learnFileText } from '../../../basics/secrets/secret_files.ts';
+
+interface WithData {
+  readonly kind: string;
+  readonly metadata: { readonly name?: string };
+  /** In a Secret, the values are Base64. */
+  readonly data?: Readonly<Record<string, string>>;
+  readonly stringData?: Readonly<Record<string, string>>;
+}
+
+export function learnObjects(objects: readonly WithData[]): void {
+  knownSecrets().keepReadable(objects.map(({ metadata }) => metadata.name));
+  for (const object of objects) knownSecrets().learnData(object);
+  for (const { data, stringData } of objects.filter(({ kind }) => kind === 'Secret')) {
+    for (const [name, text] of Object.entries(stringData ?? {})) learnFileText(name, text, true);
+    for (const [name, encoded] of Object.entries(data ?? {}))
+      learnFileText(name, Buffer.from(encoded, 'base64').toString(), true);
+  }
+}
