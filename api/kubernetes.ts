@@ -16,4 +16,8 @@ export interface KubernetesChart {
   readonly entry?: string;
   /** Kinds of custom resources that a copy may create, such as `Cluster.postgresql.cnpg.io`. All others are left out. */
   readonly operated?: readonly string[];
+  /** Secrets with test values, such as `{ db: { password: 'test' } }`. They add to those of the chart, or replace them. */
+  readonly secrets?: Readonly<Record<string, Readonly<Record<string, string>>>>;
+  /** The same for ConfigMaps. */
+  readonly configMaps?: Readonly<Record<string, Readonly<Record<string, string>>>>;
 }

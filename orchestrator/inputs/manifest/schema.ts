@@ -149,6 +149,8 @@ const FIELDS = {
       tested: optional(list(text(), 1)),
       entry: optional(text()),
       operated: optional(list(text())),
+      secrets: optional(record(record(text('a text', /^/)))),
+      configMaps: optional(record(record(text('a text', /^/)))),
     }),
   ),
   parameters: optional(record(text('a text', /^/), 'a name of letters, digits and underscores', /^[a-z]\w*$/i)),
