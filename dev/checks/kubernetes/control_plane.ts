@@ -3,14 +3,15 @@ import { writeFile } from 'node:fs/promises';
 import { certificateOf, keyOf } from './certificates.ts';
 import { startDaemon } from './daemons.ts';
 import { API_PORT, CONTEXT, KUBECONFIG, NODE_ADDRESS, SERVICE_NETWORK, STATE } from './layout.ts';
+import { program } from './programs.ts';
 
 const ETCD = 'http://127.0.0.1:2379';
 
-export async function startApiServer(programs: Record<'etcd' | 'kube-apiserver', string>): Promise<void> {
+export async function startApiServer(): Promise<void> {
   await writeKubeconfig();
   // Its data is thrown away, and its fsyncs would slow those of the nodes under test.
   await startDaemon('etcd', [
-    programs.etcd,
+    program('etcd'),
     `--data-dir=${STATE}/etcd`,
     '--unsafe-no-fsync',
     `--listen-client-urls=${ETCD}`,
@@ -18,7 +19,7 @@ export async function startApiServer(programs: Record<'etcd' | 'kube-apiserver',
     '--listen-peer-urls=http://127.0.0.1:2380',
   ]);
   await startDaemon('kube-apiserver', [
-    programs['kube-apiserver'],
+    program('kube-apiserver'),
     `--etcd-servers=${ETCD}`,
     `--bind-address=${NODE_ADDRESS}`,
     `--advertise-address=${NODE_ADDRESS}`,
@@ -30,6 +31,7 @@ export async function startApiServer(programs: Record<'etcd' | 'kube-apiserver',
     `--service-account-signing-key-file=${keyOf('accounts')}`,
     '--service-account-issuer=https://kubernetes.default.svc.cluster.local',
     `--service-cluster-ip-range=${SERVICE_NETWORK}`,
+    '--allow-privileged',
     '--authorization-mode=Node,RBAC',
     `--kubelet-client-certificate=${certificateOf('admin')}`,
     `--kubelet-client-key=${keyOf('admin')}`,
@@ -37,12 +39,10 @@ export async function startApiServer(programs: Record<'etcd' | 'kube-apiserver',
   ]);
 }
 
-export async function startControllers(
-  programs: Record<'kube-controller-manager' | 'kube-scheduler', string>,
-): Promise<void> {
+export async function startControllers(): Promise<void> {
   const flags = [`--kubeconfig=${KUBECONFIG}`, '--secure-port=0', '--leader-elect=false'];
   await startDaemon('kube-controller-manager', [
-    programs['kube-controller-manager'],
+    program('kube-controller-manager'),
     ...flags,
     `--service-account-private-key-file=${keyOf('accounts')}`,
     `--root-ca-file=${certificateOf('authority')}`,
@@ -51,7 +51,7 @@ export async function startControllers(
     '--kube-api-qps=200',
     '--kube-api-burst=400',
   ]);
-  await startDaemon('kube-scheduler', [programs['kube-scheduler'], ...flags]);
+  await startDaemon('kube-scheduler', [program('kube-scheduler'), ...flags]);
 }
 
 async function writeKubeconfig(): Promise<void> {

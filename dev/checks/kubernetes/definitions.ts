@@ -1,7 +1,6 @@
 /** The custom resources of other projects, from their Go modules. With them the API server validates what Gameday writes. */
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { distributionOf } from '../../../tools/catalogue.ts';
 import { needOfModule } from '../../../tools/go_compiler.ts';
 import { obtainGo } from '../../../tools/obtain.ts';
 import { Unobtainable } from '../../../tools/programs/types.ts';
@@ -10,7 +9,7 @@ import type { Kubectl } from './kubectl.ts';
 
 /** By module and version: files and folders in it. */
 const DEFINITIONS: Readonly<Record<string, readonly string[]>> = {
-  [`github.com/chaos-mesh/chaos-mesh@v${distributionOf('chaos-daemon').version}`]: ['config/crd/bases'],
+  'github.com/chaos-mesh/chaos-mesh@v0.9.1-0.20260902003049-47411975a8cb': ['config/crd/bases'],
   'github.com/prometheus-operator/prometheus-operator@v0.94.2': [
     'example/prometheus-operator-crd/monitoring.coreos.com_servicemonitors.yaml',
     'example/prometheus-operator-crd/monitoring.coreos.com_prometheusrules.yaml',
@@ -19,10 +18,10 @@ const DEFINITIONS: Readonly<Record<string, readonly string[]>> = {
 };
 
 export async function installDefinitions(kubectl: Kubectl): Promise<void> {
-  const need = needOfModule(join(import.meta.dirname, '../../../tools/testing/chaos_mesh'));
+  const need = needOfModule(join(import.meta.dirname, '../../../tools/kubernetes'));
   const go = await obtainGo(need).catch((error: unknown) => {
     if (!(error instanceof Unobtainable)) throw error;
-    throw new ClusterError(`the local cluster needs Go, but ${error.message}: ${error.remedy}`);
+    throw new ClusterError(`the definitions need Go, but ${error.message}: ${error.remedy}`);
   });
   const env = { ...process.env, ...go.variables };
   const files: string[] = [];

@@ -13,7 +13,7 @@ export interface Layer {
   fill(root: string): Promise<void>;
 }
 
-export interface Image {
+interface Image {
   readonly name: string;
   readonly layers: readonly Layer[];
   /** `User`, `Env`, `Entrypoint` …, as the image specification names them. */
@@ -48,7 +48,7 @@ export async function importImage({ name, layers, config }: Image): Promise<void
       config: await addJson(layout, 'config', { architecture, os: 'linux', config, rootfs }),
       layers: descriptors,
     });
-    const manifests = [{ ...manifest, annotations: { 'io.containerd.image.name': name } }];
+    const manifests = [{ ...manifest, annotations: { 'io.containerd.image.name': inFull(name) } }];
     await writeFile(`${layout}/index.json`, JSON.stringify({ schemaVersion: 2, manifests }));
     await writeFile(`${layout}/oci-layout`, JSON.stringify({ imageLayoutVersion: '1.0.0' }));
     await run(['tar', '--create', `--file=${work}/image.tar`, 'oci-layout', 'index.json', 'blobs'], { cwd: layout });
@@ -56,6 +56,12 @@ export async function importImage({ name, layers, config }: Image): Promise<void
   } finally {
     await rm(work, { recursive: true, force: true });
   }
+}
+
+/** containerd knows `node:26` as `docker.io/library/node:26`. */
+function inFull(name: string): string {
+  if (!name.includes('/')) return `docker.io/library/${name}`;
+  return /^[^/]*[.:]/.test(name) ? name : `docker.io/${name}`;
 }
 
 const noteOf = (inputs: string) => `${FOLDER}/${createHash('sha256').update(inputs).digest('hex')}.json`;

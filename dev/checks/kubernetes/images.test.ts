@@ -15,7 +15,7 @@ test('the Dockerfile and Compose have the same version of Node', () => {
   expect(dockerfile).toContain(`\nARG NODE_VERSION=${pinned.NODE_VERSION}\n`);
 });
 
-test.each(['k6', 'prometheus', 'kubectl'] as const)('the Dockerfile has the pinned version of %s', (tool) => {
+test.each(['k6', 'prometheus'] as const)('the Dockerfile has the pinned version of %s', (tool) => {
   const { version } = distributionOf(tool);
   const variable = `${tool.toUpperCase()}_VERSION`;
   expect(dockerfile).toContain(`\nARG ${variable}=${version}\n`);

@@ -11,9 +11,10 @@ const PROGRAMS = {
   runc: 'runc',
   ip: 'iproute2',
   iptables: 'iptables',
-  ipset: 'ipset',
+  nft: 'nftables',
+  busybox: 'busybox-static',
+  curl: 'curl',
   kill: 'procps',
-  tc: 'iproute2',
   nsenter: 'util-linux',
   unshare: 'util-linux',
   openssl: 'openssl',
@@ -23,7 +24,7 @@ const CNI_FOLDERS = ['/usr/lib/cni', '/opt/cni/bin', '/usr/libexec/cni'];
 const OTHERWISE = 'or name another cluster in KUBECONFIG';
 
 export function cniFolder(): string | undefined {
-  return CNI_FOLDERS.find((folder) => existsSync(`${folder}/bridge`));
+  return CNI_FOLDERS.find((folder) => existsSync(`${folder}/ptp`));
 }
 
 export function requireRoot(): void {

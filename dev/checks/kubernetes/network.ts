@@ -4,40 +4,28 @@
  */
 import { existsSync } from 'node:fs';
 import { run } from './command.ts';
-import { API_PORT, BRIDGE, NAME, NODE_ADDRESS, POD_NETWORK, SERVICE_NETWORK } from './layout.ts';
+import { DNS, NAME, NODE_ADDRESS, OUTSIDE, SERVICE_NETWORK } from './layout.ts';
 
 export const NETWORK_NAMESPACE = `/run/netns/${NAME}`;
 
-const LINK = { name: 'gameday-kube', outside: '10.88.4.1', inside: '10.88.4.2' };
-
-/** The traffic that the node accepts: its own, replies, and requests to DNS or the API server. */
-const ACCEPTED = [
-  '--in-interface lo',
-  '--match conntrack --ctstate ESTABLISHED,RELATED',
-  '--protocol udp --dport 53',
-  '--protocol tcp --dport 53',
-  `--protocol tcp --dport ${API_PORT}`,
-];
+const LINK = { name: 'gameday-kube', address: '10.88.4.1' };
 
 export async function createNetwork(): Promise<void> {
   const outside = (line: string) => run(line.split(' '));
   const inside = (line: string) => outside(`nsenter --net=${NETWORK_NAMESPACE} ${line}`);
   await outside(`ip netns add ${NAME}`);
   await inside('ip link set lo up');
-  // A bridge without an address of its own takes that of a port, and changes it when that pod goes.
-  await inside(`ip link add ${BRIDGE} address 02:00:0a:58:00:01 up type bridge`);
-  await inside(`ip address add ${NODE_ADDRESS}/${POD_NETWORK.split('/')[1]} dev ${BRIDGE}`);
-  await inside(`ip route add ${SERVICE_NETWORK} dev ${BRIDGE}`);
-  await inside(`iptables --append FORWARD ! --out-interface ${BRIDGE} --jump DROP`);
-  // Chaos Mesh's daemon listens on every address and asks nobody who they are.
-  for (const rule of ACCEPTED) await inside(`iptables --append INPUT ${rule} --jump ACCEPT`);
-  await inside('iptables --policy INPUT DROP');
+  for (const address of [DNS.address, ...Object.values(OUTSIDE.hosts)])
+    await inside(`ip address add ${address} dev lo`);
+  // Without a route, kube-proxy could not refuse a connection to a service that has no pods.
+  await inside('ip link add services up type bridge');
+  await inside(`ip route add ${SERVICE_NETWORK} dev services`);
+  for (const side of ['in', 'out']) await inside(`iptables --append FORWARD --${side}-interface machine --jump DROP`);
 
   await outside(`ip link add ${LINK.name} up type veth peer name machine netns ${NAME}`);
-  await outside(`ip address add ${LINK.outside}/30 dev ${LINK.name}`);
-  await inside(`ip address add ${LINK.inside}/30 dev machine`);
+  await outside(`ip address add ${LINK.address}/30 dev ${LINK.name}`);
+  await inside(`ip address add ${NODE_ADDRESS}/30 dev machine`);
   await inside('ip link set machine up');
-  await outside(`ip route add ${NODE_ADDRESS} via ${LINK.inside} onlink dev ${LINK.name}`);
 }
 
 /** The servers, and the shims that containerd has started. */

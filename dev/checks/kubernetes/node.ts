@@ -1,27 +1,46 @@
-/** The programs that run and connect pods: containerd, the kubelet, kube-proxy and DNS. */
-import { mkdir, writeFile } from 'node:fs/promises';
+/** The programs that run and connect pods: containerd, the kubelet, kube-proxy, DNS and the enforcer of policies. */
+import { mkdir, symlink, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { certificateOf, keyOf } from './certificates.ts';
 import { startDaemon } from './daemons.ts';
 import {
-  BRIDGE,
   CONTAINERD_SOCKET,
+  DNS,
+  ENFORCER_SOCKET,
   KUBECONFIG,
   NAME,
   NODE,
   NODE_ADDRESS,
+  OUTSIDE,
   POD_NETWORK,
   SANDBOX_IMAGE,
-  SERVICE_NETWORK,
   STATE,
 } from './layout.ts';
 import { cniFolder } from './machine.ts';
+import { program } from './programs.ts';
+
+const POLICY_PLUGIN = `#!/bin/sh
+exec curl --silent --fail-with-body --unix-socket ${ENFORCER_SOCKET} --data-binary @- "http://enforcer/$CNI_COMMAND/$CNI_CONTAINERID/$CNI_ARGS"
+`;
+
+/** Pods are routed, as on kind and in clouds: no two share a link. */
+async function writePlugins(): Promise<void> {
+  await mkdir(`${STATE}/cni/bin`, { recursive: true });
+  for (const name of ['ptp', 'host-local', 'loopback'])
+    await symlink(`${cniFolder()}/${name}`, `${STATE}/cni/bin/${name}`);
+  await writeFile(`${STATE}/cni/bin/policies`, POLICY_PLUGIN, { mode: 0o755 });
+  const ipam = { type: 'host-local', subnet: POD_NETWORK, routes: [{ dst: '0.0.0.0/0' }] };
+  const plugins = [{ type: 'ptp', ipam }, { type: 'policies' }];
+  await written('cni/pods.conflist', JSON.stringify({ cniVersion: '0.4.0', name: 'pods', plugins }));
+}
+
+export async function startOwnServers(): Promise<void> {
+  for (const name of ['enforcer', 'outside'])
+    await startDaemon(name, [process.execPath, join(import.meta.dirname, `${name}.ts`)]);
+}
 
 export async function startContainerd(): Promise<void> {
-  await mkdir(`${STATE}/cni`);
-  // No default route: a pod reaches pods and services, and nothing else.
-  const ipam = { type: 'host-local', subnet: POD_NETWORK, routes: [{ dst: SERVICE_NETWORK, gw: NODE_ADDRESS }] };
-  const plugins = [{ type: 'bridge', bridge: BRIDGE, hairpinMode: true, ipam }];
-  await written('cni/pods.conflist', JSON.stringify({ cniVersion: '0.4.0', name: 'pods', plugins }));
+  await writePlugins();
   const configuration = `version = 2
 root = "${STATE}/containerd"
 disabled_plugins = ["io.containerd.internal.v1.opt"]
@@ -32,13 +51,13 @@ disabled_plugins = ["io.containerd.internal.v1.opt"]
   restrict_oom_score_adj = true
   netns_mounts_under_state_dir = true
   [plugins."io.containerd.grpc.v1.cri".cni]
-    bin_dir = "${cniFolder()}"
+    bin_dir = "${STATE}/cni/bin"
     conf_dir = "${STATE}/cni"
 `;
   await startDaemon('containerd', ['containerd', '--config', await written('containerd.toml', configuration)]);
 }
 
-export async function startKubelet(program: string): Promise<void> {
+export async function startKubelet(): Promise<void> {
   const configuration = {
     apiVersion: 'kubelet.config.k8s.io/v1beta1',
     kind: 'KubeletConfiguration',
@@ -53,7 +72,7 @@ export async function startKubelet(program: string): Promise<void> {
     failCgroupV1: false,
     failSwapOn: false,
     maxPods: 250,
-    clusterDNS: [NODE_ADDRESS],
+    clusterDNS: [DNS.clusterIp],
     clusterDomain: 'cluster.local',
     resolvConf: '',
     podLogsDir: `${STATE}/logs/pods`,
@@ -63,7 +82,9 @@ export async function startKubelet(program: string): Promise<void> {
     imageGCHighThresholdPercent: 100,
   };
   await startDaemon('kubelet', [
-    program,
+    program('kubelet'),
+    // Without it, cAdvisor's series have no labels of containers.
+    `--containerd=${CONTAINERD_SOCKET}`,
     `--config=${await written('kubelet.json', JSON.stringify(configuration))}`,
     `--kubeconfig=${KUBECONFIG}`,
     `--hostname-override=${NODE}`,
@@ -72,9 +93,9 @@ export async function startKubelet(program: string): Promise<void> {
   ]);
 }
 
-export async function startProxy(program: string): Promise<void> {
+export async function startProxy(): Promise<void> {
   await startDaemon('kube-proxy', [
-    program,
+    program('kube-proxy'),
     `--kubeconfig=${KUBECONFIG}`,
     `--hostname-override=${NODE}`,
     `--cluster-cidr=${POD_NETWORK}`,
@@ -85,25 +106,53 @@ export async function startProxy(program: string): Promise<void> {
   ]);
 }
 
-/** Without a cache, so a name is known as soon as its pod is. Names outside of the cluster do not exist. */
-export async function startDns(program: string): Promise<void> {
+/** Without a cache, so a name is known as soon as its pod is. Of other names, only those of `OUTSIDE` exist. */
+export async function startDns(): Promise<void> {
+  const hosts = Object.entries(OUTSIDE.hosts).map(([name, address]) => `${address} ${name}`);
   const corefile = `cluster.local in-addr.arpa {
-  bind ${NODE_ADDRESS}
+  bind ${DNS.address}
   errors
   kubernetes cluster.local in-addr.arpa {
     kubeconfig ${KUBECONFIG}
     ttl 0
   }
 }
+${Object.keys(OUTSIDE.hosts).join(' ')} {
+  bind ${DNS.address}
+  hosts ${await written('hosts', hosts.join('\n'))}
+}
 . {
-  bind ${NODE_ADDRESS}
+  bind ${DNS.address}
   template ANY ANY {
     rcode NXDOMAIN
   }
 }
 `;
-  await startDaemon('coredns', [program, '-conf', await written('Corefile', corefile)]);
+  await startDaemon('coredns', [program('coredns'), '-conf', await written('Corefile', corefile)]);
 }
+
+const DNS_PORTS = [
+  { name: 'dns', port: 53, protocol: 'UDP' },
+  { name: 'dns-tcp', port: 53, protocol: 'TCP' },
+];
+
+/** Pods reach DNS through a service, as in other clusters. */
+export const DNS_SERVICE = [
+  {
+    apiVersion: 'v1',
+    kind: 'Service',
+    metadata: { name: 'kube-dns', namespace: 'kube-system', labels: { 'k8s-app': 'kube-dns' } },
+    spec: { clusterIP: DNS.clusterIp, ports: DNS_PORTS },
+  },
+  {
+    apiVersion: 'discovery.k8s.io/v1',
+    kind: 'EndpointSlice',
+    metadata: { name: 'kube-dns', namespace: 'kube-system', labels: { 'kubernetes.io/service-name': 'kube-dns' } },
+    addressType: 'IPv4',
+    endpoints: [{ addresses: [DNS.address] }],
+    ports: DNS_PORTS,
+  },
+];
 
 async function written(name: string, text: string): Promise<string> {
   await writeFile(`${STATE}/${name}`, text);

@@ -2,14 +2,15 @@
 import { mkdtemp, rm, symlink } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { delimiter, join, resolve } from 'node:path';
-import { hasNetem } from './chaos_mesh.ts';
 import { chooseCluster, type Environment, type NamedCluster } from './choice.ts';
-import { isRunning, startCluster, stopCluster } from './cluster.ts';
+import { isRunning, localKubectl, startCluster, stopCluster } from './cluster.ts';
 import { ClusterError, pathsOf, run } from './command.ts';
+import { installDefinitions } from './definitions.ts';
 import { importImages } from './images.ts';
 import { Kubectl } from './kubectl.ts';
 import { CONTEXT, IMAGE, KUBECONFIG } from './layout.ts';
 import { requireRoot } from './machine.ts';
+import { renewVolumes } from './volumes.ts';
 
 export interface Session extends AsyncDisposable {
   readonly variables: Readonly<Record<string, string>>;
@@ -35,7 +36,6 @@ export async function openSession(environment: Environment, options: Options): P
   await kubectl.run(['get', '--raw=/version', '--request-timeout=20s']).catch((error: Error) => {
     throw new ClusterError(`the cluster of "${context}" does not answer: ${error.message}`);
   });
-  const chaosMesh = await chaosMeshOf(kubectl);
 
   // A folder of its own: that of kubectl may hold another Node.
   const bin = await mkdtemp(join(tmpdir(), 'gameday-kubectl-'));
@@ -51,11 +51,9 @@ export async function openSession(environment: Environment, options: Options): P
       .join(delimiter),
     GAMEDAY_TEST_CONTEXT: context,
     GAMEDAY_IMAGE: image,
-    GAMEDAY_TEST_CHAOS_MESH: chaosMesh,
-    GAMEDAY_TEST_NETEM: chosen !== 'local' ? 'unknown' : (await hasNetem()) ? 'yes' : 'no',
   };
   const kept = opened.move();
-  const summary = `context ${context}, Chaos Mesh: ${chaosMesh}`;
+  const summary = `context ${context}`;
   return { variables, summary, [Symbol.asyncDispose]: () => kept.disposeAsync() };
 }
 
@@ -66,18 +64,7 @@ async function openLocal(opened: AsyncDisposableStack, { signal, onStep }: Optio
   await startCluster(signal);
   onStep('building the image');
   await importImages(signal);
+  await renewVolumes(localKubectl);
+  await installDefinitions(localKubectl);
   return { kubeconfig: KUBECONFIG, context: CONTEXT, image: IMAGE };
-}
-
-/** It runs when its controller can find a daemon. */
-async function chaosMeshOf(kubectl: Kubectl): Promise<'running' | 'crds' | 'none'> {
-  if (!(await kubectl.look(['get', '--raw=/apis/chaos-mesh.org/v1alpha1']))) return 'none';
-  const daemons = await kubectl.look([
-    'get',
-    'endpointslices',
-    '--all-namespaces',
-    '--selector=kubernetes.io/service-name=chaos-daemon',
-    '--output=jsonpath={.items[*].endpoints[*].addresses[*]}',
-  ]);
-  return daemons.trim() ? 'running' : 'crds';
 }

@@ -5,13 +5,11 @@ import type { Kubectl } from './kubectl.ts';
 import { NODE, STATE } from './layout.ts';
 
 const CLASS = 'local';
-/** A session of the tests makes about 100 claims. */
-const POOL_SIZE = 300;
 
 const folderOf = (name: string) => `${STATE}/volumes/${name}`;
 
-/** Removes the volumes whose claims have gone, and fills the pool up. */
-export async function renewVolumes(kubectl: Kubectl): Promise<void> {
+/** Removes the volumes whose claims have gone, and fills the pool up. A session of all tests makes about 100 claims. */
+export async function renewVolumes(kubectl: Kubectl, poolSize = 300): Promise<void> {
   const columns = '--output=custom-columns=:.metadata.name,:.status.phase';
   const listed = await kubectl.run(['get', 'persistentvolumes', `--selector=pool=${CLASS}`, '--no-headers', columns]);
   const rows = listed.split('\n').map((line) => line.split(/\s+/));
@@ -21,7 +19,7 @@ export async function renewVolumes(kubectl: Kubectl): Promise<void> {
   if (released.length > 0) await kubectl.run(['delete', 'persistentvolumes', '--wait=false', ...released]);
   for (const name of released) await rm(folderOf(name), { recursive: true, force: true });
 
-  const length = POOL_SIZE - named('Available', 'Pending').length;
+  const length = poolSize - named('Available', 'Pending').length;
   const fresh = Array.from({ length }, () => `${CLASS}-${randomUUID()}`);
   for (const name of fresh) await mkdir(folderOf(name), { recursive: true });
   await kubectl.apply([STORAGE_CLASS, ...fresh.map(volume)]);
