@@ -9,6 +9,7 @@ import type { GateContext } from '../context.ts';
 import type { Side } from '../record.ts';
 import { failureOfStart } from '../versions/failure.ts';
 import { Contender, type Running } from './contender.ts';
+import type { Loader } from './loader.ts';
 
 export class Clusters {
   /** Empty between `stop` and `start`. The base comes first. */
@@ -17,10 +18,15 @@ export class Clusters {
   readonly #contenders: readonly Contender[];
   readonly #context: GateContext;
 
-  constructor(plans: ReadonlyMap<Side, PlannedRun>, context: GateContext, warn: (text: string) => void) {
+  constructor(
+    plans: ReadonlyMap<Side, PlannedRun>,
+    context: GateContext,
+    loader: Loader,
+    warn: (text: string) => void,
+  ) {
     this.#plans = plans;
     this.#context = context;
-    this.#contenders = [...plans].map(([side, plan]) => new Contender(side, plan, context, warn));
+    this.#contenders = [...plans].map(([side, plan]) => new Contender(side, plan, context, loader, warn));
   }
 
   async startFirst(comparesValues: boolean): Promise<void> {
@@ -43,7 +49,7 @@ export class Clusters {
   each<T>(work: (one: Running, index: number) => Promise<T>, clusters = this.running): Promise<T[]> {
     const attempt = async (one: Running, index: number) => {
       const [outcome] = await Promise.allSettled([work(one, index)]);
-      const { crash } = this.#contender(one.side);
+      const crash = await one.station.crash().catch(messageOf);
       if (crash !== undefined) throw this.failure(one.side, crash);
       if (outcome.status === 'rejected') throw this.failure(one.side, messageOf(outcome.reason));
       return outcome.value;

@@ -9,17 +9,15 @@ import { type Journal, newRecord } from '../../context/journal.ts';
 import type { RunContext } from '../../context/run_context.ts';
 import { SharedBuilds } from '../../context/shared_builds.ts';
 import { tidyAway } from '../../files/housekeeping.ts';
-import { type Fence, openFence } from '../../load/fence/fence.ts';
-import { openConnections, routeWorkload } from '../../load/workload_start.ts';
 import { readyTimeoutMs } from '../../members/readiness.ts';
-import type { Cluster, ClusterOptions } from '../../members/types.ts';
 import type { Blocked } from '../../model/blocked.ts';
-import { mayExit } from '../../model/exits.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { ProcessRegistry } from '../../programs/process/registry.ts';
-import { obtainRunTools, openRun, type PlannedRun, runExperiment } from '../../run/index.ts';
+import { obtainRunTools, openRun, type PlannedRun } from '../../run/index.ts';
 import type { GateContext } from '../context.ts';
 import type { Side } from '../record.ts';
+import type { Loader, Site } from './loader.ts';
+import { runStation, type Station } from './station.ts';
 
 /**
  * A version that has served before gets this many times the manifest's time to be ready. Both sides restart at once and share the
@@ -29,14 +27,10 @@ const RESTART_PATIENCE = 3;
 
 export interface Running {
   readonly side: Side;
-  readonly cluster: Cluster;
+  readonly station: Station;
   readonly run: RunContext;
-  /** Where the load goes. */
-  readonly targets: readonly string[];
-  readonly fence: Fence | undefined;
-  /** A folder that is removed with the cluster. */
-  readonly scratch: string;
-  readonly logs: string;
+  /** Present if this process has started the cluster. */
+  readonly site?: Site;
   /** The number of loads that the cluster has had. */
   loads: number;
 }
@@ -44,12 +38,11 @@ export interface Running {
 export class Contender {
   readonly side: Side;
   readonly logs: string;
-  /** Says which member has ended by itself. */
-  crash: string | undefined;
   /** Whether one of its clusters has become ready. */
   hasServed = false;
   readonly #plan: PlannedRun;
   readonly #context: GateContext;
+  readonly #loader: Loader;
   readonly #warn: (text: string) => void;
   readonly #builds = new SharedBuilds();
   /** The folders by which `down --all` finds what a killed gate has left. */
@@ -58,11 +51,12 @@ export class Contender {
   readonly #journals: Journal[] = [];
   #stop: (() => Promise<void>) | undefined;
 
-  constructor(side: Side, plan: PlannedRun, context: GateContext, warn: (text: string) => void) {
+  constructor(side: Side, plan: PlannedRun, context: GateContext, loader: Loader, warn: (text: string) => void) {
     this.side = side;
     this.logs = join(context.directory.path, RUN_FILES.logs, `${plan.loaded.scenario.system}-${side}`);
     this.#plan = plan;
     this.#context = context;
+    this.#loader = loader;
     this.#warn = warn;
   }
 
@@ -134,35 +128,22 @@ export class Contender {
     const registry = new ProcessRegistry({ file, runId: gate.id, runDirectory: gate.path, parent });
     const run = { ...opened, registry, tools: await obtainRunTools(opened, this.#plan) };
     const { programs = [] } = run.journal.record;
-    await runExperiment(run, source.driver!, {
-      async steps(experiment) {
-        const { cluster } = experiment;
-        const targets = cluster.nodes.map(({ bridgeUrl, url }) => bridgeUrl ?? url);
-        await experiment.assertReadyForLoad();
-        using fence = await openFence(run, cluster, targets);
-        await routeWorkload({ ...run, targets });
-        await openConnections({ ...run, targets });
-        await use({ side, cluster, run, targets, fence, scratch, logs, loads: 0 });
-      },
+    await runStation(run, source.driver!, {
+      side,
+      scratch,
+      logs,
+      loader: this.#loader,
+      use: (station, site) => use({ side, station, run, site, loads: 0 }),
       failed,
-      discards: true,
       cleanUp: () => ({ afterStop: [() => tidyAway(scratch)] }),
       clusterOptions: {
         dataDirectory: join(scratch, RUN_FILES.nodes),
-        logDirectory: logs,
         readyTimeoutMs: readyTimeoutMs(loaded.manifest) * (this.hasServed ? RESTART_PATIENCE : 1),
         isSecond: side === 'head',
         versions: rival && [loaded.scenario.parameters!, rival].map((parameters) => ({ parameters, programs })),
-        onUnexpectedExit: this.#noteExit,
       },
     });
   }
-
-  readonly #noteExit: ClusterOptions['onUnexpectedExit'] = (member, { code, signal }, details) => {
-    const { scenario, manifest } = this.#plan.loaded;
-    if (mayExit(member, scenario, manifest)) return;
-    this.crash ??= `${details?.name ?? member.name} crashed with ${signal ?? `exit code ${code}`}`;
-  };
 
   #show(event: RunEvent): void {
     if (event.type === 'warning') this.#warn(event.message);

@@ -5,10 +5,13 @@ import { join } from 'node:path';
 import { mask } from '../../../basics/secrets/mask.ts';
 import { plannedOperations } from '../../../loadtests/profiles.ts';
 import { importSpecifier } from '../../../tools/k6/interface.ts';
+import type { RunContext } from '../../context/run_context.ts';
 import { toolPaths } from '../../inputs/manifest/systems.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { scriptFile } from '../../inputs/scenario/script_file.ts';
 import { type Addressing, addressing } from '../../load/addressing.ts';
+import type { Fence } from '../../load/fence/fence.ts';
+import type { Cluster } from '../../members/types.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { hostPortOf, routeOf } from '../../model/routes.ts';
 import { addressImports, addressOptions, type ScriptChanges } from '../../programs/k6/entry.ts';
@@ -17,7 +20,7 @@ import { readJsonLog } from '../../programs/k6/log.ts';
 import { runK6 } from '../../programs/k6/run.ts';
 import { usageOfProcesses } from '../../programs/process/usage.ts';
 import type { GateContext } from '../context.ts';
-import type { Running } from './contender.ts';
+import type { Side } from '../record.ts';
 import type { LoadResult } from './load_result.ts';
 import { Samples, type ServiceFinder } from './samples.ts';
 import { type Shape, toExecutor } from './shapes.ts';
@@ -33,16 +36,30 @@ export interface LoadRequest {
   readonly isTeardown?: boolean;
 }
 
+/** A cluster that is ready for loads. */
+export interface Site {
+  readonly side: Side;
+  readonly cluster: Cluster;
+  readonly run: RunContext;
+  /** Where the load goes. */
+  readonly targets: readonly string[];
+  readonly fence: Fence | undefined;
+  /** A folder that is removed with the cluster. */
+  readonly scratch: string;
+  readonly logs: string;
+}
+
+type Context = Pick<GateContext, 'root' | 'directory' | 'scratch' | 'tools' | 'registry' | 'signal'>;
 type Files = Readonly<Record<'summary' | 'samples' | 'console' | 'log', string>>;
 
 export class Loader {
   readonly #loaded: LoadedScenario;
-  readonly #context: GateContext;
-  readonly #prepared = new Map<string, Readonly<Record<string, string>> | undefined>();
+  readonly #context: Context;
+  readonly #prepared = new Map<string, Promise<Readonly<Record<string, string>> | undefined>>();
   /** The value that setup() returned, by cluster. It runs once for each cluster, as it would in a run. */
-  readonly #setups = new WeakMap<Running, { readonly hasTeardown: boolean }>();
+  readonly #setups = new WeakMap<Site, { readonly hasTeardown: boolean }>();
 
-  constructor(loaded: LoadedScenario, context: GateContext) {
+  constructor(loaded: LoadedScenario, context: Context) {
     this.#loaded = loaded;
     this.#context = context;
   }
@@ -51,42 +68,41 @@ export class Loader {
    * Makes the files that the script needs. Every cluster is new, so all can get the same files, and they are made only once.
    * @param segment the number of the load on its cluster
    */
-  async prepare(shape: Shape, segment: number): Promise<Readonly<Record<string, string>> | undefined> {
+  prepare(shape: Shape, segment: number): Promise<Readonly<Record<string, string>> | undefined> {
     const { manifest, scenario } = this.#loaded;
     const { scratch, tools, signal } = this.#context;
     const operations = plannedOperations(this.#input(shape, segment)) + 1;
     const directory = join(scratch, 'load', `${manifest.name}-${segment}-${operations}`);
-    if (!this.#prepared.has(directory)) {
+    return this.#prepared.getOrInsertComputed(directory, async () => {
       mkdirSync(directory, { recursive: true });
       const request = { script: scenario.load.script, operations, seed: segment, directory, signal };
-      this.#prepared.set(directory, await manifest.prepareLoad?.({ ...request, tools: toolPaths(manifest, tools) }));
-    }
-    return this.#prepared.get(directory);
+      return manifest.prepareLoad?.({ ...request, tools: toolPaths(manifest, tools) });
+    });
   }
 
-  hasTeardown(running: Running): boolean {
-    return this.#setups.get(running)?.hasTeardown === true;
+  hasTeardown(site: Site): boolean {
+    return this.#setups.get(site)?.hasTeardown === true;
   }
 
   /** Lists the addresses of the script or the shell that the load will not use. */
-  warnings(running: Running): readonly string[] {
-    return this.#addressing(running).warnings;
+  warnings(site: Site): readonly string[] {
+    return this.#addressing(site).warnings;
   }
 
-  async run(running: Running, shape: Shape, request: LoadRequest): Promise<LoadResult> {
-    const files = this.#outputFiles(running);
+  async run(site: Site, shape: Shape, segment: number, request: LoadRequest): Promise<LoadResult> {
+    const files = this.#outputFiles(site);
     for (const file of Object.values(files)) rmSync(file, { force: true });
-    const outcome = await this.#runK6(running, shape, request, files);
+    const outcome = await this.#runK6(site, shape, segment, request, files);
     if (outcome.failure === 'marked') throw new Error('the load script marked the test as failed');
-    if (!this.#setups.has(running)) {
+    if (!this.#setups.has(site)) {
       const setup = readJsonLog(files.console).find(({ msg }) => msg.startsWith(SETUP));
-      if (setup !== undefined) this.#setups.set(running, JSON.parse(setup.msg.slice(SETUP.length)));
+      if (setup !== undefined) this.#setups.set(site, JSON.parse(setup.msg.slice(SETUP.length)));
     }
     const summary = new Summary(outcome.summary);
     const isClosed = shape.size.closed !== undefined;
     return {
       summary,
-      samples: request.isSampled ? await Samples.read(files.samples, serviceFinder(running)) : undefined,
+      samples: request.isSampled ? await Samples.read(files.samples, serviceFinder(site)) : undefined,
       startCpuSeconds: outcome.startCpuSeconds,
       errors: readJsonLog(files.log).flatMap(({ level, scenario, msg }) =>
         level === 'error' && scenario !== undefined
@@ -97,7 +113,7 @@ export class Loader {
     };
   }
 
-  #addressing({ cluster, targets, fence, run }: Running): Addressing {
+  #addressing({ cluster, targets, fence, run }: Site): Addressing {
     const { manifest, scenario } = run.options.loaded;
     return addressing(this.#script, manifest, scenario.load, {
       targets: targets.slice(0, 1),
@@ -106,17 +122,16 @@ export class Loader {
     });
   }
 
-  async #runK6(running: Running, shape: Shape, request: LoadRequest, files: Files) {
+  async #runK6(site: Site, shape: Shape, segment: number, request: LoadRequest, files: Files) {
     const { registry, tools, signal } = this.#context;
-    const segment = running.loads++;
-    const addressed = this.#addressing(running);
+    const addressed = this.#addressing(site);
     const environment = {
       ...this.#loaded.manifest.environment,
       ...addressed.environment,
       ...(await this.prepare(shape, segment)),
-      GAMEDAY_LOAD: JSON.stringify(this.#input(shape, segment, running)),
+      GAMEDAY_LOAD: JSON.stringify(this.#input(shape, segment, site)),
     };
-    const name = `k6 of the ${running.side}`;
+    const name = `k6 of the ${site.side}`;
     let startCpuSeconds = 0;
     const outcome = await runK6({
       name,
@@ -126,7 +141,7 @@ export class Loader {
       },
       binary: tools.get('k6')!.path,
       script: this.#script,
-      entry: this.#wrapper(running, shape, request, addressed.changes),
+      entry: this.#wrapper(site, shape, request, addressed.changes),
       workingDirectory: this.#loaded.home,
       environment,
       summaryFile: files.summary,
@@ -145,7 +160,7 @@ export class Loader {
     return scriptFile(this.#loaded.home, this.#loaded.scenario.load);
   }
 
-  #outputFiles({ scratch, logs }: Running): Files {
+  #outputFiles({ scratch, logs }: Site): Files {
     return {
       summary: join(scratch, RUN_FILES.k6Summary),
       samples: join(scratch, 'samples.ndjson'),
@@ -155,7 +170,7 @@ export class Loader {
   }
 
   /** Returns the source of the module that k6 runs in place of the script. */
-  #wrapper(running: Running, shape: Shape, request: LoadRequest, changes: ScriptChanges): string {
+  #wrapper(site: Site, shape: Shape, request: LoadRequest, changes: ScriptChanges): string {
     const deadlineSeconds = this.#loaded.scenario.load.deadlineMs / 1000;
     const executors = Object.entries(shape.sizes).map(([name, size]) => [
       name,
@@ -165,7 +180,7 @@ export class Loader {
       executor: toExecutor(shape.size, shape, deadlineSeconds),
       executors: Object.fromEntries(executors),
       ...request,
-      prepared: this.#setups.get(running),
+      prepared: this.#setups.get(site),
       isRouted: changes.isRouted === true,
     };
     return [
@@ -179,8 +194,8 @@ export class Loader {
     ].join('\n');
   }
 
-  #input({ size }: Shape, segment: number, running?: Running): LoadInput {
-    const { scenario: given } = running?.run.journal.record ?? this.#loaded;
+  #input({ size }: Shape, segment: number, site?: Site): LoadInput {
+    const { scenario: given } = site?.run.journal.record ?? this.#loaded;
     const scenario = {
       ...given,
       objectives: {},
@@ -191,7 +206,7 @@ export class Loader {
       runId: this.#context.directory.id,
       segment,
       seed: segment,
-      targets: running?.targets ?? [],
+      targets: site?.targets ?? [],
       scenario,
       prometheusUrl: '',
     });
@@ -199,7 +214,7 @@ export class Loader {
 }
 
 /** Without a front, the ports tell. They are reserved for each cluster, so no other address uses them. */
-function serviceFinder({ cluster, run }: Running): ServiceFinder {
+function serviceFinder({ cluster, run }: Site): ServiceFinder {
   const groups = new Map(
     cluster.all.flatMap(({ place, group }) => Object.values(place.ports).map((port) => [port, group])),
   );

@@ -7,7 +7,6 @@ import { codeOf } from '../../programs/k6/imports.ts';
 import type { PlannedRun } from '../../run/index.ts';
 import type { GateContext } from '../context.ts';
 import { type Bills, compareCosts } from '../costs/changes.ts';
-import { watchCounters, watchUsage } from '../costs/meter.ts';
 import type { GateLoad, Side, SystemResult, Trial } from '../record.ts';
 import { withExcuse } from '../regression/findings.ts';
 import type { Checkouts } from '../versions/difference.ts';
@@ -17,13 +16,14 @@ import { commonLoad, FIRST_LOAD, SECONDS, TURN, wouldSaturate } from './calibrat
 import { Clusters } from './clusters.ts';
 import type { Running } from './contender.ts';
 import { Evidence, fewerAnswers, whyUnusable } from './evidence.ts';
-import { type Generator, watchGenerators } from './generator.ts';
+import { type Generator, limitingGenerator } from './generator.ts';
 import { geometricMean, type LoadResult, onlyPauses, overallThroughput } from './load_result.ts';
 import { Loader } from './loader.ts';
 import { controlFigures } from './machine.ts';
 import { type Measured, readFigures, sharedCpuSeconds } from './readings.ts';
 import { RouteNames, routeFigures, secondsForRoutes, slowdownOfShared } from './routes.ts';
 import { closed, FIRST_LOAD_SECONDS_MAX, fixed, type Shape } from './shapes.ts';
+import type { Meter, Reading } from './station.ts';
 
 const SLOWING_ATTEMPTS_MIN = 50;
 const DROPPED_SHARE_MAX = 0.05;
@@ -45,7 +45,6 @@ export class TrialRunner {
   readonly answers = new Answers();
   readonly #context: GateContext;
   readonly #clusters: Clusters;
-  readonly #loader: Loader;
   readonly #evidence: Evidence;
   readonly #names: RouteNames;
   readonly #hasBridge: boolean;
@@ -59,9 +58,8 @@ export class TrialRunner {
 
   constructor(loaded: LoadedScenario, plans: ReadonlyMap<Side, PlannedRun>, context: GateContext) {
     this.#context = context;
-    this.#loader = new Loader(loaded, context);
     this.#evidence = new Evidence((text) => context.say('warning', text));
-    this.#clusters = new Clusters(plans, context, (text) => this.#evidence.note(text));
+    this.#clusters = new Clusters(plans, context, new Loader(loaded, context), (text) => this.#evidence.note(text));
     this.#names = new RouteNames(codeOf(scriptFile(loaded.home, loaded.scenario.load)).texts.join('\n'));
     this.#hasBridge = loaded.manifest.connect !== undefined;
   }
@@ -94,7 +92,7 @@ export class TrialRunner {
     const { differences, doubt, note } = await inspectSides(running, checkouts, this.#context);
     this.#differences = differences;
     if (doubt !== undefined) this.#evidence.doubt(doubt);
-    for (const text of [note ?? [], this.#loader.warnings(running.at(-1)!)].flat()) this.#evidence.note(text);
+    for (const text of [note ?? [], await running.at(-1)!.station.warnings()].flat()) this.#evidence.note(text);
   }
 
   /** Finds a load that fits the sides on this machine. That also warms them up for the first pair. */
@@ -137,10 +135,10 @@ export class TrialRunner {
     const busy = onlyPauses(load) ? undefined : await this.#atFullSpeed(load, order);
     const overloads = busy?.map(({ result }) => wouldSaturate(load, result));
     const paced = await this.#atFixedRate(load, order);
-    const observed = this.#clusters.running.map(({ cluster }, index) => ({
+    const observed = await this.#clusters.each(async ({ station }, index) => ({
       busy: busy?.[index],
       paced: paced[index]!,
-      startsMs: cluster.all.flatMap(({ startMs }) => startMs ?? []),
+      startsMs: await station.startsMs(),
     }));
     const figures = readFigures(observed, load, this.answers.refusedByBase.length === 0);
     const trials = paced.map(({ result, routes }, index): Trial => {
@@ -160,12 +158,7 @@ export class TrialRunner {
 
   /** Calls the script's teardown(), and removes the clusters. */
   async stop(): Promise<void> {
-    await this.#clusters.each(async (one) => {
-      if (!this.#loader.hasTeardown(one)) return;
-      const { samples } = await this.#loader.run(one, closed(FIRST_LOAD), { isSampled: true, isTeardown: true });
-      const [failed] = samples!.failedOutside;
-      if (failed !== undefined) throw new Error(`the check "${failed}" of teardown() failed`);
-    });
+    await this.#clusters.each(({ station, loads }) => station.tearDown(loads));
     await this.#clusters.stop();
   }
 
@@ -196,25 +189,24 @@ export class TrialRunner {
 
   async #atFullSpeed(load: GateLoad, order: readonly Side[]): Promise<Measured[]> {
     await this.#prepare(closed(load));
-    const findLimit = await watchGenerators(this.#clusters.running);
+    await this.#watch('strain');
     const all = await this.#load(closed(load), { isSampled: isSampled(load), turns: { lengthMs: load.turnMs, order } });
     this.#slowdowns.push(slowdownOfShared(all[0]!.routes, all.at(-1)!.routes));
     const cpuSeconds = sharedCpuSeconds(all);
+    const strains = await this.#read('strain');
     const outcomes = all.map(({ result }, index) => ({
+      ...strains[index]!,
       result,
       throughput: overallThroughput(result, load),
       cpuSeconds: cpuSeconds[index]!,
     }));
-    this.#limits.push(await findLimit(outcomes));
+    this.#limits.push(limitingGenerator(outcomes));
     return all;
   }
 
   async #atFixedRate(load: GateLoad, order: readonly Side[]): Promise<Measured[]> {
     await this.#prepare(fixed(load));
-    const note = (text: string) => this.#evidence.note(text);
-    const readers = await this.#clusters.each(({ cluster, run }) =>
-      watchCounters(cluster, run.options.loaded.manifest, this.#context.signal, note),
-    );
+    await this.#watch('counters');
     // The load of a stored gate from before 0.6 stays as it was, since writing samples costs time.
     const step = {
       isSampled: isSampled(load) || load.routeSeconds !== undefined,
@@ -227,7 +219,7 @@ export class TrialRunner {
       const counted = [...routes].filter(([, { isOperation }]) => isOperation !== hasRequests);
       const bill = {
         usage,
-        counters: await readers[index]!(),
+        counters: await one.station.read('counters'),
         requests: new Map(counted.map(([name, { all }]) => [name, all])),
       };
       if (one.side === 'head')
@@ -239,7 +231,15 @@ export class TrialRunner {
   }
 
   #prepare(shape: Shape): Promise<unknown> {
-    return this.#loader.prepare(shape, this.#clusters.running[0]!.loads);
+    return this.#clusters.each(({ station, loads }) => station.prepare(shape, loads));
+  }
+
+  #watch(meter: Meter): Promise<unknown> {
+    return this.#clusters.each(({ station }) => station.watch(meter));
+  }
+
+  #read<M extends Meter>(meter: M): Promise<Reading<M>[]> {
+    return this.#clusters.each(({ station }) => station.read(meter));
   }
 
   /** Gives all sides the same load, and checks their answers. */
@@ -248,7 +248,7 @@ export class TrialRunner {
     // A cluster that has just started may give some errors.
     const isWarmUp = running[0]!.loads === 0;
     await this.#prepare(shape);
-    const meters = step.turns && (await this.#clusters.each(({ cluster }) => watchUsage(cluster)));
+    if (step.turns) await this.#watch('usage');
     const results: LoadResult[] = [];
     const sampling = { ...step, isSampled: step.isSampled || this.answers.needsRoutes };
     const loadOne = async (one: Running) => {
@@ -257,9 +257,8 @@ export class TrialRunner {
     const inOrder = step.turns?.order[0] === 'head' ? running.toReversed() : running;
     for (const some of step.isOneByOne ? inOrder.map((one) => [one]) : [inOrder])
       await this.#clusters.each(loadOne, some);
-    const usages = await this.#clusters.each(async (_, index) => meters?.[index]?.());
-    if (meters && usages.includes(undefined))
-      this.#evidence.note('CPU time and memory could not be read in every pair');
+    const usages = step.turns ? await this.#read('usage') : [];
+    if (usages.includes(undefined)) this.#evidence.note('CPU time and memory could not be read in every pair');
     const routes = this.#names.of(results);
     for (const [index, { side }] of running.entries()) {
       this.#evidence.add(side, isWarmUp, results[index]!);
@@ -274,9 +273,8 @@ export class TrialRunner {
 
   async #loadOne(one: Running, shape: Shape, { isSampled, turns }: Step): Promise<LoadResult> {
     const own = turns && { lengthMs: turns.lengthMs, place: turns.order.indexOf(one.side) };
-    const result = await this.#loader.run(one, shape, { isSampled, turns: own });
-    one.cluster.bridge?.assertWorking();
-    const useless = one.run.journal.record.inconclusive[0] ?? whyUnusable(result);
+    const result = await one.station.load(shape, one.loads++, { isSampled, turns: own });
+    const useless = whyUnusable(result);
     if (useless !== undefined) throw new Error(useless);
     return result;
   }

@@ -8,6 +8,7 @@ import { codeOf } from '../../programs/k6/imports.ts';
 import { installationOf } from '../../programs/process/installation.ts';
 import type { GateContext } from '../context.ts';
 import type { Running } from '../measure/contender.ts';
+import type { Site } from '../measure/loader.ts';
 import { type Checkouts, whySameProgram } from './difference.ts';
 import { identifyProgram, type Program } from './program.ts';
 import { compareServices, type Inspection } from './services.ts';
@@ -20,14 +21,14 @@ export async function inspectSides(
   context: GateContext,
 ): Promise<Inspection> {
   const [base, head] = [all.at(-2), all.at(-1)!];
-  const services = { base: await base?.cluster.ingredients?.(), head: await head.cluster.ingredients?.() };
+  const services = { base: await base?.station.ingredients(), head: await head.station.ingredients() };
   const { routes, programs = [] } = head.run.journal.record;
   const found = services.head && compareServices(services.base, services.head, routes?.tested ?? [], checkouts);
   const differences = [...(found?.differences ?? []), ...(base ? changedPrograms(base, head) : [])];
   if (checkouts === undefined) return differences.length > 0 ? { differences } : compareValues(base!, head, context);
   if (found !== undefined) return found;
   const installed = programs.filter(({ source }) => source !== 'path').flatMap(({ folder }) => installationOf(folder));
-  const sides = { base: base && programOf(base), head: programOf(head) };
+  const sides = { base: base && programOf(base.site!), head: programOf(head.site!) };
   return {
     differences,
     doubt: whySameProgram(
@@ -38,7 +39,7 @@ export async function inspectSides(
   };
 }
 
-function programOf({ cluster: { nodes, plan }, run, scratch }: Running): Program | undefined {
+function programOf({ cluster: { nodes, plan }, run, scratch }: Site): Program | undefined {
   if (plan === undefined) return undefined;
   const { manifest, home } = run.options.loaded;
   const { url, pid, group } = nodes[0]!;
@@ -59,8 +60,9 @@ function changedPrograms(base: Running, head: Running): string[] {
 function compareValues(base: Running, head: Running, { systems }: GateContext): Inspection {
   const { manifest, scenario } = head.run.options.loaded;
   const { parameters = {} } = base.run.options.loaded.scenario;
-  const affected = head.cluster.all.filter(({ upgrades }) => upgrades?.isAffectedBy(parameters));
-  if (head.cluster.plan !== undefined && affected.length > 0)
+  const { cluster } = head.site!;
+  const affected = cluster.all.filter(({ upgrades }) => upgrades?.isAffectedBy(parameters));
+  if (cluster.plan !== undefined && affected.length > 0)
     return { differences: [`${listText(affected.map(({ label }) => label))}: a different command or different files`] };
   const names = Object.keys(changedParameters({ name: manifest.name, parameters }, scenario.parameters));
   const text = `both values of ${listText(names)} start the same programs in the same way`;
