@@ -6,6 +6,8 @@ export interface KubernetesChart {
   readonly values?: readonly string[];
   /** Values as for `helm --set`, such as `{ 'metrics.enabled': true }`. They override the files. */
   readonly set?: Readonly<Record<string, string | number | boolean>>;
+  /** Images by workload. They also replace its old image wherever else the chart uses that. */
+  readonly images?: Readonly<Record<string, string>>;
   /** The name of the Helm release. @defaultValue the chart's name */
   readonly release?: string;
   /** The namespace in your own cluster. Series get it as their label. @defaultValue that of the objects, or the release */

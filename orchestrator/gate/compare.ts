@@ -109,7 +109,7 @@ async function measureSides(
 }
 
 async function planSides(
-  { loaded, built, checkouts, values }: Comparison,
+  { loaded, built, checkouts, values, stored }: Comparison,
   context: GateContext,
 ): Promise<Map<Side, PlannedRun>> {
   const plans = new Map<Side, PlannedRun>();
@@ -129,6 +129,8 @@ async function planSides(
       const plan = await context.plan(own);
       const lack = whyNot(plan.backend, 'gate');
       if (lack !== undefined) throw new Error(lack);
+      if (stored !== undefined && plan.source.visit !== undefined)
+        throw new Error('a stored result of this machine is no base for a cluster: pass a commit or a value as --base');
       plans.set(side, plan);
     } catch (error) {
       throw new GamedayError('GATE_FAILED', `the ${side} cannot be started: ${errorText(errorRecord(error))}`);

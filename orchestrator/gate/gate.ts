@@ -70,11 +70,12 @@ export async function runGate(options: GateOptions, host: GateHost): Promise<Gat
       : await measure(plan, scenarios, await openContext(scenarios, directory, options, host));
 
   const { base, head, expected, skipped } = plan;
+  const isLocal = scenarios.every((each) => host.scenarioOptions.placeOf!(each).abilities.local === true);
   const record: GateRecord = {
     version: 1,
     id,
     startedAt: startedAt.getTime(),
-    machine: machineText(),
+    machine: isLocal ? machineText() : 'a Kubernetes cluster',
     expected,
     sides: { base: recorded(base), head: recorded(head) },
     systems: mask([...skipped, ...measured]),

@@ -49,7 +49,7 @@ interface Choice {
 
 /** Reads `NAME=VALUE`. */
 function assignmentIn(word: string): ParameterValues | undefined {
-  const [, name, value] = /^([\w.-]+)=(\P{Cc}*)$/u.exec(word) ?? [];
+  const [, name, value] = /^([^=\s]+)=(\P{Cc}*)$/u.exec(word) ?? [];
   return name === undefined ? undefined : { [name]: value! };
 }
 
@@ -81,8 +81,9 @@ export async function planValues(
   const mistake = names.map((name) => unknownParameter(name, manifest)).find(Boolean);
   if (mistake !== undefined) throw usage(mistake);
   const sideOf = (given: ParameterValues = {}) => {
-    const values = Object.fromEntries(names.map((name) => [name, given[name] ?? scenario.parameters![name]!]));
-    return { name: describeValues(values), values };
+    const known = Object.entries({ ...scenario.parameters, ...given });
+    const values = Object.fromEntries(known.filter(([name]) => names.includes(name)));
+    return { name: describeValues(values) || 'the chart as it is', values };
   };
   const sides = { base: sideOf(base), head: sideOf(head) };
   if (sides.base.name === sides.head.name)

@@ -13,7 +13,7 @@ import { whyNot } from '../model/capabilities.ts';
 import { givenNodes } from '../model/containers.ts';
 import { GamedayError } from '../model/error.ts';
 import { isAlwaysIsolated } from '../model/isolation.ts';
-import { changedParameters, parameterValues } from '../model/parameters.ts';
+import { changedParameters, parameterValues, withValues } from '../model/parameters.ts';
 import type { GateHost } from './context.ts';
 import type { GateOptions } from './options.ts';
 
@@ -80,15 +80,12 @@ export async function scenarioOfSide(
   systems: Systems,
   values: ParameterValues = {},
 ): Promise<LoadedScenario> {
-  const written = await systems.manifest(loaded.scenario.system);
+  // Each side keeps its own defaults, since a changed default may be what is compared.
+  const given = { ...changedParameters(loaded.manifest, loaded.scenario.parameters), ...values };
+  const written = await withValues(await systems.manifest(loaded.scenario.system), given);
   const manifest = loaded.scenario.load.workload === undefined ? written : forWorkloads(written);
   const network = isAlwaysIsolated(manifest) ? manifest.network : undefined;
-  // Each side keeps its own defaults, since a changed default may be what is compared.
-  const parameters = parameterValues(
-    manifest,
-    {},
-    { ...changedParameters(loaded.manifest, loaded.scenario.parameters), ...values },
-  );
+  const parameters = parameterValues(manifest, {}, given);
   // The Compose file of each version says how many replicas it has.
   const nodes = givenNodes(manifest) ?? loaded.scenario.nodes;
   const load = { ...loaded.scenario.load, history: false };

@@ -23,6 +23,9 @@ export interface Ingredients {
   readonly imageContent: string;
   readonly builtFrom: readonly string[];
   readonly mounted: readonly string[];
+  /** On Kubernetes: the files and folders of its chart, and the sorted names of the machines that have its pods. */
+  readonly renderedFrom?: readonly string[];
+  readonly machines?: readonly string[];
   /** They may hold secrets. */
   readonly settings: Readonly<Record<string, unknown>>;
 }

@@ -3,7 +3,20 @@ import type { ParameterValues, SystemManifest } from '../../api/system.ts';
 import { suggestion } from '../../basics/suggestion.ts';
 import { GamedayError } from './error.ts';
 
-type Declaring = Pick<SystemManifest, 'name' | 'parameters'>;
+/** A manifest as a backend completes it. On Kubernetes, each parameter that it does not declare is a value of its chart. */
+export type WithValues = SystemManifest & {
+  withValues?(values: ParameterValues): Promise<WithValues>;
+  /** The names of those of its values that change nothing. */
+  readonly idleValues?: readonly string[];
+};
+
+type Declaring = Pick<WithValues, 'name' | 'parameters' | 'withValues'>;
+
+/** Returns the manifest as it is with these parameters. */
+export async function withValues(manifest: WithValues, parameters: ParameterValues): Promise<WithValues> {
+  const values = Object.entries(parameters).filter(([name]) => manifest.parameters?.[name] === undefined);
+  return (values.length > 0 && (await manifest.withValues?.(Object.fromEntries(values)))) || manifest;
+}
 
 /**
  * Returns the value of each of the manifest's parameters, or undefined if it has none. Unknown names in `ofScenario`
@@ -19,15 +32,16 @@ export function parameterValues(
     const mistake = unknownParameter(name, manifest);
     if (mistake !== undefined) throw new GamedayError('USAGE', `--set: ${mistake}`);
   }
-  const names = Object.keys(manifest.parameters ?? {});
   const all = { ...manifest.parameters, ...ofScenario, ...set };
+  const names = Object.keys(all).filter((name) => unknownParameter(name, manifest) === undefined);
   return names.length === 0 ? undefined : Object.fromEntries(names.map((name) => [name, all[name]!]));
 }
 
 /** Returns an error message if the manifest has no parameter of that name. */
-export function unknownParameter(name: string, { name: system, parameters = {} }: Declaring): string | undefined {
+export function unknownParameter(name: string, manifest: Declaring): string | undefined {
+  const { name: system, parameters = {} } = manifest;
   const names = Object.keys(parameters);
-  if (names.includes(name)) return undefined;
+  if (names.includes(name) || manifest.withValues !== undefined) return undefined;
   if (names.length === 0)
     return `${system} has no parameters: give "${name}" a default under \`parameters\` in its manifest`;
   return `unknown parameter "${name}": ${system} has ${names.join(', ')}${suggestion(name, names)}`;

@@ -87,9 +87,30 @@ export interface Source {
   obtain?(options: ObtainOptions): Promise<unknown>;
   /** Writes rules, series and `run.json` to the run directory, and removes everything else that it created. */
   gather(run: RunContext): Promise<void>;
-  /** Present if this process starts the nodes itself. Trials and the gate need it. */
+  /** Present if this process starts the nodes itself. Trials need it. */
   readonly driver?: ClusterDriver;
+  /** Present if only another process reaches the nodes. It starts them for the visit, and removes them when that has ended. */
+  visit?(run: RunContext, visit: Visit): Promise<void>;
 }
+
+/** Work that is done beside the nodes, in place of a run. */
+export interface Visit {
+  /** The path of one of Gameday's modules. The other process calls its default export, which is a `Visitor`. */
+  readonly module: string;
+  readonly argument: unknown;
+  /** The nodes of visits with the same value share their machines if they can. */
+  readonly neighbours: string;
+  /** `call` returns one of the methods that the visitor serves. Arguments travel as JSON, and results as structured clones. */
+  use(call: <Method>(name: string) => Method): Promise<void>;
+}
+
+/** `serve` resolves when the visit's `use` has ended. */
+export type Visitor<Argument> = (
+  run: RunContext,
+  driver: ClusterDriver,
+  argument: Argument,
+  serve: (methods: object) => Promise<void>,
+) => Promise<void>;
 
 /** The part of a live run that differs between backends. `liveSource` makes a source of it. */
 export interface ClusterDriver {

@@ -7,6 +7,8 @@ export type {
   Host,
   Source,
   StoredRun,
+  Visit,
+  Visitor,
 } from './backend.ts';
 export { conduct, obtainRunTools, type PlannedRun } from './conductor.ts';
 export { readConfinedRecord } from './confinement.ts';

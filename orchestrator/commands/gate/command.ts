@@ -1,7 +1,7 @@
 /** `gate`: compares the performance of two versions, and prints the result. */
 
 import { join } from 'node:path';
-import { BackendChoice } from '../../backends/index.ts';
+import { BackendChoice, type BackendFlagValues } from '../../backends/index.ts';
 import { countedFindings, type GateOptions, type GateRecord, runGate } from '../../gate/index.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { resultOf } from '../../model/findings.ts';
@@ -17,7 +17,7 @@ import { contextOf } from '../cli/system_choice.ts';
 import { createEngine } from '../run/engine.ts';
 
 /** The flags that change the measurement are in `GateOptions`. These change only the output and the exit code, or need parsing. */
-export interface GateFlags extends Omit<GateOptions, 'remoteWrite'> {
+export interface GateFlags extends Omit<GateOptions, 'remoteWrite'>, BackendFlagValues {
   readonly remoteWrite?: string;
   readonly json: boolean;
   readonly inconclusive: 'fail' | 'warn';
@@ -28,7 +28,7 @@ export async function gateCommand(command: Context, flags: GateFlags): Promise<E
   const context = await contextOf(command, flags);
   const { signal } = context.signals;
   const { record, directory, result } = await runGate(options, {
-    ...createEngine(context, new BackendChoice({}, hostOf(context)), { set: flags.set }),
+    ...createEngine(context, new BackendChoice(flags, hostOf(context)), { set: flags.set }),
     signal,
     say: (topic, text) => note(context, `${context.terminal.errColors.dim(topic.padEnd(10))} ${text}`),
   });

@@ -1,6 +1,7 @@
 /** The command `gate`, its flags and its help. */
 import type { Command } from 'commander';
 import { integerFrom } from '../../model/flag_values.ts';
+import { withBackends } from '../cli/backend_flags.ts';
 import { type Cli, inconclusiveOption, lazyAction, setOption, withSystem } from '../cli/flags.ts';
 import { examples, section } from '../cli/help.ts';
 
@@ -33,8 +34,8 @@ export function declareGate(command: Command, cli: Cli): void {
     .option('--json', 'Print one JSON document on stdout, and progress on stderr', false)
     .addHelpText(
       'after',
-      `${results}\n\n${limit}\n${examples('gameday gate --base main', 'gameday gate --base v1.2.0 --head HEAD --build make', 'gameday gate --base version=17 --head version=18')}`,
+      `${results}\n\n${limit}\n${examples('gameday gate --base main', 'gameday gate --base v1.2.0 --head HEAD --build make', 'gameday gate --base version=17 --head version=18', 'gameday gate --context kind-dev --base image/api=api:1 --head image/api=api:2')}`,
     )
     .action(lazyAction(cli, async () => (await import('./command.ts')).gateCommand));
-  withSystem(gate).addOption(setOption()).addOption(inconclusiveOption());
+  withBackends(withSystem(gate).addOption(setOption()).addOption(inconclusiveOption()), 'gate');
 }

@@ -1,5 +1,6 @@
 /** The clusters of all sides, which start and stop together. Any error of a side becomes GATE_FAILED with that side's name. */
 
+import { isDeepStrictEqual } from 'node:util';
 import { messageOf } from '../../../basics/message_of.ts';
 import { type Blocked, blockedText, countText, likeliest, mayBeNeeded } from '../../model/blocked.ts';
 import { givenNodes } from '../../model/containers.ts';
@@ -55,6 +56,16 @@ export class Clusters {
       return outcome.value;
     };
     return this.#all(clusters.map(attempt));
+  }
+
+  /** Whether a tested service runs on other machines on one side than on the other. */
+  async areApart(): Promise<boolean> {
+    const [base = [], head = []] = await this.each(async ({ site, station }) => (site ? [] : station.ingredients()));
+    const tested = this.running.at(-1)!.run.journal.record.routes?.tested;
+    return head.some(({ service, machines }) => {
+      const other = base.find((each) => each.service === service);
+      return other && (tested?.includes(service) ?? true) && !isDeepStrictEqual(other.machines, machines);
+    });
   }
 
   failure(side: Side, why: string): GamedayError {

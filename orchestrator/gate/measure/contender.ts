@@ -1,7 +1,7 @@
 /** One side of a gate, which starts a cluster of its version whenever it is asked. Each cluster is an experiment of `run/`. */
 
-import { existsSync, mkdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { cpSync, existsSync, mkdirSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import type { ParameterValues } from '../../../api/system.ts';
 import { runId } from '../../context/directory.ts';
 import type { RunEvent } from '../../context/events.ts';
@@ -17,6 +17,7 @@ import { obtainRunTools, openRun, type PlannedRun } from '../../run/index.ts';
 import type { GateContext } from '../context.ts';
 import type { Side } from '../record.ts';
 import type { Loader, Site } from './loader.ts';
+import { stationVisit } from './remote_station.ts';
 import { runStation, type Station } from './station.ts';
 
 /**
@@ -93,7 +94,9 @@ export class Contender {
   /** Also removes what was built. */
   async close(): Promise<void> {
     await this.stop().finally(() => this.#builds.remove());
-    tidyAway(...this.#folders.filter((folder) => !existsSync(join(folder, RUN_FILES.compose))));
+    const hasLeftovers = (folder: string, index: number) =>
+      existsSync(join(folder, RUN_FILES.compose)) || this.#journals[index]?.record.kubernetes?.cleanUp !== undefined;
+    tidyAway(...this.#folders.filter((folder, index) => !hasLeftovers(folder, index)));
   }
 
   async #experiment(
@@ -110,6 +113,7 @@ export class Contender {
     using _ = this.#builds.removeOnAbort(signal);
     const scratch = join(this.#context.scratch, side);
     for (const folder of [scratch, logs]) mkdirSync(folder, { recursive: true });
+    const { manifestFile } = this.#context.systems;
     const emit = (event: RunEvent) => this.#show(event);
     const options = {
       ...this.#plan,
@@ -117,18 +121,27 @@ export class Contender {
       directories,
       signal,
       seed: 0,
-      manifestFile: this.#context.systems.manifestFile,
+      // Another process loads the manifest again.
+      manifestFile: manifestFile && source.visit ? join(loaded.home, basename(manifestFile)) : manifestFile,
       builds: this.#builds,
       originalHome: this.#context.systems.home,
       emit,
     };
     using opened = openRun(options, directory, newRecord(directory, options));
     this.#journals.push(opened.journal);
+    const timeoutMs = readyTimeoutMs(loaded.manifest) * (this.hasServed ? RESTART_PATIENCE : 1);
+    if (source.driver === undefined) {
+      const order = { side, readyTimeoutMs: timeoutMs, environment: this.#loader.environment };
+      const visit = stationVisit(opened, order, (station) => use({ side, station, run: opened, loads: 0 }));
+      mkdirSync(join(directory.path, RUN_FILES.logs));
+      await source.visit!(opened, visit).catch(failed);
+      return cpSync(join(directory.path, RUN_FILES.logs), logs, { recursive: true });
+    }
     const file = join(scratch, RUN_FILES.processes);
     const registry = new ProcessRegistry({ file, runId: gate.id, runDirectory: gate.path, parent });
     const run = { ...opened, registry, tools: await obtainRunTools(opened, this.#plan) };
     const { programs = [] } = run.journal.record;
-    await runStation(run, source.driver!, {
+    await runStation(run, source.driver, {
       side,
       scratch,
       logs,
@@ -138,7 +151,7 @@ export class Contender {
       cleanUp: () => ({ afterStop: [() => tidyAway(scratch)] }),
       clusterOptions: {
         dataDirectory: join(scratch, RUN_FILES.nodes),
-        readyTimeoutMs: readyTimeoutMs(loaded.manifest) * (this.hasServed ? RESTART_PATIENCE : 1),
+        readyTimeoutMs: timeoutMs,
         isSecond: side === 'head',
         versions: rival && [loaded.scenario.parameters!, rival].map((parameters) => ({ parameters, programs })),
       },

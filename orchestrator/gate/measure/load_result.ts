@@ -14,7 +14,7 @@ export const clientsPerScenario = (scenarios: number) => Math.ceil(CLIENTS / sce
 export interface LoadResult {
   readonly summary: Summary;
   /** The samples are present only if the load was sampled. */
-  readonly samples?: Samples;
+  readonly samples?: Omit<Samples, 'add'>;
   /** The exceptions that iterations or their callbacks threw. */
   readonly errors: readonly { readonly scenario: string; readonly message: string }[];
   /** Whether some iterations were cut off, or never began. */

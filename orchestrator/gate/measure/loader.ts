@@ -80,6 +80,11 @@ export class Loader {
     });
   }
 
+  /** The variables that the manifest gives the script. */
+  get environment() {
+    return this.#loaded.manifest.environment;
+  }
+
   hasTeardown(site: Site): boolean {
     return this.#setups.get(site)?.hasTeardown === true;
   }
@@ -126,7 +131,7 @@ export class Loader {
     const { registry, tools, signal } = this.#context;
     const addressed = this.#addressing(site);
     const environment = {
-      ...this.#loaded.manifest.environment,
+      ...this.environment,
       ...addressed.environment,
       ...(await this.prepare(shape, segment)),
       GAMEDAY_LOAD: JSON.stringify(this.#input(shape, segment, site)),

@@ -33,10 +33,10 @@ export interface Threshold {
 }
 
 export class Summary {
-  readonly #summary: LoadSummary;
+  readonly raw: LoadSummary;
 
   constructor(summary: LoadSummary) {
-    this.#summary = summary;
+    this.raw = summary;
   }
 
   static read(file: string): Summary {
@@ -83,7 +83,7 @@ export class Summary {
   }
 
   get thresholds(): Threshold[] {
-    return this.#summary.thresholds.map(({ metric, expression, ok }) => ({
+    return this.raw.thresholds.map(({ metric, expression, ok }) => ({
       kind: this.#classify(metric, expression),
       text: `${metric}: ${expression}`,
       isCrossed: !ok,
@@ -98,12 +98,12 @@ export class Summary {
 
   #classify(metric: string, expression: string): Threshold['kind'] {
     if (SIZE_METRICS.test(metric)) return 'size';
-    const type = this.#summary.metrics.find(({ name }) => name === metric)?.type;
+    const type = this.raw.metrics.find(({ name }) => name === metric)?.type;
     if (type === 'trend') return 'times';
     return type === 'counter' && MINIMUM_EXPRESSION.test(expression) ? 'amount' : 'answers';
   }
 
   #values(metric: string): Readonly<Record<string, number>> | undefined {
-    return this.#summary.metrics.find(({ name }) => name === metric)?.values;
+    return this.raw.metrics.find(({ name }) => name === metric)?.values;
   }
 }

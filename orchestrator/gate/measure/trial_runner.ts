@@ -31,6 +31,8 @@ const DROPPED_SHARE_MAX = 0.05;
 const SLOW_START_MS = 10_000;
 /** At full speed, the work for a new route delays the others. A larger factor may be a loss of capacity. */
 const SLOWDOWN_BESIDE_NEW_MAX = 1.5;
+const APART =
+  'the two sides ran on different machines, which may differ in speed: make room for both on one, or choose one with a `nodeSelector`';
 
 interface Step {
   readonly isSampled: boolean;
@@ -52,6 +54,8 @@ export class TrialRunner {
   readonly #limits: (Generator | undefined)[] = [];
   /** For each closed load, how many times longer the head took for the routes that both sides serve; NaN without samples. */
   readonly #slowdowns: number[] = [];
+  /** For each pair, whether the sides ran on different machines. */
+  readonly #apart: boolean[] = [];
   #differences: readonly string[] | undefined;
   #control: Trial = {};
   #startsSlowly = false;
@@ -69,9 +73,16 @@ export class TrialRunner {
     return [...this.#evidence.doubts, ...this.answers.doubts];
   }
 
-  /** Makes a failure inconclusive if a blocked host may be its cause. One attempt can explain errors, but not a slower head. */
+  /** Makes a failure inconclusive if the machines or a blocked host may be its cause. One attempt can explain errors, but not a slower head. */
   excuse(found: SystemResult): SystemResult {
-    return withExcuse(found, this.#clusters.blockedOnlyForHead(found.answersWrongly ? 1 : SLOWING_ATTEMPTS_MIN));
+    if (this.#ranApart && !found.answersWrongly) return withExcuse(found, APART, 'busy machine');
+    const blocked = this.#clusters.blockedOnlyForHead(found.answersWrongly ? 1 : SLOWING_ATTEMPTS_MIN);
+    return withExcuse(found, blocked, 'blocked host');
+  }
+
+  /** A few such pairs only widen the bounds. */
+  get #ranApart(): boolean {
+    return 2 * this.#apart.filter(Boolean).length > this.#apart.length;
   }
 
   get details(): Pick<SystemResult, 'notes' | 'differences' | 'costs'> {
@@ -132,6 +143,7 @@ export class TrialRunner {
       await this.#load(closed(load, 2), { isSampled: isSampled(load) });
     }
     const sides = this.#clusters.running.map(({ side }) => side);
+    this.#apart.push(await this.#clusters.areApart());
     const busy = onlyPauses(load) ? undefined : await this.#atFullSpeed(load, order);
     const overloads = busy?.map(({ result }) => wouldSaturate(load, result));
     const paced = await this.#atFixedRate(load, order);
@@ -165,6 +177,7 @@ export class TrialRunner {
   /** Judges what only all loads together show. */
   finish(): void {
     for (const text of this.answers.notes) this.#evidence.note(text);
+    if (this.#ranApart) this.#evidence.doubt(APART);
     const refused = this.answers.refusedByBase;
     if (refused.length > 0)
       this.#evidence.note(

@@ -10,7 +10,7 @@
  * | `change` | which cost has grown most |
  * | `run` | why the system was not measured, or not to the end |
  */
-import { type Finding, resultOf } from '../../model/findings.ts';
+import { type Excuse, type Finding, resultOf } from '../../model/findings.ts';
 import { type GateRecord, isExpected, type SystemResult } from '../record.ts';
 
 export type Outcome = Pick<SystemResult, 'result' | 'reason' | 'doubts' | 'answersWrongly' | 'findings'>;
@@ -42,12 +42,12 @@ export function withDoubts<Found extends Outcome>(found: Found, doubts: readonly
   return { ...found, ...outcomeOf([...found.findings, ...missing]) };
 }
 
-/** Makes a failure inconclusive. `blocked` says which host only the head could not reach. */
-export function withExcuse<Found extends Outcome>(found: Found, blocked: string | undefined): Found {
+/** Makes a failure inconclusive. `cause` says what else may have made the head worse. */
+export function withExcuse<Found extends Outcome>(found: Found, cause: string | undefined, excuse: Excuse): Found {
   const failure = found.findings.find(({ result }) => result === 'fail');
-  if (failure === undefined || blocked === undefined) return found;
-  const text = `${blocked}. As it is, ${found.reason}`;
-  return { ...found, ...outcomeOf([{ ...failure, result: 'inconclusive', excuse: 'blocked host', text }]) };
+  if (failure === undefined || cause === undefined) return found;
+  const text = found.reason.includes(cause) ? found.reason : `${cause}. As it is, ${found.reason}`;
+  return { ...found, ...outcomeOf([{ ...failure, result: 'inconclusive', excuse, text }]) };
 }
 
 export function statusOf(found: SystemResult, record: Pick<GateRecord, 'expected'>): Status {

@@ -36,9 +36,9 @@ test.each<[SystemResult, Partial<SystemResult>]>([
   ],
   [withDoubts(OPEN, ['a']), { result: 'inconclusive', reason: 'the bounds are wide; and a', doubts: ['a'] }],
   [withDoubts(SLOWER, ['a']), { result: 'fail', reason: 'GET / is slower; queries went up; but a', doubts: ['a'] }],
-  [withExcuse(PASSED, 'x is blocked'), { result: 'pass', doubts: undefined }],
+  [withExcuse(PASSED, 'x is blocked', 'blocked host'), { result: 'pass', doubts: undefined }],
   [
-    withExcuse(WRONG, 'x is blocked'),
+    withExcuse(WRONG, 'x is blocked', 'blocked host'),
     { result: 'inconclusive', doubts: ['x is blocked. As it is, GET / has errors'], answersWrongly: true },
   ],
   [unmeasured('kv', 'skipped', 'no change'), { result: 'skipped', reason: 'no change', doubts: undefined }],

@@ -10,7 +10,14 @@ import { messageOf } from '../../../basics/message_of.ts';
 import { textOrEmpty } from '../../../basics/or_undefined.ts';
 import { Systems } from '../../inputs/manifest/systems.ts';
 import { checkOut, type MissingSubmodule } from '../../inputs/versions/checkout.ts';
-import { composeFiles, filesOfHome, ignoredSettings, lend, linkSiblings } from '../../inputs/versions/loans.ts';
+import {
+  composeFiles,
+  filesOfHome,
+  ignoredOfChart,
+  ignoredSettings,
+  lend,
+  linkSiblings,
+} from '../../inputs/versions/loans.ts';
 import { type Repository, type Version, WITHOUT_HOOK_VARIABLES } from '../../inputs/versions/repository.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { shellWord } from '../../model/shell_word.ts';
@@ -55,7 +62,11 @@ export async function build(
   try {
     const missing = await checkOut(repository.root, version, tree, context.signal);
     linkSiblings(repository, manifest, tree);
-    const settings = lend(await ignoredSettings(repository, manifest), repository.root, tree);
+    const ignored = [
+      ...(await ignoredSettings(repository, manifest)),
+      ...(await ignoredOfChart(repository, manifest, tree)),
+    ];
+    const settings = lend(ignored, repository.root, tree);
     if (settings.length > 0) context.say('build', `${side}: using your ${listText(settings)}, which git ignores`);
     const command = options.build ?? installCommand(tree, repository, systems, manifest);
     context.say('build', `${side}: ${command ?? 'checked out'}`);
@@ -126,7 +137,8 @@ function installCommand(
   // A user's node_modules may link to the worktree, so each side gets its own.
   if (systems.manifestFile !== undefined) {
     const buildsImages = composeFiles(manifest, systems.home).some((file) => /\bbuild"?:/.test(textOrEmpty(file)));
-    if (buildsImages && manifest.connect === undefined) return undefined;
+    const isOnlyChart = manifest.kubernetes !== undefined && (manifest.start ?? manifest.compose) === undefined;
+    if ((buildsImages || isOnlyChart) && manifest.connect === undefined) return undefined;
     const locked = [...new Set(['', repository.prefix])].filter((folder) => existsSync(join(tree, folder, LOCK)));
     return (
       locked.map((folder) => (folder === '' ? 'npm ci' : `cd ${shellWord(`./${folder}`)} && npm ci`)).join(' && ') ||

@@ -2,6 +2,7 @@
 
 import { realpathSync } from 'node:fs';
 import { listText } from '../../../basics/list_text.ts';
+import type { Ingredients } from '../../members/types.ts';
 import { groupsOf } from '../../model/groups.ts';
 import { changedParameters } from '../../model/parameters.ts';
 import { codeOf } from '../../programs/k6/imports.ts';
@@ -9,6 +10,7 @@ import { installationOf } from '../../programs/process/installation.ts';
 import type { GateContext } from '../context.ts';
 import type { Running } from '../measure/contender.ts';
 import type { Site } from '../measure/loader.ts';
+import { chartIngredients } from './chart.ts';
 import { type Checkouts, whySameProgram } from './difference.ts';
 import { identifyProgram, type Program } from './program.ts';
 import { compareServices, type Inspection } from './services.ts';
@@ -21,7 +23,7 @@ export async function inspectSides(
   context: GateContext,
 ): Promise<Inspection> {
   const [base, head] = [all.at(-2), all.at(-1)!];
-  const services = { base: await base?.station.ingredients(), head: await head.station.ingredients() };
+  const services = { base: base && (await ingredientsOf(base)), head: await ingredientsOf(head) };
   const { routes, programs = [] } = head.run.journal.record;
   const found = services.head && compareServices(services.base, services.head, routes?.tested ?? [], checkouts);
   const differences = [...(found?.differences ?? []), ...(base ? changedPrograms(base, head) : [])];
@@ -37,6 +39,12 @@ export async function inspectSides(
       installed.map((folder) => realpathSync(folder)),
     ),
   };
+}
+
+async function ingredientsOf({ station, site, run }: Running): Promise<Ingredients[] | undefined> {
+  const { manifest, home } = run.options.loaded;
+  const running = await station.ingredients();
+  return site === undefined ? chartIngredients(manifest.kubernetes!, home, running!) : running;
 }
 
 function programOf({ cluster: { nodes, plan }, run, scratch }: Site): Program | undefined {
@@ -60,7 +68,9 @@ function changedPrograms(base: Running, head: Running): string[] {
 function compareValues(base: Running, head: Running, { systems }: GateContext): Inspection {
   const { manifest, scenario } = head.run.options.loaded;
   const { parameters = {} } = base.run.options.loaded.scenario;
-  const { cluster } = head.site!;
+  if (head.site === undefined)
+    return { doubt: 'both sides have the same objects and images: check the names of the values' };
+  const { cluster } = head.site;
   const affected = cluster.all.filter(({ upgrades }) => upgrades?.isAffectedBy(parameters));
   if (cluster.plan !== undefined && affected.length > 0)
     return { differences: [`${listText(affected.map(({ label }) => label))}: a different command or different files`] };

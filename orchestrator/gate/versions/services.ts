@@ -52,11 +52,15 @@ export function compareServices(
       (differences.length === 0 || mountedCode(each, checkouts.trees.head).length === 0),
   );
   const unproven = unprovenChanges(all, checkouts);
-  if (shared !== undefined && unproven.length > 0)
+  if (shared !== undefined && unproven.length > 0) {
+    const advice = shared.renderedFrom
+      ? `build an image of each version, and pass --base image/${shared.service}=OLD --head image/${shared.service}=NEW`
+      : `add \`build\` to it or, if it runs none of your code, ${UNTESTED}`;
     return {
       differences,
-      doubt: `both sides ran the image ${shared.image}, which neither builds, so the change to ${some(unproven)} was not measured in ${shared.service}: add \`build\` to it or, if it runs none of your code, ${UNTESTED}`,
+      doubt: `both sides ran the image ${shared.image}, which neither builds, so the change to ${some(unproven)} was not measured in ${shared.service}: ${advice}`,
     };
+  }
   const unused = changesOutside(sourcesOf(all), checkouts);
   if (unused.length > 0) return { differences, note: `no container mounts or is built from ${some(unused)}` };
   return {
@@ -66,7 +70,7 @@ export function compareServices(
 }
 
 function sourcesOf(services: readonly Ingredients[]): string[] {
-  return services.flatMap(({ builtFrom, mounted }) => [...builtFrom, ...mounted]);
+  return [...new Set(services.flatMap((each) => [...each.builtFrom, ...each.mounted, ...(each.renderedFrom ?? [])]))];
 }
 
 /** Returns the changed files that may belong to a program, and lie outside these paths. */
@@ -80,8 +84,10 @@ function changesOutside(paths: readonly string[], checkouts: Checkouts): string[
  * migration is often built from the application's folder. A service that takes the whole repository is no evidence for any file.
  */
 function unprovenChanges(services: readonly Ingredients[], checkouts: Checkouts): string[] {
-  const sources = sourcesOf(services).filter((path) => !Object.values(checkouts.trees).includes(path));
-  return [...new Set([...changesOutside(sources, checkouts), ...changesOutside([], checkouts).filter(isCode)])];
+  const isPart = (path: string) => !Object.values(checkouts.trees).includes(path);
+  const ofChart = services.flatMap(({ renderedFrom = [] }) => renderedFrom).filter(isPart);
+  const code = changesOutside(ofChart, checkouts).filter(isCode);
+  return [...new Set([...changesOutside(sourcesOf(services).filter(isPart), checkouts), ...code])];
 }
 
 function changesOf(base: Ingredients, head: Ingredients, checkouts: Checkouts | undefined): string[] {

@@ -8,6 +8,7 @@ import { GamedayError, hasCode } from '../../model/error.ts';
 import { type KubernetesObject, templateOf } from '../../model/kubernetes.ts';
 import { learnObjects } from '../secrets/kubernetes.ts';
 import { helmObjects, releaseOf } from './helm.ts';
+import { replaceImages } from './images.ts';
 import { manifestFiles, objectsIn, type SourcedObject } from './objects.ts';
 import { rendererOf } from './renderer.ts';
 
@@ -33,7 +34,9 @@ export async function renderChart(chart: KubernetesChart, home: string, signal?:
   const key = JSON.stringify([home, chart.path, chart.values, chart.set, chart.release, chart.namespace]);
   const rendering = renderings.getOrInsertComputed(key, () => render(chart, home, signal));
   try {
-    return structuredClone(await rendering);
+    const rendered = structuredClone(await rendering);
+    replaceImages(rendered.objects, chart.images ?? {});
+    return rendered;
   } catch (error) {
     renderings.delete(key);
     if (!hasCode(error, 'USAGE')) throw error;
@@ -43,6 +46,13 @@ export async function renderChart(chart: KubernetesChart, home: string, signal?:
       error.details,
     );
   }
+}
+
+/** Renders a chart that `renderChart` has rendered, with new random values. */
+export async function renderAgain(chart: KubernetesChart, home: string): Promise<Rendered> {
+  const rendered = await render(chart, home, undefined);
+  replaceImages(rendered.objects, chart.images ?? {});
+  return rendered;
 }
 
 export function isHelmChart(path: string): boolean {

@@ -144,6 +144,7 @@ const FIELDS = {
           ),
         ),
       ),
+      images: optional(record(text())),
       release: optional(text()),
       namespace: optional(text()),
       tested: optional(list(text(), 1)),

@@ -2,7 +2,7 @@
 
 import { type Feature, refusalText, supports, whyNot, whyNotInjected } from '../../model/capabilities.ts';
 import { waitsForCall } from '../../model/crash_points.ts';
-import { changedParameters } from '../../model/parameters.ts';
+import { changedParameters, type WithValues } from '../../model/parameters.ts';
 import type { Problem } from '../../model/problems.ts';
 import type { Check, CheckInput } from './check_input.ts';
 import type { Path } from './document.ts';
@@ -57,9 +57,14 @@ function* need(feature: Feature, asker: string, path: Path, { place, scenario, a
 
 /** Reports parameters that cannot reach real nodes, so that a run does not record a setting that had no effect. */
 function* parameters({ scenario, manifest, place, at }: CheckInput): Iterable<Problem> {
+  for (const name of (manifest as WithValues).idleValues ?? []) {
+    const message = `the value "${name}" changes nothing in the chart: it is the default, or the chart does not read it`;
+    yield at.problem(['parameters', name], message, 'warning');
+  }
   const reason = whyNot(place, 'parameters') ?? place.whyNoParameters?.(manifest);
   if (reason === undefined || supports(place, 'virtualTime')) return;
   for (const name of Object.keys(changedParameters(manifest, scenario.parameters))) {
+    if (manifest.parameters?.[name] === undefined) continue;
     const path = ['parameters', name];
     if (manifest.connect === undefined)
       yield at.problem(path, `parameter "${name}" would have no effect, because ${reason}`);

@@ -9,7 +9,7 @@ import { hasCode, problemsError } from '../../model/error.ts';
 import { defaultNodes, membersOf } from '../../model/groups.ts';
 import { readNamedTarget } from '../../model/named_targets.ts';
 import { NODE_ALERT, withOthers } from '../../model/other_alerts.ts';
-import { parameterValues } from '../../model/parameters.ts';
+import { parameterValues, withValues } from '../../model/parameters.ts';
 import { formatProblem, type Problem } from '../../model/problems.ts';
 import { type AlertNotJudged, type LoadPlan, objectiveMetricName, type Scenario } from '../../model/scenario.ts';
 import { ownTargets } from '../../model/targets.ts';
@@ -115,7 +115,8 @@ export class ScenarioLoader {
     const objectives = objectivesOf(given, options.ci);
     const seeksCapacity = options.capacity === true || (options.capacity && asksForCapacity(given, objectives));
     const source = seeksCapacity ? capacitySource(given, objectives) : given;
-    const written = await this.#surroundings.manifest(source.system);
+    const declared = await this.#surroundings.manifest(source.system);
+    const written = await withValues(declared, { ...source.parameters, ...options.set });
     const { workload } = source.load;
     const manifest = withWorkloadCheckers(workload === undefined ? written : forWorkloads(written), workload);
     const alerts = new Map((await this.#surroundings.alerts(written)).map((alert) => [alert.name, alert]));

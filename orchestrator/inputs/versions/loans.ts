@@ -3,6 +3,7 @@
 import { cpSync, existsSync, statSync, symlinkSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { globSync } from 'tinyglobby';
+import { parse } from 'yaml';
 import type { SystemManifest } from '../../../api/system.ts';
 import { orUndefined, textOrEmpty } from '../../../basics/or_undefined.ts';
 import { filesOf } from '../../programs/k6/imports.ts';
@@ -38,16 +39,16 @@ export function describingFiles(
 }
 
 /**
- * Lists the files for a version that has no manifest, from the repository's root. The home of a Compose project is the whole
- * project, and the base must not get its new migrations.
+ * Lists the files for a version that has no manifest, from the repository's root. The home of a Compose project or a chart is
+ * the whole project, and the base must not get its new migrations.
  */
 export async function filesOfHome(
   repository: Repository,
   systems: Systems,
   manifest: SystemManifest,
 ): Promise<string[]> {
-  const isCompose = composeFiles(manifest, systems.home).length > 0;
-  const wanted = isCompose ? describingFiles(systems, manifest) : [systems.home];
+  const isProject = composeFiles(manifest, systems.home).length > 0 || manifest.kubernetes !== undefined;
+  const wanted = isProject ? describingFiles(systems, manifest) : [systems.home];
   const files = (await repository.homeFiles()).filter((file) =>
     wanted.some((path) => isBelow(path, join(systems.home, file))),
   );
@@ -112,9 +113,32 @@ export async function ignoredSettings({ root, prefix }: Repository, manifest: Sy
         });
       return entry?.isFile() && SETTINGS.test(relative(root, path)) ? [path] : [];
     });
+  return ignoredAmong(
+    root,
+    found.map((path) => relative(root, path)),
+  );
+}
+
+/**
+ * Lists the values files and the packed subcharts that git ignores, from the repository's root. A checkout gets only the versions
+ * of subcharts that it names itself, because Helm would take any other without a word.
+ */
+export async function ignoredOfChart({ root, prefix }: Repository, { kubernetes }: SystemManifest, tree: string) {
+  const subcharts = [kubernetes?.path ?? []].flat().flatMap((path) => {
+    const chart = join(prefix, path);
+    const { dependencies }: { dependencies?: { name: string; version: string }[] } =
+      orUndefined(() =>
+        parse(textOrEmpty(join(tree, chart, 'Chart.lock')) || textOrEmpty(join(tree, chart, 'Chart.yaml'))),
+      ) ?? {};
+    return (dependencies ?? []).map(({ name, version }) => join(chart, 'charts', `${name}-${version}.tgz`));
+  });
+  return ignoredAmong(root, [...subcharts, ...(kubernetes?.values ?? []).map((file) => join(prefix, file))]);
+}
+
+async function ignoredAmong(root: string, paths: readonly string[]): Promise<string[]> {
   const ignored: string[] = [];
-  for (const path of new Set(found))
-    if ((await tryGit(root, ['check-ignore', '--', path])) !== undefined) ignored.push(relative(root, path));
+  for (const path of new Set(paths))
+    if ((await tryGit(root, ['check-ignore', '--', path])) !== undefined) ignored.push(path);
   return ignored;
 }
 
