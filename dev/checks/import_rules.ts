@@ -168,6 +168,12 @@ const LAYERS: readonly Layer[] = [
     why: "an example knows what anybody's own system may know: the manifest's type and its driver; its tests may run the program",
   },
   {
+    files: 'dev/checks/kubernetes/',
+    may: [...SHARED, 'tools/', 'orchestrator/model/kubernetes.ts', 'orchestrator/backends/kubernetes/stock_images.ts'],
+    packages: 'all',
+    why: "the tests' cluster knows only what Kubernetes is, and which images a run needs",
+  },
+  {
     files: 'dev/checks/',
     may: [...SHARED, 'tools/', 'services/index.ts'],
     packages: 'all',

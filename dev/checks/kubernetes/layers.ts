@@ -82,6 +82,8 @@ export function fileLayer(files: Readonly<Record<string, string>>): Layer {
 export async function copyLibraries(binary: string, root: string): Promise<void> {
   // ldd fails for a static program.
   const listed = await run(['ldd', binary]).catch(() => '');
+  // This is what ldd says of a program that needs only the loader, as k6 does.
+  if (listed.includes('statically linked')) return copyLibraries('/bin/true', root);
   for (const [library] of listed.matchAll(/\/\S+(?= \(0x)/g)) await copy(library, join(root, library));
   // The loader needs its cache for libraries outside the usual folders.
   await copy('/etc/ld.so.cache', join(root, 'etc/ld.so.cache'));
